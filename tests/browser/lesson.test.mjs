@@ -217,15 +217,10 @@ pageTest("on a phone text typed offline in the CRDT lesson reaches the other dev
   await eventually("the other device has it", async () => (await other.inputValue()) === "We bring cake");
 });
 
-pageTest("clicking an event in the diagram answers a question with the node of that event", { route: "#/lesson/before?step=16" }, async ({ page }) => {
+pageTest("clicking the card at the head of a lane answers a question with that node", { route: "#/lesson/before?step=16" }, async ({ page }) => {
   await skipTo(page, "asking");
-  // The friend's event is the newest one on the middle of the three lanes.
-  const { x, y } = await page.locator("[data-event]").evaluateAll((all) => {
-    const dots = all.map((dot) => dot.getBoundingClientRect()).map(({ x, y, width }) => ({ x: x + width / 2, y: Math.round(y + width / 2) }));
-    const heights = dots.map(({ y }) => y);
-    const middle = (Math.min(...heights) + Math.max(...heights)) / 2;
-    return dots.findLast(({ y }) => Math.abs(y - middle) < 10);
-  });
+  const friend = await page.locator('[data-node="B"]').boundingBox();
+  const [x, y] = [friend.x + friend.width / 2, friend.y + friend.height / 2];
   await page.mouse.click(x, y);
   await card(page).locator(".feedback.right").waitFor();
   await skipTo(page, "resting", "stray");

@@ -26,7 +26,7 @@ pageTest("a stale read is reported and violates linearizability, and is gone wit
   assert.match(await (await tab(page, "Story")).innerText(), STALE);
   const panel = await tab(page, "Clients");
   await eventually("it is judged", async () => (await verdict(panel, "Linearizability")) === "violated");
-  await panel.getByText(/Not linearizable: .*read\(x\) → 1 by c2.* isn't promised here\./).waitFor();
+  await panel.getByText(/Not linearizable: .*read\(x\) → 1 by Ben.* isn't promised here\./).waitFor();
   assert.deepEqual(await axe(page), []);
   // Replay from 300 ms with a larger read quorum.
   await seek(page, 300);

@@ -31,8 +31,8 @@ netsplit_sim::story! {
 
 /// The description of linearizability in a lab's table of properties.
 pub const ABOUT: &str = msg!(
-    "The service is linearizable: every operation appears to take effect at a single instant between its \
-     request and its reply, as if there were only one copy of the data."
+    "The service behaves like a single copy of the data. It is linearizable: every operation appears to take \
+     effect at a single instant between its request and its reply."
 );
 
 /// Checks a history for linearizability incrementally, as the run proceeds. Cheap to clone.

@@ -323,7 +323,8 @@ fn in_language(code: &str, name: &str) -> Option<String> {
     })
 }
 
-/// Explains mistakes in what `look`, `figure` or `carries` has returned. `place` is a path like `look.tally.of`.
+/// Explains mistakes in what `look`, `figure` or `carries` has returned. `place` is a path, such as
+/// `look.tally.of`.
 fn in_picture(code: &str, place: &str, second: &str, third: &str) -> Option<String> {
     let found = second;
     Some(match code {

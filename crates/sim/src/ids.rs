@@ -63,8 +63,13 @@ impl NodeSet {
             return tn!(self.len() as u64, "{count} node", "{count} nodes", count = self.len());
         }
         let names = self.iter().filter_map(|node| names.get(node.index()));
-        names.map(String::as_str).collect::<Vec<_>>().join(" ")
+        join_names(&names.cloned().collect::<Vec<_>>())
     }
+}
+
+/// Joins names with spaces (`n1 n2`), or with commas if they contain spaces themselves (`Bank A, Bank B`).
+pub(crate) fn join_names(names: &[String]) -> String {
+    names.join(if names.iter().any(|name| name.contains(' ')) { ", " } else { " " })
 }
 
 impl From<Vec<NodeId>> for NodeSet {

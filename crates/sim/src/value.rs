@@ -2,7 +2,7 @@
 //! these without any protocol-specific code.
 
 use super::hash_ring::HashRingView;
-use super::ids::{FormattedClockOffset, Micros, NodeId};
+use super::ids::{FormattedClockOffset, Micros, NodeId, join_names};
 use netsplit_text::{Label, marked, msg, t};
 use serde::Serialize;
 
@@ -177,7 +177,8 @@ impl Value {
             }
             Value::List(values) if values.is_empty() => "–".to_owned(),
             Value::List(values) => {
-                values.iter().map(|value| value.display_text(names)).collect::<Vec<_>>().join(" ")
+                let texts: Vec<_> = values.iter().map(|value| value.display_text(names)).collect();
+                if matches!(values[0], Value::Node(_)) { join_names(&texts) } else { texts.join(" ") }
             }
             Value::Map(pairs) if pairs.is_empty() => "–".to_owned(),
             Value::Map(pairs) => {

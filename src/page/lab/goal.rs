@@ -10,7 +10,8 @@ use yew::prelude::*;
 /// plain text, never markup.
 pub fn goal_and_caption_view(handle: &PlayerHandle, away: bool, close: &Callback<()>) -> Html {
     let player = handle.get();
-    let caption = Some(player.with_node_titles(&caption_of_run(&player))).filter(|caption| !away && !caption.is_empty());
+    let caption = Some(player.with_node_titles(&caption_of_run(&player)))
+        .filter(|caption| !away && !caption.is_empty());
     let goal = player.current_branch().setup.goal.as_ref().zip(player.goal_progress());
     if goal.is_none() && caption.is_none() {
         return html! { <div class="goal-place"></div> };

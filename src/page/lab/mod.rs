@@ -222,7 +222,7 @@ fn frames(ctx: &Context<LabPage>) -> FrameLoop {
 
 /// The top and bottom insets of the stage, in CSS pixels.
 const INSETS: (f64, f64) = (8.0, 8.0);
-const LESSON_INSETS: (f64, f64) = (16.0, 16.0);
+const LESSON_INSETS: (f64, f64) = (9.0, 9.0);
 /// The minimum size at which a lesson's stage is drawn enlarged, in CSS pixels.
 const ROOMY: (f64, f64) = (620.0, 320.0);
 

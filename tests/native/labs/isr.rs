@@ -3,7 +3,7 @@
 use crate::labs::support::{self, Measured, Played, lab, measured, played, schedule, told_in_file, world};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{kill, run_command, set};
-use netsplit_sim::{Bubble, CellState, Input, MS, Micros, NodeId, Part, Sim, Trace};
+use netsplit_sim::{Bubble, CellState, Input, MS, Micros, NodeId, Part, Sim, Trace, When};
 
 const SECOND: Micros = 1_000 * MS;
 const LOST: &str = "No Committed Record Lost";
@@ -48,7 +48,7 @@ fn the_picture_shows_a_record_that_waits_for_a_crashed_replica() {
     let mut world = world(lab("isr"), scene.settings, scene.seed);
     support::play_on(&mut *world, &(scene.script)()[..3]);
     let mut picture_at = |ms: u64| {
-        support::run(&mut *world, ms * MS, &mut Trace::default());
+        world.run(When::after_all_events_at(ms * MS), None);
         world.picture().expect("the lab has a picture")
     };
     let waiting = picture_at(230);

@@ -72,7 +72,7 @@ fn a_mistake_in_the_picture_is_a_hint_and_the_run_goes_on() {
         ("look = () => ({ icon: 'cat' })", "one of these: server"),
         ("look = () => ({ dial: NaN })", "as `look.dial`"),
         ("look = () => ({ bubble: 'hello' })", "Use `note` instead"),
-        ("look = () => ({ note: 'x'.repeat(200000) })", "more than 100 KB"),
+        ("look = () => ({ note: 'x'.repeat(100001) })", "more than 100 KB"),
         ("figure = () => ({ blocks: [{}] })", "as `figure.blocks[0]`"),
         ("figure = () => { for (;;); }", "ran for too long"),
         ("carries = {}", "`carries` must be a function"),

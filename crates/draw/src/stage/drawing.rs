@@ -3,7 +3,7 @@
 
 use super::card::{CardContext, CardDrawing, CardSize, LogGrid, timeout_bar};
 use super::cuts::{Cuts, CutsRequest};
-use super::figures::space_time::{self, HELD_SHARE, Plan};
+use super::figures::space_time::{self, Plan};
 use super::figures::{self, FigureContext};
 use super::geometry::{Point, Rect};
 use super::in_flight::{self, Flight};
@@ -98,9 +98,26 @@ pub fn cards(
             earlier: earlier.and_then(|earlier| earlier.cards.get(nth)),
             ..context(nth, frame, names, &grid, time)
         };
-        Some(CardDrawing::new(card, layout.spot(CardId(nth as u16))?, layout.detail, cx))
+        let spot = layout.spot(CardId(nth as u16))?;
+        let drawn = CardDrawing::new(card, spot, layout.detail, cx);
+        let is_covered = |pill: &Rect| layout.shown().any(|(_, other)| other.body.overlaps(pill));
+        if drawn.log.is_some() && drawn.attachments.iter().any(is_covered) {
+            return Some(CardDrawing::new(&without_mark_labels(card), spot, layout.detail, cx));
+        }
+        Some(drawn)
     };
     picture.cards.iter().enumerate().map(card).collect()
+}
+
+/// Returns a card whose log has unnamed marks, for when the next card is too close to leave room for names.
+fn without_mark_labels(card: &netsplit_sim::Card) -> netsplit_sim::Card {
+    let mut card = card.clone();
+    for part in &mut card.parts {
+        if let Part::Log(log) = part {
+            log.marks.iter_mut().for_each(|mark| mark.label.clear());
+        }
+    }
+    card
 }
 
 fn context<'a>(
@@ -146,7 +163,7 @@ impl Stage<'_> {
         out.solids.extend(buttons.map(|(_, button)| *button));
         let diagram = Plan::new(player, picture, layout, light.vector_clocks);
         if let Some(diagram) = &diagram {
-            out.solids.extend(space_time::draw(&mut out.backdrop, diagram, layout, light));
+            out.solids.extend(space_time::draw(&mut out.backdrop, diagram, (picture, layout), light));
         }
         self.messages(&mut out, &frame, diagram.as_ref());
         out
@@ -231,11 +248,8 @@ impl Stage<'_> {
             flight.dim = light.dims_link(flight.link());
             flight.label = player.with_node_titles(&flight.label).into();
         }
-        if diagram.is_some() {
-            let is_waiting = |number| player.trace().message(number).is_some_and(|sent| sent.due == u64::MAX);
-            for flight in flights.iter_mut().filter(|flight| is_waiting(flight.number)) {
-                (flight.message_dot.share, flight.message_dot.at) = (HELD_SHARE, flight.route.at(HELD_SHARE));
-            }
+        if let Some(diagram) = diagram {
+            space_time::park_held_messages(&mut flights, diagram, &out.solids);
         } else {
             out.links =
                 links::draw((picture, layout), frame, (&flights, &in_flight::link_traffic(player)), light);
@@ -245,12 +259,7 @@ impl Stage<'_> {
             if wanted.is_empty() { Vec::new() } else { self.placer(out).tokens(&wanted) };
         for (flight, token) in flights.iter().zip(&tokens) {
             let layer = if token.is_dot() { &mut out.dots } else { &mut out.messages };
-            tokens::draw(layer,
-                flight,
-                token,
-                player.node_names(),
-                attention.message == Some(flight.number),
-            );
+            tokens::draw(layer, flight, token, player.node_names(), attention.message == Some(flight.number));
         }
         out.flights = flights.into_iter().zip(tokens.iter().map(|token| token.bounds)).collect();
     }

@@ -16,9 +16,10 @@ pub fn staged(player: &Player, light: &Highlights) -> Rc<Picture> {
     for node in (0..player.node_names().len()).map(NodeId::from) {
         if let Some(label) = player.node_label(node) {
             let card = &mut Rc::make_mut(&mut picture).cards[node.index()];
-            // A label such as `the server` adds nothing to the title `Server`.
+            // A label such as `your shop` says all that the title `Shop A` does.
             let noun = label.rsplit(' ').next().unwrap_or(label);
-            let is_known = [label, noun].iter().any(|words| card.title.eq_ignore_ascii_case(words));
+            let kind = card.title.split(' ').next().unwrap_or_default();
+            let is_known = card.title.eq_ignore_ascii_case(label) || kind.eq_ignore_ascii_case(noun);
             card.title = if card.form == CardForm::Box && !is_known {
                 format!("{} · {label}", card.title)
             } else {

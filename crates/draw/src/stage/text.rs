@@ -51,7 +51,8 @@ impl Font {
         let advance = |letter: char| match letter {
             ' '..='~' => MEDIUM[letter as usize - 32],
             '·' | '’' => 29,
-            '\u{a0}'..='\u{24f}' | '€' | '–' | '−' | '“' | '”' | '„' => 66,
+            '\u{a0}' => MEDIUM[0],
+            '\u{a1}'..='\u{24f}' | '€' | '–' | '−' | '“' | '”' | '„' => 66,
             _ => 96,
         };
         let weight = if matches!(self, Font::Small | Font::Body) { 1.0 } else { BOLD };

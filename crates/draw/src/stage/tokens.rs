@@ -8,7 +8,7 @@ use super::geometry::{Point, Rect};
 use super::icons;
 use super::in_flight::Flight;
 use super::route::Route;
-use super::shape::{Align, Shape, Shapes, tone_class};
+use super::shape::{Align, Shape, Shapes, hue, tone_class};
 use super::text::Font;
 use crate::class::class;
 use crate::numbers::{number, within};
@@ -60,6 +60,8 @@ impl Placer<'_> {
     pub fn tokens(mut self, wanted: &[Wanted]) -> Vec<Token> {
         let mut tokens = vec![Token::default(); wanted.len()];
         let (mut labelled, mut cells): (Vec<&Flight>, usize) = (Vec::new(), 0);
+        // With few messages in flight, even those with the same label can all show it.
+        let is_quiet = wanted.iter().filter(|wanted| !wanted.flight.face.routine).count() <= 3;
         for nth in sorted_indices(wanted.iter().map(rank)) {
             let (Wanted { flight, content, is_chosen, .. }, token) = (&wanted[nth], &mut tokens[nth]);
             let is_repeat = |other: &&Flight| {
@@ -69,8 +71,9 @@ impl Placer<'_> {
                     && other.message_dot.gone == flight.message_dot.gone
             };
             let is_notable = !flight.face.routine && !flight.dim && *content != PayloadContent::Dot;
-            let can_speak =
-                *is_chosen || is_notable && labelled.len() < LABELS_MAX && !labelled.iter().any(is_repeat);
+            let is_new =
+                is_quiet && !matches!(content, PayloadContent::Cells(_)) || !labelled.iter().any(is_repeat);
+            let can_speak = *is_chosen || is_notable && labelled.len() < LABELS_MAX && is_new;
             let has_spoken = match content {
                 _ if flight.message_dot.gone => {
                     lost(token, flight);
@@ -78,8 +81,9 @@ impl Placer<'_> {
                 }
                 PayloadContent::Cells(carried) if !carried.is_empty() && cells < CELLS_MAX.1 => {
                     cells += 1;
-                    self.cells(token, &wanted[nth], carried);
-                    can_speak && self.beside(token, flight.face.kind.text(), ("muted halo", ""))
+                    self.cells(token, &wanted[nth], carried)
+                        && can_speak
+                        && self.beside(token, flight.face.kind.text(), ("muted halo", ""))
                 }
                 // These dots are the subject, so they stay large even if they are routine.
                 PayloadContent::Dot if !is_chosen => {
@@ -174,8 +178,9 @@ impl Placer<'_> {
         true
     }
 
-    /// Draws the cells that a message carries. While they pass over other text, they are blank and translucent.
-    fn cells(&mut self, token: &mut Token, wanted: &Wanted, carried: &[Cell]) {
+    /// Draws the cells that a message carries. Where they would cover other text, cells on their way to a log
+    /// are blank and translucent, and any others shrink to a dot. Returns whether any text is shown.
+    fn cells(&mut self, token: &mut Token, wanted: &Wanted, carried: &[Cell]) -> bool {
         let shown = &carried[..carried.len().min(CELLS_MAX.0)];
         let size = |one: &Cell| wanted.slot.unwrap_or((cell_width(one), CELL_HEIGHT));
         let width = shown.iter().map(|one| size(one).0 + 3.0).sum::<f64>() - 3.0;
@@ -183,6 +188,12 @@ impl Placer<'_> {
         let left = at.x - if wanted.slot.is_some() { first } else { width } / 2.0;
         let left = within(left, self.stage.at.x, self.stage.right() - width);
         token.bounds = Rect::new(left, at.y - height / 2.0, width, height);
+        let is_legible = self.is_clear_of_text(&token.bounds.inflated(-1.0));
+        if !is_legible && wanted.slot.is_none() {
+            token.shapes.circle(at, 5.5, ("cell", shown[0].hue.map_or("", hue)));
+            token.bounds = Rect::around(at, 11.0, 11.0);
+            return false;
+        }
         let mut x = left;
         for one in shown {
             let rect = Rect::new(x, token.bounds.at.y, size(one).0, height);
@@ -195,6 +206,7 @@ impl Placer<'_> {
             self.texts.extend(is_clear.then_some(rect));
             x += rect.width + 3.0;
         }
+        is_legible
     }
 }
 

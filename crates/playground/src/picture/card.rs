@@ -11,8 +11,8 @@ use netsplit_sim::{Bubble, Card, CardForm, ClockDial, Icon, MS, Micros, NodeId, 
 /// The fields of a look. The first [`PLAIN_FIELDS`] of them are all that a plain card needs.
 #[rustfmt::skip]
 pub const FIELDS: [&str; 20] = [
-    "role", "term", "badge", "status", "icon", "group", "bubble", "timeout", "queue", "log", "commit", "cells",
-    "rows", "value", "note", "tally", "gauge", "dial", "pieces", "vectorClock",
+    "role", "term", "badge", "status", "icon", "group", "bubble", "timeout", "queue", "log", "commit",
+    "cells", "rows", "value", "note", "tally", "gauge", "dial", "pieces", "vectorClock",
 ];
 pub const PLAIN_FIELDS: usize = 3;
 

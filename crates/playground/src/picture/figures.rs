@@ -45,7 +45,7 @@ fn chart(field: &Field) -> Result<LineChart, Mistake> {
     Ok(LineChart { title: "", x: axis("x"), y: axis("y"), curves, marks: Vec::new(), measures: Vec::new() })
 }
 
-/// Reads a tree in which parents come before their children, and marks its first longest chain as the main one.
+/// Reads a tree in which parents come before their children, and marks the longest chain as the main one.
 fn tree(field: &Field, names: &[&str]) -> Result<BlockTree, Mistake> {
     const EXAMPLE: &str = r#"{ id: "b", parent: "a" }"#;
     let nodes: Vec<(&str, NodeId)> = names.iter().copied().zip((0..).map(NodeId)).collect();

@@ -169,7 +169,8 @@ impl CardDrawing {
         let height = size::footer_height(card, detail);
         let Some(footer) = card.footer.as_ref().filter(|_| height > 0.0) else { return };
         let width = if card.queue.is_some() { self.body.width } else { room.width };
-        let rect = Rect::around(Point::new(self.body.width / 2.0, room.bottom() - height / 2.0), width, height);
+        let rect =
+            Rect::around(Point::new(self.body.width / 2.0, room.bottom() - height / 2.0), width, height);
         match footer {
             Part::Note(note) => {
                 // A second line hangs into the gap below, so that the first doesn't touch the card.
@@ -182,7 +183,7 @@ impl CardDrawing {
             }
             Part::Tags { tags, .. } => {
                 let below = Rect { height: height - 3.0, ..rect.moved(Point::new(0.0, 3.0)) };
-                let plates = parts::flow_tags(&mut self.contents, tags, below, cx.time);
+                let plates = parts::flow_tags(&mut self.contents, tags, below, true, cx.time);
                 self.attachments.extend(plates.iter().map(|plate| plate.moved(self.body.at)));
             }
             other => parts::draw(self, other, None, rect, cx),

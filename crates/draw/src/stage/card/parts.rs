@@ -36,7 +36,7 @@ pub fn draw(card: &mut CardDrawing, part: &Part, earlier: Option<&Part>, rect: R
             );
         }
         Part::Note(words) => note(out, words, rect.widened(4.0), false, cx.time),
-        Part::Tags { tags, .. } => drop(flow_tags(out, tags, rect, cx.time)),
+        Part::Tags { tags, .. } => drop(flow_tags(out, tags, rect, false, cx.time)),
         Part::Tally(votes) => drop(meters::tally(out, votes, rect, false)),
         Part::Gauge(gauge) => meters::gauge(out, gauge, rect, cx.time),
         Part::Dial(dial) => dial.iter().for_each(|dial| meters::dial(out, dial, rect, cx.time)),
@@ -78,7 +78,9 @@ fn row(out: &mut Shapes, row: &Row, rect: Rect) {
     let is_squeezed = row.is_large && name_font.width(&row.name) > right - left;
     let name = if is_squeezed { String::new() } else { name_font.fitted(&row.name, right - left) };
     let style = if row.is_large || !row.cells.is_empty() { "" } else { "muted" };
-    left += out.text(&name, (Point::new(left, y), Align::Start), name_font, (style, "")).max(26.0) + 6.0;
+    left +=
+        out.text(&name, (Point::new(left, y), Align::Start), name_font, (style, "")).max(rect.width * 0.3)
+            + 6.0;
     if right - left >= 26.0 {
         cells::flow(out, &row.cells, Rect::new(left, rect.at.y, right - left, rect.height));
     }
@@ -123,11 +125,12 @@ pub fn note(out: &mut Shapes, note: &Note, rect: Rect, has_halo: bool, time: f64
     out.lines(&lines, rect.middle(), font, (kind, ink(note.tone, "").1));
 }
 
-/// Draws tags in centred lines, as many as fit in `rect`. Returns their outlines.
-pub fn flow_tags(out: &mut Shapes, tags: &[Note], rect: Rect, time: f64) -> Vec<Rect> {
+/// Draws tags in lines, as many as fit in `rect`. Returns their outlines.
+pub fn flow_tags(out: &mut Shapes, tags: &[Note], rect: Rect, is_centred: bool, time: f64) -> Vec<Rect> {
     const HEIGHT: f64 = 19.0;
     let mut lines: Vec<Vec<(String, f64, &Note)>> = Vec::new();
-    let length = |line: &[(String, f64, &Note)]| line.iter().map(|(_, width, _)| width + 3.0).sum::<f64>() - 3.0;
+    let length =
+        |line: &[(String, f64, &Note)]| line.iter().map(|(_, width, _)| width + 3.0).sum::<f64>() - 3.0;
     let has_room = |lines: usize| (lines + 1) as f64 * (HEIGHT + 2.0) <= rect.height + 2.5;
     for tag in tags {
         let mut texts = Font::Small.two_lines(&note_text(tag, time), rect.width);
@@ -135,8 +138,9 @@ pub fn flow_tags(out: &mut Shapes, tags: &[Note], rect: Rect, time: f64) -> Vec<
             texts = vec![Font::Small.fitted(&note_text(tag, time), rect.width)];
         }
         for text in texts {
-            let (width, can_wrap) = ((Font::Small.width(&text) + 10.0).min(rect.width + 4.0), has_room(lines.len()));
-            match lines.last_mut().filter(|line| length(line) + 3.0 + width <= rect.width) {
+            let (width, can_wrap) =
+                ((Font::Small.width(&text) + 10.0).min(rect.width + 4.0), has_room(lines.len()));
+            match lines.last_mut().filter(|line| length(line) + 3.0 + width <= rect.width + 4.0) {
                 Some(line) => line.push((text, width, tag)),
                 None if can_wrap => lines.push(vec![(text, width, tag)]),
                 None => {}
@@ -145,7 +149,7 @@ pub fn flow_tags(out: &mut Shapes, tags: &[Note], rect: Rect, time: f64) -> Vec<
     }
     let mut plates = Vec::new();
     for (nth, line) in lines.iter().enumerate() {
-        let mut x = rect.middle().x - length(line) / 2.0;
+        let mut x = if is_centred { rect.middle().x - length(line) / 2.0 } else { rect.at.x };
         for (text, width, tag) in line {
             let plate = Rect::new(x, rect.at.y + nth as f64 * (HEIGHT + 2.0), *width, HEIGHT);
             out.rect(plate, 5.0, ("soft", tone_or_grey(tag.tone)));

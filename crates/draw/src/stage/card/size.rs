@@ -14,6 +14,8 @@ pub const PART_GAP: f64 = 3.0;
 pub const BUBBLE: f64 = 45.0;
 /// The size of a person, with the name underneath.
 pub const PERSON: (f64, f64) = (56.0, 54.0);
+/// The widest that a compact card wants to be, so that a person fits beside it on a phone.
+const COMPACT_WIDTH_MAX: f64 = 280.0;
 /// The length of the lane in which requests queue.
 const LANE: f64 = 156.0;
 
@@ -96,7 +98,7 @@ impl CardSize {
     pub fn spot(&self, middle: Point, detail: Detail, widen: f64) -> Spot {
         let (width, parts) = match detail {
             Detail::Full => (self.width * widen, self.parts[0]),
-            Detail::Compact => (self.width * widen, self.parts[1]),
+            Detail::Compact => (self.width.min(COMPACT_WIDTH_MAX) * widen, self.parts[1]),
             Detail::Header => (self.name_width * widen.max(1.0), self.parts[2]),
             Detail::Dot | Detail::Speck => {
                 let side = if detail == Detail::Dot { 29.0 } else { 11.0 };

@@ -30,7 +30,7 @@ pub fn draw(out: &mut Shapes, [title, subtitle]: [&String; 2], highlighted: &Nod
         );
     }
     // The middle of a small ring might be hidden by its cards, so try just above and below it too.
-    for y in [0.0, 14.0, -14.0, 28.0, -28.0, 42.0] {
+    for y in [0.0, 14.0, -14.0, 28.0, -28.0, 42.0, 49.0, 56.0, 63.0] {
         let mut words = Shapes::default();
         words.text(title, (middle + Point::new(0.0, y - 9.0), Align::Middle), Font::Bold, ("halo", ""));
         words.text(

@@ -1,4 +1,4 @@
-//! The newest blocks of a tree, with the main chain in the top row and each node on the block that it builds on.
+//! The newest blocks of a tree, with the main chain on top and each node on the block that it builds on.
 
 use super::FigureContext;
 use crate::numbers::within;
@@ -47,7 +47,9 @@ pub fn draw(out: &mut Shapes, tree: &BlockTree, notes: [&[BlockNote]; 2], rect: 
     // The newest remarks get the first choice of room.
     for (block, note) in remarks.iter().rev() {
         if let Some(place) = places.get(*block as usize).copied().flatten() {
-            remark(out, note, place, rect, &mut taken);
+            // Leave room for the line to a branch that continues from this block.
+            let has_child = nodes.iter().any(|node| node.parent == Some(*block));
+            remark(out, note, place.widened(if has_child { 12.0 } else { 0.0 }), rect, &mut taken);
         }
     }
 }

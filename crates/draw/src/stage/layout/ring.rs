@@ -133,7 +133,11 @@ impl Ring {
     pub fn extent(&self) -> Extent {
         let span = self.span();
         let size = |radii: Point| Point::new(span.width * radii.x, span.height * radii.y) + self.card;
-        let most = if self.is_circle { Point::new(320.0, 320.0) } else { Point::new(if self.places.len() > 3 { 380.0 } else { 250.0 }, 190.0) };
+        let most = if self.is_circle {
+            Point::new(320.0, 320.0)
+        } else {
+            Point::new(if self.places.len() > 3 { 380.0 } else { 250.0 }, 190.0)
+        };
         Extent { min: size(self.radii), max: size(most.max(self.radii * 1.5)) }
     }
 

@@ -15,10 +15,11 @@ const CALM: Micros = 12_000 * MS;
 
 netsplit_sim::properties! {
     ONE_VALUE "OneValuePerBallot":
-        "Acceptors never accept two different values with the same proposal number.";
+        "Each proposal number carries at most one value. Acceptors never accept two different values with \
+         the same proposal number.";
     VOTES_SAFE "VotesSafe":
-        "An acceptor accepts a value only if no other value has been chosen, or can still be chosen, with a \
-         lower proposal number.";
+        "No vote contradicts a value chosen in an earlier round. An acceptor accepts a value only if no \
+         other value has been chosen, or can still be chosen, with a lower proposal number.";
     AGREEMENT "Agreement":
         "No two different values are ever chosen.";
     VALIDITY "Validity":
@@ -26,8 +27,8 @@ netsplit_sim::properties! {
     LEARNING "Learning":
         "A learner only learns a value that has been chosen.";
     EVENTUAL_LEARNING "Eventual learning":
-        "If a proposer has got a value chosen and keeps answering learners, every learner eventually learns \
-         that value.", eventually CALM;
+        "Every learner eventually learns the chosen value. This holds if a proposer has got that value \
+         chosen and keeps answering learners.", eventually CALM;
 }
 
 /// The state that the property monitors keep between events.

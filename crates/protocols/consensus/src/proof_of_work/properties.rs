@@ -15,17 +15,18 @@ pub const DEPTH: u64 = 6;
 
 netsplit_sim::properties! {
     LONGEST "Longest Valid Chain":
-        "Every honest node follows the chain with the most proof of work among the valid chains that it \
-         knows of.";
+        "Honest nodes follow the valid chain with the most work. Each node compares the proof of work of \
+         only those chains that it knows of.";
     PREFIX "Common Prefix":
-        "Take the chains of any two honest nodes: without its last six blocks, the shorter one is a prefix \
-         of the longer one. This holds with high probability, provided that blocks spread quickly and honest \
-         miners have most of the hash rate.";
-    THEFT "No Theft": "No honest node accepts a payment that reuses a spent coin or lacks the owner's \
-        signature.";
+        "Honest nodes agree on all but the newest blocks. Take the chains of any two honest nodes: without \
+         its last six blocks, the shorter one is a prefix of the longer one. This holds with high \
+         probability, provided that blocks spread quickly and honest miners have most of the hash rate.";
+    THEFT "No Theft":
+        "No coin is stolen or spent twice. No honest node accepts a payment that reuses a spent coin or \
+         lacks the owner's signature.";
     TIMESTAMPS "Bounded Timestamps":
-        "No honest node accepts a block whose timestamp is far behind the blocks before it or far ahead of \
-         the node's own clock.";
+        "Honest nodes reject blocks with implausible timestamps. A timestamp must not be far behind the \
+         blocks before it or far ahead of the node's own clock.";
 }
 
 /// Fork detection looks for a sibling among this many of the most recent blocks.

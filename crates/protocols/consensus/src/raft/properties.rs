@@ -28,7 +28,8 @@ netsplit_sim::properties! {
     LEADER_APPEND_ONLY "Leader Append-Only":
         "A leader adds entries to its log but never changes or deletes any.";
     LOG_MATCHING "Log Matching":
-        "If two logs have an entry with the same index and term, they are identical up to that index.";
+        "Logs that share an entry agree on everything before it. If two logs have an entry with the same \
+         index and term, they are identical up to that index.";
     LEADER_COMPLETENESS "Leader Completeness":
         "Every committed entry is in the logs of all later leaders.";
     STATE_MACHINE_SAFETY "State Machine Safety":
@@ -36,9 +37,9 @@ netsplit_sim::properties! {
     LINEARIZABILITY "Linearizability":
         linearizability_monitor::ABOUT;
     LIVENESS "Liveness":
-        "Once the faults are over, a leader is eventually elected, and every waiting client gets its reply. \
-         After a server has been removed, that's only guaranteed if servers ignore candidates while they hear \
-         from a leader.", eventually liveness::DEADLINE;
+        "Once faults stop, every waiting client eventually gets a reply. A leader is eventually elected, \
+         too. After a server has been removed, both are only guaranteed if servers ignore candidates while \
+         they hear from a leader.", eventually liveness::DEADLINE;
 }
 
 /// The parts of a server's state that the monitors compare from one event to the next.

@@ -21,23 +21,27 @@ use netsplit_sim::{
 netsplit_sim::properties! {
     LEADER_IN_ISR "LeaderInIsr": "The leader is always one of the in-sync replicas.";
     WEAK_ISR "WeakIsr":
-        "Every replica that a leader counts as in sync has all the records before that leader's high \
-         watermark.";
+        "The leader's in-sync replicas have every committed record. Every replica that a leader counts as in \
+         sync has all the records before that leader's high watermark.";
     STRONG_ISR "StrongIsr":
-        "Every replica in the controller's ISR has all the records before the high watermark of any broker \
-         that believes it's the leader. So whichever of them is elected next, no committed record is lost.";
+        "Any in-sync replica can safely become the leader. Every replica in the controller's ISR has all the \
+         records before the high watermark of any broker that believes it's the leader. So whichever of them \
+         is elected next, no committed record is lost.";
     NO_COMMITTED_RECORD_LOST "No Committed Record Lost":
-        "A record that was committed in one leader epoch is in the logs of all later leaders.";
+        "No committed record is lost. A record that was committed in one leader epoch is in the logs of all \
+         later leaders.";
     LOG_MATCHING "Log Matching":
-        "A follower's log and its leader's are identical up to the lower of their two high watermarks.";
+        "Replicas agree up to the high watermark. A follower's log and its leader's are identical up to the \
+         lower of their two high watermarks.";
     CONSISTENT_READ "Consistent Read":
         "At any given offset, every consumer always reads the same record.";
     NO_ACKNOWLEDGED_RECORD_LOST "No Acknowledged Record Lost":
-        "A record that was acknowledged to its producer is in the logs of all later leaders. This can fail \
-         with acks=1, after an unclean leader election, or if brokers crash before they flush.";
+        "No acknowledged record is lost. A record that was acknowledged to its producer is in the logs of \
+         all later leaders. This can fail with acks=1, after an unclean leader election, or if brokers crash \
+         before they flush.";
     MIN_ISR "Enough Copies":
-        "When a record is committed, it's stored on at least min.insync.replicas brokers (or on all of \
-         them, if there are fewer), whatever acks is.";
+        "A record is committed only when enough brokers have it. It must be stored on at least \
+         min.insync.replicas brokers (or on all of them, if there are fewer), whatever acks is.";
 }
 
 /// A broker's state after its last event.

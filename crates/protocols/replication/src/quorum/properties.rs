@@ -26,21 +26,23 @@ pub const MODEL: Model = Model::KeyValue;
 
 netsplit_sim::properties! {
     FRESH_READS "Fresh Reads":
-        "With strict quorums and R + W > N, a read never misses a write that was acknowledged before the \
-         read began, unless a concurrent or later write has replaced it. This holds while N, R and W stay \
-         the same.";
+        "Reads never return stale data. With strict quorums and R + W > N, a read never misses a write that \
+         was acknowledged before the read began, unless a concurrent or later write has replaced it. This \
+         holds while N, R and W stay the same.";
     READ_YOUR_WRITES "Read Your Writes":
-        "A client that asks for this session guarantee reads its own acknowledged writes, or versions that \
-         have replaced them. Its session ends if it crashes. With last write wins, clock skew can break \
-         this guarantee.";
+        "A client always sees its own writes. A client that asks for this session guarantee reads its own \
+         acknowledged writes, or versions that have replaced them. Its session ends if it crashes. With last \
+         write wins, clock skew can break this guarantee.";
     NO_LOST_WRITE "No Lost Write":
-        "An acknowledged write stays on at least one node until it's replaced or deleted by a client that \
-         had seen it.";
+        "No acknowledged write is lost. It stays on at least one node until it's replaced or deleted by a \
+         client that had seen it.";
     CONVERGENCE "Convergence":
-        "The store is eventually consistent: once faults and requests have stopped, all replicas of a key \
-         end up with the same versions, and no hints are left.", eventually CALM;
+        "All replicas eventually agree. The store is eventually consistent: once faults and requests have \
+         stopped, all replicas of a key end up with the same versions, and no hints are \
+         left.", eventually CALM;
     NO_RESURRECTION "No Resurrection":
-        "Once a replica has stored a tombstone, the deleted value never comes back there.";
+        "A deleted value stays deleted. Once a replica has stored a tombstone, the deleted value never comes \
+         back there.";
 }
 
 /// The quorum settings: N, R, W and `sloppy`. Quorums are guaranteed to overlap only between operations that
@@ -202,9 +204,9 @@ impl Monitors {
         acknowledged.push(write);
     }
 
-    /// Returns whether a read is fresh. With siblings, a read must reflect every acknowledged write. With last
-    /// write wins, concurrent writes can take effect in either order, so a read is stale only if it misses a
-    /// write that began after the returned write had ended.
+    /// Returns whether a read is fresh. With siblings, a read must reflect every acknowledged write. With
+    /// last write wins, concurrent writes can take effect in either order, so a read is stale only if it
+    /// misses a write that began after the returned write had ended.
     fn fresh_read(
         &self,
         seen: &MonitorContext<Quorum>,

@@ -17,12 +17,12 @@ const RECENT: u32 = 20;
 const SWALLOWED: u32 = 15;
 
 netsplit_sim::properties! {
-    ONCE "Answered Once": "No client gets more than one reply to a request, even if two servers have \
-        executed it.";
+    ONCE "Answered Once":
+        "No request gets more than one reply. This holds even if two servers have executed the request.";
     HALF "Half Stay In Use" => "Half Stay in Rotation":
-        "At least half of the servers that have been started are in rotation.";
+        "At least half of the servers stay in rotation. Only servers that have been started count.";
     ENDS "Nobody Is Forgotten" => "No Request Is Forgotten":
-        "Once the last fault is over, no client waits indefinitely for a reply.", eventually WITHIN;
+        "No client waits forever for a reply. This holds once the last fault is over.", eventually WITHIN;
 }
 
 #[derive(Clone, Debug, Default)]
@@ -89,7 +89,7 @@ fn check_balancer(balancer: &Balancer, report: &mut PropertyReport) {
 }
 
 impl Monitors {
-    /// Only the two ends of the queue need comparing: requests leave at the front, and an event adds at most one.
+    /// Compares only the ends of the queue: requests leave at the front, and an event adds at most one.
     fn watch_queue(&mut self, server: &Server, seen: &MonitorContext<Balancing>) {
         let known = self.queues.get_or_insert_default(seen.node);
         let (first, last) = (server.waiting().next(), server.waiting().next_back());

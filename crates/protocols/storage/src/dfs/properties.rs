@@ -15,13 +15,14 @@ const SLOW_HEARTBEAT: Micros = WITHIN / 10;
 
 netsplit_sim::properties! {
     KEPT "No Acknowledged Append Is Lost":
-        "When a client reads a chunk, it gets every line of that chunk that was acknowledged before the \
-         read began. Only reads are checked, so a lost line goes unnoticed until a read misses it.";
+        "A read never misses an acknowledged line. When a client reads a chunk, it gets every line of that \
+         chunk that was acknowledged before the read began. Only reads are checked, so a lost line goes \
+         unnoticed until a read misses it.";
     ENOUGH_COPIES "Enough Copies" => "Enough Replicas":
-        "Once all faults are over, every chunk eventually has enough replicas that the master considers up \
-         to date. Their contents aren't compared.", eventually WITHIN;
+        "Every chunk eventually has enough replicas. This holds once all faults are over. Only replicas that \
+         the master considers up to date count, and their contents aren't compared.", eventually WITHIN;
     READ_ONCE "No Line Is Read Twice":
-        "A read never returns the same line twice, even if the replica contains duplicates.";
+        "A read never returns the same line twice. This holds even if the replica contains duplicates.";
 }
 
 #[derive(Clone, Debug, Default)]

@@ -13,12 +13,12 @@ use netsplit_sim::{
 const WITHIN: u64 = 30_000_000;
 
 netsplit_sim::properties! {
-    SAME "Same as One Machine" => "Same Output as One Machine": "Whatever fails, the output is what a \
-        single machine would have counted.";
+    SAME "Same as One Machine" => "Same Output as One Machine":
+        "Failures never change the result. The output is what a single machine would have counted.";
     EVERY_JOB_ENDS "Every Job Ends" => "Every Job Finishes":
-        "Once all faults are over, every job eventually finishes, unless you replace it with a new one. A \
-         crash counts as a fault until the node restarts, so the verdict stays pending while any node is \
-         down, even if the job has finished.", eventually WITHIN;
+        "Once all faults are over, every job eventually finishes. The exception is a job that you replace \
+         with a new one. A crash counts as a fault until the node restarts, so the verdict stays pending \
+         while any node is down, even if the job has finished.", eventually WITHIN;
 }
 
 #[derive(Clone, Debug, Default)]

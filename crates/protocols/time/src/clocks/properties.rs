@@ -15,17 +15,17 @@ use netsplit_sim::{
 // clocks satisfy. Lamport's own condition of that name also covers what happens outside the system.
 netsplit_sim::properties! {
     CLOCK_CONDITION "Clock Condition":
-        "If event a happened before event b, a has the smaller Lamport timestamp: a → b implies C(a) < \
-         C(b).";
+        "A cause has a smaller Lamport timestamp than its effect. If event a happened before event b, a has \
+         the smaller Lamport timestamp: a → b implies C(a) < C(b).";
     STRONG_CLOCK_CONDITION "Strong Clock Condition":
-        "Event a happened before event b if and only if a has the smaller vector: a → b is equivalent to \
-         V(a) < V(b).";
+        "Vector clocks show exactly which events happened before which. Event a happened before event b if \
+         and only if a has the smaller vector: a → b is equivalent to V(a) < V(b).";
     NO_WRITE_LOST "No Write Lost":
-        "If a write happened before a process's latest event, the version history of that process's cart \
-         includes the write.";
+        "A cart never loses a write that has reached it. If a write happened before a process's latest \
+         event, the version history of that process's cart includes the write.";
     HYBRID_CLOCK_CONDITION "Hybrid Clock Condition":
-        "If event a happened before event b, a has the smaller hybrid timestamp, however wrong the physical \
-         clocks are.";
+        "A cause has a smaller hybrid timestamp than its effect. If event a happened before event b, a has \
+         the smaller hybrid timestamp, however wrong the physical clocks are.";
 }
 
 #[derive(Clone, Debug)]

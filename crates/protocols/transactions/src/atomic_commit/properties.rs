@@ -36,19 +36,21 @@ const BLOCKED_AFTER: Micros = 1_000_000;
 
 netsplit_sim::properties! {
     AGREEMENT "AC1 Agreement":
-        "All processes that decide reach the same decision, and the client is told that decision.";
+        "No two processes decide differently. The client is told the same decision.";
     ALL_YES "AC2 Commit Needs All Yes":
         "A process commits only if every participant has voted Yes.";
     JUSTIFIED "AC3 Abort Justified":
-        "If every participant votes Yes and nothing fails, the transaction is committed.";
+        "No transaction is aborted without a reason. If every participant votes Yes and nothing fails, the \
+         transaction is committed.";
     STABLE "AC4 Stable": "No process ever reverses its decision.";
     MONEY "Money Conserved":
-        "A transfer takes effect at every bank or at none, so money is neither lost nor created.";
+        "Money is neither lost nor created. A transfer takes effect at every bank or at none.";
     NON_BLOCKING "Non-blocking":
-        "A participant that stays up never has to wait until a crashed process has recovered.";
+        "A crash never blocks the surviving participants. A participant that stays up never has to wait \
+         until a crashed process has recovered.";
     TERMINATION "Termination":
-        "Once all failures are repaired and no new ones occur, every process that knows of the transaction \
-         eventually decides.", eventually DECIDED_WITHIN;
+        "Every transaction is eventually decided. Once all failures are repaired and no new ones occur, \
+         every process that knows of the transaction eventually decides.", eventually DECIDED_WITHIN;
 }
 
 #[derive(Clone, Copy, Debug, Default)]

@@ -29,11 +29,17 @@ fn label_area(plan: &Plan, placed: &Placed, layout: &Layout) -> Rect {
         Some(_) => peer.and_then(|peer| plan.lane(peer)).is_some_and(|lane| lane < own),
     };
     let offset = f64::midpoint(GAP, reach) * if is_after { 1.0 } else { -1.0 };
-    let area = Rect::around(plan.point(placed.along, own + offset), lamport + vector, LABEL_HEIGHT);
+    let half = (lamport + vector) / 2.0;
+    let along = if plan.is_crowded() {
+        within(placed.along, plan.span.0 + half, plan.span.1 - half)
+    } else {
+        placed.along
+    };
+    let area = Rect::around(plan.point(along, own + offset), lamport + vector, LABEL_HEIGHT);
     if area.inside(layout.size) {
         return area;
     }
-    let flipped = Rect::around(plan.point(placed.along, own - offset), area.width, area.height);
+    let flipped = Rect::around(plan.point(along, own - offset), area.width, area.height);
     let pushed = area.pushed_inside(layout.size, 0.0);
     if pushed.at.distance(area.at) < 4.0 { pushed } else { flipped }
 }
@@ -41,7 +47,10 @@ fn label_area(plan: &Plan, placed: &Placed, layout: &Layout) -> Rect {
 /// Draws each event's timestamp, and returns the areas that they cover.
 pub fn clocks(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
     let mut areas = Vec::new();
-    for placed in &plan.events {
+    let is_last = |placed: &Placed| {
+        !plan.events.iter().any(|other| other.event.node == placed.event.node && other.number > placed.number)
+    };
+    for placed in plan.events.iter().filter(|placed| !plan.is_crowded() || is_last(placed)) {
         // A label fades as it nears the cards.
         let opacity =
             within((placed.along - plan.length(placed.event) / 2.0 - plan.span.0 + 8.0) / 14.0, 0.0, 1.0);
@@ -89,21 +98,21 @@ pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, 
         let middles = if plan.is_tall {
             let aside = side * (width / 2.0 + GAP);
             let below = Point::new(0.0, f64::midpoint(LABEL_HEIGHT, height) + 3.0);
-            [dot + aside + below, dot - aside + below]
+            vec![dot + aside + below, dot - aside, dot - aside + below, dot + aside + below * 2.3]
         } else {
             let aside = side * (height / 2.0 + GAP);
-            [
+            vec![
                 dot + aside + Point::new(f64::midpoint(label.width, width) + 8.0, 0.0),
                 dot - aside + Point::new(width / 2.0 + 4.0, 0.0),
             ]
         };
         let is_free =
             |area: &Rect| area.inside(layout.size) && !taken.iter().any(|other| area.overlaps(other));
-        let areas = middles.map(|middle| Rect::around(middle, width, height));
+        let mut areas = middles.into_iter().map(|middle| Rect::around(middle, width, height));
         let is_crossed = |area: &Rect| {
             arrows.iter().any(|arrow| Route::shares().any(|share| area.distance_to(arrow.at(share)) < 4.0))
         };
-        if let Some(area) = areas.into_iter().filter(is_free).min_by_key(is_crossed) {
+        if let Some(area) = areas.find(|area| is_free(area) && !is_crossed(area)) {
             out.lines(lines, area.middle(), Font::Small, style);
             taken.push(area);
         }
@@ -120,7 +129,7 @@ pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, 
     }
 }
 
-/// Finds the newest event whose vector is neither below nor above the latest event's, and says where they differ.
+/// Finds the newest event whose vector is concurrent with the latest event's, and says where they differ.
 fn concurrent<'a, 'b>(plan: &'a Plan<'b>, latest: &Placed) -> Option<(&'a Placed<'b>, String)> {
     let ours = &latest.event.displayed_logical_clock().vector;
     let is_visible = |placed: &&Placed| placed.along > plan.span.0 + plan.length(placed.event) / 2.0;

@@ -9,18 +9,38 @@ pub use plan::Plan;
 use crate::stage::flight::{is_shown, message_dot};
 use crate::stage::geometry::{Point, Rect, path};
 use crate::stage::icons;
+use crate::stage::in_flight::Flight;
 use crate::stage::layout::Layout;
 use crate::stage::look::Highlights;
 use crate::stage::shape::{Align, Shapes};
 use crate::stage::text::Font;
-use netsplit_sim::{EventKind, EventRecord, Health, MessageRecord, NodeId};
+use netsplit_sim::{EventKind, EventRecord, Health, MessageRecord, Micros, NodeId, Part, Picture};
 use netsplit_text::t;
 
-/// How far along its arrow a held message waits. Any nearer to its send event, it would hide that event.
-pub const HELD_SHARE: f64 = 0.36;
+/// The places along its arrow at which a held message can wait, best first.
+const WAITING_PLACES: [f64; 6] = [0.36, 0.5, 0.64, 0.76, 0.24, 0.86];
+
+/// Moves each held message to a place on its arrow where it hides nothing, so that the reader can pick it.
+pub fn park_held_messages(flights: &mut [Flight], plan: &Plan, solids: &[Rect]) {
+    let is_held = |number| plan.player.trace().message(number).is_some_and(|sent| sent.due == Micros::MAX);
+    let mut taken = solids.to_vec();
+    for flight in flights.iter_mut().filter(|flight| is_held(flight.number)) {
+        let route = flight.route;
+        let area = |share: f64| Rect::around(route.at(share), 70.0, 26.0);
+        let is_free = |share: &f64| !taken.iter().any(|other| area(*share).overlaps(other));
+        let share = WAITING_PLACES.into_iter().find(is_free).unwrap_or(WAITING_PLACES[0]);
+        (flight.message_dot.share, flight.message_dot.at) = (share, route.at(share));
+        taken.push(area(share));
+    }
+}
 
 /// Draws the diagram, and returns the areas that the words of messages must not cover.
-pub fn draw(out: &mut Shapes, plan: &Plan, layout: &Layout, light: &Highlights) -> Vec<Rect> {
+pub fn draw(
+    out: &mut Shapes,
+    plan: &Plan,
+    (picture, layout): (&Picture, &Layout),
+    light: &Highlights,
+) -> Vec<Rect> {
     let latest = plan.events.iter().rfind(|placed| placed.event.kind != EventKind::Start);
     // The simulator's clocks tell the truth even if the nodes' own clocks are broken.
     let is_past = |event: &EventRecord| {
@@ -28,7 +48,7 @@ pub fn draw(out: &mut Shapes, plan: &Plan, layout: &Layout, light: &Highlights) 
         latest.is_some_and(|latest| count(event, event.node) <= count(latest.event, event.node))
     };
     let mut shapes = Shapes::default();
-    let mut taken = lanes(&mut shapes, plan, layout, &is_past);
+    let mut taken = lanes(&mut shapes, plan, (picture, layout), &is_past);
     let trace = plan.player.trace();
     for placed in &plan.events {
         for (_, message) in trace.messages_sent_by(placed.number) {
@@ -60,13 +80,17 @@ pub fn draw(out: &mut Shapes, plan: &Plan, layout: &Layout, light: &Highlights) 
 fn lanes(
     out: &mut Shapes,
     plan: &Plan,
-    layout: &Layout,
+    (picture, layout): (&Picture, &Layout),
     is_past: &dyn Fn(&EventRecord) -> bool,
 ) -> Vec<Rect> {
     let (frame, mut last_end) = (plan.player.frame(), None);
     for node in &frame.nodes {
         let (Some(across), Some(spot)) = (plan.lane(node.id), layout.spot(node.id)) else { continue };
-        let (start, end) = (spot.middle(), plan.point(plan.span.1, across));
+        // An upright lane would run through the words under its card.
+        let footer = &picture.cards[node.id.index()].footer;
+        let has_words = plan.is_tall && matches!(footer, Some(Part::Note(note)) if !note.text.is_empty());
+        let start = if has_words { plan.point(plan.span.0 + 4.0, across) } else { spot.middle() };
+        let end = plan.point(plan.span.1, across);
         let own =
             || plan.events.iter().filter(|placed| placed.event.node == node.id && placed.along > plan.span.0);
         let now = own().next_back().map_or(start, |placed| plan.position(placed));

@@ -10,15 +10,15 @@ use crate::stage::route::Route;
 use crate::stage::text::Font;
 use netsplit_core::player::Player;
 use netsplit_sim::{
-    DeliveryStatus, EventKind, EventRecord, Figure, LogicalClock, LogicalClockDisplay, MessageRecord, NodeId,
-    Picture,
+    DeliveryStatus, EventKind, EventRecord, Figure, LogicalClock, LogicalClockDisplay, MessageRecord, Micros,
+    NodeId, Picture,
 };
 
 /// How many events are placed. It is more than fit, so that dropping the oldest doesn't move the visible ones.
 const EVENTS_PLACED: u64 = 160;
 /// The least distance between consecutive events, and between a send and its receipt, in px.
 const STEPS_ACROSS: (f64, f64) = (26.0, 60.0);
-const STEPS_DOWN: (f64, f64) = (14.0, 36.0);
+const STEPS_DOWN: (f64, f64) = (12.0, 28.0);
 pub const LABEL_HEIGHT: f64 = 21.0;
 
 /// An event and its place.
@@ -86,12 +86,17 @@ impl<'a> Plan<'a> {
         matches!(self.display, LogicalClockDisplay::Vector | LogicalClockDisplay::Both)
     }
 
+    /// Returns whether vectors are so long that only the latest event of each lane can show one.
+    pub fn is_crowded(&self) -> bool {
+        !self.is_tall && self.has_vectors() && self.lanes.len() as f64 * 72.0 > self.span.1 - self.span.0
+    }
+
     fn steps(&self) -> (f64, f64) {
         match (self.is_tall, self.has_vectors()) {
             (false, _) => STEPS_ACROSS,
             (true, false) => STEPS_DOWN,
             // Two vectors don't fit side by side between upright lanes.
-            (true, true) => (LABEL_HEIGHT + 1.0, STEPS_DOWN.1),
+            (true, true) => (LABEL_HEIGHT + 1.0, 50.0),
         }
     }
 
@@ -127,7 +132,7 @@ impl<'a> Plan<'a> {
     /// Returns the room that an event takes along its lane.
     pub fn length(&self, event: &EventRecord) -> f64 {
         let (number, vector) = self.label_widths(event.displayed_logical_clock());
-        if self.is_tall { LABEL_HEIGHT + 5.0 } else { number + vector + 10.0 }
+        if self.is_tall || self.is_crowded() { LABEL_HEIGHT + 5.0 } else { number + vector + 10.0 }
     }
 
     /// Returns the widths of the two halves of a label: the Lamport timestamp and the vector.
@@ -179,12 +184,21 @@ impl<'a> Plan<'a> {
             None if self.is_lost(message) => start + self.steps().1,
             None => {
                 let next = self.next_place(self.events.last()?.event, message.name.to, Some(message.sent_by));
-                next.min(self.span.1 - 8.0)
+                (next + self.fanned(message)).min(self.span.1 - 8.0)
             }
         };
         let hidden = within((self.span.0 - start) / (end - start).max(1.0), 0.0, 1.0);
         let (start, end_point) = (self.point(start, from), self.point(end, to));
         (end > self.span.0).then(|| Route::Straight(start.towards(end_point, hidden), end_point))
+    }
+
+    /// Returns how much further a held message's arrow reaches, so that the arrows of held messages fan out.
+    fn fanned(&self, message: &MessageRecord) -> f64 {
+        let is_held = |message: &MessageRecord| message.due == Micros::MAX;
+        let earlier =
+            self.events.iter().filter(|placed| is_held(message) && placed.number <= message.sent_by);
+        let sent = earlier.flat_map(|placed| self.player.trace().messages_sent_by(placed.number));
+        sent.filter(|(_, other)| is_held(other)).take(6).count() as f64 * self.steps().1
     }
 
     /// Returns whether a message has been lost by now.

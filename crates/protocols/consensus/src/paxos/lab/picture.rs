@@ -23,18 +23,8 @@ pub fn picture(world: &World) -> Picture {
         (picture.add_group(Group::new(t!("Acceptors"))), config.acceptors().collect()),
         (picture.add_group(Group::new(t!("Learners"))), config.learners().collect()),
     ];
-    let acceptors = roles[1].0;
-    let arrange = |spacing: Spacing, axis: Axis| {
-        roles.iter().map(move |(group, nodes)| {
-            // The acceptors are the most numerous, so they never spread out.
-            let spacing = if *group == acceptors { Spacing::Tight } else { spacing };
-            Block::Line(axis, spacing, nodes.iter().copied().map(Block::from).collect()).in_group(*group)
-        })
-    };
-    picture.arrangements = vec![
-        Block::row(arrange(Spacing::Open, Axis::Column)),
-        Block::column(arrange(Spacing::Tight, Axis::Row)),
-    ];
+    let arrange = |axis| roles.iter().map(move |(group, nodes)| line(axis, nodes).in_group(*group));
+    picture.arrangements = vec![Block::row(arrange(Axis::Column)), Block::column(arrange(Axis::Row))];
     picture.has_curved_links = true;
     for acceptor in config.acceptors() {
         for other in config.proposers().chain(config.learners()) {
@@ -43,6 +33,14 @@ pub fn picture(world: &World) -> Picture {
     }
     picture.voters = Some(config.acceptors().collect());
     picture
+}
+
+/// Lines up the nodes of one role.
+fn line(axis: Axis, nodes: &[NodeId]) -> Block {
+    let spacing = if axis == Axis::Column && nodes.len() < 3 { Spacing::Open } else { Spacing::Tight };
+    // Only a line of bare cards can wrap. A short line mustn't, or its links would cross the cards.
+    let block = |node: &NodeId| if nodes.len() > 3 { Block::from(*node) } else { Block::row([*node]) };
+    Block::Line(axis, spacing, nodes.iter().map(block).collect())
 }
 
 fn cell(world: &World, value: &str) -> Cell {

@@ -84,9 +84,9 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "majority",
         title: "What a 51% attack can't do",
-        about: "With 60% of the hash rate, the Byzantine miner m1 can outpace all the others, but it can't \
-            forge their signatures. The others reject every block in which m1 steals a coin, however much \
-            work went into it.",
+        about: "m1 is Byzantine and has 60% of the hash rate. It can outpace all the others, but it \
+            can't forge their signatures. The others reject every block in which m1 steals a coin, however \
+            much work went into it.",
         settings: &[("share", 6_000)],
         seed: 8,
         script: || vec![(0, byzantine(M1, &THIEF, BYZANTINE_FAULTS))],
@@ -97,7 +97,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "selfish",
         title: "Selfish mining",
-        about: "The Byzantine miner m1 has 40% of the hash rate. It keeps its blocks secret until the honest \
+        about: "m1 is Byzantine and has 40% of the hash rate. It keeps its blocks secret until the honest \
             miners have almost caught up. Then it publishes them, and the others' work is wasted. Under \
             Revenue, you can see why: m1 earns more than 40% of all rewards.",
         settings: &[("share", 4_000)],
@@ -137,7 +137,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "no-work-bug",
         title: "Without proof of work",
-        about: "Here, nodes don't verify the proof of work. The Byzantine miner m1 makes up blocks without \
+        about: "Here, nodes don't verify the proof of work. m1 is Byzantine: it makes up blocks without \
             searching for a nonce, and the others build on them.",
         settings: &[("work", 0)],
         seed: 1,
@@ -149,8 +149,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "theft-bug",
         title: "Without payment checks",
-        about: "Here, nodes don't verify payments, so they accept a block in which the Byzantine miner m1 \
-            steals a coin.",
+        about: "Here, nodes don't verify payments, so they accept a block in which m1 steals a coin. m1 is \
+            Byzantine.",
         settings: &[("check", 0), ("share", 6_000)],
         seed: 8,
         script: || vec![(0, byzantine(M1, &THIEF, BYZANTINE_FAULTS))],

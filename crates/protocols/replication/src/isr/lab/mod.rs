@@ -55,7 +55,7 @@ pub static ABOUT: About = About {
              transactions are left out."
         ),
     ],
-    opening: Opening::scene("remedy", "in-sync set shrinks"),
+    opening: Opening::scene("follower-cut-off", "in-sync set shrinks"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

@@ -69,20 +69,26 @@ fn arrange(picture: &mut Picture, world: &World) {
     let axis = picture.add_figure(Figure::LogAxis { name: t!("offset").to_owned(), first: 0 });
     // A column of bare cards could be wrapped, and then the offsets would no longer line up.
     let brokers = Block::column(world.config.broker_ids().map(|broker| Block::row([broker])));
-    let brokers = if is_crowded(world.config) { brokers.tight() } else { brokers };
-    let logs = Block::column([brokers.in_group(in_sync), Block::Figure(axis)]).tight();
+    let with_axis = |brokers: Block| Block::column([brokers.in_group(in_sync), Block::Figure(axis)]).tight();
+    let dense = with_axis(brokers.clone().tight());
+    let logs = if is_crowded(world.config) { dense.clone() } else { with_axis(brokers) };
     let all = |kinds: &[Kind]| -> Vec<NodeId> {
         kinds
             .iter()
             .flat_map(|kind| world.ids().filter(move |node| world.node(*node).kind == *kind))
             .collect()
     };
-    let (left, right) = (all(&[Kind::Producer]), all(&[Kind::Consumer, Kind::Controller]));
+    // The sides stay level with the upper brokers, so that a straight line can cut off the last one.
+    let spacer =
+        Block::Figure(picture.add_figure(Figure::Note(Note { has_two_lines: true, ..Note::default() })));
+    let side = |kinds| Block::column([Block::column(all(kinds)).tight(), spacer.clone()]);
+    let (left, right) = (side(&[Kind::Producer]), side(&[Kind::Controller, Kind::Consumer]));
     let others = all(&[Kind::Producer, Kind::Controller, Kind::Consumer]);
     picture.arrangements = vec![
-        Block::row([Block::column(left), logs.clone(), Block::column(right)]),
+        Block::row([left, logs.clone(), right]),
         Block::column([Block::row(others.clone()).tight(), logs.clone()]).tight(),
-        Block::row([Block::column(others).tight(), logs]).tight(),
+        Block::row([Block::column(others.clone()).tight(), logs]).tight(),
+        Block::row([Block::column(others).tight(), dense]).tight(),
     ];
 }
 
@@ -102,8 +108,7 @@ fn broker_card(world: &World, node: NodeId) -> Card {
     let cells = disk.log.from(first).zip(first..).map(cell).collect();
     // Every broker has a high watermark of its own, but the one that counts is the latest leader's.
     let last_leader = world.node(world.config.controller()).disk.cluster.last_leader;
-    let is_named = last_leader == Some(node) && !is_crowded(world.config);
-    let label = if is_named { t!("high watermark").to_owned() } else { String::new() };
+    let label = if last_leader == Some(node) { t!("high watermark").to_owned() } else { String::new() };
     Card {
         icon: if card.icon == Icon::Crown { Icon::Crown } else { Icon::Database },
         status: status(world, node),

@@ -41,6 +41,18 @@ pub static SCENES: &[Scene] = &[
         opens: 190 * MS,
     },
     Scene {
+        id: "follower-cut-off",
+        title: "A follower is cut off",
+        about: "b3 is cut off, so the high watermark stops and e isn't acknowledged. Once the controller has \
+            removed b3 from the ISR, the other two replicas carry on. Later, b3 catches up and rejoins.",
+        settings: &[QUIET[0], QUIET[1], EVEN[0], EVEN[1], SHORT_SESSION, TWO_IN_SYNC],
+        seed: 1,
+        script: follower_cut_off,
+        until: 1_300 * MS,
+        point: Aim::Reach("in-sync set shrinks"),
+        opens: 440 * MS,
+    },
+    Scene {
         id: "remedy",
         title: "Three replicas, two in sync",
         about: "This is the usual setup: three replicas, acks=all and min.insync.replicas=2. b3 crashes and \
@@ -173,6 +185,19 @@ fn three_records() -> Vec<(Micros, Input)> {
     vec![(200 * MS, produce(P1, "x")), (400 * MS, produce(P1, "y")), (600 * MS, produce(P1, "z"))]
 }
 
+fn follower_cut_off() -> Vec<(Micros, Input)> {
+    let record = |(ms, value): (u64, &str)| (ms * MS, produce(P1, value));
+    let (consumer, controller) = (NodeId(4), NodeId(5));
+    [
+        &[(60, "a"), (150, "b"), (240, "c"), (330, "d")].map(record)[..],
+        &[(450 * MS, cut(&[&[B3], &[B1, B2, P1, consumer, controller]]))],
+        &[(455, "e"), (640, "f"), (740, "g")].map(record),
+        // The lab opens on this scene, so the producer carries on afterwards.
+        &[(900 * MS, heal()), (1_300 * MS, set("rate", 200))],
+    ]
+    .concat()
+}
+
 fn one_crash_at_a_time() -> Vec<(Micros, Input)> {
     vec![
         (100 * MS, produce(P1, "u")),
@@ -182,7 +207,6 @@ fn one_crash_at_a_time() -> Vec<(Micros, Input)> {
         (650 * MS, kill(B1)),
         (700 * MS, produce(P1, "w")),
         (900 * MS, restart(B1)),
-        // The lab opens on this scene, so the producer carries on afterwards.
         (1_350 * MS, set("rate", 200)),
     ]
 }

@@ -26,8 +26,8 @@ pub fn title(node: NodeId, config: &Config) -> Option<String> {
     }
 }
 
-/// Up to three servers don't look like a ring. They are also what beginners see first, so their picture leaves
-/// out the jargon along with the band.
+/// Up to three servers don't look like a ring. They are also what beginners see first, so their picture
+/// leaves out the jargon along with the band.
 fn has_band(config: &Config) -> bool {
     config.nodes > 3
 }
@@ -117,21 +117,21 @@ fn server_card(world: &World, node: NodeId, keys: &[&str]) -> Card {
         Some(Quorum::Replica(replica)) => replica.open.iter().any(|open| !open.told),
         _ => false,
     };
-    let (tone, status) = match held.iter().flatten().find_map(|held| held.remark.clone()) {
-        Some((tone, status)) => (Some(tone), status),
-        None if is_coordinating && has_band(world.config) => {
-            (Some(Tone::Follow), t!("coordinator").to_owned())
-        }
-        None => (held.iter().any(Option::is_some).then_some(Tone::Follow), String::new()),
-    };
-    Card {
-        icon: Icon::Database,
-        status,
-        tone,
-        width: if has_band(world.config) { 124 } else { 164 },
-        parts: held.iter().map(part).collect(),
-        ..world.card(node)
+    let (has_band, is_replica) = (has_band(world.config), held.iter().any(Option::is_some));
+    let remark = held.iter().flatten().find_map(|held| held.remark.clone());
+    let tone = remark.as_ref().map(|(tone, _)| *tone).or(is_replica.then_some(Tone::Follow));
+    let role = (is_coordinating && has_band).then(|| Note::new(t!("coordinator")));
+    let note = remark.map(|(tone, word)| Note::toned(word, tone)).or(role);
+    let (mut parts, mut status): (Vec<Part>, _) = (held.iter().map(part).collect(), String::new());
+    // The header of a narrow card rarely has room for a status, so use the second key's line if it's free.
+    if has_band && keys.len() == 1 {
+        let otherwise = if is_replica { t!("replica") } else { t!("not a replica") };
+        parts.push(Part::Note(note.unwrap_or_else(|| Note::new(otherwise))));
+    } else if let Some(note) = note {
+        status = note.text;
     }
+    let width = if has_band { 124 } else { 164 };
+    Card { icon: Icon::Database, status, tone, width, parts, ..world.card(node) }
 }
 
 fn client_card(world: &World, node: NodeId) -> Card {

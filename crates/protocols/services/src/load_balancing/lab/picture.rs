@@ -38,7 +38,7 @@ pub fn picture(world: &World) -> Picture {
     let servers = Block::column(servers).tight();
     picture.arrangements = vec![
         Block::row([crowds(&clients), BALANCER.into(), servers.clone()]),
-        // Queues are too wide to stand side by side on a phone, so the clients move into the balancer's column.
+        // Queues are too wide to stand side by side on a phone, so the clients join the balancer's column.
         Block::row([Block::column([crowds(above), BALANCER.into(), crowds(below)]), servers]),
     ];
     picture.has_curved_links = true;

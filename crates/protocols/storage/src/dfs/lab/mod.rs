@@ -55,7 +55,7 @@ pub static ABOUT: About = About {
              they stay there when the other racks return. GFS and HDFS would spread them out again."
         ),
     ],
-    opening: Opening::scene("rack-burns", "copied anew"),
+    opening: Opening::scene("three-chunks", "copied anew"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

@@ -6,8 +6,8 @@ use crate::dfs::{Files, MASTER};
 use netsplit_sim::{Bubble, Card, NodeId, Note, Operation, Outcome, Part};
 use netsplit_text::{t, tn};
 
-/// The most lines that a speech bubble lists.
-const LINES_LISTED: usize = 3;
+/// The most lines that a speech bubble lists, and the most characters in each.
+const LINES_LISTED: (usize, usize) = (3, 5);
 
 pub fn person(world: &World, client: NodeId) -> Card {
     let cached = match world.node(client).state {
@@ -33,10 +33,13 @@ fn bubble(world: &World, operation: &Operation) -> Bubble {
         }
         (Some(Outcome::Ok(_)), Some(line)) => Bubble::new(t!("Saved: “{line}”", line)),
         (Some(Outcome::Ok(lines)), None) => {
-            let lines = lines.as_deref().unwrap_or_default();
-            let count = lines.split_terminator(", ").count();
-            let text = if (1..=LINES_LISTED).contains(&count) {
-                t!("Read: {lines}", lines)
+            let lines: Vec<&str> = lines.as_deref().unwrap_or_default().split_terminator(", ").collect();
+            let count = lines.len();
+            let fits = count <= LINES_LISTED.0 && lines.iter().all(|line| line.len() <= LINES_LISTED.1);
+            let text = if count > 0 && fits {
+                // The bubble must not wrap in the middle of a line.
+                let lines: Vec<String> = lines.iter().map(|line| line.replace(' ', "\u{a0}")).collect();
+                t!("Read: {lines}", lines = lines.join(", "))
             } else {
                 tn!(count as u64, "Read {n} line", "Read {n} lines")
             };

@@ -17,8 +17,12 @@ pub type World<'a> = PictureContext<'a, Files>;
 
 const ANN: NodeId = FIRST_CLIENT;
 const BEN: NodeId = NodeId(FIRST_CLIENT.0 + 1);
-/// How many tags fit into a server's card on a phone.
+/// How many short tags fit into a server's card on a phone.
 const TAGS: usize = 4;
+/// How many chunks fit into a card.
+const CHUNKS_FITTING: usize = 3;
+/// With chunks of at most this many lines, a run is about chunks, and the cards leave out the lines.
+const TINY_CHUNK: u64 = 2;
 /// How many of its lines the NFS server shows.
 const NFS_LINES: usize = 12;
 
@@ -73,6 +77,15 @@ fn stored_cell(world: &World, chunk: u32) -> Cell {
     if chunks(world).len() > 1 { Cell { text: (chunk + 1).to_string(), ..cell } } else { cell }
 }
 
+/// Numbers the chunks. If they can't all be shown, the newest come first.
+fn in_display_order(chunks: &[Chunk]) -> Vec<(usize, &Chunk)> {
+    let mut order: Vec<_> = chunks.iter().enumerate().collect();
+    if chunks.len() > CHUNKS_FITTING {
+        order.reverse();
+    }
+    order
+}
+
 fn master_card(world: &World) -> Card {
     let master = match world.node(MASTER).state {
         Some(Files::Master(master)) => Some(master),
@@ -86,7 +99,7 @@ fn master_card(world: &World) -> Card {
     let cell = |(number, chunk): (usize, &Chunk)| {
         let count = replicas(chunk);
         let text = if chunks.len() > 1 {
-            t!("{count} of {all}", count, all)
+            format!("{count}/{all}")
         } else {
             tn!(all, "{count} of {n} replica", "{count} of {n} replicas", count)
         };
@@ -94,12 +107,14 @@ fn master_card(world: &World) -> Card {
         Cell { note: Some(Note { tone, ..Note::new(text) }), ..stored_cell(world, number as u32) }
     };
     // Not all chunks might fit, so those that need repair come first, and then the newest.
-    let mut order: Vec<_> = chunks.iter().enumerate().rev().collect();
-    order.sort_by_key(|(_, chunk)| replicas(chunk) >= all);
+    let mut order = in_display_order(chunks);
+    if chunks.len() > CHUNKS_FITTING {
+        order.sort_by_key(|(_, chunk)| replicas(chunk) >= all);
+    }
     let note = master.map(|master| master_note(world, master)).unwrap_or_default();
     Card {
         icon: Icon::Document,
-        status: t!("metadata").to_owned(),
+        status: if chunks.len() > 1 { t!("replicas per chunk") } else { t!("metadata") }.to_owned(),
         width: 214,
         parts: vec![
             Part::Cells { cells: order.into_iter().map(cell).collect(), lines: 1 },
@@ -160,28 +175,33 @@ fn server_card(world: &World, server: NodeId) -> Card {
             return chunk.members.contains(&server).then_some(Cell { state: CellState::Pending, ..cell });
         };
         let is_stale = replica.version < chunk.confirmed;
-        let has_version = world.config.versions && chunk.version > 1 && (is_stale || chunks.len() == 1);
-        let version = Note { tone: is_stale.then_some(Tone::Bad), ..Note::new(format!("v{}", replica.version)) };
+        let is_up = world.nodes[server.index()].health != Health::Crashed;
+        let has_version =
+            world.config.versions && chunk.version > 1 && (is_stale && is_up || chunks.len() == 1);
+        let version =
+            Note { tone: is_stale.then_some(Tone::Bad), ..Note::new(format!("v{}", replica.version)) };
         Some(Cell { note: has_version.then_some(version), ..cell })
     };
     let last = chunks.len().checked_sub(1).and_then(|last| replicas.get(&(last as u32)));
     let tags = last.map(contents).unwrap_or_default();
+    let cells =
+        Part::Cells { cells: in_display_order(chunks).into_iter().filter_map(cell).collect(), lines: 1 };
+    let lines = (world.config.size > TINY_CHUNK).then_some(Part::Tags { tags, lines: 2 });
     let card = world.card(server);
     Card {
         icon: Icon::Database,
         status: if card.tone == Some(Tone::Lead) { card.status.clone() } else { String::new() },
         width: 121,
-        parts: vec![
-            Part::Cells { cells: chunks.iter().enumerate().rev().filter_map(cell).collect(), lines: 1 },
-            Part::Tags { tags, lines: 2 },
-        ],
+        parts: [cells].into_iter().chain(lines).collect(),
         ..card
     }
 }
 
 /// Returns the last lines in a replica. A duplicate is red.
 fn contents(Replica { records, .. }: &Replica) -> Vec<Note> {
-    let skipped = if records.len() > TAGS { records.len() + 1 - TAGS } else { 0 };
+    let has_long_names = records.iter().flatten().any(|line| line.serial > 9);
+    let shown = if has_long_names { TAGS / 2 } else { TAGS - usize::from(records.len() > TAGS) };
+    let skipped = records.len().saturating_sub(shown);
     let mut tags: Vec<Note> = (skipped > 0).then(|| Note::new(format!("+{skipped}"))).into_iter().collect();
     tags.extend(records.iter().enumerate().skip(skipped).map(|(offset, record)| match record {
         None => Note::toned(t!("pad"), Tone::Candidate),

@@ -63,6 +63,23 @@ pub static SCENES: &[Scene] = &[
         opens: 380 * MS,
     },
     Scene {
+        id: "three-chunks",
+        title: "Three chunks, and a rack fails",
+        about: "Ann's file has three chunks, each with three replicas on two racks. Then Rack 2 loses power. \
+            The master notices the missing heartbeats, and has the surviving replicas copied.",
+        settings: &[EVEN[0], EVEN[1], EVEN[2], ("size", 2)],
+        seed: 1,
+        script: || {
+            let lines = (0..5).map(|nth| ((60 + 260 * nth) * MS, append(ANN)));
+            let outage = [(1_500 * MS, kill(V1)), (1_500 * MS, kill(V2)), (3_100 * MS, read(BEN))];
+            // The lab opens on this scene, so the clients carry on afterwards.
+            lines.chain(outage).chain([(3_300 * MS, set("rate", 100))]).collect()
+        },
+        until: 3_300 * MS,
+        point: Aim::Reach("copied anew"),
+        opens: 1_400 * MS,
+    },
+    Scene {
         id: "rack-burns",
         title: "A rack loses power",
         about: "Rack 2 loses power, so two of the three replicas are unavailable. The third is on another \
@@ -71,7 +88,6 @@ pub static SCENES: &[Scene] = &[
         seed: 1,
         script: || {
             let outage = vec![(400 * MS, kill(V1)), (400 * MS, kill(V2))];
-            // This is the lab's opening scene, so turn on random requests once it ends.
             let afterwards = vec![(2_000 * MS, read(BEN)), (2_200 * MS, set("rate", 100))];
             [one_line(), outage, afterwards].concat()
         },

@@ -1,10 +1,11 @@
-//! The card of a reduce task: one row per word, with the counts that have arrived and then their sum.
+//! The card of a reduce task: one row per word, with its counts and then their sum. A count that is still on
+//! a mapper's disk is dashed.
 
 use super::picture::{World, job, worker, workers};
 use crate::mapreduce::word_count::group;
 use crate::mapreduce::worker::merged;
 use crate::mapreduce::{Activity, Counts, Task, Timer};
-use netsplit_sim::{Card, Cell, NodeId, Note, Part, Row, Tone};
+use netsplit_sim::{Card, Cell, CellState, NodeId, Note, Part, Row, Tone};
 use netsplit_text::{t, tn};
 use std::cmp::Reverse;
 
@@ -12,8 +13,10 @@ use std::cmp::Reverse;
 struct Reducer {
     node: NodeId,
     pairs: Counts,
-    /// How many intermediate files it has fetched, and how many it needs.
-    files: (usize, usize),
+    /// The splits whose intermediate files it has fetched.
+    fetched: Vec<u32>,
+    /// How many files it needs.
+    files: usize,
 }
 
 pub fn reduce_card(world: &World, part: u32) -> Card {
@@ -23,11 +26,14 @@ pub fn reduce_card(world: &World, part: u32) -> Card {
     // A worker forgets its pairs as soon as it has sent the result, but the card goes on showing them.
     let shuffled = job(world).and_then(|job| world.monitors.shuffled(job.id, part));
     let shuffled = shuffled.filter(|(node, _)| task.is_completed() || task.running_since(*node).is_some());
-    let pairs = match &reducer {
-        Some(reducer) if !task.is_completed() => Some(&reducer.pairs),
-        _ => shuffled.map(|(_, pairs)| pairs),
+    let mut rows = match (&reducer, shuffled) {
+        (Some(reducer), _) if !task.is_completed() => {
+            rows(&reducer.pairs, &unfetched(world, part, &reducer.fetched), None, part)
+        }
+        (_, Some((_, pairs))) => rows(pairs, &Counts::default(), output, part),
+        _ => rows(&Counts::default(), &unfetched(world, part, &[]), None, part),
     };
-    let mut rows = pairs.map(|pairs| rows(pairs, output, part)).unwrap_or_default();
+    let is_empty = rows.is_empty();
     let room = if world.config.parts <= 2 { 3 } else { 2 };
     let more = rows.len().saturating_sub(room) as u64;
     rows.resize(room, Row::default());
@@ -35,11 +41,12 @@ pub fn reduce_card(world: &World, part: u32) -> Card {
     let note = match (&reducer, task.backup) {
         (_, Some(backup)) => Note::toned(t!("backup: {worker}", worker = world.title(backup)), Tone::Lead),
         _ if has_crashed => Note::toned(t!("its worker crashed"), Tone::Bad),
-        (Some(Reducer { files: (got, all), .. }), _) if got < all && output.is_none() => {
-            Note::new(t!("fetched {got} of {all}", got, all))
+        (Some(Reducer { fetched, files, .. }), _) if fetched.len() < *files && output.is_none() => {
+            Note::new(t!("fetched {got} of {all}", got = fetched.len(), all = files))
         }
+        (None, _) if shuffled.is_none() && !is_empty => Note::new(t!("not fetched yet")),
         _ if more > 0 => Note::new(tn!(more, "and {n} more word", "and {n} more words")),
-        _ if task.worker.is_none() && job(world).is_some() => Note::new(t!("starts after Map")),
+        _ if is_empty => Note::new(t!("no pairs")),
         _ => Note::default(),
     };
     let node = task.worker.or(reducer.as_ref().map(|reducer| reducer.node));
@@ -60,25 +67,39 @@ fn reducer(world: &World, part: u32, task: &Task) -> Option<Reducer> {
     let is_current = |id: u32| job(world).is_none_or(|job| job.id == id);
     let reducer = |node| match &worker(world, node)?.activity {
         Activity::Reduce { job, task, files, got } if *task == part && is_current(*job) => {
-            Some(Reducer { node, pairs: merged(got), files: (got.len(), files.len()) })
+            let fetched = got.iter().map(|(split, _)| *split).collect();
+            Some(Reducer { node, pairs: merged(got), fetched, files: files.len() })
         }
         _ => None,
     };
     task.worker.into_iter().chain(workers(world)).find_map(reducer)
 }
 
+/// Returns the pairs of a partition that are on the mappers' disks, apart from those of the `fetched` splits.
+fn unfetched(world: &World, part: u32, fetched: &[u32]) -> Counts {
+    let Some(job) = job(world) else { return Counts::default() };
+    let file = |split| workers(world).find_map(|node| worker(world, node)?.files.get(&(job.id, split, part)));
+    let splits = (0..job.splits.len() as u32).filter(|split| !fetched.contains(split));
+    Counts(splits.filter_map(file).flat_map(|file| file.0.clone()).collect())
+}
+
 /// Returns one row per word, most frequent first. A total that isn't the sum of its cells is red.
-fn rows(pairs: &Counts, output: Option<&Counts>, part: u32) -> Vec<Row> {
-    let mut groups: Vec<_> = group(pairs).into_iter().collect();
+fn rows(fetched: &Counts, unfetched: &Counts, output: Option<&Counts>, part: u32) -> Vec<Row> {
+    let mut groups: Vec<_> = group(&Counts([&fetched.0[..], &unfetched.0].concat())).into_iter().collect();
     groups.sort_by_key(|(_, counts)| Reverse(counts.iter().sum::<u32>()));
-    let row = |(word, counts): (String, Vec<u32>)| {
-        let total = output.and_then(|output| output.0.iter().find(|(other, _)| *other == word));
+    let row = |(word, counts): &(String, Vec<u32>)| {
+        let arrived = fetched.0.iter().filter(|(other, _)| other == word).count();
+        let cell = |(nth, count): (usize, &u32)| Cell {
+            state: if nth < arrived { CellState::Solid } else { CellState::Pending },
+            ..Cell::new(count.to_string(), u64::from(part) + 1)
+        };
+        let total = output.and_then(|output| output.0.iter().find(|(other, _)| other == word));
         let total = total.map(|(_, total)| *total);
         Row {
-            cells: counts.iter().map(|count| Cell::new(count.to_string(), u64::from(part) + 1)).collect(),
+            cells: counts.iter().enumerate().map(cell).collect(),
             tone: total.filter(|total| *total != counts.iter().sum::<u32>()).map(|_| Tone::Bad),
             ..Row::new(word, total.map(|total| total.to_string()).unwrap_or_default())
         }
     };
-    groups.into_iter().map(row).collect()
+    groups.iter().map(row).collect()
 }

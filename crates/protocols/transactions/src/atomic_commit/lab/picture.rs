@@ -36,12 +36,12 @@ pub fn picture(world: &World) -> Picture {
     }
     let row = |nodes: &[NodeId]| Block::row(nodes.iter().copied());
     let (above, below) = banks.split_at(banks.len() / 2);
-    picture.arrangements = vec![
-        Block::column([row(&coordinators), row(&banks)]),
-        // With the coordinators in the middle, no bank is in the way of another bank's messages.
-        Block::column([row(above), row(&coordinators), row(below)]),
-        Block::row([Block::column(coordinators.iter().copied()), Block::column(banks.iter().copied())]),
-    ];
+    let tall = if coordinators.len() > 2 {
+        Block::row([&coordinators, &banks].map(|nodes| Block::column(nodes.iter().copied())))
+    } else {
+        Block::column([row(above), row(&coordinators), row(below)])
+    };
+    picture.arrangements = vec![Block::column([row(&coordinators), row(&banks)]), tall];
     picture.voters = world.config.replicated.then(|| coordinators.into());
     picture
 }
