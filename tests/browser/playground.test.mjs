@@ -12,7 +12,7 @@ const edit = async (page, from, to) => setText(page, (await text(page)).replace(
 const mistake = (page) => page.locator(".code-mistake");
 const tryIt = (page) => page.getByRole("region", { name: "Playground" }).getByRole("button", { name: "Try to break it" }).click();
 const found = (page) => page.locator('[data-search="found"]').waitFor({ timeout: 60_000 });
-const badge = (page, words) => page.locator("[data-badge]", { hasText: words }).waitFor();
+const badge = (page, words) => page.locator(".stage-view").getByText(words, { exact: true }).waitFor();
 const solution = (id) => readFileSync(new URL(`../native/playground/solutions/${id}.js`, import.meta.url), "utf8");
 const PING = "#/playground?example=ping";
 

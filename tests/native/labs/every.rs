@@ -8,13 +8,12 @@ use super::support::{chosen_labs, play, world};
 use crate::golden_files;
 use crate::wordless::speak_without_words;
 use netsplit_kit::experiment::Plan;
-use netsplit_kit::lab::{Aim, Participants, Scene};
+use netsplit_kit::lab::{Aim, Participants};
 use netsplit_core::labs::Lab;
 use netsplit_core::controls::{AdvanceOutcome, Msg, Notice, Playback};
 use netsplit_core::player::{Player, SCENE_SECONDS, Setup, Side, SpeedMode, StopReason};
 use netsplit_core::scenario::route;
-use netsplit_sim::{Input, MS, Micros, NodeFrame, NodeId, PropertyStatus, RunOutcome, StagePosition, When};
-use std::collections::BTreeSet;
+use netsplit_sim::{Input, MS, Micros, NodeId, PropertyStatus, RunOutcome, When};
 
 #[test]
 fn every_scene_matches_its_golden_transcript() {

@@ -21,11 +21,25 @@ pub fn borders(sides: &[Vec<Rect>], size: (f64, f64)) -> Vec<Vec<Point>> {
                     .all(|(_, third)| distance(third, *at) >= distance(one, *at).min(distance(other, *at)))
             };
             for line in contour(size, |at| distance(one, at) - distance(other, at)) {
-                lines.extend(runs(&line, nearest).iter().map(|run| straightened(run, &cards)));
+                lines.extend(runs(&line, nearest).iter().map(|run| pulled_taut(run, &cards)));
             }
         }
     }
     lines
+}
+
+/// Shortens a line like a string that is pulled at both ends. Each pass cuts the corners that the previous one,
+/// going the other way, has left.
+fn pulled_taut(line: &[Point], cards: &[Rect]) -> Vec<Point> {
+    let pass = |line: Vec<Point>, _| {
+        let steps = |piece: &[Point]| {
+            let (from, to, count) = (piece[1], piece[0], (piece[0].distance(piece[1]) / GRID) as u32 + 1);
+            (0..count).map(move |nth| from.towards(to, f64::from(nth) / f64::from(count)))
+        };
+        let reversed: Vec<Point> = line.windows(2).rev().flat_map(steps).chain([line[0]]).collect();
+        straightened(&reversed, cards)
+    };
+    (0..3).fold(line.to_vec(), pass)
 }
 
 /// Replaces stretches of a line with straight ones, wherever that leaves every card on its side and keeps about
@@ -33,7 +47,7 @@ pub fn borders(sides: &[Vec<Rect>], size: (f64, f64)) -> Vec<Vec<Point>> {
 fn straightened(line: &[Point], cards: &[Rect]) -> Vec<Point> {
     let can_skip = |stretch: &[Point]| {
         let (from, to) = (stretch[0], stretch[stretch.len() - 1]);
-        let least = stretch.iter().map(|at| 0.7 * distance(cards, *at)).fold(CLEARANCE, f64::min);
+        let least = stretch.iter().map(|at| 0.85 * distance(cards, *at)).fold(CLEARANCE, f64::min);
         let steps = (from.distance(to) / GRID) as u32 + 1;
         (0..=steps).all(|nth| distance(cards, from.towards(to, f64::from(nth) / f64::from(steps))) >= least)
             && !cards.iter().any(|card| inside_polygon(card.middle(), stretch))

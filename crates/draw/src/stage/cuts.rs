@@ -166,14 +166,23 @@ fn majority(
     };
     // Messages travel through the middle of the stage, so prefer the far edge of the side.
     let near = bounds.exit(bounds.middle(), (bounds.middle() - layout.bounds().middle()).unit());
-    for lines in [vec![text.clone()], text.splitn(2, ": ").map(str::to_owned).collect()] {
+    let (one, two) = (vec![text.clone()], text.splitn(2, ": ").map(str::to_owned).collect());
+    for (lines, avoided) in
+        [(&one, layout.ellipse), (&two, layout.ellipse), (&one, Rect::default()), (&two, Rect::default())]
+    {
         let width = lines.iter().map(|line| Font::Bold.width(line)).fold(0.0, f64::max);
         let size = (width, Font::Bold.height() * lines.len() as f64);
-        if let Some(place) = nearest_place(size, near, &layout.bounds().inflated(-4.0), is_allowed) {
-            out.lines(&lines, place.middle(), Font::Bold, ("toned halo", tone));
+        let is_allowed = |place: &Rect| !is_inside_ellipse(place.middle(), &avoided) && is_allowed(place);
+        if let Some(place) = nearest_place(size, near, &layout.bounds().inflated(-8.0), is_allowed) {
+            out.lines(lines, place.middle(), Font::Bold, ("toned halo", tone));
             return taken.push(place);
         }
     }
+}
+
+fn is_inside_ellipse(point: Point, bounds: &Rect) -> bool {
+    let way = point - bounds.middle();
+    Point::new(way.x / bounds.width.max(1.0), way.y / bounds.height.max(1.0)).length() < 0.5
 }
 
 /// Returns the visible text of a cut's button.

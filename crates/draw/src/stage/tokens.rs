@@ -61,7 +61,7 @@ impl Placer<'_> {
         let mut tokens = vec![Token::default(); wanted.len()];
         let (mut labelled, mut cells): (Vec<&Flight>, usize) = (Vec::new(), 0);
         // With few messages in flight, even those with the same label can all show it.
-        let is_quiet = wanted.iter().filter(|wanted| !wanted.flight.face.routine).count() <= 3;
+        let is_quiet = wanted.iter().filter(|wanted| !wanted.flight.face.routine).count() <= 2;
         for nth in sorted_indices(wanted.iter().map(rank)) {
             let (Wanted { flight, content, is_chosen, .. }, token) = (&wanted[nth], &mut tokens[nth]);
             let is_repeat = |other: &&Flight| {
@@ -133,6 +133,11 @@ impl Placer<'_> {
         let Some(pill) = self.take_on_route(flight, Font::SmallBold.width(text) + 16.0, PILL_HEIGHT) else {
             return self.beside(token, text, ("toned halo", ""));
         };
+        // The dot stays visible only where it hides no words.
+        if self.texts.iter().rev().skip(1).any(|text| text.overlaps(&token.bounds)) {
+            token.shapes.0.clear();
+        }
+        self.texts.push(token.bounds);
         let (ground, ink) = if flight.face.form == MessageRole::Request {
             ("solid", "reversed")
         } else {

@@ -166,7 +166,7 @@ mod tests {
         assert!(!flying.is_empty() && air.dots.len() >= flying.len());
         assert!(air.wanted.is_some() && air.streaks.is_empty(), "nothing is quick while time stands");
         let stage = crate::stage::geometry::Rect::new(0.0, 0.0, 843.0, 470.0);
-        assert!(air.dots.iter().all(|(_, at)| stage.meets_disc(*at, 1.0)));
+        assert!(air.dots.iter().all(|(_, at)| stage.distance_to(*at) < 1.0));
     }
 
     #[test]
