@@ -49,7 +49,7 @@ pub fn playback_controls_view(playback: &Playback, dispatch: &Callback<Msg>) -> 
 }
 
 /// The time span that the scrubber covers at first in a run without a scenario, in µs.
-const SPAN_MIN: u64 = 250_000;
+const SPAN_MIN: u64 = 2_000_000;
 
 /// Returns the time span that the scrubber covers, in µs. It starts at the length of the scenario, and
 /// doubles whenever the recording fills it.

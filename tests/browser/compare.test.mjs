@@ -52,7 +52,7 @@ const killIn = async (page, name, node) => {
   await bar.getByRole("button", { name: "Kill", exact: true }).click();
 };
 
-pageTest("the pre-vote comparison opens with one click and shows a lower term with pre-vote", { route: "#/raft", quick: true }, async ({ page }) => {
+pageTest("the pre-vote comparison opens with one click and shows a lower term with pre-vote", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
   await (await breakIt(page)).getByRole("link", { name: "The difference pre-vote makes" }).click();
   await page.getByRole("region", { name: "Left: Raft" }).waitFor();
   await page.getByRole("region", { name: "Right: Raft" }).waitFor();

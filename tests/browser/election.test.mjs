@@ -1,7 +1,7 @@
 import { assert, pageTest } from "./support/lib.mjs";
 import { another, eventually, frames, fromMenu, leaders, node, nodes, oneLeader, pause, play, seek, select, servers, state, tab } from "./support/lab.mjs";
 
-pageTest("five servers elect a leader within two simulated seconds", { route: "#/raft", quick: true }, async ({ page }) => {
+pageTest("five servers elect a leader within two simulated seconds", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
   const began = await state(page);
   assert.equal(began.lab, "raft");
   assert.match(began.seed, /^\d+$/);

@@ -1,7 +1,7 @@
 import { assert, pageTest } from "./support/lib.mjs";
 import { another, button, cuts, eventually, leaders, node, noDialog, oneLeader, seek, seekUntil, select, servers, state, status, tab, tool } from "./support/lab.mjs";
 
-pageTest("after the leader is killed another is elected, and the old leader restarts as a follower", { route: "#/raft", quick: true }, async ({ page }) => {
+pageTest("after the leader is killed another is elected, and the old leader restarts as a follower", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
   const leader = await oneLeader(page);
   const bar = await select(page, leader.name);
   assert.equal(await node(page, leader.name).getAttribute("aria-pressed"), "true");
@@ -22,7 +22,7 @@ pageTest("after the leader is killed another is elected, and the old leader rest
   assert.deepEqual((await leaders(page)).map(({ name }) => name), [next.name]);
 });
 
-pageTest("the kill tool kills and restarts with a click each", { route: "#/raft", quick: true }, async ({ page }) => {
+pageTest("the kill tool kills and restarts with a click each", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
   await seek(page, 400);
   await tool(page, "Kill");
   for (const name of ["n2", "n5"]) {
@@ -34,7 +34,7 @@ pageTest("the kill tool kills and restarts with a click each", { route: "#/raft"
   assert.equal(await node(page, "n5").getAttribute("data-status"), "crashed");
 });
 
-pageTest("a paused leader is replaced, and steps down when it resumes", { route: "#/raft", quick: true }, async ({ page }) => {
+pageTest("a paused leader is replaced, and steps down when it resumes", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
   const leader = await oneLeader(page);
   const bar = await select(page, leader.name);
   await bar.getByRole("button", { name: "Pause node", exact: true }).click();
@@ -49,7 +49,7 @@ pageTest("a paused leader is replaced, and steps down when it resumes", { route:
   });
 });
 
-pageTest("an isolated leader is replaced, and steps down when the partition heals", { route: "#/raft", quick: true }, async ({ page }) => {
+pageTest("an isolated leader is replaced, and steps down when the partition heals", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
   const leader = await oneLeader(page);
   const bar = await select(page, leader.name);
   await bar.getByRole("button", { name: "Isolate", exact: true }).click();
@@ -61,7 +61,7 @@ pageTest("an isolated leader is replaced, and steps down when the partition heal
   await seekUntil(page, "the old one steps down", async () => (await leaders(page)).length === 1);
 });
 
-pageTest("the inspector tables kill and restart nodes, cut and heal links, and drop messages", { route: "#/raft", quick: true }, async ({ page }) => {
+pageTest("the inspector tables kill and restart nodes, cut and heal links, and drop messages", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
   await oneLeader(page);
   const inspect = await tab(page, "Inspect");
   await inspect.getByText("All nodes", { exact: true }).click();
@@ -84,7 +84,7 @@ pageTest("the inspector tables kill and restart nodes, cut and heal links, and d
   await eventually(`${name} is gone`, async () => (await inspect.getByRole("button", { name, exact: true }).count()) === 0);
 });
 
-pageTest("a click near a message selects it, and Drop marks it as lost", { route: "#/raft", quick: true }, async ({ page }) => {
+pageTest("a click near a message selects it, and Drop marks it as lost", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
   await oneLeader(page);
   const flying = page.locator('[data-message][data-fate="arrives"]');
   await seekUntil(page, "a message halfway", async () => (await flying.count()) > 0, { step: 7 });
@@ -94,7 +94,7 @@ pageTest("a click near a message selects it, and Drop marks it as lost", { route
   await eventually("it will be lost", async () => (await page.locator('[data-message][data-fate="lost"]').count()) > 0);
 });
 
-pageTest("the clock dialog sets an offset and rejects a value that is not a number", { route: "#/raft", quick: true }, async ({ page }) => {
+pageTest("the clock dialog sets an offset and rejects a value that is not a number", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
   await seek(page, 300);
   const bar = await select(page, "n3");
   const form = page.getByRole("dialog", { name: "Set the clock" });

@@ -3,7 +3,7 @@ import { cuts, dialog, eventually, lab, node, noDialog, oneLeader, seek, state, 
 
 const focused = (page) => page.evaluate(() => document.activeElement?.dataset?.node);
 
-pageTest("the nodes are one tab stop: arrows move, Enter opens, Escape clears", { route: "#/raft" }, async ({ page }) => {
+pageTest("the nodes are one tab stop: arrows move, Enter opens, Escape clears", { route: "#/raft?seed=42" }, async ({ page }) => {
   await seek(page, 400);
   const stops = () => page.locator("[data-node]").evaluateAll((all) => all.filter((one) => one.tabIndex === 0).map((one) => one.dataset.node));
   assert.deepEqual(await stops(), ["n1"]);
@@ -25,7 +25,7 @@ pageTest("the nodes are one tab stop: arrows move, Enter opens, Escape clears", 
   assert.equal((await state(page)).time, 400, "arrows on a node do not move through time");
 });
 
-pageTest("keyboard shortcuts kill, restart, pause, split, heal, write and share", { route: "#/raft" }, async ({ page }) => {
+pageTest("keyboard shortcuts kill, restart, pause, split, heal, write and share", { route: "#/raft?seed=42" }, async ({ page }) => {
   await oneLeader(page);
   await lab(page).focus();
   const press = (key) => page.keyboard.press(key);
@@ -85,7 +85,7 @@ pageTest("keyboard shortcuts kill, restart, pause, split, heal, write and share"
   await press("f");
 });
 
-pageTest("shortcuts are ignored in text fields and can be switched off", { route: "#/raft" }, async ({ page }) => {
+pageTest("shortcuts are ignored in text fields and can be switched off", { route: "#/raft?seed=42" }, async ({ page }) => {
   const before = await seek(page, 400);
   const find = page.getByRole("searchbox", { name: "Find", exact: true });
   await find.focus();

@@ -6,7 +6,7 @@ const loop = ([x, y], across, down) =>
   Array.from({ length: 13 }, (_, i) => (i / 6) * Math.PI).map((angle) => [x + across * Math.cos(angle), y + down * Math.sin(angle)]);
 const count = (page, wanted) => eventually(`${wanted} cuts`, async () => (await cuts(page).count()) === wanted);
 
-pageTest("dragging across the stage splits the network, and the pill on the cut heals it", { route: "#/raft", quick: true }, async ({ page }) => {
+pageTest("dragging across the stage splits the network, and the pill on the cut heals it", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
   await oneLeader(page);
   await tool(page, "Cut");
   await stroke(page, [[0.52, 0.3], [0.52, 0.75]]);
@@ -20,7 +20,7 @@ pageTest("dragging across the stage splits the network, and the pill on the cut 
   await count(page, 0);
 });
 
-pageTest("drawing a loop around a node isolates it", { route: "#/raft" }, async ({ page }) => {
+pageTest("drawing a loop around a node isolates it", { route: "#/raft?seed=42" }, async ({ page }) => {
   await oneLeader(page);
   await tool(page, "Cut");
   const box = await node(page, "n3").boundingBox();
@@ -31,7 +31,7 @@ pageTest("drawing a loop around a node isolates it", { route: "#/raft" }, async 
   assert.match(await pill(page).getAttribute("aria-label"), /between (n3 and|.* and n3$)/);
 });
 
-pageTest("a stroke that separates no nodes makes no cut and shows the reason", { route: "#/raft" }, async ({ page }) => {
+pageTest("a stroke that separates no nodes makes no cut and shows the reason", { route: "#/raft?seed=42" }, async ({ page }) => {
   await oneLeader(page);
   await tool(page, "Cut");
   await stroke(page, [[0.01, 0.3], [0.01, 0.8]]);
@@ -43,7 +43,7 @@ pageTest("a stroke that separates no nodes makes no cut and shows the reason", {
   assert.equal(await cuts(page).count(), 0);
 });
 
-pageTest("the Split dialog partitions nodes into groups, and one button heals all partitions", { route: "#/raft", quick: true }, async ({ page }) => {
+pageTest("the Split dialog partitions nodes into groups, and one button heals all partitions", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
   await oneLeader(page);
   await button(page, "Split the network").click();
   const list = dialog(page, "Split the network");
@@ -69,7 +69,7 @@ pageTest("the Split dialog partitions nodes into groups, and one button heals al
   assert.ok(await button(page, "Heal the network").isDisabled());
 });
 
-pageTest("the links tool cuts and restores a single link", { route: "#/raft" }, async ({ page }) => {
+pageTest("the links tool cuts and restores a single link", { route: "#/raft?seed=42" }, async ({ page }) => {
   await oneLeader(page);
   await tool(page, "Links");
   const middle = async (name) => {

@@ -34,7 +34,7 @@ pageTest("the step buttons move through the story, or by one event with Alt", { 
   await eventually("back by one", async () => (await state(page)).digest === event.digest);
 });
 
-pageTest("the milestone buttons move forward and back", { route: "#/raft" }, async ({ page }) => {
+pageTest("the milestone buttons move forward and back", { route: "#/raft?seed=42" }, async ({ page }) => {
   await seek(page, 0);
   const seen = [await state(page)];
   for (let i = 0; i < 2; i += 1) {
@@ -93,7 +93,7 @@ pageTest("seeking to an earlier moment restores the stage and the panels", { rou
   assert.ok((await (await tab(page, "Clients")).getByRole("row").count()) > before);
 });
 
-pageTest("Play replays the recorded past and then continues live", { route: "#/raft", quick: true }, async ({ page }) => {
+pageTest("Play replays the recorded past and then continues live", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
   await seek(page, 1_000);
   const then = await state(page);
   await seek(page, 900);
@@ -104,7 +104,7 @@ pageTest("Play replays the recorded past and then continues live", { route: "#/r
   assert.equal((await seek(page, 1_000)).digest, then.digest);
 });
 
-pageTest("Go to on a story line seeks to its moment, and Why? seeks to another moment", { route: "#/raft" }, async ({ page }) => {
+pageTest("Go to on a story line seeks to its moment, and Why? seeks to another moment", { route: "#/raft?seed=42" }, async ({ page }) => {
   const leader = await oneLeader(page);
   await seek(page, 1_500);
   const story = await tab(page, "Story");
@@ -125,7 +125,7 @@ pageTest("Go to on a story line seeks to its moment, and Why? seeks to another m
   await page.keyboard.press("Escape");
 });
 
-pageTest("keyboard shortcuts step, seek, play and pause", { route: "#/raft" }, async ({ page }) => {
+pageTest("keyboard shortcuts step, seek, play and pause", { route: "#/raft?seed=42" }, async ({ page }) => {
   await seek(page, 1_000);
   const edge = await state(page);
   await lab(page).focus();

@@ -76,7 +76,7 @@ for (const [lab, scenario, ms] of sample([
         const { left, right, top, bottom } = text.getBoundingClientRect();
         const stage = text.closest("svg").getBoundingClientRect();
         const inside = left >= stage.left && right <= stage.right && top >= stage.top && bottom <= stage.bottom;
-        return { text: text.textContent, size: Number.parseFloat(getComputedStyle(text).fontSize), inside };
+        return { text: text.textContent, size: Number.parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a + 0.01, inside };
       }),
     );
     assert.ok(texts.length > 2);

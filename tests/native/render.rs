@@ -277,7 +277,7 @@ fn the_embed_placeholders_of_every_lab_are_up_to_date() {
 fn the_page_placeholders_of_every_lab_are_up_to_date() {
     // The stage's size on a 1440 × 900 desktop and a 390 × 844 phone, with the insets that the page's
     // controls cover.
-    let shapes = [("wide", (860.0, 561.0), (50.0, 8.0)), ("tall", (390.0, 626.0), (50.0, 54.0))];
+    let shapes = [("wide", (1108.0, 594.0), (8.0, 8.0)), ("tall", (390.0, 544.0), (8.0, 8.0))];
     let mut differ = Vec::new();
     for lab in netsplit_core::labs::all() {
         let opening = route::from_opening(lab).expect("it opens on a scene that it has");

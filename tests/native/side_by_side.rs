@@ -380,10 +380,11 @@ fn invalid_comparison_addresses_are_refused_with_a_reason() {
     }
 }
 
-/// Counts the locks that are held, which appear as badges with a running stopwatch.
+/// Counts the locks that the picture shows.
 fn held(player: &Player) -> usize {
-    let badges = player.frame().nodes.iter().flat_map(|node| node.view.badges.clone()).collect::<Vec<_>>();
-    badges.iter().filter(|badge| badge.since.is_some()).count()
+    let picture = player.picture().expect("both labs have one");
+    let parts = picture.cards.iter().flat_map(|card| &card.parts);
+    parts.filter(|part| matches!(part, netsplit_sim::Part::Row(row) if row.is_locked)).count()
 }
 
 #[test]

@@ -56,14 +56,14 @@ pub struct NodeProps {
     pub callbacks: NodeCallbacks,
 }
 
-/// Draws a node's card. Only its ground is the button, so that the button's name doesn't change with every
-/// word on the card. Those words are the button's description instead.
+/// Draws a node's card. Only its ground is the button, so that a bubble or a queue doesn't enlarge the
+/// target. The card's words are the button's description.
 #[component]
 pub fn NodeCard(props: &NodeProps) -> Html {
     let NodeProps { facts, card, callbacks, .. } = props;
     let focused = use_state(|| false);
     let spoken = use_rate_limited_text(facts.spoken.clone(), *focused);
-    let words: Vec<&str> = card.contents.texts().into_iter().map(|text| text.text.as_str()).collect();
+    let words: Vec<&str> = card.texts().map(|text| text.text.as_str()).collect();
     let description = use_rate_limited_text(words.join(", "), *focused);
     let node = facts.id;
     let on_focus = {

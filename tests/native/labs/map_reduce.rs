@@ -64,7 +64,7 @@ fn nothing_is_mapped_between_the_end_of_a_job_and_the_next_one() {
         assert!(!times(id).iter().any(|at| (end + 20..next).contains(at)), "{id}");
     }
     let (world, _) = told_in_file(case, end + 100, "");
-    assert_eq!(world.inspect_node(NodeId(0)).badges[0].text_at(3_000 * MS), format!("took {end} ms"));
+    assert_eq!(world.picture().expect("it has one").cards[0].status, format!("job done in {end} ms"));
 }
 
 /// Both workers have a reduce task when w1 crashes, so w2 has to set its own task aside to redo w1's map

@@ -244,5 +244,5 @@ fn the_picture_shows_that_the_payment_to_the_shop_was_on_the_abandoned_branch() 
     };
     assert_eq!(text(contents, second_block_of(1)).as_deref(), Some("pays self"));
     assert_eq!(text(contents, second_block_of(3)).as_deref(), Some("pays shop"));
-    assert_eq!(text(remarks, second_block_of(3)).as_deref(), Some("abandoned"));
+    assert_eq!(text(remarks, second_block_of(3)).as_deref(), Some("payment reversed"));
 }

@@ -40,7 +40,7 @@ fn texts((drawing, cuts): &(Drawing, Cuts)) -> Vec<(String, Rect)> {
         shapes.texts().iter().map(|text| (text.text.clone(), text.bounds().moved(by))).collect()
     };
     let loose = [&drawing.backdrop, &drawing.messages, &cuts.shapes].map(|shapes| of(shapes, Point::default()));
-    let cards = drawing.cards.iter().flatten().map(|card| of(&card.contents, card.body.at));
+    let cards = drawing.cards.iter().flatten().flat_map(|card| [&card.ground, &card.contents].map(|shapes| of(shapes, card.body.at)));
     loose.into_iter().chain(cards).flatten().collect()
 }
 
@@ -160,13 +160,13 @@ fn cards_lose_detail_as_they_multiply_but_never_overlap() {
 }
 
 #[test]
-fn a_selected_node_shows_its_whole_card_even_among_dots() {
+fn a_selected_node_shows_its_whole_card_even_in_a_crowd() {
     let (player, light) = (raft(&[("servers", 31)]), Highlights::default());
     let (picture, layout) = (staged(&player, &light), layout(&player, SIZES[2]));
     let attention = Attention { node: Some(NodeId(8)), ..Attention::default() };
     let stage = Stage { player: &player, picture: &picture, layout: &layout, cuts: &Cuts::default(), light: &light, attention };
     let card = stage.draw().close_up.expect("a close-up");
-    assert_eq!(layout.detail, Detail::Dot);
+    assert!(layout.detail >= Detail::Header);
     assert!(card.log.is_some() && card.body.inside(layout.size));
 }
 

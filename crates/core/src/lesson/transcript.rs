@@ -12,6 +12,7 @@ use std::rc::Rc;
 /// Plays a lesson and returns its text and inputs, timestamped in ms, followed by the digest of the final
 /// world.
 pub fn print(lesson: Lesson, mut player: Player) -> String {
+    player.use_short_names();
     let mut guide = Guide::begin(Rc::new(lesson), &mut player);
     let mut out = format!("{}\n", guide.lesson().title);
     let (mut step, mut said, mut answered) = (usize::MAX, 0, false);

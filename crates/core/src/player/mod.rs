@@ -101,6 +101,7 @@ pub struct Player {
     pictures: pictures::Pictures,
     /// Friendly names that a lesson has given to nodes.
     labels: Vec<(NodeId, String)>,
+    uses_short_names: bool,
     revision: u64,
     /// The cached digest, keyed by revision and instant.
     digest: Cell<Option<(u64, When, u64)>>,
@@ -143,6 +144,7 @@ impl Player {
             frame: Rc::default(),
             pictures: pictures::Pictures::default(),
             labels: Vec::new(),
+            uses_short_names: false,
             revision: 0,
             digest: Cell::new(None),
         };
@@ -209,7 +211,12 @@ impl Player {
     /// Returns the nodes' readable names, such as `Bank A`, indexed by id. Show these to the reader, and use
     /// [`Player::node_names`] in anything that is parsed again.
     pub fn node_titles(&self) -> &[String] {
-        &self.current_branch().titles
+        if self.uses_short_names { self.node_names() } else { &self.current_branch().titles }
+    }
+
+    /// Makes [`Player::node_titles`] return the short names, as the command line prints them.
+    pub fn use_short_names(&mut self) {
+        self.uses_short_names = true;
     }
 
     /// Returns the friendly name that a lesson has given a node, e.g. `your bank`.

@@ -120,6 +120,10 @@ fn without_mark_labels(card: &netsplit_sim::Card) -> netsplit_sim::Card {
     card
 }
 
+fn has_log(node: NodeId, cards: &[Option<CardDrawing>]) -> bool {
+    cards.get(node.index()).and_then(Option::as_ref).is_some_and(|card| card.log.is_some())
+}
+
 fn context<'a>(
     card: usize,
     frame: &Frame,
@@ -209,7 +213,11 @@ impl Stage<'_> {
         let ends: (CardId, CardId) = (shown(ends.0, from), shown(ends.1, to));
         let route = Route::between(self.layout, ends.0, ends.1)?;
         let route = route.aside(KEEP_RIGHT.0 + KEEP_RIGHT.1 * f64::from(message.name.copy));
-        let slot = |node, share| self.slot(number, node, cards).map_or(route.at(share), |slot| slot.middle());
+        // A cell leaves from its slot only if it lands in one, or it would needlessly cross its own log.
+        let slot = |node, share| {
+            let slot = self.slot(number, node, cards).filter(|_| has_log(to, cards));
+            slot.map_or(route.at(share), |slot| slot.middle())
+        };
         let (start, end) = (slot(from, 0.0), slot(to, 1.0));
         Some(match route {
             Route::Straight(..) => Route::Straight(start, end),
@@ -228,6 +236,7 @@ impl Stage<'_> {
     fn wanted<'a>(&self, flight: &'a Flight, cards: &[Option<CardDrawing>]) -> Wanted<'a> {
         let Flight { number, name, .. } = *flight;
         let slot = self.slot(number, name.to, cards).or_else(|| self.slot(number, name.from, cards));
+        let slot = slot.filter(|_| has_log(name.to, cards));
         let is_chosen = [self.attention.message, self.attention.hovered].contains(&Some(number));
         Wanted {
             flight,
@@ -256,7 +265,7 @@ impl Stage<'_> {
         }
         let wanted: Vec<Wanted> = flights.iter().map(|flight| self.wanted(flight, &out.cards)).collect();
         let tokens: Vec<Token> =
-            if wanted.is_empty() { Vec::new() } else { self.placer(out).tokens(&wanted) };
+            if wanted.is_empty() { Vec::new() } else { self.placer(out, &flights).tokens(&wanted) };
         for (flight, token) in flights.iter().zip(&tokens) {
             let layer = if token.is_dot() { &mut out.dots } else { &mut out.messages };
             tokens::draw(layer, flight, token, player.node_names(), attention.message == Some(flight.number));
@@ -264,15 +273,19 @@ impl Stage<'_> {
         out.flights = flights.into_iter().zip(tokens.iter().map(|token| token.bounds)).collect();
     }
 
-    fn placer<'a>(&self, out: &'a Drawing) -> Placer<'a> {
+    fn placer<'a>(&self, out: &'a Drawing, flights: &[Flight]) -> Placer<'a> {
         let loose = out.backdrop.texts().into_iter().chain(self.cuts.shapes.texts()).map(Text::bounds);
+        // Headings and titles need more air than the words in a card.
+        let loose = loose.map(|bounds| bounds.inflated(3.0).widened(8.0));
         let in_cards = out.cards.iter().flatten().flat_map(CardDrawing::text_bounds);
         let texts = loose
             .chain(in_cards)
             .chain(self.attention.bar)
             .chain(self.cuts.buttons.iter().copied())
             .collect();
-        Placer { stage: self.layout.bounds(), solids: &out.solids, texts }
+        let notable = flights.iter().filter(|flight| !flight.face.routine);
+        let dots = notable.map(|flight| Rect::around(flight.message_dot.at, 12.0, 12.0)).collect();
+        Placer { stage: self.layout.bounds(), solids: &out.solids, texts, dots }
     }
 }
 

@@ -1,27 +1,29 @@
 //! Draws the lines between cards: those that the picture asks for, and those that carry a message.
 
-use super::geometry::Point;
+use super::geometry::{Point, path};
 use super::in_flight::{Flight, LinkTraffic};
 use super::layout::Layout;
 use super::look::Highlights;
 use super::route::Route;
 use super::shape::{Shapes, hue};
 use netsplit_core::player::network_links::is_link_cut;
-use netsplit_sim::{CardId, Frame, Link, NodeId, Picture};
+use netsplit_sim::{CardId, Frame, Health, Link, NodeId, Picture};
 
 /// With more lines than this, they are all drawn faintly.
 const FAINT: usize = 24;
+/// If a picture has more lines of its own than this, those that carry nothing recede.
+const STANDING_MAX: usize = 6;
+
+/// Returns the cards between which a message travels.
+fn ends(picture: &Picture, flight: &Flight) -> (CardId, CardId) {
+    let payload = picture.payloads.iter().find(|(number, _)| *number == flight.number);
+    payload.and_then(|(_, payload)| payload.route).unwrap_or((flight.name.from.into(), flight.name.to.into()))
+}
 
 /// Returns the lines to draw, each with the lower card first.
 fn all(picture: &Picture, flights: &[Flight], traffic: &LinkTraffic) -> Vec<Link> {
     let mut links = picture.links.clone();
-    let routed = |flight: &Flight| {
-        let payload = picture.payloads.iter().find(|(number, _)| *number == flight.number);
-        payload
-            .and_then(|(_, payload)| payload.route)
-            .unwrap_or((flight.name.from.into(), flight.name.to.into()))
-    };
-    let notable = flights.iter().filter(|flight| !flight.face.routine).map(routed);
+    let notable = flights.iter().filter(|flight| !flight.face.routine).map(|flight| ends(picture, flight));
     // If the picture has lines of its own, those already show where the traffic goes.
     let busy =
         traffic.iter().filter(|_| picture.links.is_empty()).map(|((a, b), _)| ((*a).into(), (*b).into()));
@@ -41,22 +43,49 @@ pub fn draw(
 ) -> Shapes {
     let (links, mut out) = (all(picture, flights, traffic), Shapes::default());
     let is_faint = links.len() > FAINT || frame.nodes.iter().any(|node| node.view.hash_ring.is_some());
-    for link in &links {
+    let moving = flights.iter().filter(|flight| !is_faint && !flight.message_dot.gone);
+    let moving: Vec<_> = moving.map(|flight| (ends(picture, flight), flight.face.routine)).collect();
+    let is_down =
+        |card: NodeId| frame.nodes.get(card.index()).is_some_and(|node| node.health == Health::Crashed);
+    for (nth, link) in links.iter().enumerate() {
         let Some(route) = Route::between(layout, link.ends.0, link.ends.1) else { continue };
         let (a, b) = (NodeId(link.ends.0.min(link.ends.1).0), NodeId(link.ends.0.max(link.ends.1).0));
+        let back = (link.ends.1, link.ends.0);
+        let is_used = moving.iter().any(|(ends, _)| *ends == link.ends || *ends == back);
+        let [goes, returns] = [link.ends, back].map(|ends| moving.contains(&(ends, false)));
+        let is_spare = picture.links.len() > STANDING_MAX && !is_used && traffic.get(&(a, b)).is_none();
+        // A passing line that has to run beneath other cards would seem to join them.
+        let is_buried = nth >= picture.links.len() && !is_faint && !route.is_clear(layout, link.ends);
+        let is_idle = is_spare || is_buried || is_down(a) || is_down(b);
         let kind = match () {
             () if light.dims_link((a, b)) => "link dimmed",
             () if is_link_cut(&frame.cuts, a, b) => "link is-cut",
             () if is_faint => "link faint",
+            () if is_idle && link.hue.is_some() => "link hued idle",
+            () if is_idle => "link idle",
             () if link.is_dashed => "link dashed",
             () if link.hue.is_some() => "link hued",
+            () if goes || returns => "link active",
             () => "link",
         };
         let busy =
             traffic.get(&(a, b)).map(|level| ["busy1", "busy2", "busy3", "busy4"][usize::from(level - 1)]);
         out.path(route.path(), (kind, link.hue.map(hue).or(busy).unwrap_or_default()));
+        if !is_idle && !matches!(kind, "link dimmed" | "link is-cut") {
+            for (route, _) in [(route, goes), (route.reversed(), returns)].iter().filter(|(_, is_on)| *is_on)
+            {
+                arrowhead(&mut out, route);
+            }
+        }
     }
     out
+}
+
+fn arrowhead(out: &mut Shapes, route: &Route) {
+    let tip = route.at(1.0);
+    let way = (tip - route.at(0.94)).unit();
+    let (base, side) = (tip - way * 9.0, way.turned() * 4.0);
+    out.path(path(&[tip, base + side, base - side], true), ("link-head", ""));
 }
 
 /// Returns the pair of nodes whose route is nearest to `at`, if any is within `radius`.

@@ -4,7 +4,7 @@
 use super::look::PlainCells;
 use netsplit_sim::{
     Axis, Badge, Block, Bubble, Card, CardForm, CardId, Cell, CellState, Frame, Log, LogCell, NodeFrame,
-    NodeId, Note, Part, Picture, RingPlaces, STOPWATCH, Spacing, StagePosition,
+    NodeId, Note, Part, Picture, RingPlaces, STOPWATCH, Spacing, StagePosition, Tone,
 };
 use netsplit_text::t;
 
@@ -78,7 +78,8 @@ fn card(node: &NodeFrame, title: String, frame: &Frame, cells: PlainCells) -> Ca
     let tags = view.badges.iter().filter(|badge| badge.dial.is_none());
     if card.form == CardForm::Person {
         let words = view.caption.iter().cloned().chain(tags.map(|badge| badge.text_at(frame.when.at)));
-        card.bubble = Some(Bubble::new(words.collect::<Vec<_>>().join(" · ")));
+        let is_bad = view.badges.iter().any(|badge| badge.tone == Tone::Bad);
+        card.bubble = Some(Bubble { text: words.collect::<Vec<_>>().join(" · "), is_bad });
         return card;
     }
     let alike = || frame.nodes.iter().filter(|other| other.kind == node.kind).map(|other| &other.view);

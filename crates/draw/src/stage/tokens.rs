@@ -1,7 +1,7 @@
 //! Draws messages in flight: as the cells that they deliver, as pills with their names, or as dots.
 //!
-//! A dot always marks the true position. A pill covers the dot only on the part of the route where it hides
-//! nothing, so a message leaves its sender as a dot, shows its name on the way, and arrives as a dot.
+//! A pill replaces the dot only on the part of the route where it hides nothing, so a message leaves its sender
+//! as a dot, shows its name on the way, and arrives as a dot.
 
 use super::card::{CELL_HEIGHT, cell, cell_width, clock_cells, clock_width};
 use super::geometry::{Point, Rect};
@@ -15,8 +15,14 @@ use crate::numbers::{number, within};
 use netsplit_sim::{Cell, DeliveryStatus, LossReason, MessageRole, PayloadContent, sorted_indices};
 use netsplit_text::t;
 
-/// The most messages that show words at the same time.
-const LABELS_MAX: usize = 5;
+/// The most messages that show words at the same time, on a wide and on a narrow stage.
+const LABELS_MAX: (usize, usize) = (3, 2);
+/// The same limit for vector clocks and held messages, which the reader has to compare.
+const COMPARED_MAX: usize = 5;
+/// A stage is narrow if it is less wide than this, in px.
+const NARROW: f64 = 520.0;
+/// The room that a message's words keep from other text, in px.
+const AIR: f64 = 4.0;
 /// The most cells that one message shows, and that all messages show together.
 const CELLS_MAX: (usize, usize) = (3, 24);
 const PILL_HEIGHT: f64 = 20.0;
@@ -32,7 +38,7 @@ pub struct Token {
 impl Token {
     /// Returns whether the message shows neither words nor cells.
     pub fn is_dot(&self) -> bool {
-        matches!(self.shapes.0[..], [Shape::Circle(..) | Shape::Icon(..)])
+        matches!(self.shapes.0[..], [Shape::Circle(..) | Shape::Icon(..) | Shape::Rect(..)])
     }
 }
 
@@ -53,6 +59,8 @@ pub struct Placer<'a> {
     pub solids: &'a [Rect],
     /// All text on the stage. The words of each message are added as it is placed.
     pub texts: Vec<Rect>,
+    /// The places of the notable messages, which words beside another message keep clear of.
+    pub dots: Vec<Rect>,
 }
 
 impl Placer<'_> {
@@ -73,7 +81,9 @@ impl Placer<'_> {
             let is_notable = !flight.face.routine && !flight.dim && *content != PayloadContent::Dot;
             let is_new =
                 is_quiet && !matches!(content, PayloadContent::Cells(_)) || !labelled.iter().any(is_repeat);
-            let can_speak = *is_chosen || is_notable && labelled.len() < LABELS_MAX && is_new;
+            let most = if self.is_narrow() { LABELS_MAX.1 } else { LABELS_MAX.0 };
+            let has_turn = labelled.len() < if flight.held { COMPARED_MAX } else { most };
+            let can_speak = *is_chosen || is_notable && has_turn && is_new;
             let has_spoken = match content {
                 _ if flight.message_dot.gone => {
                     lost(token, flight);
@@ -83,7 +93,7 @@ impl Placer<'_> {
                     cells += 1;
                     self.cells(token, &wanted[nth], carried)
                         && can_speak
-                        && self.beside(token, flight.face.kind.text(), ("muted halo", ""))
+                        && self.caption(token, &wanted[nth], &carried[0])
                 }
                 // These dots are the subject, so they stay large even if they are routine.
                 PayloadContent::Dot if !is_chosen => {
@@ -92,7 +102,7 @@ impl Placer<'_> {
                 }
                 PayloadContent::VectorClock(entries) => {
                     dot(token, flight);
-                    (*is_chosen || labelled.len() < LABELS_MAX) && self.clock(token, flight, entries)
+                    (*is_chosen || labelled.len() < COMPARED_MAX) && self.clock(token, flight, entries)
                 }
                 _ => {
                     dot(token, flight);
@@ -103,6 +113,22 @@ impl Placer<'_> {
             labelled.extend(has_spoken.then_some(*flight));
         }
         tokens
+    }
+
+    fn is_narrow(&self) -> bool {
+        self.stage.width < NARROW
+    }
+
+    /// Writes the first cell's note beside a message's cells. Without a note, cells that go from log to log
+    /// show the kind of their message, if the stage is wide.
+    fn caption(&mut self, token: &mut Token, wanted: &Wanted, first: &Cell) -> bool {
+        if let Some(note) = &first.note {
+            let style = note.tone.map_or(("toned halo", ""), |tone| ("toned halo", tone_class(tone)));
+            return self.beside(token, &note.text, style);
+        }
+        let has_room = wanted.slot.is_some() && !self.is_narrow() && self.is_clear_of_cards(&token.bounds);
+        (wanted.is_chosen || has_room)
+            && self.beside(token, wanted.flight.face.kind.text(), ("muted halo", ""))
     }
 
     fn is_clear_of_cards(&self, rect: &Rect) -> bool {
@@ -118,8 +144,9 @@ impl Placer<'_> {
     fn take_on_route(&mut self, flight: &Flight, width: f64, height: f64) -> Option<Rect> {
         let (now, route) = (flight.message_dot.share, &flight.route);
         let place = |share: f64| Rect::around(route.at(share), width, height);
-        let is_free =
-            |share: &f64| self.is_clear_of_cards(&place(*share)) && self.is_clear_of_text(&place(*share));
+        let is_free = |share: &f64| {
+            self.is_clear_of_cards(&place(*share)) && self.is_clear_of_text(&place(*share).inflated(AIR))
+        };
         let nearest = |a: &f64, b: &f64| (a - now).abs().total_cmp(&(b - now).abs());
         let share = Some(now).filter(is_free).or_else(|| Route::shares().filter(is_free).min_by(nearest))?;
         // Far from its dot, a pill would seem to be another message.
@@ -131,13 +158,9 @@ impl Placer<'_> {
     /// Shows a message's name on a pill, or else beside its dot. Returns whether there was room.
     fn name(&mut self, token: &mut Token, flight: &Flight, text: &str) -> bool {
         let Some(pill) = self.take_on_route(flight, Font::SmallBold.width(text) + 16.0, PILL_HEIGHT) else {
-            return self.beside(token, text, ("toned halo", ""));
+            return self.is_clear_of_text(&token.bounds) && self.beside(token, text, ("toned halo", ""));
         };
-        // The dot stays visible only where it hides no words.
-        if self.texts.iter().rev().skip(1).any(|text| text.overlaps(&token.bounds)) {
-            token.shapes.0.clear();
-        }
-        self.texts.push(token.bounds);
+        token.shapes.0.clear();
         let (ground, ink) = if flight.face.form == MessageRole::Request {
             ("solid", "reversed")
         } else {
@@ -151,6 +174,7 @@ impl Placer<'_> {
 
     fn clock(&mut self, token: &mut Token, flight: &Flight, entries: &[u32]) -> bool {
         let Some(rect) = self.take_on_route(flight, clock_width(entries) + 4.0, 25.0) else { return false };
+        token.shapes.0.clear();
         token.shapes.rect(rect, 6.0, ("outlined", ""));
         clock_cells(&mut token.shapes, entries, &[], Rect::around(rect.middle(), rect.width - 4.0, 22.0));
         token.bounds = rect;
@@ -160,7 +184,7 @@ impl Placer<'_> {
     /// Puts words next to a token. Returns whether there was room.
     fn beside(&mut self, token: &mut Token, text: &str, style: super::shape::Style) -> bool {
         let font = if style.0.starts_with("muted") { Font::Small } else { Font::SmallBold };
-        let (width, height, around) = (font.width(text), font.height(), token.bounds.inflated(3.0));
+        let (width, height, around) = (font.width(text), font.height(), token.bounds.inflated(AIR + 3.0));
         let (x, y) = (f64::midpoint(around.width, width), f64::midpoint(around.height, height));
         let ways = [
             (x, 0.0),
@@ -174,17 +198,19 @@ impl Placer<'_> {
         ];
         let mut places =
             ways.into_iter().map(|(x, y)| Rect::around(around.middle() + Point::new(x, y), width, height));
-        let Some(place) = places.find(|place| self.is_clear_of_cards(place) && self.is_clear_of_text(place))
-        else {
-            return false;
+        let is_free = |place: &Rect| {
+            self.is_clear_of_cards(place)
+                && self.is_clear_of_text(&place.inflated(AIR))
+                && !self.dots.iter().any(|dot| place.overlaps(dot))
         };
+        let Some(place) = places.find(is_free) else { return false };
         token.shapes.text(text, (place.middle(), Align::Middle), font, style);
         self.texts.push(place);
         true
     }
 
-    /// Draws the cells that a message carries. Where they would cover other text, cells on their way to a log
-    /// are blank and translucent, and any others shrink to a dot. Returns whether any text is shown.
+    /// Draws the cells that a message carries, apart from any that would cover other text. If that leaves none,
+    /// or they have no text, the message is a small square in their colour. Returns whether it is in the clear.
     fn cells(&mut self, token: &mut Token, wanted: &Wanted, carried: &[Cell]) -> bool {
         let shown = &carried[..carried.len().min(CELLS_MAX.0)];
         let size = |one: &Cell| wanted.slot.unwrap_or((cell_width(one), CELL_HEIGHT));
@@ -193,25 +219,26 @@ impl Placer<'_> {
         let left = at.x - if wanted.slot.is_some() { first } else { width } / 2.0;
         let left = within(left, self.stage.at.x, self.stage.right() - width);
         token.bounds = Rect::new(left, at.y - height / 2.0, width, height);
-        let is_legible = self.is_clear_of_text(&token.bounds.inflated(-1.0));
-        if !is_legible && wanted.slot.is_none() {
-            token.shapes.circle(at, 5.5, ("cell", shown[0].hue.map_or("", hue)));
-            token.bounds = Rect::around(at, 11.0, 11.0);
-            return false;
-        }
-        let mut x = left;
+        let (mut x, mut tiles, mut covered) = (left, Shapes::default(), None::<Rect>);
         for one in shown {
             let rect = Rect::new(x, token.bounds.at.y, size(one).0, height);
-            let is_clear = self.is_clear_of_text(&rect.inflated(-1.0));
-            let mut tile = Shapes::default();
-            cell(&mut tile, one, rect, is_clear);
-            token
-                .shapes
-                .group(vec![("class", if is_clear { "carried" } else { "passing" }.to_owned())], tile);
-            self.texts.extend(is_clear.then_some(rect));
+            let air = if wanted.slot.is_some() { -1.0 } else { 2.0 };
+            if !one.text.is_empty() && self.is_clear_of_text(&rect.inflated(air)) {
+                cell(&mut tiles, one, rect, true);
+                covered = Some(covered.map_or(rect, |covered| covered.union(rect)));
+            }
             x += rect.width + 3.0;
         }
-        is_legible
+        let Some(covered) = covered else {
+            token.bounds = Rect::around(at, 13.0, 13.0);
+            token.shapes.rect(token.bounds, 3.0, ("cell small", shown[0].hue.map_or("", hue)));
+            let is_clear = self.is_clear_of_text(&token.bounds) && self.is_clear_of_cards(&token.bounds);
+            return shown[0].text.is_empty() && is_clear;
+        };
+        token.bounds = covered;
+        self.texts.push(covered);
+        token.shapes.group(vec![("class", "carried".to_owned())], tiles);
+        true
     }
 }
 

@@ -141,7 +141,7 @@ impl Note {
     }
 }
 
-/// One dot per voter, with a line after the number of votes that make a quorum.
+/// One dot per voter, with a line after the number of votes that are needed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Votes {
     pub yes: u64,
@@ -161,7 +161,7 @@ pub enum Vote {
 }
 
 impl Votes {
-    /// Returns the dots from left to right. Votes in favour come first, so that they reach the quorum's line
+    /// Returns the dots from left to right. Votes in favour come first, so that they reach the line
     /// exactly when there are enough of them.
     pub fn dots(&self) -> impl Iterator<Item = Vote> {
         (0..self.voters).map(|nth| match nth {

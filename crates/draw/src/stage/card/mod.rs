@@ -17,10 +17,10 @@ pub use size::CardSize;
 use super::geometry::{Point, Rect};
 use super::icons;
 use super::layout::{Detail, Spot};
-use super::shape::{Align, Shapes, hue, tone_or_grey};
+use super::shape::{Align, Shapes, Text, hue, tone_or_grey};
 use super::text::Font;
 use crate::numbers::px;
-use netsplit_sim::{ByzantineFault, Card, CardForm, Health, Part, Tone};
+use netsplit_sim::{ByzantineFault, Card, CardForm, Health, Icon, Part, Tone};
 use netsplit_text::tr;
 use size::{HEADER, PADDING};
 
@@ -50,7 +50,7 @@ pub struct CardDrawing {
     pub corner: f64,
     /// The CSS class of the card's colour.
     pub tone: &'static str,
-    /// The outline and fill, which the reader clicks.
+    /// The outline, the fill and the name, which the reader clicks.
     pub ground: Shapes,
     pub contents: Shapes,
     /// Tooltips and the areas that they belong to.
@@ -81,9 +81,14 @@ impl CardDrawing {
         Rect::new(0.0, 0.0, self.body.width, self.body.height)
     }
 
+    /// Returns every line of text on the card, starting with its name.
+    pub fn texts(&self) -> impl Iterator<Item = &Text> {
+        self.ground.texts().into_iter().chain(self.contents.texts())
+    }
+
     /// Returns the bounds of the card's text on the stage.
     pub fn text_bounds(&self) -> impl Iterator<Item = Rect> {
-        self.contents.texts().into_iter().map(|text| text.bounds().moved(self.body.at))
+        self.texts().map(|text| text.bounds().moved(self.body.at))
     }
 
     fn fill(&mut self, health: Health) {
@@ -108,9 +113,9 @@ impl CardDrawing {
         if detail == Detail::Dot {
             let name =
                 if Font::SmallBold.width(cx.name) <= outline.width { cx.name } else { initial(&card.title) };
-            self.contents.text(name, (outline.middle(), Align::Middle), Font::SmallBold, ("", ""));
+            self.ground.text(name, (outline.middle(), Align::Middle), Font::SmallBold, ("", ""));
         }
-        let is_notable = matches!(card.icon, netsplit_sim::Icon::Crown | netsplit_sim::Icon::Hand);
+        let is_notable = matches!(card.icon, Icon::Crown | Icon::Hand | Icon::Star | Icon::Tick);
         if is_notable || cx.health != Health::Up || cx.fault.is_some() {
             self.icon(card, if detail == Detail::Dot { corner } else { outline.middle() }, 0.75, cx);
         }
@@ -174,8 +179,7 @@ impl CardDrawing {
         match footer {
             Part::Note(note) => {
                 // A second line hangs into the gap below, so that the first doesn't touch the card.
-                let lower = Point::new(0.0, if note.has_two_lines { 6.0 } else { 0.0 });
-                parts::note(&mut self.contents, note, rect.moved(lower), true, cx.time);
+                parts::note(&mut self.contents, note, rect, true, cx.time);
             }
             Part::Tally(votes) => {
                 let used = meters::tally(&mut self.contents, votes, rect, true);
@@ -183,7 +187,7 @@ impl CardDrawing {
             }
             Part::Tags { tags, .. } => {
                 let below = Rect { height: height - 3.0, ..rect.moved(Point::new(0.0, 3.0)) };
-                let plates = parts::flow_tags(&mut self.contents, tags, below, true, cx.time);
+                let plates = parts::flow_tags(&mut self.contents, tags, below, true, cx);
                 self.attachments.extend(plates.iter().map(|plate| plate.moved(self.body.at)));
             }
             other => parts::draw(self, other, None, rect, cx),
@@ -207,7 +211,7 @@ impl CardDrawing {
         let left = if self.icon(card, Point::new(15.0, y), 0.9, cx) { 28.0 } else { PADDING.0 };
         let right = width - PADDING.0;
         let title = Font::Bold.fitted(&card.title, right - left);
-        let used = self.contents.text(&title, (Point::new(left, y), Align::Start), Font::Bold, ("", ""));
+        let used = self.ground.text(&title, (Point::new(left, y), Align::Start), Font::Bold, ("", ""));
         let status = match (cx.health, cx.fault) {
             (Health::Up, None) => card.status.clone(),
             (Health::Up, Some(fault)) => format!("{} · {}", card.status, tr(fault.label)),

@@ -36,7 +36,7 @@ pub fn draw(card: &mut CardDrawing, part: &Part, earlier: Option<&Part>, rect: R
             );
         }
         Part::Note(words) => note(out, words, rect.widened(4.0), false, cx.time),
-        Part::Tags { tags, .. } => drop(flow_tags(out, tags, rect, false, cx.time)),
+        Part::Tags { tags, .. } => drop(flow_tags(out, tags, rect, false, cx)),
         Part::Tally(votes) => drop(meters::tally(out, votes, rect, false)),
         Part::Gauge(gauge) => meters::gauge(out, gauge, rect, cx.time),
         Part::Dial(dial) => dial.iter().for_each(|dial| meters::dial(out, dial, rect, cx.time)),
@@ -126,8 +126,15 @@ pub fn note(out: &mut Shapes, note: &Note, rect: Rect, has_halo: bool, time: f64
 }
 
 /// Draws tags in lines, as many as fit in `rect`. Returns their outlines.
-pub fn flow_tags(out: &mut Shapes, tags: &[Note], rect: Rect, is_centred: bool, time: f64) -> Vec<Rect> {
+pub fn flow_tags(
+    out: &mut Shapes,
+    tags: &[Note],
+    rect: Rect,
+    is_centred: bool,
+    cx: CardContext,
+) -> Vec<Rect> {
     const HEIGHT: f64 = 19.0;
+    let time = cx.time;
     let mut lines: Vec<Vec<(String, f64, &Note)>> = Vec::new();
     let length =
         |line: &[(String, f64, &Note)]| line.iter().map(|(_, width, _)| width + 3.0).sum::<f64>() - 3.0;
@@ -152,8 +159,10 @@ pub fn flow_tags(out: &mut Shapes, tags: &[Note], rect: Rect, is_centred: bool, 
         let mut x = if is_centred { rect.middle().x - length(line) / 2.0 } else { rect.at.x };
         for (text, width, tag) in line {
             let plate = Rect::new(x, rect.at.y + nth as f64 * (HEIGHT + 2.0), *width, HEIGHT);
-            out.rect(plate, 5.0, ("soft", tone_or_grey(tag.tone)));
-            out.text(text, (plate.middle(), Align::Middle), Font::Small, ("", ""));
+            let mut shapes = Shapes::default();
+            shapes.rect(plate, 5.0, ("soft", tone_or_grey(tag.tone)));
+            shapes.text(text, (plate.middle(), Align::Middle), Font::Small, ("", ""));
+            out.group(tag.tone.map(|_| ("data-badge", cx.name.to_owned())).into_iter().collect(), shapes);
             plates.push(plate);
             x += width + 3.0;
         }

@@ -50,6 +50,7 @@ pub fn footer_height(card: &Card, detail: Detail) -> f64 {
     match (&card.footer, detail) {
         (Some(Part::Tags { lines, .. }), Detail::Full) => f64::from(*lines) * 21.0 + 1.0,
         (Some(Part::Tags { lines, .. }), Detail::Compact) => f64::from(*lines).min(2.0) * 21.0 + 1.0,
+        (Some(Part::Note(note)), Detail::Full) if note.has_two_lines => 34.0,
         (Some(_), Detail::Full) => 22.0,
         _ => 0.0,
     }

@@ -120,6 +120,9 @@ fn link(
 }
 
 fn block(out: &mut Shapes, node: &BlockTreeNode, note: Option<&Note>, place: Rect, is_live: bool) {
+    // A mark on a side branch says that the block's contents no longer count.
+    let is_void = node.status == BlockBranchStatus::Side && node.mark.is_some();
+    let is_live = is_live && !is_void;
     let kind = match node.status {
         BlockBranchStatus::Secret => "tree-block secret",
         BlockBranchStatus::Refused => "tree-block refused",
@@ -141,7 +144,11 @@ fn block(out: &mut Shapes, node: &BlockTreeNode, note: Option<&Note>, place: Rec
     if has_two_lines {
         let (text, font) = note.map_or((&node.label, Font::Small), |note| (&note.text, Font::SmallBold));
         let style = if note.is_some() { style } else { ("faint", "") };
-        out.text(&font.fitted(text, room), (place.middle() + half, Align::Middle), font, style);
+        let width = out.text(&font.fitted(text, room), (place.middle() + half, Align::Middle), font, style);
+        if is_void {
+            let (middle, reach) = (place.middle() + half, Point::new(width / 2.0 + 2.0, 0.0));
+            out.line(middle - reach, middle + reach, ("strike", ""));
+        }
     }
 }
 

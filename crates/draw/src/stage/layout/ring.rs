@@ -92,7 +92,7 @@ impl Ring {
             }
         };
         let gap = match options.detail {
-            Detail::Full | Detail::Compact if !is_circle => Point::new(26.0, 10.0),
+            Detail::Full | Detail::Compact if !is_circle => Point::new(26.0, 6.0),
             Detail::Speck => Point::new(1.0, 1.0),
             _ => Point::new(5.0, 4.0),
         };

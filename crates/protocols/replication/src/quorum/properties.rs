@@ -65,6 +65,7 @@ struct Acknowledged {
 /// An outstanding request, with the number of its regime and, for a read, the writes that it must see.
 #[derive(Clone, Debug)]
 struct Pending {
+    client: NodeId,
     number: u32,
     regime: u32,
     must: Vec<Acknowledged>,
@@ -148,6 +149,16 @@ impl Monitors {
         self.acknowledged.get(key).into_iter().flatten().map(|write| write.version.dot)
     }
 
+    /// Returns whether `found` lacks a write that was acknowledged before a client's pending request began.
+    pub(super) fn misses_earlier_write(&self, client: NodeId, found: &Siblings) -> bool {
+        let is_missed = |must: &Acknowledged| {
+            let makes_no_difference = *must.version.value == *TOMBSTONE && live(found).is_empty();
+            !found.cover(must.version.dot) && !makes_no_difference
+        };
+        let pending = self.pending.iter().rfind(|pending| pending.client == client);
+        pending.is_some_and(|pending| pending.must.iter().any(is_missed))
+    }
+
     fn has_changed(&mut self, node: NodeId, changes: u32) -> bool {
         if self.changes.len() <= node.index() {
             self.changes.resize(node.index() + 1, 0);
@@ -187,7 +198,12 @@ impl Monitors {
         let begun = seen.operations.history.iter_from(seen.operations.first_new_operation as usize);
         for (number, operation) in (seen.operations.first_new_operation..).zip(begun) {
             let must = self.acknowledged.get(&*operation.key).cloned().unwrap_or_default();
-            Rc::make_mut(&mut self.pending).push(Pending { number, regime: self.regimes, must });
+            Rc::make_mut(&mut self.pending).push(Pending {
+                client: operation.client,
+                number,
+                regime: self.regimes,
+                must,
+            });
             self.activity.on_begin(operation, seen.config);
         }
     }

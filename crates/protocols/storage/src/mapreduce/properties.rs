@@ -29,12 +29,33 @@ pub struct Monitors {
     running: Option<(u32, Micros)>,
     /// For the picture: the job, the worker and the pairs of each partition's latest complete shuffle.
     shuffled: SortedMap<u32, (u32, NodeId, Counts)>,
+    /// For the picture: the latest job's ID, and two workers for each map task: the one that has the
+    /// task, and the last one from which it was taken away.
+    mappers: (u32, Vec<[Option<NodeId>; 2]>),
 }
 
 impl Monitors {
     /// Returns the last worker that had all pairs of a partition, and those pairs.
     pub(super) fn shuffled(&self, job: u32, part: u32) -> Option<(NodeId, &Counts)> {
         self.shuffled.get(&part).filter(|(id, ..)| *id == job).map(|(_, worker, pairs)| (*worker, pairs))
+    }
+
+    /// Returns the last worker from which a map task was taken away.
+    pub(super) fn former_mapper(&self, job: u32, task: usize) -> Option<NodeId> {
+        self.mappers.1.get(task).filter(|_| self.mappers.0 == job)?[1]
+    }
+
+    fn remember_mappers(&mut self, job: &super::Job) {
+        if self.mappers.0 != job.id || self.mappers.1.len() != job.maps.len() {
+            self.mappers = (job.id, vec![[None; 2]; job.maps.len()]);
+        }
+        for ([current, former], task) in self.mappers.1.iter_mut().zip(&job.maps) {
+            // A backup that finishes first hasn't taken anything away.
+            if current.is_some() && *current != task.worker && !task.is_completed() {
+                *former = *current;
+            }
+            *current = task.worker;
+        }
     }
 
     fn remember_shuffle(&mut self, seen: &MonitorContext<MapReduce>) {
@@ -61,6 +82,7 @@ impl Properties for MapReduce {
             return;
         };
         let job = &master.job;
+        monitors.remember_mappers(job);
         let running = job.took.is_none().then_some(job.id);
         if running != monitors.running.map(|(id, _)| id) {
             monitors.running = running.map(|id| (id, seen.when.at));

@@ -79,6 +79,8 @@ pub fn clocks(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
             let cells = Rect::new(area.at.x + lamport, area.at.y, vector, area.height);
             clock_cells(&mut shapes, &clock.vector, &changed, cells);
         }
+        // Upright lanes are close together, so only the newest vector of each is at full strength.
+        let opacity = opacity * if plan.is_tall && vector > 0.0 && !is_last(placed) { 0.45 } else { 1.0 };
         let attributes =
             vec![("data-timestamp", clock.display_text(plan.display)), ("opacity", number(opacity, 2))];
         out.group(attributes, shapes);
@@ -91,7 +93,7 @@ pub fn clocks(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
 pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, taken: &mut Vec<Rect>) {
     let messages = plan.events.iter().flat_map(|placed| plan.player.trace().messages_sent_by(placed.number));
     let arrows: Vec<Route> = messages.filter_map(|(_, message)| plan.route(message)).collect();
-    let mut write = |placed: &Placed, lines: &[String], style: Style| {
+    let mut write = |placed: &Placed, partner: Option<&Placed>, lines: &[String], style: Style| {
         let width = lines.iter().map(|line| Font::Small.width(line)).fold(0.0, f64::max);
         let (label, height) = (label_area(plan, placed, layout), Font::Small.height() * lines.len() as f64);
         let (dot, side) = (plan.position(placed), (label.middle() - plan.position(placed)).unit());
@@ -108,25 +110,67 @@ pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, 
         };
         let is_free =
             |area: &Rect| area.inside(layout.size) && !taken.iter().any(|other| area.overlaps(other));
-        let mut areas = middles.into_iter().map(|middle| Rect::around(middle, width, height));
+        let joined = partner.map(|partner| Route::Straight(dot, plan.position(partner)));
+        let between = joined.map(|line| beside_line(plan, &line, (width, height))).unwrap_or_default();
+        let mut areas =
+            between.into_iter().chain(middles.into_iter().map(|middle| Rect::around(middle, width, height)));
         let is_crossed = |area: &Rect| {
-            arrows.iter().any(|arrow| Route::shares().any(|share| area.distance_to(arrow.at(share)) < 4.0))
+            arrows
+                .iter()
+                .chain(&joined)
+                .any(|arrow| Route::shares().any(|share| area.distance_to(arrow.at(share)) < 4.0))
         };
         if let Some(area) = areas.find(|area| is_free(area) && !is_crossed(area)) {
+            if let Some(line) = joined {
+                join(out, line.at(0.0), line.at(1.0));
+            }
             out.lines(lines, area.middle(), Font::Small, style);
             taken.push(area);
         }
     };
     if let Some((other, comparison)) = concurrent(plan, latest) {
         if other.event.clock.compare(&latest.event.clock) == Causality::Before {
-            write(other, &[t!("looks concurrent").to_owned(), comparison], ("toned halo", "tone-bad"));
+            write(
+                other,
+                Some(latest),
+                &[t!("looks concurrent").to_owned(), comparison],
+                ("toned halo", "tone-bad"),
+            );
         } else {
-            write(other, &[t!("concurrent").to_owned(), comparison], ("muted halo", ""));
+            let mut lines = vec![t!("concurrent").to_owned()];
+            lines.extend(Font::Small.two_lines(t!("neither happened before the other"), 116.0));
+            write(other, Some(latest), &lines, ("toned halo", "tone-cand"));
         }
     }
     if let Some(rule) = receipt_rule(plan, latest) {
-        write(latest, &[rule], ("muted halo", ""));
+        write(latest, None, &[rule], ("muted halo", ""));
     }
+}
+
+/// Rings two events and joins them with a line that has no direction.
+fn join(out: &mut Shapes, from: Point, to: Point) {
+    let gap = (to - from).unit() * 9.0;
+    out.line(from + gap, to - gap, ("unordered", ""));
+    for end in [from, to] {
+        out.circle(end, 9.0, ("unordered", "end"));
+    }
+}
+
+/// Returns places between the lanes for words about a line, nearest to the line first.
+fn beside_line(plan: &Plan, line: &Route, (width, height): (f64, f64)) -> Vec<Rect> {
+    let middle = line.at(0.5);
+    let (along, length) = if plan.is_tall { (middle.y, height) } else { (middle.x, width) };
+    let lanes: Vec<f64> = plan.lanes.iter().flatten().copied().collect();
+    let mut places = Vec::new();
+    for step in [0.0, 0.6, -0.6, 0.8, -0.8, 1.0, -1.0, 1.3, -1.3, 1.7, -1.7, 2.2] {
+        let gaps = lanes.windows(2).map(|pair| f64::midpoint(pair[0], pair[1]));
+        places.extend(gaps.map(|gap| Rect::around(plan.point(along + step * length, gap), width, height)));
+    }
+    let is_in_span = |place: &Rect| plan.span.0 <= if plan.is_tall { place.at.y } else { place.at.x };
+    places.retain(|place| {
+        is_in_span(place) && Route::shares().any(|share| place.distance_to(line.at(share)) < 45.0)
+    });
+    places
 }
 
 /// Finds the newest event whose vector is concurrent with the latest event's, and says where they differ.

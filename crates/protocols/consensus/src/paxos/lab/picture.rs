@@ -3,7 +3,7 @@
 
 use crate::paxos::{Disk, Kind, Message, Paxos, Step, Timer};
 use netsplit_sim::{
-    Axis, Block, Card, CardForm, Cell, CellState, Group, Icon, NodeId, Part, Payload, PayloadContent,
+    Axis, Block, Card, CardForm, Cell, CellState, Group, Icon, NodeId, Note, Part, Payload, PayloadContent,
     Picture, PictureContext, Row, Spacing, Tone, Votes,
 };
 use netsplit_text::t;
@@ -76,6 +76,12 @@ fn proposer_card(world: &World, node: NodeId) -> Card {
     };
     let value = proposal.map(|proposal| &*proposal.v);
     let verb = if value.is_some_and(|value| value != wish) { t!("adopts") } else { t!("proposes") };
+    let (verb, value) = match step {
+        Step::Prepares { highest: Some(reported), .. } if *reported.v != *wish => {
+            (t!("must use"), Some(&*reported.v))
+        }
+        _ => (verb, value),
+    };
     let label = if proposal.is_some() { t!("accepted") } else { t!("promised") }.to_owned();
     Card {
         icon: Icon::Hand,
@@ -123,8 +129,16 @@ fn learner_card(world: &World, node: NodeId) -> Card {
     }
 }
 
-pub fn payload(message: &Message) -> Option<Payload> {
-    // The acceptor's card shows the value, and these are the most numerous messages.
-    let Message::Accepted(proposal) = message else { return None };
-    Some(PayloadContent::Text(format!("Accepted #{}", proposal.n)).into())
+pub fn payload(message: &Message, world: &World) -> Option<Payload> {
+    let carrying = |value: &str, name: String| {
+        PayloadContent::Cells(vec![Cell { note: Some(Note::new(name)), ..cell(world, value) }])
+    };
+    let content = match message {
+        Message::Promise { n, accepted: Some(reported) } => carrying(&reported.v, format!("Promise #{n}")),
+        Message::Accept(proposal) => carrying(&proposal.v, format!("Accept #{}", proposal.n)),
+        // The acceptor's card shows the value, and these are the most numerous messages.
+        Message::Accepted(proposal) => PayloadContent::Text(format!("Accepted #{}", proposal.n)),
+        _ => return None,
+    };
+    Some(content.into())
 }

@@ -5,8 +5,8 @@ use super::panels;
 use crate::proof_of_work::rewards::percent;
 use crate::proof_of_work::{self as pow, Message, Node, OrderStatus, SHOP, Shop};
 use netsplit_sim::{
-    Block, BlockBranchStatus, BlockNote, BlockTree, BlockTreeNode, Bubble, Card, Figure, Gauge, Group, Icon,
-    NodeId, Note, Part, Payload, PayloadContent, Picture, PictureContext, Tone,
+    Block, BlockBranchStatus, BlockNote, BlockTree, BlockTreeNode, Bubble, Card, Cell, Figure, Gauge, Group,
+    Icon, NodeId, Note, Part, Payload, PayloadContent, Picture, PictureContext, Tone,
 };
 use netsplit_text::{t, tn};
 
@@ -77,9 +77,18 @@ fn block_tree(world: &World) -> Figure {
         node.at.retain(|node| *node != SHOP);
     }
     let blocks = world.monitors.blocks.since(world.monitors.blocks.len() - tree.nodes.len());
-    let contents =
-        (0..).zip(blocks).filter_map(|(nth, entry)| Some((nth, contents(&entry.block)?))).collect();
-    Figure::BlockTree { remarks: remarks(&tree), contents, tree }
+    let blocks: Vec<&pow::Block> = blocks.into_iter().map(|entry| &*entry.block).collect();
+    let on_main = tree.nodes.iter().zip(&blocks).filter(|(node, _)| node.status == BlockBranchStatus::Main);
+    let confirmed: Vec<_> = on_main.flat_map(|(_, block)| &block.payments).collect();
+    for (node, block) in tree.nodes.iter_mut().zip(&blocks) {
+        let mut to_shop = block.payments.iter().filter(|payment| payment.to == SHOP);
+        let is_spent =
+            to_shop.any(|paid| confirmed.iter().any(|other| other.coin == paid.coin && other.to != SHOP));
+        node.mark = (is_spent && node.status == BlockBranchStatus::Side).then_some(("✗", ""));
+    }
+    let contents = (0..).zip(&blocks).filter_map(|(nth, block)| Some((nth, contents(block)?))).collect();
+    let is_attackers = |nth: u32| world.node(blocks[nth as usize].miner).fault.is_some();
+    Figure::BlockTree { remarks: remarks(&tree, is_attackers), contents, tree }
 }
 
 /// Names the most remarkable thing in a block.
@@ -97,7 +106,7 @@ fn contents(block: &pow::Block) -> Option<Note> {
 }
 
 /// Says at the end of each branch how that branch stands.
-fn remarks(tree: &BlockTree) -> Vec<BlockNote> {
+fn remarks(tree: &BlockTree, is_attackers: impl Fn(u32) -> bool) -> Vec<BlockNote> {
     let mut is_tip = vec![true; tree.nodes.len()];
     for node in &tree.nodes {
         // The main chain ends at its last public block, even if another branch continues from there.
@@ -111,12 +120,20 @@ fn remarks(tree: &BlockTree) -> Vec<BlockNote> {
     let main = height(BlockBranchStatus::Main);
     let [side, secret, refused] =
         [BlockBranchStatus::Side, BlockBranchStatus::Secret, BlockBranchStatus::Refused].map(height);
-    let remark = |node: &BlockTreeNode| match node.status {
-        BlockBranchStatus::Secret if secret > main => Note::toned(t!("secret, and longer"), Tone::Lie),
-        BlockBranchStatus::Secret => Note::toned(t!("secret"), Tone::Lie),
+    let is_reversed = |tip: u32| {
+        let mut branch = std::iter::successors(Some(tip), |nth| tree.nodes[*nth as usize].parent);
+        branch.any(|nth| tree.nodes[nth as usize].mark.is_some())
+    };
+    let has_reversal = tree.nodes.iter().any(|node| node.mark.is_some());
+    let remark = |nth: u32, node: &BlockTreeNode| match node.status {
+        BlockBranchStatus::Secret => Note::toned(t!("attacker's secret chain"), Tone::Lie),
         BlockBranchStatus::Refused => Note::toned(t!("invalid"), Tone::Bad),
         BlockBranchStatus::Main | BlockBranchStatus::Side if side == main && Some(node.level) == main => {
             Note::new(t!("tied"))
+        }
+        BlockBranchStatus::Side if is_reversed(nth) => Note::toned(t!("payment reversed"), Tone::Bad),
+        BlockBranchStatus::Main if has_reversal && is_attackers(nth) => {
+            Note::toned(t!("attacker's chain wins"), Tone::Lie)
         }
         BlockBranchStatus::Main if secret >= main => Note::new(t!("public chain")),
         BlockBranchStatus::Main if refused >= main => Note::new(t!("valid chain")),
@@ -125,10 +142,20 @@ fn remarks(tree: &BlockTree) -> Vec<BlockNote> {
         BlockBranchStatus::Side => Note::new(t!("shorter chain")),
     };
     let tips = (0_u32..).zip(&tree.nodes).filter(|(nth, node)| is_tip[*nth as usize] && node.level > 0);
-    tips.map(|(nth, node)| (nth, remark(node))).collect()
+    tips.map(|(nth, node)| (nth, remark(nth, node))).collect()
 }
 
-/// A payment's own label is the name of its coin, which means nothing without the inspector.
 pub fn payload(message: &Message) -> Option<Payload> {
-    matches!(message, Message::Payment(_)).then(|| PayloadContent::Text(t!("Payment").to_owned()).into())
+    let square = |block: &pow::Block, note| {
+        PayloadContent::Cells(vec![Cell { note, ..Cell::new("", u64::from(block.miner.0)) }])
+    };
+    let content = match message {
+        // A payment's own label is the name of its coin, which means nothing without the inspector.
+        Message::Payment(_) => PayloadContent::Text(t!("Payment").to_owned()),
+        Message::Block(block) => square(block, Some(Note::new(t!("Block {height}", height = block.height)))),
+        Message::Blocks(blocks) => square(blocks.last()?, None),
+        Message::Request(_) => PayloadContent::Hidden,
+        Message::Goods => return None,
+    };
+    Some(content.into())
 }

@@ -165,6 +165,9 @@ pub fn payload(message: &Message, (from, to): (NodeId, NodeId), world: &World) -
         Message::FetchResponse { result: Ok(batch), .. } if !batch.records.is_empty() => {
             PayloadContent::Cells(fetched(batch, from, world))
         }
+        Message::ProduceResponse { result: Ok(_), record } => {
+            PayloadContent::Text(t!("ack {value}", value = record))
+        }
         // Only a follower's fetch moves the high watermark.
         Message::Fetch(_) if !world.config.is_broker(from) => PayloadContent::Hidden,
         Message::OffsetsForLeaderEpoch { .. } => {

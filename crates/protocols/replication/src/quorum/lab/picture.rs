@@ -1,7 +1,7 @@
 //! The store's picture: what each replica on the ring holds, and what each client was told.
 
 use crate::quorum::activity::Progress;
-use crate::quorum::message::{Answer, Message};
+use crate::quorum::message::{Answer, Message, Purpose};
 use crate::quorum::partitioning::home;
 use crate::quorum::replication::{is_replica, replicas};
 use crate::quorum::tombstones::{TOMBSTONE, is_deleted};
@@ -9,8 +9,8 @@ use crate::quorum::versioning::reconciled;
 use crate::quorum::{Config, Kind, Quorum};
 use netsplit_kit::dotted_versions::Siblings;
 use netsplit_sim::{
-    Block, Bubble, Card, CardId, Figure, Icon, Message as _, NodeId, Note, Operation, Outcome, Part, Payload,
-    PayloadContent, Picture, PictureContext, RingPlaces, Tone, Votes,
+    Block, Bubble, Card, CardId, Cell, Figure, Icon, Message as _, NodeId, Note, Operation, Outcome, Part,
+    Payload, PayloadContent, Picture, PictureContext, RingPlaces, Tone, Votes,
 };
 use netsplit_text::t;
 
@@ -183,9 +183,43 @@ fn bubble(operation: &Operation, progress: Progress) -> Bubble {
     }
 }
 
-pub fn payload(message: &Message) -> Payload {
+/// Returns a value on its way, in the colour of the cards that hold it: blue, or pink if it is stale.
+fn value(key: &str, versions: &Siblings, is_stale: bool) -> Option<Payload> {
+    let note = is_stale.then(|| Note::toned(t!("stale"), Tone::Bad));
+    let cell = Cell::new(format!("{key} = {}", versions.text()?), if is_stale { 5 } else { 1 });
+    Some(PayloadContent::Cells(vec![Cell { note, ..cell }]).into())
+}
+
+fn carried(message: &Message, (from, to): (NodeId, NodeId), world: &World) -> Option<Payload> {
+    match message {
+        Message::Write { key, versions, purpose: Purpose::Client, .. } if !is_deleted(versions) => {
+            value(key, versions, false)
+        }
+        Message::Answer { origin, result: Answer::Found(found) } => {
+            // A late answer might be about another key than the client's latest request.
+            let Some(Quorum::Client(client)) = world.node(to).state else { return None };
+            client.outstanding_for(*origin)?;
+            let key = &world.latest_operation(to)?.key;
+            value(
+                key,
+                found,
+                world.monitors.misses_earlier_write(to, found) && is_stale(world, from, key, found),
+            )
+        }
+        _ => None,
+    }
+}
+
+pub fn payload(message: &Message, ends: (NodeId, NodeId), world: &World) -> Payload {
+    if let Some(payload) = carried(message, ends, world) {
+        return payload;
+    }
     let text = match message {
         Message::Hashes { .. } if message.style().routine => return PayloadContent::Hidden.into(),
+        // On a ring, the clients' tallies already count these.
+        Message::Read { .. } | Message::Response { .. } | Message::Ack { .. } if has_band(world.config) => {
+            return PayloadContent::Dot.into();
+        }
         Message::Get { key, .. } | Message::Read { key, .. } => t!("read {key}", key),
         Message::Put { key, value, .. } if **value == *TOMBSTONE => t!("delete {key}", key),
         Message::Put { key, value, .. } => t!("write {key} = {value}", key, value),

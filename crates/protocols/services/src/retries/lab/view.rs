@@ -39,7 +39,7 @@ impl ProtocolView for Retries {
             (Kind::Contender, Some(Retries::Contender(Contender { done: true, .. }))) => {
                 (label!("done"), GlyphShape::Tick, Tone::Good)
             }
-            (Kind::Contender, _) => (label!("client"), GlyphShape::Square, Tone::Client),
+            (Kind::Contender, _) => (label!("client"), GlyphShape::Plain, Tone::Client),
         };
         Glyph { role, shape, tone, epoch: None }
     }

@@ -163,8 +163,23 @@ fn master_note(world: &World, master: &Master) -> Note {
             t!("Waiting for the lease of {servers} to expire", servers = listed(&[*primary])),
             Tone::Lead,
         ),
-        _ => Note::new(t!("Chunk {chunk} is on {servers}", chunk, servers)),
+        _ => restored(world, master)
+            .unwrap_or_else(|| Note::new(t!("Chunk {chunk} is on {servers}", chunk, servers))),
     }
+}
+
+/// Explains why all chunks have enough replicas although servers that held some have been declared dead.
+fn restored(world: &World, master: &Master) -> Option<Note> {
+    let is_lost =
+        |server: &NodeId| !master.alive.contains(server) && !world.node(*server).disk.replicas.is_empty();
+    let lost: Vec<NodeId> = servers(world.config).filter(is_lost).collect();
+    let is_whole = |chunk: &Chunk| {
+        let alive = chunk.up_to_date.iter().filter(|(server, ())| master.alive.contains(server));
+        chunk.expires.is_none() || alive.count() as u64 >= world.config.copies
+    };
+    (!lost.is_empty() && chunks(world).iter().all(is_whole)).then(|| {
+        Note::toned(t!("Restored the replicas lost with {servers}", servers = listed(&lost)), Tone::Good)
+    })
 }
 
 fn server_card(world: &World, server: NodeId) -> Card {

@@ -77,7 +77,7 @@ pub static SCENES: &[Scene] = &[
         },
         until: 3_300 * MS,
         point: Aim::Reach("copied anew"),
-        opens: 1_400 * MS,
+        opens: 1_250 * MS,
     },
     Scene {
         id: "rack-burns",

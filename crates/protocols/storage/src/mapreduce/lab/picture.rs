@@ -119,11 +119,44 @@ fn text_card(world: &World) -> Card {
     Card { form: CardForm::Sheet, width: 340, parts, ..Card::default() }
 }
 
+/// Returns the map tasks that were lost with a worker that the master has given up on, each with its number and
+/// that worker.
+fn lost_tasks<'a>(world: &World<'a>) -> Vec<(usize, &'a Task, NodeId)> {
+    let Some(job) = job(world) else { return Vec::new() };
+    let lost = |(nth, task)| {
+        let former = world.monitors.former_mapper(job.id, nth).filter(|node| !is_trusted(world, *node))?;
+        Some((nth + 1, task, former))
+    };
+    job.maps.iter().enumerate().filter_map(lost).collect()
+}
+
+/// Says which lost task is being redone, if any.
+fn redoing(world: &World) -> Option<String> {
+    let open = lost_tasks(world).into_iter().filter(|(_, task, _)| !task.is_completed());
+    let (number, task, _) = open.min_by_key(|(_, task, _)| task.worker.is_none())?;
+    Some(match task.worker {
+        Some(node) => t!("{worker} redoes task {number}", worker = world.title(node), number),
+        None => t!("task {number} must be redone", number),
+    })
+}
+
+/// Returns a struck-out cell for each task that was lost with a worker, which says where the task went.
+fn moved_tasks(world: &World, node: NodeId) -> Vec<Cell> {
+    let cell = |(number, task, _): (usize, &Task, NodeId)| Cell {
+        state: CellState::Lost,
+        note: task.worker.map(|heir| Note::toned(format!("→ {}", world.title(heir)), Tone::Bad)),
+        ..word_cell(&t!("task {number}", number))
+    };
+    lost_tasks(world).into_iter().filter(|(.., former)| *former == node).map(cell).collect()
+}
+
 fn master_card(world: &World) -> Card {
     let count = |tasks: &[Task]| (tasks.iter().filter(|task| task.is_completed()).count(), tasks.len());
     let status = job(world).map(|job| match (job.took, count(&job.maps), count(&job.reduces)) {
         (Some(took), ..) => t!("job done in {time}", time = Value::Time(took / MS * MS).display_text(&[])),
-        (_, (done, all), _) if done < all => t!("map tasks: {done} of {all} done", done, all),
+        (_, (done, all), _) if done < all => {
+            redoing(world).unwrap_or_else(|| t!("map tasks: {done} of {all} done", done, all))
+        }
         (.., (done, all)) => t!("reduce tasks: {done} of {all} done", done, all),
     });
     Card { icon: Icon::Fork, status: status.unwrap_or_default(), width: 310, ..world.card(MASTER) }
@@ -158,7 +191,7 @@ fn worker_card(world: &World, node: NodeId) -> Card {
         width: 190,
         timeout: world.countdown(node, Timer::Done).filter(|_| !words.is_empty()),
         parts: vec![Part::Cells {
-            cells: unmapped.chain(map_output(world, node)).collect(),
+            cells: unmapped.chain(map_output(world, node)).chain(moved_tasks(world, node)).collect(),
             lines: if config.workers <= 3 { 2 } else { 1 },
         }],
         ..card
