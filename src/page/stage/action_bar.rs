@@ -1,18 +1,64 @@
 //! The action bars that appear beside the selected node or message.
 
-use netsplit_core::controls::{Dialog, Msg, PlayerHandle};
+use super::props::StageProps;
+use netsplit_core::controls::{Dialog, Msg, PlayerHandle, Selection};
 use netsplit_core::player::network_links::isolate_node_input;
 use netsplit_draw::numbers::fixed;
 use netsplit_draw::stage::beside::Anchor;
+use netsplit_draw::stage::drawing::Drawing;
 use netsplit_draw::stage::geometry::Rect;
+use netsplit_draw::stage::in_flight::Flight;
+use netsplit_draw::stage::layout::Layout;
 use netsplit_sim::{CommandCall, CommandIssuer, CommandSpec, Health, Input, MessageId, Micros, NodeId};
 use netsplit_text::{msg, t, tr};
+use std::rc::Rc;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// The maximum combined length of the command labels in a bar. A longer bar would cover too much of the
 /// stage.
 const LETTERS_MAX: usize = 44;
+
+/// Renders the action bar beside the selection. The bar is HTML, so its anchor is in CSS pixels.
+pub fn action_bar_view(
+    props: &StageProps,
+    drawing: &Drawing,
+    layout: &Layout,
+    placed: Callback<Rect>,
+) -> Html {
+    let anchor = |around: Rect| {
+        let walls = drawing.solids.iter().map(|solid| solid.scaled(layout.scale)).collect();
+        Anchor {
+            around: around.scaled(layout.scale),
+            room: layout.bounds().scaled(layout.scale),
+            walls: Rc::new(walls),
+        }
+    };
+    match props.selection {
+        Some(Selection::Node(node)) => {
+            let Some(spot) = layout.spot(node) else { return Html::default() };
+            let anchor = anchor(drawing.close_up.as_ref().map_or(spot.room, |card| card.body));
+            html! { <NodeActionBar player={props.player.clone()} {node} {anchor} {placed} dispatch={props.dispatch.clone()} /> }
+        }
+        Some(Selection::Message(number)) => {
+            let Some((flight, bounds)) = drawing.flights.iter().find(|(flight, _)| flight.number == number)
+            else {
+                return Html::default();
+            };
+            message_action_bar_view(flight, anchor(*bounds), props)
+        }
+        _ => Html::default(),
+    }
+}
+
+pub fn message_action_bar_view(flight: &Flight, anchor: Anchor, props: &StageProps) -> Html {
+    let delay: Micros = props.player.get().world().network_config().delay_max.max(1_000);
+    let label = AttrValue::from(flight.label.to_string());
+    let flying = !flight.message_dot.gone && !flight.is_lost();
+    html! {
+        <MessageActionBar name={flight.name} {label} {flying} held={flight.held} {delay} {anchor} dispatch={props.dispatch.clone()} />
+    }
+}
 
 /// Positions a bar beside its anchor and reports its bounds to `placed`.
 #[hook]

@@ -2,11 +2,14 @@
 
 mod action_bar;
 mod cuts;
+mod extras;
 mod layout_animation;
 mod node;
 mod pointer;
+mod props;
 mod rate_limited_text;
 mod swarm;
 mod view;
 
-pub use view::{StageProps, stage_view};
+pub use props::StageProps;
+pub use view::stage_view;

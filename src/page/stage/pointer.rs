@@ -1,6 +1,7 @@
 //! Input handling for the stage: clicking, dragging, drawing cuts, and moving between nodes with the
 //! keyboard.
 
+use super::props::StageProps;
 use gloo_events::{EventListener, EventListenerOptions};
 use netsplit_core::controls::{Msg, PlayerHandle, Selection, Tool};
 use netsplit_core::player::network_links::command_for_drag;
@@ -20,14 +21,16 @@ use yew::prelude::*;
 /// The offset by which each node has been dragged, keyed by node index.
 pub type NodeDragOffsets = netsplit_sim::SortedMap<usize, Point>;
 
+/// The messages in flight, each with the area in which it can be clicked.
+type ClickableFlights = Rc<RefCell<Vec<(Flight, Rect)>>>;
+
 /// The stage state needed for hit testing and for handling pointer events.
 pub struct PointerContext {
     /// The stage's SVG element.
     pub svg: NodeRef,
     /// The positions of all nodes on the stage.
     pub layout: Rc<Layout>,
-    /// The messages in flight, each with the area in which it can be clicked.
-    pub flights: Rc<RefCell<Vec<(Flight, Rect)>>>,
+    pub flights: ClickableFlights,
     /// The nodes and cuts.
     pub frame: Rc<Frame>,
     /// The active tool, which determines the effect of a click or drag.
@@ -131,6 +134,18 @@ const REST: f64 = 250.0;
 const REACH: (f64, f64) = (8.0, 18.0);
 
 impl PointerContext {
+    pub fn new(props: &StageProps, svg: &NodeRef, layout: &Rc<Layout>, flights: &ClickableFlights) -> Self {
+        PointerContext {
+            svg: svg.clone(),
+            layout: layout.clone(),
+            flights: flights.clone(),
+            frame: props.player.get().frame(),
+            tool: props.tool,
+            player: props.player.clone(),
+            dispatch: props.dispatch.clone(),
+        }
+    }
+
     fn point(&self, event: &MouseEvent) -> Point {
         let frame = self.svg.cast::<Element>().map(|svg| svg.get_bounding_client_rect());
         let (left, top) = frame.map_or((0.0, 0.0), |frame| (frame.left(), frame.top()));

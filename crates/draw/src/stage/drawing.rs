@@ -45,8 +45,8 @@ pub struct Stage<'a> {
     pub attention: Attention,
 }
 
-/// The stage at one instant. The cuts lie between `backdrop` and `links`, and the cards between `links` and
-/// `timeouts`.
+/// The stage at one instant. From back to front, the layers are the backdrop, links, dots, cuts, cards,
+/// timeouts and messages.
 #[derive(Default)]
 pub struct Drawing {
     /// Groups and figures.
@@ -142,8 +142,28 @@ fn context<'a>(
     }
 }
 
+/// The type of [`draw_figures`], which the page loads after its first frame.
+pub type DrawFigures = fn(&Stage, &mut Drawing) -> Option<Vec<Flight>>;
+
+/// Draws the figures and a lesson's rings. If messages travel inside a figure, also returns them.
+pub fn draw_figures(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
+    let Stage { player, picture, layout, light, .. } = *stage;
+    figures::draw(&mut out.backdrop, FigureContext { player, picture, layout, cards: &out.cards });
+    groups::rings(&mut out.backdrop, &light.rings, layout);
+    let diagram = Plan::new(player, picture, layout, light.vector_clocks)?;
+    out.solids.extend(space_time::draw(&mut out.backdrop, &diagram, (picture, layout), light));
+    let mut flights = stage.flights(&|_, message| diagram.route(message));
+    space_time::park_held_messages(&mut flights, &diagram, &out.solids);
+    Some(flights)
+}
+
 impl Stage<'_> {
     pub fn draw(&self) -> Drawing {
+        self.draw_with(Some(draw_figures))
+    }
+
+    /// Like [`Stage::draw`], but leaves out the figures if `figures` is `None`.
+    pub fn draw_with(&self, figures: Option<DrawFigures>) -> Drawing {
         let Stage { player, picture, layout, light, .. } = *self;
         let (frame, time) = (player.frame(), player.playhead_time_us());
         let can_flash = |part: &Part| matches!(part, Part::Row(_) | Part::Value(..));
@@ -153,8 +173,6 @@ impl Stage<'_> {
         let cards = cards((picture, layout), (&frame, player.node_names()), earlier.as_deref(), time);
         let mut out = Drawing { cards, close_up: self.close_up(&frame), ..Drawing::default() };
         groups::draw(&mut out.backdrop, picture, layout);
-        figures::draw(&mut out.backdrop, FigureContext { player, picture, layout, cards: &out.cards });
-        groups::rings(&mut out.backdrop, &light.rings, layout);
         for (nth, (card, drawn)) in picture.cards.iter().zip(&out.cards).enumerate() {
             let Some(drawn) = drawn.as_ref().filter(|_| !light.dims(nth.into())) else { continue };
             if let Some(bar) = timeout_bar(card, &drawn.body, layout.detail, time) {
@@ -165,11 +183,13 @@ impl Stage<'_> {
         out.solids = cards.flat_map(|card| card.attachments.iter().copied().chain([card.body])).collect();
         let buttons = self.cuts.lines.iter().zip(&self.cuts.buttons).filter(|(line, _)| !line.single);
         out.solids.extend(buttons.map(|(_, button)| *button));
-        let diagram = Plan::new(player, picture, layout, light.vector_clocks);
-        if let Some(diagram) = &diagram {
-            out.solids.extend(space_time::draw(&mut out.backdrop, diagram, (picture, layout), light));
-        }
-        self.messages(&mut out, &frame, diagram.as_ref());
+        let flights = figures.and_then(|figures| figures(self, &mut out)).unwrap_or_else(|| {
+            let flights = self.flights(&|number, message| self.route(number, message, &out.cards));
+            let traffic = in_flight::link_traffic(player);
+            out.links = links::draw((picture, layout), &frame, (&flights, &traffic), light);
+            flights
+        });
+        self.messages(&mut out, flights);
         out
     }
 
@@ -246,23 +266,17 @@ impl Stage<'_> {
         }
     }
 
-    fn messages(&self, out: &mut Drawing, frame: &Frame, diagram: Option<&Plan>) {
-        let Stage { player, picture, layout, light, attention, .. } = *self;
-        let route = |number, message: &MessageRecord| match diagram {
-            Some(diagram) => diagram.route(message),
-            None => self.route(number, message, &out.cards),
-        };
-        let mut flights = in_flight::flights(player, &self.cuts.lines, attention.steps, &route);
+    fn flights(&self, route: &dyn Fn(u64, &MessageRecord) -> Option<Route>) -> Vec<Flight> {
+        let mut flights = in_flight::flights(self.player, &self.cuts.lines, self.attention.steps, route);
         for flight in &mut flights {
-            flight.dim = light.dims_link(flight.link());
-            flight.label = player.with_node_titles(&flight.label).into();
+            flight.dim = self.light.dims_link(flight.link());
+            flight.label = self.player.with_node_titles(&flight.label).into();
         }
-        if let Some(diagram) = diagram {
-            space_time::park_held_messages(&mut flights, diagram, &out.solids);
-        } else {
-            out.links =
-                links::draw((picture, layout), frame, (&flights, &in_flight::link_traffic(player)), light);
-        }
+        flights
+    }
+
+    fn messages(&self, out: &mut Drawing, flights: Vec<Flight>) {
+        let Stage { player, attention, .. } = *self;
         let wanted: Vec<Wanted> = flights.iter().map(|flight| self.wanted(flight, &out.cards)).collect();
         let tokens: Vec<Token> =
             if wanted.is_empty() { Vec::new() } else { self.placer(out, &flights).tokens(&wanted) };

@@ -94,9 +94,9 @@ pub fn drawing(player: &Player, size: (f64, f64), insets: (f64, f64), big: bool,
             { hatch() }
             { drawing.backdrop.view() }
             { hash_ring(&HashRingProps::of(&frame, player.node_names(), &layout)) }
-            { cuts.shapes.view() }
             { drawing.links.view() }
             { drawing.dots.view() }
+            { cuts.shapes.view() }
             { for cards }
             { drawing.timeouts.view() }
             { drawing.messages.view() }

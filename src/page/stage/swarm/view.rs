@@ -4,11 +4,10 @@ use super::highlight::{HighlightReason, HighlightedNode, NodeListeners, highligh
 use super::paint::{NodeCanvasPainter, PaintContext, paint_messages};
 use super::palette::Palette;
 use super::pointer::{PointerHandlers, SwarmPointerContext, on_node_key_down, use_pointer_handlers};
-use crate::page::stage::action_bar::NodeActionBar;
+use crate::page::stage::action_bar::{NodeActionBar, message_action_bar_view};
 use crate::page::stage::cuts::{HealButton, shading_view, stroke_view};
-use crate::page::stage::view::{
-    StageProps, message_action_bar_view, selected_cut, selected_message, tool_css_class,
-};
+use crate::page::stage::props::StageProps;
+use crate::page::stage::view::{selected_cut, selected_message, tool_css_class};
 use crate::platform::{self, AttributeObserver};
 use netsplit_core::controls::{Msg, PlayerHandle, Selection};
 use netsplit_draw::class::class;

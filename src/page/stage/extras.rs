@@ -1,0 +1,41 @@
+//! The parts of the stage that its first frame can do without. They load right after that frame.
+
+use super::action_bar::action_bar_view;
+use super::props::StageProps;
+use crate::page::lazy_view::load_error_view;
+use netsplit_core::lazy::{Lazy, LoadError, lazy};
+use netsplit_draw::stage::cuts::{Cuts, CutsRequest};
+use netsplit_draw::stage::drawing::{DrawFigures, Drawing, draw_figures};
+use netsplit_draw::stage::geometry::Rect;
+use netsplit_draw::stage::hash_ring::{HashRingProps, hash_ring};
+use netsplit_draw::stage::layout::Layout;
+use netsplit_sim::CutId;
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+#[derive(Clone, Copy)]
+pub struct Extras {
+    pub cuts: fn(&CutsRequest, &Layout, Option<CutId>) -> Cuts,
+    pub figures: DrawFigures,
+    pub hash_ring: fn(&HashRingProps) -> Html,
+    pub action_bar: fn(&StageProps, &Drawing, &Layout, Callback<Rect>) -> Html,
+}
+
+static EXTRAS: Lazy<Extras> = lazy!(
+    stage_extras: Extras = Extras { cuts: Cuts::new, figures: draw_figures, hash_ring, action_bar: action_bar_view }
+);
+
+/// Returns the extras once they have loaded, and the error to show if they can't be. Loading starts when
+/// `is_shown` says that the stage has drawn its nodes.
+#[hook]
+pub fn use_extras(is_shown: bool) -> (Option<Extras>, Option<Html>) {
+    let (failure, attempt) = (use_state(|| None::<LoadError>), use_state(|| 0_u32));
+    let report = failure.setter();
+    use_effect_with((is_shown, *attempt), move |_| {
+        if is_shown && EXTRAS.get().is_none() {
+            spawn_local(async move { report.set(EXTRAS.load().await.err()) });
+        }
+    });
+    let again = Callback::from(move |_| attempt.set(*attempt + 1));
+    (EXTRAS.get(), failure.as_ref().map(|why| load_error_view(why, again)))
+}

@@ -1,0 +1,38 @@
+//! What a page tells the stage.
+
+use netsplit_core::controls::{Msg, PlayerHandle, Selection, Tool};
+use netsplit_draw::stage::layout::Viewport;
+use netsplit_draw::stage::look::Highlights;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The properties shared by the SVG and canvas stages.
+#[derive(Clone, Properties, PartialEq)]
+pub struct StageProps {
+    pub player: PlayerHandle,
+    /// The time shown, in fractional µs.
+    pub time: f64,
+    pub selection: Option<Selection>,
+    /// The active tool, which determines the effect of a click or drag.
+    pub tool: Tool,
+    /// The size of the stage, in CSS pixels.
+    pub size: (f64, f64),
+    /// Whether to draw everything larger, for presenter mode.
+    pub big: bool,
+    /// Whether motion is reduced, so that messages move in steps instead of gliding.
+    pub reduced: bool,
+    /// The margins at the top and the bottom of the stage, in pixels. Defaults to small ones.
+    #[prop_or_default]
+    pub insets: Option<(f64, f64)>,
+    /// The nodes that are highlighted or hidden by a lesson or by the spotlight.
+    #[prop_or_default]
+    pub light: Rc<Highlights>,
+    /// Sends messages to the page.
+    pub dispatch: Callback<Msg>,
+}
+
+impl StageProps {
+    pub(super) fn viewport(&self) -> Viewport {
+        Viewport { size: self.size, insets: self.insets.unwrap_or((8.0, 8.0)), big: self.big }
+    }
+}
