@@ -329,8 +329,8 @@ hostTest("CSS variables of the host page set the colours, font and corner radius
     const style = (selector, name) => lab.locator(selector).first().evaluate((one, name) => getComputedStyle(one)[name], name);
     assert.equal(await style(".app", "backgroundColor"), "rgb(246, 236, 217)");
     assert.equal(await style(".transport", "backgroundColor"), "rgb(246, 236, 217)");
-    assert.equal(await style(".drawing .name", "fill"), "rgb(59, 42, 30)");
-    assert.equal(await style(".drawing .name", "fontFamily"), "Georgia, serif");
+    assert.equal(await style(".drawing .contents text.bold", "fill"), "rgb(59, 42, 30)");
+    assert.equal(await style(".drawing .contents text.bold", "fontFamily"), "Georgia, serif");
     assert.equal(await style(".scrub .played", "fill"), "rgb(154, 52, 18)");
     assert.deepEqual([await style(".frame", "borderRadius"), await style(".btn", "borderRadius")], ["0px", "0px"]);
     // Properties that the host page doesn't set fall back to our defaults.

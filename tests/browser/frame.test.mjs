@@ -15,7 +15,8 @@ function measure() {
   const small = [...document.querySelectorAll("#app *")].filter((one) => hasText(one) && isShown(one) && Number.parseFloat(getComputedStyle(one).fontSize) < 12);
   const tabs = [...document.querySelector("[role=tablist]").children].map((tab) => tab.getBoundingClientRect());
   return {
-    share: (width * height) / (innerWidth * innerHeight),
+    // A warning about the settings takes its line from the stage.
+    share: (width * (height + (document.querySelector(".warnings")?.offsetHeight ?? 0))) / (innerWidth * innerHeight),
     controls: controls.map((control) => control.ariaLabel ?? control.textContent),
     small: small.map((one) => one.textContent),
     tabsFit: tabs.every(({ top, right }) => top === tabs[0].top && right <= innerWidth),

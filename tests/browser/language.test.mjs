@@ -142,6 +142,7 @@ pageTest("the German page shows and accepts decimal commas", { ...GERMAN, route:
   assert.equal(await page.getByRole("dialog").locator("input").first().inputValue(), "1,5");
   await page.keyboard.press("Escape");
   await noDialog(page);
+  await page.getByRole("tab", { name: "Einstellungen" }).click();
   const loss = page.locator("#set-loss");
   assert.equal(await loss.inputValue(), "2,5");
   await enter(loss, "7,25");

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { SIZES, THOROUGH, assert, axe, pageTest, sample } from "./support/lib.mjs";
 import { button, eventually, hurry, node, state } from "./support/lab.mjs";
-import { nativeText } from "./support/native.mjs";
+import { nativeText, onThePage } from "./support/native.mjs";
 
 const contents = readFileSync(new URL("../../static/lessons/contents.txt", import.meta.url), "utf8");
 const lessons = contents.trim().split("\n").map((line) => line.split(" ")[0]);
@@ -77,7 +77,7 @@ for (const id of sample(lessons, 3)) {
       if (size === "projector") await press(page, "f");
       const found = await page.evaluate(clickThrough);
       assert.equal((await stands(page)).state, "over", found.heard.at(-1));
-      assert.deepEqual(words.filter((line) => !found.heard.some((text) => text.includes(line))), [], "not said");
+      assert.deepEqual(words.filter((line) => !found.heard.some((text) => onThePage(line).test(text))), [], "not said");
       misfits.push(...found.misfits.map((what) => `${size}, ${what}`));
     }
     // Presenters don't scroll, so each part of the summary has to fit on a projector.
@@ -250,7 +250,7 @@ pageTest("Run without this rule opens a lab that names the rule and offers Try t
 });
 
 pageTest("a client shows its last reply on the stage", { route: "#/lesson/distributed-systems?step=3" }, async ({ page }) => {
-  await page.locator(".stage").getByText("reply: ok").waitFor();
+  await page.locator(".stage").getByText("Saved: note = Zoo").waitFor();
 });
 
 pageTest("a lesson does not overwrite the address after the reader has left it", { route: "#/lesson/leader-election", still: true }, async ({ page }) => {

@@ -1,5 +1,5 @@
 import { SIZES, assert, axe, pageTest, ready } from "./support/lib.mjs";
-import { button, eventually, frames, hurry, lab, node, select, stage, state, status } from "./support/lab.mjs";
+import { button, eventually, frames, hurry, lab, node, seek, select, stage, state, status } from "./support/lab.mjs";
 
 const card = (page) => page.getByRole("region", { name: "Lesson" });
 const stands = (page) => card(page).evaluate(({ dataset }) => ({ ...dataset }));
@@ -114,8 +114,7 @@ pageTest("two talks in one browser do not interfere, and malformed messages are 
 
 pageTest("a spotlight dims everything but a node and its links", { route: "#/raft?seed=42", size: "projector" }, async ({ page, context }) => {
   const notes = await present(page, context);
-  await stage(page).waitFor();
-  await button(page, "Pause").click();
+  await seek(page, 700);
   const dimmed = () => page.locator(".seat.dimmed [data-node]").evaluateAll((all) => all.map((one) => one.dataset.node));
   assert.deepEqual(await dimmed(), []);
   await select(page, "n3");

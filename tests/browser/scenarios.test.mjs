@@ -1,6 +1,6 @@
 import { assert, pageTest, sample } from "./support/lib.mjs";
 import { alert, breakIt, canUndo, chooseScenario, eventually, fromMenu, pause, play, record, seek, slider, state, tab } from "./support/lab.mjs";
-import { native } from "./support/native.mjs";
+import { native, onThePage } from "./support/native.mjs";
 
 // Plays at 1× until the simulated time `ms`, resuming after automatic pauses. Returns the number of pauses.
 async function playUntil(page, ms) {
@@ -40,7 +40,7 @@ for (const { id, scenarios: [scene] } of sample(native("list"), 3)) {
       }),
     );
     assert.ok(lines.length > 0);
-    for (const { text } of run.milestones) assert.ok(lines.some((line) => line.includes(text)), `in the story there is no: ${text}`);
+    for (const { text } of run.milestones) assert.ok(lines.some((line) => onThePage(text).test(line)), `in the story there is no: ${text}`);
 
     const checks = await tab(page, "Break it");
     for (const { property, verdict } of run.verdicts) {

@@ -32,7 +32,7 @@ pub fn DiagramStrip(props: &StripProps) -> Html {
     let lanes = props.diagram.player.get().node_names().len() as f64;
     let for_clocks = props.diagram.shows_vector_clocks.then_some((lanes * CLOCK_LANE + 16.0).min(SLIM - 1.0));
     use_effect_with((grip.clone(), for_clocks), |(grip, height)| {
-        set_length(grip, "--for-clocks", *height).unwrap_or_default()
+        set_length(grip, "--for-clocks", *height).unwrap_or_default();
     });
     let onpointerdown = Callback::from(|event: PointerEvent| {
         event.prevent_default();

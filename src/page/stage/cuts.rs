@@ -45,7 +45,9 @@ impl HealButton {
 /// Shades the two sides of the cut that is being drawn.
 pub fn shading_view(division: Option<&DrawnCut>, stage: Rect) -> Html {
     let mut shapes = Shapes::default();
-    division.iter().for_each(|division| tint_sides(&mut shapes, &division.region, 0, stage));
+    if let Some(division) = &division {
+        tint_sides(&mut shapes, &division.region, 0, stage);
+    }
     shapes.view()
 }
 

@@ -39,9 +39,9 @@ impl NodeFacts {
 /// The callbacks that all nodes share.
 #[derive(Clone, PartialEq)]
 pub struct NodeCallbacks {
-    pub on_press: Callback<NodeId>,
-    pub on_key: Callback<(NodeId, KeyboardEvent)>,
-    pub on_focus: Callback<NodeId>,
+    pub press: Callback<NodeId>,
+    pub key: Callback<(NodeId, KeyboardEvent)>,
+    pub focus: Callback<NodeId>,
 }
 
 #[derive(Properties, PartialEq)]
@@ -67,7 +67,7 @@ pub fn NodeCard(props: &NodeProps) -> Html {
     let description = use_rate_limited_text(words.join(", "), *focused);
     let node = facts.id;
     let on_focus = {
-        let (focused, on_focus) = (focused.clone(), callbacks.on_focus.clone());
+        let (focused, on_focus) = (focused.clone(), callbacks.focus.clone());
         Callback::from(move |_: FocusEvent| {
             focused.set(true);
             on_focus.emit(node);
@@ -85,7 +85,7 @@ pub fn NodeCard(props: &NodeProps) -> Html {
                 aria-description={description} aria-pressed={props.selected.to_string()}
                 data-node={facts.name.clone()} data-seat={node.0.to_string()} data-role={facts.role}
                 data-epoch={facts.epoch.map(|epoch| epoch.to_string())} data-status={facts.health.as_str()} data-byzantine={facts.fault}
-                onclick={callbacks.on_press.reform(move |_| node)} onkeydown={callbacks.on_key.reform(move |event| (node, event))}
+                onclick={callbacks.press.reform(move |_| node)} onkeydown={callbacks.key.reform(move |event| (node, event))}
                 onfocus={on_focus} onblur={Callback::from(move |_| focused.set(false))}>
                 { card.ground.view() }
                 { rings.view() }

@@ -74,7 +74,7 @@ fn use_node_callbacks(props: &StageProps, svg: &NodeRef) -> (NodeId, NodeCallbac
     let stop = use_state_eq(|| NodeId(0));
     let on_press = use_node_click_handler(&props.player, props.tool, &props.dispatch);
     let on_focus = use_callback(stop.setter(), |node: NodeId, stop| stop.set(node));
-    (*stop, NodeCallbacks { on_key: use_node_key_handler(svg, &on_press), on_focus, on_press })
+    (*stop, NodeCallbacks { key: use_node_key_handler(svg, &on_press), focus: on_focus, press: on_press })
 }
 
 /// The stage that draws each node as a card.
@@ -185,7 +185,9 @@ fn gesture_shapes(hands: &PointerHandlers, layout: &Layout) -> Shapes {
             .map_or(at, |target| target.exit(target.middle(), (from.middle() - target.middle()).unit()));
         out.line(from.exit(from.middle(), (end - from.middle()).unit()), end, ("", ""));
         out.circle(end, 6.5, ("", ""));
-        target.iter().for_each(|target| out.rect(target.inflated(4.0), 11.0, ("", "")));
+        if let Some(target) = &target {
+            out.rect(target.inflated(4.0), 11.0, ("", ""));
+        }
     }
     out
 }

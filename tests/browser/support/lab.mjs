@@ -269,7 +269,7 @@ export async function cells(page, name) {
   return page.locator(`[data-cell="${name}"]`).evaluateAll((all) =>
     all.map((cell) => ({
       index: Number(cell.dataset.index),
-      epoch: cell.querySelector("text").textContent,
+      epoch: cell.querySelector("text").textContent.replace(/^T/, ""),
       committed: cell.dataset.committed === "true",
     })),
   );

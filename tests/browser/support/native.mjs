@@ -32,3 +32,6 @@ export function nativeFile(args, option) {
   execFileSync(netsplit(), [...args, option, file], { maxBuffer: 1 << 26 });
   return readFileSync(file, "utf8");
 }
+
+// Returns a pattern for a sentence from the command line as the page shows it, where a node such as n2 may have a readable title.
+export const onThePage = (line) => new RegExp(line.replace(/[.*+?^${}()|[\]\\]/g, "\\$&").replace(/\b[a-z]+\d+\b/g, "[\\w ]+"));

@@ -49,7 +49,9 @@ impl Cuts {
         // Only the latest partition is tinted, because overlapping tints would be unreadable.
         let latest = out.lines.iter().rev().find(|line| !line.single);
         let mut tints = Shapes::default();
-        latest.iter().for_each(|line| tint(&mut tints, line, layout));
+        if let Some(line) = latest {
+            tint(&mut tints, line, layout);
+        }
         out.shapes.group(Vec::new(), tints);
         for line in &out.lines {
             seam(&mut out.shapes, line, selected == Some(line.cut.id));
@@ -70,7 +72,9 @@ fn tint(out: &mut Shapes, line: &CutLine, layout: &Layout) {
     let Some((region, side)) = &line.region else {
         for (side, cards) in line.sides.iter().enumerate() {
             let mut patches = Shapes::default();
-            cards.iter().for_each(|card| patches.rect(card.inflated(9.0), 15.0, ("", "")));
+            for card in cards {
+                patches.rect(card.inflated(9.0), 15.0, ("", ""));
+            }
             out.group(vec![("class", format!("patches {}", side_class(side)))], patches);
         }
         return;

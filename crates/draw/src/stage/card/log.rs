@@ -45,7 +45,7 @@ impl LogGrid {
     /// Chooses the indices that a log shows in `rect`.
     fn window(&self, log: &Log, rect: Rect) -> LogWindow {
         let least = if rect.width > WIDE.0 { rect.width / WIDE.1 } else { 0.0 };
-        let step = (self.cell_width + GAP).max(least).min((rect.width - COUNT + GAP) / 2.0).max(GAP + 1.0);
+        let step = (self.cell_width + GAP).max(least).min(0.5 * (rect.width - COUNT + GAP)).max(GAP + 1.0);
         let fitting = |width: f64| (((width + GAP) / step) as u64).clamp(1, Log::TAIL);
         let window = |first: u64, inset: f64, slots: u64| {
             // Spare room goes to the cells, up to a point.

@@ -50,7 +50,7 @@ pub struct CardDrawing {
     pub corner: f64,
     /// The CSS class of the card's colour.
     pub tone: &'static str,
-    /// The outline, the fill and the name, which the reader clicks.
+    /// The outline and the fill, which the reader clicks.
     pub ground: Shapes,
     pub contents: Shapes,
     /// Tooltips and the areas that they belong to.
@@ -83,7 +83,7 @@ impl CardDrawing {
 
     /// Returns every line of text on the card, starting with its name.
     pub fn texts(&self) -> impl Iterator<Item = &Text> {
-        self.ground.texts().into_iter().chain(self.contents.texts())
+        self.contents.texts().into_iter()
     }
 
     /// Returns the bounds of the card's text on the stage.
@@ -113,7 +113,7 @@ impl CardDrawing {
         if detail == Detail::Dot {
             let name =
                 if Font::SmallBold.width(cx.name) <= outline.width { cx.name } else { initial(&card.title) };
-            self.ground.text(name, (outline.middle(), Align::Middle), Font::SmallBold, ("", ""));
+            self.contents.text(name, (outline.middle(), Align::Middle), Font::SmallBold, ("", ""));
         }
         let is_notable = matches!(card.icon, Icon::Crown | Icon::Hand | Icon::Star | Icon::Tick);
         if is_notable || cx.health != Health::Up || cx.fault.is_some() {
@@ -211,7 +211,7 @@ impl CardDrawing {
         let left = if self.icon(card, Point::new(15.0, y), 0.9, cx) { 28.0 } else { PADDING.0 };
         let right = width - PADDING.0;
         let title = Font::Bold.fitted(&card.title, right - left);
-        let used = self.ground.text(&title, (Point::new(left, y), Align::Start), Font::Bold, ("", ""));
+        let used = self.contents.text(&title, (Point::new(left, y), Align::Start), Font::Bold, ("", ""));
         let status = match (cx.health, cx.fault) {
             (Health::Up, None) => card.status.clone(),
             (Health::Up, Some(fault)) => format!("{} · {}", card.status, tr(fault.label)),

@@ -42,7 +42,7 @@ pub fn draw(card: &mut CardDrawing, part: &Part, earlier: Option<&Part>, rect: R
         Part::Dial(dial) => dial.iter().for_each(|dial| meters::dial(out, dial, rect, cx.time)),
         Part::Pieces(pieces) => meters::pieces(out, pieces, rect),
         Part::VectorClock { entries, changed } => {
-            cells::clock_cells(out, entries, changed, rect.widened(3.0))
+            cells::clock_cells(out, entries, changed, rect.widened(3.0));
         }
     }
     card.contents.group(Vec::new(), shapes);

@@ -32,7 +32,7 @@ pub fn draw(out: &mut CardDrawing, card: &Card, room: Rect, detail: Detail, cx: 
     if cx.health != Health::Up || cx.fault.is_some() {
         out.icon(card, middle + Point::new(19.0, -11.0), 0.9, cx);
     }
-    out.ground.text(
+    out.contents.text(
         &card.title,
         (Point::new(middle.x, PERSON.1 - 8.0), Align::Middle),
         Font::Bold,

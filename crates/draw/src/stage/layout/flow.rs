@@ -82,7 +82,7 @@ impl Flow<'_> {
             Block::Figure(figure) => out.figures[usize::from(*figure)] = Some(rect),
             Block::Group(group, inner) => self.place_group(*group, inner, rect, out),
             Block::Line(axis, spacing, blocks) => {
-                self.place_line((*axis, *spacing), blocks, extent, rect, out)
+                self.place_line((*axis, *spacing), blocks, extent, rect, out);
             }
             Block::Ring { cards, places, figure } => {
                 let (ellipse, middles) = self.ring(cards, places).place(rect);

@@ -29,7 +29,7 @@ fn label_area(plan: &Plan, placed: &Placed, layout: &Layout) -> Rect {
         Some(_) => peer.and_then(|peer| plan.lane(peer)).is_some_and(|lane| lane < own),
     };
     let offset = f64::midpoint(GAP, reach) * if is_after { 1.0 } else { -1.0 };
-    let half = (lamport + vector) / 2.0;
+    let half = f64::midpoint(lamport, vector);
     let along = if plan.is_crowded() {
         within(placed.along, plan.span.0 + half, plan.span.1 - half)
     } else {

@@ -2,7 +2,7 @@
 //! above its command, in a colour for that term.
 
 use super::view::server_of;
-use crate::raft::configuration::Configuration;
+use crate::raft::configuration::{Configuration, ConfigurationHistory};
 use crate::raft::disk::{Entry, LogCommand};
 use crate::raft::message::Message;
 use crate::raft::server::{LeaderState, Role, Server};
@@ -40,7 +40,7 @@ pub fn picture(world: &World) -> Picture {
         .iter()
         .map(|node| &world.node(*node).disk.configurations)
         .max_by_key(|all| all.latest_log_index());
-    let members = newest.map(|all| all.latest()).filter(|latest| latest.next.is_none());
+    let members = newest.map(ConfigurationHistory::latest).filter(|latest| latest.next.is_none());
     picture.voters =
         members.map(|members| servers.into_iter().filter(|node| members.contains(*node)).collect());
     picture
