@@ -46,7 +46,7 @@ pageTest("a comparison loads the second lab only when it is chosen", { route: "#
 
 // Returns each node's position and width on the screen.
 const places = (nodes) =>
-  nodes.evaluateAll((all) => all.map((node) => node.querySelector(".body").getBoundingClientRect()).map(({ x, y, width }) => [x, y, width]));
+  nodes.evaluateAll((all) => all.map((node) => node.querySelector(".body, .hit").getBoundingClientRect()).map(({ x, y, width }) => [x, y, width]));
 
 for (const size of ["laptop", "phone"]) {
   pageTest(`the placeholder shows nodes within 4 px of their final positions, on a ${size}`, { size }, async ({ page, url }) => {
@@ -55,7 +55,7 @@ for (const size of ["laptop", "phone"]) {
     await page.route(/-raft\.wasm$/, async (route) => (await held, route.continue()));
     await page.goto("about:blank");
     await page.goto(url("#/raft"), { waitUntil: "commit" });
-    const still = page.locator(".still .node");
+    const still = page.locator(".still .seat");
     await still.first().waitFor();
     const before = await places(still);
     arrive();

@@ -85,7 +85,7 @@ offlineTest("exercises are cached only after the practice page is visited", {}, 
   await open(page, `${base}#/lessons`);
   await kept(page);
   assert.equal(await keptForPractice(), 0);
-  await page.getByRole("link", { name: "Practice" }).click();
+  await page.getByRole("main").getByRole("link", { name: "Practice" }).click();
   await page.getByRole("link", { name: "Start practising" }).waitFor();
   await server.close();
   await context.setOffline(true);

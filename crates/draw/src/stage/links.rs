@@ -7,7 +7,7 @@ use super::look::Highlights;
 use super::route::Route;
 use super::shape::{Shapes, hue};
 use netsplit_core::player::network_links::is_link_cut;
-use netsplit_sim::{CardId, Frame, Health, Link, NodeId, Picture};
+use netsplit_sim::{CardId, Figure, Frame, Health, Link, NodeId, Picture};
 
 /// With more lines than this, they are all drawn faintly.
 const FAINT: usize = 24;
@@ -42,7 +42,10 @@ pub fn draw(
     light: &Highlights,
 ) -> Shapes {
     let (links, mut out) = (all(picture, flights, traffic), Shapes::default());
-    let is_faint = links.len() > FAINT || frame.nodes.iter().any(|node| node.view.hash_ring.is_some());
+    // Lines would distract from a hash ring or a block tree.
+    let has_figure = frame.nodes.iter().any(|node| node.view.hash_ring.is_some())
+        || picture.figures.iter().any(|figure| matches!(figure, Figure::BlockTree { .. }));
+    let is_faint = links.len() > FAINT || has_figure;
     let moving = flights.iter().filter(|flight| !is_faint && !flight.message_dot.gone);
     let moving: Vec<_> = moving.map(|flight| (ends(picture, flight), flight.face.routine)).collect();
     let is_down =

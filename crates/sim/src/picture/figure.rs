@@ -14,10 +14,8 @@ pub enum Figure {
         /// The number to print under the cell with index 1.
         first: u64,
     },
-    /// A band through the cards of a ring, with a title inside the ring.
+    /// A band through the cards of a ring.
     Band {
-        title: String,
-        subtitle: String,
         /// The band is highlighted between neighbours that are both in this set.
         highlighted: NodeSet,
     },

@@ -1,13 +1,12 @@
-//! The band that joins the cards of a ring, and the title inside it.
+//! The band that joins the cards of a ring.
 
 use crate::stage::geometry::{Point, path};
 use crate::stage::layout::Layout;
-use crate::stage::shape::{Align, Shapes};
-use crate::stage::text::Font;
+use crate::stage::shape::Shapes;
 use netsplit_sim::{NodeId, NodeSet};
 use std::f64::consts::TAU;
 
-pub fn draw(out: &mut Shapes, [title, subtitle]: [&String; 2], highlighted: &NodeSet, layout: &Layout) {
+pub fn draw(out: &mut Shapes, highlighted: &NodeSet, layout: &Layout) {
     let (middle, radii) =
         (layout.ellipse.middle(), Point::new(layout.ellipse.width, layout.ellipse.height) * 0.5);
     let angle = |card| {
@@ -28,22 +27,5 @@ pub fn draw(out: &mut Shapes, [title, subtitle]: [&String; 2], highlighted: &Nod
             path(&(0..=24).map(point).collect::<Vec<_>>(), false),
             ("band", if is_on { "on" } else { "" }),
         );
-    }
-    // The middle of a small ring might be hidden by its cards, so try just above and below it too.
-    for y in [0.0, 14.0, -14.0, 28.0, -28.0, 42.0, 49.0, 56.0, 63.0] {
-        let mut words = Shapes::default();
-        words.text(title, (middle + Point::new(0.0, y - 9.0), Align::Middle), Font::Bold, ("halo", ""));
-        words.text(
-            subtitle,
-            (middle + Point::new(0.0, y + 9.0), Align::Middle),
-            Font::Small,
-            ("muted halo", ""),
-        );
-        let is_covered = |text: &&crate::stage::shape::Text| {
-            layout.shown().any(|(_, spot)| spot.room.overlaps(&text.bounds()))
-        };
-        if !words.texts().iter().any(is_covered) {
-            return out.group(Vec::new(), words);
-        }
     }
 }

@@ -3,12 +3,15 @@
 use super::FigureContext;
 use crate::numbers::within;
 use crate::stage::geometry::{Point, Rect};
+use crate::stage::icons;
 use crate::stage::route::Route;
 use crate::stage::shape::{Align, Shapes, hue, ink, tone_class};
 use crate::stage::text::Font;
 use netsplit_sim::{BlockBranchStatus, BlockNote, BlockTree, BlockTreeNode, Health, NodeId, Note};
 use netsplit_text::t;
 
+/// The number of colours that cards can have.
+const HUES: usize = 6;
 /// The width of a block, and its greatest height, in px.
 const BLOCK: (f64, f64) = (70.0, 46.0);
 /// The least distance between columns, on a narrow and on a wide figure, in px.
@@ -160,13 +163,19 @@ fn markers(out: &mut Shapes, nodes: &[NodeId], place: Rect, cx: FigureContext) -
     let area = Rect::around(middle, (MARKER + 1.0) * nodes.len().min(MARKERS_MAX) as f64, MARKER);
     let at = |nth: usize| Point::new(area.at.x + (MARKER + 1.0) * (nth as f64 + 0.5), middle.y);
     let frame = cx.player.frame();
+    let has_own_colours =
+        (1..=HUES).contains(&cx.picture.cards.iter().filter(|card| card.hue.is_some()).count());
     for (nth, node) in nodes.iter().take(count).enumerate() {
         let name = &cx.player.node_names()[node.index()];
         let number = name.trim_start_matches(|letter: char| !letter.is_ascii_digit());
         let text: String = if number.is_empty() { name.chars().take(1).collect() } else { number.to_owned() };
         let kind = if frame.nodes[node.index()].health == Health::Crashed { "cell lost" } else { "cell" };
         out.circle(at(nth), MARKER / 2.0, (kind, cx.picture.cards[node.index()].hue.map_or("unowned", hue)));
-        out.text(&text, (at(nth), Align::Middle), Font::SmallBold, ("", ""));
+        // A number could be taken for a block's, so it is only used if the colours repeat.
+        match icons::outline(cx.picture.cards[node.index()].icon).filter(|_| has_own_colours) {
+            Some((icon, false)) => out.icon(icon, at(nth), 0.7, ("sign stroked inked", "")),
+            _ => _ = out.text(&text, (at(nth), Align::Middle), Font::SmallBold, ("", "")),
+        }
     }
     if count < nodes.len() {
         let (rest, start) = (format!("+{}", nodes.len() - count), at(count) - Point::new(6.0, 0.0));

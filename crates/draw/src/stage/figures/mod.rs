@@ -48,8 +48,8 @@ pub fn draw(out: &mut Shapes, cx: FigureContext) {
         match figure {
             Figure::Note(words) => note(&mut shapes, words, rect, true, cx.player.playhead_time_us()),
             Figure::LogAxis { name, first } => axis::draw(&mut shapes, name, *first, rect, cx.cards),
-            Figure::Band { title, subtitle, highlighted } => {
-                band::draw(&mut shapes, [title, subtitle], highlighted, cx.layout);
+            Figure::Band { highlighted } => {
+                band::draw(&mut shapes, highlighted, cx.layout);
             }
             Figure::BlockTree { tree, contents, remarks } => {
                 block_tree::draw(&mut shapes, tree, [contents, remarks], rect, cx);

@@ -79,8 +79,9 @@ pub fn clocks(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
             let cells = Rect::new(area.at.x + lamport, area.at.y, vector, area.height);
             clock_cells(&mut shapes, &clock.vector, &changed, cells);
         }
-        // Upright lanes are close together, so only the newest vector of each is at full strength.
-        let opacity = opacity * if plan.is_tall && vector > 0.0 && !is_last(placed) { 0.45 } else { 1.0 };
+        // Only the newest vector of each lane is at full strength. Upright lanes are closer, so fade more.
+        let faded = if plan.is_tall { 0.45 } else { 0.6 };
+        let opacity = opacity * if vector > 0.0 && !is_last(placed) { faded } else { 1.0 };
         let attributes =
             vec![("data-timestamp", clock.display_text(plan.display)), ("opacity", number(opacity, 2))];
         out.group(attributes, shapes);

@@ -26,8 +26,13 @@ pub fn picture(world: &World) -> Picture {
     let arrange = |axis| roles.iter().map(move |(group, nodes)| line(axis, nodes).in_group(*group));
     picture.arrangements = vec![Block::row(arrange(Axis::Column)), Block::column(arrange(Axis::Row))];
     picture.has_curved_links = true;
+    // Lines lead only to the nodes that still wait for the acceptors, or else to the learners.
+    let is_asking =
+        |node: &NodeId| matches!(step(world, *node), Step::Prepares { .. } | Step::Proposes { .. });
+    let asking: Vec<NodeId> = config.proposers().filter(is_asking).collect();
+    let is_listening = |node: &NodeId| asking.is_empty() || world.node(*node).disk.learned.is_none();
     for acceptor in config.acceptors() {
-        for other in config.proposers().chain(config.learners()) {
+        for other in asking.iter().copied().chain(config.learners().filter(is_listening)) {
             picture.add_link(acceptor, other);
         }
     }
@@ -56,12 +61,16 @@ fn value_row(world: &World, name: &str, value: Option<&str>, otherwise: &str) ->
     })
 }
 
-fn proposer_card(world: &World, node: NodeId) -> Card {
-    let (config, wish) = (world.config, &*world.node(node).disk.wish);
-    let step = match world.node(node).state {
+fn step<'a>(world: &World<'a>, proposer: NodeId) -> &'a Step {
+    match world.node(proposer).state {
         Some(Paxos::Proposer(proposer)) => &proposer.step,
         _ => &Step::Waits,
-    };
+    }
+}
+
+fn proposer_card(world: &World, node: NodeId) -> Card {
+    let (config, wish) = (world.config, &*world.node(node).disk.wish);
+    let step = step(world, node);
     let (status, proposal, yes) = match step {
         Step::Waits => (t!("waiting").to_owned(), None, 0),
         Step::GivesWay => (t!("has given way").to_owned(), None, 0),
@@ -83,9 +92,11 @@ fn proposer_card(world: &World, node: NodeId) -> Card {
         _ => (verb, value),
     };
     let label = if proposal.is_some() { t!("accepted") } else { t!("promised") }.to_owned();
+    let card = world.card(node);
     Card {
         icon: Icon::Hand,
         status,
+        tone: card.tone.filter(|_| !matches!(step, Step::Done(_) | Step::GivesWay)),
         width: 156,
         timeout: world.countdown(node, Timer::Propose),
         parts: vec![
@@ -93,7 +104,7 @@ fn proposer_card(world: &World, node: NodeId) -> Card {
             value_row(world, verb, value, "–"),
             Part::Tally(Votes { yes, no: 0, voters: config.acceptors, needed: config.quorum_size(), label }),
         ],
-        ..world.card(node)
+        ..card
     }
 }
 
@@ -130,12 +141,16 @@ fn learner_card(world: &World, node: NodeId) -> Card {
 }
 
 pub fn payload(message: &Message, world: &World) -> Option<Payload> {
-    let carrying = |value: &str, name: String| {
-        PayloadContent::Cells(vec![Cell { note: Some(Note::new(name)), ..cell(world, value) }])
-    };
     let content = match message {
-        Message::Promise { n, accepted: Some(reported) } => carrying(&reported.v, format!("Promise #{n}")),
-        Message::Accept(proposal) => carrying(&proposal.v, format!("Accept #{}", proposal.n)),
+        Message::Promise { n, accepted: Some(reported) } => PayloadContent::Cells(vec![Cell {
+            text: t!("had {value}", value = &*reported.v),
+            note: Some(Note::new(format!("Promise #{n}"))),
+            ..cell(world, &reported.v)
+        }]),
+        Message::Accept(proposal) => PayloadContent::Cells(vec![Cell {
+            note: Some(Note::new(format!("Accept #{}", proposal.n))),
+            ..cell(world, &proposal.v)
+        }]),
         // The acceptor's card shows the value, and these are the most numerous messages.
         Message::Accepted(proposal) => PayloadContent::Text(format!("Accepted #{}", proposal.n)),
         _ => return None,

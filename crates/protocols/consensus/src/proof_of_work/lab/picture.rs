@@ -17,17 +17,29 @@ pub fn picture(world: &World) -> Picture {
     let mut picture = Picture::new(world.ids().map(card).collect());
     let tree = Block::Figure(picture.add_figure(block_tree(world)));
     let heading = picture.add_group(Group { is_heading: true, ..Group::new(t!("Share of the hash rate")) });
-    let miners = || Block::row(world.ids().filter(|node| *node != SHOP));
-    let with_shop = |block: Block| Block::row([block, SHOP.into()]).tight();
+    let miners = || world.ids().filter(|node| *node != SHOP);
     picture.arrangements = vec![
-        Block::column([with_shop(tree.clone()), miners().in_group(heading)]).tight(),
-        Block::column([tree, with_shop(miners().in_group(heading))]).tight(),
+        Block::column([
+            Block::row([tree.clone(), SHOP.into()]).tight(),
+            Block::row(miners()).in_group(heading),
+        ])
+        .tight(),
+        Block::column([tree, Block::row(miners().chain([SHOP])).tight().in_group(heading)]).tight(),
     ];
     picture
 }
 
+/// Returns a miner's colour. The first miner, who is the attacker in most scenes, swaps blue for the fifth one's red.
+fn hue(miner: NodeId) -> u64 {
+    match miner.0 {
+        1 => 5,
+        5 => 1,
+        other => other.into(),
+    }
+}
+
 fn miner_card(world: &World, node: NodeId) -> Card {
-    let (share, hue) = (world.config.hash_share(node), Some(u64::from(node.0)));
+    let (share, hue) = (world.config.hash_share(node), Some(hue(node)));
     let label = t!("{share}%", share = percent(share));
     Card {
         icon: Icon::Pickaxe,
@@ -81,6 +93,7 @@ fn block_tree(world: &World) -> Figure {
     let on_main = tree.nodes.iter().zip(&blocks).filter(|(node, _)| node.status == BlockBranchStatus::Main);
     let confirmed: Vec<_> = on_main.flat_map(|(_, block)| &block.payments).collect();
     for (node, block) in tree.nodes.iter_mut().zip(&blocks) {
+        node.hue = if block.height == 0 { 0 } else { hue(block.miner) };
         let mut to_shop = block.payments.iter().filter(|payment| payment.to == SHOP);
         let is_spent =
             to_shop.any(|paid| confirmed.iter().any(|other| other.coin == paid.coin && other.to != SHOP));
@@ -147,7 +160,7 @@ fn remarks(tree: &BlockTree, is_attackers: impl Fn(u32) -> bool) -> Vec<BlockNot
 
 pub fn payload(message: &Message) -> Option<Payload> {
     let square = |block: &pow::Block, note| {
-        PayloadContent::Cells(vec![Cell { note, ..Cell::new("", u64::from(block.miner.0)) }])
+        PayloadContent::Cells(vec![Cell { note, ..Cell::new("", hue(block.miner)) }])
     };
     let content = match message {
         // A payment's own label is the name of its coin, which means nothing without the inspector.

@@ -73,7 +73,9 @@ fn server_card(world: &World, node: NodeId) -> Card {
             cells: snapshot.into_iter().chain(entries).collect(),
             marks: Vec::new(),
         })],
-        footer: Some(server.map_or(Part::Note(Note::default()), |server| footer(server, configuration))),
+        footer: Some(server.map_or(Part::Note(Note::default()), |server| {
+            footer(server, configuration, disk.log.last_index())
+        })),
         ..card
     }
 }
@@ -94,8 +96,8 @@ fn cell(entry: &Entry, index: u64, commit_index: u64) -> Cell {
     Cell { above: epoch, state, index: Some(index), details, ..Cell::new(text, entry.term) }
 }
 
-/// Returns a candidate's votes, or a remark about anything unusual.
-fn footer(server: &Server, configuration: Configuration) -> Part {
+/// Returns a remark about anything unusual, or else a candidate's votes or the copies of a leader's `last` entry.
+fn footer(server: &Server, configuration: Configuration, last: u64) -> Part {
     let all = configuration.all_members();
     let tally = |votes: Tally, answers: Tally, label: &str| {
         let (yes, no) = (votes.among(all).count(), answers.except(votes).among(all).count());
@@ -117,6 +119,19 @@ fn footer(server: &Server, configuration: Configuration) -> Part {
         Role::Leader(LeaderState { change: Some(_), .. }) => Note::new(t!("changing members")),
         _ if !configuration.contains(server.me) => Note::new(t!("not a member")),
         Role::Leader(_) if configuration.next.is_some() => Note::new(t!("joint consensus")),
+        Role::Leader(leader) if last > 0 => {
+            let has_last = |node: &NodeId| {
+                *node == server.me
+                    || leader.peers.get(node.index()).is_some_and(|peer| peer.match_index >= last)
+            };
+            let copies = all.iter().filter(has_last).fold(Tally::default(), Tally::with);
+            let label = if last <= server.commit_index {
+                t!("entry {index} committed", index = last)
+            } else {
+                t!("have entry {index}", index = last)
+            };
+            return tally(copies, copies, &label);
+        }
         Role::Leader(_) | Role::Follower => Note::default(),
     })
 }

@@ -9,8 +9,8 @@ use crate::quorum::versioning::reconciled;
 use crate::quorum::{Config, Kind, Quorum};
 use netsplit_kit::dotted_versions::Siblings;
 use netsplit_sim::{
-    Block, Bubble, Card, CardId, Cell, Figure, Icon, Message as _, NodeId, Note, Operation, Outcome, Part,
-    Payload, PayloadContent, Picture, PictureContext, RingPlaces, Tone, Votes,
+    Block, Bubble, Card, CardId, Cell, Figure, Group, Icon, Message as _, NodeId, Note, Operation, Outcome,
+    Part, Payload, PayloadContent, Picture, PictureContext, RingPlaces, Tone, Votes,
 };
 use netsplit_text::t;
 
@@ -56,7 +56,13 @@ pub fn picture(world: &World) -> Picture {
     let figure = has_band(config).then(|| picture.add_figure(band(&recent[0], config)));
     let [cards, clients] =
         [servers, clients].map(|nodes| nodes.into_iter().map(CardId::from).collect::<Vec<_>>());
-    let ring = Block::Ring { cards, places: RingPlaces::Free, figure };
+    let mut ring = Block::Ring { cards, places: RingPlaces::Free, figure };
+    if has_band(config) {
+        // Messages cross the middle of the ring, so the caption goes above it.
+        let key = t!("key “{key}”", key = &*recent[0]);
+        let caption = format!("{key} · N = {} · W = {} · R = {}", config.n, config.w, config.r);
+        ring = ring.in_group(picture.add_group(Group { is_heading: true, ..Group::new(caption) }));
+    }
     picture.arrangements = ring.clone().with_clients(&clients);
     if !has_band(config) {
         // A small cluster leaves room to read the messages between a client and the server below it.
@@ -66,11 +72,7 @@ pub fn picture(world: &World) -> Picture {
 }
 
 fn band(key: &str, config: &Config) -> Figure {
-    Figure::Band {
-        title: t!("key “{key}”", key),
-        subtitle: format!("N = {} · W = {} · R = {}", config.n, config.w, config.r),
-        highlighted: replicas(home(key, config), config).collect(),
-    }
+    Figure::Band { highlighted: replicas(home(key, config), config).collect() }
 }
 
 /// What a server holds for one key.
@@ -216,10 +218,6 @@ pub fn payload(message: &Message, ends: (NodeId, NodeId), world: &World) -> Payl
     }
     let text = match message {
         Message::Hashes { .. } if message.style().routine => return PayloadContent::Hidden.into(),
-        // On a ring, the clients' tallies already count these.
-        Message::Read { .. } | Message::Response { .. } | Message::Ack { .. } if has_band(world.config) => {
-            return PayloadContent::Dot.into();
-        }
         Message::Get { key, .. } | Message::Read { key, .. } => t!("read {key}", key),
         Message::Put { key, value, .. } if **value == *TOMBSTONE => t!("delete {key}", key),
         Message::Put { key, value, .. } => t!("write {key} = {value}", key, value),

@@ -8,7 +8,7 @@ use crate::dfs::{
     Timer, servers,
 };
 use netsplit_sim::{
-    Block, Card, CardId, Cell, CellState, Group, Health, Icon, Link, NodeId, Note, Part, Payload,
+    Block, Card, CardId, Cell, CellState, Group, Health, Icon, Link, Micros, NodeId, Note, Part, Payload,
     PayloadContent, Picture, PictureContext, Tone,
 };
 use netsplit_text::{t, tn};
@@ -55,8 +55,10 @@ pub fn picture(world: &World) -> Picture {
     }
     let packed = Block::row(racks.clone()).tight();
     let spaced = if racks.len() <= 4 { Block::row(racks) } else { packed.clone() };
-    let top = Block::row([ANN, MASTER, BEN]);
-    picture.arrangements = vec![Block::column([top.clone(), spaced]), Block::column([top.tight(), packed])];
+    picture.arrangements = vec![
+        Block::column([Block::row([ANN, MASTER, BEN]), spaced]),
+        Block::column([Block::row([ANN, BEN]), MASTER.into(), packed]).tight(),
+    ];
     for client in [ANN, BEN] {
         picture.links.push(Link { ends: (CardId::from(client), MASTER.into()), hue: None, is_dashed: true });
     }
@@ -92,14 +94,19 @@ fn master_card(world: &World) -> Card {
         _ => None,
     };
     let (chunks, all) = (chunks(world), world.config.copies);
+    let late = master.map(|master| late_servers(world, master)).unwrap_or_default();
     let replicas = |chunk: &Chunk| {
-        let is_alive = |server: &NodeId| master.is_none_or(|master| master.alive.contains(server));
+        let is_alive = |server: &NodeId| {
+            master.is_none_or(|master| master.alive.contains(server)) && !late.contains(server)
+        };
         chunk.up_to_date.iter().filter(|(server, ())| is_alive(server)).count() as u64
     };
     let cell = |(number, chunk): (usize, &Chunk)| {
         let count = replicas(chunk);
         let text = if chunks.len() > 1 {
-            format!("{count}/{all}")
+            // The master suspects a late server, but hasn't given up on it yet.
+            let doubt = if late.iter().any(|server| chunk.up_to_date.contains(server)) { "?" } else { "" };
+            format!("{count}/{all}{doubt}")
         } else {
             tn!(all, "{count} of {n} replica", "{count} of {n} replicas", count)
         };
@@ -115,7 +122,7 @@ fn master_card(world: &World) -> Card {
     Card {
         icon: Icon::Document,
         status: if chunks.len() > 1 { t!("replicas per chunk") } else { t!("metadata") }.to_owned(),
-        width: 214,
+        width: 276,
         parts: vec![
             Part::Cells { cells: order.into_iter().map(cell).collect(), lines: 1 },
             Part::Note(Note { has_two_lines: true, ..note }),
@@ -136,6 +143,18 @@ fn listed(servers: &[NodeId]) -> String {
     }
 }
 
+/// Returns when the master last checked the heartbeats.
+fn last_check(world: &World) -> Micros {
+    world.countdown(MASTER, Timer::Heartbeat).map_or(0, |timer| timer.due.saturating_sub(timer.whole))
+}
+
+/// Returns the servers that have missed a heartbeat but haven't been declared dead.
+fn late_servers(world: &World, master: &Master) -> Vec<NodeId> {
+    let is_late =
+        |received| world.true_time(MASTER, received) + world.config.every * 3 / 2 < last_check(world);
+    master.alive.iter().filter(|(_, last)| is_late(last.received)).map(|(server, _)| *server).collect()
+}
+
 /// Says what the master is repairing or worried about, or else where the last chunk is.
 fn master_note(world: &World, master: &Master) -> Note {
     let numbered = || chunks(world).iter().enumerate().map(|(nth, chunk)| (nth + 1, chunk)).rev();
@@ -148,11 +167,7 @@ fn master_note(world: &World, master: &Master) -> Note {
             return Note::toned(text, Tone::Lead);
         }
     }
-    let checked =
-        world.countdown(MASTER, Timer::Heartbeat).map_or(0, |timer| timer.due.saturating_sub(timer.whole));
-    let is_late = |received| world.true_time(MASTER, received) + world.config.every * 3 / 2 < checked;
-    let late = master.alive.iter().filter(|(_, last)| is_late(last.received));
-    let late: Vec<NodeId> = late.map(|(server, _)| *server).collect();
+    let (checked, late) = (last_check(world), late_servers(world, master));
     if !late.is_empty() {
         return Note::toned(t!("No heartbeat from {servers}", servers = listed(&late)), Tone::Bad);
     }

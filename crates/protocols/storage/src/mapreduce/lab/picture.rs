@@ -11,7 +11,7 @@ use netsplit_sim::{
     Block, Card, CardForm, CardId, Cell, CellState, Figure, Group, Icon, Link, MS, NodeId, Note, Part,
     Payload, PayloadContent, Picture, PictureContext, Tone, Value,
 };
-use netsplit_text::t;
+use netsplit_text::{t, tn};
 
 pub type World<'a> = PictureContext<'a, MapReduce>;
 
@@ -68,7 +68,9 @@ pub fn picture(world: &World) -> Picture {
             picture.links.push(Link { ends, hue: None, is_dashed: task.worker != Some(node) });
         }
     }
-    for node in workers(world).filter(|_| config.workers * config.parts <= PATHS_SHOWN) {
+    let is_shuffling = maps.iter().all(Task::is_completed) && config.workers * config.parts <= PATHS_SHOWN;
+    let has_paths = |node: &NodeId| is_shuffling && worker(world, *node).is_some();
+    for node in workers(world).filter(has_paths) {
         for part in 0..config.parts as u32 {
             let ends = (node.into(), reduce_id(part, config));
             picture.links.push(Link { ends, hue: Some(u64::from(part) + 1), is_dashed: false });
@@ -140,14 +142,13 @@ fn redoing(world: &World) -> Option<String> {
     })
 }
 
-/// Returns a struck-out cell for each task that was lost with a worker, which says where the task went.
-fn moved_tasks(world: &World, node: NodeId) -> Vec<Cell> {
-    let cell = |(number, task, _): (usize, &Task, NodeId)| Cell {
-        state: CellState::Lost,
-        note: task.worker.map(|heir| Note::toned(format!("→ {}", world.title(heir)), Tone::Bad)),
-        ..word_cell(&t!("task {number}", number))
-    };
-    lost_tasks(world).into_iter().filter(|(.., former)| *former == node).map(cell).collect()
+/// Returns a struck-out cell that lists the tasks that were lost with a worker, if any.
+fn lost_cell(world: &World, node: NodeId) -> Option<Cell> {
+    let lost = lost_tasks(world).into_iter().filter(|(.., former)| *former == node);
+    let numbers: Vec<String> = lost.map(|(number, ..)| number.to_string()).collect();
+    let text = tn!(numbers.len() as u64, "task {numbers}", "tasks {numbers}", numbers = numbers.join(", "));
+    let note = Some(Note::toned(t!("lost"), Tone::Bad));
+    (!numbers.is_empty()).then(|| Cell { state: CellState::Lost, note, ..word_cell(&text) })
 }
 
 fn master_card(world: &World) -> Card {
@@ -164,7 +165,7 @@ fn master_card(world: &World) -> Card {
 
 fn split_card(world: &World, split: u32) -> Card {
     let words = job(world).and_then(|job| job.splits.get(split as usize));
-    let text = words.map(|words| words.join(" ")).unwrap_or_default();
+    let text = words.map(|words| format!("{}: {}", split + 1, words.join(" "))).unwrap_or_default();
     Card {
         form: CardForm::Sheet,
         width: if matches!(world.config.splits, 3 | 4) { 190 } else { 160 },
@@ -182,16 +183,18 @@ fn worker_card(world: &World, node: NodeId) -> Card {
         _ => ("", &[][..]),
     };
     let unmapped = words.iter().map(|word| Cell { state: CellState::Pending, ..word_cell(word) });
+    let is_redoing =
+        lost_tasks(world).iter().any(|(_, task, _)| task.worker == Some(node) && !task.is_completed());
     let is_slow = config.straggler > 1 && u64::from(node.0) == config.workers && !status.is_empty();
     let card = world.card(node);
     Card {
         icon: Icon::Gear,
         status: if is_slow { format!("{status} · {}", t!("slow")) } else { status.to_owned() },
-        tone: if is_slow { Some(Tone::Bad) } else { card.tone },
+        tone: if is_slow { Some(Tone::Bad) } else { is_redoing.then_some(Tone::Lead).or(card.tone) },
         width: 190,
         timeout: world.countdown(node, Timer::Done).filter(|_| !words.is_empty()),
         parts: vec![Part::Cells {
-            cells: unmapped.chain(map_output(world, node)).chain(moved_tasks(world, node)).collect(),
+            cells: unmapped.chain(map_output(world, node)).chain(lost_cell(world, node)).collect(),
             lines: if config.workers <= 3 { 2 } else { 1 },
         }],
         ..card
@@ -253,7 +256,7 @@ pub fn payload(message: &Message, (from, to): (NodeId, NodeId), world: &World) -
         Message::Reduced { task, .. } => {
             (PayloadContent::Text(t!("result").to_owned()), Some((reduce_id(*task, config), to.into())))
         }
-        Message::Mapped { .. } => (PayloadContent::Dot, None),
+        Message::Mapped { .. } => (PayloadContent::Text(t!("done").to_owned()), None),
         // A ping matters only when it goes unanswered.
         Message::Ping if worker(world, to).is_none() && is_trusted(world, to) => return None,
         _ => (PayloadContent::Hidden, None),

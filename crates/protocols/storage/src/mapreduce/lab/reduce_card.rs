@@ -31,7 +31,7 @@ pub fn reduce_card(world: &World, part: u32) -> Card {
             rows(&reducer.pairs, &unfetched(world, part, &reducer.fetched), None, part)
         }
         (_, Some((_, pairs))) => rows(pairs, &Counts::default(), output, part),
-        _ => rows(&Counts::default(), &unfetched(world, part, &[]), None, part),
+        _ => Vec::new(),
     };
     let is_empty = rows.is_empty();
     let room = if world.config.parts <= 2 { 3 } else { 2 };
@@ -44,7 +44,7 @@ pub fn reduce_card(world: &World, part: u32) -> Card {
         (Some(Reducer { fetched, files, .. }), _) if fetched.len() < *files && output.is_none() => {
             Note::new(t!("fetched {got} of {all}", got = fetched.len(), all = files))
         }
-        (None, _) if shuffled.is_none() && !is_empty => Note::new(t!("not fetched yet")),
+        (None, _) if shuffled.is_none() && output.is_none() => Note::new(t!("not fetched yet")),
         _ if more > 0 => Note::new(tn!(more, "and {n} more word", "and {n} more words")),
         _ if is_empty => Note::new(t!("no pairs")),
         _ => Note::default(),
