@@ -30,7 +30,7 @@ pub fn picture(world: &World) -> Picture {
 }
 
 /// Returns a miner's colour. The first miner, who is the attacker in most scenes, swaps blue for the fifth one's red.
-fn hue(miner: NodeId) -> u64 {
+pub fn hue(miner: NodeId) -> u64 {
     match miner.0 {
         1 => 5,
         5 => 1,
@@ -93,7 +93,6 @@ fn block_tree(world: &World) -> Figure {
     let on_main = tree.nodes.iter().zip(&blocks).filter(|(node, _)| node.status == BlockBranchStatus::Main);
     let confirmed: Vec<_> = on_main.flat_map(|(_, block)| &block.payments).collect();
     for (node, block) in tree.nodes.iter_mut().zip(&blocks) {
-        node.hue = if block.height == 0 { 0 } else { hue(block.miner) };
         let mut to_shop = block.payments.iter().filter(|payment| payment.to == SHOP);
         let is_spent =
             to_shop.any(|paid| confirmed.iter().any(|other| other.coin == paid.coin && other.to != SHOP));
