@@ -1,5 +1,5 @@
 import { assert, pageTest } from "./support/lib.mjs";
-import { cuts, dialog, eventually, lab, node, noDialog, oneLeader, seek, state, status } from "./support/lab.mjs";
+import { button, cuts, dialog, eventually, lab, node, noDialog, oneLeader, seek, state, status } from "./support/lab.mjs";
 
 const focused = (page) => page.evaluate(() => document.activeElement?.dataset?.node);
 
@@ -105,4 +105,13 @@ pageTest("shortcuts are ignored in text fields and can be switched off", { route
   for (const key of ["Home", "Space", "3", "s"]) await page.keyboard.press(key);
   assert.deepEqual(await state(page), before);
   assert.equal(await page.getByRole("dialog").count(), 0);
+});
+
+pageTest("the focus returns to the button that opened a dialog, however the dialog ends", { route: "#/raft?seed=42" }, async ({ page }) => {
+  const opener = button(page, "Split the network");
+  for (const name of ["Close", "Split"]) {
+    await opener.press("Enter");
+    await dialog(page, "Split the network").getByRole("button", { name, exact: true }).press("Enter");
+    await eventually(`the focus is back after ${name}`, () => opener.evaluate((one) => one === document.activeElement));
+  }
 });

@@ -100,9 +100,12 @@ struct FrameProps {
 fn Frame(props: &FrameProps) -> Html {
     let node = use_node_ref();
     use_effect_with(node.clone(), |node| {
-        if let Some(dialog) = node.cast::<HtmlDialogElement>() {
+        let dialog = node.cast::<HtmlDialogElement>();
+        if let Some(dialog) = &dialog {
             let _ = dialog.show_modal();
         }
+        // The browser returns the focus to the button that opened a dialog only if it is closed, not removed.
+        move || dialog.iter().for_each(HtmlDialogElement::close)
     });
     let onclose = props.close.reform(|_: Event| ());
     let click = props.close.reform(|_: MouseEvent| ());
