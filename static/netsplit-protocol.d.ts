@@ -185,7 +185,7 @@ export type Look<State = Fields, Disk = Fields> = (node: NodeView<State, Disk>) 
 /** `carries`: what a message shows while it travels. If it returns nothing, the message shows its type. */
 export type Carries = (message: any, type: string) =>
   | string | number | Blank | void
-  | { text?: string; cells?: readonly Cell[] | Blank; vectorClock?: VectorClock | Blank; dot?: boolean; hidden?: boolean };
+  | { text?: string; cells?: readonly Cell[] | Blank; vectorClock?: VectorClock | Blank; dot?: boolean; minor?: boolean; hidden?: boolean };
 
 /** The parts of the picture that belong to no single node. */
 export interface Figures {
@@ -196,6 +196,8 @@ export interface Figures {
   blocks?: readonly { id: string | number; parent?: string | number | null; text?: string; nodes?: readonly string[] }[] | Blank;
   /** The space-time diagram, with the cards at the head of its lanes. */
   spaceTime?: boolean;
+  /** A shared line between two rows of cards. All messages travel along it. */
+  bus?: boolean;
 }
 
 /** `figure`: takes the same arguments as a property, but its changes to `notes` aren't kept. */

@@ -14,6 +14,8 @@ use yew::prelude::*;
 pub struct ActionsProps {
     player: PlayerHandle,
     tool: Tool,
+    /// Whether the reader picked the tool up and has used it, so that its hint has made way for the story.
+    is_tool_used: bool,
     selection: Option<Selection>,
     dispatch: Callback<Msg>,
 }
@@ -23,6 +25,7 @@ impl ActionsProps {
         ActionsProps {
             player: playback.player_at_last_panel_refresh(side).clone(),
             tool: playback.tool,
+            is_tool_used: playback.tool != playback.default_tool && playback.tool_to_explain().is_none(),
             selection: playback.selection,
             dispatch: dispatch.clone(),
         }
@@ -46,14 +49,19 @@ pub fn actions_view(props: &ActionsProps) -> Html {
         None => Msg::Tool(Tool::Kill),
     };
     let repairs = player.inputs_that_heal();
+    // A disabled button would lose the keyboard's focus as soon as it has been pressed.
     let is_whole = repairs.is_empty();
+    let heal = (!is_whole).then(|| ask(Msg::ActAll(repairs)));
     html! {
         <div class="tools" role="group" aria-label={t!("Tools")}>
             <button class="btn danger" aria-label={t!("Kill nodes")} aria-pressed={is_killing.to_string()} onclick={ask(kill)}
                 title={t!("Kill the selected node, or the next node that you click")}>{ icon(icons::KILL) }{ t!("Kill") }</button>
+            if is_killing && props.is_tool_used {
+                <span class="armed">{ t!("Press Kill again to stop.") }</span>
+            }
             <button class="btn danger" aria-label={t!("Split the network")} onclick={ask(Msg::Dialog(Some(Dialog::Split)))}
                 title={t!("You can also drag a line across the stage.")}>{ icon(icons::CUT) }{ t!("Split") }</button>
-            <button class="btn" aria-label={t!("Heal the network")} disabled={is_whole} onclick={ask(Msg::ActAll(repairs))}>{ t!("Heal") }</button>
+            <button class="btn" aria-label={t!("Heal the network")} aria-disabled={is_whole.to_string()} onclick={heal}>{ t!("Heal") }</button>
             if let Some(command) = primary_protocol_command(player.world()) {
                 <button class="btn" title={tr(command.about)} onclick={ask(Msg::Dialog(Some(Dialog::Command(command.name, node))))}>{ tr(command.label) }</button>
             }

@@ -121,6 +121,7 @@ async function germanSeek(page, ms) {
 pageTest("four dialogs show no English on the German page", { ...GERMAN, route: "#/raft?seed=42" }, async ({ page }) => {
   await germanSeek(page, 700);
   for (const name of ["Moment teilen", "Netz teilen", "Schreiben", "Einbetten"]) {
+    if (name === "Einbetten") await button(page, "Menü").click();
     await button(page, name).first().click();
     await page.getByRole("dialog").waitFor();
     await page.waitForFunction(() => !document.querySelector(".loading"));

@@ -34,4 +34,4 @@ export function nativeFile(args, option) {
 }
 
 // Returns a pattern for a sentence from the command line as the page shows it, where a node such as n2 may have a readable title.
-export const onThePage = (line) => new RegExp(line.replace(/[.*+?^${}()|[\]\\]/g, "\\$&").replace(/\b[a-z]+\d+\b/g, "[\\w ]+"));
+export const onThePage = (line) => new RegExp(line.replace(/[.*+?^${}()|[\]\\]/g, "\\$&").replace(/\b[a-z]+\d+\b/g, "[\\w ,]+"), "i");

@@ -239,10 +239,11 @@ fn the_picture_shows_that_the_payment_to_the_shop_was_on_the_abandoned_branch() 
     let text = |notes: &[netsplit_sim::BlockNote], block: usize| {
         notes.iter().find(|(nth, _)| *nth as usize == block).map(|(_, note)| note.text.clone())
     };
-    let second_block_of = |miner: u64| {
-        tree.nodes.iter().position(|node| node.level == 2 && node.hue == miner).expect("the miner found one")
+    let [attacker, honest] = [1, 3].map(|miner| picture.cards[miner].hue.expect("a miner has a colour"));
+    let second_block_of = |hue: u64| {
+        tree.nodes.iter().position(|node| node.level == 2 && node.hue == hue).expect("the miner found one")
     };
-    assert_eq!(text(contents, second_block_of(1)).as_deref(), Some("pays self"));
-    assert_eq!(text(contents, second_block_of(3)).as_deref(), Some("pays shop"));
-    assert_eq!(text(remarks, second_block_of(3)).as_deref(), Some("payment reversed"));
+    assert_eq!(text(contents, second_block_of(attacker)).as_deref(), Some("pays self"));
+    assert_eq!(text(contents, second_block_of(honest)).as_deref(), Some("pays shop"));
+    assert_eq!(text(remarks, second_block_of(honest)).as_deref(), Some("payment reversed"));
 }

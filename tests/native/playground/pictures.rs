@@ -52,6 +52,17 @@ fn cards_have_their_parts_before_the_nodes_have_booted() {
 }
 
 #[test]
+fn a_bus_runs_between_two_rows_of_cards() {
+    use netsplit_draw::stage::layout::{LayoutRequest, Viewport};
+    let picture = picture("export const nodes = 4; export const figure = () => ({ bus: true });", 10);
+    let viewport = Viewport { size: (800.0, 500.0), insets: (0.0, 0.0), big: false };
+    let layout = LayoutRequest::new(&picture, viewport, &[]).arrange();
+    let bus = layout.figures[0].expect("the bus is on the stage");
+    let is_above: Vec<bool> = layout.spots.iter().map(|spot| spot.middle().y < bus.middle().y).collect();
+    assert_eq!(is_above, [true, true, false, false]);
+}
+
+#[test]
 fn a_look_without_parts_keeps_plain_cards() {
     for look in ["() => ({ role: 'leader', badge: 1 })", "(node) => node", "(node) => ({ ...node })"] {
         let source = format!(

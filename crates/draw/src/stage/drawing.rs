@@ -166,7 +166,10 @@ impl Stage<'_> {
     pub fn draw_with(&self, figures: Option<DrawFigures>) -> Drawing {
         let Stage { player, picture, layout, light, .. } = *self;
         let (frame, time) = (player.frame(), player.playhead_time_us());
-        let can_flash = |part: &Part| matches!(part, Part::Row(_) | Part::Value(..));
+        let can_flash = |part: &Part| match part {
+            Part::Row(row) => !row.value.is_empty(),
+            part => matches!(part, Part::Value(..)),
+        };
         let flashes = layout.detail < Detail::Header
             && picture.cards.iter().flat_map(|card| &card.parts).any(can_flash);
         let earlier = flashes.then(|| player.earlier_picture()).flatten();
@@ -231,6 +234,9 @@ impl Stage<'_> {
         // If the arrangement leaves a card out, the message uses the node itself.
         let shown = |card, node: NodeId| self.layout.spot(card).map_or(node.into(), |_| card);
         let ends: (CardId, CardId) = (shown(ends.0, from), shown(ends.1, to));
+        if let Some(y) = figures::bus_level(self.picture, self.layout) {
+            return Route::along_bus(self.layout, ends, y);
+        }
         let route = Route::between(self.layout, ends.0, ends.1)?;
         let route = route.aside(KEEP_RIGHT.0 + KEEP_RIGHT.1 * f64::from(message.name.copy));
         // A cell leaves from its slot only if it lands in one, or it would needlessly cross its own log.
@@ -240,8 +246,8 @@ impl Stage<'_> {
         };
         let (start, end) = (slot(from, 0.0), slot(to, 1.0));
         Some(match route {
-            Route::Straight(..) => Route::Straight(start, end),
             Route::Curve([_, b, c, _]) => Route::Curve([start, b, c, end]),
+            _ => Route::Straight(start, end),
         })
     }
 
@@ -270,6 +276,8 @@ impl Stage<'_> {
         let mut flights = in_flight::flights(self.player, &self.cuts.lines, self.attention.steps, route);
         for flight in &mut flights {
             flight.dim = self.light.dims_link(flight.link());
+            let payload = self.payload(flight.number);
+            flight.face.routine |= payload.is_some_and(|payload| payload.content == PayloadContent::Minor);
             flight.label = self.player.with_node_titles(&flight.label).into();
         }
         flights

@@ -41,6 +41,9 @@ pub fn draw(
     (flights, traffic): (&[Flight], &LinkTraffic),
     light: &Highlights,
 ) -> Shapes {
+    if super::figures::bus_level(picture, layout).is_some() {
+        return Shapes::default();
+    }
     let (links, mut out) = (all(picture, flights, traffic), Shapes::default());
     // Lines would distract from a hash ring or a block tree.
     let has_figure = frame.nodes.iter().any(|node| node.view.hash_ring.is_some())
@@ -58,8 +61,10 @@ pub fn draw(
         let [goes, returns] = [link.ends, back].map(|ends| moving.contains(&(ends, false)));
         let is_spare = picture.links.len() > STANDING_MAX && !is_used && traffic.get(&(a, b)).is_none();
         // A passing line that has to run beneath other cards would seem to join them.
-        let is_buried = nth >= picture.links.len() && !is_faint && !route.is_clear(layout, link.ends);
-        let is_idle = is_spare || is_buried || is_down(a) || is_down(b);
+        if nth >= picture.links.len() && !is_faint && !route.is_clear(layout, link.ends) {
+            continue;
+        }
+        let is_idle = is_spare || is_down(a) || is_down(b);
         let kind = match () {
             () if light.dims_link((a, b)) => "link dimmed",
             () if is_link_cut(&frame.cuts, a, b) => "link is-cut",

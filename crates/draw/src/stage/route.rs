@@ -1,8 +1,8 @@
 //! The routes that lines and messages take from one card to another, around any cards in between.
 
-use super::geometry::{Point, Rect, path};
+use super::geometry::{Point, Rect, length, path, point_at};
 use super::layout::Layout;
-use crate::numbers::px;
+use crate::numbers::{px, within};
 use netsplit_sim::{Axis, CardId};
 
 /// The number of pieces in which a curve is checked and measured.
@@ -15,6 +15,8 @@ pub enum Route {
     Straight(Point, Point),
     /// The control points of a cubic Bézier curve.
     Curve([Point; 4]),
+    /// Three straight pieces: to a bus, along it, and away from it.
+    Corners([Point; 4]),
 }
 
 impl Route {
@@ -35,6 +37,18 @@ impl Route {
         Some([direct].into_iter().chain(detours(a, b)).find(is_clear).unwrap_or(direct))
     }
 
+    /// Returns the route between two cards along a bus at height `y`, if both are on the stage.
+    pub fn along_bus(layout: &Layout, (from, to): (CardId, CardId), y: f64) -> Option<Route> {
+        let ([a, b], [d, c]) =
+            (Route::stub(layout.spot(from)?.port, y), Route::stub(layout.spot(to)?.port, y));
+        Some(Route::Corners([a, b, c, d]))
+    }
+
+    /// Returns the ends of the line from a card to a bus at height `y`.
+    pub fn stub(card: Rect, y: f64) -> [Point; 2] {
+        [within(y, card.at.y, card.bottom()), y].map(|y| Point::new(card.middle().x, y))
+    }
+
     /// Returns whether the route stays on the stage and passes no card but those at its ends.
     pub fn is_clear(&self, layout: &Layout, ends: (CardId, CardId)) -> bool {
         let others = layout.shown().filter(|(card, _)| *card != ends.0 && *card != ends.1);
@@ -50,6 +64,7 @@ impl Route {
         match self {
             Route::Straight(a, b) => Route::Straight(b, a),
             Route::Curve([a, b, c, d]) => Route::Curve([d, c, b, a]),
+            Route::Corners([a, b, c, d]) => Route::Corners([d, c, b, a]),
         }
     }
 
@@ -60,6 +75,7 @@ impl Route {
         match self {
             Route::Straight(a, b) => Route::Straight(a + by, b + by),
             Route::Curve(points) => Route::Curve(points.map(|point| point + by)),
+            Route::Corners(points) => Route::Corners(points.map(|point| point + by)),
         }
     }
 
@@ -71,6 +87,7 @@ impl Route {
                 let (ab, bc, cd) = (a.towards(b, share), b.towards(c, share), c.towards(d, share));
                 ab.towards(bc, share).towards(bc.towards(cd, share), share)
             }
+            Route::Corners(points) => point_at(&points, share * length(&points)),
         }
     }
 
@@ -83,6 +100,7 @@ impl Route {
     pub fn path(&self) -> String {
         match self {
             Route::Straight(a, b) => path(&[*a, *b], false),
+            Route::Corners(points) => path(points, false),
             Route::Curve(points) => {
                 let [a, b, c, d] = points.map(|point| format!("{} {}", px(point.x), px(point.y)));
                 format!("M{a}C{b} {c} {d}")

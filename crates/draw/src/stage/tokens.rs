@@ -26,6 +26,8 @@ const AIR: f64 = 4.0;
 /// The most cells that one message shows, and that all messages show together.
 const CELLS_MAX: (usize, usize) = (3, 24);
 const PILL_HEIGHT: f64 = 20.0;
+/// The height of a cell with two lines, in px.
+const TALL_CELL: f64 = 36.0;
 
 /// A message as it is drawn.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -68,6 +70,7 @@ impl Placer<'_> {
     pub fn tokens(mut self, wanted: &[Wanted]) -> Vec<Token> {
         let mut tokens = vec![Token::default(); wanted.len()];
         let (mut labelled, mut cells): (Vec<&Flight>, usize) = (Vec::new(), 0);
+        let mut spelled_out: Vec<&Wanted> = Vec::new();
         // With few messages in flight, even those with the same label can all show it.
         let is_quiet = wanted.iter().filter(|wanted| !wanted.flight.face.routine).count() <= 2;
         for nth in sorted_indices(wanted.iter().map(rank)) {
@@ -91,9 +94,15 @@ impl Placer<'_> {
                 }
                 PayloadContent::Cells(carried) if !carried.is_empty() && cells < CELLS_MAX.1 => {
                     cells += 1;
-                    self.cells(token, &wanted[nth], carried)
-                        && can_speak
-                        && self.caption(token, &wanted[nth], &carried[0])
+                    if self.is_one_too_many(&wanted[nth], &spelled_out)
+                        || !self.cells(token, &wanted[nth], carried)
+                    {
+                        square(token, flight, &carried[0]);
+                        false
+                    } else {
+                        spelled_out.push(&wanted[nth]);
+                        can_speak && self.caption(token, &wanted[nth], &carried[0])
+                    }
                 }
                 // These dots are the subject, so they stay large even if they are routine.
                 PayloadContent::Dot if !is_chosen => {
@@ -119,6 +128,16 @@ impl Placer<'_> {
         self.stage.width < NARROW
     }
 
+    /// Returns whether other messages already show the same cells, or enough cells of this kind. Cells that
+    /// land in a log are always shown.
+    fn is_one_too_many(&self, wanted: &Wanted, spelled_out: &[&Wanted]) -> bool {
+        let alike = || spelled_out.iter().filter(|other| other.flight.face.kind == wanted.flight.face.kind);
+        let most = if self.is_narrow() { 1 } else { LABELS_MAX.0 };
+        wanted.slot.is_none()
+            && !wanted.is_chosen
+            && (alike().count() >= most || alike().any(|other| other.content == wanted.content))
+    }
+
     /// Writes the first cell's note beside a message's cells. Without a note, cells that go from log to log
     /// show the kind of their message, if the stage is wide.
     fn caption(&mut self, token: &mut Token, wanted: &Wanted, first: &Cell) -> bool {
@@ -140,8 +159,8 @@ impl Placer<'_> {
         !self.texts.iter().any(|text| rect.overlaps(text))
     }
 
-    /// Returns the free place on a message's route that is nearest to the message, and takes it.
-    fn take_on_route(&mut self, flight: &Flight, width: f64, height: f64) -> Option<Rect> {
+    /// Returns the free place on a message's route that is nearest to the message.
+    fn free_on_route(&self, flight: &Flight, width: f64, height: f64) -> Option<Rect> {
         let (now, route) = (flight.message_dot.share, &flight.route);
         let place = |share: f64| Rect::around(route.at(share), width, height);
         let is_free = |share: &f64| {
@@ -150,7 +169,11 @@ impl Placer<'_> {
         let nearest = |a: &f64, b: &f64| (a - now).abs().total_cmp(&(b - now).abs());
         let share = Some(now).filter(is_free).or_else(|| Route::shares().filter(is_free).min_by(nearest))?;
         // Far from its dot, a pill would seem to be another message.
-        let rect = Some(place(share)).filter(|rect| rect.distance_to(flight.message_dot.at) < 26.0)?;
+        Some(place(share)).filter(|rect| rect.distance_to(flight.message_dot.at) < 26.0)
+    }
+
+    fn take_on_route(&mut self, flight: &Flight, width: f64, height: f64) -> Option<Rect> {
+        let rect = self.free_on_route(flight, width, height)?;
         self.texts.push(rect);
         Some(rect)
     }
@@ -209,13 +232,20 @@ impl Placer<'_> {
         true
     }
 
-    /// Draws the cells that a message carries, apart from any that would cover other text. If that leaves none,
-    /// or they have no text, the message is a small square in their colour. Returns whether it is in the clear.
+    /// Draws the cells that a message carries, apart from any that would cover other text. Returns whether
+    /// that leaves any.
     fn cells(&mut self, token: &mut Token, wanted: &Wanted, carried: &[Cell]) -> bool {
         let shown = &carried[..carried.len().min(CELLS_MAX.0)];
-        let size = |one: &Cell| wanted.slot.unwrap_or((cell_width(one), CELL_HEIGHT));
+        let own_height = if shown[0].above.is_empty() { CELL_HEIGHT } else { TALL_CELL };
+        let size = |one: &Cell| wanted.slot.unwrap_or((cell_width(one), own_height));
         let width = shown.iter().map(|one| size(one).0 + 3.0).sum::<f64>() - 3.0;
-        let (at, (first, height)) = (wanted.flight.message_dot.at, size(&shown[0]));
+        let (first, height) = size(&shown[0]);
+        // Only a cell that is bound for a slot has any business on a card.
+        let at = match wanted.slot {
+            Some(_) => Some(wanted.flight.message_dot.at),
+            None => self.free_on_route(wanted.flight, width, height).map(|free| free.middle()),
+        };
+        let Some(at) = at else { return false };
         let left = at.x - if wanted.slot.is_some() { first } else { width } / 2.0;
         let left = within(left, self.stage.at.x, self.stage.right() - width);
         token.bounds = Rect::new(left, at.y - height / 2.0, width, height);
@@ -229,12 +259,7 @@ impl Placer<'_> {
             }
             x += rect.width + 3.0;
         }
-        let Some(covered) = covered else {
-            token.bounds = Rect::around(at, 13.0, 13.0);
-            token.shapes.rect(token.bounds, 3.0, ("cell small", shown[0].hue.map_or("", hue)));
-            let is_clear = self.is_clear_of_text(&token.bounds) && self.is_clear_of_cards(&token.bounds);
-            return shown[0].text.is_empty() && is_clear;
-        };
+        let Some(covered) = covered else { return false };
         token.bounds = covered;
         self.texts.push(covered);
         token.shapes.group(vec![("class", "carried".to_owned())], tiles);
@@ -269,6 +294,12 @@ fn sized_dot(token: &mut Token, flight: &Flight, radius: f64) {
         }
     }
     token.bounds = Rect::around(at, 2.0 * radius, 2.0 * radius);
+}
+
+/// Draws a message as a small square in the colour of a cell that it carries.
+fn square(token: &mut Token, flight: &Flight, carried: &Cell) {
+    token.bounds = Rect::around(flight.message_dot.at, 13.0, 13.0);
+    token.shapes.rect(token.bounds, 3.0, ("cell small", carried.hue.map_or("", hue)));
 }
 
 fn lost(token: &mut Token, flight: &Flight) {

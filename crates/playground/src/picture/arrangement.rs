@@ -7,16 +7,23 @@ pub fn arrange(picture: &mut Picture, groups: &[Option<String>]) {
     let cards = || (0..groups.len() as u16).map(CardId);
     let figures = (0..picture.figures.len() as u16).map(Block::Figure);
     let diagram = picture.figures.iter().position(|figure| *figure == Figure::SpaceTime);
+    let bus = picture.figures.iter().position(|figure| *figure == Figure::Bus);
     let mut figures: Vec<Block> = figures.collect();
     let cores = if let Some(diagram) = diagram {
         // The cards head the diagram's lanes, so they can't be in groups as well.
         let diagram = figures.remove(diagram);
+        figures.retain(|figure| bus.is_none_or(|bus| *figure != Block::Figure(bus as u16)));
         // A line of bare cards could wrap, and two cards would then share a lane.
         let heads = || cards().map(|card| Block::row([card]));
         vec![
             Block::row([Block::column(heads()).tight(), diagram.clone()]).tight(),
             Block::column([Block::row(heads()).tight(), diagram]).tight(),
         ]
+    } else if let Some(bus) = bus {
+        let (bus, cards) = (figures.remove(bus), cards().collect::<Vec<_>>());
+        let (above, below) = cards.split_at(cards.len().div_ceil(2));
+        let row = |cards: &[CardId]| Block::row(cards.iter().copied()).tight();
+        vec![Block::column([row(above), bus, row(below)]).tight()]
     } else {
         let is_client = |card: &CardId| {
             picture.cards[card.index()].form == CardForm::Person && groups[card.index()].is_none()

@@ -7,7 +7,7 @@ use crate::mistake::Mistake;
 use netsplit_sim::{BlockBranchStatus, BlockTree, BlockTreeNode, Curve, Figure, LineChart, NodeId, Tone};
 use std::collections::BTreeMap;
 
-pub const FIELDS: [&str; 4] = ["note", "chart", "blocks", "spaceTime"];
+pub const FIELDS: [&str; 5] = ["note", "chart", "blocks", "spaceTime", "bus"];
 const CURVE_TONES: [Tone; 4] = [Tone::Follow, Tone::Lead, Tone::Good, Tone::Candidate];
 const POINTS_MAX: usize = 500;
 const BLOCKS_MAX: usize = 40;
@@ -20,6 +20,7 @@ pub fn figure(name: &str, field: &Field, nodes: &[&str]) -> Result<Figure, Mista
             Figure::BlockTree { tree: tree(field, nodes)?, contents: Vec::new(), remarks: Vec::new() }
         }
         "spaceTime" => Figure::SpaceTime,
+        "bus" => Figure::Bus,
         _ => Figure::Note(parts::note(field)?),
     })
 }

@@ -109,7 +109,8 @@ fn figures(world: &World) -> Vec<Figure> {
     }
     let entries = [first.entries(), current.entries()].concat();
     let has_room = |name: &&str| {
-        entries.iter().any(|(known, field)| known == name && (*name != "spaceTime" || !field.is_absent()))
+        let is_switch = matches!(*name, "spaceTime" | "bus");
+        entries.iter().any(|(known, field)| known == name && !(is_switch && field.is_absent()))
     };
     let figure = |name: &str| {
         let read = |field: &Field| figures::figure(name, field, &node_names(world));
@@ -137,12 +138,14 @@ fn carried(field: &Field, world: &World) -> Result<PayloadContent, Mistake> {
     if !field.is_object() && !field.is_list() {
         return Ok(PayloadContent::Text(field.text(parts::NAME_CHARS_MAX)));
     }
-    field.check_object(&["text", "cells", "vectorClock", "dot", "hidden"], r#"{ cells: ["x=5"] }"#)?;
+    field
+        .check_object(&["text", "cells", "vectorClock", "dot", "minor", "hidden"], r#"{ cells: ["x=5"] }"#)?;
     let mut cells = parts::cells(&field.get("cells"))?;
     cells.truncate(CARRIED_CELLS_MAX);
     let has = |name| !field.get(name).is_absent();
     Ok(match () {
         () if has("hidden") => PayloadContent::Hidden,
+        () if has("minor") => PayloadContent::Minor,
         () if !cells.is_empty() => PayloadContent::Cells(cells),
         () if has("vectorClock") => {
             PayloadContent::VectorClock(parts::vector_clock(&field.get("vectorClock"), &node_names(world))?)

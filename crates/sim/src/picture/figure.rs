@@ -19,6 +19,9 @@ pub enum Figure {
         /// The band is highlighted between neighbours that are both in this set.
         highlighted: NodeSet,
     },
+    /// A shared line that every card is connected to and that all messages travel along, for protocols in
+    /// which everything is broadcast. Put it in a column, next to the rows of cards.
+    Bus,
     /// The newest blocks of a tree, with each node on the block that it builds on.
     BlockTree {
         tree: BlockTree,

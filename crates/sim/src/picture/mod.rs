@@ -121,6 +121,8 @@ pub enum PayloadContent {
     VectorClock(Vec<u32>),
     /// A plain dot, for messages that are all alike.
     Dot,
+    /// A small dot like a heartbeat's, for a message that no longer affects the outcome.
+    Minor,
     /// Nothing, for background traffic that would hide the subject. The message remains in the diagram.
     Hidden,
 }

@@ -3,6 +3,7 @@
 mod axis;
 mod band;
 mod block_tree;
+mod bus;
 mod chart;
 pub mod space_time;
 mod waterfall;
@@ -25,11 +26,18 @@ pub fn extent(figure: &Figure, stage_width: f64) -> Extent {
         }
         Figure::LogAxis { .. } => Extent::new((0.0, 10.0), (0.0, 10.0)),
         Figure::Band { .. } => Extent::default(),
+        Figure::Bus => Extent::new((0.0, 36.0), (0.0, 48.0)),
         Figure::BlockTree { .. } => Extent::new((history(350.0), 170.0), (900.0, 250.0)),
         Figure::SpaceTime => Extent::new((history(284.0), 230.0), (1_200.0, 620.0)),
         Figure::Chart(_) => Extent::new((240.0, 90.0), (520.0, 150.0)),
         Figure::Waterfall(_) => Extent::new((300.0, 130.0), (620.0, 260.0)),
     }
+}
+
+/// Returns the height on the stage at which the picture's bus runs, if it shows one.
+pub fn bus_level(picture: &Picture, layout: &Layout) -> Option<f64> {
+    let nth = picture.figures.iter().position(|figure| matches!(figure, Figure::Bus))?;
+    Some(layout.figures.get(nth).copied()??.middle().y)
 }
 
 /// What a figure can look at.
@@ -51,6 +59,7 @@ pub fn draw(out: &mut Shapes, cx: FigureContext) {
             Figure::Band { highlighted } => {
                 band::draw(&mut shapes, highlighted, cx.layout);
             }
+            Figure::Bus => bus::draw(&mut shapes, rect, cx.layout),
             Figure::BlockTree { tree, contents, remarks } => {
                 block_tree::draw(&mut shapes, tree, [contents, remarks], rect, cx);
             }

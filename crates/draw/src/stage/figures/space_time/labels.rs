@@ -10,6 +10,7 @@ use crate::stage::shape::{Align, Shapes, Style};
 use crate::stage::text::Font;
 use netsplit_sim::{Causality, EventKind, LogicalClockDisplay};
 use netsplit_text::t;
+use std::cmp::Ordering;
 
 /// The distance between a lane and its labels, in px.
 const GAP: f64 = 8.0;
@@ -72,16 +73,18 @@ pub fn clocks(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
                 ("", ""),
             );
         }
-        if vector > 0.0 {
+        let cells = Rect::new(area.at.x + lamport, area.at.y, vector, area.height);
+        if vector > 0.0 && is_last(placed) {
             let before = placed.previous.map(|event| &event.displayed_logical_clock().vector);
             let differs = |(nth, now): (usize, &u32)| *now != before.map_or(0, |before| before[nth]);
             let changed: Vec<bool> = clock.vector.iter().enumerate().map(differs).collect();
-            let cells = Rect::new(area.at.x + lamport, area.at.y, vector, area.height);
             clock_cells(&mut shapes, &clock.vector, &changed, cells);
+        } else if vector > 0.0 {
+            // Only the newest vector of each lane is in colour, so that the eye finds it.
+            let entries: Vec<String> = clock.vector.iter().map(u32::to_string).collect();
+            let text = format!("[{}]", entries.join(" "));
+            shapes.text(&text, (cells.middle(), Align::Middle), Font::Small, ("muted halo", ""));
         }
-        // Only the newest vector of each lane is at full strength. Upright lanes are closer, so fade more.
-        let faded = if plan.is_tall { 0.45 } else { 0.6 };
-        let opacity = opacity * if vector > 0.0 && !is_last(placed) { faded } else { 1.0 };
         let attributes =
             vec![("data-timestamp", clock.display_text(plan.display)), ("opacity", number(opacity, 2))];
         out.group(attributes, shapes);
@@ -138,9 +141,12 @@ pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, 
                 ("toned halo", "tone-bad"),
             );
         } else {
-            let mut lines = vec![t!("concurrent").to_owned()];
-            lines.extend(Font::Small.two_lines(t!("neither happened before the other"), 116.0));
-            write(other, Some(latest), &lines, ("toned halo", "tone-cand"));
+            write(
+                other,
+                Some(latest),
+                &[t!("concurrent").to_owned(), comparison],
+                ("toned halo", "tone-cand"),
+            );
         }
     }
     if let Some(rule) = receipt_rule(plan, latest) {
@@ -148,9 +154,9 @@ pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, 
     }
 }
 
-/// Rings two events and joins them with a line that has no direction.
+/// Rings two events and joins them with a band, which can't be mistaken for a message.
 fn join(out: &mut Shapes, from: Point, to: Point) {
-    let gap = (to - from).unit() * 9.0;
+    let gap = (to - from).unit() * 13.0;
     out.line(from + gap, to - gap, ("unordered", ""));
     for end in [from, to] {
         out.circle(end, 9.0, ("unordered", "end"));
@@ -180,8 +186,12 @@ fn concurrent<'a, 'b>(plan: &'a Plan<'b>, latest: &Placed) -> Option<(&'a Placed
     let is_visible = |placed: &&Placed| placed.along > plan.span.0 + plan.length(placed.event) / 2.0;
     let others = plan.events.iter().rev().take_while(is_visible);
     others.filter(|other| plan.has_vectors() && other.event.kind != EventKind::Start).find_map(|other| {
-        let pairs = || other.event.displayed_logical_clock().vector.iter().zip(ours);
-        let ((more, than), (less, beside)) = (pairs().find(|(a, b)| a > b)?, pairs().find(|(a, b)| a < b)?);
+        let theirs = &other.event.displayed_logical_clock().vector;
+        let entry = |order: Ordering| {
+            let nth = (0..ours.len().min(theirs.len())).find(|nth| ours[*nth].cmp(&theirs[*nth]) == order)?;
+            Some((format!("{}: {}", plan.player.node_titles().get(nth)?, ours[nth]), theirs[nth]))
+        };
+        let ((more, than), (less, beside)) = (entry(Ordering::Greater)?, entry(Ordering::Less)?);
         Some((other, t!("{more} > {than}, but {less} < {beside}", more, than, less, beside)))
     })
 }

@@ -3,7 +3,7 @@
 
 use crate::paxos::{Disk, Kind, Message, Paxos, Step, Timer};
 use netsplit_sim::{
-    Axis, Block, Card, CardForm, Cell, CellState, Group, Icon, NodeId, Note, Part, Payload, PayloadContent,
+    Axis, Block, Card, CardForm, Cell, CellState, Group, Icon, NodeId, Part, Payload, PayloadContent,
     Picture, PictureContext, Row, Spacing, Tone, Votes,
 };
 use netsplit_text::t;
@@ -91,6 +91,13 @@ fn proposer_card(world: &World, node: NodeId) -> Card {
         }
         _ => (verb, value),
     };
+    let outcome = match step {
+        Step::Done(chosen) if *chosen.v == *wish => {
+            Part::Row(Row { tone: Some(Tone::Good), ..Row::new(t!("outcome"), t!("chosen")) })
+        }
+        _ => value_row(world, verb, value, "–"),
+    };
+    let state = if value.is_some_and(|value| value != wish) { CellState::Lost } else { CellState::Solid };
     let label = if proposal.is_some() { t!("accepted") } else { t!("promised") }.to_owned();
     let card = world.card(node);
     Card {
@@ -100,8 +107,8 @@ fn proposer_card(world: &World, node: NodeId) -> Card {
         width: 156,
         timeout: world.countdown(node, Timer::Propose),
         parts: vec![
-            value_row(world, t!("wants"), Some(wish), ""),
-            value_row(world, verb, value, "–"),
+            Part::Row(Row { cells: vec![Cell { state, ..cell(world, wish) }], ..Row::new(t!("wants"), "") }),
+            outcome,
             Part::Tally(Votes { yes, no: 0, voters: config.acceptors, needed: config.quorum_size(), label }),
         ],
         ..card
@@ -135,7 +142,7 @@ fn learner_card(world: &World, node: NodeId) -> Card {
         status: String::new(),
         tone: Some(Tone::Good),
         width: 136,
-        parts: vec![value_row(world, t!("learned"), learned, t!("not yet"))],
+        parts: vec![value_row(world, t!("chosen"), learned, t!("not yet"))],
         ..world.card(node)
     }
 }
@@ -144,11 +151,11 @@ pub fn payload(message: &Message, world: &World) -> Option<Payload> {
     let content = match message {
         Message::Promise { n, accepted: Some(reported) } => PayloadContent::Cells(vec![Cell {
             text: t!("had {value}", value = &*reported.v),
-            note: Some(Note::new(format!("Promise #{n}"))),
+            above: format!("Promise #{n}"),
             ..cell(world, &reported.v)
         }]),
         Message::Accept(proposal) => PayloadContent::Cells(vec![Cell {
-            note: Some(Note::new(format!("Accept #{}", proposal.n))),
+            above: format!("Accept #{}", proposal.n),
             ..cell(world, &proposal.v)
         }]),
         // The acceptor's card shows the value, and these are the most numerous messages.

@@ -2,13 +2,12 @@
 //! their shares of the hash rate.
 
 use super::panels;
-use crate::proof_of_work::rewards::percent;
 use crate::proof_of_work::{self as pow, Message, Node, OrderStatus, SHOP, Shop};
 use netsplit_sim::{
     Block, BlockBranchStatus, BlockNote, BlockTree, BlockTreeNode, Bubble, Card, Cell, Figure, Gauge, Group,
     Icon, NodeId, Note, Part, Payload, PayloadContent, Picture, PictureContext, Tone,
 };
-use netsplit_text::{t, tn};
+use netsplit_text::{shown, t, tn};
 
 type World<'a> = PictureContext<'a, Node>;
 
@@ -17,14 +16,14 @@ pub fn picture(world: &World) -> Picture {
     let mut picture = Picture::new(world.ids().map(card).collect());
     let tree = Block::Figure(picture.add_figure(block_tree(world)));
     let heading = picture.add_group(Group { is_heading: true, ..Group::new(t!("Share of the hash rate")) });
-    let miners = || world.ids().filter(|node| *node != SHOP);
+    let bus = Block::Figure(picture.add_figure(Figure::Bus));
+    let miners: Vec<NodeId> = world.ids().filter(|node| *node != SHOP).collect();
+    let row = |nodes: &[NodeId]| Block::row(nodes.iter().copied()).tight();
+    let with_shop = |miners: Block| Block::row([miners, SHOP.into()]).tight();
+    let (above, below) = miners.split_at((miners.len() + 1).div_ceil(2).min(miners.len()));
     picture.arrangements = vec![
-        Block::column([
-            Block::row([tree.clone(), SHOP.into()]).tight(),
-            Block::row(miners()).in_group(heading),
-        ])
-        .tight(),
-        Block::column([tree, Block::row(miners().chain([SHOP])).tight().in_group(heading)]).tight(),
+        Block::column([tree.clone(), with_shop(row(&miners).in_group(heading)), bus.clone()]).tight(),
+        Block::column([tree, row(above).in_group(heading), bus, with_shop(row(below))]).tight(),
     ];
     picture
 }
@@ -40,14 +39,22 @@ pub fn hue(miner: NodeId) -> u64 {
 
 fn miner_card(world: &World, node: NodeId) -> Card {
     let (share, hue) = (world.config.hash_share(node), Some(hue(node)));
-    let label = t!("{share}%", share = percent(share));
+    // Rounded to whole numbers, the shares wouldn't add up to 100.
+    let label = t!("{share}%", share = shown(share as f64 / 100.0, u32::from(share % 100 != 0)));
+    let conduct = match world.node(node).fault {
+        Some(_) => Note::toned(t!("attacker"), Tone::Lie),
+        None => Note::new(t!("honest")),
+    };
     Card {
         icon: Icon::Pickaxe,
         status: String::new(),
         tone: Some(Tone::Follow),
         hue,
         width: 100,
-        parts: vec![Part::Gauge(Gauge { filled: (share / 10) as u32, hue, label, running: None })],
+        parts: vec![
+            Part::Gauge(Gauge { filled: (share / 10) as u32, hue, label, running: None }),
+            Part::Note(conduct),
+        ],
         ..world.card(node)
     }
 }
@@ -92,7 +99,10 @@ fn block_tree(world: &World) -> Figure {
     let blocks: Vec<&pow::Block> = blocks.into_iter().map(|entry| &*entry.block).collect();
     let on_main = tree.nodes.iter().zip(&blocks).filter(|(node, _)| node.status == BlockBranchStatus::Main);
     let confirmed: Vec<_> = on_main.flat_map(|(_, block)| &block.payments).collect();
-    for (node, block) in tree.nodes.iter_mut().zip(&blocks) {
+    // A payment isn't reversed until the miners have left its branch.
+    let is_settled =
+        tree.nodes.iter().all(|node| node.status != BlockBranchStatus::Side || node.at.is_empty());
+    for (node, block) in tree.nodes.iter_mut().zip(&blocks).filter(|_| is_settled) {
         let mut to_shop = block.payments.iter().filter(|payment| payment.to == SHOP);
         let is_spent =
             to_shop.any(|paid| confirmed.iter().any(|other| other.coin == paid.coin && other.to != SHOP));
@@ -147,6 +157,9 @@ fn remarks(tree: &BlockTree, is_attackers: impl Fn(u32) -> bool) -> Vec<BlockNot
         BlockBranchStatus::Main if has_reversal && is_attackers(nth) => {
             Note::toned(t!("attacker's chain wins"), Tone::Lie)
         }
+        BlockBranchStatus::Main if side.is_some() && is_attackers(nth) => {
+            Note::toned(t!("attacker's longer chain"), Tone::Lie)
+        }
         BlockBranchStatus::Main if secret >= main => Note::new(t!("public chain")),
         BlockBranchStatus::Main if refused >= main => Note::new(t!("valid chain")),
         BlockBranchStatus::Main => Note::new(t!("longest chain")),
@@ -157,15 +170,26 @@ fn remarks(tree: &BlockTree, is_attackers: impl Fn(u32) -> bool) -> Vec<BlockNot
     tips.map(|(nth, node)| (nth, remark(nth, node))).collect()
 }
 
-pub fn payload(message: &Message) -> Option<Payload> {
-    let square = |block: &pow::Block, note| {
-        PayloadContent::Cells(vec![Cell { note, ..Cell::new("", hue(block.miner)) }])
+/// Returns whether a block is news to its receiver, and the newest that its sender has published. Every node
+/// passes every block on, so most copies are neither.
+fn is_news(block: &pow::Block, (from, to): (NodeId, NodeId), world: &World) -> bool {
+    let is_newest = world.node(from).state.is_none_or(|sender| {
+        let tip = world.node(from).disk.chain.get(sender.peer().public);
+        tip.is_none_or(|tip| tip.block.prev != block.hash)
+    });
+    is_newest && world.node(to).disk.chain.get(block.hash).is_none()
+}
+
+pub fn payload(message: &Message, ends: (NodeId, NodeId), world: &World) -> Option<Payload> {
+    let cell = |block: &pow::Block| {
+        PayloadContent::Cells(vec![Cell::new(t!("Block {height}", height = block.height), hue(block.miner))])
     };
     let content = match message {
         // A payment's own label is the name of its coin, which means nothing without the inspector.
         Message::Payment(_) => PayloadContent::Text(t!("Payment").to_owned()),
-        Message::Block(block) => square(block, Some(Note::new(t!("Block {height}", height = block.height)))),
-        Message::Blocks(blocks) => square(blocks.last()?, None),
+        Message::Block(block) if !is_news(block, ends, world) => PayloadContent::Minor,
+        Message::Block(block) => cell(block),
+        Message::Blocks(blocks) => cell(blocks.last()?),
         Message::Request(_) => PayloadContent::Hidden,
         Message::Goods => return None,
     };

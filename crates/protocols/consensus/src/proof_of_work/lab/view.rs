@@ -63,8 +63,8 @@ impl ProtocolView for Node {
         Some(picture::picture(world))
     }
 
-    fn payload(message: &Message, _: (NodeId, NodeId), _: &PictureContext<Self>) -> Option<Payload> {
-        picture::payload(message)
+    fn payload(message: &Message, ends: (NodeId, NodeId), world: &PictureContext<Self>) -> Option<Payload> {
+        picture::payload(message, ends, world)
     }
 
     fn panels(slots: &[NodeState<Self>], monitors: &Monitors, config: &Config) -> Vec<Panel> {

@@ -10,8 +10,8 @@ use crate::raft::{NodeKind, Raft, Timer};
 use netsplit_kit::client::bubble;
 use netsplit_kit::quorum::{Tally, majority};
 use netsplit_sim::{
-    Block, Card, CardId, Cell, CellState, Log, NodeId, Note, Part, Payload, PayloadContent, Picture,
-    PictureContext, Tone, Votes,
+    Block, Card, CardId, Cell, CellState, Log, NodeId, Part, Payload, PayloadContent, Picture,
+    PictureContext, Row, Tone, Votes,
 };
 use netsplit_text::t;
 
@@ -33,6 +33,14 @@ pub fn picture(world: &World) -> Picture {
         let leader = server_of(&world.nodes[node.index()]).and_then(|server| server.leader_id);
         if let Some(leader) = leader.filter(|leader| *leader != node) {
             picture.add_link(leader, node);
+        }
+    }
+    for node in world.ids() {
+        if let Some(Raft::Client(client)) = world.node(node).state
+            && let Some(server) = client.asked
+            && world.latest_operation(node).is_some_and(|operation| operation.ended.is_none())
+        {
+            picture.add_link(node, server);
         }
     }
     // During a membership change, one count can't say whether a side has a majority.
@@ -69,13 +77,12 @@ fn server_card(world: &World, node: NodeId) -> Card {
         tone: card.tone.filter(|tone| *tone == Tone::Lead || configuration.contains(node)),
         width: 200,
         timeout: world.countdown(node, Timer::Election).filter(|_| card.tone != Some(Tone::Lead)),
-        parts: vec![Part::Log(Log {
-            cells: snapshot.into_iter().chain(entries).collect(),
-            marks: Vec::new(),
-        })],
-        footer: Some(server.map_or(Part::Note(Note::default()), |server| {
-            footer(server, configuration, disk.log.last_index())
-        })),
+        parts: vec![
+            Part::Log(Log { cells: snapshot.into_iter().chain(entries).collect(), marks: Vec::new() }),
+            server.map_or(Part::Row(Row::default()), |server| {
+                progress(server, configuration, disk.log.last_index())
+            }),
+        ],
         ..card
     }
 }
@@ -96,8 +103,9 @@ fn cell(entry: &Entry, index: u64, commit_index: u64) -> Cell {
     Cell { above: epoch, state, index: Some(index), details, ..Cell::new(text, entry.term) }
 }
 
-/// Returns a remark about anything unusual, or else a candidate's votes or the copies of a leader's `last` entry.
-fn footer(server: &Server, configuration: Configuration, last: u64) -> Part {
+/// Returns a remark about anything unusual, or else a candidate's votes, the copies of a leader's `last` entry or
+/// a follower's commit index. Rows and tallies are equally high, so the card keeps its size.
+fn progress(server: &Server, configuration: Configuration, last: u64) -> Part {
     let all = configuration.all_members();
     let tally = |votes: Tally, answers: Tally, label: &str| {
         let (yes, no) = (votes.among(all).count(), answers.except(votes).among(all).count());
@@ -109,35 +117,44 @@ fn footer(server: &Server, configuration: Configuration, last: u64) -> Part {
             label: label.to_owned(),
         })
     };
-    Part::Note(match &server.role {
+    Part::Row(match &server.role {
         Role::Candidate { votes, answers } => return tally(*votes, *answers, t!("votes")),
         Role::PreCandidate { votes } => return tally(*votes, *votes, t!("pre-votes")),
         Role::Leader(LeaderState { cut_off: true, .. }) => {
-            Note::toned(t!("can't reach a majority"), Tone::Bad)
+            Row { tone: Some(Tone::Bad), ..Row::new("", t!("can't reach a majority")) }
         }
-        Role::Leader(LeaderState { transfer: Some(_), .. }) => Note::new(t!("handing over")),
-        Role::Leader(LeaderState { change: Some(_), .. }) => Note::new(t!("changing members")),
-        _ if !configuration.contains(server.me) => Note::new(t!("not a member")),
-        Role::Leader(_) if configuration.next.is_some() => Note::new(t!("joint consensus")),
+        Role::Leader(LeaderState { transfer: Some(_), .. }) => Row::new(t!("handing over"), ""),
+        Role::Leader(LeaderState { change: Some(_), .. }) => Row::new(t!("changing members"), ""),
+        _ if !configuration.contains(server.me) => Row::new(t!("not a member"), ""),
+        Role::Leader(_) if configuration.next.is_some() => Row::new(t!("joint consensus"), ""),
         Role::Leader(leader) if last > 0 => {
             let has_last = |node: &NodeId| {
                 *node == server.me
                     || leader.peers.get(node.index()).is_some_and(|peer| peer.match_index >= last)
             };
             let copies = all.iter().filter(has_last).fold(Tally::default(), Tally::with);
-            let label = if last <= server.commit_index {
-                t!("entry {index} committed", index = last)
+            // With more servers, a count can replace the dots, and the label has to read on from it.
+            let label = if last <= server.commit_index && all.count() <= 5 {
+                t!("#{index} committed", index = last)
             } else {
-                t!("have entry {index}", index = last)
+                t!("confirmed #{index}", index = last)
             };
             return tally(copies, copies, &label);
         }
-        Role::Leader(_) | Role::Follower => Note::default(),
+        Role::Leader(_) | Role::Follower => {
+            Row::new(t!("commit index {index}", index = server.commit_index), "")
+        }
     })
 }
 
 pub fn payload(message: &Message) -> Option<Payload> {
-    let Message::AppendEntries(append) = message else { return None };
+    let append = match message {
+        Message::AppendEntries(append) => append,
+        Message::AppendEntriesReply(reply) if reply.success && reply.match_index > reply.prev_log_index => {
+            return Some(PayloadContent::Text(t!("stored entry {index}", index = reply.match_index)).into());
+        }
+        _ => return None,
+    };
     let carried = |(entry, index)| Cell { state: CellState::Solid, ..cell(entry, index, 0) };
     let cells: Vec<Cell> =
         append.entries.iter().zip(append.prev_log_index + 1..).take(3).map(carried).collect();

@@ -86,6 +86,7 @@ fn arrange(picture: &mut Picture, world: &World) {
     let others = all(&[Kind::Producer, Kind::Controller, Kind::Consumer]);
     picture.arrangements = vec![
         Block::row([left, logs.clone(), right]),
+        Block::column([Block::row(others.clone()).tight(), logs.clone()]),
         Block::column([Block::row(others.clone()).tight(), logs.clone()]).tight(),
         Block::row([Block::column(others.clone()).tight(), logs]).tight(),
         Block::row([Block::column(others).tight(), dense]).tight(),

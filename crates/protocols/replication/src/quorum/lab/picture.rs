@@ -49,6 +49,7 @@ pub fn picture(world: &World) -> Picture {
     for client in clients.iter().copied() {
         if let Some(Quorum::Client(state)) = world.node(client).state
             && let Some(coordinator) = state.asked
+            && world.latest_operation(client).is_some_and(|operation| operation.ended.is_none())
         {
             picture.add_link(client, coordinator);
         }
@@ -64,7 +65,10 @@ pub fn picture(world: &World) -> Picture {
         ring = ring.in_group(picture.add_group(Group { is_heading: true, ..Group::new(caption) }));
     }
     picture.arrangements = ring.clone().with_clients(&clients);
-    if !has_band(config) {
+    if has_band(config) {
+        // From below, a client can reach the top server through the gap at the bottom of the ring.
+        picture.arrangements[1] = Block::column([ring, Block::row(clients).tight()]);
+    } else {
         // A small cluster leaves room to read the messages between a client and the server below it.
         picture.arrangements[1] = Block::column([Block::row(clients).tight(), ring]);
     }
@@ -212,12 +216,19 @@ fn carried(message: &Message, (from, to): (NodeId, NodeId), world: &World) -> Op
     }
 }
 
+/// Returns whether a coordinator has already replied to the client whose request it numbered `op`.
+fn has_answered(world: &World, coordinator: NodeId, op: u64) -> bool {
+    let Some(Quorum::Replica(replica)) = world.node(coordinator).state else { return false };
+    !replica.open.iter().any(|open| open.op == op && !open.told)
+}
+
 pub fn payload(message: &Message, ends: (NodeId, NodeId), world: &World) -> Payload {
     if let Some(payload) = carried(message, ends, world) {
         return payload;
     }
     let text = match message {
         Message::Hashes { .. } if message.style().routine => return PayloadContent::Hidden.into(),
+        Message::Read { op, .. } if has_answered(world, ends.0, *op) => return PayloadContent::Minor.into(),
         Message::Get { key, .. } | Message::Read { key, .. } => t!("read {key}", key),
         Message::Put { key, value, .. } if **value == *TOMBSTONE => t!("delete {key}", key),
         Message::Put { key, value, .. } => t!("write {key} = {value}", key, value),

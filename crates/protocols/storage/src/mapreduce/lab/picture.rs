@@ -144,10 +144,15 @@ fn redoing(world: &World) -> Option<String> {
 
 /// Returns a struck-out cell that lists the tasks that were lost with a worker, if any.
 fn lost_cell(world: &World, node: NodeId) -> Option<Cell> {
-    let lost = lost_tasks(world).into_iter().filter(|(.., former)| *former == node);
-    let numbers: Vec<String> = lost.map(|(number, ..)| number.to_string()).collect();
+    let mut lost = lost_tasks(world);
+    lost.retain(|(.., former)| *former == node);
+    let numbers: Vec<String> = lost.iter().map(|(number, ..)| number.to_string()).collect();
     let text = tn!(numbers.len() as u64, "task {numbers}", "tasks {numbers}", numbers = numbers.join(", "));
-    let note = Some(Note::toned(t!("lost"), Tone::Bad));
+    let note = Some(if lost.iter().all(|(_, task, _)| task.is_completed()) {
+        Note::toned(t!("redone"), Tone::Good)
+    } else {
+        Note::toned(t!("lost"), Tone::Bad)
+    });
     (!numbers.is_empty()).then(|| Cell { state: CellState::Lost, note, ..word_cell(&text) })
 }
 
@@ -178,19 +183,20 @@ fn worker_card(world: &World, node: NodeId) -> Card {
     let config = world.config;
     let activity = worker(world, node).map(|worker| &worker.activity);
     let (status, words) = match activity {
-        Some(Activity::Map { split, .. }) => (t!("mapping"), &split[..]),
-        Some(Activity::Reduce { .. }) => (t!("reducing"), &[][..]),
-        _ => ("", &[][..]),
+        Some(Activity::Map { split, .. }) => (t!("mapping").to_owned(), &split[..]),
+        Some(Activity::Reduce { task, .. }) => (t!("runs Reduce {number}", number = task + 1), &[][..]),
+        _ => (String::new(), &[][..]),
     };
     let unmapped = words.iter().map(|word| Cell { state: CellState::Pending, ..word_cell(word) });
-    let is_redoing =
-        lost_tasks(world).iter().any(|(_, task, _)| task.worker == Some(node) && !task.is_completed());
+    let redone =
+        lost_tasks(world).into_iter().find(|(_, task, _)| task.worker == Some(node) && !task.is_completed());
+    let status = redone.map_or(status, |(number, ..)| t!("redoes task {number}", number));
     let is_slow = config.straggler > 1 && u64::from(node.0) == config.workers && !status.is_empty();
     let card = world.card(node);
     Card {
         icon: Icon::Gear,
-        status: if is_slow { format!("{status} · {}", t!("slow")) } else { status.to_owned() },
-        tone: if is_slow { Some(Tone::Bad) } else { is_redoing.then_some(Tone::Lead).or(card.tone) },
+        status: if is_slow { format!("{status} · {}", t!("slow")) } else { status },
+        tone: if is_slow { Some(Tone::Bad) } else { redone.map(|_| Tone::Lead).or(card.tone) },
         width: 190,
         timeout: world.countdown(node, Timer::Done).filter(|_| !words.is_empty()),
         parts: vec![Part::Cells {

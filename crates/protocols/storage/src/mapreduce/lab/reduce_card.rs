@@ -89,9 +89,13 @@ fn rows(fetched: &Counts, unfetched: &Counts, output: Option<&Counts>, part: u32
     groups.sort_by_key(|(_, counts)| Reverse(counts.iter().sum::<u32>()));
     let row = |(word, counts): &(String, Vec<u32>)| {
         let arrived = fetched.0.iter().filter(|(other, _)| other == word).count();
-        let cell = |(nth, count): (usize, &u32)| Cell {
-            state: if nth < arrived { CellState::Solid } else { CellState::Pending },
-            ..Cell::new(count.to_string(), u64::from(part) + 1)
+        let cell = |(nth, count): (usize, &u32)| {
+            let hue = u64::from(part) + 1;
+            if nth < arrived {
+                Cell::new(count.to_string(), hue)
+            } else {
+                Cell { state: CellState::Pending, ..Cell::new("", hue) }
+            }
         };
         let total = output.and_then(|output| output.0.iter().find(|(other, _)| other == word));
         let total = total.map(|(_, total)| *total);

@@ -1,0 +1,17 @@
+//! A shared line, with a stub to each card.
+
+use crate::stage::geometry::{Point, Rect};
+use crate::stage::layout::Layout;
+use crate::stage::route::Route;
+use crate::stage::shape::Shapes;
+
+pub fn draw(out: &mut Shapes, rect: Rect, layout: &Layout) {
+    let y = rect.middle().y;
+    let (mut left, mut right) = (rect.right(), rect.at.x);
+    for (_, spot) in layout.shown() {
+        let [start, end] = Route::stub(spot.port, y);
+        out.line(start, end, ("link", ""));
+        (left, right) = (left.min(end.x), right.max(end.x));
+    }
+    out.line(Point::new(left, y), Point::new(right, y), ("link", "busy3"));
+}
