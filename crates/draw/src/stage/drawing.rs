@@ -247,6 +247,10 @@ impl Stage<'_> {
         let (start, end) = (slot(from, 0.0), slot(to, 1.0));
         Some(match route {
             Route::Curve([_, b, c, _]) => Route::Curve([start, b, c, end]),
+            // A cell that lingered over a log would seem to be in the wrong slot.
+            Route::Straight(a, b) if self.slot(number, to, cards).is_some() => {
+                Route::Corners([start, a, b, end])
+            }
             _ => Route::Straight(start, end),
         })
     }

@@ -1,6 +1,6 @@
 //! The routes that lines and messages take from one card to another, around any cards in between.
 
-use super::geometry::{Point, Rect, length, path, point_at};
+use super::geometry::{Point, Rect, path};
 use super::layout::Layout;
 use crate::numbers::{px, within};
 use netsplit_sim::{Axis, CardId};
@@ -9,13 +9,15 @@ use netsplit_sim::{Axis, CardId};
 const PIECES: u32 = 16;
 /// With more cards than this, routes are straight. Detours would only add to the tangle.
 const DETOURS_MAX: usize = 16;
+/// The fraction of a flight that each end of a route with corners takes.
+const APPROACH: f64 = 0.12;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Route {
     Straight(Point, Point),
     /// The control points of a cubic Bézier curve.
     Curve([Point; 4]),
-    /// Three straight pieces: to a bus, along it, and away from it.
+    /// Three straight pieces: a quick way out, the way itself, and a quick way in.
     Corners([Point; 4]),
 }
 
@@ -87,7 +89,9 @@ impl Route {
                 let (ab, bc, cd) = (a.towards(b, share), b.towards(c, share), c.towards(d, share));
                 ab.towards(bc, share).towards(bc.towards(cd, share), share)
             }
-            Route::Corners(points) => point_at(&points, share * length(&points)),
+            Route::Corners([a, b, ..]) if share < APPROACH => a.towards(b, share / APPROACH),
+            Route::Corners([.., c, d]) if share > 1.0 - APPROACH => d.towards(c, (1.0 - share) / APPROACH),
+            Route::Corners([_, b, c, _]) => b.towards(c, (share - APPROACH) / (1.0 - 2.0 * APPROACH)),
         }
     }
 

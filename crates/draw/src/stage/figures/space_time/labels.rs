@@ -141,12 +141,9 @@ pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, 
                 ("toned halo", "tone-bad"),
             );
         } else {
-            write(
-                other,
-                Some(latest),
-                &[t!("concurrent").to_owned(), comparison],
-                ("toned halo", "tone-cand"),
-            );
+            let mut lines = vec![t!("concurrent").to_owned()];
+            lines.extend(Font::Small.two_lines(t!("neither happened before the other"), 116.0));
+            write(other, Some(latest), &lines, ("toned halo", "tone-cand"));
         }
     }
     if let Some(rule) = receipt_rule(plan, latest) {
@@ -154,7 +151,7 @@ pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, 
     }
 }
 
-/// Rings two events and joins them with a band, which can't be mistaken for a message.
+/// Rings two events and joins them with a line that has no direction.
 fn join(out: &mut Shapes, from: Point, to: Point) {
     let gap = (to - from).unit() * 13.0;
     out.line(from + gap, to - gap, ("unordered", ""));

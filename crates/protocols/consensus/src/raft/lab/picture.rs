@@ -134,10 +134,10 @@ fn progress(server: &Server, configuration: Configuration, last: u64) -> Part {
             };
             let copies = all.iter().filter(has_last).fold(Tally::default(), Tally::with);
             // With more servers, a count can replace the dots, and the label has to read on from it.
-            let label = if last <= server.commit_index && all.count() <= 5 {
-                t!("#{index} committed", index = last)
-            } else {
-                t!("confirmed #{index}", index = last)
+            let label = match all.count() {
+                6.. => t!("have entry {index}", index = last),
+                _ if last <= server.commit_index => t!("#{index} committed", index = last),
+                count => t!("#{index} needs {count}", index = last, count = majority(count)),
             };
             return tally(copies, copies, &label);
         }

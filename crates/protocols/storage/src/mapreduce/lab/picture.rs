@@ -192,18 +192,17 @@ fn worker_card(world: &World, node: NodeId) -> Card {
         lost_tasks(world).into_iter().find(|(_, task, _)| task.worker == Some(node) && !task.is_completed());
     let status = redone.map_or(status, |(number, ..)| t!("redoes task {number}", number));
     let is_slow = config.straggler > 1 && u64::from(node.0) == config.workers && !status.is_empty();
-    let card = world.card(node);
     Card {
         icon: Icon::Gear,
         status: if is_slow { format!("{status} · {}", t!("slow")) } else { status },
-        tone: if is_slow { Some(Tone::Bad) } else { redone.map(|_| Tone::Lead).or(card.tone) },
+        tone: if is_slow { Some(Tone::Bad) } else { redone.map(|_| Tone::Lead).or(Some(Tone::Follow)) },
         width: 190,
         timeout: world.countdown(node, Timer::Done).filter(|_| !words.is_empty()),
         parts: vec![Part::Cells {
             cells: unmapped.chain(map_output(world, node)).chain(lost_cell(world, node)).collect(),
             lines: if config.workers <= 3 { 2 } else { 1 },
         }],
-        ..card
+        ..world.card(node)
     }
 }
 

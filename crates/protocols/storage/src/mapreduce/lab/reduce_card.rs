@@ -54,7 +54,7 @@ pub fn reduce_card(world: &World, part: u32) -> Card {
     Card {
         title: t!("Reduce {number}", number = part + 1),
         status: node.map_or_else(|| t!("waiting").to_owned(), |node| world.title(node)),
-        tone: node.filter(|_| !has_crashed).map(|_| output.map_or(Tone::Candidate, |_| Tone::Good)),
+        tone: node.filter(|_| !has_crashed).map(|_| output.map_or(Tone::Follow, |_| Tone::Good)),
         width: 176,
         timeout: running.and_then(|reducer| world.countdown(reducer.node, Timer::Done)),
         parts: rows.into_iter().map(Part::Row).chain([Part::Note(note)]).collect(),
