@@ -1,10 +1,10 @@
 // Tests that a lab's featured panel, warnings and violations appear below the stage, where they cover no nodes.
 import { assert, axe, pageTest } from "./support/lib.mjs";
-import { alert, pause, seek, stage } from "./support/lab.mjs";
+import { alert, boxOf, pause, seek, stage } from "./support/lab.mjs";
 
 async function assertBelowStage(page, element) {
   await element.waitFor();
-  const [nodes, box] = [await stage(page).boundingBox(), await element.boundingBox()];
+  const [nodes, box] = [await boxOf(stage(page)), await boxOf(element)];
   assert.ok(box.y >= nodes.y + nodes.height - 1, `it begins at ${box.y}, but the stage ends at ${nodes.y + nodes.height}`);
 }
 

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { assert, axe, newPage, pageTest, ready } from "./support/lib.mjs";
-import { button, dialog, eventually, fromMenu, go, lab, node, noDialog, pause, realTime, seek, select, slider, stage, state, tab } from "./support/lab.mjs";
+import { boxOf, button, dialog, eventually, fromMenu, go, lab, node, noDialog, pause, realTime, seek, select, slider, stage, state, tab } from "./support/lab.mjs";
 
 const goal = (page) => page.locator("[data-goal]");
 const card = (page) => page.getByRole("group", { name: "Goal reached" });
@@ -120,7 +120,7 @@ for (const size of ["laptop", "phone"]) {
     await go(page, page.url().replace(/#.*/, "#/raft?challenge=same-term"));
     await page.locator('[data-lab="raft"]').waitFor();
     await breakElectionSafety(page);
-    const [result, drawing] = await Promise.all([card(page).boundingBox(), stage(page).boundingBox()]);
+    const [result, drawing] = await Promise.all([boxOf(card(page)), boxOf(stage(page))]);
     assert.ok(result.y + result.height <= drawing.y + 1);
   });
 }

@@ -1,6 +1,6 @@
 // Tests the clocks lab: sending messages manually and comparing events.
 import { assert, pageTest } from "./support/lib.mjs";
-import { button, dialog, eventually, lab, node, noDialog, pause, seek, select, state, tab } from "./support/lab.mjs";
+import { boxOf, button, dialog, eventually, lab, node, noDialog, pause, seek, select, state, tab } from "./support/lab.mjs";
 
 // A run without automatic events.
 const QUIET = "#/clocks?rate=0&delay_min=20&delay_max=20";
@@ -10,7 +10,7 @@ const clocks = (page) => page.locator(".st-clock").allTextContents();
 const pair = (page) => page.locator("[data-relation]");
 
 async function middle(locator) {
-  const box = await locator.boundingBox();
+  const box = await boxOf(locator);
   return [box.x + box.width / 2, box.y + box.height / 2];
 }
 
@@ -113,7 +113,7 @@ pageTest("events are compared by Shift+click and from the list, and a button fin
   assert.deepEqual(rows, ["A 1 = 1", "B 0 < 1", "C 0 = 0"]);
 
   const others = pair(page).getByLabel("Compare with");
-  const [field, panel] = [await others.boundingBox(), await pair(page).boundingBox()];
+  const [field, panel] = [await boxOf(others), await boxOf(pair(page))];
   assert.ok(field.x + field.width <= panel.x + panel.width, "the list of events stays in its panel");
   await others.selectOption("6");
   await eventually("concurrent", async () => (await pair(page).getAttribute("data-relation")) === "concurrent");

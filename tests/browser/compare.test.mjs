@@ -1,5 +1,5 @@
 import { assert, axe, pageTest } from "./support/lib.mjs";
-import { alert, breakIt, button, dialog, eventually, fromMenu, go, noDialog, seek, select, slider, status, tool } from "./support/lab.mjs";
+import { alert, boxOf, breakIt, button, dialog, eventually, fromMenu, go, noDialog, seek, select, slider, status, tool } from "./support/lab.mjs";
 
 const side = (page, name) => page.locator(`[data-side="${name}"]`);
 const sides = (page) => ["left", "right"].map((name) => side(page, name));
@@ -158,7 +158,7 @@ pageTest("the Compare dialog compares a run with a copy that has one rule off", 
 
 pageTest("on a phone the two runs are stacked, and the kill tool affects both", { route: "#/compare?left=raft&comparison=prevote", size: "phone", touch: true }, async ({ page }) => {
   await stand(page);
-  const [upper, lower] = await Promise.all(sides(page).map((one) => one.boundingBox()));
+  const [upper, lower] = await Promise.all(sides(page).map(boxOf));
   assert.ok(lower.y >= upper.y + upper.height - 1);
   const wide = await page.evaluate(() => document.documentElement.scrollWidth > document.documentElement.clientWidth);
   assert.ok(!wide, "nothing scrolls sideways");

@@ -1,6 +1,6 @@
 // Tests the consistency board: drawing, moving and editing operations immediately updates every model's verdict.
 import { assert, axe, pageTest } from "./support/lib.mjs";
-import { button, eventually, seek, tab } from "./support/lab.mjs";
+import { boxOf, button, eventually, seek, tab } from "./support/lab.mjs";
 
 const bar = (page, place) => page.locator(`[data-bar="${place}"]`);
 const drawn = (page) => page.locator("[data-board]").getAttribute("data-board");
@@ -12,7 +12,7 @@ pageTest("dragging a stale read to overlap its write makes the history lineariza
   assert.equal(await drawn(page), "c1:0-3:x=1;c2:4-7:x?", "it opens on something");
   assert.deepEqual([await says(page, "linearizable"), await says(page, "sequential")], ["violated", "holds"]);
   await page.getByText("But B read no value, although A had already written one.").waitFor();
-  const box = await bar(page, 1).locator("rect").boundingBox();
+  const box = await boxOf(bar(page, 1).locator("rect"));
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
   await page.mouse.move(x, y);
   await page.mouse.down();

@@ -1,11 +1,11 @@
 import { assert, pageTest } from "./support/lib.mjs";
-import { button, eventually, lab, oneLeader, seek, state, tab } from "./support/lab.mjs";
+import { boxOf, button, eventually, lab, oneLeader, seek, state, tab } from "./support/lab.mjs";
 
 const drawing = (page) => page.getByRole("group", { name: /^Space-time diagram/ }).or(page.getByRole("img", { name: /^Space-time diagram/ })).first();
 
 // Clicks the centre of an element in the diagram.
 async function press(page, mark) {
-  const box = await mark.boundingBox();
+  const box = await boxOf(mark);
   await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
 }
 
@@ -32,7 +32,7 @@ pageTest("panning and zooming the diagram leave the run unchanged", { route: "#/
   const before = await seek(page, 900);
   await button(page, "Diagram").click();
   await button(page, "Zoom in").waitFor();
-  const box = await drawing(page).boundingBox();
+  const box = await boxOf(drawing(page));
   const middle = [box.x + box.width / 2, box.y + box.height / 2];
   await page.mouse.move(...middle);
   await page.mouse.down();

@@ -1,7 +1,7 @@
 // Tests labs embedded in other sites against docs/embedding.md.
 import { test } from "node:test";
 import { LIMIT, QUICK, THOROUGH, assert, axe, hostTest, launch, newPage, pageTest, serve } from "./support/lib.mjs";
-import { button, dialog, eventually, frames, fromMenu, seek, state } from "./support/lab.mjs";
+import { boxOf, button, dialog, eventually, frames, fromMenu, seek, state } from "./support/lab.mjs";
 
 const page10 = `<!doctype html><html lang="en"><head><title>Ten</title><meta name="viewport" content="width=device-width">
 <link rel="icon" href="data:,"><script type="module" src="/netsplit.js"></script></head><body><h1>Ten labs</h1>
@@ -111,7 +111,7 @@ hostTest("attributes configure the embed, and changing them updates it", one('la
   await page.evaluate(() => document.getElementById("one").setAttribute("servers", "7"));
   await eventually("another run with seven", async () => (await lab.locator("[data-node^=n]").count()) === 7);
   await page.evaluate(() => document.getElementById("one").setAttribute("height", "600"));
-  await eventually("it is higher", async () => (await lab.boundingBox()).height === 600);
+  await eventually("it is higher", async () => (await boxOf(lab)).height === 600);
 });
 
 hostTest("the element API plays, pauses, seeks, takes input, emits events and returns a link", one('lab="raft" seed="7" autoplay="off"'), { quick: true }, async ({ page, url }) => {
@@ -219,7 +219,7 @@ hostTest("styles leak neither into nor out of an embed",
 hostTest("an embed leaves scrolling and unused keys to the host page", one('lab="raft"', `<p><input aria-label="Host"></p>`).replace("</main>", `<div id="below"></div></main>`), { still: true }, async ({ page }) => {
   await page.evaluate(() => (document.getElementById("below").style.height = "3000px"));
   const lab = await ready(page);
-  const box = await lab.boundingBox();
+  const box = await boxOf(lab);
   await page.mouse.move(box.x + box.width / 2, box.y + 120);
   await page.mouse.wheel(0, 200);
   await eventually("the page scrolls", () => page.evaluate(() => scrollY > 0));
@@ -266,7 +266,7 @@ hostTest("on a phone an embed shows a preview image until a tap, a command or au
   await frames(page);
   assert.deepEqual(modules(requests), [], "nothing of the program came for that");
   const play = lab(3).getByRole("button", { name: "Play", exact: true });
-  const { width, height } = await play.boundingBox();
+  const { width, height } = await boxOf(play);
   assert.ok(width >= 44 && height >= 44, `the button is ${width} × ${height}`);
   assert.deepEqual(await axe(page, { within: ["#lab3"] }), []);
   await play.tap();
@@ -388,11 +388,11 @@ hostTest("an embedded lesson shows feedback on a wrong answer in view, and then 
     await lab.getByRole("button", { name: "Nothing is ever committed again" }).click();
     const answer = lab.locator(".feedback").getByText("Not quite.");
     await answer.waitFor();
-    const [said, box] = await Promise.all([answer.boundingBox(), lab.locator(".lesson-text").boundingBox()]);
+    const [said, box] = await Promise.all([boxOf(answer), boxOf(lab.locator(".lesson-text"))]);
     assert.ok(said.y >= box.y && said.y + said.height <= box.y + box.height + 1, `the answer stands at ${said.y}, its box ends at ${box.y + box.height}`);
     assert.equal(await lab.locator(".timeline-place").count(), 0);
     await lab.getByRole("button", { name: "Continue" }).click();
-    await eventually("the diagram is there", async () => ((await lab.locator(".timeline-place svg.st-svg").boundingBox())?.height ?? 0) > 100);
+    await eventually("the diagram is there", async () => (await boxOf(lab.locator(".timeline-place svg.st-svg"))).height > 100);
   });
 
 hostTest("double-clicking an action link acts once, and other links restart and isolate nodes", one('lab="raft" seed="7"', `<p><a data-netsplit="one" data-do="kill leader">kill the leader</a>

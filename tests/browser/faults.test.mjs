@@ -1,5 +1,5 @@
 import { assert, pageTest } from "./support/lib.mjs";
-import { another, button, cuts, eventually, leaders, node, noDialog, oneLeader, seek, seekUntil, select, servers, state, status, tab, tool } from "./support/lab.mjs";
+import { another, boxOf, button, cuts, eventually, leaders, node, noDialog, oneLeader, seek, seekUntil, select, servers, state, status, tab, tool } from "./support/lab.mjs";
 
 pageTest("after the leader is killed another is elected, and the old leader restarts as a follower", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
   const leader = await oneLeader(page);
@@ -89,7 +89,7 @@ pageTest("a click near a message selects it, and Drop marks it as lost", { route
   await oneLeader(page);
   const flying = page.locator('[data-message][data-fate="arrives"]');
   await seekUntil(page, "a message halfway", async () => (await flying.count()) > 0, { step: 7 });
-  const box = await flying.last().boundingBox();
+  const box = await boxOf(flying.last());
   await page.mouse.click(box.x + box.width / 2 + 4, box.y + box.height / 2);
   await page.getByRole("button", { name: "Drop", exact: true }).first().click();
   await eventually("it will be lost", async () => (await page.locator('[data-message][data-fate="lost"]').count()) > 0);

@@ -1,6 +1,6 @@
 // Tests the page around the stage: the room that it leaves, its controls and the common header.
 import { SIZES, assert, axe, pageTest } from "./support/lib.mjs";
-import { button, eventually, go, lab, menu, node, pause, scenarioMenu, seek, select, slider, stage, status, tab, tool } from "./support/lab.mjs";
+import { boxOf, button, eventually, go, lab, menu, node, pause, scenarioMenu, seek, select, slider, stage, status, tab, tool } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 
 // Runs in the page. Returns the stage's share of the window, the visible controls, and the text that is smaller than 12 px.
@@ -34,14 +34,14 @@ for (const { id } of native("list")) {
       assert.ok(controls.length <= 35, `${controls.length} controls: ${controls.join(" | ")}`);
       assert.deepEqual([small, tabsFit], [[], true]);
       const search = button(page, "Try to break it");
-      if ((await search.count()) > 0) assert.ok((await search.boundingBox()).y < size.height - 38, "Try to break it is out of view");
+      if ((await search.count()) > 0) assert.ok((await boxOf(search)).y < size.height - 38, "Try to break it is out of view");
     }
   });
 }
 
 for (const size of ["projector", "phone"]) {
   pageTest(`on a ${size} the stage keeps its size and the transport its place, whatever the sentence`, { size, route: "#/raft?scenario=leader-dies" }, async ({ page }) => {
-    const boxes = async () => [await stage(page).boundingBox(), await slider(page, "Time").boundingBox()];
+    const boxes = async () => [await boxOf(stage(page)), await boxOf(slider(page, "Time"))];
     await pause(page);
     const before = await boxes();
     for (let step = 0; step < 12; step += 1) {
@@ -104,7 +104,7 @@ pageTest("Vector clocks labels the diagram's events without overlaps", { route: 
 
 pageTest("the diagram can be pulled up, and its last lane can't be hidden", { route: "#/raft?seed=42" }, async ({ page }) => {
   await seek(page, 400);
-  const { x, y, width } = await page.locator(".grip").boundingBox();
+  const { x, y, width } = await boxOf(page.locator(".grip"));
   await page.mouse.move(x + width / 2, y + 5);
   await page.mouse.down();
   await page.mouse.move(x + width / 2, y - 200, { steps: 4 });

@@ -1,5 +1,5 @@
 import { assert, axe, pageTest } from "./support/lib.mjs";
-import { button, eventually, frames, leaders, node, record, stage, state, status } from "./support/lab.mjs";
+import { boxOf, button, eventually, frames, leaders, node, record, stage, state, status } from "./support/lab.mjs";
 
 const hero = (page) => page.getByRole("region", { name: "Try it" });
 const link = (page, name) => hero(page).getByRole("link", { name, exact: true });
@@ -24,7 +24,7 @@ pageTest("the home page demo runs with two leaders, and a click kills or restart
 pageTest("a line dragged across the home page demo splits its network", { route: "#/", reducedMotion: true, fresh: true }, async ({ page }) => {
   await hero(page).getByRole("button", { name: /^Heal/ }).click();
   await page.locator("[data-cut]").first().waitFor({ state: "detached" });
-  const [area, top] = [await stage(page).boundingBox(), await node(page, "n1").boundingBox()];
+  const [area, top] = [await boxOf(stage(page)), await boxOf(node(page, "n1"))];
   const y = top.y + top.height + 8;
   await page.mouse.move(area.x + 4, y);
   await page.mouse.down();

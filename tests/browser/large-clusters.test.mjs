@@ -1,6 +1,6 @@
 // Tests mouse and keyboard input on large clusters, which are drawn as dots on a canvas. Runs are paused and advanced by seeking.
 import { assert, pageTest } from "./support/lib.mjs";
-import { cuts, eventually, node, pause, seek, stage, state, tool } from "./support/lab.mjs";
+import { boxOf, cuts, eventually, node, pause, seek, stage, state, tool } from "./support/lab.mjs";
 
 const ROUTE = "#/gossip?nodes=1000";
 const census = async (page) => {
@@ -28,7 +28,7 @@ const painted = (page, token) =>
 
 // Returns the centre of the stage, offset by `dx` and `dy` pixels.
 async function point(page, dx = 0, dy = 0) {
-  const box = await stage(page).boundingBox();
+  const box = await boxOf(stage(page));
   return { x: box.x + box.width / 2 + dx, y: box.y + box.height / 2 + dy };
 }
 

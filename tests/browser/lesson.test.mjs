@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { SIZES, THOROUGH, assert, axe, pageTest, sample } from "./support/lib.mjs";
-import { button, eventually, hurry, node, state } from "./support/lab.mjs";
+import { boxOf, button, eventually, hurry, node, state } from "./support/lab.mjs";
 import { nativeText, onThePage } from "./support/native.mjs";
 
 const contents = readFileSync(new URL("../../static/lessons/contents.txt", import.meta.url), "utf8");
@@ -219,7 +219,7 @@ pageTest("on a phone text typed offline in the CRDT lesson reaches the other dev
 
 pageTest("clicking the card at the head of a lane answers a question with that node", { route: "#/lesson/before?step=16" }, async ({ page }) => {
   await skipTo(page, "asking");
-  const friend = await page.locator('[data-node="B"]').boundingBox();
+  const friend = await boxOf(page.locator('[data-node="B"]'));
   const [x, y] = [friend.x + friend.width / 2, friend.y + friend.height / 2];
   await page.mouse.click(x, y);
   await card(page).locator(".feedback.right").waitFor();

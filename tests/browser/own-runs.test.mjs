@@ -1,7 +1,7 @@
 // Tests the page that opens other programs' logs against docs/own-runs.md.
 import { readFileSync } from "node:fs";
 import { assert, axe, pageTest } from "./support/lib.mjs";
-import { button, eventually, state } from "./support/lab.mjs";
+import { boxOf, button, eventually, state } from "./support/lab.mjs";
 import { LONG, choose, example, lines } from "./support/own-runs.mjs";
 
 const from = (name) => ({ route: `#/open?from=own_runs/${name}`, fresh: true });
@@ -60,7 +60,7 @@ pageTest("lines are found by text, node, topic, number and time", from("course.l
 
 pageTest("a click on the diagram selects an event, and Why? keeps only its causes", from("govector.log"), async ({ page }) => {
   await lines(page).getByRole("option", { name: /Got prepare for tx 1/ }).first().click();
-  const ring = await page.locator(".st-ring").boundingBox();
+  const ring = await boxOf(page.locator(".st-ring"));
   await lines(page).press("Home");
   await selected(page, 3);
   await page.mouse.click(ring.x + ring.width / 2, ring.y + ring.height / 2);

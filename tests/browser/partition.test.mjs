@@ -1,5 +1,5 @@
 import { assert, pageTest } from "./support/lib.mjs";
-import { alert, button, cuts, dialog, eventually, leaders, node, noDialog, oneLeader, seekUntil, split, stroke, tool } from "./support/lab.mjs";
+import { alert, boxOf, button, cuts, dialog, eventually, leaders, node, noDialog, oneLeader, seekUntil, split, stroke, tool } from "./support/lab.mjs";
 
 const pill = (page) => page.getByRole("button", { name: /^Heal partition between / });
 const loop = ([x, y], across, down) =>
@@ -23,8 +23,8 @@ pageTest("dragging across the stage splits the network, and the pill on the cut 
 pageTest("drawing a loop around a node isolates it", { route: "#/raft?seed=42" }, async ({ page }) => {
   await oneLeader(page);
   await tool(page, "Cut");
-  const box = await node(page, "n3").boundingBox();
-  const all = await page.getByRole("group", { name: "Stage", exact: true }).boundingBox();
+  const box = await boxOf(node(page, "n3"));
+  const all = await boxOf(page.getByRole("group", { name: "Stage", exact: true }));
   const [x, y] = [(box.x + box.width / 2 - all.x) / all.width, (box.y + box.height / 2 - all.y) / all.height];
   await stroke(page, loop([x, y], 60 / all.width, 60 / all.height));
   await count(page, 1);
@@ -73,7 +73,7 @@ pageTest("the links tool cuts and restores a single link", { route: "#/raft?seed
   await oneLeader(page);
   await tool(page, "Links");
   const middle = async (name) => {
-    const box = await node(page, name).boundingBox();
+    const box = await boxOf(node(page, name));
     return [box.x + box.width / 2, box.y + box.height / 2];
   };
   const [[ax, ay], [bx, by]] = [await middle("n3"), await middle("n4")];

@@ -1,5 +1,5 @@
 import { assert, axe, pageTest } from "./support/lib.mjs";
-import { button, chooseScenario, eventually, go, node, oneLeader, select, stage, state, status, stroke, tool } from "./support/lab.mjs";
+import { boxOf, button, chooseScenario, eventually, go, node, oneLeader, select, stage, state, status, stroke, tool } from "./support/lab.mjs";
 
 const PHONES = [{ width: 390, height: 844 }, { width: 320, height: 640 }];
 
@@ -28,21 +28,21 @@ for (const size of PHONES) {
 
   pageTest(`on a phone of ${name} the stage has most of the height and the rest is in sheets`, { size, touch: true, route: "#/raft?seed=42" }, async ({ page }) => {
     const leader = await oneLeader(page);
-    const [head, drawing] = await Promise.all([page.getByRole("banner").first().boundingBox(), stage(page).boundingBox()]);
+    const [head, drawing] = await Promise.all([boxOf(page.getByRole("banner").first()), boxOf(stage(page))]);
     assert.ok(drawing.height >= 0.55 * (size.height - head.height) - 1, `the stage has ${drawing.height} of ${size.height}`);
     for (const name of SHEETS) {
       await opener(page, name).click();
       const sheet = name === "Diagram" ? page.getByRole("group", { name: /^Space-time diagram/ }) : page.getByRole("tabpanel", { name });
-      const [box, play] = [await sheet.boundingBox(), await button(page, "Play").boundingBox()];
+      const [box, play] = [await boxOf(sheet), await boxOf(button(page, "Play"))];
       assert.ok(box.y >= play.y + play.height, `${name} covers the playback controls`);
-      assert.ok((await stage(page).boundingBox()).height >= 0.3 * size.height, `${name} leaves too little of the stage`);
+      assert.ok((await boxOf(stage(page))).height >= 0.3 * size.height, `${name} leaves too little of the stage`);
       assert.deepEqual(await sideways(page), [], name);
       await opener(page, name).click();
       await sheet.waitFor({ state: "hidden" });
     }
 
     const bar = await select(page, leader.name);
-    const box = await bar.boundingBox();
+    const box = await boxOf(bar);
     assert.ok(box.x >= 0 && box.x + box.width <= size.width, `the bar reaches from ${box.x} to ${box.x + box.width}`);
     await bar.getByRole("button", { name: "Kill", exact: true }).click();
     await status(page, leader.name, "crashed");
@@ -78,10 +78,10 @@ pageTest("on a phone a comparison opens at its top and scrolls to the second run
   await left.waitFor();
   const root = () => page.evaluate(() => [scrollY, document.documentElement.scrollHeight - innerHeight]);
   assert.deepEqual(await root(), [0, 0], "the runs scroll, not the page");
-  const top = async (one) => (await one.boundingBox()).y;
+  const top = async (one) => (await boxOf(one)).y;
   const caption = page.getByText("n5 is cut off for a while.", { exact: false });
   assert.ok((await top(page.getByRole("banner").first())) === 0 && (await top(caption)) > 0 && (await top(caption)) < (await top(left)));
-  const box = await left.boundingBox();
+  const box = await boxOf(left);
   await page.mouse.move(box.x + box.width / 2, box.y + 200);
   await page.mouse.wheel(0, box.height);
   const transport = await top(button(page, "Step forward"));

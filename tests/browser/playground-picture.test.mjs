@@ -1,7 +1,7 @@
 // Tests the cards, figures and message contents that a playground program describes.
 import { readFileSync } from "node:fs";
 import { assert, pageTest } from "./support/lib.mjs";
-import { eventually, node, seek, select, stage, status } from "./support/lab.mjs";
+import { boxOf, eventually, node, seek, select, stage, status } from "./support/lab.mjs";
 import { addressOf } from "./support/playground.mjs";
 
 const EVERY_PART = readFileSync(new URL("../native/playground/every-part.js", import.meta.url), "utf8");
@@ -13,10 +13,10 @@ pageTest("a program can use every part, and a crash neither moves its cards nor 
     await shows(page, words);
   }
   assert.equal(await page.locator(".code-hint, .code-mistake").count(), 0);
-  const before = await node(page, "b").boundingBox();
+  const before = await boxOf(node(page, "b"));
   await (await select(page, "a")).getByRole("button", { name: "Kill", exact: true }).click();
   await status(page, "a", "crashed");
-  assert.deepEqual(await node(page, "b").boundingBox(), before);
+  assert.deepEqual(await boxOf(node(page, "b")), before);
   assert.equal(await page.locator('[data-cell="a"]').count(), 3);
   assert.doesNotMatch(await stage(page).textContent(), /votes/);
 });

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { DOWNLOADS, assert, axe, hostTest, pageTest, sample } from "./support/lib.mjs";
 import { native, nativeText } from "./support/native.mjs";
-import { alert, button, dialog, enter, eventually, go, node, pause, record, seek, select, slider, state, status } from "./support/lab.mjs";
+import { alert, boxOf, button, dialog, enter, eventually, go, node, pause, record, seek, select, slider, state, status } from "./support/lab.mjs";
 import { MISTAKES, addressOf, explanations, inStart, samples, wrongExplanations } from "./support/playground.mjs";
 
 const code = (page) => page.getByRole("textbox", { name: "Code", exact: true });
@@ -149,7 +149,7 @@ pageTest("a solved exercise is marked as solved and links to the next exercise",
 
 pageTest("the German toolbar fits in one row", { route: PING, locale: "de-DE", size: { width: 1280, height: 720 }, fresh: true }, async ({ page }) => {
   await button(page, "Aufgaben").waitFor();
-  assert.ok((await page.locator(".code-tools").boundingBox()).height < 60);
+  assert.ok((await boxOf(page.locator(".code-tools"))).height < 60);
 });
 
 pageTest("two tabs don't overwrite each other's code", { route: PING, fresh: true }, async ({ page, context, url }) => {
@@ -265,7 +265,7 @@ hostTest("a violation in an embed appears below the nodes", article(`<script typ
   });
   const banner = alert(page).filter({ hasText: "One leader" });
   await eventually("the lowest node is clear of it", async () => {
-    const [lowest, below] = await Promise.all([node(page, "n3").boundingBox(), banner.boundingBox()]);
+    const [lowest, below] = await Promise.all([boxOf(node(page, "n3")), boxOf(banner)]);
     return lowest.y + lowest.height <= below.y;
   });
 });

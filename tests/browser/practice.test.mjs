@@ -1,7 +1,7 @@
 // Tests exercises and exams. The answers come from the command line, so these tests also show that it generates the same exercises.
 import { readFileSync } from "node:fs";
 import { DOWNLOADS, assert, axe, pageTest, sample } from "./support/lib.mjs";
-import { button, eventually, go, lab } from "./support/lab.mjs";
+import { boxOf, button, eventually, go, lab } from "./support/lab.mjs";
 import { native, nativeText } from "./support/native.mjs";
 
 const exercises = (...args) => native("exam", "--seed", "2027", "--kinds", ...args).variants[0].exercises;
@@ -89,7 +89,7 @@ pageTest("on a phone exercises are answered by tapping events, drawing arrows an
   const slider = current(page).getByRole("slider");
   const bar = page.locator("svg .draggable rect");
   await bar.scrollIntoViewIfNeeded();
-  const [{ x, y, width, height }, zero, one] = await Promise.all([bar, ...[0, 1].map((n) => page.locator("svg .tick").nth(n))].map((it) => it.boundingBox()));
+  const [{ x, y, width, height }, zero, one] = await Promise.all([bar, ...[0, 1].map((n) => page.locator("svg .tick").nth(n))].map(boxOf));
   const from = { x: x + width / 2, y: y + height / 2 };
   const to = { x: from.x, y: from.y + (history.parts[0].accepted[0][0] - (await slider.inputValue())) * (one.y - zero.y) };
   const screen = await context.newCDPSession(page);

@@ -1,6 +1,6 @@
 // Tests that no control is clipped or covered at any screen size from a phone to a projector.
 import { assert, pageTest, sample } from "./support/lib.mjs";
-import { button, eventually, frames, lab, seek, select, slider, state, status } from "./support/lab.mjs";
+import { boxOf, button, eventually, frames, lab, seek, select, slider, state, status } from "./support/lab.mjs";
 
 const SIZES = [[1440, 900], [1280, 720], [1024, 768], [920, 700], [768, 1024], [390, 844], [320, 640]];
 
@@ -30,7 +30,7 @@ for (const [width, height] of sample(SIZES, 2)) {
       page.getByRole("combobox", { name: "Branch" }),
     ];
     for (const control of controls) {
-      const box = await control.boundingBox();
+      const box = await boxOf(control);
       const name = `${control}: ${JSON.stringify(box)}`;
       assert.ok(box && box.x >= 0 && box.y >= 0 && box.x + box.width <= width + 0.5 && box.y + box.height <= height + 0.5, name);
       const hit = await control.evaluate((one) => {

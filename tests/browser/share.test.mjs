@@ -1,5 +1,5 @@
 import { SUB_PATH, assert, newPage, pageTest, ready } from "./support/lib.mjs";
-import { alert, button, dialog, eventually, go, nodes, noDialog, oneLeader, seek, select, split, state, status, write } from "./support/lab.mjs";
+import { alert, boxOf, button, dialog, eventually, go, nodes, noDialog, oneLeader, seek, select, split, state, status, write } from "./support/lab.mjs";
 import { decoded } from "./support/qr.mjs";
 
 // Sets up a run worth sharing: a crashed leader, a partition, a write and a seek into the past.
@@ -82,7 +82,7 @@ for (const theme of ["light", "dark"]) {
     assert.equal(await decoded(blank, code.first()), link);
     await button(page, "Enlarge").click();
     const large = code.last();
-    const box = await large.boundingBox();
+    const box = await boxOf(large);
     assert.ok(Math.min(box.width, box.height) > 700, `${box.width} × ${box.height}`);
     assert.equal(await decoded(blank, large), link);
     // The first Escape closes only the enlarged QR code.

@@ -1,7 +1,7 @@
 // The stage: legible text in every lab, cuts that are drawn without a tool, and vector clocks.
 import { assert, pageTest } from "./support/lib.mjs";
 import { SIZES } from "./support/browser.mjs";
-import { button, cuts, eventually, frames, go, node, oneLeader, seek, stage, state, stroke } from "./support/lab.mjs";
+import { boxOf, button, cuts, eventually, frames, go, node, oneLeader, seek, stage, state, stroke } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 
 // Runs in the page. Returns a complaint for each text on the stage that is too small, cut off by an edge, or on top of other text.
@@ -42,18 +42,18 @@ for (const size of Object.keys(SIZES)) {
 
 pageTest("dragging across empty stage cuts without a tool, and the line stays where it was drawn", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
   await oneLeader(page);
-  const [all, top, below] = await Promise.all([stage(page), node(page, "n1"), node(page, "n2")].map((element) => element.boundingBox()));
+  const [all, top, below] = await Promise.all([stage(page), node(page, "n1"), node(page, "n2")].map(boxOf));
   const y = (top.y + top.height + below.y) / 2;
   await stroke(page, [[0.05, (y - all.y) / all.height], [0.6, (y - all.y) / all.height]]);
   await page.getByRole("button", { name: /^Heal partition between (n1 and|.* and n1$)/ }).waitFor();
-  const line = await cuts(page).boundingBox();
+  const line = await boxOf(cuts(page));
   assert.ok(line.height < 16 && Math.abs(line.y + line.height / 2 - y) < 3 && line.width > 0.95 * all.width, JSON.stringify(line));
   await stage(page).getByText("4 of 5: a majority").waitFor();
 });
 
 pageTest("a sideways swipe on a phone's stage cuts instead of going back", { route: "#/raft?seed=42", size: "phone", touch: true, chromium: "it needs real touch events" }, async ({ page }) => {
   await oneLeader(page);
-  const [upper, lower] = await Promise.all([node(page, "n5").boundingBox(), node(page, "n4").boundingBox()]);
+  const [upper, lower] = await Promise.all([boxOf(node(page, "n5")), boxOf(node(page, "n4"))]);
   const y = (upper.y + upper.height + lower.y) / 2;
   const session = await page.context().newCDPSession(page);
   const touch = (type, x) => session.send("Input.dispatchTouchEvent", { type, touchPoints: x ? [{ x, y }] : [] });

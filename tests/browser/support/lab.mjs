@@ -52,6 +52,9 @@ export async function eventually(what, ask) {
   }
 }
 
+// Returns an element's bounding box. Playwright returns null if the page replaces or hides the element meanwhile, so this asks again.
+export const boxOf = (locator) => eventually(`${locator} is visible`, () => locator.boundingBox());
+
 // Waits for `count` frames. Unlike a fixed delay, this guarantees progress however busy the machine is.
 export const frames = (page, count = 3) =>
   page.evaluate(async (count) => {
@@ -220,7 +223,7 @@ export async function tab(page, name) {
 
 // Drags the mouse across the stage. Points are fractions of the stage's width and height.
 export async function stroke(page, points) {
-  const box = await stage(page).boundingBox();
+  const box = await boxOf(stage(page));
   const place = ([x, y]) => [box.x + x * box.width, box.y + y * box.height];
   await page.mouse.move(...place(points[0]));
   await page.mouse.down();

@@ -59,10 +59,15 @@ impl Cuts {
             taken.push(button);
             out.buttons.push(button);
         }
-        if let (Some((voters, up)), [line]) = (&request.voters, &out.lines[..]) {
-            for side in (0..line.sides.len()).filter(|_| !line.single && !line.cut.one_way) {
-                majority(&mut out.shapes, (line, side), (voters, up), layout, &mut taken);
+        match (&request.voters, &out.lines[..]) {
+            (_, [line]) if line.single || line.cut.one_way => {}
+            (Some((voters, up)), [line]) => {
+                for side in 0..line.sides.len() {
+                    majority(&mut out.shapes, (line, side), (voters, up), layout, &mut taken);
+                }
             }
+            (None, [line]) => caption(&mut out.shapes, line, layout, &taken),
+            _ => {}
         }
         out
     }
@@ -135,6 +140,34 @@ fn button(line: &CutLine, layout: &Layout, taken: &[Rect]) -> Rect {
         .unwrap_or(end)
 }
 
+/// Says what the line is, near its top left end, if there is room beside it.
+fn caption(out: &mut Shapes, line: &CutLine, layout: &Layout, taken: &[Rect]) {
+    let text = t!("network partition");
+    let points = || line.lines.iter().flatten().copied();
+    let Some(end) = points().min_by(|a, b| (a.x + a.y).total_cmp(&(b.x + b.y))) else { return };
+    let is_free = |place: &Rect| {
+        !taken.iter().any(|other| place.overlaps(other))
+            && !runs_through(line, place.inflated(3.0))
+            && points().any(|point| place.distance_to(point) < 30.0)
+    };
+    let size = (Font::SmallBold.width(text), Font::SmallBold.height());
+    if let Some(place) = nearest_place(size, end, &layout.bounds().inflated(-6.0), is_free) {
+        out.text(text, (place.middle(), Align::Middle), Font::SmallBold, ("toned halo", "tone-bad"));
+    }
+}
+
+fn crosses(line: &CutLine, a: Point, b: Point) -> bool {
+    line.lines
+        .iter()
+        .flat_map(|line| line.windows(2))
+        .any(|piece| crossing(a, b, piece[0], piece[1]).is_some())
+}
+
+fn runs_through(line: &CutLine, area: Rect) -> bool {
+    let corners = area.corners();
+    crosses(line, corners[0], corners[2]) || crosses(line, corners[1], corners[3])
+}
+
 /// Says, in a free place on one side, whether that side has a majority.
 fn majority(
     out: &mut Shapes,
@@ -158,15 +191,12 @@ fn majority(
     let distance =
         |side: &Vec<Rect>, at: Point| side.iter().map(|card| card.distance_to(at)).fold(f64::MAX, f64::min);
     let is_allowed = |place: &Rect| {
-        let (at, corners) = (place.middle(), place.inflated(5.0).corners());
-        let pieces = || line.lines.iter().flat_map(|line| line.windows(2));
-        let crosses = |a, b| pieces().any(|piece| crossing(a, b, piece[0], piece[1]).is_some());
+        let at = place.middle();
         let nearest = line.sides[side].iter().min_by(|a, b| a.distance_to(at).total_cmp(&b.distance_to(at)));
         !taken.iter().any(|other| place.inflated(3.0).overlaps(other))
             && line.sides.iter().all(|other| distance(other, at) >= distance(&line.sides[side], at))
-            && nearest.is_some_and(|card| !crosses(at, card.middle()))
-            && !crosses(corners[0], corners[2])
-            && !crosses(corners[1], corners[3])
+            && nearest.is_some_and(|card| !crosses(line, at, card.middle()))
+            && !runs_through(line, place.inflated(5.0))
     };
     // Messages travel through the middle of the stage, so prefer the far edge of the side.
     let near = bounds.exit(bounds.middle(), (bounds.middle() - layout.bounds().middle()).unit());

@@ -1,7 +1,7 @@
 //! Turns a picture and its layout into shapes, for one instant. The page and the exports draw the same
 //! [`Drawing`], and differ only in that the page's is interactive.
 
-use super::card::{CardContext, CardDrawing, CardSize, LogGrid, timeout_bar};
+use super::card::{CardContext, CardDrawing, CardSize, LogGrid, fitted, timeout_bar};
 use super::cuts::{Cuts, CutsRequest};
 use super::figures::space_time::{self, Plan};
 use super::figures::{self, FigureContext};
@@ -15,7 +15,7 @@ use super::tokens::{self, Placer, Token, Wanted};
 use super::{groups, links};
 use netsplit_core::player::Player;
 use netsplit_sim::{
-    CardId, Frame, Health, MessageRecord, NodeId, NodeSet, Part, Payload, PayloadContent, Picture,
+    CardId, Frame, Health, MessageRecord, NodeId, NodeSet, Part, Payload, PayloadContent, Picture, Tone,
 };
 
 /// How far messages keep to the right of their line, so that a request and its reply pass each other, and how
@@ -164,6 +164,10 @@ impl Stage<'_> {
 
     /// Like [`Stage::draw`], but leaves out the figures if `figures` is `None`.
     pub fn draw_with(&self, figures: Option<DrawFigures>) -> Drawing {
+        Stage { layout: &self.layout.fitted(self.picture), ..*self }.draw_fitted(figures)
+    }
+
+    fn draw_fitted(&self, figures: Option<DrawFigures>) -> Drawing {
         let Stage { player, picture, layout, light, .. } = *self;
         let (frame, time) = (player.frame(), player.playhead_time_us());
         let can_flash = |part: &Part| match part {
@@ -179,7 +183,9 @@ impl Stage<'_> {
         for (nth, (card, drawn)) in picture.cards.iter().zip(&out.cards).enumerate() {
             let Some(drawn) = drawn.as_ref().filter(|_| !light.dims(nth.into())) else { continue };
             if let Some(bar) = timeout_bar(card, &drawn.body, layout.detail, time) {
-                out.timeouts.rect(bar, 1.5, ("solid", drawn.tone));
+                // A timer that keeps being reset would only distract, so it stands out once it runs low.
+                let kind = if bar.width > 0.55 * drawn.body.width { "solid ample" } else { "solid" };
+                out.timeouts.rect(bar, 1.5, (kind, drawn.tone));
             }
         }
         let cards = out.cards.iter().flatten().chain(&out.close_up);
@@ -203,6 +209,7 @@ impl Stage<'_> {
         let (size, grid) = (CardSize::of(&card), LogGrid::of(self.picture));
         let room = size.spot(self.layout.spot(node)?.middle(), Detail::Full, 1.0).room;
         let spot = size.spot(room.pushed_inside(self.layout.size, 4.0).middle(), Detail::Full, 1.0);
+        let spot = fitted(&card, spot, Detail::Full);
         let cx =
             context(node.index(), frame, self.player.node_names(), &grid, self.player.playhead_time_us());
         Some(CardDrawing::new(&card, &spot, Detail::Full, cx))
@@ -280,8 +287,12 @@ impl Stage<'_> {
         let mut flights = in_flight::flights(self.player, &self.cuts.lines, self.attention.steps, route);
         for flight in &mut flights {
             flight.dim = self.light.dims_link(flight.link());
-            let payload = self.payload(flight.number);
-            flight.face.routine |= payload.is_some_and(|payload| payload.content == PayloadContent::Minor);
+            match self.payload(flight.number).map(|payload| &payload.content) {
+                Some(PayloadContent::Minor) => flight.face.routine = true,
+                // The dot that travels is the dot that joins a queue.
+                Some(PayloadContent::Dot) => flight.face.tone = Tone::Follow,
+                _ => {}
+            }
             flight.label = self.player.with_node_titles(&flight.label).into();
         }
         flights

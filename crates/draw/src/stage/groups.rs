@@ -6,7 +6,7 @@ use super::layout::flow::GROUP_PADDING;
 use super::look::NodeRing;
 use super::shape::{Align, Shapes, ink, side_class, tone_class};
 use super::text::Font;
-use netsplit_sim::{Group, NodeId, NodeSet, Picture};
+use netsplit_sim::{Axis, Group, NodeId, NodeSet, Picture};
 
 pub fn draw(out: &mut Shapes, picture: &Picture, layout: &Layout) {
     for (group, rect) in picture.groups.iter().zip(&layout.groups) {
@@ -22,16 +22,26 @@ pub fn draw(out: &mut Shapes, picture: &Picture, layout: &Layout) {
                     group.tone.map_or(("region", ""), |tone| ("region toned", tone_class(tone))),
                 );
             }
-            label(&mut shapes, group, *first);
+            label(&mut shapes, group, *first, layout);
         }
         out.group(Vec::new(), shapes);
     }
 }
 
-fn label(out: &mut Shapes, group: &Group, rect: Rect) {
+fn label(out: &mut Shapes, group: &Group, rect: Rect, layout: &Layout) {
     let inset = if group.is_heading { GROUP_PADDING.0 } else { 11.0 };
     let text = Font::SmallBold.fitted(&group.label, rect.width - inset - 4.0);
-    let at = rect.at + Point::new(inset, GROUP_PADDING.1 / 2.0 + 0.5);
+    let mut at = rect.at + Point::new(inset, GROUP_PADDING.1 / 2.0 + 0.5);
+    // Lines that flow downwards reach a card in the middle of its top edge, so the label steps aside.
+    let width = Font::SmallBold.width(&text);
+    let mut inside = layout.shown().map(|(_, spot)| spot.port).filter(|port| rect.overlaps(port));
+    if let Some(first) = inside.next().filter(|_| layout.flow == Some(Axis::Column))
+        && at.x + width + 6.0 > first.middle().x
+        && width + 24.0 < first.width
+        && inside.next().is_some()
+    {
+        at.x = first.right() + 4.0 - width / 2.0;
+    }
     out.text(&text, (at, Align::Start), Font::SmallBold, ink(group.tone, "muted"));
 }
 

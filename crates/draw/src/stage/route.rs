@@ -41,9 +41,9 @@ impl Route {
 
     /// Returns the route between two cards along a bus at height `y`, if both are on the stage.
     pub fn along_bus(layout: &Layout, (from, to): (CardId, CardId), y: f64) -> Option<Route> {
-        let ([a, b], [d, c]) =
-            (Route::stub(layout.spot(from)?.port, y), Route::stub(layout.spot(to)?.port, y));
-        Some(Route::Corners([a, b, c, d]))
+        let [start, enters] = Route::stub(layout.spot(from)?.port, y);
+        let [end, leaves] = Route::stub(layout.spot(to)?.port, y);
+        Some(Route::Corners([start, enters, leaves, end]))
     }
 
     /// Returns the ends of the line from a card to a bus at height `y`.

@@ -139,13 +139,13 @@ impl Placer<'_> {
     }
 
     /// Writes the first cell's note beside a message's cells. Without a note, cells that go from log to log
-    /// show the kind of their message, if the stage is wide.
+    /// show the kind of their message.
     fn caption(&mut self, token: &mut Token, wanted: &Wanted, first: &Cell) -> bool {
         if let Some(note) = &first.note {
             let style = note.tone.map_or(("toned halo", ""), |tone| ("toned halo", tone_class(tone)));
             return self.beside(token, &note.text, style);
         }
-        let has_room = wanted.slot.is_some() && !self.is_narrow() && self.is_clear_of_cards(&token.bounds);
+        let has_room = wanted.slot.is_some() && self.is_clear_of_cards(&token.bounds);
         (wanted.is_chosen || has_room)
             && self.beside(token, wanted.flight.face.kind.text(), ("muted halo", ""))
     }
@@ -240,10 +240,12 @@ impl Placer<'_> {
         let size = |one: &Cell| wanted.slot.unwrap_or((cell_width(one), own_height));
         let width = shown.iter().map(|one| size(one).0 + 3.0).sum::<f64>() - 3.0;
         let (first, height) = size(&shown[0]);
-        // Only a cell that is bound for a slot has any business on a card.
+        // Only a cell that is bound for a slot has any business on a card, and not across its edge.
+        let dot = wanted.flight.message_dot.at;
+        let is_landing = self.solids.iter().any(|card| card.inflated(-0.4 * height).distance_to(dot) == 0.0);
         let at = match wanted.slot {
-            Some(_) => Some(wanted.flight.message_dot.at),
-            None => self.free_on_route(wanted.flight, width, height).map(|free| free.middle()),
+            Some(_) if is_landing => Some(dot),
+            _ => self.free_on_route(wanted.flight, width, height).map(|free| free.middle()),
         };
         let Some(at) = at else { return false };
         let left = at.x - if wanted.slot.is_some() { first } else { width } / 2.0;

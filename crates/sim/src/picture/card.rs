@@ -44,7 +44,8 @@ pub struct Card {
     pub queue: Option<Queue>,
     /// What a person is waiting for, or was last told.
     pub bubble: Option<Bubble>,
-    /// The body, from top to bottom. If room is short, only the first part is shown.
+    /// The body, from top to bottom. If room is short, only the first part is shown. The outline ends above
+    /// any [blank](Part::is_blank) parts at the end, so a card can grow without moving anything.
     pub parts: Vec<Part>,
     /// A note or a tally that hangs below the card. An empty note keeps the room without showing it.
     pub footer: Option<Part>,

@@ -119,7 +119,7 @@ pub enum PayloadContent {
     /// its place in the receiver's.
     Cells(Vec<Cell>),
     VectorClock(Vec<u32>),
-    /// A plain dot, for messages that are all alike.
+    /// A plain dot like those in a queue, for messages that are all alike.
     Dot,
     /// A small dot like a heartbeat's, for a message that no longer affects the outcome.
     Minor,

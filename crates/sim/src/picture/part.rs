@@ -34,6 +34,17 @@ pub enum Part {
     },
 }
 
+impl Part {
+    /// Returns whether the part is an empty row, value or note, which only keeps room for later.
+    pub fn is_blank(&self) -> bool {
+        match self {
+            Part::Row(row) => *row == Row::default(),
+            Part::Value(text, _) | Part::Note(Note { text, .. }) => text.is_empty(),
+            _ => false,
+        }
+    }
+}
+
 /// The end of a log. The cells of all logs in a picture line up by index.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Log {

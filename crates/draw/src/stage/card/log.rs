@@ -103,8 +103,10 @@ pub fn draw(out: &mut CardDrawing, log: &Log, rect: Rect, grid: &LogGrid, name: 
         filled.push(index);
     }
     let mut empty = Shapes::default();
-    for index in (window.first..window.first + window.slots).filter(|index| !filled.contains(index)) {
-        empty.rect(window.slot(index).unwrap_or_default(), 4.0, ("slot", ""));
+    // An empty slot shows an entry that another log has, or where the very first one will go.
+    let missing = (window.first..=grid.last.max(1)).filter(|index| !filled.contains(index));
+    for slot in missing.map_while(|index| window.slot(index)) {
+        empty.rect(slot, 4.0, ("slot", ""));
     }
     out.contents.group(Vec::new(), empty);
     if window.first > 1 {

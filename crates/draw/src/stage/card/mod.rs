@@ -12,7 +12,7 @@ mod size;
 pub use cells::{CELL_HEIGHT, cell, cell_width, clock_cells, clock_width};
 pub use log::{LogGrid, LogWindow};
 pub use parts::note;
-pub use size::CardSize;
+pub use size::{CardSize, fitted};
 
 use super::geometry::{Point, Rect};
 use super::icons;

@@ -8,6 +8,9 @@ use crate::stage::text::Font;
 use netsplit_sim::{Note, Part, Row, STOPWATCH};
 use netsplit_text::{marked, t};
 
+/// The least room for the name of a row, in px, so that the cells of short rows line up.
+const NAME_WIDTH: f64 = 40.0;
+
 /// Draws a part in `rect`. `earlier` is the same part a moment ago.
 pub fn draw(card: &mut CardDrawing, part: &Part, earlier: Option<&Part>, rect: Rect, cx: CardContext) {
     if let Part::Log(entries) = part {
@@ -79,8 +82,7 @@ fn row(out: &mut Shapes, row: &Row, rect: Rect) {
     let name = if is_squeezed { String::new() } else { name_font.fitted(&row.name, right - left) };
     let style = if row.is_large || !row.cells.is_empty() { "" } else { "muted" };
     left +=
-        out.text(&name, (Point::new(left, y), Align::Start), name_font, (style, "")).max(rect.width * 0.3)
-            + 6.0;
+        out.text(&name, (Point::new(left, y), Align::Start), name_font, (style, "")).max(NAME_WIDTH) + 6.0;
     if right - left >= 26.0 {
         cells::flow(out, &row.cells, Rect::new(left, rect.at.y, right - left, rect.height));
     }

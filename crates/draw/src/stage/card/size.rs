@@ -12,6 +12,8 @@ pub const PADDING: (f64, f64) = (8.0, 6.0);
 pub const PART_GAP: f64 = 3.0;
 /// The height of a person's speech bubble, with its tail.
 pub const BUBBLE: f64 = 45.0;
+/// The height of a bubble with one line.
+const SHORT_BUBBLE: f64 = 30.0;
 /// The size of a person, with the name underneath.
 pub const PERSON: (f64, f64) = (56.0, 54.0);
 /// The widest that a compact card wants to be, so that a person fits beside it on a phone.
@@ -36,12 +38,38 @@ pub fn part_height(part: &Part, card: &Card) -> f64 {
     }
 }
 
-/// Returns how many of a card's parts are shown at a level of detail.
-pub fn shown_parts(card: &Card, detail: Detail) -> usize {
+/// Returns how many of a card's parts have room at a level of detail.
+fn reserved_parts(card: &Card, detail: Detail) -> usize {
     match detail {
         Detail::Full => card.parts.len(),
         Detail::Header if card.form != CardForm::Sheet => 0,
         _ => card.parts.len().min(1),
+    }
+}
+
+/// Returns how many of a card's parts are drawn: those that have room, apart from blank ones at the end.
+pub fn shown_parts(card: &Card, detail: Detail) -> usize {
+    let reserved = &card.parts[..reserved_parts(card, detail)];
+    reserved.iter().rposition(|part| !part.is_blank()).map_or(0, |last| last + 1)
+}
+
+/// Returns a spot whose outline follows what the card shows at the moment: a box ends above its blank parts,
+/// and lines to a person end at the speech bubble.
+pub fn fitted(card: &Card, spot: Spot, detail: Detail) -> Spot {
+    let (shown, reserved) = (shown_parts(card, detail), reserved_parts(card, detail));
+    match card.form {
+        _ if detail >= Detail::Header => spot,
+        CardForm::Box if card.queue.is_none() && card.footer.is_none() => {
+            let blank: f64 =
+                card.parts[shown..reserved].iter().map(|part| part_height(part, card) + PART_GAP).sum();
+            let body =
+                Rect { height: if shown == 0 { HEADER } else { spot.body.height - blank }, ..spot.body };
+            Spot { body, port: body, ..spot }
+        }
+        CardForm::Person if card.bubble.as_ref().is_some_and(|bubble| !bubble.text.is_empty()) => {
+            Spot { port: spot.port.union(spot.port.moved(Point::new(0.0, -SHORT_BUBBLE))), ..spot }
+        }
+        _ => spot,
     }
 }
 
@@ -73,7 +101,7 @@ pub struct CardSize {
 impl CardSize {
     pub fn of(card: &Card) -> Self {
         let height = |detail| {
-            let parts = card.parts.iter().take(shown_parts(card, detail));
+            let parts = card.parts.iter().take(reserved_parts(card, detail));
             parts.map(|part| part_height(part, card) + PART_GAP).sum::<f64>()
         };
         let is_person = matches!(card.form, CardForm::Person | CardForm::Crowd);

@@ -10,8 +10,8 @@ pub fn draw(out: &mut Shapes, rect: Rect, layout: &Layout) {
     let (mut left, mut right) = (rect.right(), rect.at.x);
     for (_, spot) in layout.shown() {
         let [start, end] = Route::stub(spot.port, y);
-        out.line(start, end, ("link", ""));
+        out.line(start, end, ("link", "faint"));
         (left, right) = (left.min(end.x), right.max(end.x));
     }
-    out.line(Point::new(left, y), Point::new(right, y), ("link", "busy3"));
+    out.line(Point::new(left, y), Point::new(right, y), ("link", "faint busy3"));
 }

@@ -12,7 +12,7 @@ mod search;
 
 pub use ring::{RingScale, on_ellipse};
 
-use super::card::CardSize;
+use super::card::{self, CardSize};
 use super::figures;
 use super::geometry::{Point, Rect};
 use netsplit_sim::{Axis, Block, CardId, NodeId, Picture, SortedMap};
@@ -163,6 +163,16 @@ impl Layout {
             *spot = spot.moved(room.at - spot.room.at);
         }
         moved
+    }
+
+    /// Returns a copy in which each card's outline follows what the card shows at the moment.
+    #[must_use]
+    pub fn fitted(&self, picture: &Picture) -> Layout {
+        let mut fitted = self.clone();
+        for (spot, card) in fitted.spots.iter_mut().zip(&picture.cards) {
+            *spot = card::fitted(card, *spot, self.detail);
+        }
+        fitted
     }
 
     /// Interpolates between two layouts of one stage, as `share` goes from 0 to 1.

@@ -13,7 +13,9 @@ use netsplit_text::t;
 use std::cmp::Ordering;
 
 /// The distance between a lane and its labels, in px.
-const GAP: f64 = 8.0;
+const GAP: f64 = 10.0;
+/// How many of the newest events show their vectors in colour.
+const COLOURED: usize = 7;
 
 /// Returns where an event's label goes: outside the outer lanes, and otherwise away from the event's arrow.
 fn label_area(plan: &Plan, placed: &Placed, layout: &Layout) -> Rect {
@@ -74,13 +76,14 @@ pub fn clocks(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
             );
         }
         let cells = Rect::new(area.at.x + lamport, area.at.y, vector, area.height);
-        if vector > 0.0 && is_last(placed) {
+        let is_recent = plan.events.iter().rev().take(COLOURED).any(|other| other.number == placed.number);
+        if vector > 0.0 && (is_recent || is_last(placed)) {
             let before = placed.previous.map(|event| &event.displayed_logical_clock().vector);
             let differs = |(nth, now): (usize, &u32)| *now != before.map_or(0, |before| before[nth]);
             let changed: Vec<bool> = clock.vector.iter().enumerate().map(differs).collect();
             clock_cells(&mut shapes, &clock.vector, &changed, cells);
         } else if vector > 0.0 {
-            // Only the newest vector of each lane is in colour, so that the eye finds it.
+            // Only the newest vectors are in colour, so that the eye finds them.
             let entries: Vec<String> = clock.vector.iter().map(u32::to_string).collect();
             let text = format!("[{}]", entries.join(" "));
             shapes.text(&text, (cells.middle(), Align::Middle), Font::Small, ("muted halo", ""));

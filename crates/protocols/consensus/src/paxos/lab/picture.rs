@@ -1,9 +1,9 @@
-//! Paxos's picture: one column for each role. Each value keeps its colour on its way from a proposer, through
-//! the acceptors, to the learners.
+//! Paxos's picture: one column for each role. Each value keeps its colour on its way from a proposer to the
+//! acceptors and back.
 
 use crate::paxos::{Disk, Kind, Message, Paxos, Step, Timer};
 use netsplit_sim::{
-    Axis, Block, Card, CardForm, Cell, CellState, Group, Icon, NodeId, Part, Payload, PayloadContent,
+    Axis, Block, Card, CardForm, Cell, CellState, Group, Icon, NodeId, Note, Part, Payload, PayloadContent,
     Picture, PictureContext, Row, Spacing, Tone, Votes,
 };
 use netsplit_text::t;
@@ -53,12 +53,8 @@ fn cell(world: &World, value: &str) -> Cell {
     Cell { text: value.to_owned(), hue, ..Cell::default() }
 }
 
-/// Returns a row with a value's cell, or with `otherwise` if there is no value.
-fn value_row(world: &World, name: &str, value: Option<&str>, otherwise: &str) -> Part {
-    Part::Row(match value {
-        Some(value) => Row { cells: vec![cell(world, value)], ..Row::new(name, "") },
-        None => Row::new(name, otherwise),
-    })
+fn value_row(name: &str, cell: Cell) -> Part {
+    Part::Row(Row { cells: vec![cell], ..Row::new(name, "") })
 }
 
 fn step<'a>(world: &World<'a>, proposer: NodeId) -> &'a Step {
@@ -78,39 +74,41 @@ fn proposer_card(world: &World, node: NodeId) -> Card {
         Step::Proposes { proposal, accepted } => {
             (format!("{} · #{}", t!("phase 2"), proposal.n), Some(proposal), accepted.count())
         }
-        // A proposer stops counting as soon as it has a quorum.
-        Step::Done(proposal) => {
-            (format!("{} · #{}", t!("done"), proposal.n), Some(proposal), config.quorum_size())
-        }
+        Step::Done(proposal) => (format!("{} · #{}", t!("done"), proposal.n), Some(proposal), 0),
     };
     let value = proposal.map(|proposal| &*proposal.v);
-    let verb = if value.is_some_and(|value| value != wish) { t!("adopts") } else { t!("proposes") };
     let (verb, value) = match step {
-        Step::Prepares { highest: Some(reported), .. } if *reported.v != *wish => {
-            (t!("must use"), Some(&*reported.v))
-        }
-        _ => (verb, value),
+        Step::Prepares { highest: Some(reported), .. } => (t!("must use"), Some(&*reported.v)),
+        _ => (t!("adopts"), value),
     };
-    let outcome = match step {
-        Step::Done(chosen) if *chosen.v == *wish => {
-            Part::Row(Row { tone: Some(Tone::Good), ..Row::new(t!("outcome"), t!("chosen")) })
+    let is_overruled = value.is_some_and(|value| value != wish);
+    let blank = || Part::Row(Row::default());
+    let wanted = match step {
+        Step::Done(_) if !is_overruled => {
+            Part::Row(Row { tone: Some(Tone::Good), ..Row::new(wish, t!("chosen")) })
         }
-        _ => value_row(world, verb, value, "–"),
+        _ if is_overruled => value_row(t!("wants"), Cell { state: CellState::Lost, ..cell(world, wish) }),
+        _ => value_row(t!("wants"), cell(world, wish)),
     };
-    let state = if value.is_some_and(|value| value != wish) { CellState::Lost } else { CellState::Solid };
     let label = if proposal.is_some() { t!("accepted") } else { t!("promised") }.to_owned();
-    let card = world.card(node);
+    let (card, is_over) = (world.card(node), matches!(step, Step::Done(_) | Step::GivesWay));
+    let votes = Votes { yes, no: 0, voters: config.acceptors, needed: config.quorum_size(), label };
+    let (mut parts, mut blanks) = (vec![wanted], Vec::new());
+    match value.filter(|_| is_overruled) {
+        Some(value) => parts.extend([
+            value_row(verb, cell(world, value)),
+            Part::Note(Note::toned(t!("a promise reported it"), Tone::Candidate)),
+        ]),
+        None => blanks.extend([blank(), Part::Note(Note::default())]),
+    }
+    parts.push(if is_over || matches!(step, Step::Waits) { blank() } else { Part::Tally(votes) });
     Card {
         icon: Icon::Hand,
         status,
-        tone: card.tone.filter(|_| !matches!(step, Step::Done(_) | Step::GivesWay)),
+        tone: card.tone.filter(|_| !is_over),
         width: 156,
         timeout: world.countdown(node, Timer::Propose),
-        parts: vec![
-            Part::Row(Row { cells: vec![Cell { state, ..cell(world, wish) }], ..Row::new(t!("wants"), "") }),
-            outcome,
-            Part::Tally(Votes { yes, no: 0, voters: config.acceptors, needed: config.quorum_size(), label }),
-        ],
+        parts: [parts, blanks].concat(),
         ..card
     }
 }
@@ -142,7 +140,7 @@ fn learner_card(world: &World, node: NodeId) -> Card {
         status: String::new(),
         tone: Some(Tone::Good),
         width: 136,
-        parts: vec![value_row(world, t!("chosen"), learned, t!("not yet"))],
+        parts: vec![Part::Row(Row::new(t!("chosen"), learned.unwrap_or(t!("not yet"))))],
         ..world.card(node)
     }
 }

@@ -43,7 +43,7 @@ fn miner_card(world: &World, node: NodeId) -> Card {
     let label = t!("{share}%", share = shown(share as f64 / 100.0, u32::from(share % 100 != 0)));
     let conduct = match world.node(node).fault {
         Some(_) => Note::toned(t!("attacker"), Tone::Lie),
-        None => Note::new(t!("honest")),
+        None => Note::default(),
     };
     Card {
         icon: Icon::Pickaxe,
@@ -155,7 +155,7 @@ fn remarks(tree: &BlockTree, is_attackers: impl Fn(u32) -> bool) -> Vec<BlockNot
         }
         BlockBranchStatus::Side if is_reversed(nth) => Note::toned(t!("payment reversed"), Tone::Bad),
         BlockBranchStatus::Main if has_reversal && is_attackers(nth) => {
-            Note::toned(t!("attacker's chain wins"), Tone::Lie)
+            Note::new(t!("attacker's chain wins"))
         }
         BlockBranchStatus::Main if side.is_some() && is_attackers(nth) => {
             Note::toned(t!("attacker's longer chain"), Tone::Lie)

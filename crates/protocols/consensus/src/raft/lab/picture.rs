@@ -103,8 +103,8 @@ fn cell(entry: &Entry, index: u64, commit_index: u64) -> Cell {
     Cell { above: epoch, state, index: Some(index), details, ..Cell::new(text, entry.term) }
 }
 
-/// Returns a remark about anything unusual, or else a candidate's votes, the copies of a leader's `last` entry or
-/// a follower's commit index. Rows and tallies are equally high, so the card keeps its size.
+/// Returns a remark about anything unusual, or else a candidate's votes or the copies of a leader's `last`
+/// entry. Rows and tallies are equally high, so the card keeps its room.
 fn progress(server: &Server, configuration: Configuration, last: u64) -> Part {
     let all = configuration.all_members();
     let tally = |votes: Tally, answers: Tally, label: &str| {
@@ -134,16 +134,14 @@ fn progress(server: &Server, configuration: Configuration, last: u64) -> Part {
             };
             let copies = all.iter().filter(has_last).fold(Tally::default(), Tally::with);
             // With more servers, a count can replace the dots, and the label has to read on from it.
-            let label = match all.count() {
-                6.. => t!("have entry {index}", index = last),
-                _ if last <= server.commit_index => t!("#{index} committed", index = last),
-                count => t!("#{index} needs {count}", index = last, count = majority(count)),
+            let label = if all.count() < 6 && last <= server.commit_index {
+                t!("#{index} committed", index = last)
+            } else {
+                t!("have entry {index}", index = last)
             };
             return tally(copies, copies, &label);
         }
-        Role::Leader(_) | Role::Follower => {
-            Row::new(t!("commit index {index}", index = server.commit_index), "")
-        }
+        Role::Leader(_) | Role::Follower => Row::default(),
     })
 }
 

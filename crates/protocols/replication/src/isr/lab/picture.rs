@@ -47,7 +47,6 @@ pub fn picture(world: &World) -> Picture {
     arrange(&mut picture, world);
     for node in world.ids() {
         let leader = match world.node(node).state {
-            Some(Isr::Broker(Broker { role: Role::Follower(fetcher), .. })) => Some(fetcher.leader),
             Some(Isr::Producer(producer)) => producer.metadata.leader,
             Some(Isr::Consumer(consumer)) => consumer.metadata.leader,
             _ => None,
@@ -141,7 +140,7 @@ fn status(world: &World, node: NodeId) -> String {
         _ if truth.isr.contains(node) => return role.to_owned(),
         _ if truth.elr.contains(node) => t!("eligible").to_owned(),
         0 => t!("out of sync").to_owned(),
-        _ => t!("{count} behind", count),
+        _ => return format!("{} · {}", t!("out of sync"), t!("{count} behind", count)),
     };
     format!("{role} · {remark}")
 }

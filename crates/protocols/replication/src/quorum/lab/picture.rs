@@ -131,8 +131,7 @@ fn server_card(world: &World, node: NodeId, keys: &[&str]) -> Card {
     let (mut parts, mut status): (Vec<Part>, _) = (held.iter().map(part).collect(), String::new());
     // The header of a narrow card rarely has room for a status, so use the second key's line if it's free.
     if has_band && keys.len() == 1 {
-        let otherwise = if is_replica { t!("replica") } else { t!("not a replica") };
-        parts.push(Part::Note(note.unwrap_or_else(|| Note::new(otherwise))));
+        parts.push(Part::Note(note.unwrap_or_default()));
     } else if let Some(note) = note {
         status = note.text;
     }

@@ -1,7 +1,8 @@
 //! The balancer's picture: requests flow from crowds of users into the queue in front of each server.
 
 use crate::load_balancing::{
-    Algorithm, BALANCER, Balancer, Balancing, FIRST_SERVER, Kind, Message, Phase, Server, Status, Timer,
+    Algorithm, BALANCER, Balancer, Balancing, FIRST_SERVER, Kind, Message, Phase, Reply, Server, Status,
+    Timer,
 };
 use netsplit_kit::load::describe_queue;
 use netsplit_sim::{
@@ -144,6 +145,9 @@ pub fn payload(message: &Message) -> Option<Payload> {
     let content = match message {
         Message::Check(_) | Message::Healthy(_) => PayloadContent::Hidden,
         Message::Ask(job) | Message::Work(job) if !job.by_hand => PayloadContent::Dot,
+        Message::Answer(job, Reply::Success) | Message::Done(job, Reply::Success) if !job.by_hand => {
+            PayloadContent::Minor
+        }
         _ => return None,
     };
     Some(content.into())

@@ -51,7 +51,7 @@ pub static ABOUT: About = About {
              that map task again after several failed attempts."
         ),
     ],
-    opening: Opening::scene("finished-work", "mapped again"),
+    opening: Opening::scene("three-lines", "shuffled"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

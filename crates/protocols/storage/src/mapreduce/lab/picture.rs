@@ -173,7 +173,7 @@ fn split_card(world: &World, split: u32) -> Card {
     let text = words.map(|words| format!("{}: {}", split + 1, words.join(" "))).unwrap_or_default();
     Card {
         form: CardForm::Sheet,
-        width: if matches!(world.config.splits, 3 | 4) { 190 } else { 160 },
+        width: if world.config.splits == 4 { 190 } else { 160 },
         parts: vec![Part::Note(Note { has_two_lines: true, ..Note::new(text) })],
         ..Card::default()
     }
@@ -184,7 +184,6 @@ fn worker_card(world: &World, node: NodeId) -> Card {
     let activity = worker(world, node).map(|worker| &worker.activity);
     let (status, words) = match activity {
         Some(Activity::Map { split, .. }) => (t!("mapping").to_owned(), &split[..]),
-        Some(Activity::Reduce { task, .. }) => (t!("runs Reduce {number}", number = task + 1), &[][..]),
         _ => (String::new(), &[][..]),
     };
     let unmapped = words.iter().map(|word| Cell { state: CellState::Pending, ..word_cell(word) });
@@ -200,7 +199,7 @@ fn worker_card(world: &World, node: NodeId) -> Card {
         timeout: world.countdown(node, Timer::Done).filter(|_| !words.is_empty()),
         parts: vec![Part::Cells {
             cells: unmapped.chain(map_output(world, node)).chain(lost_cell(world, node)).collect(),
-            lines: if config.workers <= 3 { 2 } else { 1 },
+            lines: if config.workers <= 2 { 2 } else { 1 },
         }],
         ..world.card(node)
     }

@@ -36,7 +36,8 @@ pub fn reduce_card(world: &World, part: u32) -> Card {
     let is_empty = rows.is_empty();
     let room = if world.config.parts <= 2 { 3 } else { 2 };
     let more = rows.len().saturating_sub(room) as u64;
-    rows.resize(room, Row::default());
+    rows.truncate(room);
+    let blanks = vec![Part::Row(Row::default()); room - rows.len()];
     let has_crashed = !task.is_completed() && task.worker.is_some_and(|node| worker(world, node).is_none());
     let note = match (&reducer, task.backup) {
         (_, Some(backup)) => Note::toned(t!("backup: {worker}", worker = world.title(backup)), Tone::Lead),
@@ -57,7 +58,7 @@ pub fn reduce_card(world: &World, part: u32) -> Card {
         tone: node.filter(|_| !has_crashed).map(|_| output.map_or(Tone::Follow, |_| Tone::Good)),
         width: 176,
         timeout: running.and_then(|reducer| world.countdown(reducer.node, Timer::Done)),
-        parts: rows.into_iter().map(Part::Row).chain([Part::Note(note)]).collect(),
+        parts: rows.into_iter().map(Part::Row).chain([Part::Note(note)]).chain(blanks).collect(),
         ..Card::default()
     }
 }
@@ -102,7 +103,7 @@ fn rows(fetched: &Counts, unfetched: &Counts, output: Option<&Counts>, part: u32
         Row {
             cells: counts.iter().enumerate().map(cell).collect(),
             tone: total.filter(|total| *total != counts.iter().sum::<u32>()).map(|_| Tone::Bad),
-            ..Row::new(word, total.map(|total| total.to_string()).unwrap_or_default())
+            ..Row::new(word, total.map(|total| format!("= {total}")).unwrap_or_default())
         }
     };
     groups.iter().map(row).collect()

@@ -19,6 +19,18 @@ fn count(text: &str) -> Vec<(Micros, Input)> {
 /// The lab's scenes, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
+        id: "three-lines",
+        title: "Counting nine words",
+        about: "Three workers each map one line to pairs like (cat, 1). The shuffle sends all pairs with the \
+            same word to the same reduce task, which adds them up. Which words will get a count of 2?",
+        settings: &[EVEN[0], EVEN[1], ("workers", 3), ("splits", 3), ("backup", 0)],
+        seed: 1,
+        script: || count("the cat sat a fox ran the cat ran"),
+        until: 900 * MS,
+        point: Aim::Reach("shuffled"),
+        opens: 0,
+    },
+    Scene {
         id: "count",
         title: "Counting words in a rhyme",
         about: "The master cuts the text into five splits. The workers map each split to pairs such as \

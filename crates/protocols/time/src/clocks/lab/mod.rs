@@ -46,7 +46,7 @@ pub static ABOUT: About = About {
              that a single broken clock can't drag all the others along."
         ),
     ],
-    opening: Opening::plain("ordered, yet concurrent"),
+    opening: Opening::scene("who-knows-what", "ordered, yet concurrent"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: &[],

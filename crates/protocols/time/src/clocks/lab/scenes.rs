@@ -19,6 +19,18 @@ const HYBRID: (&str, i64) = ("shown", 4);
 /// The lab's scenes, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
+        id: "who-knows-what",
+        title: "Who knows what?",
+        about: "A sends a message to B, then B sends one to C. Blue lines mark everything that happened before \
+            the latest event. Why is A's second event concurrent with C's receipt of the message?",
+        settings: &[QUIET, STEADY[0], STEADY[1]],
+        seed: 1,
+        script: who_knows_what,
+        until: 2_500 * MS,
+        point: Aim::Reach("ordered, yet concurrent"),
+        opens: 0,
+    },
+    Scene {
         id: "worked-example",
         title: "Cause and effect",
         about: "A sends a message to B, then B sends one to C. C never hears from A directly, but C's vector \
@@ -209,6 +221,17 @@ pub(super) fn add(process: NodeId, item: &str) -> Input {
 
 fn remove(process: NodeId, item: &str) -> Input {
     run_command(process, "remove", &[(ITEM.name, item)])
+}
+
+fn who_knows_what() -> Vec<(Micros, Input)> {
+    vec![
+        (10 * MS, send(A, "B")),
+        (200 * MS, local(C)),
+        (400 * MS, send(B, "C")),
+        (410 * MS, local(A)),
+        (2_000 * MS, send(C, "B")),
+        (2_400 * MS, send(B, "A")),
+    ]
 }
 
 fn worked_example() -> Vec<(Micros, Input)> {
