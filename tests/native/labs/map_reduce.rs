@@ -38,7 +38,7 @@ fn the_picture_strikes_out_lost_pairs_and_then_shows_the_totals() {
     let done = at(1_800);
     let reduce = done.cards.iter().find(|card| card.title == "Reduce 2").expect("the task has a card");
     let Part::Row(row) = &reduce.parts[0] else { panic!("a reduce task shows its words") };
-    assert_eq!((row.name.as_str(), row.cells.len(), row.value.as_str()), ("humpty", 3, "3"));
+    assert_eq!((row.name.as_str(), row.cells.len(), row.value.as_str()), ("humpty", 3, "= 3"));
 }
 
 #[test]

@@ -171,6 +171,28 @@ fn a_selected_node_shows_its_whole_card_even_in_a_crowd() {
 }
 
 #[test]
+fn a_card_ends_above_its_blank_parts() {
+    let player = raft(&[]);
+    let layout = layout(&player, SIZES[0]);
+    let (drawing, _) = draw(&player, &layout, &Highlights::default());
+    // Only the leader has a tally below its log.
+    let [follower, leader] = [0, 1].map(|nth| drawing.cards[nth].as_ref().expect("it is shown").body);
+    assert_eq!((follower.at, leader), (layout.spots[0].body.at, layout.spots[1].body));
+    assert!(follower.height < leader.height);
+}
+
+#[test]
+fn a_cut_says_what_it_is_in_a_lab_without_majorities() {
+    let opening = route::from_opening(labs::find("isr").expect("a lab")).expect("it has one");
+    let (mut player, _) = Player::from_scenario(&opening).expect("valid");
+    player.seek_time(580 * MS);
+    for size in SIZES {
+        let texts = texts(&draw(&player, &layout(&player, size), &Highlights::default()));
+        assert!(texts.iter().any(|(text, _)| text == "network partition"), "on {size:?}");
+    }
+}
+
+#[test]
 fn hidden_nodes_take_no_room() {
     let light = Highlights { hidden: [0, 1, 3, 4, 5, 6].map(NodeId).to_vec(), ..Highlights::default() };
     let layout = request(&raft(&[]), SIZES[0], &light).arrange();

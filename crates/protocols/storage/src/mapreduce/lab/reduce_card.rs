@@ -36,7 +36,8 @@ pub fn reduce_card(world: &World, part: u32) -> Card {
     let is_empty = rows.is_empty();
     let room = if world.config.parts <= 2 { 3 } else { 2 };
     let more = rows.len().saturating_sub(room) as u64;
-    rows.truncate(room);
+    // A compact card shows only its first part, which must therefore always be a row.
+    rows.resize(rows.len().clamp(1, room), Row::default());
     let blanks = vec![Part::Row(Row::default()); room - rows.len()];
     let has_crashed = !task.is_completed() && task.worker.is_some_and(|node| worker(world, node).is_none());
     let note = match (&reducer, task.backup) {
