@@ -36,7 +36,7 @@ await ours.close();
 await others?.close();
 
 async function visit({ url, node, times }) {
-  const { context, page } = await newPage(browser, { size: "phone", touch: true });
+  const { context, page } = await newPage(browser, { size: "phone", touch: true, smooth: true });
   const session = await context.newCDPSession(page);
   await session.send("Network.enable");
   await session.send("Network.emulateNetworkConditions", NETWORK);

@@ -18,7 +18,7 @@ const seconds = 6;
 const server = await serve();
 const browser = await launch();
 for (const [name, route, speed] of cases) {
-  const { context, page } = await newPage(browser, { size: "laptop" });
+  const { context, page } = await newPage(browser, { size: "laptop", smooth: true });
   await open(page, `${server.url}/${route}`);
   await page.getByRole("tab", { name: "Story" }).click();
   if (speed !== null) await page.getByRole("slider", { name: "Speed" }).fill(String(speed));

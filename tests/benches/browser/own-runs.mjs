@@ -1,6 +1,6 @@
 // How long logs of 200,000 lines take to open, and how long a frame takes while their diagram is dragged (docs/benchmarks.md).
 // Run `cargo xtask build` first.
-import { SIZES, launch } from "../../browser/support/browser.mjs";
+import { launch, newPage } from "../../browser/support/browser.mjs";
 import { LONG, lines } from "../../browser/support/own-runs.mjs";
 import { serve } from "../../../xtask/scripts/server.mjs";
 
@@ -31,8 +31,7 @@ const pan = async () => {
 };
 
 for (const [name, query] of cases) {
-  // Avoid `newPage`, which limits the page to ten frames a second. Block the service worker, which would download the whole site.
-  const page = await browser.newPage({ viewport: SIZES.laptop, serviceWorkers: "block" });
+  const { page } = await newPage(browser, { smooth: true });
   await page.goto(`${server.url}/#/open${query}`);
   await page.locator("input[type=file]").waitFor({ state: "attached" });
   const opened = await page.evaluate(open, LONG[name](200_000));

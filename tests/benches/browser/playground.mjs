@@ -1,7 +1,7 @@
 // Measures the playground in dist/ against its targets (docs/benchmarks.md): node tests/benches/browser/playground.mjs
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
-import { SIZES, launch, open } from "../../browser/support/browser.mjs";
+import { launch, newPage, open } from "../../browser/support/browser.mjs";
 import { button, pause, seek, state } from "../../browser/support/lab.mjs";
 import { addressOf } from "../../browser/support/playground.mjs";
 import { serve } from "../../../xtask/scripts/server.mjs";
@@ -22,9 +22,7 @@ const [browser, server] = await Promise.all([launch(), serve()]);
 const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
 
 async function visit(route, measure) {
-  // Avoid `newPage`, which limits the page to ten frames a second.
-  const context = await browser.newContext({ viewport: SIZES.laptop, serviceWorkers: "block" });
-  const page = await context.newPage();
+  const { context, page } = await newPage(browser, { smooth: true });
   const paths = new Set();
   page.on("request", (request) => paths.add(new URL(request.url()).pathname));
   await open(page, `${server.url}/${route}`);

@@ -47,9 +47,10 @@ export async function launch() {
 //   touch          true for a touch screen
 //   reducedMotion  true for prefers-reduced-motion
 //   still          true to freeze time, so that only the test's actions change the page
+//   smooth         true for the browser's own frame rate, which benchmarks need
 //   offline        true to allow the service worker, which is otherwise blocked because it fetches in the background
 export async function newPage(browser, options = {}) {
-  const { size = "laptop", theme = "light", touch = false, reducedMotion = false, still = false, offline = false, locale = "en-US" } = options;
+  const { size = "laptop", theme = "light", touch = false, reducedMotion = false, still = false, smooth = false, offline = false, locale = "en-US" } = options;
   const context = await browser.newContext({
     viewport: SIZES[size] ?? size,
     colorScheme: theme,
@@ -61,7 +62,7 @@ export async function newPage(browser, options = {}) {
   });
   // Set on the context, to cover pages that the test or the app opens later.
   context.setDefaultTimeout(PATIENCE);
-  await context.addInitScript(still ? stillScreen : slowScreen);
+  if (!smooth) await context.addInitScript(still ? stillScreen : slowScreen);
   const page = await context.newPage();
   const problems = watch(page);
   return { context, page, problems };
