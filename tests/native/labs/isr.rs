@@ -56,7 +56,7 @@ fn the_picture_shows_a_record_that_waits_for_a_crashed_replica() {
     let cells: Vec<_> = log.cells.iter().map(|cell| (&*cell.text, cell.state)).collect();
     assert_eq!(cells, [("u", CellState::Solid), ("v", CellState::Pending)]);
     assert_eq!((log.marks[0].after, &*log.marks[0].label), (1, "high watermark"));
-    assert_eq!(waiting.cards[3].bubble, Some(Bubble::new("Is v stored?")));
+    assert_eq!(waiting.cards[3].bubble, Some(Bubble::new("Sent v, waiting…")));
     let shrunk = picture_at(330);
     assert_eq!(shrunk.groups[0].members, Some(vec![NodeId(0), NodeId(1)].into()));
     assert_eq!(shrunk.cards[3].bubble, Some(Bubble::new("v is stored")));

@@ -136,6 +136,15 @@ fn around(a: Rect, b: Rect, way: Point, reach: f64, spread: f64) -> Route {
     Route::Curve([from, out(from), out(to), to])
 }
 
+/// Returns a curve that runs straight up or down from `a` and turns towards `b` only at the end, so that
+/// several of them can share a narrow gap without crossing.
+fn fork(a: Rect, b: Rect) -> Option<Route> {
+    let Route::Curve([from, .., to]) = flowing(a, b, Axis::Column)? else { return None };
+    let from = from + Point::new((to.x - from.x) * 0.04, 0.0);
+    let ahead = |share: f64| Point::new(from.x, from.towards(to, share).y);
+    Some(Route::Curve([from, ahead(0.75), ahead(0.8), to]))
+}
+
 /// Returns routes that might avoid what the direct one runs into, from the smallest detour up.
 fn detours(a: Rect, b: Rect) -> impl Iterator<Item = Route> {
     let way = b.middle() - a.middle();
@@ -146,7 +155,8 @@ fn detours(a: Rect, b: Rect) -> impl Iterator<Item = Route> {
     };
     let side = if way.y.abs() > way.x.abs() { Point::new(-1.0, 0.0) } else { Point::new(0.0, -1.0) };
     let beside = move |(sign, reach): (f64, f64)| around(a, b, side * sign, reach, 0.0);
-    let bows = [40.0, -40.0, 80.0, -80.0].into_iter().map(bow);
+    let forks = fork(a, b).into_iter().chain(fork(b, a).map(Route::reversed));
+    let bows = [40.0, -40.0].into_iter().map(bow).chain(forks).chain([80.0, -80.0].into_iter().map(bow));
     let wide_bows = [130.0, -130.0, 190.0, -190.0].into_iter().map(bow);
     let is_in_line = way.x.abs().min(way.y.abs()) < 12.0;
     let sides = [(1.0, 52.0), (-1.0, 52.0), (1.0, 24.0), (-1.0, 24.0)].into_iter().map(beside);

@@ -236,13 +236,17 @@ impl Placer<'_> {
     /// that leaves any.
     fn cells(&mut self, token: &mut Token, wanted: &Wanted, carried: &[Cell]) -> bool {
         let shown = &carried[..carried.len().min(CELLS_MAX.0)];
+        // Only a cell that is bound for a slot has any business on a card, and not across its edge.
+        let (dot, depth) = (wanted.flight.message_dot.at, 0.4 * wanted.slot.unwrap_or_default().1);
+        let is_landing = self.solids.iter().any(|card| card.inflated(-depth).distance_to(dot) == 0.0);
         let own_height = if shown[0].above.is_empty() { CELL_HEIGHT } else { TALL_CELL };
-        let size = |one: &Cell| wanted.slot.unwrap_or((cell_width(one), own_height));
+        let size = |one: &Cell| match wanted.slot {
+            // Between the cards of a phone there is little room, so a cell leaves out its upper line.
+            Some((width, _)) if self.is_narrow() && !is_landing => (width, CELL_HEIGHT),
+            slot => slot.unwrap_or((cell_width(one), own_height)),
+        };
         let width = shown.iter().map(|one| size(one).0 + 3.0).sum::<f64>() - 3.0;
         let (first, height) = size(&shown[0]);
-        // Only a cell that is bound for a slot has any business on a card, and not across its edge.
-        let dot = wanted.flight.message_dot.at;
-        let is_landing = self.solids.iter().any(|card| card.inflated(-0.4 * height).distance_to(dot) == 0.0);
         let at = match wanted.slot {
             Some(_) if is_landing => Some(dot),
             _ => self.free_on_route(wanted.flight, width, height).map(|free| free.middle()),

@@ -7,7 +7,7 @@ use crate::{BlockTree, LineChart, NodeSet, SpanWaterfall};
 pub enum Figure {
     /// A few words. Put it in a row or a column, like a card.
     Note(Note),
-    /// The indices of the logs above it. Put it at the end of a column of cards.
+    /// The indices of the logs below it. Put it at the top of a column of cards.
     LogAxis {
         /// The field's word for an index, such as `offset`.
         name: String,

@@ -66,8 +66,11 @@ pub fn fitted(card: &Card, spot: Spot, detail: Detail) -> Spot {
                 Rect { height: if shown == 0 { HEADER } else { spot.body.height - blank }, ..spot.body };
             Spot { body, port: body, ..spot }
         }
-        CardForm::Person if card.bubble.as_ref().is_some_and(|bubble| !bubble.text.is_empty()) => {
-            Spot { port: spot.port.union(spot.port.moved(Point::new(0.0, -SHORT_BUBBLE))), ..spot }
+        CardForm::Person | CardForm::Crowd => {
+            let is_speaking = card.bubble.as_ref().is_some_and(|bubble| !bubble.text.is_empty());
+            let top = Point::new(0.0, if is_speaking { -SHORT_BUBBLE } else { 0.0 });
+            // A person has no outline for messages to vanish behind, so they stop short.
+            Spot { port: spot.port.union(spot.port.moved(top)).inflated(5.0), ..spot }
         }
         _ => spot,
     }
@@ -149,7 +152,12 @@ impl CardSize {
         }
         let header = if self.form == CardForm::Box { HEADER } else { 0.0 };
         let height = header + if parts > 0.0 { parts - PART_GAP + 2.0 * PADDING.1 } else { 0.0 };
-        let lane = if self.has_queue && detail < Detail::Header { libm::round(LANE * widen) } else { 0.0 };
+        // On a narrow stage, the lane gives up more room than the card.
+        let lane = if self.has_queue && detail < Detail::Header {
+            libm::round(LANE * widen * widen.min(1.0))
+        } else {
+            0.0
+        };
         let room = Rect::around(middle, lane + width, height + footer);
         let body = Rect::new(room.at.x + lane, room.at.y, width, height);
         Spot { room, body, port: Rect { height, ..room }, is_shown: true }

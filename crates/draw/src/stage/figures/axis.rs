@@ -1,4 +1,4 @@
-//! The indices under a column of logs.
+//! The indices above a column of logs.
 
 use crate::stage::card::CardDrawing;
 use crate::stage::geometry::{Point, Rect};

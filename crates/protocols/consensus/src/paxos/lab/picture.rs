@@ -3,7 +3,7 @@
 
 use crate::paxos::{Disk, Kind, Message, Paxos, Step, Timer};
 use netsplit_sim::{
-    Axis, Block, Card, CardForm, Cell, CellState, Group, Icon, NodeId, Note, Part, Payload, PayloadContent,
+    Axis, Block, Card, CardForm, Cell, CellState, Group, Icon, NodeId, Part, Payload, PayloadContent,
     Picture, PictureContext, Row, Spacing, Tone, Votes,
 };
 use netsplit_text::t;
@@ -70,22 +70,21 @@ fn proposer_card(world: &World, node: NodeId) -> Card {
     let (status, proposal, yes) = match step {
         Step::Waits => (t!("waiting").to_owned(), None, 0),
         Step::GivesWay => (t!("has given way").to_owned(), None, 0),
-        Step::Prepares { n, promises, .. } => (format!("{} · #{n}", t!("phase 1")), None, promises.count()),
+        Step::Prepares { n, promises, .. } => (t!("prepares #{n}", n), None, promises.count()),
         Step::Proposes { proposal, accepted } => {
-            (format!("{} · #{}", t!("phase 2"), proposal.n), Some(proposal), accepted.count())
+            (t!("proposes #{n}", n = proposal.n), Some(proposal), accepted.count())
         }
-        Step::Done(proposal) => (format!("{} · #{}", t!("done"), proposal.n), Some(proposal), 0),
+        Step::Done(proposal) => (t!("done").to_owned(), Some(proposal), 0),
     };
-    let value = proposal.map(|proposal| &*proposal.v);
-    let (verb, value) = match step {
-        Step::Prepares { highest: Some(reported), .. } => (t!("must use"), Some(&*reported.v)),
-        _ => (t!("adopts"), value),
+    let value = match step {
+        Step::Prepares { highest: Some(reported), .. } => Some(&*reported.v),
+        _ => proposal.map(|proposal| &*proposal.v),
     };
     let is_overruled = value.is_some_and(|value| value != wish);
     let blank = || Part::Row(Row::default());
     let wanted = match step {
         Step::Done(_) if !is_overruled => {
-            Part::Row(Row { tone: Some(Tone::Good), ..Row::new(wish, t!("chosen")) })
+            Part::Row(Row { tone: Some(Tone::Good), ..Row::new(t!("its value"), t!("chosen")) })
         }
         _ if is_overruled => value_row(t!("wants"), Cell { state: CellState::Lost, ..cell(world, wish) }),
         _ => value_row(t!("wants"), cell(world, wish)),
@@ -95,11 +94,8 @@ fn proposer_card(world: &World, node: NodeId) -> Card {
     let votes = Votes { yes, no: 0, voters: config.acceptors, needed: config.quorum_size(), label };
     let (mut parts, mut blanks) = (vec![wanted], Vec::new());
     match value.filter(|_| is_overruled) {
-        Some(value) => parts.extend([
-            value_row(verb, cell(world, value)),
-            Part::Note(Note::toned(t!("a promise reported it"), Tone::Candidate)),
-        ]),
-        None => blanks.extend([blank(), Part::Note(Note::default())]),
+        Some(value) => parts.push(value_row(t!("must use"), cell(world, value))),
+        None => blanks.push(blank()),
     }
     parts.push(if is_over || matches!(step, Step::Waits) { blank() } else { Part::Tally(votes) });
     Card {
@@ -140,12 +136,12 @@ fn learner_card(world: &World, node: NodeId) -> Card {
         status: String::new(),
         tone: Some(Tone::Good),
         width: 136,
-        parts: vec![Part::Row(Row::new(t!("chosen"), learned.unwrap_or(t!("not yet"))))],
+        parts: vec![Part::Row(Row::new(t!("learned"), learned.unwrap_or(t!("not yet"))))],
         ..world.card(node)
     }
 }
 
-pub fn payload(message: &Message, world: &World) -> Option<Payload> {
+pub fn payload(message: &Message, to: NodeId, world: &World) -> Option<Payload> {
     let content = match message {
         Message::Promise { n, accepted: Some(reported) } => PayloadContent::Cells(vec![Cell {
             text: t!("had {value}", value = &*reported.v),
@@ -156,7 +152,8 @@ pub fn payload(message: &Message, world: &World) -> Option<Payload> {
             above: format!("Accept #{}", proposal.n),
             ..cell(world, &proposal.v)
         }]),
-        // The acceptor's card shows the value, and these are the most numerous messages.
+        // These are the most numerous messages, and the acceptor's card shows their value.
+        Message::Accepted(_) if world.node(to).kind == Kind::Learner => PayloadContent::Minor,
         Message::Accepted(proposal) => PayloadContent::Text(format!("Accepted #{}", proposal.n)),
         _ => return None,
     };

@@ -71,18 +71,16 @@ fn server_card(world: &World, node: NodeId) -> Card {
             ..Cell::default()
         });
     let entries = disk.log.from(first).zip(first..).map(|(entry, index)| cell(entry, index, commit_index));
+    let cells: Vec<Cell> = snapshot.into_iter().chain(entries).collect();
     let configuration = disk.configurations.latest();
+    let newest = cells.last();
+    let progress = server.map_or(Part::Row(Row::default()), |server| progress(server, configuration, newest));
     let card = world.card(node);
     Card {
         tone: card.tone.filter(|tone| *tone == Tone::Lead || configuration.contains(node)),
         width: 200,
         timeout: world.countdown(node, Timer::Election).filter(|_| card.tone != Some(Tone::Lead)),
-        parts: vec![
-            Part::Log(Log { cells: snapshot.into_iter().chain(entries).collect(), marks: Vec::new() }),
-            server.map_or(Part::Row(Row::default()), |server| {
-                progress(server, configuration, disk.log.last_index())
-            }),
-        ],
+        parts: vec![Part::Log(Log { cells, marks: Vec::new() }), progress],
         ..card
     }
 }
@@ -103,9 +101,9 @@ fn cell(entry: &Entry, index: u64, commit_index: u64) -> Cell {
     Cell { above: epoch, state, index: Some(index), details, ..Cell::new(text, entry.term) }
 }
 
-/// Returns a remark about anything unusual, or else a candidate's votes or the copies of a leader's `last`
+/// Returns a remark about anything unusual, or else a candidate's votes or the copies of a leader's `newest`
 /// entry. Rows and tallies are equally high, so the card keeps its room.
-fn progress(server: &Server, configuration: Configuration, last: u64) -> Part {
+fn progress(server: &Server, configuration: Configuration, newest: Option<&Cell>) -> Part {
     let all = configuration.all_members();
     let tally = |votes: Tally, answers: Tally, label: &str| {
         let (yes, no) = (votes.among(all).count(), answers.except(votes).among(all).count());
@@ -127,17 +125,17 @@ fn progress(server: &Server, configuration: Configuration, last: u64) -> Part {
         Role::Leader(LeaderState { change: Some(_), .. }) => Row::new(t!("changing members"), ""),
         _ if !configuration.contains(server.me) => Row::new(t!("not a member"), ""),
         Role::Leader(_) if configuration.next.is_some() => Row::new(t!("joint consensus"), ""),
-        Role::Leader(leader) if last > 0 => {
+        Role::Leader(leader) if let Some(Cell { index: Some(last), text: entry, .. }) = newest => {
             let has_last = |node: &NodeId| {
                 *node == server.me
-                    || leader.peers.get(node.index()).is_some_and(|peer| peer.match_index >= last)
+                    || leader.peers.get(node.index()).is_some_and(|peer| peer.match_index >= *last)
             };
             let copies = all.iter().filter(has_last).fold(Tally::default(), Tally::with);
             // With more servers, a count can replace the dots, and the label has to read on from it.
-            let label = if all.count() < 6 && last <= server.commit_index {
-                t!("#{index} committed", index = last)
+            let label = if all.count() < 6 && *last <= server.commit_index {
+                t!("committed").to_owned()
             } else {
-                t!("have entry {index}", index = last)
+                t!("have {entry}", entry)
             };
             return tally(copies, copies, &label);
         }
@@ -145,11 +143,12 @@ fn progress(server: &Server, configuration: Configuration, last: u64) -> Part {
     })
 }
 
-pub fn payload(message: &Message) -> Option<Payload> {
+pub fn payload(message: &Message, from: NodeId, world: &World) -> Option<Payload> {
     let append = match message {
         Message::AppendEntries(append) => append,
         Message::AppendEntriesReply(reply) if reply.success && reply.match_index > reply.prev_log_index => {
-            return Some(PayloadContent::Text(t!("stored entry {index}", index = reply.match_index)).into());
+            let stored = cell(world.node(from).disk.log.get(reply.match_index)?, reply.match_index, 0);
+            return Some(PayloadContent::Text(t!("stored {entry}", entry = stored.text)).into());
         }
         _ => return None,
     };

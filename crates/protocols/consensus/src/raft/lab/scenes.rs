@@ -32,11 +32,11 @@ pub static SCENES: &[Scene] = &[
         about: "The servers elect a leader, and two clients write. Each write is committed once a majority of \
             the servers has stored it.",
         settings: &[],
-        seed: 42,
+        seed: 22,
         script: replication,
         until: 600 * MS,
         point: Aim::Reach("committed"),
-        opens: 190 * MS,
+        opens: 148 * MS,
     },
     Scene {
         id: "leader-dies",
@@ -207,8 +207,8 @@ fn split_vote() -> Vec<(Micros, Input)> {
 }
 
 fn replication() -> Vec<(Micros, Input)> {
-    [(255, C2, "1"), (325, C1, "2"), (400, C2, "3")]
-        .map(|(ms, client, value)| (ms * MS, client_write_input(client, "n2", value)))
+    [(242, C2, "1"), (320, C1, "2"), (390, C2, "3")]
+        .map(|(ms, client, value)| (ms * MS, client_write_input(client, "n1", value)))
         .to_vec()
 }
 

@@ -80,8 +80,12 @@ impl ProtocolView for Raft {
         Some(picture(world))
     }
 
-    fn payload(message: &Message, _: (NodeId, NodeId), _: &PictureContext<Self>) -> Option<Payload> {
-        payload(message)
+    fn payload(
+        message: &Message,
+        (from, _): (NodeId, NodeId),
+        world: &PictureContext<Self>,
+    ) -> Option<Payload> {
+        payload(message, from, world)
     }
 
     fn panels(slots: &[NodeState<Self>], _: &PropertyMonitors, config: &Config) -> Vec<Panel> {

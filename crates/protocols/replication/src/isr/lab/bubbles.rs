@@ -12,7 +12,7 @@ pub fn producer_bubble(world: &World, node: NodeId) -> Option<Bubble> {
         return Some(match producer.metadata.leader {
             None => Bubble::new(t!("Who is the leader?")),
             Some(_) if is_backing_off(world, node) => Bubble::bad(t!("{value} was refused", value)),
-            Some(_) => Bubble::new(t!("Is {value} stored?", value)),
+            Some(_) => Bubble::new(t!("Sent {value}, waiting…", value)),
         });
     }
     if world.config.acks == Acks::Zero {

@@ -49,6 +49,7 @@ pub fn picture(world: &World) -> Picture {
         let leader = match world.node(node).state {
             Some(Isr::Producer(producer)) => producer.metadata.leader,
             Some(Isr::Consumer(consumer)) => consumer.metadata.leader,
+            Some(Isr::Controller(_)) => partition(world).leader,
             _ => None,
         };
         if let Some(leader) = leader {
@@ -68,9 +69,11 @@ fn arrange(picture: &mut Picture, world: &World) {
     let axis = picture.add_figure(Figure::LogAxis { name: t!("offset").to_owned(), first: 0 });
     // A column of bare cards could be wrapped, and then the offsets would no longer line up.
     let brokers = Block::column(world.config.broker_ids().map(|broker| Block::row([broker])));
-    let with_axis = |brokers: Block| Block::column([brokers.in_group(in_sync), Block::Figure(axis)]).tight();
-    let dense = with_axis(brokers.clone().tight());
-    let logs = if is_crowded(world.config) { dense.clone() } else { with_axis(brokers) };
+    let logs = |brokers: Block| brokers.in_group(in_sync);
+    let dense = logs(brokers.clone().tight());
+    let logs = if is_crowded(world.config) { dense.clone() } else { logs(brokers) };
+    // Only where no messages arrive from above is there room for the offsets.
+    let numbered = |logs: &Block| Block::column([Block::Figure(axis), logs.clone()]).tight();
     let all = |kinds: &[Kind]| -> Vec<NodeId> {
         kinds
             .iter()
@@ -84,11 +87,11 @@ fn arrange(picture: &mut Picture, world: &World) {
     let (left, right) = (side(&[Kind::Producer]), side(&[Kind::Controller, Kind::Consumer]));
     let others = all(&[Kind::Producer, Kind::Controller, Kind::Consumer]);
     picture.arrangements = vec![
-        Block::row([left, logs.clone(), right]),
+        Block::row([left, numbered(&logs), right]),
         Block::column([Block::row(others.clone()).tight(), logs.clone()]),
         Block::column([Block::row(others.clone()).tight(), logs.clone()]).tight(),
-        Block::row([Block::column(others.clone()).tight(), logs]).tight(),
-        Block::row([Block::column(others).tight(), dense]).tight(),
+        Block::row([Block::column(others.clone()).tight(), numbered(&logs)]).tight(),
+        Block::row([Block::column(others).tight(), numbered(&dense)]).tight(),
     ];
 }
 
@@ -108,12 +111,13 @@ fn broker_card(world: &World, node: NodeId) -> Card {
     let cells = disk.log.from(first).zip(first..).map(cell).collect();
     // Every broker has a high watermark of its own, but the one that counts is the latest leader's.
     let last_leader = world.node(world.config.controller()).disk.cluster.last_leader;
-    let label = if last_leader == Some(node) { t!("high watermark").to_owned() } else { String::new() };
+    let mark = LogMark { after: disk.high_watermark, label: t!("high watermark").to_owned() };
+    let marks = Vec::from_iter((last_leader == Some(node)).then_some(mark));
     Card {
         icon: if card.icon == Icon::Crown { Icon::Crown } else { Icon::Database },
         status: status(world, node),
         width: if is_crowded(world.config) { 280 } else { 340 },
-        parts: vec![Part::Log(Log { cells, marks: vec![LogMark { after: disk.high_watermark, label }] })],
+        parts: vec![Part::Log(Log { cells, marks })],
         ..card
     }
 }
