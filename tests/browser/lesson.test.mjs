@@ -250,7 +250,7 @@ pageTest("Run without this rule opens a lab that names the rule and offers Try t
 });
 
 pageTest("a client shows its last reply on the stage", { route: "#/lesson/distributed-systems?step=3" }, async ({ page }) => {
-  await page.locator(".stage").getByText("Saved: note = Zoo").waitFor();
+  await page.locator(".stage").getByText(/Saved: plan.=.Park/).waitFor();
 });
 
 pageTest("a lesson does not overwrite the address after the reader has left it", { route: "#/lesson/leader-election", still: true }, async ({ page }) => {
