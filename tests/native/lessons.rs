@@ -9,6 +9,7 @@ use crate::wordless::speak_without_words;
 use netsplit_core::languages;
 use netsplit_core::lesson::{self, Guide, State, check, handout, transcript};
 use netsplit_core::player::Player;
+use netsplit_core::scenario::route;
 use netsplit_lesson_format::{Action as Told, Answers, Block, Inline, Lesson, Question};
 use std::path::PathBuf;
 use std::rc::Rc;
@@ -211,5 +212,20 @@ fn translated_lessons_have_the_same_steps_and_states_as_the_english_ones() {
                 std::fs::read_to_string(folder.join(id).with_extension("md")).expect("it was compiled");
             assert_eq!(check::findings(&text), [], "{code}: {id}");
         }
+    }
+}
+
+#[test]
+fn standard_names_open_the_same_labs_and_lessons_as_the_ids() {
+    let pairs = [
+        ("#/bittorrent", "#/swarm"),
+        ("#/gfs?seed=3", "#/dfs?seed=3"),
+        ("#/consistent-hashing", "#/placement"),
+        ("#/lesson/cap?step=2", "#/lesson/partitions?step=2"),
+        ("#/lesson/logical-clocks", "#/lesson/before"),
+        ("#/print/gossip", "#/print/rumours"),
+    ];
+    for (standard, id) in pairs {
+        assert_eq!(route::parse(standard).expect(standard), route::parse(id).expect(id));
     }
 }

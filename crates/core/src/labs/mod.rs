@@ -152,7 +152,26 @@ pub fn all() -> Vec<&'static Lab> {
     LABS.iter().filter_map(|entry| entry.lab.get()).collect()
 }
 
-fn entry(id: &str) -> Option<&'static Entry> {
+/// The standard names of subjects whose lab or lesson has another id. Links accept both.
+const STANDARD_NAMES: [(&str, &str); 9] = [
+    ("bittorrent", "swarm"),
+    ("cap", "partitions"),
+    ("consistent-hashing", "placement"),
+    ("failure-detectors", "detectors"),
+    ("gfs", "dfs"),
+    ("kafka", "isr"),
+    ("2pc", "two-phase-commit"),
+    ("3pc", "three-phase-commit"),
+    ("vector-clocks", "clocks"),
+];
+
+/// Returns the id that a standard name such as `bittorrent` stands for, or else the name itself.
+pub fn id_for(name: &str) -> &str {
+    STANDARD_NAMES.iter().find(|(standard, _)| *standard == name).map_or(name, |(_, id)| id)
+}
+
+fn entry(name: &str) -> Option<&'static Entry> {
+    let id = id_for(name);
     LABS.iter().find(|entry| entry.card.id == id)
 }
 

@@ -246,10 +246,20 @@ fn lesson_route(id: Option<&str>, query: &str) -> Result<Route, RouteError> {
     let number = step.parse().ok().filter(|number: &usize| *number > 0);
     let number = number.ok_or_else(|| RouteError::Step(short(step)))?;
     let which = match id {
-        Some(id) => LessonSource::Ours(short(id)),
+        Some(name) => LessonSource::Ours(short(lesson_id_for(name))),
         None => from_file(named("from").unwrap_or_default(), named("watch") == Some("on"))?,
     };
     Ok(Route::Lesson { which, step: number - 1 })
+}
+
+/// Returns the id of the lesson that a standard name stands for, or else the name itself.
+fn lesson_id_for(name: &str) -> &str {
+    match labs::id_for(name) {
+        "clocks" | "logical-clocks" => "before",
+        "raft-partitions" => "minority",
+        "gossip" => "rumours",
+        id => id,
+    }
 }
 
 /// Parses a handout route, such as `leader-election` or `?from=mine.md`.
