@@ -29,7 +29,7 @@ pageTest("the kill tool kills and restarts with a click each", { route: "#/raft?
     await node(page, name).click();
     await status(page, name, "crashed");
   }
-  await page.getByText("Press Kill again to stop.").waitFor();
+  await page.getByText("Kill stays on until you press it again.").waitFor({ state: "attached" });
   await node(page, "n2").click();
   await status(page, "n2", "up");
   assert.equal(await node(page, "n5").getAttribute("data-status"), "crashed");
@@ -108,4 +108,11 @@ pageTest("the clock dialog sets an offset and rejects a value that is not a numb
   await noDialog(page);
   await (await tab(page, "Inspect")).getByText(/offset 12\.5 ms/).waitFor();
   assert.equal((await state(page)).running, false);
+});
+
+pageTest("turning to vector clocks puts the kill tool away, and explains their numbers", { route: "#/raft?seed=42" }, async ({ page }) => {
+  await tool(page, "Kill");
+  await page.getByRole("button", { name: "Vector clocks" }).click();
+  await page.getByText("Each number counts one node's events, from n1 to c2.").waitFor({ state: "attached" });
+  assert.equal(await page.getByRole("button", { name: "Kill nodes" }).getAttribute("aria-pressed"), "false");
 });

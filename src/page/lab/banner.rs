@@ -51,6 +51,7 @@ pub fn notice_banner_view(notice: Option<&Notice>, dispatch: &Callback<Msg>, clo
         Some(notice) => html! { <p>{ notice.text() }</p> },
     };
     let bad = notice.is_some_and(Notice::is_error);
+    let is_brief = matches!(notice, Some(Notice::Explanation(_)));
     let done = matches!(notice, Some(Notice::GoalReached { .. }));
     // The page's live region already announces the goal's status, so the banner doesn't repeat it.
     let goal = match notice {
@@ -68,7 +69,7 @@ pub fn notice_banner_view(notice: Option<&Notice>, dispatch: &Callback<Msg>, clo
     html! {
         <div class={class!("banner-place", stays.then_some("stays"))}>
             // The key gives each notice a new element, because transient banners fade out in presenter mode.
-            <div key={notice.map_or("", Notice::text)} class={class!("banner", bad.then_some("bad"), done.then_some("good"), notice.is_some_and(Notice::is_transient).then_some("passing"))} {role} aria-label={goal}>
+            <div key={notice.map_or("", Notice::text)} class={class!("banner", bad.then_some("bad"), done.then_some("good"), is_brief.then_some("brief"), notice.is_some_and(Notice::is_transient).then_some("passing"))} {role} aria-label={goal}>
                 { body }
                 <button class="btn ghost small" aria-label={t!("Dismiss")} onclick={close}>{ "✕" }</button>
             </div>

@@ -151,7 +151,10 @@ fn found(search: &SearchState, it: &FoundFailure, whole: bool, dispatch: &Callba
         <>
             <p class="hunt-found"><span class="bad" aria-hidden="true">{ "✖ " }</span>{ describe::describe_failure(&it.failure) }</p>
             { steps(&it.steps) }
-            if !settings.is_empty() { <p class="hint">{ t!("Changed settings: {settings}", settings = settings.join(", ")) }</p> }
+            if !settings.is_empty() {
+                <p>{ t!("The search made this new run as small as it could. Your own run is kept as a branch.") }</p>
+                <p class="hint">{ t!("Changed settings: {settings}", settings = settings.join(", ")) }</p>
+            }
             <p class="row">
                 <button type="button" class="btn primary" onclick={ask(dispatch, SearchCardAction::PlayAndCloseDrawer)}>{ t!("Play it") }</button>
                 <button type="button" class="btn" onclick={ask(dispatch, SearchCardAction::CopyLink)}>{ t!("Copy link") }</button>

@@ -74,10 +74,9 @@ fn choosing_a_value_takes_six_messages_per_acceptor() {
 #[test]
 fn the_picture_shows_that_a_proposer_has_adopted_another_value() {
     let picture = scene("debit").world.picture().expect("the lab has a picture");
-    let [Part::Row(wish), Part::Row(proposal), Part::Note(reason), _] = &picture.cards[1].parts[..] else {
-        panic!("a proposer's card has two rows and a note")
+    let [Part::Row(wish), Part::Row(proposal), _] = &picture.cards[1].parts[..] else {
+        panic!("a proposer's card starts with two rows")
     };
     assert_eq!(wish.cells[0].text, "credit 80");
-    assert_eq!((proposal.name.as_str(), proposal.cells[0].text.as_str()), ("adopts", "debit 500"));
-    assert_eq!(reason.text, "a promise reported it");
+    assert_eq!((proposal.name.as_str(), proposal.cells[0].text.as_str()), ("must use", "debit 500"));
 }

@@ -411,6 +411,9 @@ impl Playback {
     /// Handles a message for one side. Hands the message back if it doesn't concern the runs.
     pub fn handle_msg(&mut self, side: Side, asked: Msg) -> Option<Msg> {
         self.cause_replay = None;
+        if self.tool == Tool::Kill && asked.starts_another_task() {
+            self.put_tool_away();
+        }
         match asked {
             Msg::SetRunning(running) => self.set_playing(running),
             Msg::TogglePlay => self.set_playing(!self.is_playing()),
@@ -455,7 +458,7 @@ impl Playback {
             }
             Msg::Select(selection) => self.select(side, selection),
             Msg::Tool(tool) => self.pick_up_tool(tool),
-            Msg::ToggleVectorClocks => self.shows_vector_clocks = !self.shows_vector_clocks,
+            Msg::ToggleVectorClocks => self.toggle_vector_clocks(),
             Msg::ReplayCauses(event) => self.start_cause_replay(side, event),
             Msg::CodeChanged => {
                 self.clear_selection();
@@ -470,6 +473,12 @@ impl Playback {
             },
         }
         None
+    }
+
+    fn toggle_vector_clocks(&mut self) {
+        self.shows_vector_clocks = !self.shows_vector_clocks;
+        let key = Notice::for_vector_clocks(&self.player()).filter(|_| self.shows_vector_clocks);
+        self.notice = self.notice.take().filter(|notice| !notice.is_transient()).or(key);
     }
 
     fn select(&mut self, side: Side, selection: Option<Selection>) {

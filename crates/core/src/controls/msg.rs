@@ -173,3 +173,13 @@ pub fn primary_protocol_command(world: &dyn Sim) -> Option<&'static CommandSpec>
     let dragged = || commands.iter().find(|command| Some(command.name) == drag);
     commands.iter().find(|command| command.issuer != CommandIssuer::User).or_else(dragged).copied()
 }
+
+impl Msg {
+    /// Returns whether the reader has turned to something other than killing nodes.
+    pub(super) fn starts_another_task(&self) -> bool {
+        matches!(
+            self,
+            Msg::Dialog(Some(_)) | Msg::ToggleVectorClocks | Msg::Act(Input::Set { .. }) | Msg::ActAll(_)
+        )
+    }
+}

@@ -33,6 +33,8 @@ pub enum Notice {
     Branched(usize),
     /// The effect of an action on the two sides of a comparison.
     ActionEffect(String),
+    /// How to read something that has just been switched on.
+    Explanation(String),
     /// The goal has been reached.
     GoalReached {
         /// The score, such as `Done in 6 actions (par 5).`
@@ -65,6 +67,17 @@ impl Notice {
             ))
         };
         Notice::for_stuck_run(player).or_else(|| (at < asked && !player.is_catching_up()).then(too_far))
+    }
+
+    /// Explains the vector clocks on the cards, unless the lab shows clocks of its own.
+    pub fn for_vector_clocks(player: &Player) -> Option<Notice> {
+        let (names, own) = (player.node_titles(), player.world().clock_display());
+        let (first, last) = (names.first().filter(|_| own.is_none())?, names.last()?);
+        Some(Notice::Explanation(t!(
+            "Each number counts one node's events, from {first} to {last}. The outlined ones have just changed.",
+            first,
+            last
+        )))
     }
 
     /// Returns a notice if the run is stuck at the instant shown.
@@ -147,7 +160,11 @@ impl Notice {
     pub fn is_transient(&self) -> bool {
         matches!(
             self,
-            Notice::Error(_) | Notice::ActionEffect(_) | Notice::Branched(_) | Notice::OtherVersion
+            Notice::Error(_)
+                | Notice::ActionEffect(_)
+                | Notice::Explanation(_)
+                | Notice::Branched(_)
+                | Notice::OtherVersion
         )
     }
 
@@ -156,6 +173,7 @@ impl Notice {
             Notice::Error(text)
             | Notice::Violation { text, .. }
             | Notice::ActionEffect(text)
+            | Notice::Explanation(text)
             | Notice::GoalMissed(text)
             | Notice::GoalReached { text, .. } => text,
             Notice::Branched(_) => {

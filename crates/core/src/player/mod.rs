@@ -333,7 +333,7 @@ impl Player {
     pub fn act(&mut self, input: &Input) -> Result<ActOutcome, InputError> {
         self.lab().check(&*self.world_at_playhead, input)?;
         let branching = self.is_rewound() || self.is_branch_read_only() || self.is_in_challenge_prologue();
-        self.apply_change(&describe_input(input, self.node_titles()), Some(input), branching);
+        self.apply_change(&self.describe(input), Some(input), branching);
         Ok(if branching { ActOutcome::Branched } else { ActOutcome::AppliedToCurrentBranch })
     }
 

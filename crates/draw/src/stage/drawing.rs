@@ -100,7 +100,9 @@ pub fn cards(
         };
         let spot = layout.spot(CardId(nth as u16))?;
         let drawn = CardDrawing::new(card, spot, layout.detail, cx);
-        let is_covered = |pill: &Rect| layout.shown().any(|(_, other)| other.body.overlaps(pill));
+        let is_covered = |pill: &Rect| {
+            pill.bottom() > layout.size.1 || layout.shown().any(|(_, other)| other.body.overlaps(pill))
+        };
         if drawn.log.is_some() && drawn.attachments.iter().any(is_covered) {
             return Some(CardDrawing::new(&without_mark_labels(card), spot, layout.detail, cx));
         }
@@ -109,7 +111,7 @@ pub fn cards(
     picture.cards.iter().enumerate().map(card).collect()
 }
 
-/// Returns a card whose log has unnamed marks, for when the next card is too close to leave room for names.
+/// Returns a card whose log has unnamed marks, for when there is no room for names below it.
 fn without_mark_labels(card: &netsplit_sim::Card) -> netsplit_sim::Card {
     let mut card = card.clone();
     for part in &mut card.parts {

@@ -74,15 +74,15 @@ netsplit_sim::config! {
             "What the servers' logs contain at the start. No client has written these values, so if a \
              client reads one, the client history on its own isn't linearizable. The lab's property allows \
              for them.";
-        commit_own_term: bool = true, rule, "Commit only with an entry from the current term",
-            "A leader commits entries from earlier terms only together with an entry from its own term. With \
-             this rule off, a committed entry can be overwritten, as in Figure 8 of the Raft paper.";
-        vote_log_check: bool = true, rule, "Vote only for up-to-date logs",
-            "A server doesn't vote for a candidate whose log is less up to date than its own. With this rule \
-             off, a new leader can lack committed entries.";
         vote_once: bool = true, rule, "One vote per term",
             "A server votes for at most one candidate per term. With this rule off, a term can have two \
              leaders.";
+        vote_log_check: bool = true, rule, "Vote only for up-to-date logs",
+            "A server doesn't vote for a candidate whose log is less up to date than its own. With this rule \
+             off, a new leader can lack committed entries.";
+        commit_own_term: bool = true, rule, "Commit only with an entry from the current term",
+            "A leader commits entries from earlier terms only together with an entry from its own term. With \
+             this rule off, a committed entry can be overwritten, as in Figure 8 of the Raft paper.";
         persist: bool = true, rule, "Keep term and vote on disk",
             "Each server keeps currentTerm and votedFor on disk. With this rule off, a restarted server can \
              vote twice in a term, and two leaders can be elected.";
