@@ -110,6 +110,15 @@ pageTest("the clock dialog sets an offset and rejects a value that is not a numb
   assert.equal((await state(page)).running, false);
 });
 
+pageTest("switching a rule off points to the search", { route: "#/raft?seed=42" }, async ({ page }) => {
+  const hint = page.getByText("Nothing has broken yet.");
+  const rule = page.getByRole("switch", { name: "One vote per term" });
+  await rule.uncheck();
+  await hint.waitFor();
+  await rule.check();
+  await hint.waitFor({ state: "detached" });
+});
+
 pageTest("turning to vector clocks puts the kill tool away, and explains their numbers", { route: "#/raft?seed=42" }, async ({ page }) => {
   await tool(page, "Kill");
   await page.getByRole("button", { name: "Vector clocks" }).click();

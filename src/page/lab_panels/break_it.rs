@@ -26,14 +26,18 @@ pub fn rules_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
             .map(|rule| html! { <div title={tr(rule.about)}>{ param_view(rule, player, dispatch) }</div> })
             .collect()
     };
-    let is_any_off =
-        folded.iter().any(|rule| player.world().setting(rule.key) == Some(0) && rule.default != 0);
+    let is_off = |rule: &&Param| player.world().setting(rule.key) == Some(0) && rule.default != 0;
+    let is_any_off = folded.iter().any(is_off);
+    let is_unharmed = rules.iter().any(is_off) && player.world().violation_count() == 0;
     html! {
         <section class="sect rules" aria-label={t!("Rules")}>
             <h3>{ t!("Switch off a rule and see what breaks") }</h3>
             { list(shown) }
             if !folded.is_empty() {
                 { fold_view(tn!(folded.len() as u64, "and {n} more rule", "and {n} more rules"), is_any_off, list(folded)) }
+            }
+            if is_unharmed {
+                <p class="next-step">{ t!("Nothing has broken yet. Press “Try to break it”.") }</p>
             }
         </section>
     }

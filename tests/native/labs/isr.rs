@@ -87,6 +87,30 @@ fn acks_1_loses_a_record_that_only_the_leader_had() {
 }
 
 #[test]
+fn the_story_names_a_record_that_is_lost_with_acks_0() {
+    let file = r#"{"version": 1, "lab": "isr", "seed": 1,
+        "config": {"rate": "0", "acks": "0", "delay_min": "10", "delay_max": "10"},
+        "inputs": [{"at_ms": 190, "do": "cut b1 | b2 b3"}, {"at_ms": 200, "do": "p1 produce value=x"},
+            {"at_ms": 215, "do": "kill b1"}, {"at_ms": 300, "do": "heal"}, {"at_ms": 900, "do": "restart b1"}]}"#;
+    let (world, told) = told_in_file(file, 2_000, "isr.lost-silently");
+    assert_eq!(world.violation_count(), 0);
+    assert_eq!(told, [(940, vec!["b1".to_owned(), "x".to_owned()])]);
+}
+
+#[test]
+fn a_restarted_follower_is_not_elected_as_in_the_first_scenario_of_kip_101() {
+    let file = r#"{"version": 1, "lab": "isr", "seed": 1,
+        "config": {"rate": "0", "brokers": "2", "producers": "1", "truncate_by_epoch": "off",
+            "eligible_leaders": "off", "delay_min": "10", "delay_max": "10"},
+        "inputs": [{"at_ms": 200, "do": "p1 produce value=x"}, {"at_ms": 245, "do": "kill b2"},
+            {"at_ms": 246, "do": "restart b2"}, {"at_ms": 250, "do": "kill b1"}, {"at_ms": 900, "do": "restart b1"}]}"#;
+    let (world, elections) = told_in_file(file, 2_000, "isr.elects");
+    assert_eq!(world.violation_count(), 0);
+    assert!(elections.iter().all(|(_, election)| election[1] != "b2"), "{elections:?}");
+    assert!(lab("isr").about.simplifications.iter().any(|text| text.contains("first scenario of KIP-101")));
+}
+
+#[test]
 fn acks_all_can_lose_a_record_when_the_isr_shrinks_to_one() {
     let alone = scene("alone");
     assert_eq!((alone.violated(), log(&alone, 1).as_str()), (vec![LOST, ACKNOWLEDGED_LOST], "x1"));

@@ -170,6 +170,16 @@ pub fn id_for(name: &str) -> &str {
     STANDARD_NAMES.iter().find(|(standard, _)| *standard == name).map_or(name, |(_, id)| id)
 }
 
+/// Returns the id of the lesson that a standard name stands for, or else the name itself.
+pub fn lesson_id_for(name: &str) -> &str {
+    match id_for(name) {
+        "clocks" | "logical-clocks" => "before",
+        "raft-partitions" => "minority",
+        "gossip" => "rumours",
+        id => id,
+    }
+}
+
 fn entry(name: &str) -> Option<&'static Entry> {
     let id = id_for(name);
     LABS.iter().find(|entry| entry.card.id == id)

@@ -10,6 +10,8 @@ use std::rc::Rc;
 
 /// How many events are searched, backwards from the playhead, for the one before a node's latest.
 const EVENTS_SEARCHED: u64 = 400;
+/// With more nodes than this, naming the entries of a vector clock would crowd out the rest of a card.
+const NAMED_ENTRIES_MAX: usize = 9;
 
 pub fn staged(player: &Player, light: &Highlights) -> Rc<Picture> {
     let mut picture = player.picture().unwrap_or_else(|| Rc::new(plain_picture(player, light.cells)));
@@ -64,6 +66,7 @@ fn add_vector_clocks(picture: &mut Picture, player: &Player) {
     let recent =
         (last.saturating_sub(EVENTS_SEARCHED) + 1..=last).rev().filter_map(|nth| player.trace().event(nth));
     let recent: Vec<_> = recent.collect();
+    let names = if nodes <= NAMED_ENTRIES_MAX { short_names(player.node_titles()) } else { Vec::new() };
     for (node, card) in player.frame().nodes.iter().zip(&mut picture.cards) {
         let entries = player.world().vector_clock(node.id).to_vec();
         let mut own = recent.iter().filter(|event| event.node == node.id).map(|event| &event.clock.vector);
@@ -71,7 +74,20 @@ fn add_vector_clocks(picture: &mut Picture, player: &Player) {
             (Some(now), Some(before)) => now.iter().zip(before).map(|(now, before)| now != before).collect(),
             (now, _) => (0..nodes).map(|nth| now.is_some() && nth == node.id.index()).collect(),
         };
-        card.parts.insert(0, Part::VectorClock { entries, changed });
+        card.parts.insert(0, Part::VectorClock { names: names.clone(), entries, changed });
         card.hue = Some(u64::from(node.id.0) + 1);
     }
+}
+
+/// Shortens titles so that they fit above the entries of a vector clock: *Bank A* becomes *A*, *Worker 2*
+/// becomes *W2*, and *Coordinator* becomes *Coo*.
+fn short_names(titles: &[String]) -> Vec<String> {
+    let shorten = |title: &String| match title.rsplit_once(' ') {
+        Some((kind, number)) if number.parse::<u8>().is_ok() => {
+            kind.chars().take(1).chain(number.chars()).collect()
+        }
+        Some((_, letter)) if letter.len() == 1 => letter.to_owned(),
+        _ => title.chars().take(3).collect(),
+    };
+    titles.iter().map(shorten).collect()
 }

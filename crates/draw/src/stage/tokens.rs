@@ -199,7 +199,13 @@ impl Placer<'_> {
         let Some(rect) = self.take_on_route(flight, clock_width(entries) + 4.0, 25.0) else { return false };
         token.shapes.0.clear();
         token.shapes.rect(rect, 6.0, ("outlined", ""));
-        clock_cells(&mut token.shapes, entries, &[], Rect::around(rect.middle(), rect.width - 4.0, 22.0));
+        clock_cells(
+            &mut token.shapes,
+            &[],
+            entries,
+            &[],
+            Rect::around(rect.middle(), rect.width - 4.0, 22.0),
+        );
         token.bounds = rect;
         true
     }

@@ -119,11 +119,11 @@ impl Looks<'_> {
             "pieces" => parts::pieces(&field)?,
             // Zeros would be wrong for a node that has lost its clock in a crash.
             "vectorClock" if field.is_absent() => {
-                Part::VectorClock { entries: Vec::new(), changed: Vec::new() }
+                Part::VectorClock { names: Vec::new(), entries: Vec::new(), changed: Vec::new() }
             }
             "vectorClock" => {
                 let entries = parts::vector_clock(&field, &node_names(world))?;
-                Part::VectorClock { changed: vec![false; entries.len()], entries }
+                Part::VectorClock { names: Vec::new(), changed: vec![false; entries.len()], entries }
             }
             _ => return Ok(None),
         }))

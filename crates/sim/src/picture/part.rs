@@ -28,6 +28,8 @@ pub enum Part {
     /// For each piece of a whole, whether the node has it.
     Pieces(Vec<bool>),
     VectorClock {
+        /// A short name to show above each entry. If this is empty, only their colours tell them apart.
+        names: Vec<String>,
         entries: Vec<u32>,
         /// The entries that the node's latest event changed.
         changed: Vec<bool>,

@@ -315,12 +315,10 @@ mod tests {
     use crate::player::{Player, Setup};
     use crate::search::{BEGIN, RunningJob};
 
-    /// Returns a run of the first lab with the rule at index `rule` turned off.
-    fn without(rule: usize) -> Scenario {
-        let lab = labs::all()[0];
-        let rule = lab.params().filter(|param| param.rule).nth(rule).expect("the lab has rules");
-        let settings = vec![(rule.key.to_owned(), 0)];
-        Scenario { lab: lab.about.id.to_owned(), settings, seed: 7, ..Scenario::default() }
+    /// Returns a run of Raft with `rule` turned off.
+    fn without(rule: &str) -> Scenario {
+        let settings = vec![(rule.to_owned(), 0)];
+        Scenario { lab: "raft".to_owned(), settings, seed: 7, ..Scenario::default() }
     }
 
     /// Starts a job. Outside the browser, the search code is always loaded.
@@ -361,7 +359,7 @@ mod tests {
 
     #[test]
     fn the_failure_found_does_not_depend_on_the_number_of_workers() {
-        for rule in [1, 2] {
+        for rule in ["vote_log_check", "vote_once"] {
             let find =
                 |parts, haste| searched(&without(rule), wish(2_000), parts, haste).0.found_failure().cloned();
             let alone = find(1, 0).expect("the absence of the rule shows");
@@ -373,7 +371,7 @@ mod tests {
 
     #[test]
     fn a_failure_is_shrunk_and_can_be_replayed() {
-        let (mut search, job) = searched(&without(2), wish(2_000), 2, 0);
+        let (mut search, job) = searched(&without("vote_once"), wish(2_000), 2, 0);
         let mut session = start(job.expect("the absence of the rule shows"));
         let first = search.found_failure().expect("something was found").first;
         while search.on_worker_update(0, session.work(|| true)) == WorkerInstruction::Continue {}
@@ -396,7 +394,7 @@ mod tests {
 
     #[test]
     fn a_search_with_all_rules_on_finishes_without_a_failure() {
-        let run = Scenario { settings: Vec::new(), ..without(0) };
+        let run = Scenario { settings: Vec::new(), ..without("vote_once") };
         let (search, job) = searched(&run, wish(50), 3, 1);
         assert_eq!(
             (job, search.schedule_and_event_counts().0, &search.phase),
@@ -409,7 +407,7 @@ mod tests {
     fn a_search_stops_at_its_time_limit_or_when_cancelled() {
         let mut search =
             SearchState { form: SearchRequest { seconds: 10, ..wish(50) }, ..SearchState::default() };
-        search.start_and_create_jobs(&without(0), 1);
+        search.start_and_create_jobs(&without("vote_once"), 1);
         assert_eq!(
             (search.on_time_passed(5.0), search.progress_percent()),
             (WorkerInstruction::Continue, 50)
@@ -418,7 +416,7 @@ mod tests {
             (search.on_time_passed(10.0), &search.phase),
             (WorkerInstruction::Stop, &SearchPhase::NothingFound { late: true })
         );
-        search.start_and_create_jobs(&without(0), 1);
+        search.start_and_create_jobs(&without("vote_once"), 1);
         search.cancel();
         assert_eq!(search.phase, SearchPhase::Stopped);
         let late = JobUpdate {
@@ -433,7 +431,7 @@ mod tests {
 
     #[test]
     fn a_search_of_an_unknown_lab_is_refused_with_a_reason() {
-        let run = Scenario { lab: "nowhere".to_owned(), ..without(0) };
+        let run = Scenario { lab: "nowhere".to_owned(), ..without("vote_once") };
         let (search, _) = searched(&run, wish(50), 1, 0);
         assert!(
             matches!(&search.phase, SearchPhase::Refused(why) if why.contains("nowhere")),

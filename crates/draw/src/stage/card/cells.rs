@@ -83,6 +83,11 @@ pub fn clock_lines(entries: usize, width: f64) -> usize {
     entries.div_ceil(((width - 16.0) / CLOCK_ENTRY).max(1.0) as usize).max(1)
 }
 
+/// Returns the height of one line of a vector clock, which depends on whether its entries have names.
+pub fn clock_line_height(names: &[String]) -> f64 {
+    if names.is_empty() { 22.0 } else { 32.0 }
+}
+
 /// Returns the width that a vector clock needs on one line.
 pub fn clock_width(entries: &[u32]) -> f64 {
     let widest = entries.iter().max().map_or(0.0, |most| Font::SmallBold.width(&most.to_string()));
@@ -90,8 +95,8 @@ pub fn clock_width(entries: &[u32]) -> f64 {
 }
 
 /// Draws a vector clock in the middle of `rect`, with one colour per node and the changed entries outlined.
-pub fn clock_cells(out: &mut Shapes, entries: &[u32], changed: &[bool], rect: Rect) {
-    let lines = ((rect.height / 22.0) as usize).max(1);
+pub fn clock_cells(out: &mut Shapes, names: &[String], entries: &[u32], changed: &[bool], rect: Rect) {
+    let lines = ((rect.height / clock_line_height(names)) as usize).max(1);
     let columns = entries.len().div_ceil(lines).max(1);
     let step = Point::new((rect.width / columns as f64).min(36.0), rect.height / lines as f64);
     let corner = Point::new(rect.middle().x - step.x * columns as f64 / 2.0, rect.at.y);
@@ -103,8 +108,14 @@ pub fn clock_cells(out: &mut Shapes, entries: &[u32], changed: &[bool], rect: Re
         let mut text = entry.to_string();
         if Font::SmallBold.width(&text) > step.x {
             // The last digits are the ones that change.
-            text = format!("’{:02}", entry % 100);
+            text = format!("…{:02}", entry % 100);
         }
-        out.text(&text, (rect.middle(), Align::Middle), Font::SmallBold, ("", ""));
+        let mut middle = rect.middle();
+        if let Some(name) = names.get(nth).filter(|_| rect.height >= 30.0) {
+            let (name, above) = (Font::Small.fitted(name, step.x), middle - Point::new(0.0, 7.6));
+            out.text(&name, (above, Align::Middle), Font::Small, ("faint", ""));
+            middle.y += 7.6;
+        }
+        out.text(&text, (middle, Align::Middle), Font::SmallBold, ("", ""));
     }
 }

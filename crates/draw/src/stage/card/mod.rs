@@ -145,7 +145,7 @@ impl CardDrawing {
         self.ground.rect(outline, CORNER, ("edge", ""));
         let top = if has_header { HEADER } else { 0.0 } + PADDING.1;
         let inside = Rect::new(PADDING.0, top, outline.width - 2.0 * PADDING.0, 0.0);
-        self.parts(card, size::shown_parts(card, detail), inside, cx);
+        self.parts(card, size::shown_parts(card, detail), inside, detail, cx);
         if let Some(waiting) = card.queue.as_ref().filter(|_| detail < Detail::Header) {
             queue::draw(
                 &mut self.contents,
@@ -158,9 +158,10 @@ impl CardDrawing {
     }
 
     /// Draws the first `count` parts from the top of `inside` downwards.
-    fn parts(&mut self, card: &Card, count: usize, inside: Rect, cx: CardContext) {
+    fn parts(&mut self, card: &Card, count: usize, inside: Rect, detail: Detail, cx: CardContext) {
         let mut rect = inside;
         for (nth, part) in card.parts.iter().take(count).enumerate() {
+            let part = &*size::at_detail(part, detail);
             rect.height = size::part_height(part, card);
             // Count from the end, because the reader can put a vector clock in front.
             let earlier =

@@ -44,8 +44,8 @@ pub fn draw(card: &mut CardDrawing, part: &Part, earlier: Option<&Part>, rect: R
         Part::Gauge(gauge) => meters::gauge(out, gauge, rect, cx.time),
         Part::Dial(dial) => dial.iter().for_each(|dial| meters::dial(out, dial, rect, cx.time)),
         Part::Pieces(pieces) => meters::pieces(out, pieces, rect),
-        Part::VectorClock { entries, changed } => {
-            cells::clock_cells(out, entries, changed, rect.widened(3.0));
+        Part::VectorClock { names, entries, changed } => {
+            cells::clock_cells(out, names, entries, changed, rect.widened(3.0));
         }
     }
     card.contents.group(Vec::new(), shapes);

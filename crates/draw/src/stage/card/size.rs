@@ -1,10 +1,11 @@
 //! How much room a card takes at each level of detail.
 
-use super::cells::{CELL_HEIGHT, clock_lines};
+use super::cells::{CELL_HEIGHT, clock_line_height, clock_lines};
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::layout::{Detail, Spot};
 use crate::stage::text::Font;
 use netsplit_sim::{Card, CardForm, Part};
+use std::borrow::Cow;
 
 pub const HEADER: f64 = 26.0;
 /// The padding of a card's body at the sides, and at the top and bottom.
@@ -34,7 +35,23 @@ pub fn part_height(part: &Part, card: &Card) -> f64 {
         Part::Note(_) | Part::Gauge(_) => 18.0,
         Part::Dial(_) => 44.0,
         Part::Pieces(_) => 16.0,
-        Part::VectorClock { entries, .. } => clock_lines(entries.len(), f64::from(card.width)) as f64 * 23.0,
+        Part::VectorClock { names, entries, .. } => {
+            clock_lines(entries.len(), f64::from(card.width)) as f64 * (clock_line_height(names) + 1.0)
+        }
+    }
+}
+
+/// Returns a part as it is shown at a level of detail. Only a full card has room for the names in a vector clock.
+pub fn at_detail(part: &Part, detail: Detail) -> Cow<'_, Part> {
+    match part {
+        Part::VectorClock { entries, changed, .. } if detail != Detail::Full => {
+            Cow::Owned(Part::VectorClock {
+                names: Vec::new(),
+                entries: entries.clone(),
+                changed: changed.clone(),
+            })
+        }
+        _ => Cow::Borrowed(part),
     }
 }
 
@@ -105,7 +122,7 @@ impl CardSize {
     pub fn of(card: &Card) -> Self {
         let height = |detail| {
             let parts = card.parts.iter().take(reserved_parts(card, detail));
-            parts.map(|part| part_height(part, card) + PART_GAP).sum::<f64>()
+            parts.map(|part| part_height(&at_detail(part, detail), card) + PART_GAP).sum::<f64>()
         };
         let is_person = matches!(card.form, CardForm::Person | CardForm::Crowd);
         let name_width = Font::Bold.width(&card.title) + if is_person { 4.0 } else { 38.0 };

@@ -1,11 +1,12 @@
 //! A follower keeps its log identical to the leader's.
 
 use super::broker::{Broker, Role};
+use super::disk::Log;
 use super::epochs::EpochEnd;
 use super::fetcher::{Fetcher, Step};
 use super::message::{Batch, Refusal};
-use super::{Context, Timer, story};
-use netsplit_sim::{NodeId, narrate};
+use super::{Acks, Context, Timer, story};
+use netsplit_sim::{NodeId, Value, narrate};
 
 impl Broker {
     /// Starts following `leader`. In every new epoch, a follower asks the leader where their logs diverge
@@ -35,8 +36,10 @@ impl Broker {
         let leader = fetcher.leader;
         match result {
             Ok(end) => {
+                let before = cx.disk.log.clone();
                 if let Some(offset) = fetcher.on_epoch_end(end, cx) {
                     narrate!(cx, story::TRUNCATES, offset, leader);
+                    report_silent_loss(&before, cx);
                 }
             }
             Err(_) => cx.set_timer(Timer::Fetch, cx.config.retry_backoff),
@@ -77,5 +80,15 @@ impl Broker {
             Role::Follower(fetcher) if fetcher.correlation_id == number => Some(fetcher),
             _ => None,
         }
+    }
+}
+
+/// Names the records that a truncation has just removed from the log `before`. With `acks=0` nothing is
+/// acknowledged, so no property notices that they are gone.
+fn report_silent_loss(before: &Log, cx: &mut Context) {
+    if cx.config.acks == Acks::Zero {
+        let deleted = before.from(cx.disk.log_end_offset() + 1);
+        let values = deleted.map(|entry| Value::from(entry.command.to_string())).collect();
+        narrate!(cx, story::LOST_SILENTLY, Value::List(values));
     }
 }

@@ -36,6 +36,7 @@ netsplit_sim::story! {
         "{0} is the leader in epoch {1}, but these acknowledged records aren't in its log: \
          {2}." => "acknowledged record lost";
     ACKNOWLEDGED_DELETED "isr.acknowledged-deleted" "{0} has deleted these records, although they were acknowledged: {1}." => "acknowledged record deleted";
+    LOST_SILENTLY "isr.lost-silently" "{0} has deleted these records: {1}. With acks=0, the producer never learns that they are lost.";
     STALLS "isr.stalls" "{0} keeps the high watermark at {1}: the ISR is smaller than min.insync.replicas, so no more records can be committed." => "high watermark stops";
     ELIGIBLE "isr.eligible" "The ISR is now too small to commit records, so {0} adds {1} to the eligible leader replicas (ELR).";
     NOT_ELIGIBLE "isr.not-eligible" "{1} might have lost records when it crashed, so {0} no longer counts it as an eligible leader replica.";

@@ -81,7 +81,7 @@ pub fn clocks(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
             let before = placed.previous.map(|event| &event.displayed_logical_clock().vector);
             let differs = |(nth, now): (usize, &u32)| *now != before.map_or(0, |before| before[nth]);
             let changed: Vec<bool> = clock.vector.iter().enumerate().map(differs).collect();
-            clock_cells(&mut shapes, &clock.vector, &changed, cells);
+            clock_cells(&mut shapes, &[], &clock.vector, &changed, cells);
         } else if vector > 0.0 {
             // Only the newest vectors are in colour, so that the eye finds them.
             let entries: Vec<String> = clock.vector.iter().map(u32::to_string).collect();

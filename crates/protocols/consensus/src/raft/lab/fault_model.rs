@@ -29,7 +29,7 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
             ],
         ),
     ],
-    prologues: &[("lease_drift", slow_leader)],
+    prologues: &[("lease_drift", slow_leader), ("vote_log_check", absent_server)],
     clusters: &[&[], &[("servers", 3)], &[("servers", 3), ("clients", 1)]],
     command,
     length: 5_000 * MS,
@@ -60,6 +60,14 @@ fn slow_leader(cast: &Participants, faults: Faults) -> Vec<(Micros, Input)> {
     let stand = Input::Command { node: first, command: CommandCall::new("timeout-now", &[]) };
     inputs.push((100 * MS, stand));
     inputs
+}
+
+/// Keeps one server down while the others commit, then has it start an election. Random faults expose the
+/// missing check too, but often through a membership change, which is harder to follow.
+fn absent_server(cast: &Participants, _: Faults) -> Vec<(Micros, Input)> {
+    let Some(node) = cast.with("server").last().copied() else { return Vec::new() };
+    let election = Input::Command { node, command: CommandCall::new("timeout-now", &[]) };
+    vec![(0, Input::Crash(node)), (600 * MS, Input::Restart(node)), (600 * MS, election)]
 }
 
 /// Returns a random input: a client's read or write, or a command to a server.

@@ -47,6 +47,10 @@ pub static ABOUT: About = About {
              the record twice."
         ),
         msg!(
+            "A broker that restarts leaves the ISR immediately. In the first scenario of KIP-101, it stays in \
+             the ISR and is elected, so that scenario can't happen here. The fix from KIP-279 is always on."
+        ),
+        msg!(
             "The controller is a single node. Kafka replicates it with KRaft, and used to rely on \
              ZooKeeper."
         ),

@@ -57,7 +57,11 @@ fn vector(disk: &Disk) -> Part {
     let entries = disk.clock.vector.to_vec();
     let before = disk.recent.iter().nth_back(1).map(|event| &event.clock.vector);
     let differs = |(nth, now): (usize, &u32)| *now != before.map_or(0, |before| before[nth]);
-    Part::VectorClock { changed: entries.iter().enumerate().map(differs).collect(), entries }
+    Part::VectorClock {
+        names: Vec::new(),
+        changed: entries.iter().enumerate().map(differs).collect(),
+        entries,
+    }
 }
 
 /// A message with a cart keeps its label, which mentions both the timestamp and the cart.

@@ -1,14 +1,23 @@
 //! Parses and builds routes, the part of a URL after `#`.
 
+mod addresses;
+mod scenarios;
+
+pub use addresses::{
+    address, comparison_address, handout_address, lesson_address, lesson_source_address, moment_address,
+    notes_address, start_address, summaries_address,
+};
+pub use scenarios::{DEFAULT_SEED, from_challenge, from_opening, from_scene, rebind_roles, script, set};
+
 use super::link::{self, LinkError};
 use super::pair;
 use super::playground::{self, UnknownSample};
-use super::scenario::{EVENTS_MAX, Scenario, ScenarioError, find_lab};
-use super::{Goal, RoleBinding};
-use crate::labs::{self, Lab, Settings};
+use super::scenario::{Scenario, ScenarioError, find_lab};
+use crate::labs::{self, Lab};
 use netsplit_kit::lab::Comparison;
-use netsplit_sim::{Input, Micros, SettingError, TimedInput, When, parse_fixed_point};
+use netsplit_sim::{Micros, SettingError, When, parse_fixed_point};
 use netsplit_text::t;
+use scenarios::fresh;
 
 /// The page that a URL refers to.
 #[derive(Debug, PartialEq)]
@@ -246,20 +255,10 @@ fn lesson_route(id: Option<&str>, query: &str) -> Result<Route, RouteError> {
     let number = step.parse().ok().filter(|number: &usize| *number > 0);
     let number = number.ok_or_else(|| RouteError::Step(short(step)))?;
     let which = match id {
-        Some(name) => LessonSource::Ours(short(lesson_id_for(name))),
+        Some(name) => LessonSource::Ours(short(labs::lesson_id_for(name))),
         None => from_file(named("from").unwrap_or_default(), named("watch") == Some("on"))?,
     };
     Ok(Route::Lesson { which, step: number - 1 })
-}
-
-/// Returns the id of the lesson that a standard name stands for, or else the name itself.
-fn lesson_id_for(name: &str) -> &str {
-    match labs::id_for(name) {
-        "clocks" | "logical-clocks" => "before",
-        "raft-partitions" => "minority",
-        "gossip" => "rumours",
-        id => id,
-    }
 }
 
 /// Parses a handout route, such as `leader-election` or `?from=mine.md`.
@@ -375,11 +374,6 @@ fn comparison(lab: &Lab, id: &str) -> Result<&'static Comparison, RouteError> {
     })
 }
 
-/// Returns a scenario with the lab's default settings, the default seed and no inputs.
-fn fresh(lab: &Lab) -> Scenario {
-    Scenario { lab: lab.about.id.to_owned(), seed: DEFAULT_SEED, ..Scenario::default() }
-}
-
 /// Splits a query string into `name=value` pairs.
 fn pairs(query: &str) -> Result<Vec<(&str, &str)>, RouteError> {
     let pairs = query.split('&').filter(|pair| !pair.is_empty());
@@ -409,196 +403,6 @@ fn lab_route(id: &str, pairs: Vec<(&str, &str)>) -> Result<Scenario, RouteError>
     rebind_roles(lab, &mut scenario);
     scenario.check()?;
     Ok(scenario)
-}
-
-/// The seed used when a URL doesn't give one. It was chosen because the first minute of its run makes a good
-/// introduction.
-pub const DEFAULT_SEED: u64 = 1;
-
-/// Builds the scenario for one of a lab's scenes.
-///
-/// # Errors
-/// Fails if the lab has no such scene.
-pub fn from_scene(lab: &Lab, id: &str) -> Result<Scenario, RouteError> {
-    let scene = lab.scene(id).ok_or_else(|| {
-        let known = lab.about.scenes.iter().map(|scene| scene.id).collect::<Vec<_>>().join(", ");
-        RouteError::Scene(short(id), known)
-    })?;
-    let run = (scene.settings, scene.seed, scene.script);
-    Ok(scripted(lab, scene.id, run))
-}
-
-/// Builds the scenario that a lab opens with when its URL has no parameters.
-///
-/// # Errors
-/// Fails if the lab's opening scene doesn't exist.
-pub fn from_opening(lab: &Lab) -> Result<Scenario, RouteError> {
-    let Some(id) = lab.about.opening.scene else { return Ok(fresh(lab)) };
-    Ok(Scenario { is_opening: true, ..from_scene(lab, id)? })
-}
-
-/// Adapts a scene's inputs to the scenario's seed by matching the nodes' roles (see [`RoleBinding`]).
-pub fn rebind_roles(lab: &Lab, scenario: &mut Scenario) {
-    if let Some(scene) = scenario.scene.as_deref().and_then(|id| lab.scene(id)) {
-        scenario.inputs = RoleBinding::new(lab, scene, &scenario.settings, scenario.seed).inputs;
-    }
-}
-
-/// Returns the scripted inputs of the scene or challenge `id` for the given settings and seed.
-pub fn script(lab: &Lab, id: Option<&str>, settings: &Settings, seed: u64) -> Vec<TimedInput> {
-    match id.map(|id| (lab.scene(id), lab.challenge(id))) {
-        Some((Some(scene), _)) => RoleBinding::new(lab, scene, settings, seed).inputs,
-        Some((None, Some(challenge))) => timed((challenge.script)()),
-        _ => Vec::new(),
-    }
-}
-
-/// Converts a script into inputs that are scheduled by time alone.
-fn timed(script: Vec<(Micros, Input)>) -> Vec<TimedInput> {
-    script.into_iter().map(|(at, input)| TimedInput { when: When::after_all_events_at(at), input }).collect()
-}
-
-/// Builds the scenario for one of a lab's challenges. To keep links short, the caption isn't copied into the
-/// scenario.
-///
-/// # Errors
-/// Fails if the lab has no such challenge.
-pub fn from_challenge(lab: &Lab, id: &str) -> Result<Scenario, RouteError> {
-    let challenge = lab.challenge(id).ok_or_else(|| {
-        let known = lab.about.challenges.iter().map(|challenge| challenge.id).collect::<Vec<_>>().join(", ");
-        RouteError::Challenge(short(id), known)
-    })?;
-    let run = (challenge.settings, challenge.seed, challenge.script);
-    let mut scenario = scripted(lab, challenge.id, run);
-    let given = scenario.inputs.len() as u32;
-    let aim = challenge.aim.map(|name| (*name).to_owned());
-    scenario.goal = Some(Goal { aim, par: challenge.par(), given });
-    Ok(scenario)
-}
-
-/// The settings, seed and script of a scene or challenge.
-type Run = (&'static [(&'static str, i64)], u64, fn() -> Vec<(Micros, Input)>);
-
-/// Builds the scenario for the scene or challenge `id` from its settings, seed and script.
-fn scripted(lab: &Lab, id: &str, (settings, seed, script): Run) -> Scenario {
-    Scenario {
-        lab: lab.about.id.to_owned(),
-        settings: settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect(),
-        seed,
-        scene: Some(id.to_owned()),
-        inputs: timed(script()),
-        ..Scenario::default()
-    }
-}
-
-/// Sets `key` to `value`, replacing any existing value.
-pub fn set(settings: &mut Vec<(String, i64)>, key: &str, value: i64) {
-    match settings.iter_mut().find(|(name, _)| name == key) {
-        Some((_, old)) => *old = value,
-        None => settings.push((key.to_owned(), value)),
-    }
-}
-
-/// Returns the URL of the moment that a scenario shows.
-pub fn address(scenario: &Scenario) -> String {
-    moment_address(&opening(scenario))
-}
-
-/// Encodes a scenario as a link payload. If too many events precede the moment shown, the link points to the
-/// latest moment that can still be opened.
-fn opening(scenario: &Scenario) -> String {
-    if !scenario.is_too_long() {
-        return link::encode(scenario);
-    }
-    let shown = When { events: EVENTS_MAX, ..scenario.shown };
-    link::encode(&Scenario { shown, digest: None, ..scenario.clone() })
-}
-
-/// Returns a URL, short enough to type, for the start of a scenario. The run that it opens has only the
-/// scene's scripted inputs.
-///
-/// # Errors
-/// Fails if the scenario's lab, scene or challenge doesn't exist.
-pub fn start_address(scenario: &Scenario) -> Result<String, RouteError> {
-    let lab = find_lab(&scenario.lab)?;
-    if lab.program().is_some() {
-        let (settings, seed) = (scenario.settings.clone(), scenario.seed);
-        return Ok(address(&Scenario { settings, seed, ..fresh(lab) }));
-    }
-    let (begun, named) = match scenario.scene.as_deref() {
-        Some(id) => match from_scene(lab, id) {
-            Ok(begun) => (begun, Some(format!("scenario={id}"))),
-            Err(_) => (from_challenge(lab, id)?, Some(format!("challenge={id}"))),
-        },
-        None => (fresh(lab), None),
-    };
-    let mut query: Vec<String> = named.into_iter().collect();
-    if scenario.seed != begun.seed || query.is_empty() {
-        query.push(format!("seed={}", scenario.seed));
-    }
-    for param in lab.params() {
-        let of =
-            |run: &Scenario| run.settings.iter().find(|(key, _)| key == param.key).map(|(_, value)| *value);
-        let value = of(scenario).unwrap_or(param.default);
-        if value != of(&begun).unwrap_or(param.default) {
-            query.push(format!("{}={}", param.key, param.format_plain(value)));
-        }
-    }
-    Ok(format!("#/{}?{}", scenario.lab, query.join("&")))
-}
-
-/// Returns the URL for a link payload.
-pub fn moment_address(payload: &str) -> String {
-    format!("#/m/{payload}")
-}
-
-/// Returns the URL of a step in a built-in lesson. `step` is zero-based.
-pub fn lesson_address(id: &str, step: usize) -> String {
-    lesson_source_address(&LessonSource::Ours(id.to_owned()), step)
-}
-
-/// Returns the URL of a step in a lesson. `step` is zero-based.
-pub fn lesson_source_address(which: &LessonSource, step: usize) -> String {
-    given("lesson", which, step)
-}
-
-/// Returns the URL of a lesson's handout.
-pub fn handout_address(which: &LessonSource) -> String {
-    given("print", which, 0)
-}
-
-/// Returns the URL of the lesson summaries for `topics`, or for all lessons if `topics` is empty.
-pub fn summaries_address(topics: &[String]) -> String {
-    if topics.is_empty() {
-        "#/summaries".to_owned()
-    } else {
-        format!("#/summaries?topics={}", topics.join(","))
-    }
-}
-
-fn given(page: &str, which: &LessonSource, step: usize) -> String {
-    let (path, mut query) = match which {
-        LessonSource::Ours(id) => (format!("/{id}"), Vec::new()),
-        LessonSource::From { path, watch } => {
-            let watch = watch.then(|| "watch=on".to_owned());
-            (String::new(), [format!("from={path}")].into_iter().chain(watch).collect())
-        }
-    };
-    if step > 0 {
-        query.push(format!("step={}", step + 1));
-    }
-    let query = if query.is_empty() { String::new() } else { format!("?{}", query.join("&")) };
-    format!("#/{page}{path}{query}")
-}
-
-/// Returns the URL of a talk's speaker notes.
-pub fn notes_address(talk: &str) -> String {
-    format!("#/notes/{talk}")
-}
-
-/// Returns the URL that shows two scenarios side by side.
-pub fn comparison_address([left, right]: &[Scenario; 2]) -> String {
-    format!("#/compare/{}/{}", opening(left), opening(right))
 }
 
 fn short(text: &str) -> String {

@@ -1,0 +1,99 @@
+//! Builds the scenarios that routes name: a lab's opening, its scenes and its challenges.
+
+use super::{RouteError, short};
+use crate::labs::{Lab, Settings};
+use crate::scenario::{Goal, RoleBinding, Scenario};
+use netsplit_sim::{Input, Micros, TimedInput, When};
+
+/// The seed used when a URL doesn't give one. It was chosen because the first minute of its run makes a good
+/// introduction.
+pub const DEFAULT_SEED: u64 = 1;
+
+/// Returns a scenario with the lab's default settings, the default seed and no inputs.
+pub(super) fn fresh(lab: &Lab) -> Scenario {
+    Scenario { lab: lab.about.id.to_owned(), seed: DEFAULT_SEED, ..Scenario::default() }
+}
+
+/// Builds the scenario for one of a lab's scenes.
+///
+/// # Errors
+/// Fails if the lab has no such scene.
+pub fn from_scene(lab: &Lab, id: &str) -> Result<Scenario, RouteError> {
+    let scene = lab.scene(id).ok_or_else(|| {
+        let known = lab.about.scenes.iter().map(|scene| scene.id).collect::<Vec<_>>().join(", ");
+        RouteError::Scene(short(id), known)
+    })?;
+    let run = (scene.settings, scene.seed, scene.script);
+    Ok(scripted(lab, scene.id, run))
+}
+
+/// Builds the scenario that a lab opens with when its URL has no parameters.
+///
+/// # Errors
+/// Fails if the lab's opening scene doesn't exist.
+pub fn from_opening(lab: &Lab) -> Result<Scenario, RouteError> {
+    let Some(id) = lab.about.opening.scene else { return Ok(fresh(lab)) };
+    Ok(Scenario { is_opening: true, ..from_scene(lab, id)? })
+}
+
+/// Adapts a scene's inputs to the scenario's seed by matching the nodes' roles (see [`RoleBinding`]).
+pub fn rebind_roles(lab: &Lab, scenario: &mut Scenario) {
+    if let Some(scene) = scenario.scene.as_deref().and_then(|id| lab.scene(id)) {
+        scenario.inputs = RoleBinding::new(lab, scene, &scenario.settings, scenario.seed).inputs;
+    }
+}
+
+/// Returns the scripted inputs of the scene or challenge `id` for the given settings and seed.
+pub fn script(lab: &Lab, id: Option<&str>, settings: &Settings, seed: u64) -> Vec<TimedInput> {
+    match id.map(|id| (lab.scene(id), lab.challenge(id))) {
+        Some((Some(scene), _)) => RoleBinding::new(lab, scene, settings, seed).inputs,
+        Some((None, Some(challenge))) => timed((challenge.script)()),
+        _ => Vec::new(),
+    }
+}
+
+/// Converts a script into inputs that are scheduled by time alone.
+fn timed(script: Vec<(Micros, Input)>) -> Vec<TimedInput> {
+    script.into_iter().map(|(at, input)| TimedInput { when: When::after_all_events_at(at), input }).collect()
+}
+
+/// Builds the scenario for one of a lab's challenges. To keep links short, the caption isn't copied into the
+/// scenario.
+///
+/// # Errors
+/// Fails if the lab has no such challenge.
+pub fn from_challenge(lab: &Lab, id: &str) -> Result<Scenario, RouteError> {
+    let challenge = lab.challenge(id).ok_or_else(|| {
+        let known = lab.about.challenges.iter().map(|challenge| challenge.id).collect::<Vec<_>>().join(", ");
+        RouteError::Challenge(short(id), known)
+    })?;
+    let run = (challenge.settings, challenge.seed, challenge.script);
+    let mut scenario = scripted(lab, challenge.id, run);
+    let given = scenario.inputs.len() as u32;
+    let aim = challenge.aim.map(|name| (*name).to_owned());
+    scenario.goal = Some(Goal { aim, par: challenge.par(), given });
+    Ok(scenario)
+}
+
+/// The settings, seed and script of a scene or challenge.
+type Run = (&'static [(&'static str, i64)], u64, fn() -> Vec<(Micros, Input)>);
+
+/// Builds the scenario for the scene or challenge `id` from its settings, seed and script.
+fn scripted(lab: &Lab, id: &str, (settings, seed, script): Run) -> Scenario {
+    Scenario {
+        lab: lab.about.id.to_owned(),
+        settings: settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect(),
+        seed,
+        scene: Some(id.to_owned()),
+        inputs: timed(script()),
+        ..Scenario::default()
+    }
+}
+
+/// Sets `key` to `value`, replacing any existing value.
+pub fn set(settings: &mut Vec<(String, i64)>, key: &str, value: i64) {
+    match settings.iter_mut().find(|(name, _)| name == key) {
+        Some((_, old)) => *old = value,
+        None => settings.push((key.to_owned(), value)),
+    }
+}
