@@ -1,6 +1,6 @@
 //! Tests for the proof-of-work lab: its scenes and the published figures.
 
-use crate::labs::support::{Played, lab, measured, played, told_in_file};
+use crate::labs::support::{Played, lab, measured, played, scripted, told_in_file};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::{Panel, Sim};
@@ -246,4 +246,16 @@ fn the_picture_shows_that_the_payment_to_the_shop_was_on_the_abandoned_branch() 
     assert_eq!(text(contents, second_block_of(attacker)).as_deref(), Some("pays self"));
     assert_eq!(text(contents, second_block_of(honest)).as_deref(), Some("pays shop"));
     assert_eq!(text(remarks, second_block_of(honest)).as_deref(), Some("payment reversed"));
+}
+
+#[test]
+fn the_picture_shows_that_the_newest_block_contains_the_hash_of_its_parent() {
+    let picture = scripted(lab("proof-of-work"), &[], 1, &[], 4_000).world.picture();
+    let picture = picture.expect("the lab has a picture");
+    let netsplit_sim::Figure::BlockTree { tree, remarks, .. } = &picture.figures[0] else {
+        panic!("the first figure is the block tree");
+    };
+    let [(tip, remark)] = &remarks[..] else { panic!("the chain has forked: {remarks:?}") };
+    let parent = tree.nodes[*tip as usize].parent.expect("the newest block has a parent");
+    assert_eq!(remark.text, format!("contains {}", tree.nodes[parent as usize].label));
 }

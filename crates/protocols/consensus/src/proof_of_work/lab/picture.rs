@@ -110,7 +110,7 @@ fn block_tree(world: &World) -> Figure {
     }
     let contents = (0..).zip(&blocks).filter_map(|(nth, block)| Some((nth, contents(block)?))).collect();
     let is_attackers = |nth: u32| world.node(blocks[nth as usize].miner).fault.is_some();
-    Figure::BlockTree { remarks: remarks(&tree, is_attackers), contents, tree }
+    Figure::BlockTree { remarks: remarks(&tree, &blocks, is_attackers), contents, tree }
 }
 
 /// Names the most remarkable thing in a block.
@@ -128,7 +128,7 @@ fn contents(block: &pow::Block) -> Option<Note> {
 }
 
 /// Says at the end of each branch how that branch stands.
-fn remarks(tree: &BlockTree, is_attackers: impl Fn(u32) -> bool) -> Vec<BlockNote> {
+fn remarks(tree: &BlockTree, blocks: &[&pow::Block], is_attackers: impl Fn(u32) -> bool) -> Vec<BlockNote> {
     let mut is_tip = vec![true; tree.nodes.len()];
     for node in &tree.nodes {
         // The main chain ends at its last public block, even if another branch continues from there.
@@ -162,6 +162,15 @@ fn remarks(tree: &BlockTree, is_attackers: impl Fn(u32) -> bool) -> Vec<BlockNot
         }
         BlockBranchStatus::Main if secret >= main => Note::new(t!("public chain")),
         BlockBranchStatus::Main if refused >= main => Note::new(t!("valid chain")),
+        // Without a rival, "longest" says nothing, so there is room to show what links the blocks.
+        BlockBranchStatus::Main if side.or(secret).or(refused).is_none() => {
+            let parent = blocks[nth as usize].prev.short();
+            Note::new(if node.level == 1 {
+                t!("first block").to_owned()
+            } else {
+                t!("contains {parent}", parent)
+            })
+        }
         BlockBranchStatus::Main => Note::new(t!("longest chain")),
         BlockBranchStatus::Side if node.at.is_empty() => Note::new(t!("abandoned")),
         BlockBranchStatus::Side => Note::new(t!("shorter chain")),
