@@ -221,6 +221,15 @@ fn a_cuts_line_crosses_every_link_between_its_sides_however_the_nodes_are_divide
 }
 
 #[test]
+fn majorities_are_not_counted_if_a_voter_reaches_both_sides() {
+    let mut player = raft(&[]);
+    let sides = [vec![NodeId(0), NodeId(1)], vec![NodeId(2)]].map(NodeSet::from).to_vec();
+    player.act(&Input::Cut { sides, one_way: false }).expect("a cut");
+    let drawn = draw(&player, &layout(&player, SIZES[0]), &Highlights::default());
+    assert!(texts(&drawn).iter().all(|(text, _)| !text.contains("majority")));
+}
+
+#[test]
 fn the_line_that_was_drawn_is_shown_and_each_side_says_whether_it_has_a_majority() {
     let mut player = raft(&[]);
     let layout = layout(&player, SIZES[0]);

@@ -74,7 +74,7 @@ impl Notice {
         let (names, own) = (player.node_titles(), player.world().clock_display());
         let (first, last) = (names.first().filter(|_| own.is_none())?, names.last()?);
         Some(Notice::Explanation(t!(
-            "Each number counts one node's events, from {first} to {last}. The outlined ones changed last.",
+            "Each node counts the events that it knows of, with one number per node, from {first} to {last}.",
             first,
             last
         )))

@@ -283,11 +283,15 @@ impl Shrinker {
     }
 
     /// Rewrites the inputs for the nodes that exist under the trial's new settings, dropping any input that
-    /// no longer applies.
+    /// no longer applies. Returns `None` if the settings add a node: it would be on neither side of a cut, which
+    /// is hard to follow.
     fn recast(&self, mut trial: Candidate) -> Option<Candidate> {
         let lab = self.ground.lab;
         let mut run = DryRun::new(lab, &trial.settings, trial.seed).ok()?;
         let nodes = run.world().node_names().to_vec();
+        if nodes.iter().any(|node| !self.names.contains(node)) {
+            return None;
+        }
         let (old, new) = (InputFormat { lab, nodes: &self.names }, InputFormat { lab, nodes: &nodes });
         let known = |node: &netsplit_sim::NodeId| nodes.contains(&self.names[node.index()]);
         let mut fit = |input: &Input| {

@@ -61,6 +61,9 @@ impl Cuts {
         }
         match (&request.voters, &out.lines[..]) {
             (_, [line]) if line.single || line.cut.one_way => {}
+            // A voter on neither side reaches both, so counting the sides would mislead.
+            (Some((voters, _)), [line])
+                if voters.iter().any(|voter| line.cut.sides.iter().all(|side| !side.contains(voter))) => {}
             (Some((voters, up)), [line]) => {
                 for side in 0..line.sides.len() {
                     majority(&mut out.shapes, (line, side), (voters, up), layout, &mut taken);
