@@ -2,16 +2,15 @@
 //! effect only once (the Raft paper, §8).
 
 use netsplit_sim::{
-    ArgumentKind, ArgumentSpec, CommandCall, CommandError, CommandIssuer, CommandSpec, NodeId, NodeView,
-    SortedMap, Tone,
+    ArgumentKind, ArgumentSpec, CommandCall, CommandError, CommandIssuer, CommandSpec, NodeId, SortedMap,
 };
 use netsplit_text::msg;
 use serde::Serialize;
 use std::fmt;
 use std::rc::Rc;
 
-/// The maximum number of keys shown as badges on a node.
-const BADGES: usize = 2;
+/// The maximum number of keys in a store's summary.
+const SUMMARISED: usize = 3;
 
 /// The maximum length of a key or value, in characters.
 const TEXT_MAX: usize = 12;
@@ -166,11 +165,10 @@ impl Store {
         self.data.get(key).cloned()
     }
 
-    /// Adds the first few entries to a node's view as badges, such as `x = 5`.
-    pub fn badges(&self, out: &mut NodeView) {
-        for (key, value) in self.iter().take(BADGES) {
-            out.add_badge(format!("{key} = {value}"), Tone::Good);
-        }
+    /// Lists the first few entries, such as `x = 5, y = 2`.
+    pub fn summary(&self) -> String {
+        let pairs = self.iter().take(SUMMARISED).map(|(key, value)| format!("{key} = {value}"));
+        pairs.collect::<Vec<_>>().join(", ")
     }
 
     /// Iterates over all keys and values in key order.

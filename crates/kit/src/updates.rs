@@ -1,13 +1,9 @@
-//! Displays a server's log of updates, both as cells next to the server and in a panel with one row per
-//! server.
+//! Displays a server's log of updates, both in its card and in a panel with one row per server.
 
 use super::kv::Update;
 use super::log::{Entry, Log};
-use netsplit_sim::{LogCell, LogGridRow, LogIndexMarker, NodeId, NodeView, Panel};
-use netsplit_text::{msg, tn};
-
-/// The maximum number of cells shown next to a node.
-const CELLS: u64 = 5;
+use netsplit_sim::{Cell, CellState, LogCell, LogGridRow, LogIndexMarker, NodeId, Panel, Part};
+use netsplit_text::msg;
 
 /// The maximum number of columns in the panel.
 const COLUMNS: u64 = 60;
@@ -23,12 +19,14 @@ pub struct LogDisplay<'a> {
 }
 
 impl LogDisplay<'_> {
-    /// Shows the last few updates next to the node.
-    pub fn view(self, out: &mut NodeView) {
-        let last = self.log.last_index();
-        out.cells = self.cells(last.saturating_sub(CELLS) + 1);
-        out.cells_total = last;
-        out.cells_summary = tn!(last, "{n} update", "{n} updates");
+    /// Returns the end of the log as a part of a card. Updates that aren't `answered` are drawn as pending.
+    pub fn part(self) -> Part {
+        let first = self.log.last_index().saturating_sub(netsplit_sim::Log::TAIL) + 1;
+        let cells = (first..).zip(self.log.from(first)).map(|(index, entry)| Cell {
+            state: if index <= self.answered { CellState::Solid } else { CellState::Pending },
+            ..cell(entry, index, (self.number)(index, entry))
+        });
+        Part::Log(netsplit_sim::Log { cells: cells.collect(), marks: Vec::new() })
     }
 
     /// Returns the cells for the entries from index `first` onwards.
@@ -39,6 +37,12 @@ impl LogDisplay<'_> {
         };
         (first..).zip(self.log.from(first)).map(cell).collect()
     }
+}
+
+/// Returns the cell for the update at `index` in a log.
+pub fn cell(entry: &Entry<Update>, index: u64, hue: u64) -> Cell {
+    let text = entry.command.to_string();
+    Cell { index: Some(index), details: text.clone(), ..Cell::new(text, hue) }
 }
 
 /// Builds a panel with one row per server and one column per update. The servers must be the first nodes of

@@ -117,3 +117,20 @@ fn a_replaced_tail_is_stale_only_for_keys_that_have_changed() {
 fn a_read_concurrent_with_a_write_does_not_violate_consistency() {
     assert!(is_consistent(include_str!("../../cases/chain-concurrent-read.json")));
 }
+
+#[test]
+fn a_failed_link_blocks_writes_and_the_story_says_why() {
+    let case = r#"{"version": 1, "lab": "chain", "config": {"rate": "0", "clients": "1"}, "seed": 1, "inputs": [
+        {"at_ms": 50, "do": "cut n1 | n2"}, {"at_ms": 100, "do": "c1 write key=x value=1"},
+        {"at_ms": 61000, "do": "heal"}]}"#;
+    let liveness = |until_ms| {
+        let (world, told) = told_in_file(case, until_ms, "chain.link-is-silent");
+        assert_eq!(told.len(), 1);
+        assert_eq!(told[0].1[..2], ["n1", "n2"]);
+        let verdicts = world.verdicts();
+        let verdict = verdicts.iter().find(|verdict| verdict.property.label.id() == "Liveness");
+        (verdict.expect("the lab has this property").standing, world.client_operations().iter().all(|write| write.ended.is_some()))
+    };
+    assert_eq!(liveness(60_000), (PropertyStatus::Pending, false));
+    assert_eq!(liveness(67_000), (PropertyStatus::Holds, true));
+}

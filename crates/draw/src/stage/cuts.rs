@@ -38,7 +38,7 @@ impl Cuts {
         let mut out = Cuts { lines: request.cuts.iter().map(line).collect(), ..Cuts::default() };
         let labels = layout.groups.iter().flatten().map(|group| Rect {
             height: 24.0,
-            width: group.width.min(140.0),
+            width: group.width.min(310.0),
             ..*group
         });
         let figures = layout.figures.iter().flatten().copied().filter(|figure| *figure != layout.ellipse);

@@ -59,15 +59,19 @@ pub fn draw(
         let back = (link.ends.1, link.ends.0);
         let is_used = moving.iter().any(|(ends, _)| *ends == link.ends || *ends == back);
         let [goes, returns] = [link.ends, back].map(|ends| moving.contains(&(ends, false)));
-        let is_spare = picture.links.len() > STANDING_MAX && !is_used && traffic.get(&(a, b)).is_none();
+        let is_spare = picture.links.len() > STANDING_MAX + picture.arrows.len()
+            && !is_used
+            && traffic.get(&(a, b)).is_none();
         // A passing line that has to run beneath other cards would seem to join them.
         if nth >= picture.links.len() && !is_faint && !route.is_clear(layout, link.ends) {
             continue;
         }
         let is_idle = is_spare || is_down(a) || is_down(b);
+        let is_arrow = picture.arrows.contains(&link.ends);
         let kind = match () {
             () if light.dims_link((a, b)) => "link dimmed",
             () if is_link_cut(&frame.cuts, a, b) => "link is-cut",
+            () if is_arrow && !is_down(a) && !is_down(b) => "link arrow",
             () if is_faint => "link faint",
             () if is_idle && link.hue.is_some() => "link hued idle",
             () if is_idle => "link idle",
@@ -76,6 +80,10 @@ pub fn draw(
             () if goes || returns => "link active",
             () => "link",
         };
+        if kind == "link arrow" {
+            bold_arrow(&mut out, &route);
+            continue;
+        }
         let busy =
             traffic.get(&(a, b)).map(|level| ["busy1", "busy2", "busy3", "busy4"][usize::from(level - 1)]);
         out.path(route.path(), (kind, link.hue.map(hue).or(busy).unwrap_or_default()));
@@ -87,6 +95,20 @@ pub fn draw(
         }
     }
     out
+}
+
+fn bold_arrow(out: &mut Shapes, route: &Route) {
+    let way = (route.at(1.0) - route.at(0.94)).unit();
+    let base = route.at(1.0) - way * 12.0;
+    // The line ends inside the head, or it would blunt the tip.
+    let line = match *route {
+        Route::Straight(start, _) => Route::Straight(start, base),
+        Route::Curve([start, first, second, _]) => Route::Curve([start, first, second, base]),
+        Route::Corners(_) => *route,
+    };
+    out.path(line.path(), ("link arrow", ""));
+    let side = way.turned() * 7.0;
+    out.path(path(&[route.at(1.0), base + side, base - side], true), ("link-head", ""));
 }
 
 fn arrowhead(out: &mut Shapes, route: &Route) {

@@ -2,11 +2,13 @@
 //! and records each operation in the history. A protocol implements [`ClientBehaviour`] to customise the
 //! client and the messages that it sends.
 
+mod card;
 mod leader;
 mod pace;
 mod requests;
 mod view;
 
+pub use card::{card, title};
 pub use leader::{Answer, KnownLeader, not_leader};
 pub use pace::{set_wake_timer, wake_schedule};
 pub use requests::{Outstanding, Requests};

@@ -1,7 +1,7 @@
 //! What a protocol can look at while it describes its picture.
 
 use super::Card;
-use crate::{Countdown, Micros, NodeContext, NodeId, NodeState, Operation, ProtocolView};
+use crate::{Countdown, Micros, NodeContext, NodeId, NodeState, Operation, ProtocolView, SharedVec};
 
 /// The facts that the simulator keeps about the nodes, apart from the protocol's own state.
 pub(crate) trait EngineFacts {
@@ -9,7 +9,7 @@ pub(crate) trait EngineFacts {
     fn true_time(&self, node: NodeId, local: Micros) -> Micros;
     /// Returns the countdown of the timer in this slot, if it is running.
     fn countdown(&self, node: NodeId, slot: usize) -> Option<Countdown>;
-    fn latest_operation(&self, client: NodeId) -> Option<&Operation>;
+    fn operations(&self) -> &SharedVec<Operation>;
 }
 
 /// The whole world, read-only. It has no current time, because a picture lasts until the next event: parts
@@ -65,6 +65,11 @@ impl<'a, P: ProtocolView> PictureContext<'a, P> {
 
     /// Returns the operation that a client began most recently.
     pub fn latest_operation(&self, client: NodeId) -> Option<&'a Operation> {
-        self.engine.latest_operation(client)
+        Operation::latest_of(self.operations(), client)
+    }
+
+    /// Returns all clients' operations, in the order in which they began.
+    pub fn operations(&self) -> &'a SharedVec<Operation> {
+        self.engine.operations()
     }
 }

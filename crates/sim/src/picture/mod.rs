@@ -31,6 +31,8 @@ pub struct Picture {
     pub arrangements: Vec<Block>,
     /// The lines that are always drawn. Any other line appears only while a message travels along it.
     pub links: Vec<Link>,
+    /// The ends of those `links` that are bold arrows, because data always flows along them in one direction.
+    pub arrows: Vec<(CardId, CardId)>,
     /// Whether lines curve from one column or row to the next, as in a flow chart.
     pub has_curved_links: bool,
     /// If set, each side of a partition says whether it has a majority of these nodes.
@@ -62,6 +64,13 @@ impl Picture {
     pub fn add_figure(&mut self, figure: Figure) -> u16 {
         self.figures.push(figure);
         self.figures.len() as u16 - 1
+    }
+
+    /// Adds a bold arrow from one card to another.
+    pub fn add_arrow(&mut self, from: impl Into<CardId>, to: impl Into<CardId>) {
+        let ends = (from.into(), to.into());
+        self.add_link(ends.0, ends.1);
+        self.arrows.push(ends);
     }
 
     /// Adds a plain line between two cards.

@@ -100,6 +100,8 @@ pub enum CellState {
     Pending,
     /// Lost or deleted. Drawn struck through.
     Lost,
+    /// A hole where a cell should be. Drawn in red.
+    Missing,
 }
 
 /// A name and its value. The row flashes when the value changes.

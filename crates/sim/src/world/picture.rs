@@ -3,7 +3,7 @@
 use super::erased::{ErasedProtocol, MessageLocation};
 use super::{Engine, World};
 use crate::picture::EngineFacts;
-use crate::{Countdown, Health, Micros, NodeId, Operation, Picture, PictureContext, ProtocolView};
+use crate::{Countdown, Health, Micros, NodeId, Operation, Picture, PictureContext, ProtocolView, SharedVec};
 
 /// The most messages whose payloads are described. A stage can't show more.
 const PAYLOADS_MAX: usize = 256;
@@ -22,8 +22,8 @@ impl<T: ErasedProtocol> EngineFacts for Engine<T> {
         (self.protocol.health(node) == Health::Up).then_some(Countdown { due: timer.due, whole: timer.whole })
     }
 
-    fn latest_operation(&self, client: NodeId) -> Option<&Operation> {
-        Operation::latest_of(&self.history, client)
+    fn operations(&self) -> &SharedVec<Operation> {
+        &self.history
     }
 }
 

@@ -23,6 +23,7 @@ pub fn cell(out: &mut Shapes, cell: &Cell, rect: Rect, has_text: bool) {
         CellState::Solid => ("cell", ""),
         CellState::Pending => ("cell open", ""),
         CellState::Lost => ("cell lost", "muted"),
+        CellState::Missing => ("cell missing", "toned tone-bad"),
     };
     if cell.state == CellState::Pending {
         // The pale fill is translucent, and a line mustn't show through it.

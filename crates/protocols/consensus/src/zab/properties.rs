@@ -20,11 +20,13 @@ pub const MODEL: Model = Model::KeyValue;
 
 netsplit_sim::properties! {
     INTEGRITY "Integrity":
-        "If a server delivers a transaction, a primary has broadcast it.";
+        "No transaction comes out of nowhere. If a server delivers a transaction, a primary has broadcast it.";
     TOTAL_ORDER "Total Order":
-        "If a server delivers transaction A before B, every server that delivers B has already delivered A.";
+        "All servers deliver transactions in the same order. If a server delivers transaction A before B, \
+         every server that delivers B has already delivered A.";
     AGREEMENT "Agreement":
-        "If one server delivers transaction A and another delivers B, at least one of them delivers both.";
+        "The servers' histories never fork. If one server delivers transaction A and another delivers B, at \
+         least one of them delivers both.";
     LOCAL_PRIMARY_ORDER "Local Primary Order":
         "A server delivers a primary's transactions in the order in which the primary broadcast them, \
          without gaps.";

@@ -1,20 +1,28 @@
 //! The chain's guarantees, checked after every event.
 
-use super::{ChainReplication, Server, story};
+use super::{ChainReplication, Config, Server, Successor, master, story};
 use netsplit_kit::linearizability_monitor::LinearizabilityMonitor;
+use netsplit_kit::liveness::{self, LivenessMonitor};
 use netsplit_kit::model::Model;
-use netsplit_sim::{MonitorContext, NodeId, NodeState, Properties, PropertyDescription, PropertyReport};
+use netsplit_sim::{
+    Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
+    PropertyReport, Value,
+};
 
 /// The data model that clients see.
 pub const MODEL: Model = Model::KeyValue;
 
 netsplit_sim::properties! {
     PROPAGATION "Update Propagation":
-        "Each server's history of updates is a prefix of its predecessor's. It has the same updates in the \
-         same order, except that the latest ones might not have arrived yet.";
+        "Whatever a server has, the servers before it have, too. Each server's history of updates is a prefix \
+         of its predecessor's.";
     CONSISTENCY "Strong Consistency":
-        "Clients see a linearizable history: a read returns the latest value of its key that was \
-         acknowledged, or returned by another read, before the read began, or else a newer one.";
+        "Reads never return stale data. Clients see a linearizable history: a read returns the latest value of \
+         its key that was acknowledged, or returned by another read, before the read began, or else a newer \
+         one.";
+    LIVENESS "Liveness":
+        "Once faults stop, every waiting client eventually gets a reply. Until then, one failed link between \
+         two neighbours can block all writes.", eventually liveness::DEADLINE;
 }
 
 /// The state of the property monitors.
@@ -22,6 +30,17 @@ netsplit_sim::properties! {
 pub struct Monitors {
     /// Checks the replies to clients. A lagging server causes no violation until a read exposes it.
     answers: LinearizabilityMonitor,
+    waits: LivenessMonitor,
+    /// For each server, how far its successor has confirmed.
+    links: Vec<LinkProgress>,
+}
+
+/// The latest progress on the link from a server to its successor.
+#[derive(Clone, Copy, Debug, Default)]
+struct LinkProgress {
+    successor: Successor,
+    since: Micros,
+    is_narrated: bool,
 }
 
 impl Properties for ChainReplication {
@@ -37,12 +56,64 @@ impl Properties for ChainReplication {
             monitors.answers.observe(MODEL, &seen.operations, CONSISTENCY, report);
         }
         let servers = &seen.nodes[..seen.config.servers as usize];
+        if seen.node.index() < servers.len() {
+            // A chain has no elections, so only the clients' waits count.
+            monitors.waits.observe_server(seen, true);
+        } else {
+            monitors.waits.observe_client(seen);
+        }
         let Some(server) = servers.get(seen.node.index()).and_then(server) else { return };
+        monitors.narrate_silent_link(server, seen, report);
         if let Some(before) = server.predecessor {
             propagation(servers, before, seen.node, report);
         }
         if let Some(after) = server.successor.node {
             propagation(servers, seen.node, after, report);
+        }
+    }
+
+    fn is_property_enabled(property: usize, config: &Config) -> bool {
+        property != LIVENESS
+            || config.master && liveness::fits_deadline(config.patience, config.client_timeout)
+    }
+
+    /// Requires servers that can't be overloaded, and a lossless network that renews leases in time.
+    fn do_liveness_assumptions_hold(_: &[NodeState<Self>], config: &Config, network: &NetworkConfig) -> bool {
+        let work = config.query_time + config.update_time + config.apply_time;
+        work == 0 && network.loss == 0 && config.heartbeat + 2 * network.delay_max < config.lease
+    }
+
+    fn waiting_since(_property: usize, monitors: &Monitors) -> Option<Micros> {
+        monitors.waits.waiting_since()
+    }
+}
+
+impl Monitors {
+    /// Explains why writes are stuck, once the master has had ample time to remove a successor that had crashed.
+    fn narrate_silent_link(
+        &mut self,
+        me: &Server,
+        seen: &MonitorContext<ChainReplication>,
+        report: &mut PropertyReport,
+    ) {
+        self.links.resize(seen.config.servers as usize, LinkProgress::default());
+        let (link, now) = (&mut self.links[seen.node.index()], seen.when.at);
+        if me.repeats == 0 || link.successor != me.successor {
+            *link = LinkProgress { successor: me.successor, since: now, is_narrated: false };
+        }
+        if link.is_narrated || now - link.since < 2 * seen.config.patience {
+            return;
+        }
+        let master = &seen.nodes[master(seen.config).index()];
+        let is_member = |node| master.disk.chain.members.iter().any(|member| member.node == node);
+        if let Some(next) = me.successor.node
+            && master.state.is_some()
+            && is_member(seen.node)
+            && is_member(next)
+        {
+            link.is_narrated = true;
+            let args = [seen.node.into(), next.into(), Value::Time(now - link.since)];
+            report.add_story_line(story::LINK_IS_SILENT.fill_placeholders(args));
         }
     }
 }

@@ -25,6 +25,9 @@ netsplit_sim::story! {
         "{1} has caught up, so the master, {0}, makes it the tail and tells the \
          clients." => "let in" => "rejoined";
     DECIDES_ALONE "chain.decides-alone" "With no master to ask, {0} declares {1} dead and becomes the tail itself." => "decided alone";
+    LINK_IS_SILENT "chain.link-is-silent"
+        "{0}'s successor, {1}, has confirmed nothing for {2}, but the master only removes servers whose \
+         heartbeats stop (fail-stop). If just the link has failed, all writes wait until it's healed.";
     COMPUTES "chain.computes" "The head, {0}, starts processing the update {1}, which will take {2}.";
     BUSY "chain.busy" "{0} is busy, so the request {1} has to wait in the queue.";
     OUT_OF_ORDER "chain.out-of-order"

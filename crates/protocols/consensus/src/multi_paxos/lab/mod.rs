@@ -5,6 +5,7 @@ mod commands;
 mod fault_model;
 mod glossary;
 mod messages;
+mod picture;
 mod scenes;
 mod view;
 
@@ -45,7 +46,7 @@ pub static ABOUT: About = About {
         ),
         msg!("There are no snapshots, so the log keeps growing."),
     ],
-    opening: Opening::plain("leader elected"),
+    opening: Opening::scene("hole", "out of order"),
     scenes: scenes::SCENES,
     family: Some("consensus"),
     comparisons: challenges::COMPARISONS,

@@ -1,7 +1,7 @@
 //! One-click scenarios.
 
 use netsplit_kit::lab::{Aim, Scene};
-use netsplit_kit::script::{cut, delay, heal, kill, lose, restart, run_command};
+use netsplit_kit::script::{cut, delay, heal, kill, lose, restart, run_command, set};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 pub(super) const N1: NodeId = NodeId(0);
@@ -24,6 +24,27 @@ pub(super) const QUIET: (&str, i64) = ("rate", 0);
 
 /// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
+    Scene {
+        id: "hole",
+        title: "A gap in the log",
+        about: "Each slot is its own instance of Paxos. The accept requests for slot 3 get lost, but slots 4 \
+            and 5 are chosen anyway. They can't be executed until n1 has tried again and filled the gap.",
+        settings: &[
+            QUIET,
+            EVEN[0],
+            EVEN[1],
+            ("servers", 3),
+            ("clients", 3),
+            ("heartbeat", 150_000),
+            ("timeout_min", 300_000),
+            ("timeout_max", 450_000),
+        ],
+        seed: 1,
+        script: hole,
+        until: 480 * MS,
+        point: Aim::Reach("out of order"),
+        opens: 145 * MS,
+    },
     Scene {
         id: "steady",
         title: "One round trip per command",
@@ -144,6 +165,22 @@ pub(super) fn write(client: NodeId, server: &str, value: &str) -> Input {
 
 pub(super) fn lead(server: NodeId) -> Input {
     run_command(server, "timeout-now", &[])
+}
+
+fn hole() -> Vec<(Micros, Input)> {
+    let [c1, c2, c3] = [N4, N5, C1];
+    vec![
+        (10 * MS, lead(N1)),
+        (60 * MS, write(c1, "n1", "1")),
+        (62 * MS, write(c2, "n1", "2")),
+        (146 * MS, write(c1, "n1", "3")),
+        (156 * MS, write(c2, "n1", "4")),
+        (172 * MS, lose(N1, N2, 6)),
+        (172 * MS, lose(N1, N3, 6)),
+        (240 * MS, write(c3, "n1", "5")),
+        // The lab opens on this scene, so the clients carry on afterwards.
+        (470 * MS, set("rate", 200)),
+    ]
 }
 
 fn steady() -> Vec<(Micros, Input)> {

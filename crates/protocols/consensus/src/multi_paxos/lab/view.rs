@@ -2,26 +2,23 @@
 
 use super::commands::COMMANDS;
 use super::messages::accepted;
+use super::picture::{payload, picture};
 use crate::multi_paxos::server::Role;
-use crate::multi_paxos::{Config, Disk, Entry, Kind, Monitors, MultiPaxos, Server, Timer};
+use crate::multi_paxos::{Config, Disk, Entry, Kind, Message, Monitors, MultiPaxos, Server, Timer};
 use netsplit_kit::ballot::number;
-use netsplit_kit::quorum::vote_dots;
+use netsplit_kit::client;
 use netsplit_sim::{
     CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, LogCell, LogGridRow, LogIndexMarker,
-    NetworkConfig, NodeContext, NodeId, NodeState, NodeView, Panel, ProtocolView, Tone, Value, label,
+    NetworkConfig, NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext,
+    ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
-
-/// The number of log cells shown beside a node.
-const CELLS: u64 = 5;
-
-/// The largest cluster size at which there is room to show each server's data as well as its slots.
-const FEW: u64 = 3;
 
 /// The number of columns in the panel of slots.
 const COLUMNS: u64 = 60;
 
 impl ProtocolView for MultiPaxos {
+    const BADGES: bool = false;
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -61,11 +58,23 @@ impl ProtocolView for MultiPaxos {
             Some(MultiPaxos::Client(client)) => client.view(out),
             Some(MultiPaxos::Server(server)) => {
                 view_disk(node.disk, out);
-                view_server(server, node, out);
+                view_server(server, node.disk, out);
             }
             None if node.kind == Kind::Client => {}
             None => view_disk(node.disk, out),
         }
+    }
+
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        Some(client::title(node.me, node.config.total_servers()))
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture(world))
+    }
+
+    fn payload(message: &Message, _: (NodeId, NodeId), _: &PictureContext<Self>) -> Option<Payload> {
+        Some(payload(message).into())
     }
 
     fn panels(slots: &[NodeState<Self>], _: &Monitors, config: &Config) -> Vec<Panel> {
@@ -78,18 +87,13 @@ impl ProtocolView for MultiPaxos {
 }
 
 fn view_disk(disk: &Disk, out: &mut NodeView) {
-    let last = last_slot(disk);
     out.add_disk_field(msg!("promised"), Value::Epoch(number(disk.promised)));
     out.add_disk_field(msg!("accepted"), Value::List(disk.accepted.iter().map(accepted).collect()));
     out.add_disk_field(msg!("chosen up to"), disk.log.last_index());
     out.add_disk_field(msg!("chosen after a gap"), Value::List(disk.beyond.iter().map(accepted).collect()));
-    out.cells = cells(disk, last.saturating_sub(CELLS) + 1);
-    out.cells_total = last;
-    out.cells_summary = t!("chosen up to {chosen}", chosen = disk.log.last_index());
 }
 
-fn view_server(server: &Server, node: &NodeContext<MultiPaxos>, out: &mut NodeView) {
-    let disk = node.disk;
+fn view_server(server: &Server, disk: &Disk, out: &mut NodeView) {
     out.add_memory_field(msg!("executed up to"), server.executed);
     out.add_memory_field(msg!("leader"), server.leader);
     let members = server.members.at(disk.first_unknown_slot());
@@ -98,27 +102,13 @@ fn view_server(server: &Server, node: &NodeContext<MultiPaxos>, out: &mut NodeVi
         out.add_memory_field(msg!("promises"), leader.promises);
         out.add_memory_field(msg!("next slot"), leader.next);
         out.add_memory_field(msg!("queued commands"), leader.requests.len() as u64);
-        if !leader.leads {
-            let (count, all) = (leader.promises.among(members).count(), members.count());
-            out.caption =
-                Some(t!("{places} {count} of {all} promised", places = vote_dots(count, all), count, all));
-        }
-    }
-    if !members.contains(server.me) {
-        out.caption = Some(t!("not a member").to_owned());
-    } else if !disk.beyond.is_empty() {
-        out.caption = Some(t!("waiting for slot {slot}", slot = disk.first_unknown_slot()));
-    }
-    // A larger cluster has no room for both data and slots, and the slots matter more in this lab.
-    if node.config.total_servers() <= FEW {
-        server.store.badges(out);
     }
     let pairs = server.store.iter().map(|(key, value)| (key.into(), value.into()));
     out.add_memory_field(msg!("state machine"), Value::Map(pairs.collect()));
 }
 
 /// Returns the highest slot for which the server has accepted or learned a command.
-fn last_slot(disk: &Disk) -> u64 {
+pub(super) fn last_slot(disk: &Disk) -> u64 {
     let last =
         |entries: &netsplit_sim::SortedMap<u64, Entry>| entries.iter().last().map_or(0, |(slot, _)| *slot);
     disk.log.last_index().max(last(&disk.accepted)).max(last(&disk.beyond))

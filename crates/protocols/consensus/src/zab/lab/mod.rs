@@ -5,6 +5,7 @@ mod commands;
 mod fault_model;
 mod glossary;
 mod messages;
+mod picture;
 mod scenes;
 mod view;
 
@@ -42,7 +43,7 @@ pub static ABOUT: About = About {
         ),
         msg!("The set of servers is fixed, and there are no observers (servers that don't vote)."),
     ],
-    opening: Opening::plain("leader elected"),
+    opening: Opening::scene("new-epoch", "committed"),
     scenes: scenes::SCENES,
     family: Some("consensus"),
     comparisons: challenges::COMPARISONS,

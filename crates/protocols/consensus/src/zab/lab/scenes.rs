@@ -1,7 +1,7 @@
 //! One-click scenarios.
 
 use netsplit_kit::lab::{Aim, Scene};
-use netsplit_kit::script::{cut, heal, kill, restart, run_command};
+use netsplit_kit::script::{cut, heal, kill, restart, run_command, set};
 use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId, NodeSet};
 
 pub(super) const N1: NodeId = NodeId(0);
@@ -25,6 +25,18 @@ pub(super) const QUIET: (&str, i64) = ("rate", 0);
 
 /// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
+    Scene {
+        id: "new-epoch",
+        title: "A new epoch",
+        about: "n2 led epoch 1 until it crashed. n3 takes over in three phases: discovery, synchronization and \
+            broadcast. Its zxids start again at ⟨2, 1⟩, so they come after all of n2's.",
+        settings: &[QUIET, THREE, EVEN[0], EVEN[1]],
+        seed: 1,
+        script: new_epoch,
+        until: 1_850 * MS,
+        point: Aim::Reach("committed"),
+        opens: 1_345 * MS,
+    },
     Scene {
         id: "leader-dies",
         title: "The leader crashes",
@@ -115,6 +127,22 @@ pub(super) fn write(client: NodeId, server: &str, value: &str) -> Input {
 
 fn read(client: NodeId, server: &str) -> Input {
     run_command(client, "read", &[("to", server), ("key", "x")])
+}
+
+/// n3 starts late, so that n2 leads first and the new leader is the one at the top of the picture.
+fn new_epoch() -> Vec<(Micros, Input)> {
+    vec![
+        (0, kill(N3)),
+        (600 * MS, restart(N3)),
+        (800 * MS, write(C2, "n2", "1")),
+        (900 * MS, write(C1, "n1", "2")),
+        (1_100 * MS, kill(N2)),
+        (1_410 * MS, write(C1, "n1", "3")),
+        (1_540 * MS, write(C1, "n1", "4")),
+        (1_670 * MS, restart(N2)),
+        // The lab opens on this scene, so the clients carry on afterwards.
+        (1_840 * MS, set("rate", 200)),
+    ]
 }
 
 fn leader_dies() -> Vec<(Micros, Input)> {

@@ -2,25 +2,24 @@
 
 use super::commands::COMMANDS;
 use super::messages::epoch;
+use super::picture::{payload, picture};
 use crate::zab::{
-    Config, History, Kind, LeaderState, Monitors, Phase, Server, Step, Timer, Transaction, Zab, zxid,
+    Config, Disk, History, Kind, LeaderState, Message, Monitors, Phase, Server, Step, Timer, Transaction,
+    Zab, zxid,
 };
+use netsplit_kit::client;
 use netsplit_sim::{
     CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, LogCell, LogGridRow, LogIndexMarker,
-    NetworkConfig, NodeContext, NodeId, NodeState, NodeView, Panel, ProtocolView, Tone, Value, label,
+    NetworkConfig, NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext,
+    ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t, tr};
-
-/// The number of history cells shown beside a node.
-const CELLS: u64 = 5;
-
-/// The largest cluster size at which there is room to show each server's history beside its data.
-const FEW: u64 = 3;
 
 /// The number of columns in the histories panel.
 const COLUMNS: u64 = 60;
 
 impl ProtocolView for Zab {
+    const BADGES: bool = false;
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -70,12 +69,28 @@ impl ProtocolView for Zab {
                 out.add_memory_field(msg!("last zxid"), Value::Text(client.memory.last_zxid.to_string()));
             }
             Some(Zab::Server(server)) => {
-                view_disk(node, server.delivered, out);
+                view_disk(node.disk, out);
                 view_server(server, out);
             }
             None if node.kind == Kind::Client => {}
-            None => view_disk(node, 0, out),
+            None => view_disk(node.disk, out),
         }
+    }
+
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        Some(client::title(node.me, node.config.servers))
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture(world))
+    }
+
+    fn payload(
+        message: &Message,
+        (from, _): (NodeId, NodeId),
+        world: &PictureContext<Self>,
+    ) -> Option<Payload> {
+        Some(payload(message, from, world).into())
     }
 
     fn panels(slots: &[NodeState<Self>], _: &Monitors, config: &Config) -> Vec<Panel> {
@@ -87,25 +102,15 @@ impl ProtocolView for Zab {
     }
 }
 
-fn view_disk(node: &NodeContext<Zab>, delivered: u64, out: &mut NodeView) {
-    let disk = node.disk;
-    let last = disk.history.last_index();
+fn view_disk(disk: &Disk, out: &mut NodeView) {
     out.add_disk_field("acceptedEpoch", Value::Epoch(epoch(disk.accepted_epoch)));
     out.add_disk_field("currentEpoch", Value::Epoch(epoch(disk.current_epoch)));
     out.add_disk_field(msg!("last zxid"), Value::Text(disk.last_zxid().to_string()));
-    // Larger clusters have no room for both history and data, and the data matters more here.
-    if node.config.servers > FEW {
-        return;
-    }
-    out.cells = cells(&disk.history, last.saturating_sub(CELLS) + 1, delivered);
-    out.cells_total = last;
-    out.cells_summary = t!("{commit} of {length} committed", length = last, commit = delivered);
 }
 
 fn view_server(server: &Server, out: &mut NodeView) {
     let (leader, step) = match &server.phase {
         Phase::Election(election) => {
-            out.caption = Some(t!("looking for a leader").to_owned());
             out.add_memory_field(msg!("vote"), election.vote.leader);
             (None, msg!("election"))
         }
@@ -121,10 +126,6 @@ fn view_server(server: &Server, out: &mut NodeView) {
     out.add_memory_field(msg!("phase"), tr(step));
     out.add_memory_field(msg!("leader"), leader);
     out.add_memory_field(msg!("delivered up to"), server.delivered);
-    if leader.is_some() && step != msg!("broadcast") {
-        out.caption = Some(tr(step).to_owned());
-    }
-    server.store.badges(out);
     let pairs = server.store.iter().map(|(key, value)| (key.into(), value.into()));
     out.add_memory_field(msg!("data"), Value::Map(pairs.collect()));
 }

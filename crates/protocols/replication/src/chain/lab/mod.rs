@@ -6,6 +6,7 @@ mod experiments;
 mod fault_model;
 mod glossary;
 mod messages;
+mod picture;
 mod scenes;
 mod view;
 
@@ -40,6 +41,10 @@ pub static ABOUT: About = About {
             "The paper assumes that a failed server has really stopped (fail-stop). Here, it might just \
              be cut off, so the tail needs a lease to answer reads."
         ),
+        msg!(
+            "As in the paper, the master only detects failed servers. If just the link between two neighbours \
+             fails, both keep sending heartbeats, so all writes wait until the link is healed."
+        ),
         msg!("One chain holds all the data. Real systems spread their data over many chains."),
         msg!(
             "Processing a request takes no time unless you set a processing time. Bandwidth is unlimited, as \
@@ -47,7 +52,7 @@ pub static ABOUT: About = About {
         ),
         msg!("Only the tail answers reads. CRAQ, a later variant, lets every server answer them."),
     ],
-    opening: Opening::scene("down-the-chain", "answered"),
+    opening: Opening::scene("writes-and-reads", "answered"),
     scenes: scenes::SCENES,
     family: Some("consensus"),
     comparisons: challenges::COMPARISONS,

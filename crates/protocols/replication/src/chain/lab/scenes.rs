@@ -21,13 +21,35 @@ pub(super) const QUIET: (&str, i64) = ("rate", 0);
 /// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
+        id: "writes-and-reads",
+        title: "Write at the head, read at the tail",
+        about: "c1's updates enter at the head and travel down the chain. c2 reads at the tail, so it only sees \
+            updates that every server has.",
+        settings: &[QUIET, EVEN[0], EVEN[1]],
+        seed: 1,
+        script: || {
+            vec![
+                (5 * MS, write("1")),
+                (90 * MS, write("2")),
+                (130 * MS, read(C2)),
+                (180 * MS, write("3")),
+                (255 * MS, read(C2)),
+                (300 * MS, write("4")),
+                // The lab opens on this scene, so the clients carry on afterwards.
+                (410 * MS, set("rate", 200)),
+            ]
+        },
+        until: 420 * MS,
+        point: Aim::Reach("answered"),
+        opens: 175 * MS,
+    },
+    Scene {
         id: "down-the-chain",
         title: "Down the chain",
         about: "c1's update enters at the head and passes through every server. The tail acknowledges it, \
             and c2 then reads the new value from the tail.",
         settings: &[QUIET, EVEN[0], EVEN[1]],
         seed: 1,
-        // The lab opens on this scene, so the clients carry on afterwards.
         script: || vec![(30 * MS, write("1")), (150 * MS, read(C2)), (380 * MS, set("rate", 200))],
         until: 400 * MS,
         point: Aim::Reach("answered"),

@@ -1,20 +1,19 @@
 //! How nodes are drawn: glyphs, inspector fields and the panel of histories.
 
 use super::commands::COMMANDS;
-use crate::chain::{ChainEnds, ChainReplication, Config, Disk, Kind, Monitors, Server, Timer};
+use super::picture::{payload, picture};
+use crate::chain::{ChainEnds, ChainReplication, Config, Disk, Kind, Message, Monitors, Server, Timer};
+use netsplit_kit::client;
 use netsplit_kit::updates::{LogDisplay, panel};
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, Label, NodeContext, NodeState, NodeView, Panel,
-    ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, Glyph, GlyphShape, Label, NodeContext, NodeId, NodeState, NodeView, Panel,
+    Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
 impl ProtocolView for ChainReplication {
+    const BADGES: bool = false;
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
-
-    fn talks_to(from: &NodeContext<Self>, to: &NodeContext<Self>) -> bool {
-        matches!(from.state, Some(ChainReplication::Server(server)) if server.successor.node == Some(to.me))
-    }
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
@@ -42,7 +41,7 @@ impl ProtocolView for ChainReplication {
                 let ChainEnds { head, tail } = client.memory;
                 client.view_with(&[(msg!("head"), head), (msg!("tail"), tail)], out);
             }
-            Some(ChainReplication::Server(server)) => view_server(server, node, out),
+            Some(ChainReplication::Server(server)) => view_server(server, out),
             _ => {}
         }
         match node.kind {
@@ -53,6 +52,22 @@ impl ProtocolView for ChainReplication {
             }
             Kind::Client => {}
         }
+    }
+
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        Some(if node.kind == Kind::Master {
+            t!("Master").to_owned()
+        } else {
+            client::title(node.me, node.config.servers)
+        })
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture(world))
+    }
+
+    fn payload(message: &Message, ends: (NodeId, NodeId), world: &PictureContext<Self>) -> Option<Payload> {
+        Some(payload(message, ends, world).into())
     }
 
     fn panels(slots: &[NodeState<Self>], _: &Monitors, config: &Config) -> Vec<Panel> {
@@ -78,26 +93,16 @@ fn place(server: &Server) -> (Label, GlyphShape, Tone) {
 fn view_disk(disk: &Disk, out: &mut NodeView) {
     out.add_disk_field(msg!("updates"), disk.log.last_index());
     out.add_disk_field(msg!("acknowledged up to"), disk.stable);
-    updates(disk).view(out);
 }
 
-fn view_server(server: &Server, node: &NodeContext<ChainReplication>, out: &mut NodeView) {
+fn view_server(server: &Server, out: &mut NodeView) {
     out.add_memory_field(msg!("predecessor"), server.predecessor);
     out.add_memory_field(msg!("successor"), server.successor.node);
-    if server.link == 0 {
-        out.caption = Some(t!("not in the chain").to_owned());
-    } else if let Some(waiting) = server.work.len().checked_sub(1) {
-        out.caption =
-            Some(if waiting == 0 { t!("busy").to_owned() } else { t!("busy, {waiting} waiting", waiting) });
-    } else if node.disk.log.last_index() > node.disk.stable {
-        out.caption = Some(t!("waiting for the tail").to_owned());
-    }
-    server.store.badges(out);
     let pairs = server.store.iter().map(|(key, value)| (key.into(), value.into()));
     out.add_memory_field(msg!("data"), Value::Map(pairs.collect()));
 }
 
 /// A server's history, with each update labelled by its index.
-fn updates(disk: &Disk) -> LogDisplay<'_> {
+pub(super) fn updates(disk: &Disk) -> LogDisplay<'_> {
     LogDisplay { log: &disk.log, answered: disk.stable, number: |index, _| index }
 }

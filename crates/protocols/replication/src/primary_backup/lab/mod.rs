@@ -5,6 +5,7 @@ mod commands;
 mod fault_model;
 mod glossary;
 mod messages;
+mod picture;
 mod scenes;
 mod view;
 
@@ -47,7 +48,7 @@ pub static ABOUT: About = About {
         ),
         msg!("A backup that is down is never removed, so it blocks synchronous replication until it's back."),
     ],
-    opening: Opening::scene("failover", "taken over"),
+    opening: Opening::scene("slow-backup", "read from a copy"),
     scenes: scenes::SCENES,
     family: Some("consensus"),
     comparisons: challenges::COMPARISONS,

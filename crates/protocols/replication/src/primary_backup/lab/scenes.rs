@@ -2,7 +2,7 @@
 
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, delay, heal, kill, restart, run_command, set};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId};
 
 pub(super) const N1: NodeId = NodeId(0);
 pub(super) const N2: NodeId = NodeId(1);
@@ -19,6 +19,18 @@ pub(super) const QUIET: (&str, i64) = ("rate", 0);
 
 /// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
+    Scene {
+        id: "slow-backup",
+        title: "A backup falls behind",
+        about: "The primary, n1, sends each write to both backups, but only waits for one. The link to n3 is \
+            slow, so n3's replication lag grows, and c2 reads a stale value there.",
+        settings: &[QUIET, EVEN[0], EVEN[1], ("reads", 1), ("heartbeat", 250_000), ("patience", 400_000)],
+        seed: 1,
+        script: slow_backup,
+        until: 640 * MS,
+        point: Aim::Reach("read from a copy"),
+        opens: 175 * MS,
+    },
     Scene {
         id: "copied",
         title: "Copy first, then reply",
@@ -44,8 +56,6 @@ pub static SCENES: &[Scene] = &[
                 (90 * MS, kill(N1)),
                 (340 * MS, read(C2, "n2")),
                 (450 * MS, restart(N1)),
-                // The lab opens with this scene, so the clients start sending random requests once the scene
-                // ends.
                 (600 * MS, set("patience", 300_000)),
                 (600 * MS, set("rate", 200)),
             ]
@@ -232,6 +242,22 @@ fn read(client: NodeId, server: &str) -> Input {
 
 pub(super) fn write(client: NodeId, server: &str, value: &str) -> Input {
     run_command(client, "write", &[("to", server), ("key", "x"), ("value", value)])
+}
+
+fn slow_backup() -> Vec<(Micros, Input)> {
+    let (from, to) = ([N1].into_iter().collect(), [N3].into_iter().collect());
+    let delay = DelayDistribution::Uniform { min: 300 * MS, max: 300 * MS };
+    vec![
+        (5 * MS, write(C1, "n1", "1")),
+        (80 * MS, Input::Rule(DelayRule { from, to, kind: None, delay })),
+        (90 * MS, write(C1, "n1", "2")),
+        (180 * MS, write(C1, "n1", "3")),
+        (200 * MS, read(C2, "n3")),
+        (270 * MS, write(C1, "n1", "4")),
+        // The lab opens on this scene, so the clients carry on afterwards.
+        (490 * MS, Input::ClearRules),
+        (630 * MS, set("rate", 200)),
+    ]
 }
 
 /// n1 and c1 are cut off, c1 writes, and n1 crashes.

@@ -1,15 +1,20 @@
 //! How servers are drawn: glyphs, inspector fields and the log panel.
 
 use super::commands::COMMANDS;
-use crate::primary_backup::{Config, Disk, Kind, Monitors, PrimaryBackup, Role, Server, Timer, view};
+use super::picture::{payload, picture};
+use crate::primary_backup::{
+    Config, Disk, Kind, Message, Monitors, PrimaryBackup, Role, Server, Timer, view,
+};
+use netsplit_kit::client;
 use netsplit_kit::updates::{LogDisplay, panel};
 use netsplit_sim::{
-    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeState,
-    NodeView, Panel, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId,
+    NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
 impl ProtocolView for PrimaryBackup {
+    const BADGES: bool = false;
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -46,13 +51,25 @@ impl ProtocolView for PrimaryBackup {
 
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
         if node.kind == Kind::Server {
-            view_disk(node.disk, acknowledged(node.state), out);
+            view_disk(node.disk, out);
         }
         match node.state {
             Some(PrimaryBackup::Client(client, _)) => client.view(out),
-            Some(PrimaryBackup::Server(server)) => view_server(server, node, out),
+            Some(PrimaryBackup::Server(server)) => view_server(server, out),
             None => {}
         }
+    }
+
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        Some(client::title(node.me, node.config.servers))
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture(world))
+    }
+
+    fn payload(message: &Message, ends: (NodeId, NodeId), world: &PictureContext<Self>) -> Option<Payload> {
+        Some(payload(message, ends, world).into())
     }
 
     fn panels(slots: &[NodeState<Self>], _: &Monitors, config: &Config) -> Vec<Panel> {
@@ -75,43 +92,25 @@ fn acknowledged(state: Option<&PrimaryBackup>) -> u64 {
     }
 }
 
-fn view_disk(disk: &Disk, acknowledged: u64, out: &mut NodeView) {
+fn view_disk(disk: &Disk, out: &mut NodeView) {
     out.add_disk_field(msg!("view"), Value::Epoch(view(disk.view)));
     out.add_disk_field(msg!("log from view"), Value::Epoch(view(disk.copied)));
     out.add_disk_field(msg!("updates"), disk.log.last_index());
-    updates(disk, acknowledged).view(out);
 }
 
-fn view_server(server: &Server, node: &NodeContext<PrimaryBackup>, out: &mut NodeView) {
+fn view_server(server: &Server, out: &mut NodeView) {
     out.add_memory_field(msg!("primary"), server.primary);
-    let last = node.disk.log.last_index();
     match &server.role {
         Role::Backup => {}
-        Role::Candidate(candidate) => {
-            out.add_memory_field(msg!("received"), candidate.heard);
-            let (heard, needed) = (candidate.heard.count(), node.config.take_over_quorum());
-            out.caption = Some(t!("has {heard} of {needed} logs", heard, needed));
-        }
-        Role::Primary(primary) => {
-            out.add_memory_field(msg!("acknowledged up to"), primary.acknowledged);
-            if primary.has_fallen_back {
-                out.caption = Some(t!("now asynchronous").to_owned());
-            } else if last > primary.acknowledged {
-                out.caption = Some(t!("replicating update {update}", update = last));
-            }
-        }
+        Role::Candidate(candidate) => out.add_memory_field(msg!("received"), candidate.heard),
+        Role::Primary(primary) => out.add_memory_field(msg!("acknowledged up to"), primary.acknowledged),
     }
-    if let Some(waiting) = server.work.len().checked_sub(1) {
-        out.caption =
-            Some(if waiting == 0 { t!("busy").to_owned() } else { t!("busy, {waiting} waiting", waiting) });
-    }
-    server.store.badges(out);
     let pairs = server.store.iter().map(|(key, value)| (key.into(), value.into()));
     out.add_memory_field(msg!("data"), Value::Map(pairs.collect()));
 }
 
 /// Returns a server's log for display, with each update labelled by its view.
-fn updates(disk: &Disk, answered: u64) -> LogDisplay<'_> {
+pub(super) fn updates(disk: &Disk, answered: u64) -> LogDisplay<'_> {
     LogDisplay { log: &disk.log, answered, number: |_, entry| entry.term }
 }
 

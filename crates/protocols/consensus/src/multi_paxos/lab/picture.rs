@@ -1,0 +1,158 @@
+//! The picture of Multi-Paxos: the servers' logs, one above the other so that each slot forms a column. A slot
+//! is chosen, only accepted, or a gap that holds up the slots after it.
+
+use super::view::last_slot;
+use crate::multi_paxos::server::Role;
+use crate::multi_paxos::{Disk, Entry, Kind, Message, MultiPaxos, Server};
+use netsplit_kit::client;
+use netsplit_sim::{
+    Block, Card, Cell, CellState, Figure, Log, LogMark, NodeId, Note, Part, PayloadContent, Picture,
+    PictureContext, Tone,
+};
+use netsplit_text::t;
+
+type World<'a> = PictureContext<'a, MultiPaxos>;
+
+fn server<'a>(world: &World<'a>, node: NodeId) -> Option<&'a Server> {
+    match world.node(node).state {
+        Some(MultiPaxos::Server(server)) => Some(server),
+        _ => None,
+    }
+}
+
+/// Returns the server that leads, or is trying to, with the highest proposal number.
+fn proposer<'a>(world: &World<'a>) -> Option<&'a Server> {
+    let proposers = world.ids().filter_map(|node| server(world, node));
+    let proposers = proposers.filter(|server| matches!(server.role, Role::Leader(_)));
+    proposers.max_by_key(|server| world.node(server.me).disk.promised)
+}
+
+/// Whether there are too many servers for one column.
+fn is_crowded(world: &World) -> bool {
+    world.config.total_servers() > 7
+}
+
+pub fn picture(world: &World) -> Picture {
+    let is_server = |node: &NodeId| world.node(*node).kind == Kind::Server;
+    let card = |node| if is_server(&node) { server_card(world, node) } else { client::card(world, node) };
+    let mut picture = Picture::new(world.ids().map(card).collect());
+    let (servers, clients): (Vec<NodeId>, Vec<NodeId>) = world.ids().partition(is_server);
+    let remark = Block::Figure(picture.add_figure(Figure::Note(remark(world))));
+    // A column of bare cards could be wrapped, and then the slots would no longer line up.
+    let aligned = Block::column(servers.iter().map(|node| Block::row([*node])));
+    let logs = |cards: Block| Block::column([cards, remark.clone()]).tight();
+    let (beside, above) = (Block::column(clients.clone()).tight(), Block::row(clients.clone()).tight());
+    picture.arrangements = vec![
+        Block::row([beside.clone(), logs(aligned.clone())]),
+        Block::column([above.clone(), logs(aligned.clone())]),
+        Block::row([beside.clone(), logs(aligned.tight())]),
+        Block::column([above.clone(), logs(Block::column(servers.clone()).tight())]).tight(),
+    ];
+    if is_crowded(world) {
+        let crowd = logs(Block::row(servers.clone()).tight());
+        picture.arrangements = vec![Block::row([beside, crowd.clone()]), Block::column([above, crowd])];
+    }
+    for node in clients {
+        if let Some(MultiPaxos::Client(client)) = world.node(node).state
+            && let Some(asked) = client.asked
+        {
+            picture.add_link(node, asked);
+        }
+    }
+    picture.has_curved_links = true;
+    // Once the members can change, one count can't say whether a side has a majority.
+    let has_all = |server: &Server| server.members.at(u64::MAX).count() == world.config.servers;
+    let is_fixed =
+        world.config.spares == 0 && servers.iter().filter_map(|node| server(world, *node)).all(has_all);
+    picture.voters = is_fixed.then(|| servers.into_iter().collect());
+    picture
+}
+
+/// Says what the newest proposer is waiting for.
+fn remark(world: &World) -> Note {
+    let Some(Server { me, role: Role::Leader(leader), members, .. }) = proposer(world) else {
+        return Note::new(t!("no leader"));
+    };
+    let disk = world.node(*me).disk;
+    let slot = disk.first_unknown_slot();
+    if !leader.leads {
+        let members = members.at(slot);
+        let (count, all) = (leader.promises.among(members).count(), members.count());
+        let text = t!("Phase 1, once for all slots: {count} of {all} promised", count, all);
+        return Note::toned(text, Tone::Candidate);
+    }
+    match disk.beyond.iter().next() {
+        Some((later, _)) if world.config.in_order => {
+            Note::toned(t!("Slot {later} is chosen, but must wait for slot {slot}", later, slot), Tone::Bad)
+        }
+        _ => Note::new(t!("Phase 1 is done, so each slot only needs phase 2")),
+    }
+}
+
+fn server_card(world: &World, node: NodeId) -> Card {
+    let (disk, server, card) = (world.node(node).disk, server(world, node), world.card(node));
+    let last = last_slot(disk);
+    let cells = (last.saturating_sub(Log::TAIL) + 1..=last).map(|slot| slot_cell(disk, slot)).collect();
+    let is_proposer = proposer(world).is_some_and(|proposer| proposer.me == node);
+    let executed = server.filter(|server| is_proposer && server.executed > 0).map(|server| server.executed);
+    // Below the bottom row, the label would cover the remark.
+    let has_room = !is_crowded(world) && u64::from(node.0) + 1 < world.config.total_servers();
+    let label = if has_room { t!("executed").to_owned() } else { String::new() };
+    let marks = Vec::from_iter(executed.map(|after| LogMark { after, label }));
+    let is_member = server.is_none_or(|server| server.members.at(disk.first_unknown_slot()).contains(node));
+    Card {
+        status: if is_member { status(world, node) } else { t!("not a member").to_owned() },
+        tone: card.tone.filter(|_| is_member),
+        width: if is_crowded(world) { 200 } else { 330 },
+        parts: vec![Part::Log(Log { cells, marks })],
+        ..card
+    }
+}
+
+fn status(world: &World, node: NodeId) -> String {
+    let Some(server) = server(world, node) else { return String::new() };
+    let (role, fact) = match (&server.role, world.node(node).disk.promised) {
+        (Role::Leader(leader), _) => {
+            (if leader.leads { t!("leader") } else { t!("preparing") }, t!("proposal #{n}", n = leader.n))
+        }
+        (Role::Follower, 0) => return t!("acceptor").to_owned(),
+        (Role::Follower, n) => (t!("acceptor"), t!("promised #{n}", n)),
+    };
+    // Servers that execute out of order can have the same log but different data.
+    match server.store.summary() {
+        data if !world.config.in_order && !data.is_empty() => format!("{role} · {data}"),
+        _ => format!("{role} · {fact}"),
+    }
+}
+
+fn slot_cell(disk: &Disk, slot: u64) -> Cell {
+    match (disk.chosen(slot), disk.accepted.get(&slot)) {
+        (Some(entry), _) => Cell { details: t!("{slot}: chosen", slot), ..cell(entry, slot) },
+        (None, Some(entry)) => {
+            Cell { state: CellState::Pending, details: t!("{slot}: accepted", slot), ..cell(entry, slot) }
+        }
+        (None, None) => Cell { state: CellState::Missing, ..numbered(t!("gap").to_owned(), slot) },
+    }
+}
+
+fn numbered(text: String, slot: u64) -> Cell {
+    // Longer labels would leave room for too few slots.
+    let above = if slot < 100 { t!("slot {slot}", slot) } else { slot.to_string() };
+    Cell { text, above, index: Some(slot), ..Cell::default() }
+}
+
+fn cell(entry: &Entry, slot: u64) -> Cell {
+    Cell { hue: Some(entry.term), ..numbered(entry.command.to_string(), slot) }
+}
+
+pub fn payload(message: &Message) -> PayloadContent {
+    match message {
+        Message::Accept { slot, entry } => PayloadContent::Cells(vec![cell(entry, *slot)]),
+        Message::Accepted { slot, .. } => PayloadContent::Text(t!("Accepted slot {slot}", slot)),
+        Message::Decision { slot, entries } if entries.len() == 1 => {
+            PayloadContent::Text(t!("Slot {slot} is chosen", slot))
+        }
+        Message::Heartbeat { .. } | Message::Lacks { .. } => PayloadContent::Hidden,
+        _ => PayloadContent::Label,
+    }
+}

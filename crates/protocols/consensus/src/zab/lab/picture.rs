@@ -1,0 +1,141 @@
+//! Zab's picture: the ensemble in one box, which names the current phase, above the clients that are connected
+//! to its servers. Every transaction in a history shows its zxid, in a colour for its epoch.
+
+use crate::zab::{Kind, LeaderState, Message, Phase, Server, Step, Transaction, Zab, zxid};
+use netsplit_kit::client;
+use netsplit_kit::quorum::majority;
+use netsplit_sim::{
+    Block, Card, Cell, CellState, Group, Log, Message as _, NodeId, Part, PayloadContent, Picture,
+    PictureContext, Row, Votes,
+};
+use netsplit_text::t;
+
+type World<'a> = PictureContext<'a, Zab>;
+
+fn server<'a>(world: &World<'a>, node: NodeId) -> Option<&'a Server> {
+    match world.node(node).state {
+        Some(Zab::Server(server)) => Some(server),
+        _ => None,
+    }
+}
+
+pub fn picture(world: &World) -> Picture {
+    let is_server = |node: &NodeId| world.node(*node).kind == Kind::Server;
+    let card = |node| if is_server(&node) { server_card(world, node) } else { client::card(world, node) };
+    let mut picture = Picture::new(world.ids().map(card).collect());
+    let (mut servers, clients): (Vec<NodeId>, Vec<NodeId>) = world.ids().partition(is_server);
+    picture.voters = Some(servers.iter().copied().collect());
+    let group = picture.add_group(Group::new(format!("{} · {}", t!("ZooKeeper ensemble"), phase(world))));
+    // The last server wins the first election.
+    let top = Block::row(servers.pop());
+    let ensemble = |others: Block| Block::column([top.clone(), others]).in_group(group);
+    let (others, below) = (Block::row(servers), Block::row(clients.clone()));
+    picture.arrangements = vec![
+        Block::column([ensemble(others.clone()), below.clone()]),
+        Block::column([ensemble(others.clone().tight()), below.clone()]),
+        Block::column([ensemble(others.clone().tight()), below.tight()]).tight(),
+        Block::row([Block::column(clients).tight(), ensemble(others.tight())]),
+    ];
+    for node in world.ids() {
+        let peer = match world.node(node).state {
+            Some(Zab::Server(Server { phase: Phase::Following { leader, .. }, .. })) => Some(*leader),
+            Some(Zab::Client(client)) => client.asked,
+            _ => None,
+        };
+        if let Some(peer) = peer.filter(|peer| *peer != node) {
+            picture.add_link(peer, node);
+        }
+    }
+    picture
+}
+
+/// Names the phase that the most advanced leader has reached.
+fn phase(world: &World) -> &'static str {
+    let steps = world.ids().filter_map(|node| match &server(world, node)?.phase {
+        Phase::Leading(leader) => Some(leader.step),
+        _ => None,
+    });
+    match steps.max() {
+        Some(Step::Discovery) => t!("phase 1: discovery"),
+        Some(Step::Synchronization) => t!("phase 2: synchronization"),
+        Some(Step::Broadcast) => t!("phase 3: broadcast"),
+        Some(Step::Lost) | None => t!("no leader"),
+    }
+}
+
+fn server_card(world: &World, node: NodeId) -> Card {
+    let (history, server) = (&world.node(node).disk.history, server(world, node));
+    // A crashed server has forgotten how far it had delivered, which says nothing about what is committed.
+    let delivered = server.map_or(u64::MAX, |server| server.delivered);
+    let first = history.last_index().saturating_sub(Log::TAIL) + 1;
+    let cells = history.from(first).zip(first..).map(|(transaction, index)| Cell {
+        state: if index <= delivered { CellState::Solid } else { CellState::Pending },
+        ..cell(transaction, index)
+    });
+    let log = Part::Log(Log { cells: cells.collect(), marks: Vec::new() });
+    let progress = server.map_or(Part::Row(Row::default()), |server| progress(world, server));
+    Card { width: 205, parts: vec![log, progress], ..world.card(node) }
+}
+
+fn cell(transaction: &Transaction, index: u64) -> Cell {
+    let (zxid, change) = (zxid(transaction), transaction.command.to_string());
+    Cell {
+        above: zxid.to_string(),
+        index: Some(index),
+        details: format!("zxid {zxid}: {change}"),
+        ..Cell::new(change, zxid.epoch)
+    }
+}
+
+/// Returns a server's vote, a leader's quorum, or the data from which a follower answers reads.
+fn progress(world: &World, server: &Server) -> Part {
+    Part::Row(match &server.phase {
+        Phase::Election(election) => Row::new(t!("votes for"), world.title(election.vote.leader)),
+        Phase::Leading(leader) => return quorum(world, server, leader),
+        Phase::Following { step: Step::Lost, .. } => Row::new(t!("connection lost"), ""),
+        Phase::Following { .. } => match server.store.summary() {
+            data if data.is_empty() => Row::default(),
+            data => Row::new(t!("reads see"), data),
+        },
+    })
+}
+
+/// Returns the replies that a leader is counting in its current phase.
+fn quorum(world: &World, server: &Server, leader: &LeaderState) -> Part {
+    let disk = world.node(server.me).disk;
+    let last = disk.history.last_index();
+    let backups = leader.backups.iter().map(|(_, backup)| backup);
+    let (yes, label) = match leader.step {
+        Step::Lost | Step::Discovery => {
+            (backups.filter(|backup| backup.agreed).count(), t!("promised").to_owned())
+        }
+        Step::Synchronization => {
+            (backups.filter(|backup| backup.accepted.is_some()).count(), t!("in sync").to_owned())
+        }
+        Step::Broadcast if last == 0 => return Part::Row(Row::default()),
+        Step::Broadcast => (
+            backups.filter(|backup| backup.accepted >= Some(last)).count(),
+            t!("have zxid {zxid}", zxid = disk.last_zxid()),
+        ),
+    };
+    let voters = world.config.servers;
+    Part::Tally(Votes { yes: yes as u64, no: 0, voters, needed: majority(voters), label })
+}
+
+pub fn payload(message: &Message, from: NodeId, world: &World) -> PayloadContent {
+    let named =
+        |name: &str, index| PayloadContent::Text(format!("{name} {}", world.node(from).disk.zxid_at(index)));
+    match message {
+        Message::Propose { index, transaction } => PayloadContent::Cells(vec![cell(transaction, *index)]),
+        Message::Ack { index, .. } => named("ACK", *index),
+        Message::Commit { index, .. } => named("COMMIT", *index),
+        Message::Ping { .. } | Message::Pong => PayloadContent::Hidden,
+        Message::NewEpoch { epoch } => PayloadContent::Text(format!("NEWEPOCH {epoch}")),
+        Message::CEpoch { .. }
+        | Message::AckEpoch { .. }
+        | Message::NewLeader { .. }
+        | Message::AckLeader { .. }
+        | Message::CommitLeader { .. } => PayloadContent::Text(message.style().kind.text().to_owned()),
+        _ => PayloadContent::Label,
+    }
+}

@@ -1,0 +1,125 @@
+//! The picture of primary-backup replication: arrows fan out from the primary to its backups, and each backup
+//! says how far it lags behind.
+
+use super::view::updates;
+use crate::primary_backup::parameters::Synchrony;
+use crate::primary_backup::{Config, Kind, Message, Primary, PrimaryBackup, Role, Server};
+use netsplit_kit::{client, updates};
+use netsplit_sim::{Block, Card, Icon, NodeId, Note, Part, PayloadContent, Picture, PictureContext, Tone};
+use netsplit_text::{t, tn};
+
+type World<'a> = PictureContext<'a, PrimaryBackup>;
+
+fn server<'a>(world: &World<'a>, node: NodeId) -> Option<&'a Server> {
+    match world.node(node).state {
+        Some(PrimaryBackup::Server(server)) => Some(server),
+        _ => None,
+    }
+}
+
+pub fn picture(world: &World) -> Picture {
+    let is_server = |node: &NodeId| world.node(*node).kind == Kind::Server;
+    let card = |node| if is_server(&node) { server_card(world, node) } else { client::card(world, node) };
+    let mut picture = Picture::new(world.ids().map(card).collect());
+    let (servers, clients): (Vec<NodeId>, Vec<NodeId>) = world.ids().partition(is_server);
+    let (first, backups) = (Block::from(servers[0]), servers[1..].to_vec());
+    let side = |nth: usize| clients.iter().copied().skip(nth).step_by(2);
+    let [above, beneath] = [0, 1].map(|nth| Block::row(side(nth)).tight());
+    let below = Block::row(backups.clone()).tight();
+    picture.arrangements = vec![
+        Block::row([Block::column([above.clone(), first.clone(), beneath.clone()]), Block::column(backups)]),
+        Block::column([Block::row([above, first.clone()]), below.clone(), beneath]),
+        Block::column([Block::row(clients).tight(), first, below]),
+    ];
+    for node in world.ids() {
+        match world.node(node).state {
+            Some(PrimaryBackup::Server(Server { role: Role::Backup, primary: Some(primary), .. })) => {
+                picture.add_arrow(*primary, node);
+            }
+            Some(PrimaryBackup::Client(client, _)) if let Some(asked) = client.asked => {
+                picture.add_link(node, asked);
+            }
+            _ => {}
+        }
+    }
+    picture
+}
+
+fn server_card(world: &World, node: NodeId) -> Card {
+    let (disk, server, card) = (world.node(node).disk, server(world, node), world.card(node));
+    let (role, settled) = match server.map(|server| &server.role) {
+        Some(Role::Primary(primary)) => (t!("primary"), primary.acknowledged.max(disk.committed)),
+        Some(Role::Candidate(_)) => (t!("candidate"), disk.committed),
+        Some(Role::Backup) => (t!("backup"), disk.committed),
+        None => ("", disk.committed),
+    };
+    let (text, tone) = server.map(|server| condition(world, node, server)).unwrap_or_default();
+    Card {
+        icon: if card.icon == Icon::Server { Icon::Database } else { card.icon },
+        // The view only matters once there has been a failover.
+        status: if disk.view > 1 { card.status.clone() } else { role.to_owned() },
+        width: 210,
+        parts: vec![updates(disk, settled).part(), Part::Note(Note { tone, ..Note::new(text) })],
+        ..card
+    }
+}
+
+/// Says how a primary replicates, how far a candidate has got, or how far a backup is behind.
+fn condition(world: &World, node: NodeId, server: &Server) -> (String, Option<Tone>) {
+    if let Some(waiting) = server.work.len().checked_sub(1) {
+        let text = if waiting == 0 { t!("busy").to_owned() } else { t!("busy, {waiting} waiting", waiting) };
+        return (text, Some(Tone::Candidate));
+    }
+    match &server.role {
+        Role::Primary(Primary { has_fallen_back: true, .. }) => {
+            (t!("now asynchronous").to_owned(), Some(Tone::Bad))
+        }
+        Role::Primary(_) => (mode(world.config).to_owned(), None),
+        Role::Candidate(candidate) => {
+            let (heard, needed) = (candidate.heard.count(), world.config.take_over_quorum());
+            (t!("has {heard} of {needed} logs", heard, needed), Some(Tone::Candidate))
+        }
+        Role::Backup => lag(world, node, server),
+    }
+}
+
+fn mode(config: &Config) -> &'static str {
+    match config.copies {
+        _ if !config.copies_first => t!("waits for no backup"),
+        Synchrony::OneBackup => t!("waits for one backup"),
+        Synchrony::AllBackups => t!("waits for all backups"),
+    }
+}
+
+/// Counts the writes that a backup lacks. That is only alarming if the primary has already acknowledged one.
+fn lag(world: &World, node: NodeId, backup: &Server) -> (String, Option<Tone>) {
+    let followed = backup.primary.and_then(|primary| Some((primary, &server(world, primary)?.role)));
+    let Some((primary, Role::Primary(state))) = followed else {
+        return (t!("no primary").to_owned(), Some(Tone::Candidate));
+    };
+    let log = &world.node(primary).disk.log;
+    let copied = log.common_prefix(&world.node(node).disk.log);
+    match log.last_index() - copied {
+        0 => (t!("up to date").to_owned(), Some(Tone::Good)),
+        count => (
+            tn!(count, "replication lag: {n} write", "replication lag: {n} writes"),
+            (copied < state.acknowledged).then_some(Tone::Bad),
+        ),
+    }
+}
+
+pub fn payload(message: &Message, (from, _): (NodeId, NodeId), world: &World) -> PayloadContent {
+    match message {
+        Message::Copy { index, entry, .. } => {
+            PayloadContent::Cells(vec![updates::cell(entry, *index, entry.term)])
+        }
+        Message::Copied { index, .. } if let Some(entry) = world.node(from).disk.log.get(*index) => {
+            PayloadContent::Text(t!("stored {entry}", entry = entry.command))
+        }
+        Message::ClientRequest { op, .. } if op.value.is_none() => {
+            PayloadContent::Text(t!("read {key}", key = op.key))
+        }
+        Message::Heartbeat { .. } => PayloadContent::Minor,
+        _ => PayloadContent::Label,
+    }
+}
