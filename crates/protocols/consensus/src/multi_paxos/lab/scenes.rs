@@ -43,7 +43,7 @@ pub static SCENES: &[Scene] = &[
         script: hole,
         until: 480 * MS,
         point: Aim::Reach("out of order"),
-        opens: 145 * MS,
+        opens: 182 * MS,
     },
     Scene {
         id: "steady",

@@ -28,14 +28,14 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "new-epoch",
         title: "A new epoch",
-        about: "n2 led epoch 1 until it crashed. n3 takes over in three phases: discovery, synchronization and \
-            broadcast. Its zxids start again at ⟨2, 1⟩, so they come after all of n2's.",
+        about: "n2 led epoch 1 until it crashed. n3 has taken over through discovery and synchronization, and \
+            now broadcasts. Its zxids start again at ⟨2, 1⟩, so they come after all of n2's.",
         settings: &[QUIET, THREE, EVEN[0], EVEN[1]],
         seed: 1,
         script: new_epoch,
         until: 1_850 * MS,
         point: Aim::Reach("committed"),
-        opens: 1_345 * MS,
+        opens: 1_425 * MS,
     },
     Scene {
         id: "leader-dies",

@@ -24,7 +24,7 @@ pub static SCENES: &[Scene] = &[
         title: "A backup falls behind",
         about: "The primary, n1, sends each write to both backups, but only waits for one. The link to n3 is \
             slow, so n3's replication lag grows, and c2 reads a stale value there.",
-        settings: &[QUIET, EVEN[0], EVEN[1], ("reads", 1), ("heartbeat", 250_000), ("patience", 400_000)],
+        settings: &[QUIET, EVEN[0], EVEN[1], ("reads", 1), ("heartbeat", 350_000), ("patience", 400_000)],
         seed: 1,
         script: slow_backup,
         until: 640 * MS,
