@@ -1,29 +1,30 @@
 import { assert, pageTest } from "./support/lib.mjs";
 import { seek, tab } from "./support/lab.mjs";
 
-const badges = (page, node) => page.locator(`[data-badge="${node}"]`).allTextContents();
-const words = (page, node) => page.locator(`[data-node="${node}"]`).getAttribute("aria-description");
+const card = async (page, node) => (await page.locator(`.seat:has([data-node="${node}"]) .contents text`).allTextContents()).join(" ");
 const verdict = async (page, name) => (await tab(page, "Break it")).locator(`[data-check="${name}"]`).getAttribute("data-verdict");
 
 pageTest("with all safeguards off the balance is wrong after the partition heals", { route: "#/split-brain?scenario=split" }, async ({ page }) => {
   await seek(page, 1_500);
-  assert.deepEqual([(await badges(page, "w1"))[0], (await badges(page, "w2"))[0]], ["lease T2 300 ms", "lease T2 210 ms"]);
+  assert.match(await card(page, "w1"), /token.*its lease: 300 ms/);
+  assert.match(await card(page, "w2"), /token.*its lease: 210 ms/);
+  await page.getByText("Split brain: 2 leaders").first().waitFor();
   await seek(page, 2_400);
-  assert.equal(await words(page, "bank"), "bank, balance €50, should be €70");
+  assert.match(await card(page, "bank"), /€50.*Should be €70/);
   assert.equal(await verdict(page, "Balance"), "violated");
 });
 
 pageTest("with fencing tokens a late write is rejected", { route: "#/split-brain?scenario=pause-fencing" }, async ({ page }) => {
   await seek(page, 2_300);
-  assert.equal(await words(page, "bank"), "bank, balance €30");
+  assert.match(await card(page, "bank"), /€30/);
   assert.equal(await verdict(page, "One Effective Writer"), "holds");
-  const rejected = (await tab(page, "Requests")).getByRole("row").filter({ hasText: "rejected: T2 is newer" });
+  const rejected = (await tab(page, "Requests")).getByRole("row").filter({ hasText: "rejected: token 2 is newer" });
   assert.equal(await rejected.count(), 1);
 });
 
-pageTest("the badges show when a lease has expired", { route: "#/split-brain?scenario=pause" }, async ({ page }) => {
-  await seek(page, 1_000);
-  assert.deepEqual(await badges(page, "r1"), ["T1 w1 960 ms"]);
+pageTest("a paused leader's card shows when its lease has expired", { route: "#/split-brain?scenario=pause" }, async ({ page }) => {
+  await seek(page, 800);
+  assert.match(await card(page, "w1"), /its lease: 780 ms/);
   await seek(page, 1_100);
-  assert.deepEqual([await badges(page, "r1"), await badges(page, "w1")], [["T1 w1 ended"], ["lease T1 ended"]]);
+  assert.match(await card(page, "w1"), /its lease: ended/);
 });

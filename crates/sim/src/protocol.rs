@@ -127,6 +127,8 @@ pub struct Context<'a, P: Protocol> {
     pub me: NodeId,
     /// The time on this node's own clock, in µs. The clock might be skewed.
     pub now: Micros,
+    /// The longest usual message delay, in µs. A node can't know it, so only the narration may depend on it.
+    pub delay_max: Micros,
     pub config: &'a P::Config,
     /// The persistent state, which survives a crash.
     pub disk: &'a mut P::Disk,

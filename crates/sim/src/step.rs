@@ -43,6 +43,7 @@ pub fn run_one_handler<P: Protocol>(
     let mut cx = Context {
         me,
         now: 0,
+        delay_max: 0,
         config,
         fault: slot.byzantine_fault(),
         disk: &mut slot.disk,

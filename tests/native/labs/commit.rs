@@ -437,3 +437,23 @@ fn the_wait_for_votes_allows_for_unsent_requests() {
     let played = scripted("two-phase-commit", "rate=0 send_gap=350", 1, &inputs, 3_000);
     assert_eq!((played.milestones("committed"), played.milestones("aborted")), (1, 0));
 }
+
+#[test]
+fn a_bank_is_not_called_blocked_while_a_reply_can_still_be_on_its_way() {
+    let settings = "rate=0 delay_min=300 delay_max=300 vote_timeout=1000 decision_timeout=200";
+    let transfer = (100, "tm transfer from=p1 to=p2 amount=10");
+    let slow = scripted("two-phase-commit", settings, 1, &[transfer], 3_000);
+    assert_eq!((slow.milestones("blocked"), slow.milestones("committed")), (0, 1));
+    assert_eq!(told_at(&slow, "commit.still-waits")[0], 800);
+    assert!(slow.world.setting_warnings().iter().any(|warning| warning.contains("already on its way")));
+    let crashed = scripted("two-phase-commit", settings, 1, &[transfer, (500, "kill tm")], 3_000);
+    assert_eq!(told_at(&crashed, "commit.blocked"), [1_400, 1_402]);
+}
+
+#[test]
+fn tr3_is_told_as_a_conclusion_that_rests_on_an_assumption() {
+    let inputs = [(100, "tm transfer from=p1 to=p2 amount=10"), (150, "cut tm p1 | p2")];
+    let played = scripted("three-phase-commit", "rate=0 delay_min=20 delay_max=20", 1, &inputs, 2_000);
+    assert_eq!(told_at(&played, "commit.decides-commit"), [244]);
+    assert_says(&played.told("commit.tr3")[0].1, &["p2 assumes", "concludes"]);
+}

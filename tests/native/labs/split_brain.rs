@@ -6,7 +6,7 @@ use netsplit_core::search::schedule::Plan;
 use netsplit_kit::lab::Faults;
 use netsplit_kit::script::{delay, duplicate, lose, run_command, set};
 use netsplit_core::scenario::route::{self, Route};
-use netsplit_sim::{Input, MS, Micros, NodeId, Sim, Trace};
+use netsplit_sim::{Input, MS, Micros, NodeId, Part, Sim, Trace};
 
 const SECOND: Micros = 1_000 * MS;
 const BANK: u16 = 5;
@@ -25,8 +25,11 @@ fn balance(played: &Played) -> [String; 2] {
 
 /// Returns the amounts shown on the storage node: the balance and, if it is wrong, the expected balance.
 fn amounts(world: &dyn Sim) -> Vec<String> {
-    let bank = &world.frame().nodes[usize::from(BANK)];
-    let texts = bank.view.badges.iter().map(|badge| badge.text_at(world.when().at));
+    let picture = world.picture().expect("the lab has a picture");
+    let [Part::Row(balance), _, Part::Note(note)] = &picture.cards[usize::from(BANK)].parts[..] else {
+        panic!("the bank's card has changed")
+    };
+    let texts = [&balance.value, &note.text].into_iter().filter(|text| text.contains('€'));
     texts.map(|text| text.chars().filter(char::is_ascii_digit).collect()).collect()
 }
 
@@ -248,4 +251,14 @@ fn a_lost_duplicated_or_late_power_cut_reboots_the_worker_once() {
         assert_eq!((played.milestones("shot"), played.field(3, "boots").as_str()), (1, "2"));
         assert!(played.violated().is_empty());
     }
+}
+
+/// Leases are durations, so ε only has to cover how far clocks move apart during one lease.
+#[test]
+fn a_constant_clock_offset_far_beyond_epsilon_is_harmless() {
+    let skews = ["skew w1 offset=-5000 drift=0", "skew r1 offset=60000 drift=0", "skew r2 offset=60000 drift=0"];
+    let played = leaders::scripted("split-brain", "", 1, &skews.map(|skew| (0, skew)), 30_000);
+    assert!(played.violated().is_empty() && played.milestones("deposit") > 10);
+    let (_, epsilon) = lab("split-brain").words().iter().find(|(word, _)| *word == "ε").expect("it is defined");
+    assert!(epsilon.contains("during one lease"));
 }

@@ -38,7 +38,7 @@ impl Part {
     /// Returns whether the part is an empty row, value or note, which only keeps room for later.
     pub fn is_blank(&self) -> bool {
         match self {
-            Part::Row(row) => *row == Row::default(),
+            Part::Row(row) => *row == Row { is_large: row.is_large, ..Row::default() },
             Part::Value(text, _) | Part::Note(Note { text, .. }) => text.is_empty(),
             _ => false,
         }

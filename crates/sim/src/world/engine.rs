@@ -376,6 +376,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         self.events += 1;
         let local = HandlerCallContext {
             now: lane.skew.local_time(self.now),
+            delay_max: self.network.config.delay_max,
             stream: &mut lane.stream,
             next_operation: self.history.len() as u32,
             listening: trace.is_some(),

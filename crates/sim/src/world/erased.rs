@@ -35,6 +35,8 @@ pub enum HandlerCall {
 pub struct HandlerCallContext<'a> {
     /// The time on the node's own clock, in µs.
     pub now: Micros,
+    /// The longest usual message delay, in µs.
+    pub delay_max: Micros,
     /// The node's random stream.
     pub stream: &'a mut RandomStream,
     /// The number of the next operation.

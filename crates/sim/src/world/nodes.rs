@@ -182,6 +182,7 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
         let mut cx = Context {
             me: node,
             now: local.now,
+            delay_max: local.delay_max,
             config: &self.config,
             fault: slot.byzantine_fault(),
             disk: &mut slot.disk,

@@ -16,8 +16,8 @@ netsplit_sim::config! {
         lease: u64 = 1_000_000, 10_000..=60_000_000, Unit::Ms, live, "Lease",
             "How long a lease lasts before it expires.";
         epsilon: u64 = 100_000, 0..=10_000_000, Unit::Ms, live, "Clock uncertainty ε",
-            "How much clocks might disagree. To be safe, a leader stops relying on its lease this much \
-             earlier.";
+            "How far two clocks can move apart during one lease. To be safe, a leader stops relying on \
+             its lease this much earlier. A constant offset between clocks does no harm.";
         work: u64 = 200_000, 0..=60_000_000, Unit::Ms, live, "Work",
             "Time between reading the balance and writing the new one.";
         margin: u64 = 100_000, 0..=10_000_000, Unit::Ms, live, "Margin",

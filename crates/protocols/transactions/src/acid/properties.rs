@@ -59,6 +59,8 @@ pub struct Monitors {
     pub read_only_anomalies: u32,
     /// The number of other cycles of three or more transactions.
     pub long_cycles: u32,
+    /// The latest phenomenon, and the transaction that completed it.
+    pub last_phenomenon: Option<(Phenomenon, Tx)>,
     /// The last anomaly in the graph.
     pub last_anomaly: Option<Rc<Anomaly>>,
 }
@@ -108,6 +110,7 @@ impl Monitors {
     fn note(&mut self, event: HistoryEvent, config: &Config, report: &mut PropertyReport) {
         for found in self.detector.on_event(event) {
             self.occurrences[found.phenomenon as usize] += 1;
+            self.last_phenomenon = Some((found.phenomenon, found.tx));
             narrate_phenomenon(&found, config.isolation, report);
         }
         if event.action == Action::Committed {

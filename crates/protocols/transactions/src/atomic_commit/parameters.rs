@@ -1,4 +1,4 @@
-use netsplit_sim::{Micros, NetworkConfig, Unit};
+use netsplit_sim::{Micros, Unit};
 use netsplit_text::t;
 
 netsplit_sim::choices! {
@@ -89,8 +89,8 @@ impl Config {
     }
 
     /// Returns the maximum time needed to send a request to every bank and receive the last reply.
-    pub(super) fn round_trip(&self, network: &NetworkConfig) -> Micros {
-        2 * network.delay_max + self.send_gap * self.participants
+    pub(super) fn round_trip(&self, delay_max: Micros) -> Micros {
+        2 * delay_max + self.send_gap * self.participants
     }
 
     /// Estimates how long a burst of random transfers can delay a message in a coordinator's outbox, in µs.

@@ -42,6 +42,13 @@ pub struct Participation {
     pub down: Tally,
     /// Three-phase commit: set while this participant acts as the new coordinator.
     pub leading: Option<NewCoordinator>,
+    /// When the participant had first asked every process that might know the decision, in µs on its clock.
+    /// No rule reads this or `is_blocked`: they are for the story and the picture.
+    #[serde(skip)]
+    pub asked_all: Option<Micros>,
+    /// Whether the replies to those requests are overdue.
+    #[serde(skip)]
+    pub is_blocked: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -124,6 +131,8 @@ impl Participation {
             leader: tx.coordinator,
             down: Tally::default(),
             leading: None,
+            asked_all: None,
+            is_blocked: false,
         }
     }
 }

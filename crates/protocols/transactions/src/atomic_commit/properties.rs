@@ -124,7 +124,7 @@ impl Properties for Commit {
         config: &Config,
         network: &NetworkConfig,
     ) -> bool {
-        let round_trip = config.round_trip(network);
+        let round_trip = config.round_trip(network.delay_max);
         // A ballot's random timeout is up to twice the decision timeout.
         let rounds = if config.replicated { 2 * (config.coordinators + 1) } else { config.participants + 1 };
         let queued = slots.iter().filter_map(|slot| slot.state.as_ref()).map(|state| match state {

@@ -24,6 +24,7 @@ netsplit_sim::story! {
     KNOWS_NOTHING "commit.knows-nothing" "{0} is told to commit {1}, but has no record of voting Yes, so it aborts.";
     REVERSES "commit.reverses" "{0} is told to {2} {1} and reverses its earlier decision.";
     ASKS "commit.asks" "After {1} without a decision on {2}, {0} asks what was decided.";
+    STILL_WAITS "commit.still-waits" "{0} is still waiting for the decision on {1}, so it asks again. A reply might be on its way.";
     BLOCKED "commit.blocked" "{0} is blocked: it has asked for the decision on {1}, but hasn't received it yet. It keeps its lock and asks again." => "blocked";
     ABORTS_ALONE "commit.aborts-alone" "{0} has waited {1} for the decision on {2}, so it aborts on its own.";
     HELPS "commit.helps" "{0} knows the decision and tells {3} to {1} {2}." => "helped" => "bank helps";
@@ -38,7 +39,7 @@ netsplit_sim::story! {
     LEADS "commit.leads" "{0} hears nothing from {1}, so it becomes the new coordinator for {2}. It asks the other banks for their states." => "new coordinator";
     TR1 "commit.tr1" "{1} has aborted {2}, so {0} aborts it too (TR1)." => "aborted";
     TR2 "commit.tr2" "{1} has committed {2}, so {0} commits it too (TR2)." => "committed";
-    TR3 "commit.tr3" "Every bank that answers is uncertain about {1}, so no process can have committed it. {0} aborts (TR3)." => "aborted";
+    TR3 "commit.tr3" "Every bank that answers is uncertain about {1}. {0} assumes that any silent process has crashed, concludes that no process has committed, and aborts (TR3)." => "aborted";
     TR4 "commit.tr4" "At least one bank is committable, so every vote on {1} was Yes. {0} sends PRE-COMMIT to any uncertain banks, then commits (TR4).";
     TOTAL_FAILURE "commit.total-failure" "Every bank crashed while in doubt, so no process can have committed {1}. {0} can safely abort it." => "total failure";
     ACCEPTS_VOTES "commit.accepts-votes" "{0} has accepted every bank's Yes vote on {1} and forced the votes to disk.";

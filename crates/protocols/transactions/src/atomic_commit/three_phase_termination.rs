@@ -175,7 +175,7 @@ impl Participant {
     }
 
     /// TR3: every participant that replied is uncertain. No process commits while an operational process is
-    /// uncertain, so it is safe to abort.
+    /// uncertain, so it is safe to abort, provided that the silent processes really have crashed.
     fn tr3(&mut self, tx: Tx, cx: &mut Context) {
         narrate!(cx, story::TR3, tx);
         self.finish(tx, Decision::Abort, cx);

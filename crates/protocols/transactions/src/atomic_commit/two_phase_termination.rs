@@ -16,13 +16,15 @@ use netsplit_sim::{NodeId, Value, narrate};
 /// The initiator's side.
 impl Participant {
     /// Starts the termination protocol because the decision hasn't arrived in time. A participant that has
-    /// already asked every other process without success is blocked, and can only ask again.
+    /// asked every other process, and has waited long enough for their replies, is blocked. It can only ask
+    /// again.
     pub(super) fn initiate(&mut self, tx: Tx, cx: &mut Context) {
-        let coordinators = if cx.config.replicated { cx.config.coordinators } else { 1 };
-        match self.part(tx).map(|part| u64::from(part.rounds)) {
-            Some(0) => narrate!(cx, story::ASKS, Value::Time(cx.config.decision_timeout), tx),
-            Some(rounds) if rounds == coordinators => narrate!(cx, story::BLOCKED, tx),
-            _ => {}
+        let Some(part) = self.part(tx) else { return };
+        if part.rounds == 0 {
+            narrate!(cx, story::ASKS, Value::Time(cx.config.decision_timeout), tx);
+        } else if let Some(asked) = part.asked_all.filter(|_| !part.is_blocked) {
+            part.is_blocked = cx.now >= asked + cx.config.round_trip(cx.delay_max);
+            narrate!(cx, if part.is_blocked { &story::BLOCKED } else { &story::STILL_WAITS }, tx);
         }
         self.ask(tx, cx);
     }
@@ -31,6 +33,9 @@ impl Participant {
     pub(super) fn ask(&mut self, tx: Tx, cx: &mut Context) {
         let Some(part) = self.part(tx) else { return };
         part.rounds += 1;
+        if !cx.config.replicated || u64::from(part.rounds) >= cx.config.coordinators {
+            part.asked_all.get_or_insert(cx.now);
+        }
         let others = part.transfer.participants().without(cx.me);
         if cx.config.replicated {
             // Any coordinator can finish the transaction, so try them in turn.

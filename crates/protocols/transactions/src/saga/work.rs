@@ -24,6 +24,11 @@ impl Step {
         Step::ALL.into_iter().find(|step| step.service() == service)
     }
 
+    /// Returns the steps of a customer's purchase, in order.
+    pub fn of_purchase(ships_early: bool) -> &'static [Step] {
+        if ships_early { &[Step::Inventory, Step::Shipping, Step::Payment] } else { &Step::ALL }
+    }
+
     pub fn service(self) -> NodeId {
         NodeId(ORDER_SERVICE.0 + 1 + self as u16)
     }
@@ -55,8 +60,7 @@ impl Saga {
     /// Returns the saga's steps, T1 to Tn.
     pub fn steps(self) -> &'static [Step] {
         match self.purpose {
-            Purpose::Buy { .. } if self.ships_early => &[Step::Inventory, Step::Shipping, Step::Payment],
-            Purpose::Buy { .. } => &Step::ALL,
+            Purpose::Buy { .. } => Step::of_purchase(self.ships_early),
             Purpose::Restock => &[Step::Payment, Step::Inventory],
         }
     }

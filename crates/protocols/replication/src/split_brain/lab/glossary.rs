@@ -33,13 +33,13 @@ pub static GLOSSARY: &[Word] = &[
     glossary::ACKNOWLEDGED,
     (
         "clock uncertainty",
-        "How much two clocks might disagree. To be safe, a leader stops relying on its lease this much \
-         earlier.",
+        "How far two clocks can move apart during one lease. To be safe, a leader stops relying on \
+         its lease this much earlier. A constant offset between clocks does no harm.",
     ),
     (
         "ε",
-        "How much two clocks might disagree. To be safe, a leader stops relying on its lease this much \
-         earlier.",
+        "How far two clocks can move apart during one lease. To be safe, a leader stops relying on \
+         its lease this much earlier. A constant offset between clocks does no harm.",
     ),
     (
         "process pause",

@@ -5,6 +5,7 @@ mod commands;
 mod fault_model;
 mod glossary;
 mod messages;
+mod picture;
 mod scenes;
 mod view;
 
@@ -52,7 +53,7 @@ pub static ABOUT: About = About {
              A plain check that the token is at least the highest would accept it."
         ),
     ],
-    opening: Opening::plain("leader"),
+    opening: Opening::scene("pause-fencing", "rejected"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

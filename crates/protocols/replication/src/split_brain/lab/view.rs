@@ -1,31 +1,23 @@
-//! How nodes are drawn, and the tables of requests and leases.
+//! Roles, the inspector's fields, and the tables of requests and leases.
 
 use super::commands::COMMANDS;
 use super::messages::{euros, workers};
+use super::picture;
 use crate::split_brain::job::{Job, JobStep};
 use crate::split_brain::message::StorageOperation;
 use crate::split_brain::properties::{Held, Monitors};
 use crate::split_brain::replica::Grants;
 use crate::split_brain::storage::{Account, Entry, Verdict};
 use crate::split_brain::worker::Worker;
-use crate::split_brain::{Config, Disk, Kind, SplitBrain, Timer};
-use netsplit_kit::quorum::vote_dots;
+use crate::split_brain::{Config, Disk, Kind, Message, SplitBrain, Timer};
 use netsplit_sim::{
     CommandParser, CommandSpec, Epoch, FormattedMs, Glyph, GlyphShape, Label, NetworkConfig, NodeContext,
-    NodeId, NodeState, NodeView, Panel, ProtocolView, Tone, Value, label,
+    NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
 impl ProtocolView for SplitBrain {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
-
-    fn talks_to(from: &NodeContext<Self>, to: &NodeContext<Self>) -> bool {
-        match (from.kind, to.kind) {
-            (Kind::Worker, Kind::Replica | Kind::Storage) => true,
-            (Kind::Worker | Kind::Storage, Kind::Power) => from.config.stonith,
-            _ => false,
-        }
-    }
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
@@ -55,14 +47,26 @@ impl ProtocolView for SplitBrain {
 
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
         if let Some(SplitBrain::Worker(worker)) = node.state {
-            view_worker(worker, node.config, out);
+            view_worker(worker, out);
         }
         match node.disk {
-            Disk::Replica(grants) => view_replica(grants, node.config, out),
+            Disk::Replica(grants) => view_replica(grants, out),
             Disk::Storage(account) => view_account(account, out),
             Disk::Worker { boots } => out.add_disk_field(msg!("boots"), *boots),
             Disk::Power => {}
         }
+    }
+
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        Some(picture::title(node))
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture::picture(world))
+    }
+
+    fn payload(message: &Message, _: (NodeId, NodeId), _: &PictureContext<Self>) -> Option<Payload> {
+        Some(picture::payload(message).into())
     }
 
     fn panels(slots: &[NodeState<Self>], monitors: &Monitors, config: &Config) -> Vec<Panel> {
@@ -125,30 +129,15 @@ fn worker_glyph(worker: &Worker) -> (Label, GlyphShape, Tone) {
     }
 }
 
-fn view_replica(grants: &Grants, config: &Config, out: &mut NodeView) {
+fn view_replica(grants: &Grants, out: &mut NodeView) {
     out.add_disk_field(msg!("highest token"), grants.highest);
     out.add_disk_field(msg!("holder"), grants.lease.map(|lease| lease.holder.worker));
     out.add_disk_field(msg!("token"), grants.lease.map(|lease| lease.token));
     out.add_disk_field(msg!("expires"), grants.lease.map_or(Value::None, |lease| Value::Time(lease.until)));
     out.add_disk_field(msg!("might still write"), workers(grants.doubtful.iter().map(|(life, _)| life)));
-    if let Some(lease) = grants.lease {
-        let text = format!("T{} {}", lease.token, name(lease.holder.worker, config));
-        out.add_expiring_stopwatch_badge(text, Tone::Follow, (lease.since, lease.until));
-    }
-}
-
-/// Returns a worker's display name, such as `w1`.
-fn name(worker: NodeId, config: &Config) -> String {
-    format!("w{}", u64::from(worker.0).saturating_sub(config.replicas) + 1)
 }
 
 fn view_account(account: &Account, out: &mut NodeView) {
-    let right = account.balance == account.due;
-    let tone = if right { Tone::Good } else { Tone::Bad };
-    out.add_badge(t!("balance €{amount}", amount = account.balance), tone);
-    if !right {
-        out.add_badge(t!("should be €{amount}", amount = account.due), Tone::Bad);
-    }
     out.add_disk_field(msg!("balance"), Value::Text(euros(account.balance)));
     out.add_disk_field(msg!("acknowledged"), Value::Text(euros(account.due)));
     out.add_disk_field(msg!("newest token"), account.newest.map(|right| right.token));
@@ -156,10 +145,8 @@ fn view_account(account: &Account, out: &mut NodeView) {
     out.add_disk_field(msg!("fenced off"), workers(&account.kept_out()));
 }
 
-fn view_worker(worker: &Worker, config: &Config, out: &mut NodeView) {
+fn view_worker(worker: &Worker, out: &mut NodeView) {
     if let Some(lease) = &worker.lease {
-        let text = t!("lease T{token}", token = lease.token);
-        out.add_expiring_stopwatch_badge(text, Tone::Lead, (lease.since, lease.until));
         out.add_memory_field(msg!("token"), lease.token);
         out.add_memory_field(msg!("lease expires"), Value::Time(lease.until));
         out.add_memory_field(msg!("to be shot"), workers(&lease.victims));
@@ -170,14 +157,10 @@ fn view_worker(worker: &Worker, config: &Config, out: &mut NodeView) {
         out.add_memory_field(msg!("refused by"), asking.no);
     }
     if let Some(job) = worker.job {
-        if worker.lease.is_none() {
-            out.add_badge(t!("lease expired"), Tone::Bad);
-        }
         out.add_memory_field(msg!("job"), Value::Text(describe(job)));
     }
     out.add_memory_field(msg!("highest token"), worker.highest);
     out.add_memory_field(msg!("all answered"), Value::Bool(worker.clean));
-    out.caption = caption(worker, config);
 }
 
 fn describe(job: Job) -> String {
@@ -186,25 +169,6 @@ fn describe(job: Job) -> String {
         JobStep::Working(read) => t!("read €{amount}, now working", amount = read),
         JobStep::Writing { balance, .. } => t!("writing €{amount}", amount = balance),
     }
-}
-
-fn caption(worker: &Worker, config: &Config) -> Option<String> {
-    if worker.off {
-        return Some(t!("no power").to_owned());
-    }
-    if let Some(asking) = &worker.asking {
-        let (votes, replicas) = (asking.yes.count(), config.replicas);
-        return Some(t!(
-            "{places} granted by {votes} of {replicas}",
-            places = vote_dots(votes, replicas),
-            votes,
-            replicas
-        ));
-    }
-    if worker.lease.as_ref().is_some_and(|lease| !lease.victims.is_empty()) {
-        return Some(t!("waiting for STONITH").to_owned());
-    }
-    worker.job.map(describe)
 }
 
 fn request(entry: &Entry) -> Vec<Value> {
@@ -217,7 +181,7 @@ fn request(entry: &Entry) -> Vec<Value> {
         Verdict::Rejected(newest) if newest.token == entry.right.token => {
             t!("rejected: another worker's token").to_owned()
         }
-        Verdict::Rejected(newest) => t!("rejected: T{token} is newer", token = newest.token),
+        Verdict::Rejected(newest) => t!("rejected: token {token} is newer", token = newest.token),
         Verdict::KeptOut => t!("ignored: fenced off").to_owned(),
         Verdict::Conflict => t!("rejected: the balance has changed").to_owned(),
     };

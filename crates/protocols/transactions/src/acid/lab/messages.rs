@@ -83,7 +83,7 @@ pub fn answer_text(answer: Answer) -> String {
     }
 }
 
-fn reason(why: AbortReason) -> &'static str {
+pub fn reason(why: AbortReason) -> &'static str {
     match why {
         AbortReason::Requested => msg!("requested"),
         AbortReason::Deadlock => msg!("deadlock"),

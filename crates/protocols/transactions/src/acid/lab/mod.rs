@@ -5,6 +5,7 @@ mod fault_model;
 mod glossary;
 mod messages;
 mod panels;
+mod picture;
 mod products;
 mod scenes;
 mod table_4;
@@ -61,7 +62,7 @@ pub static ABOUT: About = About {
              would get an error."
         ),
     ],
-    opening: Opening::plain("waits"),
+    opening: Opening::scene("reader-waits", "waits"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

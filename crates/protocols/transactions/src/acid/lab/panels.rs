@@ -137,7 +137,7 @@ fn log(disk: &Disk) -> Panel {
 }
 
 /// Formats a log record, such as `T1 alice €100 → €50`.
-pub fn describe(record: &Record) -> String {
+fn describe(record: &Record) -> String {
     let value = |image: &Image| image.value.map_or_else(|| "–".to_owned(), |value| value.to_string());
     match record {
         Record::Update { tx, row, before, after } => {

@@ -2,7 +2,7 @@
 
 use crate::acid::DATABASE as DB;
 use netsplit_kit::lab::{Aim, Scene};
-use netsplit_kit::script::{kill, restart, run_command};
+use netsplit_kit::script::{kill, restart, run_command, set};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 pub const C1: NodeId = NodeId(1);
@@ -54,6 +54,18 @@ pub static SCENES: &[Scene] = &[
         until: 250 * MS,
         point: Aim::Reach("told"),
         opens: 0,
+    },
+    Scene {
+        id: "reader-waits",
+        title: "A reader waits for a lock",
+        about: "c1 moves €50 from alice to bob and locks both rows. c2 wants the sum of the balances, so it \
+            has to wait until c1 commits. It never sees half a transfer.",
+        settings: &EVEN,
+        seed: 1,
+        script: reader_waits,
+        until: 300 * MS,
+        point: Aim::Reach("waits"),
+        opens: 50 * MS,
     },
     Scene {
         id: "crash",
@@ -302,6 +314,20 @@ pub static SCENES: &[Scene] = &[
 /// Transfers €50 from alice to bob, one statement at a time.
 pub fn transfer() -> Vec<(Micros, Input)> {
     dialogue(&[(10, C1, "add alice -50"), (50, C1, "add bob 50"), (90, C1, "commit")])
+}
+
+/// This is the lab's opening scene, so random transactions follow it.
+fn reader_waits() -> Vec<(Micros, Input)> {
+    let typed = [
+        (5, C1, "begin"),
+        (15, C2, "begin"),
+        (45, C1, "add alice -50"),
+        (60, C2, "sum"),
+        (85, C1, "add bob 50"),
+        (170, C1, "commit"),
+        (220, C2, "commit"),
+    ];
+    [dialogue(&typed), vec![(290 * MS, set("rate", 100))]].concat()
 }
 
 /// Crashes the database mid-transfer. Rows are flushed 70 ms after the first change, so the uncommitted

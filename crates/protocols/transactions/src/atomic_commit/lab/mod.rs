@@ -69,7 +69,7 @@ pub static TWO_PHASE: About = About {
              every participant is also a Paxos group."
         ),
     ],
-    opening: Opening::plain("committed"),
+    opening: Opening::scene("in-doubt", "blocked"),
     scenes: scenes::TWO_PHASE,
     family: Some("commit"),
     comparisons: challenges::TWO_PHASE_COMPARISONS,
@@ -108,7 +108,7 @@ pub static THREE_PHASE: About = About {
              restarted. The textbook protocol only waits for the process that failed last."
         ),
     ],
-    opening: Opening::plain("committed"),
+    opening: Opening::scene("takes-over", "new coordinator"),
     scenes: scenes::THREE_PHASE,
     family: Some("commit"),
     comparisons: challenges::THREE_PHASE_COMPARISONS,

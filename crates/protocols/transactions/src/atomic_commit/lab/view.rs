@@ -259,7 +259,7 @@ fn account(bank: NodeId, slot: &NodeState<Commit>) -> Vec<Value> {
 /// Returns warnings about timeouts that are short enough to cause needless aborts or make a slow node look
 /// crashed.
 pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
-    let round_trip = config.round_trip(network);
+    let round_trip = config.round_trip(network.delay_max);
     let mut warnings = Vec::new();
     if config.vote_timeout < round_trip + config.lock_timeout {
         warnings.push(t!(
@@ -267,6 +267,14 @@ pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
              The coordinator might abort needlessly.",
             time = FormattedMs(round_trip + config.lock_timeout),
             patience = FormattedMs(config.vote_timeout),
+        ));
+    }
+    if !config.is_three_phase() && !config.replicated && config.decision_timeout < round_trip {
+        warnings.push(t!(
+            "The decision can take {time}, but the decision timeout is only {patience}. The banks might ask \
+             for a decision that's already on its way.",
+            time = FormattedMs(round_trip),
+            patience = FormattedMs(config.decision_timeout),
         ));
     }
     if config.replicated && config.coordinators < 3 {

@@ -8,8 +8,8 @@ pub static CHALLENGES: &[Challenge] = &[
     Challenge {
         id: "for-nothing",
         title: "Sold out, but not sold",
-        caption: "Only one lamp is left. ann orders it, and ben places his order just after her. Make the \
-            shop turn ben down, even though the lamp ends up back in stock.",
+        caption: "Only one lamp is left. Ann orders it, and Ben places his order just after her. Make the \
+            shop turn Ben down, even though the lamp ends up back in stock.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("lamps", 1)],
         seed: 1,
         script: || vec![(50 * MS, buys(ANN)), (55 * MS, buys(BEN))],
@@ -20,7 +20,7 @@ pub static CHALLENGES: &[Challenge] = &[
         id: "paid-for-nothing",
         title: "Paid, but no lamp",
         caption: "Here, services don't remember cancelled steps, and the order service gives up after 60 ms \
-            without a reply. Make ann pay for an order that has been cancelled.",
+            without a reply. Make Ann pay for an order that has been cancelled.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("retry", 60_000), ("tries", 1), ("remember", 0)],
         seed: 1,
         script: || vec![(50 * MS, buys(ANN))],
@@ -34,8 +34,8 @@ pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "saga-or-transaction",
         title: "Saga or two-phase commit?",
-        about: "In both runs, ann orders the last lamp, but her parcel can't be sent. On the left, ben's \
-            order is refused in the meantime, because sagas aren't isolated. On the right, ben has to wait \
+        about: "In both runs, Ann orders the last lamp, but her parcel can't be sent. On the left, Ben's \
+            order is refused in the meantime, because sagas aren't isolated. On the right, Ben has to wait \
             for a lock, but gets the lamp.",
         scene: "last-lamp",
         with: None,
@@ -44,7 +44,7 @@ pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "who-directs",
         title: "Orchestration or choreography?",
-        about: "In both runs, ann's parcel can't be sent, so the earlier steps are undone. On the left, the \
+        about: "In both runs, Ann's parcel can't be sent, so the earlier steps are undone. On the left, the \
             order service directs every step. On the right, each service tells the next one, and the order \
             service only hears the outcome.",
         scene: "parcel-fails",
@@ -54,7 +54,7 @@ pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "ship-first-or-last",
         title: "Ship before or after the payment?",
-        about: "In both runs, shipping can't be undone and ann can't pay. On the left, the lamp is shipped \
+        about: "In both runs, shipping can't be undone and Ann can't pay. On the left, the lamp is shipped \
             before the payment, so the shop loses it. On the right, shipping comes last, so the order is \
             cancelled in time.",
         scene: "shipped-too-early-bug",

@@ -37,7 +37,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "lamp",
         title: "One lamp, three steps",
-        about: "ann orders a lamp. The order service requests three steps, one after the other: payment, \
+        about: "Ann orders a lamp. The order service requests three steps, one after the other: payment, \
             inventory and shipping. Each step is a transaction in that service's own database.",
         settings: &EVEN,
         seed: 1,
@@ -49,8 +49,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "parcel-fails",
         title: "The last step fails",
-        about: "The shipping service can't send ann's parcel. Compensating transactions undo the earlier \
-            steps in reverse order: the lamp goes back into stock, then ann gets her money back.",
+        about: "The shipping service can't send Ann's parcel. Compensating transactions undo the earlier \
+            steps in reverse order: the lamp goes back into stock, then Ann gets her money back.",
         settings: &EVEN,
         seed: 1,
         // This is the lab's opening scene, so keep the customers ordering after it ends.
@@ -62,7 +62,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "nobody-directs",
         title: "Choreography: no orchestrator",
-        about: "No service is in charge: each one tells the next what it has done. When ann's parcel can't \
+        about: "No service is in charge: each one tells the next what it has done. When Ann's parcel can't \
             be sent, they undo their steps in the same way. The order service only hears the outcome.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("way", 1)],
         seed: 1,
@@ -74,7 +74,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "director-crashes",
         title: "The order service crashes",
-        about: "The order service goes down in the middle of ann's saga. Its log is on disk, so it completes \
+        about: "The order service goes down in the middle of Ann's saga. Its log is on disk, so it completes \
             the saga after the restart: forward recovery.",
         settings: &EVEN,
         seed: 1,
@@ -89,7 +89,7 @@ pub static SCENES: &[Scene] = &[
         id: "asked-twice",
         title: "Asked twice, paid once",
         about: "The payment service's reply is lost, so the order service asks again. The step is \
-            idempotent: ann pays only once.",
+            idempotent: Ann pays only once.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("retry", 60_000)],
         seed: 1,
         script: || vec![(10 * MS, buys(ANN)), (60 * MS, lose(PAYMENT, ORDER_SERVICE, 1))],
@@ -112,8 +112,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "last-lamp",
         title: "The last lamp",
-        about: "ann's saga reserves the last lamp, so ben's order is refused. Then ann's parcel can't be \
-            sent, and the lamp goes back into stock. Sagas aren't isolated: ben's saga has seen an \
+        about: "Ann's saga reserves the last lamp, so Ben's order is refused. Then Ann's parcel can't be \
+            sent, and the lamp goes back into stock. Sagas aren't isolated: Ben's saga has seen an \
             intermediate state.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("lamps", 1)],
         seed: 1,
@@ -124,9 +124,9 @@ pub static SCENES: &[Scene] = &[
     },
     Scene {
         id: "one-transaction",
-        title: "Two-phase commit: ben waits",
-        about: "ann and ben both want the last lamp, and each order is one atomic transaction. ann's \
-            transaction locks the payment service, so ben's has to wait. When hers is aborted, ben gets the \
+        title: "Two-phase commit: Ben waits",
+        about: "Ann and Ben both want the last lamp, and each order is one atomic transaction. Ann's \
+            transaction locks the payment service, so Ben's has to wait. When hers is aborted, Ben gets the \
             lamp.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("lamps", 1), ("way", 2)],
         seed: 1,
@@ -138,9 +138,9 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "spent-bug",
         title: "No money for a refund",
-        about: "Here, the shop spends ann's payment on new stock before her order is complete. Then her \
-            parcel can't be sent. The till is empty, so the compensating transaction fails: ann gets no \
-            refund until ben pays.",
+        about: "Here, the shop spends Ann's payment on new stock before her order is complete. Then her \
+            parcel can't be sent. The till is empty, so the compensating transaction fails: Ann gets no \
+            refund until Ben pays.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("earned", 0)],
         seed: 1,
         script: || {
@@ -159,7 +159,7 @@ pub static SCENES: &[Scene] = &[
         id: "paid-twice-bug",
         title: "Charged twice",
         about: "The payment service's reply is lost, so the order service asks again. Here, steps aren't \
-            idempotent: ann pays €40 twice.",
+            idempotent: Ann pays €40 twice.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("retry", 60_000), ("once", 0)],
         seed: 1,
         script: || vec![(10 * MS, buys(ANN)), (60 * MS, lose(PAYMENT, ORDER_SERVICE, 1))],
@@ -170,7 +170,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "shipped-too-early-bug",
         title: "Shipped, but never paid for",
-        about: "Here, shipping can't be undone, yet it comes before the payment. ann has only €10, so her \
+        about: "Here, shipping can't be undone, yet it comes before the payment. Ann has only €10, so her \
             payment is refused. The saga can't be completed, and the shop can't get the lamp back.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("money", 10), ("irreversible", 1), ("pivot_last", 0)],
         seed: 1,

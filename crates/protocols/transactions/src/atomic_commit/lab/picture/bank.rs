@@ -1,8 +1,8 @@
 //! A bank's card: its account, the lock on it, and what the bank is waiting for.
 
 use super::{WIDTH, World};
-use crate::atomic_commit::{Commit, Config, Decision, Disk, Event, Participation, Stage, Timer};
-use netsplit_sim::{Card, Icon, NodeId, Note, Part, Row, STOPWATCH, Tone};
+use crate::atomic_commit::{Commit, Config, Decision, Disk, Event, Participation, Record, Stage, Timer};
+use netsplit_sim::{Card, Cell, CellState, Icon, NodeId, Note, Part, Row, STOPWATCH, Tone};
 use netsplit_text::t;
 
 pub fn card(world: &World, node: NodeId) -> Card {
@@ -20,20 +20,25 @@ pub fn card(world: &World, node: NodeId) -> Card {
         ..Row::new(t!("Account"), format!("€{}", disk.balance))
     };
     let note = match (voted, bank) {
-        (Some(part), _) => {
-            Note { since: Some(world.true_time(node, part.since)), ..waiting(part, world.config) }
-        }
+        (Some(part), _) if world.config.is_three_phase() => knowledge(part, world.config),
+        (Some(part), _) => Note { since: Some(world.true_time(node, part.since)), ..waiting(part) },
         (None, Some(bank)) if bank.refuses => Note::toned(t!("Will vote No."), Tone::Bad),
         (None, _) => last_record(disk, bank.is_some()),
     };
     let queued = parts.iter().find(|part| part.stage == Stage::Waiting);
     let footer = queued.map(|part| Note::toned(t!("{tx} waits for the lock", tx = part.tx), Tone::Bad));
+    let body = if world.config.is_three_phase() {
+        let phases = phases(voted, durable_record(disk, bank.is_some()), world.config);
+        vec![Part::Row(account), phases, Part::Note(note)]
+    } else {
+        vec![Part::Row(account), Part::Note(Note { has_two_lines: true, ..note })]
+    };
     Card {
         icon: if voted.is_some_and(|part| part.leading.is_some()) { Icon::Flag } else { Icon::Bank },
         status: voted.map_or(card.status.clone(), |part| status(part, &card.status, world.config)),
         width: WIDTH,
         timeout: voted.and_then(|part| world.countdown(node, Timer::Decision(part.tx))),
-        parts: vec![Part::Row(account), Part::Note(Note { has_two_lines: true, ..note })],
+        parts: body,
         footer: Some(Part::Note(footer.unwrap_or_default())),
         ..card
     }
@@ -46,8 +51,7 @@ fn change(euros: i64) -> String {
 /// Whether a bank has tried everything that it can do without the processes that are silent.
 fn is_blocked(part: &Participation, config: &Config) -> bool {
     let can_elect = config.is_three_phase() && config.elect && part.operational;
-    let coordinators = if config.replicated { config.coordinators } else { 1 };
-    part.leading.map_or(!can_elect && u64::from(part.rounds) > coordinators, |leading| leading.blocked)
+    part.leading.map_or(!can_elect && part.is_blocked, |leading| leading.blocked)
 }
 
 fn status(part: &Participation, role: &str, config: &Config) -> String {
@@ -57,28 +61,66 @@ fn status(part: &Participation, role: &str, config: &Config) -> String {
     if is_blocked(part, config) { format!("{role} · {}", t!("blocked")) } else { role.to_owned() }
 }
 
-/// Says where a bank stands after its Yes vote, and for how long it has held the lock.
-fn waiting(part: &Participation, config: &Config) -> Note {
+/// Says where a bank stands after its Yes vote in two-phase commit, and for how long it has held the lock.
+fn waiting(part: &Participation) -> Note {
     let time = STOPWATCH;
-    let bad = |text: String| Note::toned(text, Tone::Bad);
-    match (part.leading, part.stage) {
+    match part.rounds {
         _ if !part.locked => Note::toned(t!("Voted Yes, but holds no lock."), Tone::Bad),
-        (Some(leading), _) if leading.blocked => bad(t!("Locked for {time}. Can't form a quorum.", time)),
-        (Some(_), _) => Note::new(t!("Locked for {time}. Acts as the coordinator.", time)),
-        (None, Stage::Committable) => Note::new(t!("Locked for {time}. Has the PRE-COMMIT.", time)),
-        (None, Stage::Abortable) => Note::new(t!("Locked for {time}. Has the PRE-ABORT.", time)),
-        _ if part.rounds == 0 => Note::new(t!("Locked for {time}. Has voted Yes.", time)),
-        _ if config.is_three_phase() && config.elect && part.operational => {
-            Note::new(t!("Locked for {time}. Awaits a new coordinator.", time))
-        }
-        _ => bad(t!("Locked for {time}. Can't decide alone.", time)),
+        0 => Note::new(t!("Locked for {time}. Has voted Yes.", time)),
+        _ => Note::toned(t!("Locked for {time}. Can't decide alone.", time), Tone::Bad),
     }
 }
 
-/// Describes the newest record in the log. A crashed bank only keeps the records that it has forced to disk.
-fn last_record(disk: &Disk, is_up: bool) -> Note {
+/// Says where a bank stands after its Yes vote in three-phase commit.
+fn knowledge(part: &Participation, config: &Config) -> Note {
+    let bad = |text: &str| Note::toned(text, Tone::Bad);
+    match (part.leading, part.stage) {
+        _ if !part.locked => bad(t!("Voted Yes, but holds no lock.")),
+        (Some(leading), _) if leading.blocked => bad(t!("Can't form a quorum.")),
+        (Some(_), _) => Note::toned(t!("Takes over the decision."), Tone::Lead),
+        _ if part.rounds > 0 && !(config.elect && part.operational) => bad(t!("Can't decide alone.")),
+        (None, Stage::Committable) => Note::new(t!("Knows that all voted Yes.")),
+        (None, Stage::Abortable) => Note::new(t!("Ignores any PRE-COMMIT.")),
+        (None, _) => Note::new(t!("Knows only its own Yes.")),
+    }
+}
+
+/// Returns the three phases, of which only the one that the bank has reached is coloured.
+fn phases(voted: Option<&Participation>, record: Option<Record>, config: &Config) -> Part {
+    const AMBER: u64 = 2;
+    const GREEN: u64 = 4;
+    const RED: u64 = 5;
+    let (vote, pre_commit, commit) = (t!(phase: "vote"), t!(phase: "pre-commit"), t!(phase: "commit"));
+    let reached = match (voted.map(|part| part.stage), record.map(|record| record.event)) {
+        (Some(Stage::Committable), _) | (None, Some(Event::Ready(Decision::Commit))) => {
+            Some((1, pre_commit, AMBER))
+        }
+        (Some(Stage::Abortable), _) | (None, Some(Event::Ready(Decision::Abort))) => {
+            Some((1, t!(phase: "pre-abort"), RED))
+        }
+        (Some(_), _) | (None, Some(Event::Yes(_))) => Some((0, vote, AMBER)),
+        (None, Some(Event::Decided(Decision::Commit))) => Some((2, commit, GREEN)),
+        (None, Some(Event::Decided(Decision::Abort))) => Some((2, t!(phase: "abort"), RED)),
+        (None, _) => None,
+    };
+    let mut cells = [vote, pre_commit, commit].map(|text| Cell { text: text.to_owned(), ..Cell::default() });
+    if !config.precommit {
+        cells[1].state = CellState::Lost;
+    }
+    if let Some((place, text, hue)) = reached {
+        cells[place] = Cell::new(text, hue);
+    }
+    Part::Cells { cells: cells.to_vec(), lines: 1 }
+}
+
+/// Returns the newest record in the log. A crashed bank only keeps the records that it has forced to disk.
+fn durable_record(disk: &Disk, is_up: bool) -> Option<Record> {
     let unforced = if is_up { 0 } else { disk.log.len() - disk.log.forced() };
-    let Some(record) = disk.log.iter().nth_back(unforced as usize) else {
+    disk.log.iter().nth_back(unforced as usize).copied()
+}
+
+fn last_record(disk: &Disk, is_up: bool) -> Note {
+    let Some(record) = durable_record(disk, is_up) else {
         return Note::new(t!("No transfer yet"));
     };
     let tx = record.tx;

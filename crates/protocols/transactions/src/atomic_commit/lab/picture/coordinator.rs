@@ -18,7 +18,9 @@ pub fn card(world: &World, node: NodeId) -> Card {
     let tx = active.map(|run| run.tx).or_else(|| newest(me.disk, node, config));
     let decision = tx.and_then(|tx| decision(me.disk, tx));
     let mut parts = tallies(world, node, tx, active);
-    parts.push(Part::Row(on_disk(me.disk, tx, decision, me.state.is_some())));
+    let name = if config.is_three_phase() { t!("3. outcome") } else { t!("on disk") };
+    parts
+        .push(Part::Row(Row { name: name.to_owned(), ..on_disk(me.disk, tx, decision, me.state.is_some()) }));
     let timers = active.map(|run| [Timer::Votes(run.tx), Timer::Acks(run.tx)]);
     let card = Card {
         icon: Icon::Flag,
@@ -76,17 +78,18 @@ fn tallies(world: &World, node: NodeId, tx: Option<Tx>, active: Option<&ActiveTr
     let tally = |yes: Tally, no: Tally, needed, label: &str| {
         Part::Tally(Votes { yes: yes.count(), no: no.count(), voters, needed, label: label.to_owned() })
     };
-    let mut parts = vec![tally(replies.yes, replies.no, voters, t!("votes received"))];
+    let label = if config.is_three_phase() { t!("1. votes") } else { t!("votes received") };
+    let mut parts = vec![tally(replies.yes, replies.no, voters, label)];
     if config.is_three_phase() || config.presumed_abort {
         let needed = if config.quorum { majority(voters) } else { voters };
-        let label = if config.is_three_phase() { t!("pre-committed") } else { t!("ACKs received") };
+        let label = if config.is_three_phase() { t!("2. pre-commit ACKs") } else { t!("ACKs received") };
         parts.push(tally(replies.acks, Tally::default(), needed, label));
     }
     parts
 }
 
 fn on_disk(disk: &Disk, tx: Option<Tx>, decision: Option<Decision>, is_up: bool) -> Row {
-    let row = |value: String, tone| Row { tone, ..Row::new(t!("on disk"), value) };
+    let row = |value: String, tone| Row { value, tone, ..Row::default() };
     let Some(tx) = tx else { return row("–".to_owned(), None) };
     let mut unforced = disk.log.from(disk.log.forced());
     let is_forced = !unforced.any(|record| record.tx == tx && matches!(record.event, Event::Decided(_)));

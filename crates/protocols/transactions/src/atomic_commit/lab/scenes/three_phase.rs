@@ -1,6 +1,6 @@
 use super::{EVEN, ONE_NO, P1, P2, QUIET, TM, bank_recovers, coordinator_crash, pays, transfer};
 use netsplit_kit::lab::{Aim, Scene};
-use netsplit_kit::script::{cut, delay, heal, kill, restart, run_command};
+use netsplit_kit::script::{cut, delay, heal, kill, restart, run_command, set};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 /// The lab's scenes, in display order.
@@ -18,6 +18,21 @@ pub static THREE_PHASE: &[Scene] = &[
         opens: 0,
     },
     ONE_NO,
+    Scene {
+        id: "takes-over",
+        title: "A crash after PRE-COMMIT",
+        about: "Both banks have the PRE-COMMIT when the coordinator crashes. They know that every vote was \
+            Yes, so p1 takes over and they commit without waiting.",
+        settings: &EVEN,
+        seed: 1,
+        // This is the lab's opening scene, so random transfers follow it.
+        script: || {
+            vec![pays(), (183 * MS, kill(TM)), (1_000 * MS, restart(TM)), (1_200 * MS, set("rate", 50))]
+        },
+        until: 1_300 * MS,
+        point: Aim::Reach("new coordinator"),
+        opens: 150 * MS,
+    },
     Scene {
         id: "coordinator-crash",
         title: "The banks elect a new coordinator",

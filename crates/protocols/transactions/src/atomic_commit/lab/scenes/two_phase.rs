@@ -1,6 +1,6 @@
 use super::{EVEN, ONE_NO, P2, QUIET, TM, bank_recovers, coordinator_crash, pays, transfer};
 use netsplit_kit::lab::{Aim, Scene};
-use netsplit_kit::script::{kill, restart, run_command};
+use netsplit_kit::script::{kill, restart, run_command, set};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 /// The lab's scenes, in display order.
@@ -18,6 +18,21 @@ pub static TWO_PHASE: &[Scene] = &[
         opens: 0,
     },
     ONE_NO,
+    Scene {
+        id: "in-doubt",
+        title: "The coordinator crashes",
+        about: "Both banks vote Yes, but the coordinator crashes before it can decide. The banks are in \
+            doubt, so they keep their accounts locked until it recovers.",
+        settings: &EVEN,
+        seed: 1,
+        // This is the lab's opening scene, so random transfers follow it.
+        script: || {
+            vec![pays(), (141 * MS, kill(TM)), (2_200 * MS, restart(TM)), (2_500 * MS, set("rate", 50))]
+        },
+        until: 2_600 * MS,
+        point: Aim::Reach("blocked"),
+        opens: 600 * MS,
+    },
     Scene {
         id: "coordinator-crash",
         title: "One crash blocks both banks",

@@ -1,0 +1,130 @@
+//! The picture of a split brain: the lock service, the workers that act as leader, and the account that they
+//! write to.
+
+mod bank;
+mod worker;
+
+use crate::split_brain::{Answer, Disk, Kind, Message, Request, SplitBrain, StorageOperation};
+use netsplit_sim::{
+    Block, Card, Countdown, Group, Icon, NodeContext, NodeId, Note, Part, PayloadContent, Picture,
+    PictureContext, Tone,
+};
+use netsplit_text::t;
+
+type World<'a> = PictureContext<'a, SplitBrain>;
+
+pub fn title(node: &NodeContext<SplitBrain>) -> String {
+    let number = u64::from(node.me.0) + 1;
+    match node.kind {
+        Kind::Replica => t!("Replica {number}", number),
+        Kind::Worker => t!("Worker {number}", number = number - node.config.replicas),
+        Kind::Storage => t!("Bank").to_owned(),
+        Kind::Power => t!("Power").to_owned(),
+    }
+}
+
+pub fn picture(world: &World) -> Picture {
+    let config = world.config;
+    let card = |node| match world.node(node).kind {
+        Kind::Replica => replica_card(world, node),
+        Kind::Worker => worker::card(world, node),
+        Kind::Storage => bank::card(world, node),
+        Kind::Power => power_card(world, node),
+    };
+    let mut picture = Picture::new(world.ids().map(card).collect());
+    let workers: Vec<NodeId> = world.ids().filter(|node| world.node(*node).kind == Kind::Worker).collect();
+    // The scenes put the last replica on the first worker's side, so this order lets a cut run straight.
+    let mut replicas: Vec<NodeId> = config.replicas_ids().collect();
+    replicas.reverse();
+    for worker in &workers {
+        picture.add_link(*worker, config.storage());
+    }
+    for replica in &replicas {
+        if let Disk::Replica(grants) = world.node(*replica).disk
+            && let Some(lease) = grants.lease
+        {
+            picture.add_link(*replica, lease.holder.worker);
+        }
+    }
+    let mut resources = vec![config.storage()];
+    if config.stonith {
+        resources.push(config.power());
+        picture.add_link(config.storage(), config.power());
+    }
+    let lock_service = picture.add_group(Group::new(t!("Lock service")));
+    let leaders = workers.iter().filter(|node| worker::acts_as_leader(world, **node)).count();
+    let middle = picture.add_group(if leaders > 1 {
+        Group { tone: Some(Tone::Bad), ..Group::new(t!("Split brain: {leaders} leaders", leaders)) }
+    } else {
+        Group::new(t!("Workers"))
+    });
+    let tiers = |line: fn(Vec<NodeId>) -> Block| {
+        [
+            line(replicas.clone()).tight().in_group(lock_service),
+            line(workers.clone()).in_group(middle),
+            line(resources.clone()),
+        ]
+    };
+    picture.arrangements = vec![Block::row(tiers(Block::column)), Block::column(tiers(Block::row))];
+    picture.voters = config.majority.then(|| replicas.into());
+    picture
+}
+
+fn replica_card(world: &World, node: NodeId) -> Card {
+    let lease = match world.node(node).disk {
+        Disk::Replica(grants) => grants.lease,
+        _ => None,
+    };
+    let text = lease.map_or_else(
+        || t!("no lease").to_owned(),
+        |lease| t!("lease: {worker}", worker = world.title(lease.holder.worker)),
+    );
+    let timeout = lease.map(|lease| {
+        let [since, due] = [lease.since, lease.until].map(|time| world.true_time(node, time));
+        Countdown { due, whole: due.saturating_sub(since).max(1) }
+    });
+    let parts = vec![Part::Note(Note::new(text))];
+    Card { status: String::new(), width: 113, timeout, parts, ..world.card(node) }
+}
+
+fn power_card(world: &World, node: NodeId) -> Card {
+    let victim = match world.node(node).state {
+        Some(SplitBrain::Power(switch)) => switch.shot.iter().next().map(|(worker, _)| *worker),
+        _ => None,
+    };
+    let note = victim.map_or_else(
+        || Note::new(t!("STONITH switch")),
+        |victim| Note::toned(t!("{worker} off", worker = world.title(victim)), Tone::Bad),
+    );
+    Card {
+        icon: Icon::Gear,
+        status: String::new(),
+        width: 124,
+        parts: vec![Part::Note(note)],
+        ..world.card(node)
+    }
+}
+
+pub fn payload(message: &Message) -> PayloadContent {
+    let text = match *message {
+        Message::Acquire { .. } => t!("Lease?").to_owned(),
+        Message::Grant { token, .. } => t!("Granted: token {token}", token),
+        Message::Refuse { .. } => t!("Refused").to_owned(),
+        Message::Request(Request { ask: StorageOperation::Read, token, .. }) => {
+            t!("Read, token {token}", token)
+        }
+        Message::Request(Request {
+            ask: StorageOperation::Write { balance, expected, .. }, token, ..
+        }) => match expected {
+            Some(read) => t!("Write €{balance} if still €{read}", balance, read),
+            None => t!("Write €{balance}, token {token}", balance, token),
+        },
+        Message::Reply { answer: Answer::Balance(amount), .. } => t!("€{amount}", amount),
+        Message::Reply { answer: Answer::Reject(_), .. } => t!("Rejected").to_owned(),
+        Message::Release { .. } | Message::KeptOut { .. } | Message::Booted { .. } => {
+            return PayloadContent::Minor;
+        }
+        _ => return PayloadContent::Label,
+    };
+    PayloadContent::Text(text)
+}

@@ -1,0 +1,111 @@
+//! The database's card: the rows, the locks on them, and the end of the write-ahead log.
+
+use super::{World, hue};
+use crate::acid::{self, Acid, DATABASE, Database, Disk, Mode, Phenomenon, Record, Target, Tx};
+use netsplit_sim::{Card, Cell, CellState, Icon, Note, Part, Row, Tone};
+use netsplit_text::t;
+
+/// How many log records are shown.
+const RECORDS: u64 = 2;
+
+pub fn card(world: &World) -> Card {
+    let node = world.node(DATABASE);
+    let database = match node.state {
+        Some(Acid::Database(database)) => Some(database),
+        _ => None,
+    };
+    let shown = |row: acid::Row| match database {
+        Some(database) => in_memory(database, row),
+        None => {
+            let value = node.disk.pages.get(row.index())?.image.value?;
+            Some(Row { suffix: t!("on disk").to_owned(), ..Row::new(row.name(), value.to_string()) })
+        }
+    };
+    let large = |row| Part::Row(Row { is_large: true, ..row });
+    let mut parts: Vec<Part> = acid::Row::all().filter_map(shown).map(large).collect();
+    let missing = acid::Row::COUNT - parts.len();
+    parts.extend([Part::Row(log(node.disk, database.is_some())), Part::Note(anomaly(world))]);
+    // Rows can be inserted later.
+    parts.extend((0..missing).map(|_| large(Row::default())));
+    let status = t!("isolation: {level}", level = world.config.isolation.label().text());
+    Card { icon: Icon::Database, status, width: 350, parts, ..world.card(DATABASE) }
+}
+
+/// Returns a row as the running database has it, unless it neither exists nor is about to.
+fn in_memory(database: &Database, row: acid::Row) -> Option<Row> {
+    let image = database.rows[row.index()].image;
+    let mut cells = Vec::new();
+    for open in &database.open {
+        if let Some((_, value)) = open.writes.iter().find(|(written, _)| *written == row) {
+            let cell = Cell::new(t!("{tx} sees {value}", tx = open.tx, value), hue(open.client));
+            cells.push(Cell { state: CellState::Pending, ..cell });
+        }
+    }
+    if image.value.is_none() && cells.is_empty() {
+        return None;
+    }
+    let lock = lock(database, row);
+    let is_uncommitted = database.open.iter().any(|open| Some(open.tx) == image.by);
+    Some(Row {
+        is_locked: lock.is_some(),
+        cells: lock.into_iter().chain(cells).collect(),
+        tone: is_uncommitted.then_some(Tone::Bad),
+        suffix: if is_uncommitted { t!("uncommitted") } else { "" }.to_owned(),
+        ..Row::new(row.name(), image.value.map(|value| value.to_string()).unwrap_or_default())
+    })
+}
+
+/// Names the transactions that hold the strongest lock on a row.
+fn lock(database: &Database, row: acid::Row) -> Option<Cell> {
+    let locks =
+        || database.locks.iter().filter(|lock| [Target::Row(row), Target::Every].contains(&lock.request.on));
+    let mode = locks().map(|lock| lock.request.mode).max()?;
+    let holds = |tx: Tx| locks().any(|lock| lock.tx == tx && lock.request.mode == mode);
+    let holders: Vec<_> = database.open.iter().filter(|open| holds(open.tx)).collect();
+    let names = holders.iter().map(|open| open.tx.to_string()).collect::<Vec<_>>().join(", ");
+    let text = match mode {
+        Mode::Exclusive => t!("write lock: {names}", names),
+        Mode::Shared => t!("read lock: {names}", names),
+    };
+    let only = holders.first().filter(|_| holders.len() == 1);
+    Some(Cell { text, hue: only.map(|open| hue(open.client)), ..Cell::default() })
+}
+
+/// Returns the newest log records. A crash takes those that haven't been forced to disk.
+fn log(disk: &Disk, is_up: bool) -> Row {
+    let forced = disk.log.forced();
+    let end = if is_up { disk.log.len() } else { forced };
+    let first = end.saturating_sub(RECORDS);
+    let cell = |(record, index): (&Record, u64)| {
+        let text = match *record {
+            Record::Update { tx, row, .. } => format!("{tx} write {row}"),
+            Record::Undo { tx, row, .. } => format!("{tx} undo {row}"),
+            Record::Commit(tx) => format!("{tx} commit"),
+            Record::Abort(tx) => format!("{tx} abort"),
+            Record::Checkpoint => t!("checkpoint").to_owned(),
+        };
+        let state = if index < forced { CellState::Solid } else { CellState::Pending };
+        Cell { text, state, ..Cell::default() }
+    };
+    let cells: Vec<Cell> = disk.log.from(first).zip(first..end).map(cell).collect();
+    if cells.is_empty() { Row::default() } else { Row { cells, ..Row::new(t!("write-ahead log"), "") } }
+}
+
+/// Names the latest anomaly, until the clients have moved on to other transactions.
+fn anomaly(world: &World) -> Note {
+    let begun = u64::from(world.node(DATABASE).disk.begun);
+    let is_recent = |(_, tx): &(Phenomenon, Tx)| begun < u64::from(tx.0) + 2 * world.config.clients;
+    let Some((phenomenon, tx)) = world.monitors.last_phenomenon.filter(is_recent) else {
+        return Note::default();
+    };
+    let name = match phenomenon {
+        Phenomenon::DirtyWrite => t!("dirty write"),
+        Phenomenon::DirtyRead => t!("dirty read"),
+        Phenomenon::CursorLostUpdate | Phenomenon::LostUpdate => t!("lost update"),
+        Phenomenon::FuzzyRead => t!("non-repeatable read"),
+        Phenomenon::Phantom => t!("phantom"),
+        Phenomenon::ReadSkew => t!("read skew"),
+        Phenomenon::WriteSkew => t!("write skew"),
+    };
+    Note::toned(t!("Anomaly in {tx}: {name}", tx, name), Tone::Bad)
+}

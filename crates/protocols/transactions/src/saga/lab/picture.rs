@@ -1,0 +1,138 @@
+//! The picture of one saga: the order service, and the steps that it runs forwards and compensates backwards.
+
+mod step;
+
+use super::view::status;
+use crate::saga::{
+    Account, Coordination, Disk, Event, Kind, Message, ORDER_SERVICE, Purpose, Saga, Shop, Signal, Step,
+    pivot,
+};
+use netsplit_sim::{
+    Block, Bubble, Card, Group, Icon, NodeId, Note, Outcome, Part, PayloadContent, Picture, PictureContext,
+    Tone,
+};
+use netsplit_text::{capital, t, tr};
+
+type World<'a> = PictureContext<'a, Shop>;
+
+/// How many of the newest sagas are searched for unfinished ones.
+const SEARCHED: usize = 16;
+
+pub fn title(kind: Kind, name: &str) -> String {
+    match kind {
+        Kind::Orders => t!("Orders").to_owned(),
+        Kind::Service(Step::Payment) => t!("Payment").to_owned(),
+        Kind::Service(Step::Inventory) => t!("Inventory").to_owned(),
+        Kind::Service(Step::Shipping) => t!("Shipping").to_owned(),
+        Kind::Customer => capital(name),
+    }
+}
+
+pub fn picture(world: &World) -> Picture {
+    let orders = world.node(ORDER_SERVICE).disk;
+    let recent = || orders.sagas.iter().rev().take(SEARCHED).map(|(_, history)| history.saga);
+    let open: Vec<Saga> = recent().filter(|saga| !orders.is_over(*saga)).collect();
+    // Following the oldest unfinished saga lets the reader see it through to its end.
+    let saga = open.last().copied().or_else(|| recent().next());
+    let steps = Step::of_purchase(pivot::ships_early(world.config));
+    let card = |node| match world.node(node).kind {
+        Kind::Orders => orders_card(world, saga),
+        Kind::Service(step) => step::card(world, step, steps, saga, &open),
+        Kind::Customer => customer_card(world, node),
+    };
+    let mut picture = Picture::new(world.ids().map(card).collect());
+    let services: Vec<NodeId> = steps.iter().map(|step| step.service()).collect();
+    let customers: Vec<NodeId> =
+        world.ids().filter(|node| world.node(*node).kind == Kind::Customer).collect();
+    for customer in &customers {
+        picture.add_link(*customer, ORDER_SERVICE);
+    }
+    let is_chain = world.config.way == Coordination::Choreography;
+    let mut previous = ORDER_SERVICE;
+    for service in &services {
+        picture.add_link(if is_chain { previous } else { ORDER_SERVICE }, *service);
+        previous = *service;
+    }
+    let group = picture.add_group(direction(world, saga));
+    let front = || [customers[0], ORDER_SERVICE].into_iter().chain(customers[1..].iter().copied());
+    let [row, column] = [Block::row(services.iter().copied()), Block::column(services)]
+        .map(|line| if is_chain { line } else { line.tight() }.in_group(group));
+    picture.arrangements =
+        vec![Block::column([Block::row(front()), row]), Block::row([Block::column(front()), column])];
+    picture
+}
+
+fn is_atomic(world: &World) -> bool {
+    world.config.way == Coordination::TwoPhaseCommit
+}
+
+/// Returns whether a saga has turned back. In choreography, the order service is the last to know.
+fn has_failed(world: &World, saga: Saga) -> bool {
+    let has_refused =
+        |step: &Step| world.node(step.service()).disk.latest(saga) == Some(Event::Refused(*step));
+    world.node(ORDER_SERVICE).disk.is_aborted(saga) || saga.steps().iter().any(has_refused)
+}
+
+/// Returns the region around the steps, whose label says which way the saga is running.
+fn direction(world: &World, saga: Option<Saga>) -> Group {
+    if is_atomic(world) {
+        Group::new(t!("One atomic transaction"))
+    } else if saga.is_some_and(|saga| has_failed(world, saga)) {
+        Group { tone: Some(Tone::Candidate), ..Group::new(t!("Compensating in reverse")) }
+    } else {
+        Group::new(t!("Local transactions"))
+    }
+}
+
+fn orders_card(world: &World, saga: Option<Saga>) -> Card {
+    let disk = world.node(ORDER_SERVICE).disk;
+    let (icon, role) = match world.config.way {
+        Coordination::Orchestration => (Icon::Flag, t!("orchestrator")),
+        Coordination::Choreography => (Icon::Server, ""),
+        Coordination::TwoPhaseCommit => (Icon::Flag, t!("coordinator")),
+    };
+    let name = saga.map_or_else(
+        || t!("No order yet").to_owned(),
+        |saga| match saga.purpose {
+            Purpose::Buy { customer, .. } => {
+                t!("{saga}: a lamp for {name}", saga, name = world.title(customer))
+            }
+            Purpose::Restock => t!("{saga}: new stock", saga),
+        },
+    );
+    let progress = saga.map_or(Part::Value(String::new(), None), |saga| progress(world, disk, saga));
+    let parts = vec![Part::Note(Note::new(name)), progress];
+    Card { icon, status: role.to_owned(), width: 176, parts, ..world.card(ORDER_SERVICE) }
+}
+
+fn progress(world: &World, orders: &Disk, saga: Saga) -> Part {
+    let (is_over, is_aborted) = (orders.is_over(saga), orders.is_aborted(saga));
+    let state = tr(status(is_over, is_aborted));
+    let text = match (is_atomic(world), is_aborted) {
+        (true, true) => t!("aborted").to_owned(),
+        (true, false) => state.to_owned(),
+        (false, _) => t!("Saga {state}", state),
+    };
+    Part::Value(text, if is_aborted { Some(Tone::Candidate) } else { is_over.then_some(Tone::Good) })
+}
+
+fn customer_card(world: &World, node: NodeId) -> Card {
+    let bubble = world.latest_operation(node).map(|order| match order.ended {
+        None => Bubble::new(t!("A lamp, please")),
+        Some((_, Outcome::Ok(_))) => Bubble::new(t!("Lamp on its way")),
+        Some(_) => Bubble::bad(t!("No lamp")),
+    });
+    let amount = world.node(Step::Payment.service()).disk.books.get(Account::Customer(node));
+    Card { bubble, parts: vec![Part::Note(Note::new(t!("has €{amount}", amount)))], ..world.card(node) }
+}
+
+pub fn payload(message: &Message) -> PayloadContent {
+    match *message {
+        Message::Order { .. } => PayloadContent::Text(t!("Order").to_owned()),
+        Message::Step { signal: Signal::Heard | Signal::Ack, .. } => PayloadContent::Minor,
+        Message::Step { signal: Signal::Undone, saga, .. } => {
+            PayloadContent::Text(t!("compensated {saga}", saga))
+        }
+        _ => PayloadContent::Label,
+    }
+}
