@@ -244,10 +244,13 @@ fn to_text(search: &Search, tried: &Tried) -> Result<String, String> {
     }
     let Some(found) = &tried.found else { return Ok(out + "nothing is violated\n") };
     let scenario = scenario_of(found)?;
+    let verdicts =
+        lab.build(&scenario.settings, scenario.seed).map(|world| world.verdicts()).unwrap_or_default();
+    let label = verdicts.iter().map(|it| it.property.label).find(|label| label.id() == found.property);
     let _ = writeln!(
         out,
         "\n{} is violated at {}, in schedule {}:",
-        found.property,
+        label.map_or(found.property.as_str(), |label| label.english()),
         FormattedMs(found.at),
         found.run
     );

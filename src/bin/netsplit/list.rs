@@ -3,7 +3,7 @@
 use crate::table::table;
 use netsplit_core::labs::{self, Lab};
 use netsplit_core::scenario::find_lab;
-use netsplit_sim::Param;
+use netsplit_sim::{Label, Param};
 use serde_json::{Value, json};
 use std::fmt::Write;
 
@@ -63,16 +63,20 @@ fn details(lab: &Lab) -> String {
     if !about.experiments.is_empty() {
         let _ = write!(out, "\nExperiments\n{}", table(&experiments.collect::<Vec<_>>(), 0..0));
     }
-    let _ = writeln!(out, "\nProperties\n  {}", properties(lab).join("\n  "));
+    let _ = writeln!(
+        out,
+        "\nProperties\n  {}",
+        properties(lab).map(Label::english).collect::<Vec<_>>().join("\n  ")
+    );
     let _ = writeln!(out, "\nMilestones\n  {}", lab.milestones().join(", "));
     let story = about.sentences().map(|template| (template.id, template.text)).map(named);
     let _ = write!(out, "\nStory\n{}", table(&story.collect::<Vec<_>>(), 0..0));
     out
 }
 
-fn properties(lab: &Lab) -> Vec<&'static str> {
+fn properties(lab: &Lab) -> impl Iterator<Item = Label> {
     let world = lab.build(&[], 0).expect("a lab's own settings are valid");
-    world.verdicts().into_iter().map(|verdict| verdict.property.label.id()).collect()
+    world.verdicts().into_iter().map(|verdict| verdict.property.label)
 }
 
 fn to_json(lab: &Lab) -> Value {
@@ -90,7 +94,7 @@ fn to_json(lab: &Lab) -> Value {
         "params": lab.params().map(param).collect::<Vec<_>>(),
         "scenarios": scenes.collect::<Vec<_>>(),
         "experiments": lab.about.experiments.iter().map(|experiment| experiment.about.id).collect::<Vec<_>>(),
-        "properties": properties(lab), "milestones": lab.milestones(),
+        "properties": properties(lab).collect::<Vec<_>>(), "milestones": lab.milestones(),
         "story": lab.about.sentences().map(|template| template.id).collect::<Vec<_>>(),
     })
 }

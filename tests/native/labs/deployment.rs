@@ -176,3 +176,11 @@ fn rolling_back_with_a_feature_flag_reinstalls_no_old_version() {
     assert_eq!(played.milestones("switched off"), 1);
     assert!(played.facts("deployment.replaces").iter().all(|facts| facts[2] == "2"));
 }
+
+#[test]
+fn a_promotion_without_a_control_group_mentions_no_comparison() {
+    let file = r#"{"version": 1, "lab": "deployment", "seed": 1, "inputs": [],
+        "config": {"strategy": "a-feature-flag", "first": "100"}}"#;
+    let told = |id| told_in_file(file, 8_000, id).1.len();
+    assert_eq!(["deployment.within-tolerance", "deployment.does-well"].map(told), [1, 0]);
+}

@@ -1,7 +1,7 @@
 //! Tests for distributed tracing: the waterfall, the collector and the export for Jaeger.
 
 use crate::labs::support::{Played, lab, played, told_in_file};
-use netsplit_sim::{Panel, PropertyStatus, Sim, Tone};
+use netsplit_sim::{Figure, Panel, PropertyStatus, Sim, Tone};
 use serde_json::Value;
 
 fn scene(id: &str) -> Played {
@@ -61,9 +61,11 @@ fn one_order(settings: &str, until_ms: u64) -> Box<dyn Sim> {
     told_in_file(&file, until_ms, "").0
 }
 
-/// Returns the service, start (ms), end (ms) and colour of each bar in the waterfall at index `panel`.
-fn bars(world: &dyn Sim, panel: usize) -> Vec<(String, i64, i64, Tone)> {
-    let Panel::Waterfall(waterfall) = world.panels().remove(panel) else { panic!("it is no waterfall") };
+/// Returns the service, start (ms), end (ms) and colour of each bar in a waterfall: 0 is the one on the
+/// stage, and 1 is the stored trace.
+fn bars(world: &dyn Sim, which: usize) -> Vec<(String, i64, i64, Tone)> {
+    let figure = world.picture().expect("the lab has one").figures.remove(0);
+    let ((0, Figure::Waterfall(waterfall), _) | (1, _, Panel::Waterfall(waterfall))) = (which, figure, world.panels().remove(0)) else { panic!("it is no waterfall") };
     let name = |node: usize| world.node_names()[node].clone();
     waterfall
         .bars
@@ -81,8 +83,8 @@ fn the_waterfall_grows_and_shows_what_the_collector_has() {
     assert_eq!(bar(0, "web"), None);
     assert_eq!(bar(380, "bank"), Some((280, 380, Tone::Lead)));
     assert_eq!(bar(580, "bank"), Some((280, 580, Tone::Lead)));
-    assert_eq!(bar(785, "bank"), Some((280, 780, Tone::Candidate)));
-    assert_eq!(bar(795, "bank"), Some((280, 780, Tone::Follow)));
+    assert_eq!(bar(785, "bank"), Some((280, 780, Tone::Bad)));
+    assert_eq!(bar(795, "cart").map(|bar| bar.2), Some(Tone::Follow));
     assert_eq!(bar(795, "web"), Some((70, 790, Tone::Lead)));
 }
 

@@ -30,7 +30,7 @@ pub fn extent(figure: &Figure, stage_width: f64) -> Extent {
         Figure::BlockTree { .. } => Extent::new((history(350.0), 170.0), (900.0, 250.0)),
         Figure::SpaceTime => Extent::new((history(284.0), 230.0), (1_200.0, 620.0)),
         Figure::Chart(_) => Extent::new((240.0, 90.0), (520.0, 150.0)),
-        Figure::Waterfall(_) => Extent::new((300.0, 130.0), (620.0, 260.0)),
+        Figure::Waterfall(_) => Extent::new((330.0, 130.0), (620.0, 240.0)),
     }
 }
 

@@ -1,32 +1,64 @@
-//! A waterfall: one bar per span, each below its parent.
+//! A waterfall: one bar per span, each below its parent. A bar is pale while the span waits for a child, so
+//! the solid pieces add up to its self time.
 
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::shape::{Align, Shapes, tone_class};
 use crate::stage::text::Font;
-use netsplit_sim::SpanWaterfall;
+use netsplit_sim::{SpanWaterfall, Tone, WaterfallBar};
+use netsplit_text::{capital, t};
 
 /// The least and the greatest height of a row, in px.
-const ROW: (f64, f64) = (16.0, 26.0);
+const ROW: (f64, f64) = (16.0, 30.0);
+/// The number of rows that always have room, so that the bars stay in place while a small trace grows.
+const ROWS: usize = 8;
 /// The width of the column of names, and the indentation per level, in px.
-const NAMES: (f64, f64) = (110.0, 8.0);
+const NAMES: (f64, f64) = (80.0, 9.0);
+/// The width of the column of durations, in px.
+const DURATIONS: f64 = 54.0;
 
 /// Draws as many of the first bars as fit in `rect`.
 pub fn draw(out: &mut Shapes, waterfall: &SpanWaterfall, rect: Rect, titles: &[String]) {
     let bars = &waterfall.bars[..waterfall.bars.len().min((rect.height / ROW.0) as usize)];
     let start = bars.iter().map(|bar| bar.from).min().unwrap_or(0);
     let span = (bars.iter().map(|bar| bar.to).max().unwrap_or(0) - start).max(1) as f64;
-    let height = (rect.height / bars.len().max(1) as f64).min(ROW.1);
-    let x = |time: i64| rect.at.x + NAMES.0 + (time - start) as f64 / span * (rect.width - NAMES.0);
+    let height = (rect.height / bars.len().max(ROWS) as f64).clamp(ROW.0, ROW.1);
+    let x =
+        |time: i64| rect.at.x + NAMES.0 + (time - start) as f64 / span * (rect.width - NAMES.0 - DURATIONS);
     for (nth, bar) in bars.iter().enumerate() {
         let (y, indent) = (rect.at.y + height * (nth as f64 + 0.5), NAMES.1 * f64::from(bar.level.min(4)));
-        let name = Font::Small
-            .fitted(titles.get(bar.node.index()).map_or("", String::as_str), NAMES.0 - indent - 6.0);
-        out.text(&name, (Point::new(rect.at.x + indent, y), Align::Start), Font::Small, ("", ""));
-        let width = (x(bar.to) - x(bar.from)).max(2.0);
-        out.rect(
-            Rect::new(x(bar.from), y - height / 2.0 + 2.0, width, height - 4.0),
-            3.0,
-            ("solid", tone_class(bar.tone)),
-        );
+        let tone = tone_class(bar.tone);
+        let (font, ink) =
+            if bar.tone == Tone::Bad { (Font::SmallBold, ("toned", tone)) } else { (Font::Small, ("", "")) };
+        let name = capital(titles.get(bar.node.index()).map_or("", String::as_str));
+        let name = font.fitted(&name, NAMES.0 - indent - 3.0);
+        let duration = format!("{} ms", (bar.to - bar.from) / 1_000);
+        let mut row = Shapes::default();
+        row.text(&name, (Point::new(rect.at.x + indent, y), Align::Start), font, ink);
+        row.text(&duration, (Point::new(rect.right(), y), Align::End), font, ink);
+        let piece = |(from, to): (i64, i64)| {
+            Rect::new(x(from), y - height * 0.4, (x(to) - x(from)).max(1.5), height * 0.8)
+        };
+        row.rect(piece((bar.from, bar.to)), 2.0, ("solid ample", tone));
+        let own = self_time(bar, &bars[nth + 1..]);
+        for times in own.iter().filter(|(from, to)| from < to) {
+            row.rect(piece(*times), 2.0, ("solid", tone));
+        }
+        let waits = own.iter().zip(&own[1..]).map(|(before, after)| piece((before.1, after.0)));
+        if let Some(wait) = waits.rev().find(|wait| wait.width > Font::Small.width(t!("waiting")) + 24.0) {
+            row.text(t!("waiting"), (wait.middle(), Align::Middle), Font::Small, ("muted", ""));
+        }
+        out.group(Vec::new(), row);
     }
+}
+
+/// Returns the stretches of a span before, between and after its children, which are among the bars `below`.
+fn self_time(bar: &WaterfallBar, below: &[WaterfallBar]) -> Vec<(i64, i64)> {
+    let descendants = below.iter().take_while(|other| other.level > bar.level);
+    let (mut own, mut from) = (Vec::new(), bar.from);
+    for child in descendants.filter(|other| other.level == bar.level + 1) {
+        own.push((from, child.from.min(bar.to).max(from)));
+        from = child.to.min(bar.to).max(from);
+    }
+    own.push((from, bar.to));
+    own
 }

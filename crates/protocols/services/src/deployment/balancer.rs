@@ -69,7 +69,7 @@ impl Balancer {
     }
 
     fn assign(&mut self, serial: u32, cx: &mut Context) {
-        let servers = cx.disk.rollout.in_use(cx);
+        let servers = cx.disk.rollout.in_use(cx.config);
         if servers.is_empty() {
             self.refused += 1;
             narrate!(cx, story::NOBODY_THERE, Value::from(serial));

@@ -12,17 +12,17 @@ const WITHIN: Micros = 30_000_000;
 const WINDOW: Micros = 500_000;
 
 netsplit_sim::properties! {
-    ENOUGH "Enough Servers": "There are never more servers being replaced than the strategy allows.";
+    ENOUGH "Enough Servers": "Enough servers stay in service. There are never more servers being replaced than the strategy allows.";
     DRAINED "Nothing Is Broken Off" => "No Request Is Dropped":
-        "When a server restarts for an update, no requests are lost, whether they're being executed or still \
-         on their way.";
+        "An update loses no requests. That includes those that a restarting server is executing, and those \
+         still on their way to it.";
     READABLE "Old Reads New":
-        "No server running the old version is ever given a record that it can't read. Only reads that \
-         actually happen are checked, so an incompatible record goes unnoticed until an old server reads \
-         it.";
+        "The old version can read every record that it's given. Only reads that actually happen are checked, \
+         so an incompatible record goes unnoticed until an old server reads it.";
     FEW "A Bad Version Reaches Few" => "No Bad Version Is Promoted":
-        "A version that adds more errors than the tolerance allows never gets past the canary stage. The \
-         analysis sees only a sample, so it can miss errors that are rare or hidden among other failures.";
+        "A bad version never gets past the canary stage. It's bad if it adds more errors than the tolerance \
+         allows. The analysis sees only a sample, so it can miss errors that are rare or hidden among other \
+         failures.";
     THE_ROLL_OUT_ENDS "The Roll-out Ends" => "The Rollout Ends":
         "Every rollout eventually ends: the new version is in use or withdrawn.", eventually WITHIN;
 }

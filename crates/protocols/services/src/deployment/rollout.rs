@@ -3,7 +3,7 @@
 //! As in Kubernetes, the next old server is replaced only when a new one is ready, and the recreate strategy
 //! starts no new server until all the old ones have stopped.
 
-use super::{Analysis, Context, FIRST_SERVER, Message, Revision, Strategy, Verdict, Version, story};
+use super::{Analysis, Config, Context, FIRST_SERVER, Message, Revision, Strategy, Verdict, Version, story};
 use netsplit_sim::{Micros, NodeId, SortedMap, Value, narrate};
 use serde::Serialize;
 
@@ -193,6 +193,10 @@ impl Rollout {
         }
         match self.analysis.verdict(cx.config) {
             Verdict::Fail => self.withdraw(cx),
+            Verdict::Pass if is_baked && !cx.config.has_control_group() => {
+                narrate!(cx, story::WITHIN_TOLERANCE, canary.failed, canary.requests);
+                self.promote(cx);
+            }
             Verdict::Pass if is_baked => {
                 narrate!(
                     cx,
@@ -208,6 +212,8 @@ impl Rollout {
                 self.overtime = true;
                 if u64::from(canary.requests) < cx.config.sample {
                     narrate!(cx, story::TOO_FEW, canary.requests, cx.config.sample);
+                } else if !cx.config.has_control_group() {
+                    narrate!(cx, story::TOO_FEW_FAILURES, canary.failed, canary.requests);
                 } else {
                     narrate!(
                         cx,
@@ -264,10 +270,10 @@ impl Rollout {
     }
 
     /// Returns the servers that currently receive requests.
-    pub fn in_use(&self, cx: &Context) -> Vec<NodeId> {
-        let half = FIRST_SERVER.0 + cx.config.servers as u16;
+    pub fn in_use(&self, config: &Config) -> Vec<NodeId> {
+        let half = FIRST_SERVER.0 + config.servers as u16;
         let green_is_out = self.target == 2 && self.stage == Stage::Idle;
-        let used = |node: NodeId| !cx.config.strategy.has_two_sets() || (node.0 >= half) == green_is_out;
+        let used = |node: NodeId| !config.strategy.has_two_sets() || (node.0 >= half) == green_is_out;
         self.servers.iter().filter(|(node, runs)| runs.ready && used(*node)).map(|(node, _)| *node).collect()
     }
 }

@@ -9,6 +9,8 @@ netsplit_sim::story! {
     IS_READY "deployment.is-ready" "{0} is running version {1} and is ready for requests.";
     WATCHES "deployment.watches" "The {0} will watch the new version for at least {1} before all users get it." => "watched" => "watching";
     DOES_WELL "deployment.does-well" "With the new version, {1} of {2} requests have failed; with the old one, {3} of {4}. That's good enough, so the {0} promotes the new version." => "does well" => "promoted";
+    WITHIN_TOLERANCE "deployment.within-tolerance" "With the new version, {1} of {2} requests have failed. There is no control group, but that's within the error tolerance, so the {0} promotes the new version." => "does well" => "promoted";
+    TOO_FEW_FAILURES "deployment.too-few-failures" "With the new version, {1} of {2} requests have failed. That's above the error tolerance, but too few failures to be sure, so the {0} keeps watching." => "inconclusive";
     INCONCLUSIVE "deployment.inconclusive" "With the new version, {1} of {2} requests have failed; with the old one, {3} of {4}. That's inconclusive, so the {0} keeps watching." => "inconclusive";
     TOO_FEW "deployment.too-few" "The bake time is over, but the new version has handled {1} of the {2} requests needed for a verdict, so the {0} keeps watching." => "inconclusive";
     UNCHECKED "deployment.nobody-looked" "The bake time is over, and the {0} promotes the new version without checking its error rate.";
@@ -18,7 +20,7 @@ netsplit_sim::story! {
     SWITCHES "deployment.switches" "The {0} switches all new requests over to the other set of servers." => "switched over" => "traffic switched";
     IS_OUT "deployment.is-out" "The {0} has completed the rollout of version {1}." => "rolled out" => "rollout done";
     NOBODY_THERE "deployment.nobody-there" "The {0} refuses request {1}: no server is ready." => "nobody there" => "no server ready";
-    NO_ANSWER "deployment.no-answer" "No reply has reached {0} in time, so request {1} times out." => "no answer" => "no reply";
+    NO_ANSWER "deployment.no-answer" "{0} get no reply in time, so request {1} times out." => "no answer" => "no reply";
     CANNOT_READ "deployment.cannot-read" "{0} still runs the old version, so it can't read a record in format {1}." => "can't read" => "unreadable";
     FAILS "deployment.fails" "Request {1} fails on {0}: the new version has a bug.";
     FAILS_ANYWAY "deployment.fails-anyway" "Request {1} fails on {0}, for a reason that has nothing to do with its version.";
@@ -31,5 +33,5 @@ netsplit_sim::story! {
     BREAKS_OFF "deployment.breaks-off" "{0} restarts before it has finished its requests. Requests lost: {1}.";
     DROPS "deployment.drops" "{0} restarted while request {1} was still on its way, so that request is lost.";
     UNREADABLE "deployment.unreadable" "{0} runs the old version and can't read a record that the new version has written.";
-    SPREADS "deployment.spreads" "A bad version has been promoted. While it was being watched, {0} of its {1} requests failed.";
+    SPREADS "deployment.spreads" "A bad version has been promoted. During the observation period, {0} of its {1} requests failed.";
 }

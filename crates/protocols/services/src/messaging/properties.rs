@@ -20,11 +20,11 @@ netsplit_sim::properties! {
     CHANNEL "Once, In Order":
         "The queue accepts each order only once, and never before an earlier one.";
     KEPT "No Order Is Lost":
-        "An order that the queue has acknowledged is never lost: it's in the queue, with a packer, packed or \
-         dead-lettered.";
+        "No acknowledged order is lost. Once the queue has acknowledged an order, it's in the queue, with a \
+         packer, packed or dead-lettered.";
     CUSTOMERS "A Customer's Orders In Order":
-        "Each customer's orders are packed in the order they were placed, except for dead-lettered ones. A \
-         redelivered order can still be packed again after a later one.";
+        "Each customer's orders are packed in sequence. Dead-lettered orders are skipped, and a redelivered \
+         order can still be packed again after a later one.";
     ENDS "Every Order Ends": "Every order is eventually packed or dead-lettered.", eventually WITHIN;
     ONE_SHIPMENT "Shipped Only Once": "No order is shipped twice, however often it is delivered to a packer.";
 }
@@ -45,7 +45,7 @@ pub struct Monitors {
     /// first seen to be missing, in µs.
     in_flight: SortedMap<u32, Micros>,
     /// The orders that have already been reported as lost.
-    lost: SortedSet<u32>,
+    pub lost: SortedSet<u32>,
     /// Every order up to this serial number is packed, dead-lettered or reported as lost.
     settled: u32,
     /// Orders up to this serial number might have been acknowledged before being packed, so losing them isn't

@@ -37,6 +37,10 @@ impl ReorderBuffer {
         self.0.remove(&next)
     }
 
+    pub fn held_back(&self) -> impl Iterator<Item = Order> {
+        self.0.iter().filter_map(|(_, (order, is_held_back))| is_held_back.then_some(*order))
+    }
+
     pub fn count(&self) -> usize {
         self.0.len()
     }

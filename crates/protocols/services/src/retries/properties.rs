@@ -18,7 +18,7 @@ const LOAD_MAX: u64 = 5_000;
 
 netsplit_sim::properties! {
     COMES_DOWN "Load Comes Down":
-        "After the last fault, the service catches up: its queue shrinks until its replies arrive in time \
+        "The service catches up after the last fault. Its queue shrinks until its replies arrive in time \
          again. This is checked only for a single service with a load of up to 50%.", eventually WITHIN;
     ONE_PROBE "One Probe": "A half-open circuit breaker never has more than one probe in flight.";
 }

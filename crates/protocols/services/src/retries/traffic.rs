@@ -8,6 +8,8 @@ const SAMPLE_EVERY: Micros = 200 * MS;
 /// The story reports wasted work after this many consecutive late replies, and recovery after this many
 /// consecutive timely ones.
 const STREAK: u32 = 10;
+/// The number of samples that count as recent.
+const RECENT: usize = 4;
 /// The number of calls per request at which the story reports retry amplification.
 const AMPLIFICATION: u32 = 10;
 
@@ -83,6 +85,14 @@ impl Traffic {
             self.count_reply(late > before.late, service, report);
         }
         timely > before.timely
+    }
+
+    /// Returns whether the service's work is wasted, and at least half of its recent calls were retries.
+    pub fn is_retry_storm(&self) -> bool {
+        let earlier =
+            self.samples.get(self.samples.len().saturating_sub(RECENT)).copied().unwrap_or_default();
+        self.wasting
+            && self.totals.calls - earlier.calls >= 2 * (self.totals.requests - earlier.requests).max(1)
     }
 
     fn count_calls(&mut self, new: u32, service: NodeId, report: &mut PropertyReport) {

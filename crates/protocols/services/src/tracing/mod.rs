@@ -31,7 +31,7 @@ pub use customer::Customer;
 pub use message::Message;
 pub use parameters::{Config, Times};
 pub use properties::{Monitors, Progress, TrueSpan};
-pub use service::{OpenSpan, Service, SpanEvent};
+pub use service::{FAR_LONGER, OpenSpan, Service, SpanEvent};
 pub use span::{Context as SpanContext, Span};
 
 use netsplit_kit::wal::Wal;

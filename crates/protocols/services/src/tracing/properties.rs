@@ -9,10 +9,10 @@ use netsplit_sim::{
 
 netsplit_sim::properties! {
     WITHIN "Children Within Parents":
-        "In true time, a child span starts after its parent starts and ends before its parent ends, unless \
-         the parent has given up waiting for it or the parent's service has crashed.";
+        "A child span lies within its parent span. This holds in true time, unless the parent has given up \
+         waiting for the child or the parent's service has crashed.";
     TOGETHER "Recorded Together":
-        "All spans of an order share one sampling decision: either all of them are sampled, or none are.";
+        "An order's spans are all sampled, or none are. They share one sampling decision.";
     ONE "One Order, One Trace": "All spans of an order have the same trace ID.";
 }
 
@@ -45,7 +45,7 @@ pub struct Monitors {
     orders: SortedMap<u32, Vec<TrueSpan>>,
     /// The order shown in the waterfall. It changes only when a new order begins after the one shown has
     /// finished.
-    followed: u32,
+    pub followed: u32,
     /// The true time of the latest event, in µs.
     pub now: Micros,
     /// Spans whose caller has stopped waiting.

@@ -14,7 +14,7 @@ const ENDED_SPANS: usize = 32;
 /// make the waterfall grow.
 const WORK_STEP: Micros = 25 * MS;
 /// The story reports any work that exceeds its usual duration by more than this factor.
-const FAR_LONGER: u64 = 5;
+pub const FAR_LONGER: u64 = 5;
 
 /// A span that a service has started but not yet ended.
 #[derive(Clone, Debug, Serialize)]

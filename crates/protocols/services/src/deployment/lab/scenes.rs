@@ -163,8 +163,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "overtaken-bug",
         title: "A request arrives too late",
-        about: "The command to restart overtakes a request on its way to shop1. The server is idle, so it \
-            restarts immediately, and the request is lost. A short wait before shutting down would save it.",
+        about: "The command to restart overtakes a request on its way to Server 1. The server is idle, so \
+            it restarts immediately, and the request is lost. A short wait before shutting down would save it.",
         settings: &[("linger", 0), ("rate", 3_000)],
         seed: 8,
         script: Vec::new,

@@ -1,14 +1,11 @@
 use super::commands::COMMANDS;
-use crate::deployment::{
-    Analysis, BALANCER, Config, Deployment, Disk, Group, Kind, Monitors, People, Rollout, Server, Stage,
-    Timer,
-};
-use netsplit_kit::load::describe_queue;
+use super::picture;
+use crate::deployment::{Config, Deployment, Disk, Kind, Message, Monitors, People, Rollout, Server, Timer};
 use netsplit_sim::{
-    CommandParser, CommandSpec, Epoch, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeState, NodeView,
-    Panel, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, Epoch, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId, NodeState,
+    NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
-use netsplit_text::{msg, t, tn};
+use netsplit_text::{msg, t};
 
 impl ProtocolView for Deployment {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
@@ -63,10 +60,20 @@ impl ProtocolView for Deployment {
         }
     }
 
-    fn panels(slots: &[NodeState<Self>], monitors: &Monitors, config: &Config) -> Vec<Panel> {
-        let analysis =
-            config.strategy.watches().then(|| analysis_table(slots[BALANCER.index()].disk.rollout.analysis));
-        std::iter::once(Panel::Series(monitors.series())).chain(analysis).collect()
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        picture::title(node)
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture::picture(world))
+    }
+
+    fn payload(message: &Message, _: (NodeId, NodeId), _: &PictureContext<Self>) -> Option<Payload> {
+        picture::payload(message)
+    }
+
+    fn panels(_: &[NodeState<Self>], monitors: &Monitors, _: &Config) -> Vec<Panel> {
+        vec![Panel::Series(monitors.series())]
     }
 
     fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
@@ -82,31 +89,11 @@ impl ProtocolView for Deployment {
 }
 
 fn view_people(people: &People, out: &mut NodeView) {
-    out.add_badge(describe_queue(people.open.len() as u64), Tone::Client);
-    if people.failed > 0 {
-        out.add_badge(tn!(u64::from(people.failed), "{n} failed", "{n} failed"), Tone::Bad);
-    }
     out.add_memory_field(msg!("requests sent"), people.asked);
     out.add_memory_field(msg!("failed"), people.failed);
 }
 
 fn view_rollout(rollout: &Rollout, config: &Config, out: &mut NodeView) {
-    out.caption = match rollout.stage {
-        Stage::Idle => None,
-        Stage::Rolling => Some(t!("deploying version {version}", version = rollout.target)),
-        Stage::Watching(_) if rollout.overtime => Some(t!("inconclusive").to_owned()),
-        Stage::Watching(_) => Some(t!("watching").to_owned()),
-    };
-    let Analysis { canary, control } = rollout.analysis;
-    if canary.requests + control.requests > 0 {
-        let words = t!("new: {failed}/{all} failed", failed = canary.failed, all = canary.requests);
-        out.add_badge(words, Tone::Candidate);
-        let words = t!("old: {failed}/{all} failed", failed = control.failed, all = control.requests);
-        out.add_badge(words, Tone::Follow);
-    }
-    if let (Stage::Watching(since), false) = (rollout.stage, rollout.overtime) {
-        out.add_expiring_stopwatch_badge(t!("bake time"), Tone::Candidate, (since, since + config.watch));
-    }
     out.add_disk_field(msg!("target version"), u32::from(rollout.target));
     let runs = rollout
         .servers
@@ -118,33 +105,12 @@ fn view_rollout(rollout: &Rollout, config: &Config, out: &mut NodeView) {
     }
 }
 
-fn analysis_table(analysis: Analysis) -> Panel {
-    let row = |name: &str, group: Group| {
-        let percent = (group.requests > 0).then(|| (group.error_rate() + 50) / 100);
-        vec![name.into(), group.requests.into(), group.failed.into(), percent.into()]
-    };
-    Panel::Table {
-        title: msg!("Canary analysis"),
-        head: vec![msg!("Group"), msg!("Requests"), msg!("Failed"), msg!("Error rate (%)")],
-        rows: vec![row(t!("canary"), analysis.canary), row(t!("control group"), analysis.control)],
-    }
-}
-
 fn view_server(server: &Server, out: &mut NodeView) {
     out.add_memory_field(msg!("in progress"), server.tasks.len() as u64);
-    let caption = match (server.booting, server.next) {
-        (true, _) => Some(t!("starting up")),
-        (false, Some(_)) => Some(t!("draining")),
-        (false, None) => None,
-    };
-    out.caption = caption.map(str::to_owned);
 }
 
 fn view_records(disk: &Disk, out: &mut NodeView) {
     let new = disk.records.iter().filter(|(_, format)| *format >= 2).count() as u64;
     out.add_disk_field(msg!("records"), disk.records.len() as u64);
     out.add_disk_field(msg!("in the new format"), new);
-    if new > 0 {
-        out.add_badge(tn!(new, "{n} in new format", "{n} in new format"), Tone::Good);
-    }
 }

@@ -3,6 +3,7 @@ mod commands;
 mod fault_model;
 mod glossary;
 mod messages;
+mod picture;
 mod scenes;
 mod view;
 
@@ -45,7 +46,7 @@ pub static ABOUT: About = About {
              heartbeats instead."
         ),
     ],
-    opening: Opening::scene("packer-dies", "given again"),
+    opening: Opening::scene("busy-shop", "given again"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

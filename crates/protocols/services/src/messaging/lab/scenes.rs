@@ -85,6 +85,27 @@ pub static SCENES: &[Scene] = &[
         opens: 55 * MS,
     },
     Scene {
+        id: "busy-shop",
+        title: "A crash on a busy day",
+        about: "Packer 1 crashes with an order, which stays in flight until its visibility timeout expires. \
+            Then the queue redelivers it to Packer 2. Every fifth order can't be packed, and ends up in the \
+            dead-letter queue.",
+        settings: &[
+            ("rate", 400),
+            ("delay_min", 40_000),
+            ("delay_max", 40_000),
+            ("work", 300_000),
+            ("broken", 5),
+            ("tries", 2),
+            ("patience", 800_000),
+        ],
+        seed: 1,
+        script: || vec![(2_050 * MS, kill(PACK1)), (3_600 * MS, restart(PACK1))],
+        until: 5_000 * MS,
+        point: Aim::Reach("given again"),
+        opens: 2_000 * MS,
+    },
+    Scene {
         id: "packed-twice",
         title: "The acknowledgement is lost",
         about: "pack1 has packed ann's order, but its acknowledgement is lost. So the queue delivers the \

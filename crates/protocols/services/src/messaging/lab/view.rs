@@ -1,16 +1,18 @@
 use super::commands::COMMANDS;
+use super::picture;
 use crate::messaging::{
-    Config, Deduplication, Disk, Job, Kind, Messaging, Monitors, Order, Packer, QUEUE, Queue, SHOP, Timer,
+    Config, Deduplication, Disk, Job, Kind, Message, Messaging, Monitors, Order, Packer, QUEUE, Queue, SHOP,
+    Timer,
 };
 use netsplit_kit::shop::customer;
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, LogCell, NetworkConfig, NodeContext, NodeState, NodeView,
-    Panel, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId, NodeState, NodeView,
+    Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t, tn, tr};
 
-/// How many orders are drawn beside a node.
-const CELLS: usize = 8;
+/// How many handled orders the inspector lists.
+const HANDLED: usize = 8;
 /// How many orders the panel lists.
 const ROWS: usize = 40;
 
@@ -43,17 +45,10 @@ impl ProtocolView for Messaging {
         match node.kind {
             Kind::Shop => view_shop(node.disk, out),
             Kind::Queue => view_queue(node.disk, out),
-            // With a shared database, only the database knows which parcels count.
-            Kind::Packer if node.config.deduplication == Deduplication::Shared => {}
-            Kind::Packer => {
-                out.add_badge(tn!(node.disk.parcels.len(), "{n} packed", "{n} packed"), Tone::Good);
-            }
-            Kind::Database => {
-                out.add_badge(tn!(node.disk.parcels.len(), "{n} shipped", "{n} shipped"), Tone::Good);
-            }
+            Kind::Packer | Kind::Database => {}
         }
         if !node.disk.processed.is_empty() {
-            let newest = node.disk.processed.iter().rev().take(CELLS).map(|(serial, ())| (*serial).into());
+            let newest = node.disk.processed.iter().rev().take(HANDLED).map(|(serial, ())| (*serial).into());
             out.add_disk_field(msg!("latest handled orders"), Value::List(newest.collect()));
         }
         match node.state {
@@ -61,6 +56,19 @@ impl ProtocolView for Messaging {
             Some(Messaging::Packer(packer)) => view_packer(packer, out),
             _ => {}
         }
+    }
+
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        // The story says "the shop" and "the queue".
+        (node.kind == Kind::Packer).then(|| t!("Packer {number}", number = node.me.0 - QUEUE.0))
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture::picture(world))
+    }
+
+    fn payload(message: &Message, _: (NodeId, NodeId), world: &PictureContext<Self>) -> Option<Payload> {
+        picture::payload(message, world)
     }
 
     fn panels(slots: &[NodeState<Self>], monitors: &Monitors, config: &Config) -> Vec<Panel> {
@@ -88,38 +96,12 @@ impl ProtocolView for Messaging {
     }
 }
 
-fn cell(order: Order, committed: bool) -> LogCell {
-    LogCell {
-        index: order.serial.into(),
-        mark: "",
-        epoch: order.serial.into(),
-        value: t!("a lamp for {name}", name = customer(order.customer.into())),
-        committed,
-    }
-}
-
-/// Shows the orders that the queue hasn't acknowledged yet.
 fn view_shop(disk: &Disk, out: &mut NodeView) {
-    let open = disk.orders.from(disk.acknowledged.into()).take(CELLS);
-    out.cells = open.map(|order| cell(*order, false)).collect();
-    out.cells_total = disk.orders.len() - u64::from(disk.acknowledged);
-    out.cells_summary = tn!(out.cells_total, "{n} order", "{n} orders");
-    out.add_badge(tn!(disk.orders.len(), "{n} ordered", "{n} ordered"), Tone::Client);
     out.add_disk_field(msg!("orders"), disk.orders.len());
     out.add_disk_field(msg!("acknowledged"), disk.acknowledged);
 }
 
-/// Shows the unfinished orders. An order's cell is filled while a packer has it.
 fn view_queue(disk: &Disk, out: &mut NodeView) {
-    out.cells = disk.jobs.iter().take(CELLS).map(|(_, job)| cell(job.order, job.packer.is_some())).collect();
-    out.cells_total = disk.jobs.len() as u64;
-    out.cells_summary = tn!(disk.jobs.len() as u64, "{n} order", "{n} orders");
-    if !disk.dead_letters.is_empty() {
-        out.add_badge(
-            tn!(disk.dead_letters.len() as u64, "{n} dead-lettered", "{n} dead-lettered"),
-            Tone::Bad,
-        );
-    }
     out.add_disk_field(msg!("unfinished"), disk.jobs.len() as u64);
     out.add_disk_field(msg!("dead-lettered"), disk.dead_letters.len() as u64);
 }
@@ -134,13 +116,6 @@ fn view_memory(queue: &Queue, out: &mut NodeView) {
 }
 
 fn view_packer(packer: &Packer, out: &mut NodeView) {
-    out.caption = packer.deliveries.front().map(|first| {
-        if packer.committing {
-            t!("waiting for the database").to_owned()
-        } else {
-            t!("packing order {serial}", serial = first.order.serial)
-        }
-    });
     out.add_memory_field(
         msg!("to pack"),
         Value::List(packer.deliveries.iter().map(|delivery| delivery.order.serial.into()).collect()),

@@ -5,6 +5,7 @@ mod fault_model;
 mod glossary;
 mod load_chart;
 mod messages;
+mod picture;
 mod scenes;
 mod view;
 
@@ -50,7 +51,7 @@ pub static ABOUT: About = About {
              and can overload them. The caller counts every reply after the first as late."
         ),
     ],
-    opening: Opening::scene("slow-moment-bug", "works for nobody").with_first_panel(),
+    opening: Opening::scene("slow-moment-bug", "works for nobody"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

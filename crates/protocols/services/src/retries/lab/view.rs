@@ -1,22 +1,15 @@
 use super::commands::COMMANDS;
 use super::load_chart::load_chart;
-use crate::retries::{Caller, Circuit, Config, Contender, Kind, Monitors, Retries, Service, Timer, Waiting};
-use netsplit_kit::load::describe_queue;
+use super::picture;
+use crate::retries::{Caller, Circuit, Config, Contender, Kind, Message, Monitors, Retries, Service, Timer};
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, LogCell, NetworkConfig, NodeContext, NodeId, NodeState,
-    NodeView, Panel, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId, NodeState, NodeView,
+    Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
-use netsplit_text::{msg, t, tn, tr};
-
-/// How many queued calls are drawn beside the service.
-const CELLS: usize = 10;
+use netsplit_text::{msg, t, tr};
 
 impl ProtocolView for Retries {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
-
-    fn talks_to(from: &NodeContext<Self>, to: &NodeContext<Self>) -> bool {
-        !matches!((from.kind, to.kind), (Kind::Contender, Kind::Contender))
-    }
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
@@ -32,10 +25,10 @@ impl ProtocolView for Retries {
             (Kind::Crowd, _) => (label!("crowd" => "users"), GlyphShape::Square, Tone::Client),
             (Kind::Layer, _) => (label!("layer"), GlyphShape::Plain, Tone::Follow),
             (Kind::Service, Some(Retries::Service(service))) if service.overdue > 0 => {
-                (label!("too late"), GlyphShape::Crown, Tone::Bad)
+                (label!("too late"), GlyphShape::Plain, Tone::Bad)
             }
-            (Kind::Service, _) => (label!("service"), GlyphShape::Crown, Tone::Lead),
-            (Kind::Row, _) => (label!("database"), GlyphShape::Crown, Tone::Lead),
+            (Kind::Service, _) => (label!("service"), GlyphShape::Plain, Tone::Lead),
+            (Kind::Row, _) => (label!("database"), GlyphShape::Plain, Tone::Lead),
             (Kind::Contender, Some(Retries::Contender(Contender { done: true, .. }))) => {
                 (label!("done"), GlyphShape::Tick, Tone::Good)
             }
@@ -56,12 +49,28 @@ impl ProtocolView for Retries {
             Some(Retries::Row(row)) => {
                 out.add_memory_field(msg!("version"), row.version);
                 out.add_memory_field(msg!("write attempts"), row.writes);
-                out.add_badge(tn!(u64::from(row.writes), "{n} attempt", "{n} attempts"), Tone::Lead);
             }
             Some(Retries::Contender(contender)) => out.add_memory_field(msg!("failures"), contender.failures),
-            None if matches!(node.kind, Kind::Service) => out.cells_summary = t!("queue lost").into(),
             None => {}
         }
+    }
+
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        let before = match node.kind {
+            Kind::Crowd => node.config.layers - 1,
+            Kind::Contender => 0,
+            // The story says "the payment service".
+            Kind::Layer | Kind::Service | Kind::Row => return None,
+        };
+        Some(t!("Client {number}", number = u64::from(node.me.0) - before))
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture::picture(world))
+    }
+
+    fn payload(message: &Message, _: (NodeId, NodeId), _: &PictureContext<Self>) -> Option<Payload> {
+        picture::payload(message)
     }
 
     fn panels(slots: &[NodeState<Self>], monitors: &Monitors, config: &Config) -> Vec<Panel> {
@@ -91,37 +100,18 @@ fn view_caller(caller: &Caller, config: &Config, out: &mut NodeView) {
         out.add_memory_field(msg!("retries left in budget"), caller.budget.retries());
     }
     if config.breaker > 0 {
-        let (word, tone) = match caller.breaker.circuit {
-            Circuit::Closed => (msg!("closed"), Tone::Good),
-            Circuit::Open(_) => (msg!("open"), Tone::Bad),
-            Circuit::HalfOpen(_) => (msg!("half-open"), Tone::Candidate),
+        let word = match caller.breaker.circuit {
+            Circuit::Closed => msg!("closed"),
+            Circuit::Open(_) => msg!("open"),
+            Circuit::HalfOpen(_) => msg!("half-open"),
         };
         out.add_memory_field(msg!("breaker"), tr(word));
-        out.add_badge(t!("breaker {state}", state = tr(word)), tone);
     }
-    let open = caller.open.len() as u64;
-    // With several services, the number of calls sent downstream matters more than the queue. Always show the
-    // badge, so that the layout doesn't shift when a request has to wait.
-    let words = if config.layers > 1 { t!("calls sent: {n}", n = caller.sent) } else { describe_queue(open) };
-    out.add_badge(words, Tone::Client);
 }
 
 fn view_service(service: &Service, out: &mut NodeView) {
-    let cell = |(waiting, index): (&Waiting, u64)| LogCell {
-        index,
-        mark: "",
-        epoch: waiting.attempt.into(),
-        value: t!("Call {call}, attempt {attempt}", call = waiting.call, attempt = waiting.attempt),
-        committed: index == 1,
-    };
-    let length = service.queue.len() as u64;
-    out.cells = service.queue.iter().zip(1..).take(CELLS).map(cell).collect();
-    out.cells_total = length;
-    out.cells_summary = tn!(length, "{n} call", "{n} calls");
-    out.add_memory_field(msg!("queue"), length);
+    out.add_memory_field(msg!("queue"), service.queue.len() as u64);
     out.add_memory_field(msg!("late replies in a row"), service.overdue);
-    out.add_badge(describe_queue(length), if service.overdue > 0 { Tone::Bad } else { Tone::Follow });
-    out.caption = (service.overdue > 0).then(|| t!("its calls are timing out").to_owned());
 }
 
 fn calls(slots: &[NodeState<Retries>]) -> Panel {

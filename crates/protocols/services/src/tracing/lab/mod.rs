@@ -4,6 +4,7 @@ mod fault_model;
 mod glossary;
 mod messages;
 mod otlp;
+mod picture;
 mod scenes;
 mod view;
 mod waterfall;
@@ -56,7 +57,7 @@ pub static ABOUT: About = About {
              the failure. A real service would usually stop at the first failure."
         ),
     ],
-    opening: Opening::scene("who-is-slow", "bottleneck").with_first_panel(),
+    opening: Opening::scene("who-is-slow", "bottleneck"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

@@ -1,11 +1,11 @@
 use super::commands::COMMANDS;
 use super::messages::short;
+use super::picture;
 use super::waterfall::{self, COLLECTED, RUNNING};
-use crate::tracing::{Config, Kind, Monitors, Service, Timer, Tracing};
-use netsplit_kit::load::describe_queue;
+use crate::tracing::{Config, Kind, Message, Monitors, Service, Timer, Tracing};
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeState, NodeView, Panel,
-    ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId, NodeState, NodeView,
+    Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t, tn};
 
@@ -34,25 +34,29 @@ impl ProtocolView for Tracing {
 
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
         match node.state {
-            Some(Tracing::Customer(customer)) => {
-                out.add_badge(describe_queue(customer.open.len() as u64), Tone::Client);
-            }
             Some(Tracing::Service(service)) => view_service(service, out),
             Some(Tracing::Collector(collector)) => {
-                let kept = node.disk.kept.len() as u64;
-                out.add_badge(tn!(kept, "{n} trace", "{n} traces"), COLLECTED);
                 out.add_memory_field(msg!("buffered traces"), collector.buffered.len() as u64);
             }
-            None => {}
+            Some(Tracing::Customer(_)) | None => {}
         }
     }
 
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        // The story says "the web service" and "the collector".
+        (node.kind == Kind::Customer).then(|| "Ann".to_owned())
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture::picture(world))
+    }
+
+    fn payload(message: &Message, _: (NodeId, NodeId), _: &PictureContext<Self>) -> Option<Payload> {
+        picture::payload(message)
+    }
+
     fn panels(slots: &[NodeState<Self>], monitors: &Monitors, config: &Config) -> Vec<Panel> {
-        vec![
-            waterfall::live(slots, monitors, config),
-            waterfall::stored(slots, monitors, config),
-            waterfall::logs(slots, monitors),
-        ]
+        vec![waterfall::stored(slots, monitors, config), waterfall::logs(slots, monitors)]
     }
 
     fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
@@ -71,8 +75,4 @@ fn view_service(service: &Service, out: &mut NodeView) {
         )
     });
     out.add_memory_field(msg!("in progress"), Value::Map(work.collect()));
-    // How long the service has been working, by its own clock.
-    if let Some((_, work)) = service.work.iter().next() {
-        out.add_stopwatch_badge(t!("order {order}:", order = work.order), RUNNING, work.began);
-    }
 }

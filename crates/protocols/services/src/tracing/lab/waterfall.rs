@@ -1,10 +1,11 @@
-//! The tracing panels: a live waterfall of the current order, the trace stored by the collector, and the
+//! The live waterfall of the current order, and the panels: the trace stored by the collector, and the
 //! services' logs.
 
 use super::messages::short;
 use super::otlp;
 use crate::tracing::{
-    COLLECTOR, Config, Disk, Monitors, Progress, Span, Times, Tracing, TrueSpan, service_spec, skew,
+    COLLECTOR, Config, Disk, FAR_LONGER, Monitors, Progress, Span, Times, Tracing, TrueSpan, service_spec,
+    skew,
 };
 use netsplit_sim::{Micros, NodeId, NodeState, Panel, SpanWaterfall, Tone, Value, WaterfallBar};
 use netsplit_text::{msg, t};
@@ -22,20 +23,32 @@ const NOT_COLLECTED: Tone = Tone::Candidate;
 
 /// Builds the live waterfall of the current order, as the observer sees it. Colours show which spans have
 /// reached the collector.
-pub fn live(slots: &[NodeState<Tracing>], monitors: &Monitors, config: &Config) -> Panel {
+pub fn live(slots: &[NodeState<Tracing>], monitors: &Monitors, config: &Config) -> SpanWaterfall {
+    let slow = slow_service(monitors, config);
     let row = |seen: &TrueSpan| {
         let (began, until) = true_times(seen, monitors.now);
         let times = (seen.began_locally, seen.began_locally + (until - began));
         let unreported = Span { context: seen.context, service: seen.service, times, failed: false };
         match (seen.progress, collected(seen, &slots[COLLECTOR.index()])) {
             (Progress::Running, _) => (unreported, RUNNING),
+            (_, span) if slow == Some(seen.service) => (span.copied().unwrap_or(unreported), Tone::Bad),
             (Progress::Ended(_), Some(span)) => (*span, tone_of_collected(span)),
             _ => (unreported, NOT_COLLECTED),
         }
     };
     let (spans, tones): (Vec<Span>, Vec<Tone>) = monitors.followed_spans().iter().map(row).unzip();
     let bars = bars(&spans, &tones, monitors, config);
-    Panel::Waterfall(SpanWaterfall { title: msg!("Waterfall"), bars, file: None })
+    SpanWaterfall { title: msg!("Waterfall"), bars, file: None }
+}
+
+/// Returns the service whose span in the current order took far longer than usual without calling any other.
+/// It has to have ended, as it must before a tracing tool can show it.
+pub fn slow_service(monitors: &Monitors, config: &Config) -> Option<NodeId> {
+    let is_slow = |seen: &&TrueSpan| {
+        service_spec(seen.service).is_some_and(|spec| spec.calls.is_empty())
+            && matches!(seen.progress, Progress::Ended(at) if at - seen.began > FAR_LONGER * config.work)
+    };
+    monitors.followed_spans().iter().find(is_slow).map(|seen| seen.service)
 }
 
 /// Builds the waterfall that a tracing tool would show: the current order's trace if the collector has stored

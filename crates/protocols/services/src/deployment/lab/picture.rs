@@ -1,0 +1,247 @@
+//! The picture of a rollout: each version has a colour, and the balancer shows its share of the traffic.
+
+use crate::deployment::{
+    self, BALANCER, Config, DATABASE, Deployment, FIRST_SERVER, Kind, Message, PEOPLE, Rollout, Stage,
+    Strategy, Verdict, Version,
+};
+use netsplit_sim::{
+    Block, Bubble, Card, CardForm, CardId, Cell, Gauge, Group, Icon, Link, NodeContext, NodeId, Note, Part,
+    Payload, PayloadContent, Picture, PictureContext, Row, Tone,
+};
+use netsplit_text::{t, tn};
+
+type World<'a> = PictureContext<'a, Deployment>;
+
+/// Returns the hue of a version: blue for the old one and green for the new one.
+fn hue(version: Version) -> u64 {
+    if version == 1 { 1 } else { 4 }
+}
+
+pub fn title(node: &NodeContext<Deployment>) -> Option<String> {
+    let (config, number) = (node.config, u64::from(node.me.0.saturating_sub(FIRST_SERVER.0)) + 1);
+    match node.kind {
+        Kind::Server if !config.strategy.has_two_sets() => Some(t!("Server {number}", number)),
+        Kind::Server if number <= config.servers => Some(t!("Blue {number}", number)),
+        Kind::Server => Some(t!("Green {number}", number = number - config.servers)),
+        Kind::People => Some(t!("Users").to_owned()),
+        Kind::Database => Some(t!("Database").to_owned()),
+        // The story says "the balancer".
+        Kind::Balancer => None,
+    }
+}
+
+pub fn picture(world: &World) -> Picture {
+    let rollout = &world.node(BALANCER).disk.rollout;
+    let in_use = rollout.in_use(world.config);
+    let card = |node| match world.node(node).kind {
+        Kind::People => users_card(world),
+        Kind::Balancer => balancer_card(world, rollout, &in_use),
+        Kind::Database => database_card(world),
+        Kind::Server => server_card(world, node, in_use.contains(&node)),
+    };
+    let mut picture = Picture::new(world.ids().map(card).collect());
+    let servers: Vec<NodeId> = world.ids().skip(FIRST_SERVER.index()).collect();
+    picture.add_link(PEOPLE, BALANCER);
+    for server in servers.iter().copied() {
+        if in_use.contains(&server) {
+            let hue = Some(hue(world.node(server).disk.installed.version));
+            picture.links.push(Link { ends: (BALANCER.into(), server.into()), hue, is_dashed: false });
+        }
+        picture.add_link(server, DATABASE);
+    }
+    let analysis = world.config.strategy.watches().then(|| picture.add_card(analysis_card(world, rollout)));
+    if let Some(analysis) = analysis {
+        picture.add_link(BALANCER, analysis);
+    }
+    arrange(&mut picture, world.config, &servers, analysis);
+    picture
+}
+
+fn arrange(picture: &mut Picture, config: &Config, servers: &[NodeId], analysis: Option<CardId>) {
+    let groups = if config.strategy.has_two_sets() {
+        vec![(t!("Blue"), Some(Tone::Follow)), (t!("Green"), Some(Tone::Good))]
+    } else {
+        Vec::new()
+    };
+    let groups: Vec<u16> = groups
+        .into_iter()
+        .map(|(label, tone)| picture.add_group(Group { tone, ..Group::new(label) }))
+        .collect();
+    let sets = |line: fn(Vec<NodeId>) -> Block| {
+        let set = |(nth, set): (usize, &[NodeId])| match groups.get(nth) {
+            Some(group) => Block::column(set.to_vec()).tight().in_group(*group),
+            None => line(set.to_vec()).tight(),
+        };
+        servers.chunks(config.servers as usize).enumerate().map(set).collect::<Vec<_>>()
+    };
+    let control = Block::column(std::iter::once(CardId::from(BALANCER)).chain(analysis));
+    picture.arrangements = vec![
+        Block::row([
+            PEOPLE.into(),
+            control.clone(),
+            Block::column(sets(Block::column)).tight(),
+            DATABASE.into(),
+        ]),
+        Block::column([
+            Block::row([PEOPLE.into(), Block::column(analysis)]).tight(),
+            BALANCER.into(),
+            Block::row(sets(Block::row)).tight(),
+            DATABASE.into(),
+        ]),
+        Block::column([
+            Block::row([PEOPLE.into(), control]),
+            Block::row(sets(Block::row)).tight(),
+            DATABASE.into(),
+        ]),
+    ];
+    picture.has_curved_links = true;
+}
+
+fn users_card(world: &World) -> Card {
+    let bubble = match world.node(PEOPLE).state {
+        Some(Deployment::People(people)) if people.failed > 0 => {
+            Some(Bubble::bad(tn!(u64::from(people.failed), "{n} request failed", "{n} requests failed")))
+        }
+        Some(_) => Some(Bubble::new(t!("no errors"))),
+        None => None,
+    };
+    Card { form: CardForm::Crowd, width: 96, bubble, ..world.card(PEOPLE) }
+}
+
+fn balancer_card(world: &World, rollout: &Rollout, in_use: &[NodeId]) -> Card {
+    let config = world.config;
+    let new = new_share(config, rollout, in_use);
+    let old = if in_use.is_empty() { 0 } else { 100 - new };
+    let labels = if config.has_flag() {
+        [t!("{old}% feature off", old), t!("{new}% feature on", new)]
+    } else {
+        [
+            t!("{share}% to version {version}", share = old, version = 1),
+            t!("{share}% to version {version}", share = new, version = 2),
+        ]
+    };
+    let gauge = |((share, version), label): ((u32, Version), String)| {
+        Part::Gauge(Gauge { filled: 10 * share, hue: Some(hue(version)), label, running: None })
+    };
+    let is_rolling_back = rollout.stage == Stage::Rolling && rollout.target == 1;
+    Card {
+        icon: Icon::Fork,
+        title: t!("Balancer").to_owned(),
+        status: if is_rolling_back { t!("rolling back") } else { config.strategy.label().text() }.to_owned(),
+        width: 204,
+        parts: [(old, 1), (new, 2)].into_iter().zip(labels).map(gauge).collect(),
+        ..world.card(BALANCER)
+    }
+}
+
+/// Returns the percentage of requests that the balancer sends to the new version or the new feature.
+fn new_share(config: &Config, rollout: &Rollout, in_use: &[NodeId]) -> u32 {
+    let is_new = |node: &&NodeId| rollout.servers.get(node).is_some_and(|runs| runs.revision.version == 2);
+    let (new, all) = (in_use.iter().filter(is_new).count() as u32, in_use.len().max(1) as u32);
+    let servers = (100 * new + all / 2) / all;
+    match rollout.stage {
+        _ if !config.has_flag() || rollout.feature => servers,
+        Stage::Watching(_) => config.first as u32 / 100,
+        Stage::Idle | Stage::Rolling => 0,
+    }
+}
+
+fn analysis_card(world: &World, rollout: &Rollout) -> Card {
+    let (config, analysis) = (world.config, rollout.analysis);
+    let has_failed = config.judge && analysis.verdict(config) == Verdict::Fail;
+    let row = |name: &str, group: deployment::Group, is_bad: bool| {
+        let value = t!("{failed} of {all} failed", failed = group.failed, all = group.requests);
+        Part::Row(Row { tone: is_bad.then_some(Tone::Bad), ..Row::new(name, value) })
+    };
+    let verdict = match rollout.stage {
+        Stage::Watching(_) if rollout.overtime => {
+            Part::Note(Note::toned(t!("inconclusive"), Tone::Candidate))
+        }
+        Stage::Watching(since) => {
+            let [from, to] = [since, since + config.watch].map(|time| world.true_time(BALANCER, time));
+            Part::Gauge(Gauge {
+                running: Some((from, to)),
+                label: t!("bake time").to_owned(),
+                ..Gauge::default()
+            })
+        }
+        _ if rollout.approved && rollout.target == 2 => Part::Note(Note::toned(t!("promoted"), Tone::Good)),
+        _ if has_failed => Part::Note(Note::toned(t!("withdrawn"), Tone::Bad)),
+        _ => Part::Note(Note::default()),
+    };
+    let control = if config.has_control_group() {
+        row(t!("control group"), analysis.control, false)
+    } else {
+        Part::Row(Row::new(t!("no control group"), ""))
+    };
+    let is_worse = analysis.canary.error_rate() > analysis.control.error_rate() + config.bear;
+    Card {
+        icon: Icon::Eye,
+        title: t!("Canary analysis").to_owned(),
+        width: 214,
+        parts: vec![row(t!("canary"), analysis.canary, is_worse), control, verdict],
+        ..Card::default()
+    }
+}
+
+fn server_card(world: &World, node: NodeId, is_in_use: bool) -> Card {
+    let (server, rollout) = (world.node(node), &world.node(BALANCER).disk.rollout);
+    let version = server.disk.installed.version;
+    let colour = Some(if version == 1 { Tone::Follow } else { Tone::Good });
+    let is_canary = world.config.strategy == Strategy::Canary && version == 2 && !rollout.approved;
+    let (tone, activity) = match server.state {
+        _ if server.disk.stopped.is_some() => (None, t!("stopped")),
+        Some(Deployment::Server(server)) if server.booting => (Some(Tone::Lead), t!("starting up")),
+        Some(Deployment::Server(server)) if server.next.is_some() => (Some(Tone::Lead), t!("draining")),
+        Some(_) if is_in_use && is_canary => (colour, t!("canary")),
+        Some(_) if is_in_use => (colour, t!("serving")),
+        Some(_) => (colour, t!("no traffic")),
+        None => (None, ""),
+    };
+    let note = Note { tone: tone.filter(|tone| *tone == Tone::Lead || is_canary), ..Note::new(activity) };
+    let value = Part::Value(t!("version {version}", version), colour);
+    // With many servers, there is room for only one line each.
+    let is_crowded = world.config.all_servers() > 4;
+    let parts = if is_crowded { vec![value] } else { vec![value, Part::Note(note)] };
+    let status = if is_crowded && !is_in_use { activity } else { "" }.to_owned();
+    Card { status, tone, width: if is_crowded { 150 } else { 96 }, parts, ..world.card(node) }
+}
+
+fn database_card(world: &World) -> Card {
+    let records = &world.node(DATABASE).disk.records;
+    let note = match records.iter().filter(|(_, format)| *format >= 2).count() as u64 {
+        0 => Note::new(t!("old format")),
+        new => Note::toned(tn!(new, "{n} in new format", "{n} in new format"), Tone::Bad),
+    };
+    // The format only matters if the new version changes it.
+    let note = if world.config.careful && note.tone.is_none() { Note::default() } else { note };
+    Card {
+        icon: Icon::Database,
+        status: String::new(),
+        tone: None,
+        width: 116,
+        parts: vec![Part::Note(note)],
+        ..world.card(DATABASE)
+    }
+}
+
+pub fn payload(message: &Message) -> Option<Payload> {
+    let content = match message {
+        Message::Ask { .. }
+        | Message::Work(_)
+        | Message::Answer { done: false, .. }
+        | Message::Result { done: false, .. } => PayloadContent::Dot,
+        Message::Record { format: 2.., .. } | Message::Write { format: 2.., .. } => {
+            PayloadContent::Cells(vec![Cell::new(t!("new format"), hue(2))])
+        }
+        Message::Answer { .. }
+        | Message::Result { .. }
+        | Message::Read(_)
+        | Message::Record { .. }
+        | Message::Write { .. }
+        | Message::Install { repeated: true, .. }
+        | Message::Stop { repeated: true, .. } => PayloadContent::Hidden,
+        _ => return None,
+    };
+    Some(content.into())
+}

@@ -1,0 +1,190 @@
+//! The picture of a retry storm: calls pile up in front of a service, above a chart of load and goodput.
+
+use super::load_chart::load_chart;
+use crate::retries::{Caller, Circuit, Kind, Message, Retries, Timer, callee_of, last_service};
+use netsplit_kit::load::describe_queue;
+use netsplit_sim::{
+    Block, Bubble, Card, CardForm, Figure, Group, Icon, NodeId, Note, Part, Payload, PayloadContent, Picture,
+    PictureContext, Queue, Row, Tone,
+};
+use netsplit_text::{capital, t, tn};
+
+type World<'a> = PictureContext<'a, Retries>;
+
+pub fn picture(world: &World) -> Picture {
+    let card = |node| match world.node(node).kind {
+        Kind::Crowd => crowd_card(world, node),
+        Kind::Layer => layer_card(world, node),
+        Kind::Service => service_card(world, node),
+        Kind::Row => database_card(world, node),
+        Kind::Contender => contender_card(world, node),
+    };
+    let mut picture = Picture::new(world.ids().map(card).collect());
+    if world.config.contend {
+        arrange_contenders(world, &mut picture);
+    } else {
+        arrange_services(world, &mut picture);
+    }
+    picture
+}
+
+fn arrange_contenders(world: &World, picture: &mut Picture) {
+    let clients: Vec<NodeId> = world.ids().skip(1).collect();
+    let (above, below) = clients.split_at(clients.len() / 2);
+    let row = |clients: &[NodeId]| Block::row(clients.iter().copied()).tight();
+    picture.arrangements = vec![Block::column([row(above), NodeId(0).into(), row(below)])];
+}
+
+fn arrange_services(world: &World, picture: &mut Picture) {
+    let last = last_service(world.config);
+    for node in world.ids().filter(|node| *node != last) {
+        picture.add_link(node, callee_of(node, world.config));
+    }
+    let (services, crowds): (Vec<NodeId>, Vec<NodeId>) = world.ids().partition(|node| *node <= last);
+    let chain =
+        |crowds: Block| std::iter::once(crowds.tight()).chain(services.iter().map(|node| Block::from(*node)));
+    let wide = Block::row(chain(Block::column(crowds.clone())));
+    let tall = Block::column(chain(Block::row(crowds)));
+    if services.len() > 1 {
+        picture.has_curved_links = true;
+        picture.arrangements = vec![wide, tall];
+        return;
+    }
+    let mut chart = load_chart(&world.monitors.traffic.samples, world.config);
+    // A phone has room to name only three curves. The panel also shows the new requests.
+    chart.curves.retain(|curve| curve.tone != Tone::Follow);
+    let chart = Figure::Chart(chart);
+    let chart = Block::Figure(picture.add_figure(chart)).in_group(picture.add_group(chart_heading(world)));
+    picture.arrangements =
+        vec![Block::column([wide, chart.clone()]).tight(), Block::column([tall, chart]).tight()];
+}
+
+fn chart_heading(world: &World) -> Group {
+    let (label, tone) = if world.monitors.traffic.is_retry_storm() {
+        (t!("Retry storm"), Some(Tone::Bad))
+    } else {
+        (t!("Load and goodput"), None)
+    };
+    Group { tone, is_heading: true, ..Group::new(label) }
+}
+
+fn caller<'a>(world: &World<'a>, node: NodeId) -> Option<&'a Caller> {
+    match world.node(node).state? {
+        Retries::Crowd(crowd) => Some(&crowd.caller),
+        Retries::Layer(layer) => Some(&layer.caller),
+        _ => None,
+    }
+}
+
+fn crowd_card(world: &World, node: NodeId) -> Card {
+    let caller = caller(world, node);
+    let bubble = caller.map(|caller| match caller.open.iter().filter(|(_, call)| call.attempt > 1).count() {
+        0 => Bubble::new(describe_queue(caller.open.len() as u64)),
+        count => Bubble::bad(tn!(count as u64, "{n} timed out, retrying", "{n} timed out, retrying")),
+    });
+    let parts = vec![Part::Note(caller.map(|caller| protection(world, caller)).unwrap_or_default())];
+    Card { form: CardForm::Crowd, width: 112, bubble, parts, ..world.card(node) }
+}
+
+/// Describes a caller's circuit breaker or, if that isn't blocking calls, its retry budget.
+fn protection(world: &World, caller: &Caller) -> Note {
+    match caller.breaker.circuit {
+        Circuit::Open(_) => Note::toned(t!("breaker open"), Tone::Bad),
+        Circuit::HalfOpen(_) => Note::toned(t!("breaker half-open"), Tone::Candidate),
+        Circuit::Closed if world.config.breaker > 0 => Note::new(t!("breaker closed")),
+        Circuit::Closed if world.config.budget => match caller.budget.retries() {
+            0 => Note::toned(t!("budget used up"), Tone::Bad),
+            left => Note::new(tn!(u64::from(left), "budget: {n} retry", "budget: {n} retries")),
+        },
+        Circuit::Closed => Note::default(),
+    }
+}
+
+/// Returns a row with the number of calls that a service has been sent, whether or not they arrived.
+fn calls_row(world: &World, service: NodeId) -> Part {
+    let last = last_service(world.config);
+    let callers = world.ids().filter(|node| *node != last && callee_of(*node, world.config) == service);
+    let sent: u32 = callers.filter_map(|node| caller(world, node)).map(|caller| caller.sent).sum();
+    Part::Value(tn!(u64::from(sent), "{n} call", "{n} calls"), None)
+}
+
+fn layer_card(world: &World, node: NodeId) -> Card {
+    let protection = caller(world, node).map(|caller| protection(world, caller)).unwrap_or_default();
+    Card {
+        title: capital(&world.title(node)),
+        status: String::new(),
+        width: 124,
+        parts: vec![calls_row(world, node), Part::Note(protection)],
+        ..world.card(node)
+    }
+}
+
+fn service_card(world: &World, node: NodeId) -> Card {
+    let service = match world.node(node).state {
+        Some(Retries::Service(service)) => Some(service),
+        _ => None,
+    };
+    let calls = service.into_iter().flat_map(|service| &service.queue);
+    let arrivals = calls.map(|call| world.true_time(node, call.since)).collect();
+    let is_late = service.is_some_and(|service| service.overdue > 0);
+    let verdict = match service {
+        Some(_) if is_late => Note::toned(t!("replies too late"), Tone::Bad),
+        Some(service) if service.queue.is_empty() => Note::new(t!("idle")),
+        Some(_) => Note::new(t!("busy")),
+        None => Note::default(),
+    };
+    let calls = (world.config.layers > 1).then(|| calls_row(world, node));
+    Card {
+        icon: Icon::Server,
+        title: capital(&world.title(node)),
+        status: String::new(),
+        tone: Some(if is_late { Tone::Bad } else { Tone::Follow }),
+        width: 124,
+        queue: Some(Queue { arrivals, too_long: world.config.patience }),
+        parts: calls.into_iter().chain([Part::Note(verdict)]).collect(),
+        ..world.card(node)
+    }
+}
+
+fn database_card(world: &World, node: NodeId) -> Card {
+    let (updates, conflicts) = match world.node(node).state {
+        Some(Retries::Row(row)) => (row.version, row.writes - row.version),
+        _ => (0, 0),
+    };
+    let conflicts = Row {
+        tone: (conflicts > 0).then_some(Tone::Bad),
+        ..Row::new(t!("conflicts"), conflicts.to_string())
+    };
+    Card {
+        icon: Icon::Database,
+        title: t!("Database row").to_owned(),
+        status: String::new(),
+        parts: vec![Part::Row(conflicts), Part::Row(Row::new(t!("updates"), updates.to_string()))],
+        ..world.card(node)
+    }
+}
+
+fn contender_card(world: &World, node: NodeId) -> Card {
+    let part = match (world.node(node).state, world.countdown(node, Timer::Again(0))) {
+        (Some(Retries::Contender(contender)), _) if contender.done => Part::Note(Note::new(t!("done"))),
+        (_, Some(backoff)) => {
+            Part::Note(Note::toned(t!("waits {ms} ms", ms = (backoff.whole + 500) / 1_000), Tone::Bad))
+        }
+        (Some(Retries::Contender(contender)), None) => {
+            Part::Note(Note::new(t!("attempt {n}", n = contender.failures + 1)))
+        }
+        _ => Part::Note(Note::default()),
+    };
+    let card = world.card(node);
+    let tone = if card.icon == Icon::Tick { Tone::Good } else { Tone::Follow };
+    Card { status: String::new(), tone: Some(tone), width: 100, parts: vec![part], ..card }
+}
+
+pub fn payload(message: &Message) -> Option<Payload> {
+    let content = match message {
+        Message::Call { by_hand: false, .. } | Message::Write(..) => PayloadContent::Dot,
+        Message::Answer { call: 2.., .. } | Message::Read(_) | Message::Version(..) => PayloadContent::Minor,
+        _ => return None,
+    };
+    Some(content.into())
+}
