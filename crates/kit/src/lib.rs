@@ -21,6 +21,7 @@ pub mod quorum;
 pub mod script;
 pub mod sha256;
 pub mod shop;
+pub mod store_picture;
 pub mod transactions;
 pub mod updates;
 pub mod version_vector;

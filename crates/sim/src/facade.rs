@@ -165,7 +165,7 @@ pub trait Sim {
     fn message_fields(&self, name: MessageId) -> Option<Vec<InspectorField>>;
     /// Returns the current verdict on each property.
     fn verdicts(&self) -> Vec<Verdict>;
-    /// Returns the number of violated properties.
+    /// Returns the number of violated properties, apart from those that the settings give up.
     fn violation_count(&self) -> usize;
     /// Returns the lab's extra panels.
     fn panels(&self) -> Vec<Panel>;

@@ -44,6 +44,7 @@ pub use panel::{
     SpanWaterfall, TerminalScreen, WaterfallBar,
 };
 pub use param::{Config, Param, SettingError, SwitchOrChoice, Unit, choice_name_to_id, parse_fixed_point};
+pub use picture::OperationBar;
 pub use picture::{
     Axis, Block, BlockNote, Bubble, Card, CardForm, CardId, Cell, CellState, Figure, Gauge, Group, Icon,
     Link, Log, LogMark, Note, Part, Payload, PayloadContent, Picture, PictureContext, Queue, RingPlaces, Row,

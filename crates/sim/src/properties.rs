@@ -195,6 +195,11 @@ pub trait Properties: Protocol {
     fn is_property_enabled(_property: usize, _config: &Self::Config) -> bool {
         true
     }
+    /// Whether these settings give up the safety property at this index by design, in exchange for another one.
+    /// It is still checked and shown, but a violation neither pauses the run nor counts as a find of the search.
+    fn is_property_given_up(_property: usize, _config: &Self::Config) -> bool {
+        false
+    }
     /// Whether the assumptions behind the `eventually` properties hold. If they don't, a missed deadline is
     /// not a violation.
     fn do_liveness_assumptions_hold(

@@ -1,8 +1,9 @@
 //! Tests for the CAP theorem lab: its scenes and the table of strategies.
 
-use crate::labs::support::{Played, lab, measured, played, run, told_in_file, world};
+use crate::labs::support::{Played, lab, measured, played, run, scripted, told_in_file, world};
 use netsplit_kit::experiment::PublishedFigure;
-use netsplit_sim::{MS, Trace};
+use netsplit_kit::script::{cut, heal, kill, run_command};
+use netsplit_sim::{MS, NodeId, Trace};
 
 fn scene(id: &str) -> Played {
     played(lab("partitions"), id)
@@ -21,7 +22,37 @@ fn only_the_consistent_strategies_refuse_requests() {
 
 #[test]
 fn without_write_back_a_later_read_returns_an_older_value() {
-    assert_eq!(scene("older-later-bug").violated(), ["Linearizability"]);
+    assert_eq!(scene("older-later-bug").violated(), ["Linearizability", "Availability"]);
+}
+
+#[test]
+fn each_side_of_the_theorem_violates_one_property() {
+    assert_eq!(scene("read-refused").violated(), ["Availability"]);
+    assert_eq!(scene("read-stale").violated(), ["Linearizability"]);
+}
+
+#[test]
+fn every_strategy_is_judged_on_both_properties_and_fails_the_one_that_it_gives_up() {
+    let [n1, n2, n3, c1, c2] = [0, 1, 2, 3, 4].map(NodeId);
+    let inputs = [
+        (10, cut(&[&[n1, c1], &[n2, n3, c2]])),
+        (20, run_command(c1, "write", &[("to", "n1"), ("key", "x"), ("value", "1")])),
+        (200, run_command(c2, "read", &[("to", "n2"), ("key", "x")])),
+        (300, run_command(c2, "write", &[("to", "n2"), ("key", "x"), ("value", "2")])),
+        (500, heal()),
+    ];
+    for strategy in 0..5 {
+        let played = scripted(lab("partitions"), &[("strategy", strategy), ("rate", 0)], 1, &inputs, 10_000);
+        assert_eq!(played.world.verdicts().len(), 3);
+        assert_eq!(played.violated(), [if strategy < 2 { "Availability" } else { "Linearizability" }]);
+        assert_eq!(played.world.violation_count(), 0, "the search doesn't count it as a find");
+    }
+}
+
+#[test]
+fn a_request_to_a_crashed_server_does_not_violate_availability() {
+    let inputs = [(10, kill(NodeId(0))), (20, run_command(NodeId(3), "read", &[("to", "n1"), ("key", "x")]))];
+    assert!(scripted(lab("partitions"), &[("rate", 0)], 1, &inputs, 2_000).violated().is_empty());
 }
 
 /// Each strategy is available on exactly the sides that the theorem allows.
@@ -45,7 +76,7 @@ fn a_local_read_is_answered_where_a_quorum_read_is_refused() {
     assert_eq!(played.facts("partitions.refuses"), [["n1", "c1", "x?", "1", "2"]]);
     assert_eq!(played.reads(3), [(445, Some("1".to_owned()))]);
     assert_eq!(played.facts("partitions.stale"), [["c1", "c2", "x←2"]]);
-    assert!(played.violated().is_empty(), "a local read doesn't promise linearizability");
+    assert_eq!(played.violated(), ["Availability"], "a local read doesn't promise linearizability");
 }
 
 #[test]

@@ -45,6 +45,8 @@ fn is_given_up(lab: &str, property: &str, world: &dyn Sim) -> bool {
         }
         ("isr", "No Acknowledged Record Lost") => warns("can be lost") || is_set("flush_interval"),
         ("primary-backup", "No Acknowledged Write Lost" | "No Dirty Read") => is_set("fallback"),
+        ("partitions", "Availability") => world.setting("strategy") <= Some(1),
+        ("partitions", "Linearizability") => world.setting("strategy") > Some(1),
         ("gossip", "No Resurrection") => is_set("retention"),
         ("deployment", "Nothing Is Broken Off") => warns("can lose requests"),
         ("deployment", "A Bad Version Reaches Few") => is_set("bad"),

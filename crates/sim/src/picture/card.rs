@@ -94,6 +94,9 @@ pub enum Icon {
     None,
     Server,
     Database,
+    Laptop,
+    Phone,
+    Cross,
     /// Only for a leader.
     Crown,
     /// A raised hand, for a candidate or a proposer.

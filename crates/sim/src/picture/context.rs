@@ -1,7 +1,7 @@
 //! What a protocol can look at while it describes its picture.
 
 use super::Card;
-use crate::{Countdown, Micros, NodeContext, NodeId, NodeState, Operation, ProtocolView};
+use crate::{Countdown, Micros, NodeContext, NodeId, NodeState, Operation, ProtocolView, SharedVec};
 
 /// The facts that the simulator keeps about the nodes, apart from the protocol's own state.
 pub(crate) trait EngineFacts {
@@ -10,6 +10,7 @@ pub(crate) trait EngineFacts {
     /// Returns the countdown of the timer in this slot, if it is running.
     fn countdown(&self, node: NodeId, slot: usize) -> Option<Countdown>;
     fn latest_operation(&self, client: NodeId) -> Option<&Operation>;
+    fn operations(&self) -> &SharedVec<Operation>;
 }
 
 /// The whole world, read-only. It has no current time, because a picture lasts until the next event: parts
@@ -66,5 +67,10 @@ impl<'a, P: ProtocolView> PictureContext<'a, P> {
     /// Returns the operation that a client began most recently.
     pub fn latest_operation(&self, client: NodeId) -> Option<&'a Operation> {
         self.engine.latest_operation(client)
+    }
+
+    /// Returns the operations of all clients, in the order in which they began.
+    pub fn operations(&self) -> &'a SharedVec<Operation> {
+        self.engine.operations()
     }
 }

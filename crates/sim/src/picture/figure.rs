@@ -14,6 +14,9 @@ pub enum Figure {
         /// The number to print under the cell with index 1.
         first: u64,
     },
+    /// The latest operations as bars on a time line, oldest first. The clients' cards, in a line beside it, head
+    /// its lanes.
+    History(Vec<super::OperationBar>),
     /// A band through the cards of a ring.
     Band {
         /// The band is highlighted between neighbours that are both in this set.

@@ -11,6 +11,11 @@ pub enum Part {
         cells: Vec<Cell>,
         lines: u8,
     },
+    /// Running text in large type. Each cell is a stretch of it, highlighted in the cell's hue.
+    Document {
+        stretches: Vec<Cell>,
+        lines: u8,
+    },
     Row(Row),
     /// One value in large type. It flashes when it changes.
     Value(String, Option<Tone>),

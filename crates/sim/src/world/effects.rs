@@ -147,6 +147,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             // Ignore violations of properties that are disabled by the settings.
             if !known && self.protocol.is_property_enabled(property) {
                 self.violations.push(Violation { property, when: self.when(), nodes, line });
+                self.unexpected_violations += usize::from(!self.protocol.is_property_given_up(property));
             }
         }
         report.story_lines

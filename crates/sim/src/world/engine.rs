@@ -90,6 +90,8 @@ pub(super) struct Engine<T: ?Sized> {
     pub infos: Rc<[NodeRoleAndPosition]>,
     pub names: Rc<[String]>,
     pub violations: Vec<Violation>,
+    /// How many of the violations are of properties that the settings don't give up.
+    pub unexpected_violations: usize,
     /// The indices of the properties that can no longer be decided.
     pub undecided: Vec<usize>,
     /// The time of the last input that had an effect. Deadlines for `eventually` properties are measured from
@@ -135,6 +137,7 @@ impl<T> Engine<T> {
             infos: chairs.into(),
             names: names.into(),
             violations: Vec::new(),
+            unexpected_violations: 0,
             undecided: Vec::new(),
             last_input_at: 0,
             faulty,
@@ -156,7 +159,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
 
     /// Runs until `until`; see [`crate::Sim::run`].
     pub fn run(&mut self, until: When, mut trace: Option<&mut Trace>) -> RunOutcome {
-        let violated = self.violations.len();
+        let violated = self.unexpected_violations;
         while self.halt_reason.is_none()
             && let Some(key) = self.peek_next_event().filter(|key| key.at <= until.at)
         {
@@ -175,7 +178,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             self.now = key.at;
             self.count_for_loop_guard(key);
             self.process(key, &mut trace);
-            if self.violations.len() > violated {
+            if self.unexpected_violations > violated {
                 return RunOutcome::Violated;
             }
         }

@@ -156,6 +156,7 @@ pub trait ErasedProtocol {
     fn steps_taken(&self) -> Option<u64>;
     /// Whether the property at this index applies with the current settings.
     fn is_property_enabled(&self, property: usize) -> bool;
+    fn is_property_given_up(&self, property: usize) -> bool;
     /// Whether the assumptions behind the `eventually` properties hold.
     fn do_liveness_assumptions_hold(&self, network: &crate::NetworkConfig) -> bool;
     /// Whether the `eventually` property at this index is currently fulfilled.

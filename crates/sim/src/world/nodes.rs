@@ -302,6 +302,10 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
         P::is_property_enabled(property, &self.config)
     }
 
+    fn is_property_given_up(&self, property: usize) -> bool {
+        P::is_property_given_up(property, &self.config)
+    }
+
     fn do_liveness_assumptions_hold(&self, network: &crate::NetworkConfig) -> bool {
         P::do_liveness_assumptions_hold(&self.slots, &self.config, network)
     }

@@ -25,6 +25,10 @@ impl<T: ErasedProtocol> EngineFacts for Engine<T> {
     fn latest_operation(&self, client: NodeId) -> Option<&Operation> {
         Operation::latest_of(&self.history, client)
     }
+
+    fn operations(&self) -> &crate::SharedVec<Operation> {
+        &self.history
+    }
 }
 
 impl<P: ProtocolView> World<P> {

@@ -235,7 +235,7 @@ impl<P: ProtocolView> Sim for World<P> {
     }
 
     fn violation_count(&self) -> usize {
-        self.0.violations.len()
+        self.0.unexpected_violations
     }
 
     fn panels(&self) -> Vec<Panel> {

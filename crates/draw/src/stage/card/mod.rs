@@ -2,6 +2,7 @@
 //! card moves.
 
 mod cells;
+mod document;
 mod log;
 mod meters;
 mod parts;

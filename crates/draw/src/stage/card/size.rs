@@ -26,6 +26,7 @@ pub fn part_height(part: &Part, card: &Card) -> f64 {
     match part {
         Part::Log(_) => 34.0,
         Part::Cells { lines, .. } => f64::from(*lines) * (CELL_HEIGHT + 4.0) - 2.0,
+        Part::Document { lines, .. } => f64::from(*lines) * super::document::LINE,
         Part::Tags { lines, .. } => f64::from(*lines) * 21.0 - 2.0,
         Part::Row(row) if row.is_large => 34.0,
         Part::Row(_) | Part::Tally(_) => 22.0,

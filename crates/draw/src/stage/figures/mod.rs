@@ -5,6 +5,7 @@ mod band;
 mod block_tree;
 mod bus;
 mod chart;
+mod history;
 pub mod space_time;
 mod waterfall;
 
@@ -25,6 +26,7 @@ pub fn extent(figure: &Figure, stage_width: f64) -> Extent {
             Extent::new((60.0, height), (60.0, height))
         }
         Figure::LogAxis { .. } => Extent::new((0.0, 10.0), (0.0, 10.0)),
+        Figure::History(_) => Extent::new((history(284.0), 200.0), (1_200.0, 620.0)),
         Figure::Band { .. } => Extent::default(),
         Figure::Bus => Extent::new((0.0, 36.0), (0.0, 48.0)),
         Figure::BlockTree { .. } => Extent::new((history(350.0), 170.0), (900.0, 250.0)),
@@ -56,6 +58,7 @@ pub fn draw(out: &mut Shapes, cx: FigureContext) {
         match figure {
             Figure::Note(words) => note(&mut shapes, words, rect, true, cx.player.playhead_time_us()),
             Figure::LogAxis { name, first } => axis::draw(&mut shapes, name, *first, rect, cx.cards),
+            Figure::History(bars) => history::draw(&mut shapes, bars, rect, cx),
             Figure::Band { highlighted } => {
                 band::draw(&mut shapes, highlighted, cx.layout);
             }

@@ -7,8 +7,8 @@ use netsplit_kit::kv::{Op, RequestId};
 use netsplit_kit::linearizability_monitor::{self, LinearizabilityMonitor};
 use netsplit_kit::model::Model;
 use netsplit_sim::{
-    Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Outcome, Properties, PropertyDescription,
-    PropertyReport, SortedMap,
+    Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Outcome, Properties,
+    PropertyDescription, PropertyReport, SortedMap,
 };
 use std::rc::Rc;
 
@@ -22,19 +22,20 @@ const IN_TRANSIT: Micros = 2_000_000;
 
 netsplit_sim::properties! {
     LINEARIZABLE "Linearizability": linearizability_monitor::ABOUT;
-    ONE_ORDER "One Order": "All servers apply the same updates in the same order, and what each client reads \
-        fits that order.";
-    CAUSE_FIRST "Cause Before Effect": "No server applies a write before the writes that might have caused \
-        it, and no client sees an effect without its cause.";
+    ONE_ORDER "One Order": "All servers apply the updates in the same order. What each client reads fits \
+        that order.";
+    CAUSE_FIRST "Cause Before Effect": "No client sees an effect without its cause. No server applies a \
+        write before the writes that might have caused it.";
     OWN_WRITES "Read Your Writes":
-        "Once a client's write has been acknowledged, its reads return that write or a newer one. Unless the \
-         store is linearizable, the client has to stay with one server or use causal tokens.";
+        "A client always sees its own writes. Once a write has been acknowledged, its client's reads return \
+         that write or a newer one. Unless the store is linearizable, the client has to stay with one server \
+         or use causal tokens.";
     CONVERGENCE "Convergence": "Servers that have received the same writes hold the same data.";
     EVERY_WRITE_EVERYWHERE "Every Write Everywhere":
         "If no server stays down, every write eventually reaches all servers.", eventually EVERYWHERE_WITHIN;
     MONOTONIC_READS "Monotonic Reads":
-        "Once a client has read a value, it never reads an older one. Unless the store is linearizable, the \
-         client has to stay with one server or use causal tokens.";
+        "A client never gets older data than before. Unless the store is linearizable, the client has to \
+         stay with one server or use causal tokens.";
 }
 
 /// The state of the property monitors.
@@ -49,7 +50,21 @@ pub struct Monitors {
     /// For each client, the newest acknowledged write to the requested key at the time its current request
     /// began.
     expected: SortedMap<NodeId, Option<Rc<Update>>>,
+    /// The latest reads that were stale or broke a guarantee, each with the number of the event that ended it.
+    flawed_reads: Vec<(u64, Flaw)>,
 }
+
+/// What is wrong with a read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Flaw {
+    Stale,
+    MissesOwnWrite,
+    GoesBack,
+    BreaksModel,
+}
+
+/// The number of operations that the picture shows.
+pub const RECENT_OPERATIONS: usize = 40;
 
 impl Properties for SharedMemory {
     type Monitors = Monitors;
@@ -132,6 +147,16 @@ impl Properties for SharedMemory {
 }
 
 impl Monitors {
+    /// Returns what is wrong with one of the latest operations, if anything.
+    pub fn flaw(&self, operation: &Operation) -> Option<Flaw> {
+        self.flawed_reads.iter().find(|(event, _)| *event == operation.events.1).map(|(_, flaw)| *flaw)
+    }
+
+    /// Returns the newest acknowledged write to each key.
+    pub fn acknowledged_writes(&self) -> impl Iterator<Item = &Rc<Update>> {
+        self.acknowledged.iter().map(|(_, update)| update)
+    }
+
     /// Checks the reply that a client has just received, and records which write its next read should see.
     fn observe_client(
         &mut self,
@@ -145,7 +170,13 @@ impl Monitors {
         if let (Some(operation), Some(reply)) = (answered, &client.memory.reply) {
             match &operation.value {
                 Some(value) => self.on_acknowledged(reply.origin, Op::write(&operation.key, value)),
-                None => self.check_read(seen, &Read { key: &operation.key, reply }, report),
+                None => {
+                    let flaw = self.check_read(seen, &Read { key: &operation.key, reply }, report);
+                    self.flawed_reads.extend(flaw.map(|flaw| (operation.events.1, flaw)));
+                    if self.flawed_reads.len() > RECENT_OPERATIONS {
+                        self.flawed_reads.remove(0);
+                    }
+                }
             }
         }
         if let Some(request) = client.requests.outstanding() {
@@ -160,12 +191,19 @@ impl Monitors {
         }
     }
 
-    fn check_read(&mut self, seen: &MonitorContext<SharedMemory>, read: &Read, report: &mut PropertyReport) {
+    fn check_read(
+        &mut self,
+        seen: &MonitorContext<SharedMemory>,
+        read: &Read,
+        report: &mut PropertyReport,
+    ) -> Option<Flaw> {
+        let mut flaw = None;
         // Most models allow a stale read, so it is narrated but not reported as a violation.
         if let Some(Some(expected)) = self.expected.get(&seen.node)
             && read.misses(expected)
         {
             report.add_story_line(read.sentence(&story::STALE, &expected.op));
+            flaw = Some(Flaw::Stale);
         }
         let sessions = &self.sessions;
         let model = match seen.config.promise {
@@ -179,9 +217,15 @@ impl Monitors {
         for (property, line) in [own_writes, (MONOTONIC_READS, sessions.check_monotonic_reads(read)), model] {
             if let Some(line) = line {
                 report.add_violation(property, &[seen.node], line);
+                flaw = flaw.filter(|flaw| *flaw != Flaw::Stale).or(Some(match property {
+                    OWN_WRITES => Flaw::MissesOwnWrite,
+                    MONOTONIC_READS => Flaw::GoesBack,
+                    _ => Flaw::BreaksModel,
+                }));
             }
         }
         self.sessions.add_read(read);
+        flaw
     }
 }
 

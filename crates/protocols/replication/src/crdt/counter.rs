@@ -19,6 +19,11 @@ impl Counter {
         self.0.get(&device).map_or(0, |(up, down)| *up as i64 - *down as i64)
     }
 
+    /// One device's total increments and total decrements.
+    pub fn entry(&self, device: NodeId) -> (u64, u64) {
+        self.0.get(&device).copied().unwrap_or_default()
+    }
+
     /// Adds to a device's entry; a negative amount counts as a decrement.
     pub fn add(&mut self, part: NodeId, by: i64) {
         let (up, down) = self.0.get_or_insert_default(part);

@@ -18,8 +18,8 @@ netsplit_sim::properties! {
     CONVERGENCE "Strong Convergence":
         "Devices that have received the same changes show the same note.";
     ONCE "Every Guest Once":
-        "A device's guest count includes every increment and decrement that has reached it, each exactly \
-         once.";
+        "Every guest is counted exactly once. A device's count includes every increment and decrement that \
+         has reached it.";
     EVENTUAL_DELIVERY "Eventual Delivery":
         "Every change eventually reaches every device.", eventually EVERYWHERE_WITHIN;
     SEAT_LIMIT "No Overbooking":

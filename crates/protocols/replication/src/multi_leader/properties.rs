@@ -12,16 +12,18 @@ const EVERYWHERE_WITHIN: Micros = 5_000_000;
 const RECENT: Micros = 2_000_000;
 
 netsplit_sim::properties! {
-    CONVERGENCE "Convergence": "Leaders that have received the same writes return the same value for every \
-        key.";
+    CONVERGENCE "Convergence":
+        "The same writes give the same data. Leaders that have received the same writes return the same \
+         value for every key.";
     CAUSE_FIRST "Cause Before Effect":
-        "A leader applies a write only after all the writes that happened before it.";
+        "Causes come before their effects. A leader applies a write only after all the writes that \
+         happened before it.";
     NOT_BEATEN "A Write Replaces What It Saw":
-        "When a leader accepts a write, the new value replaces all the values that this leader had for the \
-         key.";
+        "A new write replaces the old value. When a leader accepts a write, the new value replaces all the \
+         values that this leader had for the key.";
     EVERY_WRITE_EVERYWHERE "Every Write Everywhere":
-        "Once all faults have healed, every write eventually reaches every leader. Data centres that have \
-         burnt down don't count, and neither do the writes that they accepted.", eventually EVERYWHERE_WITHIN;
+        "Every write eventually reaches every leader. This holds once all faults have healed. Data centres \
+         that have burnt down don't count, and neither do the writes that they accepted.", eventually EVERYWHERE_WITHIN;
     DURABILITY "Acknowledged Writes Survive":
         "Acknowledged writes stay readable while a data centre is down. Asynchronous replication doesn't \
          guarantee this, even with all rules on. Only reads are checked, so a loss goes unnoticed here until \

@@ -106,6 +106,7 @@ impl Server {
             narrate!(cx, story::REFUSES, origin.client, op.to_string(), replied.count(), quorum);
         }
         cx.send(origin.client, Message::ClientReply { origin, answer: Answer::Refused { might_apply } });
+        self.refused = Some((origin, op));
     }
 }
 

@@ -68,6 +68,11 @@ impl Config {
         }
     }
 
+    /// Returns whether the strategy favours consistency over availability.
+    pub fn is_cp(&self) -> bool {
+        matches!(self.coordination(), Coordination::Ask(_))
+    }
+
     /// Returns the coordination that the chosen strategy requires.
     pub fn coordination(&self) -> Coordination {
         match self.strategy {

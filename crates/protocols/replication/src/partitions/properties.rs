@@ -1,12 +1,13 @@
-//! The properties: linearizability for the consistent strategies, and convergence for all five.
+//! The properties. Every strategy is judged on both halves of the CAP theorem, and gives up one of them.
 
-use super::{Config, Coordination, Level, Register, story};
+use super::{Config, Level, Register, story};
 use netsplit_kit::linearizability_monitor::LinearizabilityMonitor;
 use netsplit_kit::model::Model;
 use netsplit_sim::{
-    Micros, MonitorContext, NetworkConfig, NodeState, Operation, Outcome, Properties, PropertyDescription,
-    PropertyReport, SharedVec, StoryLine,
+    Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Outcome, Properties,
+    PropertyDescription, PropertyReport, SharedVec, SortedMap, StoryLine,
 };
+use std::rc::Rc;
 
 /// The specification that clients' histories are checked against.
 pub const MODEL: Model = Model::KeyValue;
@@ -20,16 +21,68 @@ const LOOK_BACK: usize = 100;
 
 netsplit_sim::properties! {
     ATOMIC "Linearizability":
-        "Every operation appears to take effect at a single instant between its request and its reply, as if \
-         there were only one copy of the data. Local reads give up this guarantee, so they aren't checked.";
+        "The store acts like a single copy. This is the C in CAP: every operation appears to take effect at \
+         one instant between its request and its reply. The AP strategies give it up. The CP strategies give \
+         it up only for local reads, which aren't checked.";
+    AVAILABILITY "Availability":
+        "No running server refuses a request. This is the A in CAP. The CP strategies give it up: a server \
+         that can't reach a quorum replies with an error.";
     CONVERGENCE "Convergence":
-        "Once clients stop writing, all replicas eventually hold the same data.", eventually CONVERGES_WITHIN;
+        "All replicas eventually agree. Once clients stop writing, the replicas end up with the same \
+         data.", eventually CONVERGES_WITHIN;
 }
 
 /// The state that the property checks keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     answers: LinearizabilityMonitor,
+    /// Whether linearizability has been violated.
+    pub is_inconsistent: bool,
+    /// Whether availability has been violated.
+    pub is_unavailable: bool,
+    /// Whether any read has been stale, including a local one.
+    pub has_stale_read: bool,
+    /// The clients whose latest request was refused or returned stale data.
+    let_down: Vec<NodeId>,
+    /// The latest acknowledged value of each key.
+    pub acknowledged: SortedMap<Rc<str>, Rc<str>>,
+}
+
+impl Monitors {
+    /// Returns whether the client's latest request was refused or returned stale data.
+    pub fn is_let_down(&self, client: NodeId) -> bool {
+        self.let_down.contains(&client)
+    }
+
+    fn check_availability(&mut self, seen: &MonitorContext<Register>, report: &mut PropertyReport) {
+        let Some(Register::Server(server)) = &seen.nodes[seen.node.index()].state else { return };
+        let Some((origin, op)) = &server.refused else { return };
+        let facts = [seen.node.into(), origin.client.into(), op.to_string().into()];
+        let line = story::UNAVAILABLE.fill_placeholders(facts);
+        report.add_violation(AVAILABILITY, &[seen.node, origin.client], line);
+        self.is_unavailable = true;
+        if let Some(Register::Client(client)) = &seen.nodes[origin.client.index()].state
+            && client.outstanding_for(*origin).is_some()
+        {
+            self.let_down.push(origin.client);
+        }
+    }
+
+    fn observe_replies(&mut self, seen: &MonitorContext<Register>, report: &mut PropertyReport) {
+        let updates = &seen.operations;
+        for operation in updates.ended.iter().filter_map(|number| updates.operation_by_number(*number)) {
+            if let (Some(value), Some((_, Outcome::Ok(_)))) = (&operation.value, &operation.ended) {
+                self.acknowledged.insert(operation.key.as_str().into(), value.as_str().into());
+            } else if let Some(line) = stale_read(operation, updates.history) {
+                report.add_story_line(line);
+                self.has_stale_read = true;
+                self.let_down.push(operation.client);
+            }
+        }
+        if updates.history.len() > updates.first_new_operation as usize {
+            self.let_down.retain(|client| *client != seen.node);
+        }
+    }
 }
 
 impl Properties for Register {
@@ -37,38 +90,31 @@ impl Properties for Register {
 
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
-    /// Checks the replies to clients for stale reads and violations of linearizability.
+    /// Checks the replies to clients for refusals, stale reads and violations of linearizability.
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
-        for read in
-            seen.operations.ended.iter().filter_map(|number| seen.operations.operation_by_number(*number))
-        {
-            if let Some(line) = stale_read(read, seen.operations.history) {
-                report.add_story_line(line);
-            }
-        }
-        if !Self::is_property_enabled(ATOMIC, seen.config) {
-            return;
-        }
+        monitors.check_availability(seen, report);
         let state = &seen.nodes[seen.node.index()].state;
         if state.is_none() {
             monitors.answers.give_up(seen.node, None);
         }
         if !seen.operations.is_empty() {
+            monitors.observe_replies(seen, report);
             monitors.answers.observe(MODEL, &seen.operations, ATOMIC, report);
-            // Local reads aren't guaranteed to be linearizable, so the monitor drops each one as soon as it
-            // begins.
+            monitors.is_inconsistent |= report.violation_lines().next().is_some();
+            // A local read opts out of a CP store's guarantee, so the monitor drops it as soon as it begins.
             if let Some(Register::Client(client)) = state
                 && let Some(request) = client.requests.outstanding()
                 && request.what.with == Level::Local
+                && seen.config.is_cp()
             {
                 monitors.answers.on_no_effect(&request.what.op.key, request.operation);
             }
         }
     }
 
-    /// An available store can't be linearizable during a partition (Gilbert and Lynch 2002, theorem 1).
-    fn is_property_enabled(property: usize, config: &Config) -> bool {
-        property != ATOMIC || matches!(config.coordination(), Coordination::Ask(_))
+    /// No store is both linearizable and available during a partition (Gilbert and Lynch 2002, theorem 1).
+    fn is_property_given_up(property: usize, config: &Config) -> bool {
+        property == if config.is_cp() { AVAILABILITY } else { ATOMIC }
     }
 
     /// There is no bound on how long anti-entropy takes if messages can be lost.

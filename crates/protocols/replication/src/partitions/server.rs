@@ -21,13 +21,16 @@ pub struct Server {
     pub last_sync: Micros,
     /// The peer chosen in the last round of anti-entropy.
     pub last: NodeId,
+    /// The request that the latest event refused, if any. Only the monitors read it.
+    #[serde(skip)]
+    pub refused: Option<(RequestId, Op)>,
 }
 
 impl Server {
     /// Creates the server's state and schedules the first round of anti-entropy.
     pub fn start(cx: &mut Context) -> Self {
         cx.set_timer(Timer::Spread, cx.config.spread);
-        Server { rounds: Vec::new(), last_sync: cx.now, last: cx.me }
+        Server { rounds: Vec::new(), last_sync: cx.now, last: cx.me, refused: None }
     }
 
     /// Returns all servers except this one.
@@ -37,6 +40,7 @@ impl Server {
 
     /// Handles a message from a client or another server.
     pub fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
+        self.refused = None;
         match message {
             Message::ClientRequest { origin, op, level } => self.on_request(origin, op, level, cx),
             Message::ClientReply { .. } => {}
@@ -78,7 +82,7 @@ impl Server {
 
     /// Runs a round of anti-entropy: sends all of this server's data to the next peer, in round-robin order.
     pub fn send_all_to_next(&mut self, cx: &mut Context) {
-        self.last_sync = cx.now;
+        (self.last_sync, self.refused) = (cx.now, None);
         cx.set_timer(Timer::Spread, cx.config.spread);
         let next = |node: NodeId| NodeId((node.0 + 1) % cx.config.servers as u16);
         self.last = next(self.last);

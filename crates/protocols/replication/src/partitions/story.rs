@@ -12,3 +12,8 @@ netsplit_sim::story! {
     UNSURE "partitions.unsure" "{0} gives up on {1} and can't tell whether that write will take effect.";
     STALE "partitions.stale" "{0} has read stale data: {1}'s write {2} was acknowledged before the read began." => "stale read";
 }
+
+// Explanations of violated properties.
+netsplit_sim::story! {
+    UNAVAILABLE "partitions.unavailable" "{0} is running, but it answers {1}'s request ({2}) with an error.";
+}

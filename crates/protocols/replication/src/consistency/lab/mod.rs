@@ -6,6 +6,7 @@ mod experiments;
 mod fault_model;
 mod glossary;
 mod messages;
+mod picture;
 mod scenes;
 mod view;
 
@@ -46,7 +47,7 @@ pub static ABOUT: About = About {
         ),
         msg!("A client that gets no reply retries at the same server. It never fails over to another one."),
     ],
-    opening: Opening::scene("distant-replica", "stale read"),
+    opening: Opening::scene("two-readers", "stale read"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

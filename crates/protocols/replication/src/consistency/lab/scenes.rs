@@ -214,6 +214,28 @@ pub static SCENES: &[Scene] = &[
         opens: 0,
     },
     Scene {
+        id: "two-readers",
+        title: "Two readers, two answers",
+        about: "c1 overwrites x = 0 with x = 1, and c2 reads the new value. c3 reads later, at a distant \
+            replica, and still gets 0. Sequential consistency allows this stale read; linearizability doesn't.",
+        // The lab opens with this scene, so clients keep generating requests. At this rate, the first request
+        // comes no earlier than 500 ms.
+        settings: &[("rate", 100), EVEN[1], EVEN[2]],
+        seed: 1,
+        script: || {
+            vec![
+                (0, write(C1, "x", "0")),
+                (45 * MS, slow_link_to_n3()),
+                (45 * MS, write(C1, "x", "1")),
+                (70 * MS, read(C2, "x")),
+                (115 * MS, read(C3, "x")),
+            ]
+        },
+        until: 240 * MS,
+        point: Aim::Reach("stale read"),
+        opens: 45 * MS,
+    },
+    Scene {
         id: "distant-replica",
         title: "A distant replica",
         about: "Updates take 150 ms to reach n3. c1's write of x = 1 is acknowledged, but c3 then reads x at \

@@ -1,13 +1,14 @@
 //! How the lab is drawn: each server's data and waiting requests.
 
 use super::commands::COMMANDS;
+use super::picture;
 use crate::consistency::client::usual_server;
-use crate::consistency::{Config, Disk, Kind, Monitors, Server, SharedMemory, Timer, Update};
+use crate::consistency::{Config, Disk, Kind, Message, Monitors, Server, SharedMemory, Timer, Update};
 use netsplit_sim::{
     CommandParser, CommandSpec, Glyph, GlyphShape, LogCell, LogGridRow, NodeContext, NodeId, NodeState,
-    NodeView, Panel, ProtocolView, Tone, Value, label,
+    NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
-use netsplit_text::{msg, t};
+use netsplit_text::msg;
 use std::rc::Rc;
 
 /// The number of columns in the panel.
@@ -34,9 +35,6 @@ impl ProtocolView for SharedMemory {
 
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
         if node.kind == Kind::Server {
-            for (key, update) in &node.disk.store {
-                out.add_badge(format!("{key} = {}", value(update)), Tone::Good);
-            }
             out.add_disk_field(msg!("data"), data(node.disk));
             out.add_disk_field(msg!("updates"), node.disk.known.vector());
         }
@@ -50,6 +48,18 @@ impl ProtocolView for SharedMemory {
             }
             None => {}
         }
+    }
+
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        picture::title(node.me, node.config)
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture::picture(world))
+    }
+
+    fn payload(message: &Message, _: (NodeId, NodeId), _: &PictureContext<Self>) -> Option<Payload> {
+        picture::payload(message)
     }
 
     fn panels(slots: &[NodeState<Self>], _: &Monitors, config: &Config) -> Vec<Panel> {
@@ -94,7 +104,4 @@ fn view_server(server: &Server, out: &mut NodeView) {
     let deferred = server.deferred.iter().map(|request| request.origin.client);
     let waiting = server.waiting.iter().map(|(client, _)| *client).chain(deferred).map(Value::from).collect();
     out.add_memory_field(msg!("waiting clients"), Value::List(waiting));
-    let held_back = server.early.first().map(|update| t!("{write} is held back", write = update));
-    out.caption =
-        held_back.or_else(|| server.deferred.first().map(|_| t!("catching up with a token").to_owned()));
 }

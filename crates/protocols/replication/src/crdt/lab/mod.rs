@@ -5,6 +5,7 @@ mod commands;
 mod fault_model;
 mod glossary;
 mod messages;
+mod picture;
 mod scenes;
 mod view;
 

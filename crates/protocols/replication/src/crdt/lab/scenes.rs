@@ -308,8 +308,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "red-or-big-bug",
         title: "Bug: ordered by arrival",
-        about: "The laptop and the phone type in the same place, and each puts the word that it receives \
-            last in front. The laptop ends up with “red big cake”, the phone with “big red cake”.",
+        about: "The laptop and the phone type in the same place, and each device inserts the other's word \
+            before its own. The laptop ends up with “red big cake”, the phone with “big red cake”.",
         settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], SCRIPTED[3], ("by_stamp", 0)],
         seed: 1,
         script: same_place,

@@ -1,13 +1,14 @@
 //! How the devices and their editable notes are displayed.
 
 use super::commands::COMMANDS;
-use crate::crdt::operation::brief;
-use crate::crdt::{Config, Monitors, Note, Replica, Timer};
+use super::picture;
+use crate::crdt::{Config, Message, Monitors, Note, Replica, Timer};
 use netsplit_sim::{
     CommandCall, CommandParser, CommandSpec, DocumentCharacter, DocumentField, DocumentReplica, Glyph,
-    GlyphShape, Input, NodeContext, NodeId, NodeState, NodeView, Panel, ProtocolView, Tone, Value, label,
+    GlyphShape, Input, NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext,
+    ProtocolView, Tone, Value, label,
 };
-use netsplit_text::{msg, t};
+use netsplit_text::msg;
 
 impl ProtocolView for Replica {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
@@ -25,24 +26,7 @@ impl ProtocolView for Replica {
 
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
         let Note { text, guests, title, list, .. } = &node.disk.note;
-        let written = text.read();
-        if !written.is_empty() {
-            out.add_badge(format!("“{}”", brief(&written)), Tone::Good);
-        }
-        let seats = node.config.seats;
-        if seats > 0 {
-            let tone = if guests.value() > seats as i64 { Tone::Bad } else { Tone::Client };
-            out.add_badge(t!("guests: {n} of {seats}", n = guests.value(), seats), tone);
-        } else if guests.value() != 0 {
-            out.add_badge(t!("guests: {n}", n = guests.value()), Tone::Client);
-        }
-        if let Some(title) = title.value() {
-            out.add_badge(t!("title: {title}", title), Tone::Follow);
-        }
-        if list.elements().next().is_some() {
-            out.add_badge(brief(&list.elements().collect::<Vec<_>>().join(", ")), Tone::Candidate);
-        }
-        out.add_disk_field(msg!("text"), written);
+        out.add_disk_field(msg!("text"), text.read());
         out.add_disk_field(msg!("guests"), Value::Int(guests.value()));
         out.add_disk_field(msg!("title"), title.value());
         out.add_disk_field(msg!("list"), Value::List(list.elements().map(Value::from).collect()));
@@ -52,8 +36,18 @@ impl ProtocolView for Replica {
         let held_back =
             replica.held_back.iter().map(|change| Value::Text(change.update.to_string())).collect();
         out.add_memory_field(msg!("held back"), Value::List(held_back));
-        out.caption =
-            replica.held_back.first().map(|change| t!("{change} held back", change = change.update));
+    }
+
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        picture::title(node.me)
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture::picture(world))
+    }
+
+    fn payload(message: &Message, _: (NodeId, NodeId), _: &PictureContext<Self>) -> Option<Payload> {
+        picture::payload(message)
     }
 
     fn panels(slots: &[NodeState<Self>], _: &Monitors, config: &Config) -> Vec<Panel> {

@@ -5,6 +5,7 @@ mod commands;
 mod fault_model;
 mod glossary;
 mod messages;
+mod picture;
 mod scenes;
 mod view;
 
@@ -50,7 +51,7 @@ pub static ABOUT: About = About {
              versions are replaced."
         ),
     ],
-    opening: Opening::scene("latest-wins", "write lost"),
+    opening: Opening::scene("writes-cross", "write lost"),
     scenes: scenes::SCENES,
     family: Some("consensus"),
     comparisons: challenges::COMPARISONS,

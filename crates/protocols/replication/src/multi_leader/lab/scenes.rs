@@ -72,13 +72,37 @@ pub static SCENES: &[Scene] = &[
         opens: 0,
     },
     Scene {
+        id: "writes-cross",
+        title: "Two writes cross the ocean",
+        about: "c1 and c2 change the same price, each at the nearest leader. Both writes are acknowledged, \
+            and then they cross on their way to the other data centre. The later timestamp wins, so c1's \
+            write is lost.",
+        // The lab opens with this scene, so clients keep generating requests. At this rate, the first request
+        // comes no earlier than 250 ms.
+        settings: &[("servers", 2), SCRIPTED[1], SCRIPTED[2]],
+        seed: 1,
+        script: || {
+            let far = DelayDistribution::Uniform { min: 60 * MS, max: 60 * MS };
+            let price = |client, leader, value| {
+                run_command(NodeId(client), "write", &[("to", leader), ("key", "price"), ("value", value)])
+            };
+            vec![
+                (0, Input::Rule(DelayRule::for_message_kind("Writes", far))),
+                (5 * MS, price(2, "n1", "8")),
+                (25 * MS, price(3, "n2", "9")),
+            ]
+        },
+        until: 160 * MS,
+        point: Aim::Reach("write lost"),
+        opens: 0,
+    },
+    Scene {
         id: "latest-wins",
         title: "Last write wins",
         about: "c1 and c2 write x at almost the same time, each at its own leader. Both writes are \
             acknowledged, but every leader keeps only the one with the later timestamp, so c1's write is \
             lost.",
-        // The lab opens with this scene, so clients keep generating requests. At this rate, the first request
-        // comes no earlier than 125 ms.
+        // At this rate, the first random request comes no earlier than 125 ms.
         settings: &[("rate", 400), SCRIPTED[1], SCRIPTED[2]],
         seed: 1,
         script: both_write,

@@ -1,12 +1,13 @@
 //! How leaders and their data are shown.
 
 use super::commands::COMMANDS;
-use crate::multi_leader::{Config, Disk, Kind, Leader, Monitors, MultiLeader, Timer};
+use super::picture;
+use crate::multi_leader::{Config, Disk, Kind, Leader, Message, Monitors, MultiLeader, Timer};
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, NodeContext, NodeId, NodeState, NodeView, Panel,
-    ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, Glyph, GlyphShape, NodeContext, NodeId, NodeState, NodeView, Panel, Payload,
+    Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
-use netsplit_text::{msg, t};
+use netsplit_text::msg;
 
 impl ProtocolView for MultiLeader {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
@@ -35,9 +36,20 @@ impl ProtocolView for MultiLeader {
         match node.state {
             Some(MultiLeader::Leader(leader)) => view_leader(leader, out),
             Some(MultiLeader::Client(client)) => client.view(out),
-            Some(MultiLeader::Destroyed) => out.caption = Some(t!("burnt down").to_owned()),
-            None => {}
+            Some(MultiLeader::Destroyed) | None => {}
         }
+    }
+
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        picture::title(node.me, node.config)
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture::picture(world))
+    }
+
+    fn payload(message: &Message, _: (NodeId, NodeId), _: &PictureContext<Self>) -> Option<Payload> {
+        picture::payload(message)
     }
 
     fn panels(slots: &[NodeState<Self>], _: &Monitors, config: &Config) -> Vec<Panel> {
@@ -58,11 +70,6 @@ fn data(disk: &Disk, config: &Config) -> Value {
 }
 
 fn view_disk(disk: &Disk, config: &Config, out: &mut NodeView) {
-    for (key, stored) in &disk.store {
-        // Siblings are highlighted because a client has to resolve them.
-        let tone = if stored.len() > 1 { Tone::Candidate } else { Tone::Good };
-        out.add_badge(format!("{key} = {}", config.conflicts.shown(stored).unwrap_or_default()), tone);
-    }
     out.add_disk_field(msg!("data"), data(disk, config));
     out.add_disk_field(msg!("version vector"), disk.known.vector());
 }
@@ -70,5 +77,4 @@ fn view_disk(disk: &Disk, config: &Config, out: &mut NodeView) {
 fn view_leader(leader: &Leader, out: &mut NodeView) {
     let held_back = leader.held_back.iter().map(|write| Value::Text(write.to_string())).collect();
     out.add_memory_field(msg!("held back"), Value::List(held_back));
-    out.caption = leader.held_back.first().map(|write| t!("{write} is held back", write));
 }

@@ -63,4 +63,13 @@ pub static COMPARISONS: &[Comparison] = &[
         with: Some("raft"),
         right: &[("servers", 3)],
     },
+    Comparison {
+        id: "stale-or-refused",
+        title: "A stale answer or none",
+        about: "n1 is cut off and has missed a write. On the left (AP), it answers c1's read with stale data, \
+            which violates Linearizability. On the right (CP), it refuses, which violates Availability.",
+        scene: "read-stale",
+        with: None,
+        right: &[("strategy", 1)],
+    },
 ];

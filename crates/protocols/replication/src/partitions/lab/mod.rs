@@ -6,6 +6,7 @@ mod experiments;
 mod fault_model;
 mod glossary;
 mod messages;
+mod picture;
 mod scenes;
 mod view;
 
@@ -41,7 +42,7 @@ pub static ABOUT: About = About {
              for reads and writes, but not for compare-and-set, which needs consensus."
         ),
     ],
-    opening: Opening::scene("minority", "refused"),
+    opening: Opening::scene("read-refused", "refused"),
     scenes: scenes::SCENES,
     family: Some("consensus"),
     comparisons: challenges::COMPARISONS,

@@ -32,6 +32,16 @@ fn split(healed: Micros) -> Vec<(Micros, Input)> {
     vec![(10 * MS, isolate_n1()), (15 * MS, write(C1, "1")), (20 * MS, write(C2, "2")), (healed, heal())]
 }
 
+/// The run in the theorem's proof: n1 is cut off and misses a write, and then c1 reads there.
+fn missed_write() -> Vec<(Micros, Input)> {
+    vec![
+        (10 * MS, write(C1, "1")),
+        (140 * MS, isolate_n1()),
+        (145 * MS, write(C2, "2")),
+        (195 * MS, run_command(C1, "read", &[("to", "n1"), ("key", "x")])),
+    ]
+}
+
 /// The fields shared by the five scenes that demonstrate the strategies.
 const SPLIT: Scene = Scene {
     id: "",
@@ -47,6 +57,30 @@ const SPLIT: Scene = Scene {
 
 /// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
+    Scene {
+        id: "read-refused",
+        title: "CP: no answer",
+        about: "A network partition cuts off n1, which misses c2's write x = 2. n1 can't reach a majority, so \
+            it refuses c1's read. The store stays consistent but gives up availability.",
+        // The lab opens with this scene, so clients keep generating requests. At this rate, the first request
+        // comes no earlier than 500 ms.
+        settings: &[("rate", 100), SCRIPTED[1], SCRIPTED[2], QUICK_TIMEOUT],
+        script: missed_write,
+        until: 480 * MS,
+        opens: 205 * MS,
+        ..SPLIT
+    },
+    Scene {
+        id: "read-stale",
+        title: "AP: a stale answer",
+        about: "A network partition cuts off n1, which misses c2's write x = 2. n1 still answers c1's read, \
+            but with the stale value 1. The store stays available but gives up consistency.",
+        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], QUICK_TIMEOUT, ("strategy", 2)],
+        script: missed_write,
+        until: 400 * MS,
+        point: Aim::Violate("Linearizability"),
+        ..SPLIT
+    },
     Scene {
         id: "split-majority",
         title: "CP: ask a majority",

@@ -1,13 +1,13 @@
 //! How servers, their data and their quorums are shown.
 
 use super::commands::COMMANDS;
-use crate::partitions::{Config, Disk, Kind, Monitors, Register, Server, Timer};
-use netsplit_kit::quorum::vote_dots;
+use super::picture;
+use crate::partitions::{Config, Disk, Kind, Message, Register, Timer};
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, NodeContext, NodeId, NodeState, NodeView, Panel,
-    ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, Glyph, GlyphShape, NodeContext, NodeId, NodeView, Payload, Picture,
+    PictureContext, ProtocolView, Tone, Value, label,
 };
-use netsplit_text::{msg, t};
+use netsplit_text::msg;
 
 impl ProtocolView for Register {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
@@ -31,41 +31,27 @@ impl ProtocolView for Register {
 
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
         if node.kind == Kind::Server {
-            view_disk(node.disk, node.config, out);
+            out.add_disk_field(msg!("data"), data(node.disk, node.config));
         }
-        match node.state {
-            Some(Register::Server(server)) => view_server(server, out),
-            Some(Register::Client(client)) => client.view_with(&[], out),
-            None => {}
+        if let Some(Register::Client(client)) = node.state {
+            client.view_with(&[], out);
         }
     }
 
-    fn panels(slots: &[NodeState<Self>], _: &Monitors, config: &Config) -> Vec<Panel> {
-        let row = |(place, slot): (usize, &NodeState<Self>)| {
-            vec![NodeId::from(place).into(), data(&slot.disk, config)]
-        };
-        let rows = slots.iter().take(config.servers as usize).enumerate().map(row).collect();
-        vec![Panel::Table { title: msg!("Data"), head: vec![msg!("Server"), msg!("Data")], rows }]
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        picture::title(node.me, node.config)
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture::picture(world))
+    }
+
+    fn payload(message: &Message, _: (NodeId, NodeId), _: &PictureContext<Self>) -> Option<Payload> {
+        picture::payload(message)
     }
 }
 
 fn data(disk: &Disk, config: &Config) -> Value {
     let stored = disk.store.iter().map(|(key, stored)| ((&**key).into(), config.value_of(stored).into()));
     Value::Map(stored.collect())
-}
-
-fn view_disk(disk: &Disk, config: &Config, out: &mut NodeView) {
-    for (key, stored) in &disk.store {
-        // Siblings are highlighted because a client has to resolve them.
-        let tone = if stored.len() > 1 { Tone::Candidate } else { Tone::Good };
-        out.add_badge(format!("{key} = {}", config.value_of(stored).unwrap_or_default()), tone);
-    }
-    out.add_disk_field(msg!("data"), data(disk, config));
-}
-
-fn view_server(server: &Server, out: &mut NodeView) {
-    out.caption = server.rounds.first().map(|round| {
-        let (op, count, all) = (&round.op, round.replied.count(), round.quorum);
-        t!("{op} {places} {count} of {all}", op, places = vote_dots(count, all), count, all)
-    });
 }

@@ -1,0 +1,138 @@
+//! The picture of consistency models: the clients' operations as bars on a time line, beside the replicas that
+//! answer them.
+
+use crate::consistency::client::usual_server;
+use crate::consistency::ordered::SEQUENCER;
+use crate::consistency::properties::{Flaw, RECENT_OPERATIONS};
+use crate::consistency::{Config, Kind, Message, Promise, SharedMemory, Update};
+use netsplit_kit::store_picture::{pair, person, request, travelling};
+use netsplit_sim::{
+    Block, Card, Figure, Group, Icon, NodeId, Note, Operation, OperationBar, Outcome, Part, Payload,
+    PayloadContent, Picture, PictureContext, Tone,
+};
+use netsplit_text::t;
+
+type World<'a> = PictureContext<'a, SharedMemory>;
+
+/// The scenarios slow down the link to the third server, so that one is far away.
+const CITIES: [&str; 5] = ["London", "Paris", "Sydney", "Lima", "Seoul"];
+
+pub fn title(node: NodeId, config: &Config) -> Option<String> {
+    match node.index().checked_sub(config.servers as usize) {
+        None => CITIES.get(node.index()).map(|city| (*city).to_owned()),
+        Some(client) => person(client),
+    }
+}
+
+pub fn picture(world: &World) -> Picture {
+    let card = |node| match world.node(node).kind {
+        Kind::Server => server_card(world, node),
+        Kind::Client => Card { width: 84, ..world.card(node) },
+    };
+    let mut picture = Picture::new(world.ids().map(card).collect());
+    let count = world.config.servers as usize;
+    for client in world.ids().skip(count) {
+        // A client that changes servers is joined to the one that it asked last.
+        let asked = match world.node(client).state {
+            Some(SharedMemory::Client(state)) => state.asked,
+            _ => None,
+        };
+        picture.add_link(client, asked.unwrap_or_else(|| usual_server(client, world.config)));
+    }
+    let operations = world.operations();
+    let recent = operations.iter_from(operations.len().saturating_sub(RECENT_OPERATIONS));
+    let bars = recent.map(|operation| bar(world, operation)).collect();
+    let history = Block::Figure(picture.add_figure(Figure::History(bars)));
+    let heading = picture.add_group(Group { is_heading: true, ..Group::new(model(world.config.promise)) });
+    let servers = || world.ids().take(count);
+    // A line of bare cards could wrap, and two clients would then share a lane.
+    let people = || world.ids().skip(count).map(|client| Block::row([client]));
+    let lanes_across = Block::row([Block::column(people()), history.clone()]).tight();
+    // Messages between servers curve through this margin.
+    let margin = Block::Figure(picture.add_figure(Figure::Note(Note::default())));
+    let wide = Block::row([margin, Block::column(servers()), lanes_across]).tight();
+    let tall = Block::column([Block::row(servers()).tight(), Block::row(people()), history]).tight();
+    picture.arrangements = vec![wide.in_group(heading), tall.in_group(heading)];
+    picture
+}
+
+fn model(promise: Promise) -> &'static str {
+    match promise {
+        Promise::Linearizable => t!("Linearizability: no read is stale"),
+        Promise::Sequential => t!("Sequential consistency: reads can be stale"),
+        Promise::Causal => t!("Causal consistency: causes come before effects"),
+        Promise::Eventual => t!("Eventual consistency: replicas agree eventually"),
+    }
+}
+
+fn bar(world: &World, operation: &Operation) -> OperationBar {
+    let (key, outcome) = (&operation.key, operation.ended.as_ref().map(|(_, outcome)| outcome));
+    let (text, tone) = match (&operation.value, outcome) {
+        (Some(value), _) => (t!("write {what}", what = pair(key, value)), Tone::Lead),
+        (None, Some(Outcome::Ok(found))) => {
+            let found = found.as_deref().unwrap_or(t!("nothing"));
+            (format!("{} →\u{a0}{found}", t!("read {key}", key)), Tone::Follow)
+        }
+        (None, _) => (t!("read {key}", key), Tone::Follow),
+    };
+    let flaw = world.monitors.flaw(operation).map(|flaw| match flaw {
+        Flaw::Stale => t!("stale"),
+        Flaw::MissesOwnWrite => t!("misses own write"),
+        Flaw::GoesBack => t!("goes back in time"),
+        Flaw::BreaksModel => t!("out of order"),
+    });
+    let is_abandoned = matches!(outcome, Some(Outcome::Fail(_) | Outcome::Unknown));
+    let remark = flaw.or(is_abandoned.then_some(t!("no reply")));
+    OperationBar {
+        client: operation.client,
+        from: operation.invoked,
+        to: operation.ended.as_ref().map(|(at, _)| *at),
+        text,
+        remark: remark.unwrap_or_default().to_owned(),
+        tone: if remark.is_some() { Tone::Bad } else { tone },
+    }
+}
+
+fn value(update: &Update) -> String {
+    pair(&update.op.key, update.op.value.as_deref().unwrap_or_default())
+}
+
+fn server_card(world: &World, node: NodeId) -> Card {
+    let server = world.node(node);
+    let mut pairs = server.disk.store.iter().map(|(_, update)| value(update));
+    let first = Part::Value(pairs.next().unwrap_or_else(|| t!("empty").to_owned()), None);
+    let others = Part::Value(pairs.collect::<Vec<_>>().join(", "), None);
+    let (early, is_waiting) = match server.state {
+        Some(SharedMemory::Server(state)) => (state.early.first(), !state.deferred.is_empty()),
+        _ => (None, false),
+    };
+    let lags = world.monitors.acknowledged_writes().any(|write| !server.disk.known.contains(write.dot));
+    let note = match early {
+        Some(update) => {
+            let what = update.op.value.as_deref().unwrap_or(&update.op.key);
+            Note::toned(t!("holds back {what}", what), Tone::Candidate)
+        }
+        None if is_waiting => Note::toned(t!("catching up"), Tone::Candidate),
+        None if lags => Note::toned(t!("lags behind"), Tone::Lead),
+        None if node == SEQUENCER && world.config.promise.is_ordered() => Note::new(t!("sequencer")),
+        None => Note::default(),
+    };
+    let note = Part::Note(note);
+    let parts = if others.is_blank() { vec![first, note, others] } else { vec![first, others, note] };
+    Card { icon: Icon::Database, status: String::new(), width: 112, parts, ..world.card(node) }
+}
+
+pub fn payload(message: &Message) -> Option<Payload> {
+    match message {
+        Message::Updates(updates) if updates.len() == 1 => {
+            let op = &updates[0].op;
+            let read = || PayloadContent::Text(request(op)).into();
+            Some(op.value.as_ref().map_or_else(read, |value| travelling(&op.key, value)))
+        }
+        Message::Order { op, .. } => Some(PayloadContent::Text(request(op)).into()),
+        // The bars already say what a client has asked for and what it was told.
+        Message::ClientRequest { .. } | Message::ClientReply(_) => Some(PayloadContent::Dot.into()),
+        Message::Have(_) => Some(PayloadContent::Hidden.into()),
+        Message::Updates(_) => None,
+    }
+}

@@ -1,0 +1,147 @@
+//! The picture of the CAP theorem: two data centres, what each client was told, and which of the two
+//! guarantees still holds.
+
+use crate::partitions::{Config, Kind, Level, Message, Register, Strategy};
+use netsplit_kit::dotted_versions::Siblings;
+use netsplit_kit::store_picture::{bubble, pair, person, request, travelling};
+use netsplit_sim::{
+    Block, Bubble, Card, Group, Icon, NodeId, Outcome, Part, Payload, PayloadContent, Picture,
+    PictureContext, Tone,
+};
+use netsplit_text::t;
+
+type World<'a> = PictureContext<'a, Register>;
+
+pub fn title(node: NodeId, config: &Config) -> Option<String> {
+    match node.index().checked_sub(config.servers as usize) {
+        None => Some(t!("Server {number}", number = node.0 + 1)),
+        Some(client) => person(client),
+    }
+}
+
+pub fn picture(world: &World) -> Picture {
+    let servers = world.config.servers as usize;
+    let is_server = |node: NodeId| world.node(node).kind == Kind::Server;
+    let card = |node| if is_server(node) { server_card(world, node) } else { client_card(world, node) };
+    let mut picture = Picture::new(world.ids().map(card).collect());
+    let home = |node: NodeId| NodeId::from(node.index() % servers);
+    for node in world.ids() {
+        if !is_server(node) {
+            picture.add_link(node, home(node));
+        } else if servers <= 3 {
+            (0..node.0).for_each(|other| picture.add_link(NodeId(other), node));
+        }
+    }
+    // The first data centre is the smaller one, so a partition between the two leaves it without a majority.
+    let members = |is_first: bool, of_servers: bool| {
+        let is_inside = move |node: &NodeId| (home(*node).index() < servers / 2) == is_first;
+        world.ids().filter(is_inside).filter(move |node| is_server(*node) == of_servers)
+    };
+    let [first, second] =
+        ["A", "B"].map(|name| picture.add_group(Group::new(t!("Data centre {name}", name))));
+    let people = |is_first| Block::column(members(is_first, false)).tight();
+    let replicas = |is_first| Block::column(members(is_first, true));
+    let near = Block::row([people(true), replicas(true)]).in_group(first);
+    let far = Block::row([replicas(false), people(false)]).in_group(second);
+    let below = Block::row([people(false), replicas(false)]).in_group(second);
+    let verdicts = verdicts(world, &mut picture);
+    picture.arrangements = vec![
+        // The verdicts stay on one side, or a partition would run between them.
+        Block::row([Block::column([verdicts.clone(), near.clone()]).tight(), far]),
+        Block::column([verdicts, Block::column([near, below])]).tight(),
+    ];
+    picture
+}
+
+/// Adds a card for each half of the theorem, under the name of the store's choice.
+fn verdicts(world: &World, picture: &mut Picture) -> Block {
+    let monitors = world.monitors;
+    let card = |title: &str, is_violated: bool| Card {
+        icon: if is_violated { Icon::Cross } else { Icon::Tick },
+        title: title.to_owned(),
+        status: if is_violated { t!("violated") } else { t!("holds") }.to_owned(),
+        tone: Some(if is_violated { Tone::Bad } else { Tone::Good }),
+        width: 174,
+        ..Card::default()
+    };
+    let mut consistency = card(t!("Consistency"), monitors.is_inconsistent);
+    if monitors.has_stale_read && !monitors.is_inconsistent && world.config.is_cp() {
+        // Only a local read can have been stale.
+        (consistency.status, consistency.tone) = (t!("waived").to_owned(), Some(Tone::Lead));
+        consistency.icon = Icon::Cross;
+    }
+    let cards = [consistency, card(t!("Availability"), monitors.is_unavailable)];
+    let choice = match world.config.strategy {
+        Strategy::WaitForAll => t!("CP store: every request needs all servers"),
+        Strategy::AskMajority => t!("CP store: every request needs a majority"),
+        _ => t!("AP store: every server answers on its own"),
+    };
+    let heading = picture.add_group(Group { is_heading: true, ..Group::new(choice) });
+    Block::row(cards.map(|card| picture.add_card(card))).tight().in_group(heading)
+}
+
+/// Returns whether another server has an acknowledged write that this one has missed.
+fn is_stale(world: &World, node: NodeId) -> bool {
+    world.monitors.acknowledged.iter().any(|(key, value)| {
+        let stored =
+            |server: NodeId| world.node(server).disk.store.get(key).into_iter().flat_map(Siblings::iter);
+        let own = stored(node).map(|version| version.stamp).max();
+        world.ids().flat_map(stored).any(|version| version.value == *value && Some(version.stamp) > own)
+    })
+}
+
+fn server_card(world: &World, node: NodeId) -> Card {
+    let server = world.node(node);
+    let value = |stored| world.config.value_of(stored).unwrap_or_default();
+    let pairs: Vec<String> =
+        server.disk.store.iter().map(|(key, stored)| pair(key, &value(stored))).collect();
+    let round = match server.state {
+        Some(Register::Server(state)) => state.rounds.first(),
+        _ => None,
+    };
+    let has_siblings = server.disk.store.iter().any(|(_, stored)| stored.len() > 1);
+    let (status, tone) = match round {
+        Some(round) => {
+            let (count, all) = (round.replied.count(), round.quorum);
+            (t!("waiting · {count} of {all}", count, all), Tone::Follow)
+        }
+        None if is_stale(world, node) => (t!("stale").to_owned(), Tone::Lead),
+        None if has_siblings && world.config.strategy == Strategy::KeepBoth => {
+            (t!("siblings").to_owned(), Tone::Candidate)
+        }
+        None => (String::new(), Tone::Follow),
+    };
+    let data = if pairs.is_empty() { t!("empty").to_owned() } else { pairs.join(", ") };
+    let parts = vec![Part::Value(data, None)];
+    Card { icon: Icon::Database, status, tone: Some(tone), width: 150, parts, ..world.card(node) }
+}
+
+fn client_card(world: &World, node: NodeId) -> Card {
+    let is_let_down = world.monitors.is_let_down(node);
+    let bubble = world.latest_operation(node).map(|operation| match &operation.ended {
+        Some((_, Outcome::Fail(_))) if is_let_down && operation.value.is_none() => {
+            Bubble::bad(t!("Read refused"))
+        }
+        Some((_, Outcome::Fail(_))) if is_let_down => Bubble::bad(t!("Write refused")),
+        Some((_, Outcome::Unknown)) if is_let_down => Bubble::bad(t!("Saved or not?")),
+        _ => bubble(operation, is_let_down),
+    });
+    Card { bubble, width: 112, ..world.card(node) }
+}
+
+pub fn payload(message: &Message) -> Option<Payload> {
+    let text = match message {
+        Message::Spread(_) => return Some(PayloadContent::Minor.into()),
+        Message::Store { key, stored, .. } | Message::New(key, stored) => {
+            return Some(travelling(key, &stored.text()?));
+        }
+        Message::Query { key, .. } => t!("latest {key}?", key),
+        Message::Found { stored, .. } => {
+            stored.text().map_or_else(|| t!("nothing stored").to_owned(), |value| t!("I have {value}", value))
+        }
+        Message::ClientRequest { op, level: Level::Local, .. } => t!("{op} (local)", op = request(op)),
+        Message::ClientRequest { op, .. } => request(op),
+        Message::ClientReply { .. } | Message::Stored { .. } => return None,
+    };
+    Some(PayloadContent::Text(text).into())
+}
