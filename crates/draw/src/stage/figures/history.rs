@@ -12,7 +12,7 @@ use netsplit_text::t;
 
 /// The length and the thickness of the bar for one round trip, in px, if time runs across and if it runs down.
 const BAR_ACROSS: (f64, f64) = (108.0, 42.0);
-const BAR_DOWN: (f64, f64) = (44.0, 104.0);
+const BAR_DOWN: (f64, f64) = (48.0, 104.0);
 /// The most room that a pause and a wait take, in round trips.
 const LONGEST: (f64, f64) = (0.3, 2.0);
 /// The room at the end of a lane, for its arrowhead and its name, in px.

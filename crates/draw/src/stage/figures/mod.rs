@@ -26,7 +26,9 @@ pub fn extent(figure: &Figure, stage_width: f64) -> Extent {
             Extent::new((60.0, height), (60.0, height))
         }
         Figure::LogAxis { .. } => Extent::new((0.0, 10.0), (0.0, 10.0)),
-        Figure::History(_) => Extent::new((history(284.0), 200.0), (1_200.0, 620.0)),
+        // Its height keeps time running across wherever the stage is wide enough for that.
+        Figure::History(_) if stage_width >= 700.0 => Extent::new((420.0, 330.0), (1_200.0, 620.0)),
+        Figure::History(_) => Extent::new((284.0, 200.0), (1_200.0, 620.0)),
         Figure::Band { .. } => Extent::default(),
         Figure::Bus => Extent::new((0.0, 36.0), (0.0, 48.0)),
         Figure::BlockTree { .. } => Extent::new((history(350.0), 170.0), (900.0, 250.0)),
