@@ -67,7 +67,7 @@ pub static SCENES: &[Scene] = &[
         settings: &[("rate", 100), SCRIPTED[1], SCRIPTED[2], QUICK_TIMEOUT],
         script: missed_write,
         until: 480 * MS,
-        opens: 205 * MS,
+        opens: 250 * MS,
         ..SPLIT
     },
     Scene {
