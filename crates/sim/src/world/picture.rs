@@ -25,6 +25,10 @@ impl<T: ErasedProtocol> EngineFacts for Engine<T> {
     fn operations(&self) -> &SharedVec<Operation> {
         &self.history
     }
+
+    fn operations(&self) -> &crate::SharedVec<Operation> {
+        &self.history
+    }
 }
 
 impl<P: ProtocolView> World<P> {
