@@ -49,6 +49,7 @@ pub use picture::{
     Link, Log, LogMark, Note, Part, Payload, PayloadContent, Picture, PictureContext, Queue, RingPlaces, Row,
     STOPWATCH, Spacing, Vote, Votes,
 };
+pub use picture::{PhaseBand, SequenceDiagram, TreeLevel, TreeState};
 pub use properties::{
     MonitorContext, Properties, PropertyDescription, PropertyKind, PropertyReport, PropertyStatus, Verdict,
     Violation,

@@ -18,9 +18,9 @@ fn scene(id: &str) -> Played {
 
 /// Returns the requests that each of the four replicas has executed, in order, such as `x←1 x←2`.
 fn executed(played: &Played) -> [String; 4] {
+    let netsplit_sim::Panel::Grid { rows, .. } = &played.world.panels()[0] else { panic!("the logs come first") };
     std::array::from_fn(|replica| {
-        let cells = played.world.inspect_node(NodeId::from(replica)).cells;
-        let done = cells.iter().filter(|cell| cell.committed).map(|cell| &*cell.value);
+        let done = rows[replica].cells.iter().filter(|cell| cell.committed).map(|cell| &*cell.value);
         done.collect::<Vec<_>>().join(" ")
     })
 }

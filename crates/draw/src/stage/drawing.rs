@@ -3,7 +3,7 @@
 
 use super::card::{CardContext, CardDrawing, CardSize, LogGrid, fitted, timeout_bar};
 use super::cuts::{Cuts, CutsRequest};
-use super::figures::space_time::{self, Plan};
+use super::figures::space_time::{self, Plan, sequence};
 use super::figures::{self, FigureContext};
 use super::geometry::{Point, Rect};
 use super::in_flight::{self, Flight};
@@ -150,6 +150,10 @@ pub fn draw_figures(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
     let Stage { player, picture, layout, light, .. } = *stage;
     figures::draw(&mut out.backdrop, FigureContext { player, picture, layout, cards: &out.cards });
     groups::rings(&mut out.backdrop, &light.rings, layout);
+    if let Some(steps) = sequence::Steps::new(player, picture, layout) {
+        out.solids.extend(sequence::draw(&mut out.backdrop, &steps, layout));
+        return Some(stage.flights(&|number, message| steps.route(number, message)));
+    }
     let diagram = Plan::new(player, picture, layout, light.vector_clocks)?;
     out.solids.extend(space_time::draw(&mut out.backdrop, &diagram, (picture, layout), light));
     let mut flights = stage.flights(&|_, message| diagram.route(message));

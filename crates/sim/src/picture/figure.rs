@@ -1,6 +1,6 @@
 //! Figures: the parts of a picture that belong to no single node.
 
-use super::Note;
+use super::{CardId, Note, SequenceDiagram, TreeLevel};
 use crate::{BlockTree, LineChart, NodeSet, SpanWaterfall};
 
 #[derive(Clone, Debug, PartialEq)]
@@ -32,6 +32,12 @@ pub enum Figure {
     },
     /// The latest events as a space-time diagram. The nodes' cards, in a line beside it, head its lanes.
     SpaceTime,
+    /// The latest messages as a sequence diagram. Its lanes are headed like those of a space-time diagram.
+    Sequence(SequenceDiagram),
+    /// The last levels of a tree of global states, from the root down.
+    StateTree(Vec<TreeLevel>),
+    /// Arrows from one card of a ring to another, each with what the first has told the second.
+    Arrows(Vec<(CardId, CardId, Note)>),
     Chart(LineChart),
     Waterfall(SpanWaterfall),
 }

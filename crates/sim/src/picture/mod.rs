@@ -9,6 +9,8 @@ mod card;
 mod context;
 mod figure;
 mod part;
+mod sequence;
+mod state_tree;
 
 pub use arrangement::{Axis, Block, RingPlaces, Spacing};
 pub use card::{Bubble, Card, CardForm, CardId, Icon, Queue};
@@ -16,6 +18,8 @@ pub(crate) use context::EngineFacts;
 pub use context::PictureContext;
 pub use figure::{BlockNote, Figure};
 pub use part::{Cell, CellState, Gauge, Log, LogMark, Note, Part, Row, STOPWATCH, Vote, Votes};
+pub use sequence::{PhaseBand, SequenceDiagram};
+pub use state_tree::{TreeLevel, TreeState};
 
 use crate::{NodeSet, Tone};
 

@@ -1,11 +1,13 @@
 //! Draws the figures of a picture, each in the room that the layout has given it.
 
+mod arrows;
 mod axis;
 mod band;
 mod block_tree;
 mod bus;
 mod chart;
 pub mod space_time;
+mod state_tree;
 mod waterfall;
 
 use super::card::{CardDrawing, note};
@@ -25,10 +27,15 @@ pub fn extent(figure: &Figure, stage_width: f64) -> Extent {
             Extent::new((60.0, height), (60.0, height))
         }
         Figure::LogAxis { .. } => Extent::new((0.0, 10.0), (0.0, 10.0)),
-        Figure::Band { .. } => Extent::default(),
+        Figure::Band { .. } | Figure::Arrows(_) => Extent::default(),
         Figure::Bus => Extent::new((0.0, 36.0), (0.0, 48.0)),
         Figure::BlockTree { .. } => Extent::new((history(350.0), 170.0), (900.0, 250.0)),
         Figure::SpaceTime => Extent::new((history(284.0), 230.0), (1_200.0, 620.0)),
+        Figure::Sequence(diagram) => {
+            let least = if diagram.phases.is_empty() { 330.0 } else { 210.0 };
+            Extent::new((history(least), 150.0), (1_200.0, 620.0))
+        }
+        Figure::StateTree(_) => Extent::new((330.0, 166.0), (440.0, 330.0)),
         Figure::Chart(_) => Extent::new((240.0, 90.0), (520.0, 150.0)),
         Figure::Waterfall(_) => Extent::new((300.0, 130.0), (620.0, 260.0)),
     }
@@ -63,8 +70,10 @@ pub fn draw(out: &mut Shapes, cx: FigureContext) {
             Figure::BlockTree { tree, contents, remarks } => {
                 block_tree::draw(&mut shapes, tree, [contents, remarks], rect, cx);
             }
-            // The stage draws this figure itself, because messages travel inside it.
-            Figure::SpaceTime => {}
+            // The stage draws these figures itself, because messages travel inside them.
+            Figure::SpaceTime | Figure::Sequence(_) => {}
+            Figure::StateTree(levels) => state_tree::draw(&mut shapes, levels, rect),
+            Figure::Arrows(told) => arrows::draw(&mut shapes, told, cx.layout),
             Figure::Chart(chart) => chart::draw(&mut shapes, chart, rect),
             Figure::Waterfall(spans) => waterfall::draw(&mut shapes, spans, rect, cx.player.node_titles()),
         }

@@ -22,7 +22,7 @@ use std::ops::RangeInclusive;
 pub type Outcomes = [bool; 2];
 
 /// The values with which the processes start a round. Bit i is the value of process i.
-type Start = u32;
+pub type Start = u32;
 /// A set of starts. Bit s is 1 if the set contains start s.
 type Starts = u32;
 /// A short list, for example with one item per process.
@@ -48,6 +48,21 @@ pub fn valence_after(from: NodeId, to: NodeId, disks: &[&Disk], config: &Config)
     search(disks, Some((from, to)), config)
 }
 
+/// Returns the values with which the processes started `round`. All of them must have reached that round.
+pub fn start_of(round: u64, disks: &[&Disk]) -> Start {
+    bits(disks.iter().map(|disk| disk.value_in(round)))
+}
+
+/// Returns the values that can be decided if a round starts with `start`.
+pub fn outcomes_of(start: Start, config: &Config) -> Outcomes {
+    Graph::of(config).deciding.map(|deciding| contains(deciding, start))
+}
+
+/// Returns the starts that can follow a round that starts with `start`.
+pub fn next_starts(start: Start, config: &Config) -> impl Iterator<Item = Start> + use<> {
+    members(play_round(start, &vec![Past::default(); config.processes as usize], config).next)
+}
+
 /// Explores the rounds that some process has already started, then looks up all later rounds in the cached
 /// graph.
 fn search(disks: &[&Disk], delivery: Option<(NodeId, NodeId)>, config: &Config) -> Valence {
@@ -64,7 +79,7 @@ fn search(disks: &[&Disk], delivery: Option<(NodeId, NodeId)>, config: &Config) 
         Past::of(disk, senders, first..=last, config)
     };
     let pasts: Few<Vec<Past>> = disks.iter().enumerate().map(past).collect();
-    let mut starts: Starts = 1 << bits(disks.iter().map(|disk| disk.value_in(first)));
+    let mut starts: Starts = 1 << start_of(first, disks);
     let mut undecided = if decided == [false; 2] { starts } else { 0 };
     let mut outcomes = decided;
     for round in 0..=(last - first) as usize {

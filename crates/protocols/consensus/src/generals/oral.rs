@@ -23,14 +23,17 @@ pub fn majority(general: &General, me: NodeId, config: &Config) -> Plan {
 }
 
 fn resolve(general: &General, path: &Path, me: NodeId, config: &Config) -> Plan {
-    let own = heard(general, path);
-    if path.len() as u64 > config.traitors {
-        return own;
-    }
-    let said = others(path, me, config).map(|next| resolve(general, &with(path, next), me, config));
-    let all: Vec<Plan> = std::iter::once(own).chain(said).collect();
+    let all = votes(general, path, me, config);
     let attacks = all.iter().filter(|plan| **plan == Plan::Attack).count();
     if 2 * attacks > all.len() { Plan::Attack } else { Plan::Retreat }
+}
+
+/// Returns the values over which a lieutenant takes the majority for `path`: the order that it received along
+/// that path and, unless this was the last round, the order that each other lieutenant received.
+pub fn votes(general: &General, path: &Path, me: NodeId, config: &Config) -> Vec<Plan> {
+    let relays = others(path, me, config).filter(|_| path.len() as u64 <= config.traitors);
+    let said = relays.map(|next| resolve(general, &with(path, next), me, config));
+    std::iter::once(heard(general, path)).chain(said).collect()
 }
 
 /// Returns the lieutenants other than `me` that aren't on `path`.

@@ -3,6 +3,7 @@
 
 mod labels;
 mod plan;
+pub mod sequence;
 
 pub use plan::Plan;
 

@@ -10,9 +10,9 @@ impl netsplit_sim::Message for Message {
         let kind = if self.is_first() { label!("Report") } else { label!("Finding" => "proposal") };
         let form = if self.is_first() { MessageRole::Request } else { MessageRole::Reply };
         let tone = match (self.is_first(), self.vote) {
-            (_, Some(false)) => Tone::Client,
+            (_, Some(false)) => Tone::Follow,
             (_, Some(true)) => Tone::Lead,
-            _ => Tone::Follow,
+            _ => Tone::Client,
         };
         MessageStyle { kind, form, tone, routine: self.again }
     }

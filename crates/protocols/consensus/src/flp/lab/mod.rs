@@ -4,6 +4,7 @@ mod challenges;
 mod fault_model;
 mod glossary;
 mod messages;
+mod picture;
 mod scenes;
 mod view;
 
@@ -37,7 +38,7 @@ pub static ABOUT: About = About {
              resent, and a crashed process can restart with its state intact."
         ),
     ],
-    opening: Opening::plain("still bivalent"),
+    opening: Opening::scene("for-ever", "still bivalent"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

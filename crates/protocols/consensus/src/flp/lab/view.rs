@@ -1,10 +1,11 @@
 //! How processes are displayed: glyphs, inspector fields and the values that can still be decided.
 
+use super::picture;
 use crate::flp::message::digit;
 use crate::flp::{Config, Disk, Monitors, Process, Timer, Vote, only_value, valence};
 use netsplit_sim::{
     CommandParser, CommandSpec, Epoch, FormattedMs, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId,
-    NodeState, NodeView, Panel, ProtocolView, Tone, Value, label,
+    NodeState, NodeView, Panel, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
@@ -17,7 +18,7 @@ impl ProtocolView for Process {
 
     fn glyph(node: &NodeContext<Self>) -> Glyph {
         let shape = if node.disk.decided.is_some() { GlyphShape::Tick } else { GlyphShape::Plain };
-        let tone = if node.disk.x { Tone::Lead } else { Tone::Client };
+        let tone = if node.disk.x { Tone::Lead } else { Tone::Follow };
         let epoch = Epoch { word: msg!("round"), mark: "R", number: node.disk.round() };
         Glyph { role: label!("process"), shape, tone, epoch: Some(epoch) }
     }
@@ -31,23 +32,14 @@ impl ProtocolView for Process {
         };
         out.add_disk_field(msg!("received"), Value::Map(heard.iter().map(said).collect()));
         out.add_disk_field(msg!("decided"), decided.map(|(value, _)| digit(value)));
-        match decided {
-            Some((value, _)) => out.add_badge(t!("decided {value}", value = digit(*value)), Tone::Good),
-            None => {
-                out.add_badge(
-                    t!("value {value}", value = digit(*x)),
-                    if *x { Tone::Lead } else { Tone::Client },
-                );
-            }
-        }
-        let words: Vec<String> = heard
-            .iter()
-            .filter(|(other, _)| *other != node.me)
-            .map(|(_, vote)| vote.map_or("?".to_owned(), |value| digit(value).to_string()))
-            .collect();
-        if decided.is_none() && !words.is_empty() {
-            out.caption = Some(t!("received {votes}", votes = words.join(" ")));
-        }
+    }
+
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        Some(t!("Process {number}", number = node.me.0 + 1))
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture::picture(world))
     }
 
     fn panels(slots: &[NodeState<Self>], _: &Monitors, config: &Config) -> Vec<Panel> {

@@ -4,6 +4,14 @@ use crate::generals::{Plan, Report};
 use netsplit_sim::{InspectorField, MessageRole, MessageStyle, NodeId, Tone, Value, label};
 use netsplit_text::{msg, tr};
 
+/// Returns the colour of an order. Red is kept for lies.
+pub fn plan_tone(plan: Plan) -> Tone {
+    match plan {
+        Plan::Attack => Tone::Follow,
+        Plan::Retreat => Tone::Candidate,
+    }
+}
+
 impl netsplit_sim::Message for Report {
     fn style(&self) -> MessageStyle {
         let (kind, form) = if self.path.len() == 1 {
@@ -11,11 +19,7 @@ impl netsplit_sim::Message for Report {
         } else {
             (label!("Report"), MessageRole::Reply)
         };
-        let tone = match self.plan {
-            Plan::Attack => Tone::Bad,
-            Plan::Retreat => Tone::Client,
-        };
-        MessageStyle { kind, form, tone, routine: false }
+        MessageStyle { kind, form, tone: plan_tone(self.plan), routine: false }
     }
 
     fn label(&self) -> String {

@@ -6,6 +6,7 @@ mod experiments;
 mod fault_model;
 mod glossary;
 mod messages;
+mod picture;
 mod scenes;
 mod view;
 
@@ -44,7 +45,7 @@ pub static ABOUT: About = About {
         ),
         msg!("Signatures are simulated, and traitors follow a few fixed strategies."),
     ],
-    opening: Opening::plain("decided"),
+    opening: Opening::scene("traitor-lieutenant", "decided"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

@@ -1,11 +1,12 @@
 //! How generals are displayed: glyphs, inspector fields and the panel of who said what.
 
 use super::commands::COMMANDS;
+use super::picture;
 use crate::generals::parameters::Traitor;
-use crate::generals::{Config, General, Kind, Monitors, Path, Plan, Timer};
+use crate::generals::{Config, General, Kind, Monitors, Path, Timer};
 use netsplit_sim::{
     CommandGestures, CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, NetworkConfig, NodeContext,
-    NodeId, NodeState, NodeView, Panel, ProtocolView, SortedMap, Tone, Value, label,
+    NodeId, NodeState, NodeView, Panel, Picture, PictureContext, ProtocolView, SortedMap, Tone, Value, label,
 };
 use netsplit_text::{msg, t, tn, tr};
 
@@ -33,17 +34,17 @@ impl ProtocolView for General {
         if node.disk.victims.count() > 0 {
             out.add_disk_field(msg!("lies to"), node.disk.victims);
         }
-        let tone = |plan| if plan == Plan::Attack { Tone::Bad } else { Tone::Client };
-        match (node.kind, general.obeys) {
-            (Kind::Commander, Some(plan)) => {
-                out.add_badge(t!("order: {plan}", plan = tr(plan.word())), tone(plan));
-            }
-            (Kind::Lieutenant, Some(plan)) => {
-                out.add_badge(t!("will {plan}", plan = tr(plan.word())), tone(plan));
-            }
-            (_, None) => out.add_badge(t!("waiting"), Tone::Follow),
-        }
-        out.caption = heard(general);
+    }
+
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        Some(match node.kind {
+            Kind::Commander => t!("Commander").to_owned(),
+            Kind::Lieutenant => t!("Lieutenant {number}", number = node.me.0),
+        })
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture::picture(world))
     }
 
     fn panels(slots: &[NodeState<Self>], _: &Monitors, _: &Config) -> Vec<Panel> {
@@ -53,16 +54,6 @@ impl ProtocolView for General {
     fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
         warnings(config, network)
     }
-}
-
-/// Summarises how often a general has received each order, such as `attack 2× · retreat 1×`.
-fn heard(general: &General) -> Option<String> {
-    let times = |plan: Plan| {
-        let count = general.heard.iter().filter(|(_, heard)| *heard == plan).count();
-        (count > 0).then(|| t!("{plan} {count}×", plan = tr(plan.word()), count))
-    };
-    let all: Vec<String> = [Plan::Attack, Plan::Retreat].into_iter().filter_map(times).collect();
-    (!all.is_empty()).then(|| all.join(" · "))
 }
 
 /// Builds a table with a row for each path, showing the order that each general received along that path.

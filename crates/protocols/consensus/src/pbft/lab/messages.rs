@@ -23,7 +23,7 @@ impl Phase {
 
 impl Message {
     /// Returns whether a Byzantine node falsified this message.
-    fn is_lie(&self) -> bool {
+    pub(super) fn is_lie(&self) -> bool {
         match self {
             Message::PrePrepare(vote, _) | Message::Vote(vote) => vote.is_lie(),
             Message::Reply(reply) => reply.is_lie(),

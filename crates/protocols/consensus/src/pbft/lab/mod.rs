@@ -6,6 +6,7 @@ mod experiments;
 mod fault_model;
 mod glossary;
 mod messages;
+mod picture;
 mod scenes;
 mod view;
 mod votes;
@@ -54,7 +55,7 @@ pub static ABOUT: About = About {
              timer too; in the paper, only backups do."
         ),
     ],
-    opening: Opening::plain("client answered"),
+    opening: Opening::scene("three-against-one", "client answered"),
     scenes: scenes::SCENES,
     family: Some("consensus"),
     comparisons: challenges::COMPARISONS,

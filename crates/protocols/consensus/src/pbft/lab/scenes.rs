@@ -33,6 +33,7 @@ pub static SCENES: &[Scene] = &[
         point: Aim::Reach("client answered"),
         opens: 45 * MS,
     },
+    lying::OUTVOTED,
     lying::SILENT,
     lying::TWO_FACED,
     lying::OTHER_DIGEST,

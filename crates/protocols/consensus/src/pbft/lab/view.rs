@@ -1,18 +1,14 @@
-//! How PBFT's nodes are displayed: glyphs, inspector fields and a badge for nodes that have been deceived.
+//! How PBFT's nodes are displayed: glyphs, names and inspector fields.
 
 use super::commands::COMMANDS;
 use super::messages::view_epoch;
-use super::votes;
-use crate::pbft::{Client, Config, Disk, Kind, Monitors, Pbft, Phase, Replica, Signed, Timer};
-use netsplit_kit::quorum::vote_dots;
+use super::{picture, votes};
+use crate::pbft::{Client, Config, Disk, Kind, Message, Monitors, Pbft, Replica, Timer};
 use netsplit_sim::{
-    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, LogCell, NetworkConfig, NodeContext,
-    NodeState, NodeView, Panel, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, LogCell, NetworkConfig, NodeContext, NodeId,
+    NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
-
-/// The number of log cells shown beside a node.
-const CELLS: usize = 5;
 
 impl ProtocolView for Pbft {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
@@ -48,16 +44,31 @@ impl ProtocolView for Pbft {
 
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
         match (node.kind, node.state) {
-            (Kind::Client, Some(Pbft::Client(client))) => view_client(client, node.config, out),
+            (Kind::Client, Some(Pbft::Client(client))) => view_client(client, out),
             (Kind::Client, _) => {}
             (Kind::Replica, state) => {
                 view_disk(node.disk, node.config, out);
                 if let Some(Pbft::Replica(replica)) = state {
                     view_replica(replica, node.disk, out);
-                    out.caption = caption(node.disk, node.config);
                 }
             }
         }
+    }
+
+    fn title(node: &NodeContext<Self>, name: &str) -> Option<String> {
+        let number = &name[1..];
+        Some(match node.kind {
+            Kind::Replica => t!("Replica {number}", number),
+            Kind::Client => t!("Client {number}", number),
+        })
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture::picture(world))
+    }
+
+    fn payload(message: &Message, _: (NodeId, NodeId), _: &PictureContext<Self>) -> Option<Payload> {
+        picture::payload(message)
     }
 
     fn panels(slots: &[NodeState<Self>], _: &Monitors, config: &Config) -> Vec<Panel> {
@@ -81,16 +92,6 @@ fn view_disk(disk: &Disk, config: &Config, out: &mut NodeView) {
     );
     let pairs = disk.service.iter().map(|(key, value)| (key.into(), value.into()));
     out.add_disk_field(msg!("state"), Value::Map(pairs.collect()));
-    out.cells_total = (disk.executed.iter().flatten().count() + accepted(disk).count()) as u64;
-    out.cells_summary =
-        t!("{executed} executed, checkpoint {stable}", executed = disk.last_executed, stable = h);
-    out.cells = cells(disk).take(CELLS).collect();
-    out.cells.reverse();
-    // A replica counts as deceived if it has accepted a PRE-PREPARE that the primary falsified.
-    let believes = disk.log.iter().filter_map(|(_, entry)| entry.pre_prepare()).any(Signed::is_lie);
-    if believes || disk.executed.last().and_then(Option::as_ref).is_some_and(|executed| executed.lie) {
-        out.add_badge(t!("deceived"), Tone::Lie);
-    }
 }
 
 /// Returns a cell for each request that a replica has accepted or executed, newest first.
@@ -118,31 +119,7 @@ fn view_replica(replica: &Replica, disk: &Disk, out: &mut NodeView) {
     );
 }
 
-/// Describes what a replica is waiting for: votes for the next sequence number, or a NEW-VIEW.
-fn caption(disk: &Disk, config: &Config) -> Option<String> {
-    if disk.changing {
-        let primary = config.primary(disk.view).0;
-        return Some(t!("waiting for r{primary}'s NEW-VIEW", primary));
-    }
-    let n = disk.last_executed + 1;
-    let entry = disk.log.get(&n)?;
-    let d = &entry.pre_prepare()?.d;
-    let (phase, needed) = if entry.voters(Phase::Prepare, d).count() < config.two_f() {
-        (Phase::Prepare, config.two_f())
-    } else {
-        (Phase::Commit, config.quorum())
-    };
-    let votes = entry.voters(phase, d).count();
-    Some(t!(
-        "{places} {phase} {votes} of {needed}",
-        places = vote_dots(votes, needed),
-        phase = phase.name(),
-        votes,
-        needed
-    ))
-}
-
-fn view_client(client: &Client, config: &Config, out: &mut NodeView) {
+fn view_client(client: &Client, out: &mut NodeView) {
     let request = client.requests.outstanding();
     let operation = request.map_or(Value::None, |request| Value::Text(request.what.op.to_string()));
     out.add_memory_field(msg!("request"), operation);
@@ -154,14 +131,6 @@ fn view_client(client: &Client, config: &Config, out: &mut NodeView) {
     });
     out.add_memory_field(msg!("replies"), Value::Map(replies.collect()));
     out.add_memory_field(msg!("queued"), client.requests.queued() as u64);
-    out.caption = request.map(|request| {
-        let (replies, needed) = (client.memory.replies.len() as u64, config.replies());
-        let (places, operation) = (vote_dots(replies.min(needed), needed), &request.what.op);
-        t!("{places} replies to {operation}", places, operation)
-    });
-    if client.memory.taken_in {
-        out.add_badge(t!("deceived"), Tone::Lie);
-    }
 }
 
 /// The number of message delays between a backup receiving a request and executing it.

@@ -8,7 +8,7 @@ pub static CHALLENGES: &[Challenge] = &[
     Challenge {
         id: "one-lost-message",
         title: "Lose one message",
-        caption: "Calls have at-least-once semantics, and ann pays for a lamp. In one action, make her pay \
+        caption: "Calls have at-least-once semantics, and Ann pays for a lamp. In one action, make her pay \
             for it twice.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("semantics", 1)],
         seed: 1,
@@ -19,7 +19,7 @@ pub static CHALLENGES: &[Challenge] = &[
     Challenge {
         id: "at-most-twice",
         title: "At most once, paid twice",
-        caption: "Here, every call is executed at most once, but ann tries again if her call fails. Make her \
+        caption: "Here, every call is executed at most once, but Ann tries again if her call fails. Make her \
             pay twice for the same lamp.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("again", 1)],
         seed: 1,
@@ -33,7 +33,7 @@ pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "least-or-most",
         title: "At least once or at most once?",
-        about: "The server's reply is lost, so ann's call is sent again. On the left, the server executes it \
+        about: "The server's reply is lost, so Ann's call is sent again. On the left, the server executes it \
             again, and she pays twice. On the right, the server recognises the call and just resends the \
             reply.",
         scene: "pays-twice",
@@ -43,7 +43,7 @@ pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "memory-or-key",
         title: "Call identifier or idempotency key?",
-        about: "The server takes ann's money, then crashes and restarts. On the left, it no longer knows her \
+        about: "The server takes Ann's money, then crashes and restarts. On the left, it no longer knows her \
             call and refuses the retry, so she can't tell whether she has paid. On the right, it finds her \
             idempotency key on disk and confirms the payment.",
         scene: "crash-before-answer",
@@ -53,7 +53,7 @@ pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "deadline-or-orphan",
         title: "Does the server know the deadline?",
-        about: "ann gives up while her call is still queued at a busy server. On the left, the call carries \
+        about: "Ann gives up while her call is still queued at a busy server. On the left, the call carries \
             her deadline, so the server drops it. On the right, the server takes her money anyway.",
         scene: "deadline",
         with: None,

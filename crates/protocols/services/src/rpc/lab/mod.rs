@@ -3,6 +3,7 @@ mod commands;
 mod fault_model;
 mod glossary;
 mod messages;
+mod picture;
 mod scenes;
 mod view;
 
@@ -45,7 +46,7 @@ pub static ABOUT: About = About {
         ),
         msg!("The queueing delay is a setting. In a real server, it depends on the load."),
     ],
-    opening: Opening::scene("lossy", "known call"),
+    opening: Opening::scene("one-customer", "paid twice"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

@@ -33,7 +33,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "call",
         title: "A remote procedure call",
-        about: "ann calls pay(40) as if it were a local procedure. Her stub packs the call into a message, \
+        about: "Ann calls pay(40) as if it were a local procedure. Her stub packs the call into a message, \
             the server executes it, and the result comes back in a reply.",
         settings: &EVEN,
         seed: 1,
@@ -45,7 +45,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "question-lost",
         title: "The call is lost",
-        about: "ann's call never reaches the server, so it's sent again after a timeout.",
+        about: "Ann's call never reaches the server, so it's sent again after a timeout.",
         settings: &EVEN,
         seed: 1,
         script: || vec![(60 * MS, pays(ANN)), (70 * MS, lose(ANN, PAYMENT, 2))],
@@ -56,7 +56,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "answer-lost",
         title: "The reply is lost",
-        about: "The server has taken the money, but its reply to ann is lost. When her call is sent again, \
+        about: "The server has taken the money, but its reply to Ann is lost. When her call is sent again, \
             the server recognises it and just resends the reply.",
         settings: &EVEN,
         seed: 1,
@@ -68,7 +68,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "pays-twice",
         title: "Paid twice for one lamp",
-        about: "The reply is lost, so ann's call is sent again. With at-least-once semantics, the server \
+        about: "The reply is lost, so Ann's call is sent again. With at-least-once semantics, the server \
             executes it again: she pays twice.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("semantics", 1)],
         seed: 1,
@@ -78,9 +78,21 @@ pub static SCENES: &[Scene] = &[
         opens: 55 * MS,
     },
     Scene {
+        id: "one-customer",
+        title: "No reply: has Ann paid?",
+        about: "The server takes Ann's money, but its reply is lost. She can't tell that from a lost call, so \
+            her stub retries. This server executes every call that it gets, and she pays twice.",
+        settings: &[EVEN[0], EVEN[1], EVEN[2], ("semantics", 1), ("customers", 1)],
+        seed: 1,
+        script: answer_lost,
+        until: 400 * MS,
+        point: Aim::Reach("paid twice"),
+        opens: 60 * MS,
+    },
+    Scene {
         id: "only-asks",
         title: "A harmless retry",
-        about: "ann calls paid(), and the reply is lost. But paid() only reads, so executing it twice does \
+        about: "Ann calls paid(), and the reply is lost. But paid() only reads, so executing it twice does \
             no harm: it's idempotent.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("semantics", 1)],
         seed: 1,
@@ -92,7 +104,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "crash-before-answer",
         title: "Crash before the reply",
-        about: "The server takes ann's money, then crashes before it replies. After the restart, it no \
+        about: "The server takes Ann's money, then crashes before it replies. After the restart, it no \
             longer knows her call and refuses the retry. She can't tell whether she has paid.",
         settings: &EVEN,
         seed: 1,
@@ -104,7 +116,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "presses-again",
         title: "The customer tries again",
-        about: "The server takes ann's money, but her call fails, so she makes a new one for the same order. \
+        about: "The server takes Ann's money, but her call fails, so she makes a new one for the same order. \
             Each call is executed at most once, yet she pays twice.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("again", 1)],
         seed: 1,
@@ -116,7 +128,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "known-order",
         title: "Saved by the key",
-        about: "The server crashes before it replies, but it has stored the idempotency key of ann's order. \
+        about: "The server crashes before it replies, but it has stored the idempotency key of Ann's order. \
             It recognises the retry and takes no more money.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("semantics", 3)],
         seed: 1,
@@ -128,7 +140,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "late-key-bug",
         title: "The key is stored too late",
-        about: "The server takes ann's money, then crashes before it has stored the idempotency key. After \
+        about: "The server takes Ann's money, then crashes before it has stored the idempotency key. After \
             the restart, it takes the money again.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("semantics", 3), ("together", 0)],
         seed: 1,
@@ -140,7 +152,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "old-call-bug",
         title: "A call outlives the crash",
-        about: "The restarted server doesn't notice that ann's call dates from before the crash, so it \
+        about: "The restarted server doesn't notice that Ann's call dates from before the crash, so it \
             executes the call a second time.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("epoch", 0)],
         seed: 1,
@@ -152,7 +164,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "one-name-bug",
         title: "Two calls, one identifier",
-        about: "ann restarts and reuses a call identifier. The server mistakes her second payment for a \
+        about: "Ann restarts and reuses a call identifier. The server mistakes her second payment for a \
             repeat of the first, so it just resends the old reply.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("unique", 0)],
         seed: 1,
@@ -166,7 +178,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "lossy",
         title: "An unreliable network",
-        about: "This network loses one message in five. The server takes ann's money, but the reply is lost, \
+        about: "This network loses one message in five. The server takes Ann's money, but the reply is lost, \
             so she can't tell whether she has paid. When she retries, the server recognises the duplicate.",
         settings: &[EVEN[1], EVEN[2], ("loss", 2_000)],
         seed: 32,
@@ -178,7 +190,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "deadline",
         title: "The deadline travels with the call",
-        about: "ann will wait for 150 ms, and her call says so. The busy server only gets to it after \
+        about: "Ann will wait for 150 ms, and her call says so. The busy server only gets to it after \
             200 ms. It can see that she has given up, so it drops the call and takes no money.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], BUSY[0], BUSY[1], BUSY[2]],
         seed: 1,
@@ -190,7 +202,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "orphan-bug",
         title: "Charged after giving up",
-        about: "ann gives up after 150 ms, but the busy server doesn't know her deadline. It executes the \
+        about: "Ann gives up after 150 ms, but the busy server doesn't know her deadline. It executes the \
             orphan call and takes her money after she has been told that the call failed.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], BUSY[0], BUSY[1], BUSY[2], ("propagate", 0)],
         seed: 1,

@@ -1,13 +1,11 @@
 use super::commands::COMMANDS;
-use crate::rpc::{
-    Callee, Caller, Config, Disk, FIRST_CUSTOMER, Kind, Monitors, OrderStatus, Rpc, Semantics, Timer,
-};
-use netsplit_kit::shop::customer_name;
+use super::picture;
+use crate::rpc::{Callee, Caller, Config, Disk, Kind, Monitors, OrderStatus, Rpc, Semantics, Timer};
 use netsplit_sim::{
     CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId,
-    NodeState, NodeView, Panel, ProtocolView, Tone, Value, label,
+    NodeState, NodeView, Panel, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
-use netsplit_text::{msg, t, tn, tr};
+use netsplit_text::{capital, msg, t, tn, tr};
 
 /// How many orders the panel lists.
 const ROWS: usize = 40;
@@ -46,6 +44,14 @@ impl ProtocolView for Rpc {
         }
     }
 
+    fn title(node: &NodeContext<Self>, name: &str) -> Option<String> {
+        (node.kind == Kind::Caller).then(|| capital(name))
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture::picture(world))
+    }
+
     fn panels(_: &[NodeState<Self>], monitors: &Monitors, _: &Config) -> Vec<Panel> {
         let times = |paid: u32| tn!(u64::from(paid), "{n} time", "{n} times");
         let told = |confirmed: bool| if confirmed { tr(msg!("paid")) } else { "–" };
@@ -69,19 +75,9 @@ fn view_callee(callee: &Callee, out: &mut NodeView) {
         ((*caller).into(), Value::Text(format!("{}.{} {done}", last.id.conversation, last.id.sequence)))
     });
     out.add_memory_field(msg!("last calls"), Value::Map(last.collect()));
-    let is_running = callee.executions.iter().any(|(_, execution)| execution.result.is_some());
-    out.caption = if is_running {
-        Some(t!("executing a procedure").to_owned())
-    } else {
-        (!callee.executions.is_empty()).then(|| t!("a call is queued").to_owned())
-    };
 }
 
 fn view_accounts(disk: &Disk, config: &Config, out: &mut NodeView) {
-    for (customer, paid) in &disk.paid {
-        let name = customer_name(*customer, FIRST_CUSTOMER);
-        out.add_badge(t!("{name} €{paid}", name, paid), Tone::Lead);
-    }
     let paid = disk.paid.iter().map(|(customer, paid)| ((*customer).into(), (*paid).into()));
     out.add_disk_field(msg!("paid (€)"), Value::Map(paid.collect()));
     if config.semantics == Semantics::ByKey {
@@ -93,10 +89,6 @@ fn view_caller(caller: &Caller, out: &mut NodeView) {
     out.add_memory_field(msg!("bound to export"), caller.export);
     out.add_memory_field(msg!("times sent"), caller.pending.map(|pending| pending.tries));
     out.add_memory_field(msg!("queued"), caller.queued.len() as u64);
-    out.caption = caller.pending.map(|pending| match pending.tries {
-        0 | 1 => t!("waiting for a reply").to_owned(),
-        _ => t!("call retransmitted").to_owned(),
-    });
 }
 
 /// Returns a warning if the timeout is so short that calls can be retransmitted while the reply is still on

@@ -10,6 +10,19 @@ use netsplit_sim::{ByzantineFault, Input, MS, Micros, NodeId};
 /// requests would just clutter the stage.
 const RARELY: (&str, i64) = ("resend", 400_000);
 
+pub(super) const OUTVOTED: Scene = Scene {
+    id: "three-against-one",
+    title: "Three against one",
+    about: "r3 is Byzantine and lies in every vote. The request still passes through all three phases, because \
+        the three honest replicas are a quorum of 2f + 1.",
+    settings: &[QUIET, ("clients", 1), ("delay_min", 15_000), ("delay_max", 15_000)],
+    seed: 1,
+    script: other_digest,
+    until: 250 * MS,
+    point: Aim::Reach("client answered"),
+    opens: 50 * MS,
+};
+
 pub(super) const SILENT: Scene = Scene {
     id: "silent-primary",
     title: "The primary goes silent",

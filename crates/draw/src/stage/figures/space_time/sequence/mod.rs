@@ -1,0 +1,195 @@
+//! The latest messages as a sequence diagram, with a lane from each node's card. Unlike a space-time diagram,
+//! it says what each message was, and can gather the messages of a phase in a band.
+
+mod steps;
+
+pub use steps::Steps;
+
+use super::head;
+use crate::stage::figures::arrows::{arrow, pill, pill_area};
+use crate::stage::flight::{is_shown, message_dot};
+use crate::stage::geometry::{Point, Rect};
+use crate::stage::icons;
+use crate::stage::layout::Layout;
+use crate::stage::route::Route;
+use crate::stage::shape::{Align, Shapes, ink, tone_or_grey};
+use crate::stage::text::Font;
+use netsplit_sim::{DeliveryStatus, Health, MessageRecord, NodeId, Note, Tone};
+use netsplit_text::t;
+use steps::{Content, Step};
+
+/// The places along its arrow at which a message's label can stand, best first.
+const LABEL_PLACES: [f64; 5] = [0.5, 0.35, 0.65, 0.22, 0.78];
+
+/// Words on the diagram, which lie above its lines and never cover each other.
+struct Words<'a> {
+    shapes: Shapes,
+    taken: Vec<Rect>,
+    layout: &'a Layout,
+}
+
+impl Words<'_> {
+    /// Takes the first of `areas` that is free.
+    fn take(&mut self, areas: &[Rect]) -> Option<Rect> {
+        let is_free = |area: &Rect| {
+            area.inside(self.layout.size)
+                && !self.taken.iter().any(|other| area.overlaps(other))
+                && !self.layout.shown().any(|(_, spot)| area.overlaps(&spot.room))
+        };
+        let area = areas.iter().copied().find(is_free)?;
+        self.taken.push(area);
+        Some(area)
+    }
+
+    /// Writes a note near a point, at the first of the offsets that is free. They count in halves of its size.
+    fn write(&mut self, note: &Note, near: Point, offsets: &[(f64, f64)]) {
+        let (width, height) = (Font::SmallBold.width(&note.text) + 4.0, Font::SmallBold.height());
+        let area = |(x, y): &(f64, f64)| {
+            let offset = Point::new(x * (width / 2.0 + 8.0), y * (height / 2.0 + 8.0));
+            Rect::around(near + offset, width, height).pushed_inside(self.layout.size, 1.0)
+        };
+        if let Some(area) = self.take(&offsets.iter().map(area).collect::<Vec<_>>()) {
+            self.shapes.rect(area, 4.0, ("backing", ""));
+            self.shapes.text(&note.text, (area.middle(), Align::Middle), Font::SmallBold, ink(note.tone, ""));
+        }
+    }
+}
+
+/// Draws the diagram, and returns the areas that the words of messages must not cover.
+pub fn draw(out: &mut Shapes, steps: &Steps, layout: &Layout) -> Vec<Rect> {
+    let (mut lines, mut words) =
+        (Shapes::default(), Words { shapes: Shapes::default(), taken: Vec::new(), layout });
+    for step in steps.all.iter().filter(|step| steps.has_bands() && step.span.1 > steps.span.0 + 6.0) {
+        band(&mut lines, &mut words, steps, step);
+    }
+    for node in (0..steps.lanes.len()).map(NodeId::from) {
+        lane(&mut lines, steps, node, layout);
+    }
+    // The newest steps get the first choice of room for their words.
+    for (nth, step) in steps.all.iter().enumerate().rev() {
+        for (_, sent) in step.messages() {
+            if let Some(route) = steps.route_in(nth, sent) {
+                message(&mut lines, &mut words, steps, sent, &route);
+            }
+        }
+        remark(&mut words, steps, step);
+    }
+    if !steps.has_bands() {
+        let end = steps.point(steps.span.1, steps.lanes.iter().flatten().copied().fold(0.0, f64::max));
+        let (time, offset) = (t!("time"), if steps.is_tall { (-24.0, -8.0) } else { (-16.0, -13.0) });
+        let area = Rect::around(end + Point::new(offset.0, offset.1), Font::Small.width(time), 14.0);
+        if words.take(&[area]).is_some() {
+            lines.text(time, (area.middle(), Align::Middle), Font::Small, ("muted halo", ""));
+        }
+    }
+    out.group(vec![("class", "sequence".to_owned())], lines);
+    out.group(Vec::new(), words.shapes);
+    words.taken
+}
+
+/// Draws a node's lane, which is dashed while the node is down.
+fn lane(out: &mut Shapes, steps: &Steps, node: NodeId, layout: &Layout) {
+    let (Some(across), Some(spot)) = (steps.lane(node), layout.spot(node)) else { return };
+    let start = steps.point(if steps.is_tall { spot.body.bottom() } else { spot.body.right() }, across);
+    let style = |is_down: bool| ("lifeline", if is_down { "pending" } else { "" });
+    let (mut from, end) = (start, steps.point(steps.span.1, across));
+    for step in &steps.all {
+        let along = f64::midpoint(step.span.0, step.span.1);
+        if let Content::Crash(who) | Content::Restart(who) = step.content
+            && who == node
+            && along > steps.span.0
+        {
+            out.line(from, steps.point(along, across), style(matches!(step.content, Content::Restart(_))));
+            from = steps.point(along, across);
+        }
+    }
+    out.line(from, end, style(steps.player.frame().nodes[node.index()].health == Health::Crashed));
+    head(out, start, end, "lifeline-head");
+}
+
+/// Draws the band behind the messages of a phase, with its name above the lanes and its caption below.
+fn band(out: &mut Shapes, words: &mut Words, steps: &Steps, step: &Step) {
+    let Content::Messages(kind, _) = step.content else { return };
+    let lanes = || steps.lanes.iter().flatten().copied();
+    let (top, bottom) = (lanes().fold(f64::MAX, f64::min), lanes().fold(0.0, f64::max));
+    let (start, end) = (step.span.0.max(steps.span.0) + 1.0, step.span.1.min(steps.span.1) - 1.0);
+    let corner = steps.point(start, (top - 34.0).max(0.0));
+    let size = steps.point(end, (bottom + 38.0).min(words.layout.size.1)) - corner;
+    let area = Rect::new(corner.x, corner.y, size.x, size.y);
+    out.rect(area, 7.0, ("region", ""));
+    let phase = steps.diagram.phases.iter().find(|phase| phase.kind == kind);
+    let (name, caption) = phase.map_or((kind, ""), |phase| (&phase.name, &phase.caption));
+    let mut write = |text: &str, gap: char, (from, to): (f64, f64), font: Font, colour: &'static str| {
+        let fits = |line: &String| font.width(line) <= area.width + 1.0;
+        let mut lines = vec![text.to_owned()];
+        if let Some(nth) = text.find(gap).filter(|_| !fits(&lines[0])) {
+            lines = vec![text[..=nth].trim_end().to_owned(), text[nth + 1..].to_owned()];
+        }
+        let room = Rect::new(area.at.x, from, area.width, to - from);
+        if lines.iter().all(fits) && font.height() * lines.len() as f64 <= room.height {
+            out.lines(&lines, room.middle(), font, (colour, ""));
+            words.taken.push(room);
+        }
+    };
+    write(name, '-', (area.at.y, top - 2.0), Font::SmallBold, "");
+    write(caption, ' ', (bottom + 4.0, area.bottom()), Font::Small, "muted");
+}
+
+/// Draws a message's arrow as far as the message has come.
+fn message(out: &mut Shapes, words: &mut Words, steps: &Steps, sent: &MessageRecord, route: &Route) {
+    let (time, events) = (steps.player.playhead_time_us(), steps.player.current_instant().events);
+    // In a band full of arrows, only the lies stand out.
+    let tone = Some(sent.style.tone).filter(|tone| !steps.has_bands() || *tone == Tone::Lie);
+    let (from, reached) = (route.at(0.0), message_dot(sent, time, route, None, false).at);
+    let (is_flying, is_lost) = (is_shown(sent, time, events), matches!(sent.fate, DeliveryStatus::Lost(_)));
+    let end = if is_flying || is_lost { reached } else { route.at(1.0) };
+    arrow(out, &Route::Straight(from, end), tone, !is_flying && !is_lost);
+    // Until the message's token has gone, the token says what it is.
+    if is_flying {
+        return;
+    }
+    if is_lost {
+        out.icon(icons::CROSS, end, if steps.has_bands() { 0.7 } else { 1.1 }, ("lost-mark", ""));
+    }
+    if steps.has_bands() || from.distance(route.at(1.0)) < 60.0 {
+        return;
+    }
+    if is_lost {
+        let ahead = if (route.at(1.0) - from).x > 0.0 { 1.0 } else { -1.0 };
+        words.write(&Note::toned(t!("lost"), Tone::Bad), end, &[(ahead, 0.0), (0.0, 1.0), (0.0, -1.0)]);
+    }
+    let label = steps.player.with_node_titles(&sent.label);
+    if let Some(area) = words.take(&LABEL_PLACES.map(|share| pill_area(&label, from.towards(end, share)))) {
+        pill(&mut words.shapes, &label, area, tone);
+    }
+}
+
+/// Marks on a node's lane what the node did.
+fn remark(words: &mut Words, steps: &Steps, step: &Step) {
+    let (node, note) = match step.content {
+        Content::Messages(..) => return,
+        Content::Remark(node, note) => (node, note.clone()),
+        Content::Crash(node) => (node, Note::toned(t!("crashes"), Tone::Bad)),
+        Content::Restart(node) => (node, Note::new(t!("restarts"))),
+    };
+    let along = f64::midpoint(step.span.0, step.span.1);
+    let Some(across) = steps.lane(node).filter(|_| along > steps.span.0) else { return };
+    let at = steps.point(along, across);
+    if matches!(step.content, Content::Crash(_)) {
+        words.shapes.icon(icons::CROSS, at, 1.1, ("lost-mark", ""));
+    } else {
+        words.shapes.circle(at, 5.0, ("solid", tone_or_grey(note.tone)));
+    }
+    // The side with fewer lanes has fewer arrows.
+    let before = steps.lanes.iter().flatten().filter(|lane| **lane < across).count();
+    let outer = if 2 * before + 1 < steps.lanes.iter().flatten().count() { -1.0 } else { 1.0 };
+    if steps.is_tall {
+        words.write(&note, at, &[(-outer, 0.0), (outer, 0.0)]);
+    } else {
+        words.write(
+            &note,
+            at,
+            &[(0.0, outer), (0.8, outer), (-0.8, outer), (0.0, -outer), (0.0, 2.0 * outer)],
+        );
+    }
+}

@@ -1,0 +1,209 @@
+//! Divides the recent past into the steps of a sequence diagram, and places them one after another.
+//!
+//! A step is a message, a band of messages of one kind, or something that a node did. Only the past is used, so
+//! a diagram depends on its instant alone.
+
+use crate::numbers::within;
+use crate::stage::geometry::Point;
+use crate::stage::layout::Layout;
+use crate::stage::route::Route;
+use netsplit_core::player::Player;
+use netsplit_sim::{
+    EventKind, Figure, Health, MessageRecord, Micros, NodeId, Note, Picture, SequenceDiagram,
+    first_index_where,
+};
+
+/// Between one and two times this many events are read. The first one rarely changes, so bands keep their
+/// messages.
+const EVENTS_READ: u64 = 400;
+/// The length of a message's step and of a remark's, in px.
+const LENGTHS_ACROSS: (f64, f64) = (102.0, 34.0);
+const LENGTHS_DOWN: (f64, f64) = (44.0, 30.0);
+/// The least length of a band, in px.
+const BAND_MIN: f64 = 49.0;
+/// A band takes further messages for this many message delays.
+const BAND_DELAYS: u64 = 4;
+
+pub enum Content<'a> {
+    /// Messages of one kind, with their numbers.
+    Messages(&'static str, Vec<(u64, &'a MessageRecord)>),
+    Remark(NodeId, &'a Note),
+    Crash(NodeId),
+    Restart(NodeId),
+}
+
+pub struct Step<'a> {
+    pub content: Content<'a>,
+    /// When the step began, in µs.
+    at: Micros,
+    /// Where the step starts and ends, in the direction of time.
+    pub span: (f64, f64),
+}
+
+impl<'a> Step<'a> {
+    pub fn messages(&self) -> &[(u64, &'a MessageRecord)] {
+        if let Content::Messages(_, messages) = &self.content { messages } else { &[] }
+    }
+}
+
+pub struct Steps<'a> {
+    pub player: &'a Player,
+    pub diagram: &'a SequenceDiagram,
+    /// Whether time flows downwards, and not to the right.
+    pub is_tall: bool,
+    /// Each node's coordinate across the direction of time, if the node is on the stage.
+    pub lanes: Vec<Option<f64>>,
+    /// Where the lanes start and end, in the direction of time.
+    pub span: (f64, f64),
+    /// Oldest first. The oldest ones can lie before the start of the lanes.
+    pub all: Vec<Step<'a>>,
+}
+
+impl<'a> Steps<'a> {
+    /// Plans the picture's sequence diagram, if it has one on the stage.
+    pub fn new(player: &'a Player, picture: &'a Picture, layout: &Layout) -> Option<Self> {
+        let (diagram, rect) = picture.figures.iter().zip(&layout.figures).find_map(|pair| match pair {
+            (Figure::Sequence(diagram), Some(rect)) => Some((diagram, rect)),
+            _ => None,
+        })?;
+        let spots = || (0..player.node_names().len()).map(|node| layout.spot(NodeId::from(node)));
+        let is_tall = spots().flatten().all(|spot| spot.middle().y < rect.at.y);
+        let across = |point: Point| if is_tall { point.x } else { point.y };
+        let lanes = spots().map(|spot| spot.map(|spot| across(spot.middle()))).collect();
+        let span = if is_tall { (rect.at.y, rect.bottom()) } else { (rect.at.x, rect.right()) };
+        let mut steps = Steps { player, diagram, is_tall, lanes, span, all: Vec::new() };
+        steps.read_trace();
+        steps.drop_setup();
+        steps.place();
+        Some(steps)
+    }
+
+    pub fn has_bands(&self) -> bool {
+        !self.diagram.phases.is_empty()
+    }
+
+    pub fn lane(&self, node: NodeId) -> Option<f64> {
+        self.lanes.get(node.index()).copied().flatten()
+    }
+
+    pub fn point(&self, along: f64, across: f64) -> Point {
+        if self.is_tall { Point::new(across, along) } else { Point::new(along, across) }
+    }
+
+    fn push(&mut self, content: Content<'a>, at: Micros) {
+        self.all.push(Step { content, at, span: (0.0, 0.0) });
+    }
+
+    fn read_trace(&mut self) {
+        let (player, diagram) = (self.player, self.diagram);
+        let (trace, last, frame) = (player.trace(), player.current_instant().events, player.frame());
+        let first = (last / EVENTS_READ).saturating_sub(1) * EVENTS_READ + 1;
+        let (changes, told) = (&trace.appearances, player.story_line_count_at_playhead());
+        let start =
+            first_index_where(changes.len(), |nth| changes.get(nth).is_some_and(|it| it.events >= first));
+        let mut changes = changes.iter_from(start).peekable();
+        let start =
+            first_index_where(told, |nth| trace.story.get(nth).is_some_and(|it| it.when.events >= first));
+        let mut lines = trace.story_lines(start..told).map(|(_, told)| told).peekable();
+        for number in first..=last {
+            let mut remark = None;
+            while let Some(told) = lines.next_if(|told| told.when.events <= number) {
+                remark = diagram.remarks.iter().find(|(id, _)| *id == told.line.id).or(remark);
+            }
+            if let Some(event) = trace.event(number) {
+                if event.kind == EventKind::Start && event.at > 0 {
+                    self.push(Content::Restart(event.node), event.at);
+                }
+                if let Some((_, note)) = remark {
+                    self.push(Content::Remark(event.node, note), event.at);
+                }
+            }
+            for sent in trace.messages_sent_by(number) {
+                self.add_message(sent);
+            }
+            while let Some(change) = changes.next_if(|change| change.events <= number) {
+                // The trace also knows of crashes that lie between the playhead and the next event.
+                let has_happened =
+                    number < last || frame.nodes[change.node.index()].health == Health::Crashed;
+                if change.health == Health::Crashed && has_happened {
+                    self.push(Content::Crash(change.node), change.at);
+                }
+            }
+        }
+    }
+
+    fn add_message(&mut self, (number, message): (u64, &'a MessageRecord)) {
+        if message.style.routine || self.lane(message.name.from).and(self.lane(message.name.to)).is_none() {
+            return;
+        }
+        match self.band_for(message).map(|band| &mut self.all[band].content) {
+            Some(Content::Messages(_, messages)) => messages.push((number, message)),
+            _ => self.push(Content::Messages(message.style.kind.id(), vec![(number, message)]), message.sent),
+        }
+    }
+
+    /// Returns the recent band that a message can join: one of its kind, after the message that caused it.
+    fn band_for(&self, message: &MessageRecord) -> Option<usize> {
+        let cause = self.player.trace().message_received_by(message.sent_by).map(|cause| cause.name);
+        let open_for = BAND_DELAYS * self.player.world().network_config().delay_max;
+        let is_open = |step: &Step| {
+            self.has_bands()
+                && step.at + open_for >= message.sent
+                && step.messages().iter().all(|(_, other)| Some(other.name) != cause)
+        };
+        let is_alike = |step: &Step| matches!(step.content, Content::Messages(kind, _) if kind == message.style.kind.id());
+        let open = self.all.iter().enumerate().rev().take_while(|(_, step)| is_open(step));
+        let (nth, band) = open.into_iter().find(|(_, step)| is_alike(step))?;
+        let way = |message: &MessageRecord| (message.name.from, message.name.to, message.name.copy);
+        band.messages().iter().all(|(_, other)| way(other) != way(message)).then_some(nth)
+    }
+
+    fn drop_setup(&mut self) {
+        let is_setup = |step: &Step| matches!(step.content, Content::Messages(kind, _) if self.diagram.setup.contains(&kind));
+        let first = self.all.iter().position(|step| !is_setup(step)).unwrap_or(0);
+        self.all.drain(..first);
+    }
+
+    /// Gives each step its length, and moves them all back until the newest fits.
+    fn place(&mut self) {
+        let room = self.span.1 - self.span.0 - if self.has_bands() { 6.0 } else { 30.0 };
+        let (message, remark) = match (self.has_bands(), self.is_tall) {
+            (true, _) => (room / within(libm::floor(room / BAND_MIN), 1.0, 5.0), 16.0),
+            (false, true) => LENGTHS_DOWN,
+            (false, false) => LENGTHS_ACROSS,
+        };
+        let length = |step: &Step| if step.messages().is_empty() { remark } else { message };
+        // The move for a new message is over before the message is halfway.
+        let duration = (self.player.world().network_config().delay_min as f64 / 2.0).max(1.0);
+        let lag = self.all.last().filter(|last| !last.messages().is_empty()).map_or(0.0, |last| {
+            message * within(1.0 - (self.player.playhead_time_us() - last.at as f64) / duration, 0.0, 1.0)
+        });
+        let excess = (self.all.iter().map(length).sum::<f64>() - lag - room).max(0.0);
+        let mut along = self.span.0 - excess + if self.has_bands() { 0.0 } else { 12.0 };
+        for step in &mut self.all {
+            step.span = (along, along + length(step));
+            along = step.span.1;
+        }
+    }
+
+    /// Returns the visible part of a message's arrow.
+    pub fn route(&self, number: u64, message: &MessageRecord) -> Option<Route> {
+        let nth =
+            self.all.iter().rposition(|step| step.messages().iter().any(|(other, _)| *other == number))?;
+        self.route_in(nth, message)
+    }
+
+    /// Like [`Steps::route`], for a message of the step with this index.
+    pub fn route_in(&self, step: usize, message: &MessageRecord) -> Option<Route> {
+        let (from, to) = (self.lane(message.name.from)?, self.lane(message.name.to)?);
+        // Without bands, an arrow also spans whatever happened while its message was on the way.
+        let meanwhile =
+            self.all[step + 1..].iter().take_while(|later| !self.has_bands() && later.at < message.ends);
+        let (start, end) = (self.all[step].span.0, meanwhile.last().unwrap_or(&self.all[step]).span.1);
+        let at = |along: f64| {
+            let along = within(along, self.span.0, self.span.1);
+            self.point(along, from + (to - from) * (along - start) / (end - start))
+        };
+        (end > self.span.0 + 4.0).then(|| Route::Straight(at(start), at(end)))
+    }
+}

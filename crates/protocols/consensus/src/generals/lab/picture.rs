@@ -1,0 +1,99 @@
+//! The generals' picture, after the figures in the paper: an arrow for what each general has told another
+//! today, and on each lieutenant's card what it makes of that.
+
+use super::messages::plan_tone;
+use crate::generals::{COMMANDER, Config, General, Path, Plan, oral, signed};
+use netsplit_sim::{
+    Block, Card, CardId, Figure, Icon, NodeId, Note, Part, Picture, PictureContext, RingPlaces, Tone,
+};
+use netsplit_text::{t, tr};
+
+type World<'a> = PictureContext<'a, General>;
+
+/// With more generals than this, the arrows of honest relays would hide the rest.
+const ALL_ARROWS_MAX: u64 = 4;
+
+pub fn picture(world: &World) -> Picture {
+    let mut picture = Picture::new(world.ids().map(|general| card(world, general)).collect());
+    let figure = Some(picture.add_figure(Figure::Arrows(arrows(world))));
+    // The lieutenants alternate between left and right, so that the last one, the usual traitor, is at the bottom.
+    let (right, left): (Vec<CardId>, Vec<CardId>) =
+        world.ids().map(CardId::from).partition(|card| card.0 % 2 == 0);
+    let cards = right.into_iter().chain(left.into_iter().rev()).collect();
+    picture.arrangements = vec![Block::Ring { cards, places: RingPlaces::Free, figure }];
+    picture
+}
+
+/// Returns the commander's order as a general knows it at first hand.
+fn order_known_to(world: &World, general: NodeId) -> Option<Plan> {
+    let state = world.node(general).state?;
+    if general == COMMANDER {
+        return state.obeys;
+    }
+    Some(state.heard.get(&Path::from_slice(&[COMMANDER])).copied().unwrap_or_default())
+}
+
+/// Returns the orders and first-hand reports that have arrived today, with the lies first.
+fn arrows(world: &World) -> Vec<(CardId, CardId, Note)> {
+    let mut arrows = Vec::new();
+    for to in world.config.lieutenants() {
+        let heard = world.node(to).state.into_iter().flat_map(|general| general.heard.iter());
+        for (path, plan) in heard.filter(|(path, _)| path.len() <= 2) {
+            let (from, word) = (path[path.len() - 1], tr(plan.word()));
+            // What the other lieutenants tell a traitor makes no difference.
+            if from != COMMANDER && world.node(to).fault.is_some() {
+                continue;
+            }
+            if order_known_to(world, from).is_some_and(|known| known != *plan) {
+                arrows.insert(0, (from.into(), to.into(), Note::toned(t!("lie: {word}", word), Tone::Lie)));
+            } else if from == COMMANDER || world.config.generals <= ALL_ARROWS_MAX {
+                arrows.push((from.into(), to.into(), Note::toned(word, plan_tone(*plan))));
+            }
+        }
+    }
+    arrows
+}
+
+fn card(world: &World, node: NodeId) -> Card {
+    let (general, card) = (world.node(node), world.card(node));
+    let (value, tone, note) = match (general.fault, general.state.map(|state| (state, state.obeys))) {
+        (Some(fault), _) => (t!("traitor"), Some(Tone::Lie), tr(fault.label).to_owned()),
+        (None, Some((_, Some(plan)))) if node == COMMANDER => {
+            let order = if plan == Plan::Attack { t!("orders an attack") } else { t!("orders a retreat") };
+            (order, Some(plan_tone(plan)), String::new())
+        }
+        (None, Some((state, Some(plan)))) => {
+            let action = if plan == Plan::Attack { t!("attacks") } else { t!("retreats") };
+            (action, Some(plan_tone(plan)), reason(state, node, plan, world.config))
+        }
+        (None, _) => (t!("undecided"), None, String::new()),
+    };
+    Card {
+        icon: if node == COMMANDER { card.icon } else { Icon::Flag },
+        status: String::new(),
+        width: 126,
+        parts: vec![Part::Value(value.to_owned(), tone), Part::Note(Note::new(note))],
+        ..card
+    }
+}
+
+/// Says why a lieutenant has decided on `plan`.
+fn reason(general: &General, me: NodeId, plan: Plan, config: &Config) -> String {
+    let reason = if general.heard.is_empty() {
+        t!("heard nothing")
+    } else if !config.compare || config.traitors == 0 {
+        t!("just obeys")
+    } else if config.signed && signed::has_both(general) {
+        t!("two signed orders")
+    } else if config.signed {
+        t!("one signed order")
+    } else {
+        let all = oral::votes(general, &Path::from_slice(&[COMMANDER]), me, config);
+        let votes = all.iter().filter(|vote| **vote == plan).count();
+        if 2 * votes > all.len() {
+            return t!("majority: {votes} of {all}", votes, all = all.len());
+        }
+        t!("a tie")
+    };
+    reason.to_owned()
+}

@@ -1,0 +1,143 @@
+//! PBFT's picture, after the paper's Figure 1: a lane for each client and replica, and a band for each phase.
+
+use crate::pbft::{Config, Disk, Kind, Message, Pbft, Phase, Timer};
+use netsplit_sim::{
+    Block, Card, CardForm, Figure, NodeId, Note, Outcome, Part, Payload, PayloadContent, PhaseBand, Picture,
+    PictureContext, Row, SequenceDiagram, Tone, Votes,
+};
+use netsplit_text::{t, tr};
+
+type World<'a> = PictureContext<'a, Pbft>;
+
+/// The most nodes that each get a lane. More of them stand in a ring.
+const LANES_MAX: usize = 13;
+/// Narrow enough to leave room for five bands on a phone.
+const CARD_WIDTH: u16 = 106;
+
+pub fn picture(world: &World) -> Picture {
+    let is_client = |node: &NodeId| world.node(*node).kind == Kind::Client;
+    let card = |node| if is_client(&node) { client_card(world, node) } else { replica_card(world, node) };
+    let mut picture = Picture::new(world.ids().map(card).collect());
+    let (clients, replicas): (Vec<NodeId>, Vec<NodeId>) = world.ids().partition(is_client);
+    if world.nodes.len() > LANES_MAX {
+        let clients: Vec<_> = clients.into_iter().map(Into::into).collect();
+        picture.arrangements = Block::ring(replicas).with_clients(&clients);
+        return picture;
+    }
+    let diagram = SequenceDiagram { phases: phases(world.config), ..SequenceDiagram::default() };
+    let diagram = Block::Figure(picture.add_figure(Figure::Sequence(diagram)));
+    // A line of bare cards could wrap, and two cards would then share a lane.
+    let heads = clients.into_iter().chain(replicas).map(|node| Block::row([node]));
+    picture.arrangements = vec![Block::row([Block::column(heads).tight(), diagram]).tight()];
+    picture
+}
+
+/// Names the bands as the paper does, with the number of matching messages that each phase needs.
+fn phases(config: &Config) -> Vec<PhaseBand> {
+    let (prepares, quorum) = if config.quorums { ("2f", "2f + 1") } else { ("f", "f + 1") };
+    let needed = [
+        ("REQUEST", ""),
+        (Phase::PrePrepare.name(), ""),
+        (Phase::Prepare.name(), prepares),
+        (Phase::Commit.name(), if config.commit_phase { quorum } else { "" }),
+        ("REPLY", if config.equal_replies { "f + 1" } else { "1" }),
+        ("VIEW-CHANGE", quorum),
+        ("NEW-VIEW", ""),
+        ("CHECKPOINT", quorum),
+        ("STATE", ""),
+    ];
+    let band = |(kind, votes): (&'static str, &str)| PhaseBand {
+        kind,
+        // The hyphen lets the longest name break on a narrow band.
+        name: if kind == "CHECKPOINT" { "check-point".to_owned() } else { kind.to_ascii_lowercase() },
+        caption: if votes.is_empty() { String::new() } else { t!("needs {votes}", votes) },
+    };
+    needed.into_iter().map(band).collect()
+}
+
+fn client_card(world: &World, node: NodeId) -> Card {
+    let memory = match world.node(node).state {
+        Some(Pbft::Client(client)) => Some(&client.memory),
+        _ => None,
+    };
+    let part = match world.latest_operation(node) {
+        None => Part::Row(Row::new(t!("no request"), "")),
+        Some(operation) if operation.ended.is_none() => {
+            let replies = memory.map_or(&[][..], |memory| &memory.replies);
+            let matching = replies.iter().map(|one| replies.iter().filter(|other| other.r == one.r).count());
+            let (yes, needed) = (matching.max().unwrap_or(0) as u64, world.config.replies());
+            Part::Tally(Votes { yes, no: 0, voters: needed, needed, label: t!("replies").to_owned() })
+        }
+        Some(_) if memory.is_some_and(|memory| memory.taken_in) => verdict(t!("deceived"), Tone::Lie),
+        Some(operation) if matches!(operation.ended, Some((_, Outcome::Ok(_)))) => {
+            verdict(t!("has its result"), Tone::Good)
+        }
+        Some(_) => verdict(t!("no reply"), Tone::Bad),
+    };
+    Card {
+        form: CardForm::Box,
+        status: String::new(),
+        width: CARD_WIDTH,
+        parts: vec![part],
+        ..world.card(node)
+    }
+}
+
+fn verdict(text: &str, tone: Tone) -> Part {
+    Part::Row(Row { tone: Some(tone), ..Row::new("", text) })
+}
+
+fn replica_card(world: &World, node: NodeId) -> Card {
+    let (replica, card) = (world.node(node), world.card(node));
+    let (view, primary) = (replica.disk.view, world.config.primary(replica.disk.view));
+    let role = match replica.fault {
+        Some(_) => Note::toned(t!("Byzantine"), Tone::Lie),
+        None if replica.disk.changing => Note::toned(t!("wants view {view}", view), Tone::Candidate),
+        None if primary == node => Note::toned(t!("primary, view {view}", view), Tone::Lead),
+        None => Note::new(t!("backup")),
+    };
+    let progress = match replica.fault {
+        Some(fault) => verdict(tr(fault.label), Tone::Lie),
+        None => Part::Row(progress(replica.disk, world.config)),
+    };
+    Card {
+        status: String::new(),
+        width: CARD_WIDTH,
+        timeout: world.countdown(node, Timer::View),
+        parts: vec![progress, Part::Note(role)],
+        ..card
+    }
+}
+
+/// Says how far a replica has come with the next request, or else which request it executed last.
+fn progress(disk: &Disk, config: &Config) -> Row {
+    let next = disk.log.get(&(disk.last_executed + 1));
+    if let Some((entry, vote)) = next.and_then(|entry| Some((entry, entry.pre_prepare()?))) {
+        let is_prepared = entry.voters(Phase::Prepare, &vote.d).count() >= config.two_f();
+        let state = if is_prepared { t!("prepared") } else { t!("accepted") };
+        return Row { tone: vote.is_lie().then_some(Tone::Lie), ..Row::new(state, vote.d.to_string()) };
+    }
+    match disk.executed.last().and_then(Option::as_ref) {
+        Some(last) => {
+            let state = if last.skipped { t!("skipped") } else { t!("executed") };
+            Row {
+                tone: Some(if last.lie { Tone::Lie } else { Tone::Good }),
+                ..Row::new(state, last.d.to_string())
+            }
+        }
+        None if disk.last_executed > 0 => Row::new(t!("caught up"), ""),
+        None => Row::new(t!("no request"), ""),
+    }
+}
+
+/// The bands already name the honest votes and replies, so only requests, proposals and lies show words.
+pub fn payload(message: &Message) -> Option<Payload> {
+    let content = match message {
+        Message::Vote(vote) if vote.is_lie() => PayloadContent::Text(t!("false vote").to_owned()),
+        Message::PrePrepare(vote, _) => PayloadContent::Text(format!("#{}: {}", vote.n, vote.d)),
+        Message::Request(_) => return None,
+        _ if message.is_lie() => return None,
+        _ => PayloadContent::Minor,
+    };
+    Some(content.into())
+}
