@@ -97,7 +97,7 @@ fn replica_card(world: &World, node: NodeId) -> Card {
         None => Note::new(t!("backup")),
     };
     let progress = match replica.fault {
-        Some(fault) => verdict(tr(fault.label), Tone::Lie),
+        Some(fault) => Part::Row(Row::new(tr(fault.label), "")),
         None => Part::Row(progress(replica.disk, world.config)),
     };
     Card {
