@@ -10,7 +10,7 @@ use netsplit_sim::{CardId, Note, Tone};
 /// How far each of two opposite arrows keeps to its right, in px.
 const KEEP_RIGHT: f64 = 12.0;
 /// The places along its arrow at which a label can stand, best first.
-const LABEL_PLACES: [f64; 7] = [0.5, 0.36, 0.64, 0.26, 0.74, 0.18, 0.82];
+const LABEL_PLACES: [f64; 7] = [0.36, 0.5, 0.64, 0.26, 0.74, 0.18, 0.82];
 
 /// Draws the arrows. The first ones get the first choice of room for their words.
 pub fn draw(out: &mut Shapes, told: &[(CardId, CardId, Note)], layout: &Layout) {
