@@ -10,6 +10,8 @@ mod context;
 mod figure;
 mod history;
 mod part;
+mod sequence;
+mod state_tree;
 
 pub use arrangement::{Axis, Block, RingPlaces, Spacing};
 pub use card::{Bubble, Card, CardForm, CardId, Icon, Queue};
@@ -18,6 +20,8 @@ pub use context::PictureContext;
 pub use figure::{BlockNote, Figure};
 pub use history::OperationBar;
 pub use part::{Cell, CellState, Gauge, Log, LogMark, Note, Part, Row, STOPWATCH, Vote, Votes};
+pub use sequence::{PhaseBand, SequenceDiagram};
+pub use state_tree::{TreeLevel, TreeState};
 
 use crate::{NodeSet, Tone};
 
