@@ -7,7 +7,6 @@ use netsplit_core::lazy::{Lazy, LoadError, lazy};
 use netsplit_draw::stage::cuts::{Cuts, CutsRequest};
 use netsplit_draw::stage::drawing::{DrawFigures, Drawing, draw_figures};
 use netsplit_draw::stage::geometry::Rect;
-use netsplit_draw::stage::hash_ring::{HashRingProps, hash_ring};
 use netsplit_draw::stage::layout::Layout;
 use netsplit_sim::CutId;
 use yew::platform::spawn_local;
@@ -17,12 +16,11 @@ use yew::prelude::*;
 pub struct Extras {
     pub cuts: fn(&CutsRequest, &Layout, Option<CutId>) -> Cuts,
     pub figures: DrawFigures,
-    pub hash_ring: fn(&HashRingProps) -> Html,
     pub action_bar: fn(&StageProps, &Drawing, &Layout, Callback<Rect>) -> Html,
 }
 
 static EXTRAS: Lazy<Extras> = lazy!(
-    stage_extras: Extras = Extras { cuts: Cuts::new, figures: draw_figures, hash_ring, action_bar: action_bar_view }
+    stage_extras: Extras = Extras { cuts: Cuts::new, figures: draw_figures, action_bar: action_bar_view }
 );
 
 /// Returns the extras once they have loaded, and the error to show if they can't be. Loading starts when

@@ -22,7 +22,6 @@ use netsplit_draw::stage::cuts::{Cuts, CutsRequest};
 use netsplit_draw::stage::drawing::{Attention, Stage};
 use netsplit_draw::stage::figure::card;
 use netsplit_draw::stage::geometry::Rect;
-use netsplit_draw::stage::hash_ring::HashRingProps;
 use netsplit_draw::stage::layout::{Layout, LayoutRequest};
 use netsplit_draw::stage::picture::staged;
 use netsplit_draw::stage::route::Route;
@@ -118,7 +117,6 @@ pub fn SvgStage(props: &StageProps) -> Html {
                     { hatch() }
                     { shading_view(division, layout.bounds()) }
                     { memo_view(drawing.backdrop, Shapes::view) }
-                    <g>{ for extras.map(|extras| memo_view(HashRingProps::of(&frame, names, &layout), extras.hash_ring)) }</g>
                     { memo_view(drawing.links, Shapes::view) }
                     <g class="motes">{ drawing.dots.view() }</g>
                     { memo_view(cuts.clone(), |cuts| cuts.shapes.view()) }

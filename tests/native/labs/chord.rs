@@ -4,7 +4,7 @@ use crate::labs::leaders;
 use crate::labs::support::{lab, measured, play_on, played, scripted, world};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{heal, kill, run_command, set};
-use netsplit_sim::{MS, NodeId, PropertyStatus, When};
+use netsplit_sim::{Figure, MS, NodeId, PropertyStatus, When};
 
 /// A partition leaves two separate rings unless nodes contact peers that they knew before the partition.
 #[test]
@@ -14,7 +14,7 @@ fn two_rings_merge_only_if_nodes_contact_former_neighbours() {
 }
 
 #[test]
-fn the_opening_lookup_takes_three_hops() {
+fn the_lookup_of_bird_takes_three_hops() {
     assert_eq!(played(lab("chord"), "look-up").facts("chord.found")[0], ["n8", "n5", "3"]);
 }
 
@@ -40,8 +40,30 @@ fn a_join_that_meets_a_crashed_successor_is_repeated() {
     let mut world = world(lab("chord"), &[("rate", 0), ("nodes", 5), ("outside", 1)], 1);
     let join = run_command(NodeId(5), "join", &[]);
     play_on(&mut *world, &[(50 * MS, kill(NodeId(4))), (60 * MS, join), (3_000 * MS, heal())]);
-    let ring = world.inspect_node(NodeId(5)).hash_ring.expect("every node is part of the picture");
-    assert_eq!(ring.successor, Some(NodeId(1)));
+    let picture = world.picture().expect("it has one");
+    let Figure::HashRing(ring) = &picture.figures[0] else { panic!("the ring comes first") };
+    assert_eq!(ring.nodes[5].successor, Some(NodeId(1)));
+}
+
+/// The lesson works through this table and this lookup by hand.
+#[test]
+fn the_picture_shows_the_finger_table_and_the_path_in_whole_numbers() {
+    let played = leaders::scripted("chord", "rate=0 nodes=10", 1, &[(50, "n1 look-up key=lamp")], 300);
+    let picture = played.world.picture().expect("it has one");
+    let [Figure::HashRing(ring), Figure::FingerTable(table)] = &picture.figures[..] else { panic!("two figures") };
+    let rows: Vec<String> = table.fingers.iter().map(|finger| format!("{} {}", finger.start, finger.node)).collect();
+    assert_eq!(rows, ["10 N14", "11 N14", "13 N14", "17 N19", "25 N33", "41 N42"]);
+    let path: Vec<&str> = ring.path.iter().map(|node| picture.cards[node.index()].status.as_str()).collect();
+    assert_eq!(path, ["N9", "N42", "N47"]);
+    assert_eq!(table.remark.text, "Found in 2 hops: key 50 belongs to N57");
+}
+
+#[test]
+fn no_two_nodes_show_the_same_identifier() {
+    for (nodes, outside) in [(12, 0), (13, 0), (27, 0), (28, 0), (60, 4)] {
+        let titles = world(lab("chord"), &[("nodes", nodes), ("outside", outside)], 1).node_titles();
+        assert!(titles.iter().enumerate().all(|(nth, title)| !titles[..nth].contains(title)), "{titles:?}");
+    }
 }
 
 /// Timing out on live nodes breaks the paper's assumptions, so it must not count as a violation.

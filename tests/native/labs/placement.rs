@@ -5,7 +5,7 @@ use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{run_command, set};
 use netsplit_core::player::Player;
 use netsplit_core::scenario::route::{self, Route};
-use netsplit_sim::{MS, MessageRecord, Micros, NodeId, PropertyStatus, When};
+use netsplit_sim::{Figure, MS, MessageRecord, Micros, NodeId, PropertyStatus, When};
 
 /// Returns the nodes that keys were transferred to in a scene.
 fn went_to(id: &str) -> Vec<NodeId> {
@@ -55,16 +55,14 @@ fn every_scheme_restores_all_replicas() {
 /// The drawing must match the protocol: a key's dot has the colour of the arc that it lies on.
 #[test]
 fn every_key_is_drawn_on_an_arc_of_its_node() {
-    let frame = played(lab("placement"), "ring").world.frame();
-    let ring = |node: usize| frame.nodes[node].view.hash_ring.as_ref().expect("it is part of the ring");
-    let points = &ring(0).points;
-    assert_eq!((points.len(), ring(6).stored_keys.len()), (60, 8));
-    for node in 1..=6 {
-        for key in &ring(node).stored_keys {
-            let (_, owner) = points.iter().find(|(at, _)| at >= key).unwrap_or(&points[0]);
-            assert_eq!(owner.index(), node);
-        }
+    let picture = played(lab("placement"), "ring").world.picture().expect("it has one");
+    let Figure::HashRing(ring) = &picture.figures[0] else { panic!("it is a ring") };
+    assert_eq!((ring.points.len(), ring.stored_keys.len()), (60, 40));
+    for key in &ring.stored_keys {
+        let (_, owner) = ring.points.iter().find(|(at, _)| *at >= key.position).unwrap_or(&ring.points[0]);
+        assert_eq!((*owner, key.is_marked), (key.holder, key.holder == NodeId(6)));
     }
+    assert_eq!(ring.caption.last().map(|note| note.text.as_str()), Some("8 of 40 keys move"));
 }
 
 /// An old link that delays key transfers by 600 ms, referring to the message kind by its former name, `Give`.

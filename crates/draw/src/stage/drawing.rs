@@ -289,6 +289,10 @@ impl Stage<'_> {
             flight.dim = self.light.dims_link(flight.link());
             match self.payload(flight.number).map(|payload| &payload.content) {
                 Some(PayloadContent::Minor) => flight.face.routine = true,
+                // A loose cell needs its line and its name, or it would seem to float.
+                Some(PayloadContent::Cells(cells)) if cells.iter().any(|cell| cell.index.is_none()) => {
+                    flight.face.routine = false;
+                }
                 // The dot that travels is the dot that joins a queue.
                 Some(PayloadContent::Dot) => flight.face.tone = Tone::Follow,
                 _ => {}

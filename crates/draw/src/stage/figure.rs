@@ -3,7 +3,6 @@
 use super::card::CardDrawing;
 use super::cuts::{Cuts, CutsRequest, button_shapes, way_words};
 use super::drawing::{Attention, Stage};
-use super::hash_ring::{HashRingProps, hash_ring};
 use super::layout::{LayoutRequest, Viewport};
 use super::look::{Highlights, spoken};
 use super::picture::staged;
@@ -93,7 +92,6 @@ pub fn drawing(player: &Player, size: (f64, f64), insets: (f64, f64), big: bool,
         <g class="picture" transform={format!("scale({})", number(layout.scale, 3))}>
             { hatch() }
             { drawing.backdrop.view() }
-            { hash_ring(&HashRingProps::of(&frame, player.node_names(), &layout)) }
             { drawing.links.view() }
             { drawing.dots.view() }
             { cuts.shapes.view() }

@@ -46,8 +46,8 @@ pub fn draw(
     }
     let (links, mut out) = (all(picture, flights, traffic), Shapes::default());
     // Lines would distract from a hash ring or a block tree.
-    let has_figure = frame.nodes.iter().any(|node| node.view.hash_ring.is_some())
-        || picture.figures.iter().any(|figure| matches!(figure, Figure::BlockTree { .. }));
+    let has_figure =
+        picture.figures.iter().any(|figure| matches!(figure, Figure::BlockTree { .. } | Figure::HashRing(_)));
     let is_faint = links.len() > FAINT || has_figure;
     let moving = flights.iter().filter(|flight| !is_faint && !flight.message_dot.gone);
     let moving: Vec<_> = moving.map(|flight| (ends(picture, flight), flight.face.routine)).collect();

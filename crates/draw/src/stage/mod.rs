@@ -13,7 +13,7 @@ mod figures;
 pub mod flight;
 pub mod geometry;
 mod groups;
-pub mod hash_ring;
+mod hash_ring;
 mod icons;
 pub mod in_flight;
 pub mod layout;

@@ -61,16 +61,8 @@ fn cores(frame: &Frame, tiers: Vec<Vec<CardId>>) -> Vec<Block> {
     }
     let turn = |node: &NodeFrame| if let StagePosition::At(turn) = node.place { Some(turn) } else { None };
     let turns: Vec<u16> = frame.nodes.iter().filter_map(turn).collect();
-    let places = match () {
-        () if !turns.is_empty() => RingPlaces::At(turns),
-        () if has_hash_ring(frame) => RingPlaces::Circle,
-        () => RingPlaces::Free,
-    };
+    let places = if turns.is_empty() { RingPlaces::Free } else { RingPlaces::At(turns) };
     vec![Block::Ring { cards: placed(frame, |place| place != StagePosition::Side), places, figure: None }]
-}
-
-fn has_hash_ring(frame: &Frame) -> bool {
-    frame.nodes.iter().any(|node| node.view.hash_ring.is_some())
 }
 
 fn card(node: &NodeFrame, title: String, frame: &Frame, cells: PlainCells) -> Card {
@@ -84,9 +76,6 @@ fn card(node: &NodeFrame, title: String, frame: &Frame, cells: PlainCells) -> Ca
     }
     let alike = || frame.nodes.iter().filter(|other| other.kind == node.kind).map(|other| &other.view);
     let words = view.caption.iter().map(Note::new).chain(tags.map(tag)).collect();
-    if has_hash_ring(frame) {
-        return Card { width: 84, footer: Some(Part::Tags { tags: words, lines: 1 }), ..card };
-    }
     card.timeout = node.countdown;
     // Most nodes have nothing to say most of the time, so their words hang below the card instead of leaving a
     // blank in it.

@@ -41,8 +41,6 @@ pub enum Spacing {
 pub enum RingPlaces {
     /// Evenly spaced, in whatever shape suits the stage.
     Free,
-    /// Evenly spaced on a circle.
-    Circle,
     /// On a circle, each at this many thousandths of a turn.
     At(Vec<u16>),
 }

@@ -81,6 +81,9 @@ pub enum CardForm {
     Box,
     /// A body without a header, for a piece of data.
     Sheet,
+    /// A small round node for a hash ring, filled with its hue. It shows only its status, with one line for
+    /// each piece between ` · `.
+    Disc,
     /// A client, with a speech bubble above and any parts below.
     Person,
     /// Like `Person`, for a node that stands for many clients.

@@ -19,6 +19,8 @@ pub enum Figure {
         /// The band is highlighted between neighbours that are both in this set.
         highlighted: NodeSet,
     },
+    HashRing(super::HashRing),
+    FingerTable(super::FingerTable),
     /// A shared line that every card is connected to and that all messages travel along, for protocols in
     /// which everything is broadcast. Put it in a column, next to the rows of cards.
     Bus,

@@ -8,6 +8,7 @@ mod arrangement;
 mod card;
 mod context;
 mod figure;
+mod hash_ring;
 mod part;
 
 pub use arrangement::{Axis, Block, RingPlaces, Spacing};
@@ -15,6 +16,7 @@ pub use card::{Bubble, Card, CardForm, CardId, Icon, Queue};
 pub(crate) use context::EngineFacts;
 pub use context::PictureContext;
 pub use figure::{BlockNote, Figure};
+pub use hash_ring::{Finger, FingerTable, HashRing, RingNode, StoredKey};
 pub use part::{Cell, CellState, Gauge, Log, LogMark, Note, Part, Row, STOPWATCH, Vote, Votes};
 
 use crate::{NodeSet, Tone};

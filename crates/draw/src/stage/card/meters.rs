@@ -86,11 +86,20 @@ pub fn dial(out: &mut Shapes, dial: &ClockDial, rect: Rect, time: f64) {
     out.text(&text, (start, Align::Start), Font::Bold, ("", ""));
 }
 
+/// Draws a slot for each piece. If there is room, a piece looks like the numbered cell in which it travels.
 pub fn pieces(out: &mut Shapes, pieces: &[bool], rect: Rect) {
     let step = rect.width / pieces.len().max(1) as f64;
-    for (nth, is_there) in pieces.iter().enumerate() {
-        let piece =
-            Rect::new(rect.at.x + step * nth as f64, rect.at.y, step - (step / 5.0).min(2.0), rect.height);
-        out.rect(piece, 2.0, (if *is_there { "solid" } else { "slot" }, ""));
+    let width = step - (step / 5.0).min(2.0);
+    for (number, is_there) in (1_u32..).zip(pieces) {
+        let piece = Rect::new(rect.at.x + step * f64::from(number - 1), rect.at.y, width, rect.height);
+        let style = match () {
+            () if !is_there => ("slot", ""),
+            () if width < 5.0 => ("solid", ""),
+            () => ("cell", hue(number.into())),
+        };
+        out.rect(piece, (width / 4.0).min(4.0), style);
+        if *is_there && Font::SmallBold.width(&pieces.len().to_string()) < width {
+            out.text(&number.to_string(), (piece.middle(), Align::Middle), Font::SmallBold, ("", ""));
+        }
     }
 }

@@ -2,6 +2,7 @@
 //! card moves.
 
 mod cells;
+mod disc;
 mod log;
 mod meters;
 mod parts;
@@ -69,6 +70,7 @@ impl CardDrawing {
             CardDrawing { body: spot.body, corner: CORNER, tone: tone_or_grey(tone), ..Self::default() };
         let room = spot.room.moved(spot.body.at * -1.0);
         match card.form {
+            CardForm::Disc => disc::draw(&mut out, card, detail, cx),
             _ if detail >= Detail::Dot => out.dot(card, detail, cx),
             CardForm::Person | CardForm::Crowd => person::draw(&mut out, card, room, detail, cx),
             CardForm::Box | CardForm::Sheet => out.boxed(card, room, detail, cx),

@@ -33,7 +33,7 @@ pub fn part_height(part: &Part, card: &Card) -> f64 {
         Part::Note(note) if note.has_two_lines => 32.0,
         Part::Note(_) | Part::Gauge(_) => 18.0,
         Part::Dial(_) => 44.0,
-        Part::Pieces(_) => 16.0,
+        Part::Pieces(_) => 24.0,
         Part::VectorClock { entries, .. } => clock_lines(entries.len(), f64::from(card.width)) as f64 * 23.0,
     }
 }
@@ -138,6 +138,10 @@ impl CardSize {
                 return Spot { room, body: room, port: room, is_shown: true };
             }
         };
+        if self.form == CardForm::Disc {
+            let room = Rect::around(middle, self.width, super::disc::HEIGHT);
+            return Spot { room, body: room, port: room, is_shown: true };
+        }
         let width = libm::round(width).max(libm::ceil(self.name_width));
         let footer = self.footer.get(detail as usize).copied().unwrap_or_default();
         if matches!(self.form, CardForm::Person | CardForm::Crowd) {

@@ -9,6 +9,7 @@ pub mod space_time;
 mod waterfall;
 
 use super::card::{CardDrawing, note};
+use super::hash_ring;
 use super::layout::{Extent, Layout};
 use super::shape::Shapes;
 use netsplit_core::player::Player;
@@ -26,6 +27,11 @@ pub fn extent(figure: &Figure, stage_width: f64) -> Extent {
         }
         Figure::LogAxis { .. } => Extent::new((0.0, 10.0), (0.0, 10.0)),
         Figure::Band { .. } => Extent::default(),
+        Figure::HashRing(_) => {
+            let least = crate::numbers::within(stage_width * 0.33, 224.0, 360.0);
+            Extent::new((least, least), (460.0, 460.0))
+        }
+        Figure::FingerTable(_) => hash_ring::finger_table::extent(stage_width),
         Figure::Bus => Extent::new((0.0, 36.0), (0.0, 48.0)),
         Figure::BlockTree { .. } => Extent::new((history(350.0), 170.0), (900.0, 250.0)),
         Figure::SpaceTime => Extent::new((history(284.0), 230.0), (1_200.0, 620.0)),
@@ -59,6 +65,8 @@ pub fn draw(out: &mut Shapes, cx: FigureContext) {
             Figure::Band { highlighted } => {
                 band::draw(&mut shapes, highlighted, cx.layout);
             }
+            Figure::HashRing(ring) => hash_ring::draw(&mut shapes, ring, rect, cx),
+            Figure::FingerTable(table) => hash_ring::finger_table::draw(&mut shapes, table, rect),
             Figure::Bus => bus::draw(&mut shapes, rect, cx.layout),
             Figure::BlockTree { tree, contents, remarks } => {
                 block_tree::draw(&mut shapes, tree, [contents, remarks], rect, cx);

@@ -1,100 +1,106 @@
-//! Draws a hash ring: the circle, the arcs that nodes own, the successor arrows and the keys.
+//! Draws a hash ring: the circle, the arcs that nodes own, the successor arrows, the keys and a lookup.
 
 mod arcs;
 mod circle;
+pub mod finger_table;
+mod lookup;
 mod successors;
 
-use super::geometry::{Rect, path};
-use super::layout::{Layout, Spot};
+use super::figures::FigureContext;
+use super::geometry::{Point, Rect, path};
+use super::layout::Spot;
+use super::shape::{Align, Shapes, ink};
 use super::text::Font;
-use crate::numbers::px;
-use circle::{Circle, turn};
-use netsplit_sim::{Frame, HashRingView, Health, NodeFrame, NodeId, StagePosition};
-use std::rc::Rc;
-use yew::prelude::*;
+use circle::Circle;
+use netsplit_sim::{HashRing, Health, NodeId, Note, RingNode};
 
-/// The input to [`hash_ring`].
-#[derive(PartialEq)]
-pub struct HashRingProps {
-    members: Vec<Member>,
-    layout: Rc<Layout>,
-}
-
-/// A node that takes part in the ring.
-#[derive(PartialEq)]
+/// A node whose card is on the ring.
 struct Member {
     node: NodeId,
-    name: String,
     spot: Spot,
-    /// The node's position as a fraction of a turn, if the node is drawn on the ring itself.
-    turn: Option<f64>,
+    /// The node's position as a fraction of a turn.
+    turn: f64,
     is_crashed: bool,
-    view: HashRingView,
+    successor: Option<NodeId>,
 }
 
-impl Member {
-    /// Returns `false` if a lesson has hidden the node.
-    fn is_shown(&self) -> bool {
-        self.spot.is_shown
+/// The areas that further words must keep clear of.
+struct Taken(Vec<Rect>);
+
+impl Taken {
+    /// Takes the first of `places` that is free, and returns it.
+    fn first_free(&mut self, mut places: impl Iterator<Item = Rect>) -> Option<Rect> {
+        let free = places.find(|place| !self.0.iter().any(|taken| taken.overlaps(place)))?;
+        self.0.push(free);
+        Some(free)
     }
 }
 
-impl HashRingProps {
-    /// Collects the ring's members from a frame. Most labs have none.
-    pub fn of(frame: &Frame, names: &[String], layout: &Rc<Layout>) -> Self {
-        let member = |(node, spot): (&NodeFrame, &Spot)| {
-            Some(Member {
-                view: node.view.hash_ring.clone()?,
-                node: node.id,
-                name: names.get(node.id.index())?.clone(),
-                spot: *spot,
-                turn: if let StagePosition::At(at) = node.place {
-                    Some(f64::from(at) / 1000.0)
-                } else {
-                    None
-                },
-                is_crashed: node.health == Health::Crashed,
-            })
+pub fn draw(out: &mut Shapes, ring: &HashRing, room: Rect, cx: FigureContext) {
+    let frame = cx.player.frame();
+    let member = |&RingNode { node, place, successor }: &RingNode| {
+        let is_crashed = frame.nodes.get(node.index())?.health == Health::Crashed;
+        Some(Member {
+            node,
+            spot: *cx.layout.spot(node)?,
+            turn: f64::from(place) / 1000.0,
+            is_crashed,
+            successor,
+        })
+    };
+    let members: Vec<Member> = ring.nodes.iter().filter_map(member).collect();
+    let circle = Circle::new(&members, room);
+    let mut taken = Taken(cx.layout.shown().map(|(_, spot)| spot.body.inflated(2.0)).collect());
+    // The words are placed first, in order of importance, but drawn last.
+    let (mut lines, mut words) = (Shapes::default(), Shapes::default());
+    caption(&mut words, &ring.caption, &circle, &mut taken);
+    let depth = if ring.stored_keys.is_empty() { 0.0 } else { arcs::KEYS_DEPTH };
+    for (position, name) in &ring.wanted_keys {
+        lookup::wanted_key(&mut words, (*position, name), depth, &circle, &mut taken);
+    }
+    lines.path(path(&circle.arc(0.0, 1.0), true), ("rule", ""));
+    arcs::draw(&mut lines, ring, cx.picture, &circle, &mut taken);
+    successors::draw(&mut lines, &members, &circle);
+    lookup::draw([&mut lines, &mut words], ring, &members, &circle, &mut taken);
+    for shapes in [lines, words] {
+        out.group(vec![("class", "hash-ring".to_owned())], shapes);
+    }
+}
+
+fn caption(out: &mut Shapes, notes: &[Note], circle: &Circle, taken: &mut Taken) {
+    let room = (2.0 * (circle.radius - arcs::KEYS_DEPTH) - 30.0).min(230.0);
+    let mut y = circle.middle.y - 16.0 * notes.len() as f64;
+    for (nth, note) in notes.iter().enumerate() {
+        let font = match note.tone {
+            _ if nth == 0 => Font::Large,
+            Some(_) => Font::Bold,
+            None => Font::Small,
         };
-        let members = frame.nodes.iter().zip(&layout.spots).filter_map(member).collect();
-        HashRingProps { members, layout: layout.clone() }
+        for line in font.two_lines(&note.text, room) {
+            let at = Point::new(circle.middle.x, y + font.height() / 2.0);
+            let width = out.text(
+                &line,
+                (at, Align::Middle),
+                font,
+                ink(note.tone, if nth == 0 { "" } else { "muted" }),
+            );
+            taken.0.push(Rect::around(at, width, font.height()));
+            y += font.height();
+        }
+        y += 5.0;
     }
 }
 
-/// Draws the ring, which must be layered beneath links, messages and nodes.
-pub fn hash_ring(props: &HashRingProps) -> Html {
-    let HashRingProps { members, layout } = props;
-    if members.is_empty() {
-        return Html::default();
-    }
-    let circle = Circle::new(members, layout);
-    let wanted =
-        members.iter().filter(|member| member.is_shown()).flat_map(|member| &member.view.wanted_keys);
-    html! {
-        <g class="hash-ring">
-            <path class="outline" d={path(&circle.arc(0.0, 1.0), true)} />
-            { arcs::arcs(members, &circle) }
-            { successors::arrows(members, &circle) }
-            { for wanted.map(|(at, name)| wanted_key(turn(*at), name, &circle)) }
-        </g>
-    }
-}
-
-/// Draws a pin on the ring for a key. The key's name goes further inwards, so that no node covers it.
-fn wanted_key(turn: f64, name: &str, circle: &Circle) -> Html {
-    let (width, height) = (Font::SmallBold.width(name) + 10.0, Font::SmallBold.height() + 2.0);
-    let share = circle.share(turn);
-    let (pin, end) = (circle.point(share, 0.0), circle.point(share, circle.clearance + 14.0));
-    let inwards = (end - pin).unit();
-    let reach = f64::midpoint(inwards.x.abs() * width, inwards.y.abs() * height);
-    let plate = Rect::around(end + inwards * reach, width, height);
-    let middle = plate.middle();
-    html! {
-        <g class="wanted">
-            <path d={path(&[pin, middle], false)} />
-            <circle cx={px(pin.x)} cy={px(pin.y)} r="5" />
-            <rect x={px(plate.at.x)} y={px(plate.at.y)} width={px(width)} height={px(height)} rx="4" />
-            <text x={px(middle.x)} y={px(middle.y + 4.0)}>{ name }</text>
-        </g>
-    }
+/// Draws an arrow along a polyline. `kind` is its CSS class.
+fn arrow(out: &mut Shapes, points: &[Point], kind: String) {
+    const HEAD: f64 = 10.0;
+    let [first, .., tip] = *points else { return };
+    let shaft =
+        &points[..points.iter().rposition(|point| point.distance(tip) >= HEAD).map_or(1, |last| last + 1)];
+    let back = (shaft.last().copied().unwrap_or(first) - tip).unit() * HEAD;
+    let (base, wing) = (tip + back, back.turned() * 0.5);
+    let mut shapes = Shapes::default();
+    shapes.path(path(&[shaft, &[base]].concat(), false), ("shaft", ""));
+    shapes.path(path(&[tip, base + wing, base - wing], true), ("head", ""));
+    out.group(vec![("class", kind)], shapes);
 }

@@ -1,13 +1,12 @@
 //! Draws each node's arrow to its successor. Arrows in the same cycle share a colour, so separate rings are
 //! easy to distinguish.
 
-use super::Member;
 use super::circle::Circle;
-use crate::class::class;
-use crate::stage::geometry::{Point, path};
+use super::{Member, arrow};
+use crate::stage::geometry::Point;
 use crate::stage::layout::Spot;
+use crate::stage::shape::{Shapes, side_class};
 use std::f64::consts::{FRAC_PI_2, TAU};
-use yew::prelude::*;
 
 /// The distance between the points of an arrow's path, in px.
 const STEP: f64 = 5.0;
@@ -39,74 +38,38 @@ fn courses(next: &[Option<usize>]) -> Vec<Course> {
     (0..next.len()).map(course).collect()
 }
 
-/// Draws the successor arrows and shortcuts of all running nodes.
-pub fn arrows(members: &[Member], circle: &Circle) -> Html {
+/// Draws the successor arrows of all running nodes.
+pub fn draw(out: &mut Shapes, members: &[Member], circle: &Circle) {
     let index = |node| members.iter().position(|member| member.node == node);
-    let next = |member: &Member| member.view.successor.filter(|_| !member.is_crashed).and_then(index);
+    let next = |member: &Member| member.successor.filter(|_| !member.is_crashed).and_then(index);
     let next: Vec<Option<usize>> = members.iter().map(next).collect();
-    let successor = |((from, to), course): ((&Member, &Option<usize>), Course)| {
-        let to = Some(&members[(*to)?]).filter(|to| from.is_shown() && to.is_shown())?;
+    for ((from, to), course) in members.iter().zip(&next).zip(courses(&next)) {
+        let Some(to) = to.map(|to| &members[to]) else { continue };
         let (ring, kind) = match course {
-            Course::Ring(ring) => (Some(ring % 4), None),
-            Course::Appendage(ring) => (Some(ring % 4), Some("appendage")),
-            Course::DeadEnd => (None, Some(if to.is_crashed { "broken" } else { "dead-end" })),
+            Course::Ring(ring) => (ring % 4, ""),
+            Course::Appendage(ring) => (ring % 4, "appendage"),
+            Course::DeadEnd => (0, if to.is_crashed { "broken" } else { "dead-end" }),
         };
         let points = if from.node == to.node {
-            own_loop(&from.spot, circle.point(circle.share(from.turn?), circle.clearance))
+            own_loop(&from.spot, circle.middle)
         } else {
-            clockwise(from, to, members, circle, ring.unwrap_or(0))?
+            clockwise(from, to, members, circle, ring)
         };
-        Some(arrow(&points, class!("successor", ring.map(|ring| format!("side-{ring}")), kind)))
-    };
-    let shortcuts = members.iter().filter(|from| from.is_shown()).flat_map(|from| {
-        let targets = from.view.shortcuts.iter().filter_map(|node| index(*node)).map(|to| &members[to]);
-        targets.filter(|to| to.is_shown()).map(|to| shortcut(&from.spot, &to.spot))
-    });
-    html! {
-        <g>
-            <path class="shortcut" d={shortcuts.collect::<String>()} />
-            { for members.iter().zip(&next).zip(courses(&next)).filter_map(successor) }
-        </g>
+        arrow(out, &points, format!("successor {} {kind}", side_class(ring)));
     }
-}
-
-/// Draws an arrow along a polyline.
-fn arrow(points: &[Point], class: AttrValue) -> Html {
-    const HEAD: f64 = 11.0;
-    let [first, .., tip] = *points else { return Html::default() };
-    let shaft =
-        &points[..points.iter().rposition(|point| point.distance(tip) >= HEAD).map_or(1, |last| last + 1)];
-    let back = (shaft.last().copied().unwrap_or(first) - tip).unit() * HEAD;
-    let (base, wing) = (tip + back, back.turned() * 0.5);
-    html! {
-        <g {class}>
-            <path class="shaft" d={path(&[shaft, &[base]].concat(), false)} />
-            <path class="head" d={path(&[tip, base + wing, base - wing], true)} />
-        </g>
-    }
-}
-
-fn shortcut(from: &Spot, to: &Spot) -> String {
-    path(&[from.middle(), to.middle()], false)
 }
 
 /// Returns the clockwise path along the ring from one node to another. The path swerves inwards if it passes
 /// other nodes.
-fn clockwise(
-    from: &Member,
-    to: &Member,
-    members: &[Member],
-    circle: &Circle,
-    lane: usize,
-) -> Option<Vec<Point>> {
-    let start = circle.share(from.turn?);
+fn clockwise(from: &Member, to: &Member, members: &[Member], circle: &Circle, lane: usize) -> Vec<Point> {
+    let start = circle.share(from.turn);
     let ahead = |turn: f64| {
         let ahead = circle.share(turn) - start;
         ahead - libm::floor(ahead)
     };
-    let span = ahead(to.turn?);
-    let mut others = members.iter().filter(|other| other.is_shown() && other.node != from.node);
-    let passes = others.any(|other| other.turn.is_some_and(|turn| ahead(turn) < span));
+    let span = ahead(to.turn);
+    let mut others = members.iter().filter(|other| other.node != from.node);
+    let passes = others.any(|other| ahead(other.turn) < span);
     let depth = if passes { circle.clearance + LANE * (lane + 1) as f64 } else { 0.0 };
     let length = span * circle.length();
     // If a node has been dragged aside, its end of the arrow moves with it.
@@ -120,7 +83,7 @@ fn clockwise(
             + dragged.0.towards(dragged.1, part)
     };
     let is_outside = |point: &Point| [from, to].iter().all(|end| end.spot.body.distance_to(*point) > 3.0);
-    Some((0..=steps).map(point).filter(is_outside).collect())
+    (0..=steps).map(point).filter(is_outside).collect()
 }
 
 /// Returns the arrow for a node that is its own successor. The arrow is a loop on the side of the node that

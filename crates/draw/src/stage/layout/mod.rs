@@ -10,7 +10,7 @@ pub(super) mod flow;
 mod ring;
 mod search;
 
-pub use ring::{RingScale, on_ellipse};
+pub use ring::RingScale;
 
 use super::card::{self, CardSize};
 use super::figures;

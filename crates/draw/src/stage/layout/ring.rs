@@ -84,7 +84,6 @@ impl Ring {
         let unit = Rect::around(Point::default(), 2.0, 2.0);
         let (points, is_circle) = match places {
             RingPlaces::Free => (options.ring.places(count), false),
-            RingPlaces::Circle => (on_ellipse(&unit, (0..count).map(|nth| nth as f64 / count as f64)), true),
             RingPlaces::At(turns) => {
                 let turns: Vec<f64> = turns.iter().map(|turn| f64::from(*turn) / 1000.0).collect();
                 let scale = RingScale::new(&turns);
@@ -114,7 +113,9 @@ impl Ring {
             |a: Point, b: Point| (need.x / aspect / (a.x - b.x).abs()).min(need.y / (a.y - b.y).abs());
         let pairs =
             points.iter().enumerate().flat_map(|(nth, a)| points[..nth].iter().map(|b| apart(*a, *b)));
-        let radius = pairs.fold(least, f64::max);
+        // Specks may touch, because a circle that doesn't fit on a phone would be cut off.
+        let most = if is_circle && options.detail == Detail::Speck { 150.0 } else { f64::MAX };
+        let radius = pairs.fold(least, f64::max).min(most);
         Ring { places: points, card, radii: Point::new(radius * aspect, radius), is_circle }
     }
 
@@ -163,13 +164,13 @@ pub fn places_of_shown(places: &RingPlaces, shown: impl Iterator<Item = bool>) -
         RingPlaces::At(turns) => RingPlaces::At(
             turns.iter().zip(shown).filter(|(_, is_shown)| *is_shown).map(|(turn, _)| *turn).collect(),
         ),
-        other => other.clone(),
+        RingPlaces::Free => RingPlaces::Free,
     }
 }
 
 /// Returns points on the ellipse inscribed in `frame`, one for each fraction of its length, clockwise from the
 /// top.
-pub fn on_ellipse(frame: &Rect, shares: impl Iterator<Item = f64>) -> Vec<Point> {
+fn on_ellipse(frame: &Rect, shares: impl Iterator<Item = f64>) -> Vec<Point> {
     let on = |step: usize| {
         let (sin, cos) = libm::sincos(step as f64 / STEPS as f64 * std::f64::consts::TAU);
         Point::new(frame.width / 2.0 * sin, -frame.height / 2.0 * cos)

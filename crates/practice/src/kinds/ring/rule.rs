@@ -129,7 +129,7 @@ mod tests {
         }
     }
 
-    /// Uses the exam question from the lesson *One more server*.
+    /// Uses the exam question from the lesson on consistent hashing.
     #[test]
     fn a_new_node_takes_over_the_arc_before_it() {
         let owners = |ring: &Ring| ring.keys.iter().map(|key| ring.owner(key).0).collect::<Vec<_>>();

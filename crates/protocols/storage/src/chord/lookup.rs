@@ -3,9 +3,9 @@
 //! If the identifier lies between a node and its successor, the successor is responsible for it. Otherwise
 //! the node replies with the closest preceding node in its tables, and the lookup continues there.
 
-use super::ring::{Peer, identifier, position, within};
+use super::ring::{Peer, identifier, within};
 use super::{Chord, Context, Disk, Message, Timer, story};
-use netsplit_sim::{Micros, NodeId, Outcome, Value, narrate};
+use netsplit_sim::{Micros, NodeId, Outcome, narrate};
 use serde::Serialize;
 
 /// A lookup is abandoned after this many hops.
@@ -76,7 +76,7 @@ impl Chord {
         let operation = cx.begin_operation("look-up", &key, None);
         let id = identifier(&key);
         self.wanted = Some(WantedKey { key: key.clone(), operation, result: None });
-        narrate!(cx, story::LOOKS_UP, key, Value::Text(position(id)));
+        narrate!(cx, story::LOOKS_UP, key);
         self.look_up(Purpose::Key(operation), id, cx);
     }
 

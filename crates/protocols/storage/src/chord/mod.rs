@@ -30,13 +30,15 @@ mod properties;
 pub mod ring;
 mod stabilise;
 pub mod story;
+mod trail;
 
 pub use disk::Disk;
 pub use lookup::{Lookup, Purpose, WantedKey};
 pub use message::Message;
 pub use parameters::Config;
 pub use properties::Monitors;
-pub use ring::{Peer, between, identifier, position, within};
+pub use ring::{Peer, between, identifier, within};
+pub use trail::{Progress, Trail};
 
 use crate::recent_interval::RecentInterval;
 use netsplit_kit::client::{set_wake_timer, wake_schedule};
@@ -94,7 +96,7 @@ const FIRST: Micros = 30 * MS;
 
 /// Returns the nodes' positions on the drawn ring, in thousandths of a turn. Positions are distinct, so the
 /// drawing preserves the ring order.
-fn places(peers: &[Peer]) -> Vec<u16> {
+pub fn places(peers: &[Peer]) -> Vec<u16> {
     let (mut places, mut free) = (vec![0; peers.len()], 0);
     for i in sorted_indices(peers.iter().map(|peer| peer.id.into())) {
         places[i] = (((u64::from(peers[i].id) * 1_000) >> 32) as u16).max(free);

@@ -1,5 +1,5 @@
 use super::ring::{Peer, identifier};
-use super::{Chord, Config, Disk, story};
+use super::{Chord, Config, Disk, Trail, story};
 use netsplit_sim::{
     Health, MS, Micros, MonitorContext, NetworkConfig, NodeState, Outcome, Properties, PropertyDescription,
     PropertyReport,
@@ -13,15 +13,16 @@ const PERIOD_MAX: Micros = 250 * MS;
 
 netsplit_sim::properties! {
     FINDS "Look-ups End At The Successor" => "Lookups End At The Successor":
-        "As long as no node joins, fails or is wrongly suspected, every lookup ends at the key's successor: \
-         the first node clockwise from the key.";
+        "A lookup finds the right node. As long as no node joins, fails or is wrongly suspected, every lookup \
+         ends at the key's successor: the first node clockwise from the key.";
     ONE_RING "One Ring":
-        "Once no more faults occur, the nodes eventually form a single ring, in which each node's \
-         successor is the next node clockwise. Merging separate rings can take longer than the 12 s that \
-         the lab allows. The property then reads as violated until they have merged.", eventually WITHIN;
+        "The nodes eventually form a single ring. Once no more faults occur, each node's successor becomes \
+         the next node clockwise. Merging separate rings can take longer than the 12 s that the lab allows. \
+         The property then reads as violated until they have merged.", eventually WITHIN;
     LIVE_SUCCESSOR "One Live Successor":
-        "When a node chooses a new successor, at least one node in its successor list is still alive \
-         afterwards (Zave 2017). The only exception is when the new successor crashes right after replying.";
+        "A node never gives up its last live successor. When it chooses a new successor, at least one node \
+         in its successor list is still alive afterwards (Zave 2017). The only exception is when the new \
+         successor crashes right after replying.";
 }
 
 #[derive(Clone, Debug, Default)]
@@ -29,10 +30,11 @@ pub struct Monitors {
     /// Each node's successor list and crash status, as of that node's last event.
     before: Rc<Vec<(Vec<Peer>, bool)>>,
     /// Whether a running node has the wrong successor.
-    is_ring_broken: bool,
+    pub is_ring_broken: bool,
     /// Whether any node has timed out waiting for another. In a run without faults, this means a false
     /// suspicion.
     any_suspicion: bool,
+    pub trail: Option<Trail>,
 }
 
 fn is_crashed(slot: &NodeState<Chord>) -> bool {
@@ -89,6 +91,7 @@ impl Properties for Chord {
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let slot = &seen.nodes[seen.node.index()];
+        Trail::follow(&mut monitors.trail, seen);
         monitors.any_suspicion |= slot.state.as_ref().is_some_and(|state| state.has_suspected);
         if !seen.faulty && !monitors.any_suspicion {
             check_lookups(seen, report);

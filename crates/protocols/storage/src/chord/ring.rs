@@ -20,11 +20,6 @@ pub fn identifier(text: &str) -> u32 {
     Hash::of(text).first_digits()
 }
 
-/// Formats an identifier for display, as a percentage of the way round the ring.
-pub fn position(id: u32) -> String {
-    format!("{}%", (u64::from(id) * 100) >> BITS)
-}
-
 impl Peer {
     pub fn name(self) -> String {
         format!("n{}", self.node.0 + 1)

@@ -1,6 +1,6 @@
 netsplit_sim::story! {
     all STORY;
-    LOOKS_UP "chord.looks-up" "{0} looks up the key “{1}”, whose position on the ring is {2}.";
+    LOOKS_UP "chord.looks-up" "{0} looks up the key “{1}”.";
     HEARS_OF_CLOSER "chord.closer" "{1} refers {0} to {2}, which is closer to the key.";
     GOES_ROUND "chord.goes-round" "{1} doesn't answer, so {0} asks {2} instead." => "went round" => "detour taken";
     FOUND "chord.found" "{0}'s lookup ends: the key's successor is {1} (hops: {2})." => "found";

@@ -27,6 +27,11 @@ impl Map {
         Map { epoch: 1, members: (1..=config.nodes).map(member).collect() }
     }
 
+    /// Returns a node's weight, which is 0 if the node isn't in the map.
+    pub fn weight(&self, node: NodeId) -> u32 {
+        self.members.iter().find(|member| member.node == node).map_or(0, |member| member.weight)
+    }
+
     /// Returns the next epoch's map, in which `node` has the given weight. A weight of 0 removes the node.
     #[must_use]
     pub fn with_weight(&self, node: NodeId, weight: u32) -> Self {

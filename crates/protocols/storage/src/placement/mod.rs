@@ -16,6 +16,7 @@
 //! Two modules are not based on these sources: `node` moves keys when the map changes, and `client` reads
 //! keys while they move.
 
+mod change;
 mod client;
 mod disk;
 mod keeper;
@@ -28,6 +29,7 @@ mod properties;
 mod schemes;
 pub mod story;
 
+pub use change::Change;
 pub use client::Client;
 pub use disk::Disk;
 pub use keeper::Keeper;

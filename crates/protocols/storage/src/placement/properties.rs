@@ -1,7 +1,7 @@
 //! The guarantees that hold while keys move.
 
 use super::schemes::owners;
-use super::{Config, KEEPER, KEYS, Placement, story};
+use super::{Change, Config, KEEPER, KEYS, Map, Placement, story};
 use netsplit_sim::{
     Health, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
     PropertyReport, Value,
@@ -15,10 +15,10 @@ const REFRESH_MAX: Micros = 500 * MS;
 
 netsplit_sim::properties! {
     FOUND "Found Where It Is":
-        "No client is ever told that an existing key is missing, even while keys are moving.";
+        "No client is told that an existing key is missing. This holds even while keys are moving.";
     EVERY_KEY_IN_ITS_PLACE "Every Key In Its Place":
-        "Once all faults have healed, every key is eventually on the nodes that the current map assigns it \
-         to, and on no others.", eventually WITHIN;
+        "Every key ends up where it belongs. Once all faults have healed, it is eventually on the nodes that \
+         the current map assigns it to, and on no others.", eventually WITHIN;
 }
 
 #[derive(Clone, Debug, Default)]
@@ -27,6 +27,9 @@ pub struct Monitors {
     keys: Rc<Vec<Vec<u16>>>,
     /// A bit mask of the crashed nodes.
     crashed: u32,
+    /// The keeper's map, as of its last event.
+    map: Rc<Map>,
+    pub change: Option<Change>,
 }
 
 fn is_nowhere(key: u16, slots: &[NodeState<Placement>]) -> bool {
@@ -34,6 +37,15 @@ fn is_nowhere(key: u16, slots: &[NodeState<Placement>]) -> bool {
 }
 
 impl Monitors {
+    fn note_change(&mut self, seen: &MonitorContext<Placement>) {
+        let map = &seen.nodes[KEEPER.index()].disk.map;
+        if map.epoch != self.map.epoch {
+            self.change =
+                if self.map.epoch > 0 { Change::between(&self.map, map, seen.config) } else { None };
+            self.map = map.clone();
+        }
+    }
+
     fn narrate_deleted_keys(&mut self, seen: &MonitorContext<Placement>, report: &mut PropertyReport) {
         let (node, keys) = (seen.node.index(), &seen.nodes[seen.node.index()].disk.keys);
         if self.keys.get(node) == Some(keys) {
@@ -75,6 +87,7 @@ impl Properties for Placement {
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
+        monitors.note_change(seen);
         monitors.narrate_deleted_keys(seen, report);
         monitors.narrate_crash(seen, report);
         if let Some(Placement::Client(client)) = &seen.nodes[seen.node.index()].state

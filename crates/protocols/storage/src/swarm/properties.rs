@@ -12,11 +12,11 @@ use netsplit_text::msg;
 pub const WITHIN: Micros = 60_000_000;
 
 netsplit_sim::properties! {
-    VALID "Every Piece Is Whole" => "Every Piece Is Intact": "Every piece that a peer stores matches its \
-        hash in the torrent.";
+    VALID "Every Piece Is Whole" => "Every Piece Is Intact": "No peer keeps a corrupt piece. Every \
+        piece that a peer stores matches its hash in the torrent.";
     EVERYBODY_GETS_IT "Everybody Gets It" => "Every Peer Gets the File":
-        "Once all faults are over, every peer eventually has all the pieces. Whether they are intact is \
-         checked separately.", eventually WITHIN;
+        "Every download eventually finishes. Once all faults are over, every peer gets all the pieces. \
+         Whether they are intact is checked separately.", eventually WITHIN;
 }
 
 #[derive(Clone, Debug, Default)]

@@ -1,4 +1,4 @@
-use crate::chord::{Message, Peer, position};
+use crate::chord::{Message, Peer};
 use netsplit_sim::{InspectorField, Label, MessageRole, MessageStyle, Tone, Value, label};
 use netsplit_text::{msg, t};
 
@@ -30,7 +30,7 @@ impl netsplit_sim::Message for Message {
 
     fn label(&self) -> String {
         match self {
-            Message::FindSuccessor { id, .. } => t!("successor of {place}?", place = position(*id)),
+            Message::FindSuccessor { .. } => "find_successor".to_owned(),
             Message::Closer { peer, found: true, .. } => t!("successor: {node}", node = peer.name()),
             Message::Closer { peer, .. } => t!("ask {node}", node = peer.name()),
             Message::NoRoute { .. } => t!("no route").to_owned(),
@@ -48,7 +48,10 @@ impl netsplit_sim::Message for Message {
         let pairs: Vec<(&'static str, Value)> = match self {
             Message::FindSuccessor { id, unresponsive, .. } => {
                 let unresponsive = unresponsive.iter().map(|node| (*node).into()).collect();
-                vec![("id", position(*id).into()), (msg!("unresponsive"), Value::List(unresponsive))]
+                vec![
+                    (msg!("id (all 32 bits)"), (*id).into()),
+                    (msg!("unresponsive"), Value::List(unresponsive)),
+                ]
             }
             Message::Closer { peer, found, .. } => {
                 vec![(msg!("node"), node(peer)), (msg!("is the successor"), Value::Bool(*found))]

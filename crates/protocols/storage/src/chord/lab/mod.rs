@@ -4,6 +4,8 @@ mod experiments;
 mod fault_model;
 mod glossary;
 mod messages;
+mod numbers;
+mod picture;
 mod scenes;
 mod view;
 
@@ -33,8 +35,9 @@ pub static ABOUT: About = About {
              moved."
         ),
         msg!(
-            "Identifiers have 32 bits instead of 160, and are shown as percentages: 50% is halfway round the \
-             ring. Each node has just one identifier, so there are no virtual nodes."
+            "Identifiers have 32 bits instead of 160. The lab shows only their first 6 bits, or more on a large \
+             ring, and rounds up a position that lies just past a node. Each node has one identifier, so there \
+             are no virtual nodes."
         ),
         msg!(
             "Pamela Zave found and corrected flaws in Chord's rules for joining and stabilizing. You can \
@@ -51,7 +54,7 @@ pub static ABOUT: About = About {
              real node would try other contacts."
         ),
     ],
-    opening: Opening::scene("look-up", "found"),
+    opening: Opening::scene("fingers", "found"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

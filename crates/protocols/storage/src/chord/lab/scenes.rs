@@ -22,6 +22,19 @@ fn split() -> Vec<(Micros, Input)> {
 /// The lab's scenes, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
+        id: "fingers",
+        title: "Following the fingers",
+        about: "n1 looks up “lamp”, which hashes to key 50. Its last finger before the key is n9, which refers \
+            it to n2. The key lies between n2 and its successor, so it belongs to n8.",
+        settings: &[QUIET, ("nodes", 10)],
+        seed: 1,
+        // This is the lab's opening scene, so turn on random lookups once it ends.
+        script: || vec![(50 * MS, looks_up(n(1), "lamp")), (900 * MS, set("rate", 10))],
+        until: 900 * MS,
+        point: Aim::Reach("found"),
+        opens: 45 * MS,
+    },
+    Scene {
         id: "look-up",
         title: "A lookup in three hops",
         about: "n8 looks up the key “bird”. It asks the node in its tables that most closely precedes the \
@@ -29,7 +42,6 @@ pub static SCENES: &[Scene] = &[
             has the key.",
         settings: &[QUIET, ("nodes", 12), ("successors", 2)],
         seed: 1,
-        // This is the lab's opening scene, so turn on random lookups once it ends.
         script: || vec![(50 * MS, looks_up(n(8), "bird")), (400 * MS, set("rate", 20))],
         until: 400 * MS,
         point: Aim::Reach("found"),

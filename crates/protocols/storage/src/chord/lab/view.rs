@@ -1,14 +1,14 @@
 use super::commands::COMMANDS;
-use crate::chord::{Chord, Config, Disk, Monitors, Purpose, Timer, identifier, position};
+use super::numbers::number;
+use crate::chord::{Chord, Config, Disk, Message, Purpose, Timer};
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, HashRingView, NetworkConfig, NodeContext, NodeState,
-    NodeView, Panel, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId, NodeView, Payload,
+    Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
 impl ProtocolView for Chord {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
-    const BADGES: bool = false;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
@@ -30,7 +30,7 @@ impl ProtocolView for Chord {
 
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
         let Disk { me, successors, fingers, known_nodes, .. } = node.disk;
-        out.add_disk_field("id", position(me.id));
+        out.add_disk_field("id", number(me.id, node.config));
         out.add_disk_field("successor", successors.first().map(|peer| peer.node));
         if let Some(state) = node.state {
             out.add_memory_field("predecessor", state.predecessor.map(|(peer, _)| peer.node));
@@ -45,15 +45,13 @@ impl ProtocolView for Chord {
         for (i, peer) in fingers.iter().enumerate() {
             if known.last().is_none_or(|(_, last)| *last != Value::Node(peer.node)) {
                 known.push((
-                    Value::Text(t!("from {place}", place = position(me.id.wrapping_add(1 << i)))),
+                    Value::Text(t!("from {place}", place = number(me.id.wrapping_add(1 << i), node.config))),
                     peer.node.into(),
                 ));
             }
         }
         out.add_disk_field(msg!("finger table"), Value::Map(known));
         out.add_disk_field(msg!("known nodes"), known_nodes.len() as u64);
-        out.caption = caption(node);
-        out.hash_ring = Some(hash_ring(node));
     }
 
     fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
@@ -63,48 +61,20 @@ impl ProtocolView for Chord {
         if config.waits_long_enough(network) { Vec::new() } else { vec![warning.to_owned()] }
     }
 
-    fn panels(slots: &[NodeState<Self>], _: &Monitors, _: &Config) -> Vec<Panel> {
-        let mut members: Vec<&NodeState<Self>> = slots.iter().filter(|slot| slot.disk.is_member()).collect();
-        members.sort_by_key(|slot| slot.disk.me.id);
-        let row = |slot: &&NodeState<Self>| {
-            let before = slot.state.as_ref().and_then(|state| state.predecessor);
-            let disk = &slot.disk;
-            let before = before.map(|(peer, _)| peer.node).into();
-            vec![disk.me.node.into(), position(disk.me.id).into(), before, disk.successor().node.into()]
-        };
-        let head = vec![msg!("Node"), msg!("Position"), msg!("Predecessor"), msg!("Successor")];
-        vec![Panel::Table { title: msg!("Ring"), head, rows: members.iter().map(row).collect() }]
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        Some(t!("Node {number}", number = number(node.disk.me.id, node.config)))
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(super::picture::picture(world))
+    }
+
+    fn payload(message: &Message, _: (NodeId, NodeId), world: &PictureContext<Self>) -> Option<Payload> {
+        super::picture::payload(message, world)
     }
 }
 
 fn is_looking_up(node: &NodeContext<Chord>) -> bool {
     let mut lookups = node.state.iter().flat_map(|state| state.lookups.iter());
     lookups.any(|(_, lookup)| matches!(lookup.purpose, Purpose::Key(_)))
-}
-
-fn caption(node: &NodeContext<Chord>) -> Option<String> {
-    if !node.disk.is_member() {
-        return Some(t!("not on the ring").to_owned());
-    }
-    let wanted = node.state?.wanted.as_ref()?;
-    let (owner, _) = wanted.result?;
-    Some(t!("“{key}” is on {node}", key = wanted.key, node = owner.name()))
-}
-
-/// Builds a node's view of the ring. Fingers are drawn only during a lookup, because drawing every node's
-/// fingers would hide the ring.
-fn hash_ring(node: &NodeContext<Chord>) -> HashRingView {
-    let Disk { me, successors, fingers, .. } = node.disk;
-    let mut ring =
-        HashRingView { successor: successors.first().map(|peer| peer.node), ..HashRingView::default() };
-    if is_looking_up(node) {
-        let further = fingers.iter().filter(|peer| *peer != me && Some(*peer) != successors.first());
-        ring.shortcuts = further.map(|peer| peer.node).collect();
-        ring.shortcuts.dedup();
-    }
-    if let Some(wanted) = node.state.and_then(|state| state.wanted.as_ref()) {
-        let id = identifier(&wanted.key);
-        ring.wanted_keys.push((id, format!("{} · {}", wanted.key, position(id))));
-    }
-    ring
 }

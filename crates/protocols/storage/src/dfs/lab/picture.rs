@@ -104,9 +104,7 @@ fn master_card(world: &World) -> Card {
     let cell = |(number, chunk): (usize, &Chunk)| {
         let count = replicas(chunk);
         let text = if chunks.len() > 1 {
-            // The master suspects a late server, but hasn't given up on it yet.
-            let doubt = if late.iter().any(|server| chunk.up_to_date.contains(server)) { "?" } else { "" };
-            format!("{count}/{all}{doubt}")
+            t!("{count} of {all}", count, all)
         } else {
             tn!(all, "{count} of {n} replica", "{count} of {n} replicas", count)
         };
@@ -119,10 +117,16 @@ fn master_card(world: &World) -> Card {
         order.sort_by_key(|(_, chunk)| replicas(chunk) >= all);
     }
     let note = master.map(|master| master_note(world, master)).unwrap_or_default();
+    let status = match chunks.len() {
+        ..=1 => t!("metadata"),
+        _ if late.is_empty() => t!("replicas per chunk"),
+        // The master doesn't count a late server, but hasn't given up on it yet.
+        _ => t!("replicas that respond"),
+    };
     Card {
         icon: Icon::Document,
-        status: if chunks.len() > 1 { t!("replicas per chunk") } else { t!("metadata") }.to_owned(),
-        width: 276,
+        status: status.to_owned(),
+        width: 324,
         parts: vec![
             Part::Cells { cells: order.into_iter().map(cell).collect(), lines: 1 },
             Part::Note(Note { has_two_lines: true, ..note }),

@@ -220,7 +220,7 @@ pub static SCENES: &[Scene] = &[
         id: "never-again-bug",
         title: "No re-replication",
         about: "v1 crashes, and its replica isn't replaced. When v1 returns, the replica is stale and gets \
-            deleted, so the chunk is left with only two.",
+            deleted, leaving the chunk with only two replicas.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("repair", 0)],
         seed: 1,
         script: || [one_line(), vec![(400 * MS, kill(V1)), (2_000 * MS, restart(V1))]].concat(),

@@ -4,6 +4,8 @@ mod experiments;
 mod fault_model;
 mod glossary;
 mod messages;
+mod picture;
+mod ring;
 mod scenes;
 mod view;
 
@@ -38,7 +40,7 @@ pub static ABOUT: About = About {
              objects into placement groups."
         ),
     ],
-    opening: Opening::scene("ring", "keys move"),
+    opening: Opening::scene("joins", "keys move"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

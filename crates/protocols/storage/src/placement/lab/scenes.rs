@@ -22,6 +22,23 @@ fn rack_a_fails() -> Vec<(Micros, Input)> {
 /// The lab's scenes, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
+        id: "joins",
+        title: "A node joins the ring",
+        about: "Nodes and keys are hashed to positions from 0 to 99, and each key belongs to the next node \
+            clockwise. When n5 joins, it takes over part of one neighbour's arc. All other keys stay where \
+            they are.",
+        settings: &[QUIET, ("points", 1), ("nodes", 4), ("clients", 1)],
+        seed: 1,
+        // This is the lab's opening scene, so turn on random reads once it ends.
+        script: || {
+            let read = run_command(NodeId(6), "read", &[("key", "k22")]);
+            vec![(50 * MS, change_map("take-in", "n5")), (240 * MS, read), (800 * MS, set("rate", 200))]
+        },
+        until: 800 * MS,
+        point: Aim::Reach("keys move"),
+        opens: 45 * MS,
+    },
+    Scene {
         id: "modulo",
         title: "Modulo: 36 of 40 keys move",
         about: "A key belongs to the node given by its hash modulo the number of nodes. When n6 joins, that \
@@ -41,7 +58,6 @@ pub static SCENES: &[Scene] = &[
             When n6 joins, it takes over ten short arcs, and only the 8 keys on them have to move.",
         settings: &[QUIET],
         seed: 1,
-        // This is the lab's opening scene, so turn on random reads once it ends.
         script: || [joins(), vec![(800 * MS, set("rate", 200))]].concat(),
         until: 800 * MS,
         point: Aim::Reach("keys move"),

@@ -1,20 +1,14 @@
 use super::commands::COMMANDS;
-use crate::placement::{
-    Config, FailureDomain, KEEPER, Kind, Monitors, Placement, Scheme, Timer, key_position, rack, ring_points,
-};
+use super::ring;
+use crate::placement::{Config, FailureDomain, Kind, Message, Placement, Scheme, Timer};
 use netsplit_sim::{
     CommandParser, CommandSpec, Glyph, GlyphShape, HashRingView, NetworkConfig, NodeContext, NodeId,
-    NodeState, NodeView, Panel, ProtocolView, Tone, Value, label,
+    NodeView, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
-use netsplit_text::{msg, t, tn};
+use netsplit_text::{msg, t};
 
 impl ProtocolView for Placement {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
-
-    /// Storage nodes talk to each other only while keys are moving.
-    fn talks_to(from: &NodeContext<Self>, to: &NodeContext<Self>) -> bool {
-        !matches!((from.kind, to.kind), (Kind::Node, Kind::Node))
-    }
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
@@ -42,15 +36,7 @@ impl ProtocolView for Placement {
         if node.kind != Kind::Node {
             return;
         }
-        out.add_badge(tn!(keys.len() as u64, "{n} key", "{n} keys"), Tone::Follow);
-        if config.way == Scheme::Crush {
-            let rack = char::from(b'A' + rack(node.me, config.racks) as u8).to_string();
-            out.add_badge(t!("rack {rack}", rack), Tone::Follow);
-        }
-        let count = node.disk.keys_to_send().len() as u64;
-        if count > 0 {
-            out.add_badge(t!("sending {count}", count), Tone::Lead);
-        }
+        out.add_disk_field(msg!("weight"), node.disk.map.weight(node.me));
         out.add_disk_field(
             msg!("keys"),
             Value::List(keys.iter().map(|key| Value::Text(format!("k{key}"))).collect()),
@@ -74,39 +60,31 @@ impl ProtocolView for Placement {
         vec![warning.to_owned()]
     }
 
-    fn panels(slots: &[NodeState<Self>], _: &Monitors, _: &Config) -> Vec<Panel> {
-        let map = &slots[KEEPER.index()].disk.map;
-        let row = |(slot, number): (&NodeState<Self>, u16)| {
-            let weight =
-                map.members.iter().find(|member| member.node.0 == number).map(|member| member.weight);
-            let is_node = weight.is_some() || !slot.disk.keys.is_empty();
-            is_node.then(|| {
-                vec![Value::Node(NodeId(number)), weight.into(), (slot.disk.keys.len() as u64).into()]
-            })
-        };
-        let rows = slots.iter().zip(0..).filter_map(row).collect();
-        vec![Panel::Table {
-            title: msg!("Keys"),
-            head: vec![msg!("Node"), msg!("Weight"), msg!("Keys")],
-            rows,
-        }]
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        let number = u64::from(node.me.0);
+        Some(match node.kind {
+            Kind::Keeper => t!("Keeper").to_owned(),
+            Kind::Node => t!("Node {number}", number),
+            Kind::Client => t!("Client {number}", number = number - node.config.nodes - node.config.outside),
+        })
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(super::picture::picture(world))
+    }
+
+    fn payload(message: &Message, ends: (NodeId, NodeId), world: &PictureContext<Self>) -> Option<Payload> {
+        super::picture::payload(message, ends, world)
     }
 }
 
-/// The ring is drawn from the keeper's map, which is the newest.
 fn hash_ring(node: &NodeContext<Placement>) -> HashRingView {
-    let coarse = |position: u64| (position >> 32) as u32;
-    let of_key = |key: u16| coarse(key_position(key.into()));
-    let stored_keys = node.disk.keys.iter().map(|key| of_key(*key)).collect();
-    let mut ring = HashRingView { stored_keys, ..HashRingView::default() };
-    if node.kind == Kind::Keeper {
-        for member in &node.disk.map.members {
-            ring.points.extend(ring_points(*member, node.config.points).map(|at| (coarse(at), member.node)));
-        }
-        ring.points.sort_unstable();
+    HashRingView {
+        points: if node.kind == Kind::Keeper {
+            ring::points(&node.disk.map, node.config)
+        } else {
+            Vec::new()
+        },
+        stored_keys: node.disk.keys.iter().copied().map(ring::position_of_key).collect(),
     }
-    if let Some(Placement::Client(client)) = node.state {
-        ring.wanted_keys.extend(client.pending.map(|read| (of_key(read.key), format!("k{}", read.key))));
-    }
-    ring
 }

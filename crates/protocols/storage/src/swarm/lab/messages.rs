@@ -24,11 +24,11 @@ impl netsplit_sim::Message for Message {
 
     fn label(&self) -> String {
         match self {
-            Message::Have { .. } => t!("my pieces").to_owned(),
-            Message::Choke { unchoke: true } => t!("requests welcome").to_owned(),
-            Message::Choke { unchoke: false } => t!("no more requests").to_owned(),
-            Message::Request { piece, .. } => t!("piece {piece}, please", piece = piece + 1),
-            Message::Piece { text, .. } => format!("“{text}”"),
+            Message::Have { .. } => "have".to_owned(),
+            Message::Choke { unchoke: true } => "unchoke".to_owned(),
+            Message::Choke { unchoke: false } => "choke".to_owned(),
+            Message::Request { piece, .. } => t!("request piece {piece}", piece = piece + 1),
+            Message::Piece { piece, .. } => t!("piece {piece}", piece = piece + 1),
             Message::Describe => t!("which file?").to_owned(),
             Message::Described(_) => t!("new torrent").to_owned(),
         }

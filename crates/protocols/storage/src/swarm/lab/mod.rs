@@ -4,6 +4,7 @@ mod experiments;
 mod fault_model;
 mod glossary;
 mod messages;
+mod picture;
 mod scenes;
 mod view;
 
@@ -58,7 +59,7 @@ pub static ABOUT: About = About {
              s, it is usually among the last, but still takes only about 6% longer than the average peer."
         ),
     ],
-    opening: Opening::plain("peer uploads"),
+    opening: Opening::scene("pieces-travel", "peer uploads"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

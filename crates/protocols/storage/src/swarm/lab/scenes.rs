@@ -14,6 +14,24 @@ fn corrupt(peer: NodeId) -> Input {
 /// The lab's scenes, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
+        id: "pieces-travel",
+        title: "Downloaders upload, too",
+        about: "The seed has all eight pieces of the file, and sends different ones to different peers. As soon \
+            as a peer has a piece, it can pass that piece on.",
+        settings: &[
+            ("delay_min", 100_000),
+            ("delay_max", 140_000),
+            ("peers", 4),
+            ("pieces", 8),
+            ("upload", 40_000),
+        ],
+        seed: 1,
+        script: Vec::new,
+        until: 4_000 * MS,
+        point: Aim::Reach("peer uploads"),
+        opens: 600 * MS,
+    },
+    Scene {
         id: "spreads",
         title: "A file spreads",
         about: "At first, only the seed has the file, cut into nine pieces. Watch the peers pass pieces on: \
@@ -63,7 +81,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "tit-for-tat",
         title: "Who uploads to whom",
-        about: "A line between two peers means that one has unchoked the other. Each peer unchokes its best \
+        about: "Each card says which peers are unchoked, and a line is an upload. Each peer unchokes its best \
             recent uploader (tit-for-tat) and a random peer (optimistic unchoke). The Uploads panel shows \
             which is which.",
         settings: &[EVEN[0], EVEN[1], ("pieces", 18)],

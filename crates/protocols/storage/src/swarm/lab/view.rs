@@ -1,16 +1,13 @@
 use super::commands::COMMANDS;
-use crate::swarm::{Config, Disk, Monitors, Neighbour, Peer, Reason, SEED, Timer};
+use super::picture::text_so_far;
+use crate::swarm::{Config, Message, Monitors, Neighbour, Peer, Reason, SEED, Timer};
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, LogCell, LogGridRow, NetworkConfig, NodeContext, NodeId,
-    NodeState, NodeView, Panel, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId, NodeState, NodeView,
+    Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
-use netsplit_text::{msg, t, tn};
-
-/// How many letters of the file are drawn beside a peer.
-const LETTERS: usize = 40;
+use netsplit_text::{msg, t};
 
 impl ProtocolView for Peer {
-    const BADGES: bool = false;
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -33,12 +30,8 @@ impl ProtocolView for Peer {
     }
 
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
-        let disk = node.disk;
-        out.caption = Some(so_far(disk).chars().take(LETTERS).collect());
-        out.cells = cells(disk);
-        out.cells_total = out.cells.len() as u64;
-        out.cells_summary = tn!(out.cells_total, "{n} piece", "{n} pieces");
-        out.add_disk_field(msg!("pieces"), out.cells_total);
+        out.add_disk_field(msg!("pieces"), node.disk.pieces.len() as u64);
+        out.add_disk_field(msg!("text"), text_so_far(node.disk));
         let Some(peer) = node.state else { return };
         let with = |test: fn(&Neighbour) -> bool| {
             Value::List(
@@ -55,23 +48,20 @@ impl ProtocolView for Peer {
         out.add_memory_field(msg!("uploads queued"), peer.uploads.len() as u64);
     }
 
-    /// Lines on the stage connect each peer to the peers that it has unchoked.
-    fn talks_to(from: &NodeContext<Self>, to: &NodeContext<Self>) -> bool {
-        from.state.and_then(|peer| peer.neighbours.get(&to.me)).is_some_and(|other| other.unchoked.is_some())
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        Some(if node.me == SEED { t!("Seed").to_owned() } else { t!("Peer {number}", number = node.me.0) })
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(super::picture::picture(world))
+    }
+
+    fn payload(message: &Message, _: (NodeId, NodeId), _: &PictureContext<Self>) -> Option<Payload> {
+        super::picture::payload(message)
     }
 
     fn panels(slots: &[NodeState<Self>], monitors: &Monitors, _: &Config) -> Vec<Panel> {
-        let row = |(slot, node): (&NodeState<Self>, u16)| LogGridRow {
-            node: NodeId(node),
-            cells: cells(&slot.disk),
-            marks: Vec::new(),
-        };
-        let rows = slots.iter().zip(0..).map(row).collect();
-        vec![
-            Panel::Grid { title: msg!("Pieces"), first: 1, rows },
-            Panel::Series(monitors.series()),
-            uploads(slots),
-        ]
+        vec![Panel::Series(monitors.series()), uploads(slots)]
     }
 
     fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
@@ -117,21 +107,4 @@ fn uploads(slots: &[NodeState<Peer>]) -> Panel {
         ),
     ];
     Panel::Table { title: msg!("Uploads"), head, rows }
-}
-
-/// Returns the text that a peer has downloaded so far, with dots for missing pieces.
-fn so_far(disk: &Disk) -> String {
-    let piece = |number: usize| disk.pieces.get(&(number as u8)).map_or("··", String::as_str);
-    (0..disk.torrent.count()).map(piece).collect()
-}
-
-fn cells(disk: &Disk) -> Vec<LogCell> {
-    let cell = |(piece, text): &(u8, String)| LogCell {
-        index: u64::from(*piece) + 1,
-        mark: "",
-        epoch: u64::from(*piece) + 1,
-        value: format!("“{text}”"),
-        committed: true,
-    };
-    disk.pieces.iter().map(cell).collect()
 }

@@ -1,0 +1,37 @@
+//! Draws a node as a small disc, so that many of them fit on a ring.
+
+use super::{CardContext, CardDrawing};
+use crate::stage::geometry::Point;
+use crate::stage::layout::Detail;
+use crate::stage::shape::{Align, hue};
+use crate::stage::text::Font;
+use netsplit_sim::{Card, Health};
+
+/// The height of a disc, in px.
+pub const HEIGHT: f64 = 36.0;
+
+pub fn draw(out: &mut CardDrawing, card: &Card, detail: Detail, cx: CardContext) {
+    let outline = out.outline();
+    out.corner = outline.height / 2.0;
+    out.fill(cx.health);
+    if cx.health != Health::Crashed {
+        let style = card.hue.map_or(("header", ""), |number| ("entry", hue(number)));
+        out.ground.rect(outline, out.corner, style);
+    }
+    out.ground.rect(outline, out.corner, ("edge", ""));
+    let (name, below) = card.status.split_once(" · ").unwrap_or((&card.status, ""));
+    // The smallest discs have room only for the number.
+    let number = name.trim_start_matches(|letter: char| !letter.is_ascii_digit());
+    let fits = |text: &&str| Font::SmallBold.width(text) <= outline.width - 2.0;
+    if let Some(name) = [name, number].into_iter().find(fits).filter(|_| detail < Detail::Speck) {
+        let has_two_lines = !below.is_empty() && detail < Detail::Dot;
+        let shift = Point::new(0.0, if has_two_lines { 7.1 } else { 0.0 });
+        out.contents.text(name, (outline.middle() - shift, Align::Middle), Font::SmallBold, ("", ""));
+        if has_two_lines {
+            out.contents.text(below, (outline.middle() + shift, Align::Middle), Font::Small, ("faint", ""));
+        }
+    }
+    if cx.health != Health::Up {
+        out.icon(card, Point::new(outline.width - 2.0, 1.0), 0.75, cx);
+    }
+}

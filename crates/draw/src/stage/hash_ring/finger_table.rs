@@ -1,0 +1,77 @@
+//! Draws a finger table, with what its node's lookup has found underneath.
+
+use crate::stage::card::{CORNER, note};
+use crate::stage::geometry::{Point, Rect};
+use crate::stage::layout::Extent;
+use crate::stage::shape::{Align, Shapes};
+use crate::stage::text::Font;
+use netsplit_sim::{FingerTable, Note};
+use netsplit_text::t;
+
+/// The height of the title and of each row, in px.
+const LINE: f64 = 24.0;
+/// The size of the table with its remark, when the fingers are listed downwards and across, in px.
+const DOWNWARDS: (f64, f64) = (210.0, 8.0 * LINE + 46.0);
+const ACROSS: (f64, f64) = (350.0, 3.0 * LINE + 24.0);
+/// The width of the headings when the fingers are listed across, in px.
+const HEADINGS: f64 = 80.0;
+
+pub fn extent(stage_width: f64) -> Extent {
+    let size = if stage_width < 600.0 { (ACROSS.0.min(stage_width - 16.0), ACROSS.1) } else { DOWNWARDS };
+    Extent::new(size, size)
+}
+
+pub fn draw(out: &mut Shapes, table: &FingerTable, room: Rect) {
+    let is_across = room.height < DOWNWARDS.1 - 1.0;
+    let (width, height) = if is_across { (room.width, ACROSS.1) } else { DOWNWARDS };
+    let whole = Rect::around(room.middle(), width, height);
+    let sheet = Rect { height: if is_across { 3.0 } else { 8.0 } * LINE + 4.0, ..whole };
+    out.rect(sheet, CORNER, ("outlined", "tone-cand"));
+    let title = Font::Bold.fitted(&table.title, width - 20.0);
+    out.text(
+        &title,
+        (sheet.at + Point::new(10.0, LINE / 2.0 + 2.0), Align::Start),
+        Font::Bold,
+        ("toned", "tone-cand"),
+    );
+    let inside = Rect::new(sheet.at.x + 10.0, sheet.at.y + LINE, width - 20.0, sheet.height - LINE - 4.0);
+    if is_across {
+        across(out, table, inside);
+    } else {
+        downwards(out, table, inside);
+    }
+    let below = Rect::new(whole.at.x, sheet.bottom() + 4.0, width, whole.bottom() - sheet.bottom() - 4.0);
+    note(out, &Note { has_two_lines: !is_across, ..table.remark.clone() }, below, true, 0.0);
+}
+
+fn downwards(out: &mut Shapes, table: &FingerTable, rect: Rect) {
+    let row = |nth: usize| Rect::new(rect.at.x, rect.at.y + LINE * nth as f64, rect.width, LINE);
+    let left = |row: Rect| (Point::new(row.at.x, row.middle().y), Align::Start);
+    let right = |row: Rect| (Point::new(row.right(), row.middle().y), Align::End);
+    out.text(t!(finger: "start"), left(row(0)), Font::Small, ("muted", ""));
+    out.text(t!("successor"), right(row(0)), Font::Small, ("muted", ""));
+    for (nth, finger) in table.fingers.iter().enumerate() {
+        let row = row(nth + 1);
+        out.rect(row.widened(5.0), 5.0, ground(table, nth));
+        out.text(&format!("{} {}", finger.sum, finger.start), left(row), Font::Body, ("", ""));
+        out.text(&finger.node, right(row), Font::Bold, ("", ""));
+    }
+}
+
+fn across(out: &mut Shapes, table: &FingerTable, rect: Rect) {
+    let at = |x: f64, row: f64| Point::new(x, rect.at.y + LINE * (row + 0.5));
+    out.text(t!(finger: "start"), (at(rect.at.x, 0.0), Align::Start), Font::Small, ("muted", ""));
+    out.text(t!("successor"), (at(rect.at.x, 1.0), Align::Start), Font::Small, ("muted", ""));
+    let step = (rect.width - HEADINGS) / f64::from(FingerTable::ROWS);
+    for (nth, finger) in table.fingers.iter().enumerate() {
+        let column = Rect::new(rect.at.x + HEADINGS + step * nth as f64, rect.at.y, step, rect.height);
+        out.rect(column, 5.0, ground(table, nth));
+        let x = column.middle().x;
+        out.text(&finger.start, (at(x, 0.0), Align::Middle), Font::Body, ("", ""));
+        out.text(&Font::Bold.fitted(&finger.node, step), (at(x, 1.0), Align::Middle), Font::Bold, ("", ""));
+    }
+}
+
+fn ground(table: &FingerTable, finger: usize) -> (&'static str, &'static str) {
+    if table.chosen == Some(finger) { ("soft", "tone-cand") } else { ("blank", "") }
+}

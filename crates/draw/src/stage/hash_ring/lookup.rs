@@ -1,0 +1,77 @@
+//! Draws a lookup: the key, the fingers of the node that wants it, and the hops so far.
+
+use super::circle::Circle;
+use super::{Member, Taken, arrow};
+use crate::stage::geometry::{Point, Rect, path};
+use crate::stage::shape::{Align, Shapes};
+use crate::stage::text::Font;
+use netsplit_sim::{HashRing, NodeId};
+use netsplit_text::t;
+
+/// The number of straight segments that approximate a curve.
+const STEPS: u32 = 60;
+
+/// Draws a pin on the ring for a key. The key's name goes at least `depth` px inwards, where nothing covers it.
+pub fn wanted_key(
+    out: &mut Shapes,
+    (position, name): (u32, &str),
+    depth: f64,
+    circle: &Circle,
+    taken: &mut Taken,
+) {
+    let (width, height) = (Font::Bold.width(name) + 14.0, Font::Bold.height() + 6.0);
+    let share = circle.share_of(position);
+    let pin = circle.point(share, 0.0);
+    let inwards = (circle.middle - pin).unit();
+    let reach = f64::midpoint(inwards.x.abs() * width, inwards.y.abs() * height) + depth + 14.0;
+    let place = |step: u32| Rect::around(circle.point(share, reach + 6.0 * f64::from(step)), width, height);
+    if let Some(plate) = taken.first_free((0..12).map(place)) {
+        out.path(path(&[pin, plate.middle()], false), ("curve", "tone-client"));
+        out.rect(plate, 5.0, ("solid", "tone-client"));
+        out.text(name, (plate.middle(), Align::Middle), Font::Bold, ("reversed", ""));
+    }
+    out.circle(pin, 5.5, ("solid", "tone-client"));
+}
+
+pub fn draw(
+    [lines, words]: [&mut Shapes; 2],
+    ring: &HashRing,
+    members: &[Member],
+    circle: &Circle,
+    taken: &mut Taken,
+) {
+    let curve = |from: NodeId, to: NodeId| {
+        let body = |node| members.iter().find(|member| member.node == node).map(|member| member.spot.body);
+        body(from).zip(body(to)).map(|(from, to)| bowed(from, to, circle)).unwrap_or_default()
+    };
+    for (from, to) in ring.fingers.iter().filter(|(from, to)| !ring.path.starts_with(&[*from, *to])) {
+        arrow(lines, &curve(*from, *to), "finger".to_owned());
+    }
+    for (number, pair) in (1_u32..).zip(ring.path.windows(2)) {
+        let (points, label) = (curve(pair[0], pair[1]), t!("hop {number}", number));
+        arrow(lines, &points, "hop".to_owned());
+        let Some(&apex) = points.get(points.len() / 2) else { continue };
+        let (width, height) = (Font::SmallBold.width(&label) + 12.0, Font::SmallBold.height() + 4.0);
+        // A label on a short arrow would hide it.
+        let first = if points[0].distance(apex) > width { 0 } else { 3 };
+        let inwards = (circle.middle - apex).unit();
+        let place = |step: u32| Rect::around(apex + inwards * (9.0 * f64::from(step)), width, height);
+        if let Some(plate) = taken.first_free((first..7).map(place)) {
+            words.rect(plate, height / 2.0, ("outlined", "tone-cand"));
+            words.text(&label, (plate.middle(), Align::Middle), Font::SmallBold, ("toned", "tone-cand"));
+        }
+    }
+}
+
+/// Returns a curve between two cards that bows towards the middle of the ring, away from the arrows along it.
+fn bowed(from: Rect, to: Rect, circle: &Circle) -> Vec<Point> {
+    let (start, end) = (from.middle(), to.middle());
+    let halfway = start.towards(end, 0.5);
+    let pull = halfway.towards(circle.middle, 0.45);
+    let point = |step: u32| {
+        let share = f64::from(step) / f64::from(STEPS);
+        start.towards(pull, share).towards(pull.towards(end, share), share)
+    };
+    let is_outside = |point: &Point| from.distance_to(*point).min(to.distance_to(*point)) > 1.0;
+    (0..=STEPS).map(point).filter(is_outside).collect()
+}

@@ -1,0 +1,27 @@
+//! Identifiers as small whole numbers. They have 32 bits, but the lab shows only as many of the first bits as
+//! it takes to tell the nodes apart.
+
+use crate::chord::Config;
+use crate::chord::ring::BITS;
+
+/// Returns how many bits of an identifier are shown.
+pub fn shown_bits(config: &Config) -> u32 {
+    match config.nodes + config.outside {
+        ..=12 => 6,
+        13..=27 => 9,
+        _ => 15,
+    }
+}
+
+/// Returns the number that stands for an identifier.
+pub fn number(id: u32, config: &Config) -> u32 {
+    id >> (BITS - shown_bits(config))
+}
+
+/// Like [`number`], for a key or a finger's start. One that lies just past a node would get that node's number
+/// and seem to belong to it, so it gets the next number instead.
+pub fn number_among(id: u32, mut nodes: impl Iterator<Item = u32>, config: &Config) -> u32 {
+    let own = number(id, config);
+    let is_just_past = nodes.any(|node| node < id && number(node, config) == own);
+    (own + u32::from(is_just_past)) % (1 << shown_bits(config))
+}

@@ -1,0 +1,127 @@
+//! Chord's picture: the identifier circle, with the finger table and the hops of the latest lookup.
+
+use super::numbers::{number, number_among, shown_bits};
+use crate::chord::ring::BITS;
+use crate::chord::{Chord, Message, Peer, Progress, Trail, identifier, places};
+use netsplit_sim::{
+    Block, Card, CardForm, Figure, Finger, FingerTable, HashRing, NodeId, Note, Payload, PayloadContent,
+    Picture, PictureContext, RingNode, RingPlaces, Tone,
+};
+use netsplit_text::{t, tn};
+
+type World<'a> = PictureContext<'a, Chord>;
+
+pub fn picture(world: &World) -> Picture {
+    let mut picture = Picture::new(world.ids().map(|node| card(world, node)).collect());
+    let peers: Vec<Peer> = world.nodes.iter().map(|slot| slot.disk.me).collect();
+    let (places, trail) = (places(&peers), world.monitors.trail.as_ref());
+    let asker = trail.map_or(NodeId(0), |trail| trail.path[0]);
+    let node = |(node, place): (NodeId, &u16)| {
+        let successor = world.node(node).disk.successors.first().map(|peer| peer.node);
+        RingNode { node, place: *place, successor }
+    };
+    let mut ring = HashRing { nodes: world.ids().zip(&places).map(node).collect(), ..HashRing::default() };
+    if let Some(trail) = trail {
+        let (id, disk) = (identifier(&trail.key), world.node(asker).disk);
+        ring.wanted_keys.push((id, t!("key {key}", key = key_number(world, id))));
+        let further = disk.fingers.iter().filter(|peer| **peer != disk.me && **peer != disk.successor());
+        ring.fingers = further.map(|peer| (asker, peer.node)).collect();
+        ring.fingers.dedup();
+        ring.path.clone_from(&trail.path);
+    }
+    let figure = Some(picture.add_figure(Figure::HashRing(ring)));
+    let table = Block::Figure(picture.add_figure(Figure::FingerTable(finger_table(world, asker, trail))));
+    let ring =
+        Block::Ring { cards: world.ids().map(Into::into).collect(), places: RingPlaces::At(places), figure };
+    picture.arrangements =
+        vec![Block::row([ring.clone(), table.clone()]), Block::column([ring, table]).tight()];
+    picture
+}
+
+/// Returns a node's name as the paper writes it, such as `N42`.
+fn short_name(world: &World, node: NodeId) -> String {
+    format!("N{}", number(world.node(node).disk.me.id, world.config))
+}
+
+fn key_number(world: &World, id: u32) -> u32 {
+    number_among(id, world.nodes.iter().map(|slot| slot.disk.me.id), world.config)
+}
+
+fn card(world: &World, node: NodeId) -> Card {
+    let tone = match &world.monitors.trail {
+        _ if !world.node(node).disk.is_member() => None,
+        Some(trail) if trail.progress == Progress::Found(node) => Some(Tone::Good),
+        Some(trail) if trail.path.contains(&node) => Some(Tone::Candidate),
+        _ => Some(Tone::Follow),
+    };
+    let width = if shown_bits(world.config) > 6 { 40 } else { 36 };
+    Card { form: CardForm::Disc, status: short_name(world, node), tone, width, ..world.card(node) }
+}
+
+/// Lists the fingers that reach furthest. The others nearly always point to the successor.
+fn finger_table(world: &World, node: NodeId, trail: Option<&Trail>) -> FingerTable {
+    let (disk, bits) = (world.node(node).disk, shown_bits(world.config));
+    let (own, skipped) = (number(disk.me.id, world.config), BITS - FingerTable::ROWS);
+    let listed = disk.fingers.get(skipped as usize..).unwrap_or_default();
+    let finger = |(peer, exponent): (&Peer, u32)| {
+        let (step, start) =
+            (number(1 << exponent, world.config), key_number(world, disk.me.id.wrapping_add(1 << exponent)));
+        let sign = if start == (own + step) % (1 << bits) { '=' } else { '≈' };
+        let modulo = if own + step >= 1 << bits && bits == 6 { " mod 64" } else { "" };
+        Finger {
+            sum: format!("{own} + {step}{modulo} {sign}"),
+            start: start.to_string(),
+            node: short_name(world, peer.node),
+        }
+    };
+    let first_hop = trail.and_then(|trail| trail.path.get(1));
+    FingerTable {
+        title: t!("Finger table of {node}", node = short_name(world, node)),
+        fingers: listed.iter().zip(skipped..).map(finger).collect(),
+        chosen: listed.iter().rposition(|peer| Some(&peer.node) == first_hop),
+        remark: trail.map(|trail| remark(world, trail)).unwrap_or_default(),
+    }
+}
+
+fn remark(world: &World, trail: &Trail) -> Note {
+    let (key, node) = (key_number(world, identifier(&trail.key)), short_name(world, trail.path[0]));
+    match trail.progress {
+        Progress::Searching => Note::toned(
+            t!("{node} looks up “{name}”, which hashes to key {key}", node, name = trail.key, key),
+            Tone::Candidate,
+        ),
+        Progress::Found(owner) => {
+            let (hops, node) = (trail.path.len() as u64 - 1, short_name(world, owner));
+            let text = tn!(
+                hops,
+                "Found in {n} hop: key {key} belongs to {node}",
+                "Found in {n} hops: key {key} belongs to {node}",
+                key,
+                node
+            );
+            Note::toned(text, Tone::Good)
+        }
+        Progress::Failed => Note::toned(t!("{node} found no route to key {key}", node, key), Tone::Bad),
+    }
+}
+
+pub fn payload(message: &Message, world: &World) -> Option<Payload> {
+    let content = match message {
+        Message::FindSuccessor { id, upkeep: false, .. } => {
+            PayloadContent::Text(t!("successor of {place}?", place = key_number(world, *id)))
+        }
+        Message::Closer { peer, found, upkeep: false, .. } => {
+            let node = short_name(world, peer.node);
+            PayloadContent::Text(if *found { t!("successor: {node}", node) } else { t!("ask {node}", node) })
+        }
+        Message::NoRoute { upkeep: false, .. } => return None,
+        // Stabilization is worth watching only while it has something to repair.
+        Message::AskNeighbours | Message::Neighbours { .. } | Message::Notify(_)
+            if world.monitors.is_ring_broken =>
+        {
+            return None;
+        }
+        _ => PayloadContent::Hidden,
+    };
+    Some(content.into())
+}

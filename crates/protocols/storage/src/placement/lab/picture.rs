@@ -1,0 +1,173 @@
+//! The picture of where keys are: on a hash ring, or else in the nodes' cards. The keys that the latest change
+//! to the map has moved stand out.
+
+use super::ring;
+use crate::placement::{Change, Config, KEEPER, KEYS, Message, Placement, Scheme, rack};
+use netsplit_sim::{
+    Block, Bubble, Card, CardForm, CardId, Cell, CellState, Figure, Group, Health, Icon, NodeId, Note,
+    Outcome, Part, Payload, PayloadContent, Picture, PictureContext, RingPlaces, Tone,
+};
+use netsplit_text::{t, tn};
+
+pub type World<'a> = PictureContext<'a, Placement>;
+
+/// The hues of a key that has stayed and of one that has moved, where there is no ring.
+const STAYED: u64 = 1;
+const MOVED: u64 = 2;
+
+pub fn storage_nodes(config: &Config) -> impl Iterator<Item = NodeId> + Clone + use<> {
+    (1..=config.nodes + config.outside).map(|number| NodeId(number as u16))
+}
+
+pub fn picture(world: &World) -> Picture {
+    let nodes: Vec<NodeId> = storage_nodes(world.config).collect();
+    let clients: Vec<NodeId> = world.ids().skip(nodes.len() + 1).collect();
+    let mut cards = vec![keeper_card(world)];
+    cards.extend(nodes.iter().map(|node| node_card(world, *node)));
+    cards.extend(clients.iter().map(|client| person(world, *client)));
+    let mut picture = Picture::new(cards);
+    let others = || [KEEPER].into_iter().chain(clients.iter().copied());
+    let (side, top) = (Block::column(others()), Block::row(others()).tight());
+    let (wide, tall) = match world.config.way {
+        Scheme::Ring => {
+            let figure = picture.add_figure(Figure::HashRing(ring::ring(world)));
+            if world.config.points == 1 {
+                let places = RingPlaces::At(nodes.iter().copied().map(ring::place).collect());
+                let cards = nodes.into_iter().map(CardId::from).collect();
+                let ring = Block::Ring { cards, places, figure: Some(figure) };
+                (ring.clone(), ring)
+            } else {
+                let wide = Block::row([Block::Figure(figure), Block::column(nodes.clone()).tight()]).tight();
+                (wide, Block::column([Block::Figure(figure), Block::row(nodes).tight()]).tight())
+            }
+        }
+        Scheme::Crush => {
+            let racks = Block::row((0..world.config.racks).map(|nth| rack_block(world, nth, &mut picture)));
+            (racks.clone(), racks.tight())
+        }
+        Scheme::Modulo | Scheme::Rendezvous => (
+            Block::row(nodes.chunks(3).map(|some| Block::column(some.iter().copied()))),
+            Block::row(nodes).tight(),
+        ),
+    };
+    picture.add_link(KEEPER, clients[0]);
+    picture.arrangements = vec![Block::row([side, wide]), Block::column([top, tall]).tight()];
+    picture
+}
+
+fn rack_block(world: &World, nth: u64, picture: &mut Picture) -> Block {
+    let nodes = storage_nodes(world.config).filter(|node| rack(*node, world.config.racks) == nth);
+    let number = char::from(b'A' + nth as u8).to_string();
+    let group = if nodes.clone().all(|node| world.nodes[node.index()].health == Health::Crashed) {
+        Group { tone: Some(Tone::Bad), ..Group::new(t!("Rack {number} is down", number)) }
+    } else {
+        Group::new(t!("Rack {number}", number))
+    };
+    Block::column(nodes).tight().in_group(picture.add_group(group))
+}
+
+pub fn change_note(world: &World, change: &Change) -> String {
+    let node = world.title(change.node);
+    match change.weights {
+        (0, _) => t!("{node} has joined", node),
+        (_, 0) => t!("{node} has left", node),
+        (_, weight) => t!("{node} now has weight {weight}", node, weight),
+    }
+}
+
+pub fn moved_note(change: &Change) -> Note {
+    let count = u64::from(change.moved_count());
+    Note::toned(tn!(count, "{n} of {all} keys moves", "{n} of {all} keys move", all = KEYS), Tone::Candidate)
+}
+
+fn keeper_card(world: &World) -> Card {
+    let count = world.node(KEEPER).disk.map.members.len() as u64;
+    let rule = match world.config.way {
+        Scheme::Ring => tn!(count, "Cluster map: {n} node", "Cluster map: {n} nodes"),
+        Scheme::Modulo => format!("hash(key) mod {count}"),
+        Scheme::Rendezvous => t!("highest hash(key, node)").to_owned(),
+        Scheme::Crush => t!("a rack, then a node").to_owned(),
+    };
+    let mut parts = vec![Part::Note(Note::new(rule))];
+    // A ring says this in its middle.
+    if world.config.way != Scheme::Ring {
+        let moved = world.monitors.change.as_ref().map(moved_note).unwrap_or_default();
+        parts.push(Part::Note(Note { tone: Some(Tone::Lead), ..moved }));
+    }
+    Card { icon: Icon::Document, status: String::new(), width: 160, parts, ..world.card(KEEPER) }
+}
+
+fn node_card(world: &World, node: NodeId) -> Card {
+    let (disk, is_member) = (world.node(node).disk, world.node(KEEPER).disk.map.weight(node) > 0);
+    let is_spare = !is_member && disk.keys.is_empty();
+    let status =
+        if is_spare { t!("spare").to_owned() } else { tn!(disk.keys.len() as u64, "{n} key", "{n} keys") };
+    let card =
+        Card { icon: Icon::Database, tone: is_member.then_some(Tone::Follow), status, ..world.card(node) };
+    if world.config.way != Scheme::Ring {
+        // Not all keys might fit, so those that have moved come first.
+        let has_moved = |key: &&u16| world.monitors.change.is_some_and(|change| change.moves(**key));
+        let keys = disk.keys.iter().filter(has_moved).chain(disk.keys.iter().filter(|key| !has_moved(key)));
+        let cell = |key: &u16| {
+            let is_leaving = disk.transfers.iter().any(|(other, _)| other == key);
+            Cell {
+                state: if is_leaving { CellState::Pending } else { CellState::Solid },
+                ..key_cell(world, *key, node)
+            }
+        };
+        return Card {
+            width: 180,
+            parts: vec![Part::Cells { cells: keys.map(cell).collect(), lines: 2 }],
+            ..card
+        };
+    }
+    let is_new = world.monitors.change.is_some_and(|change| change.node == node && is_member);
+    // A node with a single point sits on the ring, and its arc says how many keys it has.
+    let below = if world.config.points == 1 {
+        t!("at {place}", place = ring::place(node) / 10)
+    } else {
+        card.status.clone()
+    };
+    Card {
+        form: CardForm::Disc,
+        status: format!("{} · {below}", card.title),
+        tone: is_new.then_some(Tone::Candidate),
+        hue: (!is_spare).then_some(node.0.into()),
+        width: if world.config.points == 1 { 66 } else { 88 },
+        ..card
+    }
+}
+
+/// Returns the cell of a key that is on, or on its way to, `node`.
+fn key_cell(world: &World, key: u16, node: NodeId) -> Cell {
+    let hue = match world.monitors.change {
+        _ if world.config.way == Scheme::Ring => node.0.into(),
+        Some(change) if change.moves(key) => MOVED,
+        _ => STAYED,
+    };
+    Cell::new(format!("k{key}"), hue)
+}
+
+fn person(world: &World, client: NodeId) -> Card {
+    let bubble = world.latest_operation(client).map(|operation| {
+        let key = &operation.key;
+        match operation.ended.as_ref().map(|(_, outcome)| outcome) {
+            None => Bubble::new(t!("Reading {key}…", key)),
+            Some(Outcome::Ok(_)) => Bubble::new(t!("Got {key}", key)),
+            Some(Outcome::Fail(_)) => Bubble::bad(t!("{key} not found", key)),
+            Some(Outcome::Unknown) => Bubble::bad(t!("No reply")),
+        }
+    });
+    Card { width: 98, bubble, ..world.card(client) }
+}
+
+pub fn payload(message: &Message, (from, to): (NodeId, NodeId), world: &World) -> Option<Payload> {
+    let content = match message {
+        Message::Newer { .. } | Message::TransferDone { .. } => PayloadContent::Hidden,
+        Message::Map(_) if from == KEEPER => PayloadContent::Minor,
+        Message::Map(_) => PayloadContent::Text(t!("new map").to_owned()),
+        Message::Transfer { key, .. } => PayloadContent::Cells(vec![key_cell(world, *key, to)]),
+        Message::Get { .. } | Message::Value { .. } => return None,
+    };
+    Some(content.into())
+}

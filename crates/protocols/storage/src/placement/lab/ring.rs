@@ -1,0 +1,85 @@
+//! The hash ring in the picture. It is drawn from the keeper's map, which is the newest.
+
+use super::picture::{World, change_note, moved_note, storage_nodes};
+use crate::placement::{Config, KEEPER, Map, Placement, key_position, ring_points, ring_position};
+use netsplit_sim::{HashRing, NodeId, Note, RingNode, StoredKey};
+use netsplit_text::{t, tn};
+
+/// The most storage nodes that the settings allow, including spare ones.
+const NODES_MAX: u16 = 16;
+
+fn coarse(position: u64) -> u32 {
+    (position >> 32) as u32
+}
+
+pub fn position_of_key(key: u16) -> u32 {
+    coarse(key_position(key.into()))
+}
+
+/// Returns the points of all members in clockwise order.
+pub fn points(map: &Map, config: &Config) -> Vec<(u32, NodeId)> {
+    let mut points = Vec::new();
+    for member in &map.members {
+        points.extend(ring_points(*member, config.points).map(|at| (coarse(at), member.node)));
+    }
+    points.sort_unstable();
+    points
+}
+
+/// Returns where a node's first point is, in thousandths of a turn. No two nodes get the same place.
+pub fn place(node: NodeId) -> u16 {
+    let position = |node: u16| ring_position(NodeId(node), 0);
+    let rounded = |node: u16| ((u128::from(position(node)) * 1_000) >> 64) as u16;
+    let is_just_before =
+        |other: &u16| rounded(*other) == rounded(node.0) && position(*other) < position(node.0);
+    rounded(node.0) + (1..=NODES_MAX).filter(is_just_before).count() as u16
+}
+
+pub fn ring(world: &World) -> HashRing {
+    let is_single = world.config.points == 1;
+    let mut ring =
+        HashRing { points: points(&world.node(KEEPER).disk.map, world.config), ..HashRing::default() };
+    for holder in world.ids() {
+        let node = world.node(holder);
+        let stored = |key: &u16| {
+            let is_marked = world.monitors.change.is_some_and(|change| change.moves(*key));
+            StoredKey { position: position_of_key(*key), holder, is_marked }
+        };
+        ring.stored_keys.extend(node.disk.keys.iter().map(stored));
+        let count = node.disk.keys.len() as u64;
+        ring.arc_labels.push(if is_single {
+            tn!(count, "{n} key", "{n} keys")
+        } else {
+            holder.0.to_string()
+        });
+        if let Some(Placement::Client(client)) = node.state {
+            ring.wanted_keys.extend(client.pending.map(|read| wanted(read.key, &ring.points, is_single)));
+        }
+    }
+    if is_single {
+        ring.nodes = storage_nodes(world.config)
+            .map(|node| RingNode { node, place: place(node), successor: None })
+            .collect();
+    }
+    ring.caption.push(Note::new(t!("Hash ring")));
+    ring.caption.push(Note::new(if is_single {
+        t!("Each key (dot) belongs to the next node clockwise").to_owned()
+    } else {
+        tn!(world.config.points, "{n} virtual node per node", "{n} virtual nodes per node")
+    }));
+    if let Some(change) = &world.monitors.change {
+        let moved = moved_note(change);
+        let joined = Note { text: change_note(world, change), ..moved.clone() };
+        ring.caption.extend(is_single.then_some(joined).into_iter().chain([moved]));
+    }
+    ring
+}
+
+/// Returns a key's position and name. Where nodes show their positions from 0 to 99, the key does too.
+fn wanted(key: u16, points: &[(u32, NodeId)], has_number: bool) -> (u32, String) {
+    let (position, number) = (position_of_key(key), |position: u32| (u64::from(position) * 100) >> 32);
+    // A key just past a node would otherwise get that node's number and seem to belong to it.
+    let is_just_past = points.iter().any(|(at, _)| *at < position && number(*at) == number(position));
+    let place = (number(position) + u64::from(is_just_past)) % 100;
+    (position, if has_number { t!("k{key} at {place}", key, place) } else { format!("k{key}") })
+}

@@ -1,0 +1,91 @@
+//! The swarm's picture: which pieces each peer has, which peers it has unchoked, and the uploads in progress.
+
+use crate::swarm::{Disk, Message, Peer, Piece, SEED};
+use netsplit_sim::{
+    Block, Card, Cell, Icon, Link, NodeId, Note, Part, Payload, PayloadContent, Picture, PictureContext, Tone,
+};
+use netsplit_text::{t, tn};
+
+type World<'a> = PictureContext<'a, Peer>;
+
+pub fn picture(world: &World) -> Picture {
+    let mut picture = Picture::new(world.ids().map(|node| card(world, node)).collect());
+    picture.arrangements = vec![Block::ring(world.ids())];
+    for node in world.ids() {
+        if let Some((to, piece)) = world.node(node).state.and_then(|peer| peer.uploads.front()) {
+            picture.links.push(Link {
+                ends: (node.into(), (*to).into()),
+                hue: piece_cell(*piece).hue,
+                is_dashed: false,
+            });
+        }
+    }
+    picture
+}
+
+fn piece_cell(piece: Piece) -> Cell {
+    Cell::new((piece + 1).to_string(), u64::from(piece) + 1)
+}
+
+fn card(world: &World, node: NodeId) -> Card {
+    let (disk, card) = (world.node(node).disk, world.card(node));
+    let (count, all) = (disk.pieces.len(), disk.torrent.count());
+    let status = if count == all {
+        t!("whole file").to_owned()
+    } else if world.config.is_free_rider(node) {
+        card.status.clone()
+    } else {
+        tn!(count as u64, "{n} piece", "{n} pieces")
+    };
+    let pieces = (0..all).map(|piece| disk.pieces.contains(&(piece as Piece))).collect();
+    Card {
+        icon: if node == SEED { Icon::Document } else { card.icon },
+        status,
+        width: 172,
+        parts: vec![Part::Pieces(pieces), Part::Note(note(world, node))],
+        ..card
+    }
+}
+
+fn note(world: &World, node: NodeId) -> Note {
+    let disk = world.node(node).disk;
+    let is_corrupt =
+        |(piece, text): &&(Piece, String)| !world.config.check && !disk.torrent.is_valid(*piece, text);
+    if let Some((piece, _)) = disk.pieces.iter().find(is_corrupt) {
+        return Note::toned(t!("Piece {piece} is corrupt", piece = piece + 1), Tone::Bad);
+    }
+    // Readers who share a text of their own want to watch it arrive.
+    if disk.torrent.id > 1 {
+        return Note::new(text_so_far(disk));
+    }
+    let neighbours = || world.node(node).state.into_iter().flat_map(|peer| peer.neighbours.iter());
+    if let Some((liar, _)) = neighbours().find(|(_, other)| other.banned) {
+        return Note::toned(t!("Has banned {peer}", peer = world.title(*liar)), Tone::Bad);
+    }
+    let unchoked: Vec<NodeId> =
+        neighbours().filter(|(_, other)| other.unchoked.is_some()).map(|(node, _)| *node).collect();
+    Note::new(match unchoked[..] {
+        [] => String::new(),
+        [only] => t!("Unchokes {peer}", peer = world.title(only)),
+        [first, second] if first != SEED => {
+            t!("Unchokes Peers {first} and {second}", first = first.0, second = second.0)
+        }
+        _ => tn!(unchoked.len() as u64, "Unchokes {n} peer", "Unchokes {n} peers"),
+    })
+}
+
+/// Returns the text that a peer has downloaded so far, with dots for missing pieces.
+pub fn text_so_far(disk: &Disk) -> String {
+    let piece = |number: usize| disk.pieces.get(&(number as Piece)).map_or("··", String::as_str);
+    (0..disk.torrent.count()).map(piece).collect()
+}
+
+pub fn payload(message: &Message) -> Option<Payload> {
+    let content = match message {
+        Message::Piece { piece, .. } => PayloadContent::Cells(vec![piece_cell(*piece)]),
+        // Every peer announces every piece to all the others, which would bury the pieces themselves.
+        Message::Have { .. } | Message::Request { .. } | Message::Choke { .. } => PayloadContent::Hidden,
+        Message::Describe | Message::Described(_) => return None,
+    };
+    Some(content.into())
+}
