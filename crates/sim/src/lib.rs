@@ -51,6 +51,7 @@ pub use picture::{
     STOPWATCH, Spacing, Vote, Votes,
 };
 pub use picture::{PhaseBand, SequenceDiagram, TreeLevel, TreeState};
+pub use picture::{Finger, FingerTable, HashRing, RingNode, StoredKey};
 pub use properties::{
     MonitorContext, Properties, PropertyDescription, PropertyKind, PropertyReport, PropertyStatus, Verdict,
     Violation,
