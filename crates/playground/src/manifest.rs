@@ -189,5 +189,15 @@ fn read_faults(names: &[String]) -> Result<Faults, Mistake> {
     let [crash, restart, pause, cut, network, clock] =
         KNOWN.map(|known| names.iter().any(|name| name == known));
     let (offset, drift) = if clock { (Faults::ALL.offset, Faults::ALL.drift) } else { (0, 0) };
-    Ok(Faults { crash: crash || restart, restart, pause, cut, network, offset, drift, liars: 0 })
+    Ok(Faults {
+        crash: crash || restart,
+        restart,
+        pause,
+        cut,
+        network,
+        offset,
+        drift,
+        liars: 0,
+        ..Faults::ALL
+    })
 }

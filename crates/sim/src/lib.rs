@@ -49,6 +49,7 @@ pub use picture::{
     Link, Log, LogMark, Note, Part, Payload, PayloadContent, Picture, PictureContext, Queue, RingPlaces, Row,
     STOPWATCH, Spacing, Vote, Votes,
 };
+pub use picture::{Plot, PlotAxis, PlotCurve};
 pub use properties::{
     MonitorContext, Properties, PropertyDescription, PropertyKind, PropertyReport, PropertyStatus, Verdict,
     Violation,

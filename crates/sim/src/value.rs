@@ -2,7 +2,7 @@
 //! these without any protocol-specific code.
 
 use super::hash_ring::HashRingView;
-use super::ids::{FormattedClockOffset, Micros, NodeId, join_names};
+use super::ids::{Micros, NodeId, join_names};
 use netsplit_text::{Label, marked, msg, t};
 use serde::Serialize;
 
@@ -249,16 +249,12 @@ pub struct Badge {
     pub since: Option<Micros>,
     /// The time at which the stopwatch stops and the badge reads *ended*, on the same clock as `since`.
     pub until: Option<Micros>,
-    /// If set, the badge shows this clock's offset from true time.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub dial: Option<ClockDial>,
 }
 
 /// A clock face shown beside a node, with a hand that goes round once a second.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct ClockDial {
-    /// The reference time in µs. In [`ProtocolView::fill_node_view`](super::ProtocolView::fill_node_view), it
-    /// is measured on the node's own clock. In a frame, it is simulated time.
+    /// The reference time in µs. In a picture, it is simulated time.
     pub at: Micros,
     /// The dial's reading at time `at`, in µs.
     pub shows: i64,
@@ -277,9 +273,6 @@ impl ClockDial {
 impl Badge {
     /// Returns the badge's text at the given simulated time (µs).
     pub fn text_at(&self, time: Micros) -> String {
-        if let Some(dial) = self.dial {
-            return FormattedClockOffset(dial.reading_at(time) - time as i64).to_string();
-        }
         let Some(since) = self.since else { return self.text.clone() };
         if self.until.is_some_and(|until| time >= until) {
             return t!("{badge} ended", badge = self.text);
@@ -318,12 +311,12 @@ pub struct NodeView {
 
 impl NodeView {
     pub fn add_badge(&mut self, text: impl Into<String>, tone: Tone) {
-        self.badges.push(Badge { text: text.into(), tone, since: None, until: None, dial: None });
+        self.badges.push(Badge { text: text.into(), tone, since: None, until: None });
     }
 
     /// Adds a badge with a stopwatch that started at `since` on the node's own clock.
     pub fn add_stopwatch_badge(&mut self, text: impl Into<String>, tone: Tone, since: Micros) {
-        self.badges.push(Badge { text: text.into(), tone, since: Some(since), until: None, dial: None });
+        self.badges.push(Badge { text: text.into(), tone, since: Some(since), until: None });
     }
 
     /// Adds a badge with a stopwatch that runs from `since` to `until` on the node's own clock.
@@ -333,18 +326,7 @@ impl NodeView {
         tone: Tone,
         (since, until): (Micros, Micros),
     ) {
-        self.badges.push(Badge {
-            text: text.into(),
-            tone,
-            since: Some(since),
-            until: Some(until),
-            dial: None,
-        });
-    }
-
-    /// Adds a badge that shows a clock face.
-    pub fn add_clock_dial(&mut self, dial: ClockDial, tone: Tone) {
-        self.badges.push(Badge { text: String::new(), tone, since: None, until: None, dial: Some(dial) });
+        self.badges.push(Badge { text: text.into(), tone, since: Some(since), until: Some(until) });
     }
 
     /// Adds a volatile field, which is lost in a crash.

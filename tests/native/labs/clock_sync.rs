@@ -2,11 +2,37 @@
 
 use crate::labs::leaders::scripted;
 use crate::labs::support::{Played, lab, measured, play_until, played, told_in_file, world};
+use netsplit_core::scenario::{Scenario, link};
+use netsplit_core::search::{Search, SearchQuestion};
 use netsplit_kit::experiment::PublishedFigure;
-use netsplit_sim::MS;
+use netsplit_sim::{MS, Part};
 
 fn scene(id: &str) -> Played {
     played(lab("clock-sync"), id)
+}
+
+/// Regression test: the search let a time server drift by a few ppm, and then reported a missed error bound.
+#[test]
+fn the_search_adds_no_drift_of_its_own() {
+    let settings = [("drift", 0), ("duplicate", 10_000), ("computers", 2)];
+    let settings = settings.map(|(key, value)| (key.to_owned(), value)).to_vec();
+    let run = link::encode(&Scenario { lab: "clock-sync".to_owned(), settings, seed: 10, ..Scenario::default() });
+    let question = SearchQuestion { run, from_shown: false, any_fault: false, seed: 48_184 };
+    let search = Search::new(&question).expect("a question that can be asked");
+    assert!(!search.faults().slight_drift);
+    for run in 0..200 {
+        assert_eq!(search.attempt(run).failure, None, "schedule {run}");
+    }
+}
+
+#[test]
+fn a_clock_face_shows_the_drift_of_its_computer() {
+    let picture = scene("drift").world.picture().expect("the lab has one");
+    let errors = picture.cards.iter().map(|card| match card.parts[0] {
+        Part::ClockFace(Some(dial)) => (dial.reading_at(3_000 * MS) - 3_000_000 + 500).div_euclid(1_000),
+        _ => panic!("{} has no clock", card.title),
+    });
+    assert_eq!(errors.collect::<Vec<_>>(), [0, 300, -300, 150]);
 }
 
 /// The clock is off by half the difference between the two delays, and the computer can't detect the error.

@@ -3,7 +3,7 @@
 use crate::labs::support::{Played, lab, measured, play_on, played, run, scripted, told_in_file, world};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{heal, kill, set};
-use netsplit_sim::{LineChart, MS, NodeId, Panel, PropertyStatus, Sim, Trace};
+use netsplit_sim::{Figure, MS, NodeId, Plot, PropertyStatus, Sim, Trace};
 
 fn scene(id: &str) -> Played {
     played(lab("detectors"), id)
@@ -43,12 +43,21 @@ fn a_slow_link_causes_one_sided_suspicion_unless_probes_are_indirect() {
     assert_eq!(scene("others-ask").milestones("wrongly suspected"), 0);
 }
 
-fn chart(world: &dyn Sim) -> LineChart {
-    let Some(Panel::Series(chart)) = world.panels().into_iter().next() else { panic!("no chart") };
-    chart
+fn plot(world: &dyn Sim) -> Plot {
+    let figure = world.picture().and_then(|mut picture| picture.figures.pop());
+    let Some(Figure::Plot(plot)) = figure else { panic!("no plot") };
+    plot
 }
 
-/// The chart computes φ from the formula while the applications use a lookup table, so check that they agree.
+/// Returns the curve's height at the present instant.
+fn level(world: &dyn Sim) -> f64 {
+    let (points, now) = (plot(world).curves.remove(0).points, world.when().at as f64);
+    let next = points.partition_point(|(at, _)| *at <= now);
+    let ((before, low), (after, high)) = (points[next - 1], points[next]);
+    low + (high - low) * (now - before) / (after - before)
+}
+
+/// The plot computes φ from the formula while the applications use a lookup table, so check that they agree.
 #[test]
 fn each_application_reacts_when_phi_reaches_its_threshold() {
     let played = scene("thresholds");
@@ -62,8 +71,7 @@ fn each_application_reacts_when_phi_reaches_its_threshold() {
         let mut world = world(lab("detectors"), played.scene.settings, played.scene.seed);
         play_on(&mut *world, &(played.scene.script)()[..2]);
         run(&mut *world, (at + 1) * MS, &mut Trace::default());
-        let curves = chart(&*world).curves;
-        let (threshold, phi) = (curves[line].points[0].1, curves[3].points.last().expect("φ is drawn").1);
+        let (threshold, phi) = (plot(&*world).levels[2 - line].0, level(&*world));
         assert!((threshold - [2.0, 5.0, 8.0][line]).abs() + (phi - threshold).abs() < 0.05, "{id}: {phi}");
     }
     assert_eq!(played.field(0, "scheduler avoids"), played.field(0, "suspects"), "n3 is back");
@@ -71,20 +79,17 @@ fn each_application_reacts_when_phi_reaches_its_threshold() {
 }
 
 #[test]
-fn the_chart_follows_a_crash_with_every_method() {
+fn the_plot_follows_a_crash_with_every_method() {
     for method in 0..3 {
         let mut world = world(lab("detectors"), &[("method", method), ("members", 4)], 1);
-        assert!(chart(&*world).curves.len() > 1, "it exists from the start");
-        let pair = |world: &dyn Sim| -> Vec<_> {
-            chart(world).measures.iter().map(|(_, node)| node.display_text(world.node_names())).collect()
-        };
+        let pair = |world: &dyn Sim| plot(world).title.matches(char::is_numeric).collect::<String>();
+        assert_eq!(pair(&*world), "13", "it exists from the start");
         play_on(&mut *world, &[(1_000 * MS, kill(NodeId(0))), (6_000 * MS, heal())]);
-        assert_eq!(pair(&*world), ["n2", "n1"]);
+        assert_eq!(pair(&*world), "21");
         play_on(&mut *world, &[(6_000 * MS, kill(NodeId(3))), (6_500 * MS, heal())]);
-        assert_eq!(pair(&*world), ["n2", "n4"], "even before n4 is suspected");
+        assert_eq!(pair(&*world), "24", "even before n4 is suspected");
         run(&mut *world, 15_000 * MS, &mut Trace::default());
-        let chart = chart(&*world);
-        assert_eq!(chart.curves.last().and_then(|level| level.points.last()), Some(&(8.0, chart.y.1)));
+        assert!(level(&*world) >= plot(&*world).y.1);
     }
 }
 

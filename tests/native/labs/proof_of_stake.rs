@@ -2,7 +2,7 @@
 
 use crate::labs::support::{Played, lab, played, run, told_in_file};
 use netsplit_core::scenario::file;
-use netsplit_sim::{Input, NodeId, Trace};
+use netsplit_sim::{Input, Trace};
 
 fn scene(id: &str) -> Played {
     played(lab("proof-of-stake"), id)
@@ -100,8 +100,7 @@ fn the_inactivity_leak_restores_finality() {
 fn the_inactivity_leak_splits_the_chain_for_good_in_a_long_partition() {
     let played = scene("leak-split");
     assert_eq!((played.violated(), played.milestones("stake lost")), (vec!["Accountable Safety"], 0));
-    let last_block = |node| played.world.inspect_node(NodeId(node)).cells.pop().map(|cell| cell.value);
-    assert_ne!(last_block(0), last_block(2));
+    assert_ne!(played.field(0, "block hash"), played.field(2, "block hash"));
     assert_eq!([played.field(0, "stake"), played.field(2, "stake")], ["1", "1"]);
 }
 

@@ -125,6 +125,7 @@ impl Trial<'_> {
             network: false,
             offset: 0,
             drift: 0,
+            slight_drift: false,
             liars: 0,
         };
         let faults = if self.is_faulty { self.lab.tolerated_faults(world) } else { none };

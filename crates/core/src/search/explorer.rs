@@ -216,6 +216,7 @@ impl Search {
             network: all.network && some(),
             offset: if some() { all.offset } else { 0 },
             drift: if some() { all.drift } else { 0 },
+            slight_drift: all.slight_drift,
             // A protocol that claims to tolerate Byzantine nodes faces them in every run.
             liars: all.liars,
         };

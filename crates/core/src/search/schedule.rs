@@ -88,7 +88,7 @@ impl Plan {
     /// If the plan otherwise allows no drift, makes one clock drift slightly in half of the runs. No real
     /// clock is exact, and this catches code that relies on a timer firing at a precise microsecond.
     pub(super) fn slight_drift(&self, rng: &mut RandomStream) -> Option<Input> {
-        if self.faults.drift > 0 || rng.random_in_range(0, 1) == 0 {
+        if self.faults.drift > 0 || !self.faults.slight_drift || rng.random_in_range(0, 1) == 0 {
             return None;
         }
         let node = Wrong::take(rng, &mut self.exact_clocks.to_vec())?;

@@ -75,7 +75,7 @@ fn has_hash_ring(frame: &Frame) -> bool {
 
 fn card(node: &NodeFrame, title: String, frame: &Frame, cells: PlainCells) -> Card {
     let (view, mut card) = (&node.view, Card::from_glyph(title, node.glyph));
-    let tags = view.badges.iter().filter(|badge| badge.dial.is_none());
+    let tags = view.badges.iter();
     if card.form == CardForm::Person {
         let words = view.caption.iter().cloned().chain(tags.map(|badge| badge.text_at(frame.when.at)));
         let is_bad = view.badges.iter().any(|badge| badge.tone == Tone::Bad);
@@ -97,9 +97,6 @@ fn card(node: &NodeFrame, title: String, frame: &Frame, cells: PlainCells) -> Ca
     if has_log {
         let cells = view.cells.iter().map(|one| cell(one, cells)).collect();
         card.parts.push(Part::Log(Log { cells, marks: Vec::new() }));
-    }
-    if alike().any(|view| view.badges.iter().any(|badge| badge.dial.is_some())) {
-        card.parts.push(Part::Dial(view.badges.iter().find_map(|badge| badge.dial)));
     }
     card
 }

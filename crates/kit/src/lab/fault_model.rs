@@ -22,9 +22,10 @@ pub struct Faults {
     pub network: bool,
     /// The maximum clock offset, in µs.
     pub offset: Micros,
-    /// The maximum clock drift, in ppm. Even at 0, the search tries the slight drift that every real clock
-    /// has.
+    /// The maximum clock drift, in ppm.
     pub drift: u32,
+    /// Whether the search tries the slight drift that every real clock has, even if `drift` is 0.
+    pub slight_drift: bool,
     /// The maximum number of Byzantine nodes, each of which may use any of the protocol's Byzantine faults.
     pub liars: u16,
 }
@@ -39,6 +40,7 @@ impl Faults {
         network: true,
         offset: 100 * MS,
         drift: 200_000,
+        slight_drift: true,
         liars: 0,
     };
 

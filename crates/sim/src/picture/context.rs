@@ -1,12 +1,13 @@
 //! What a protocol can look at while it describes its picture.
 
 use super::Card;
-use crate::{Countdown, Micros, NodeContext, NodeId, NodeState, Operation, ProtocolView};
+use crate::{ClockDial, Countdown, Micros, NodeContext, NodeId, NodeState, Operation, ProtocolView};
 
 /// The facts that the simulator keeps about the nodes, apart from the protocol's own state.
 pub(crate) trait EngineFacts {
     fn name(&self, node: NodeId) -> &str;
     fn true_time(&self, node: NodeId, local: Micros) -> Micros;
+    fn true_dial(&self, node: NodeId, local: ClockDial) -> ClockDial;
     /// Returns the countdown of the timer in this slot, if it is running.
     fn countdown(&self, node: NodeId, slot: usize) -> Option<Countdown>;
     fn latest_operation(&self, client: NodeId) -> Option<&Operation>;
@@ -61,6 +62,11 @@ impl<'a, P: ProtocolView> PictureContext<'a, P> {
     /// Converts a reading of a node's own clock to simulated time. Both are in µs.
     pub fn true_time(&self, node: NodeId, local: Micros) -> Micros {
         self.engine.true_time(node, local)
+    }
+
+    /// Converts a dial that runs against a node's own clock to one that runs against simulated time.
+    pub fn true_dial(&self, node: NodeId, local: ClockDial) -> ClockDial {
+        self.engine.true_dial(node, local)
     }
 
     /// Returns the operation that a client began most recently.

@@ -30,6 +30,7 @@ pub enum Figure {
         /// Words after the last block of a branch.
         remarks: Vec<BlockNote>,
     },
+    Plot(super::Plot),
     /// The latest events as a space-time diagram. The nodes' cards, in a line beside it, head its lanes.
     SpaceTime,
     Chart(LineChart),

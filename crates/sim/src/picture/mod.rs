@@ -9,6 +9,7 @@ mod card;
 mod context;
 mod figure;
 mod part;
+mod plot;
 
 pub use arrangement::{Axis, Block, RingPlaces, Spacing};
 pub use card::{Bubble, Card, CardForm, CardId, Icon, Queue};
@@ -16,6 +17,7 @@ pub(crate) use context::EngineFacts;
 pub use context::PictureContext;
 pub use figure::{BlockNote, Figure};
 pub use part::{Cell, CellState, Gauge, Log, LogMark, Note, Part, Row, STOPWATCH, Vote, Votes};
+pub use plot::{Plot, PlotAxis, PlotCurve};
 
 use crate::{NodeSet, Tone};
 

@@ -25,6 +25,8 @@ pub enum Part {
     /// A clock face, with the clock's error. The dial's reference time is simulated time. `None` is a stopped
     /// clock.
     Dial(Option<ClockDial>),
+    /// Like `Dial`, but large, for a picture whose subject is the clocks.
+    ClockFace(Option<ClockDial>),
     /// For each piece of a whole, whether the node has it.
     Pieces(Vec<bool>),
     VectorClock {

@@ -3,7 +3,7 @@
 use super::erased::{ErasedProtocol, MessageLocation};
 use super::{Engine, World};
 use crate::picture::EngineFacts;
-use crate::{Countdown, Health, Micros, NodeId, Operation, Picture, PictureContext, ProtocolView};
+use crate::{ClockDial, Countdown, Health, Micros, NodeId, Operation, Picture, PictureContext, ProtocolView};
 
 /// The most messages whose payloads are described. A stage can't show more.
 const PAYLOADS_MAX: usize = 256;
@@ -15,6 +15,16 @@ impl<T: ErasedProtocol> EngineFacts for Engine<T> {
 
     fn true_time(&self, node: NodeId, local: Micros) -> Micros {
         self.nodes[node.index()].skew.true_time(local, self.now)
+    }
+
+    fn true_dial(&self, node: NodeId, local: ClockDial) -> ClockDial {
+        let skew = &self.nodes[node.index()].skew;
+        // The rates compound: the dial drifts against the node's clock, and that clock against true time.
+        let drift = i64::from(skew.drift);
+        let rate = local.rate + drift + local.rate * drift / 1_000_000;
+        // A picture lasts until the next event, so the dial must not depend on the present time.
+        let passed = skew.local - local.at as i64;
+        ClockDial { at: skew.since, shows: local.shows + passed + passed * local.rate / 1_000_000, rate }
     }
 
     fn countdown(&self, node: NodeId, slot: usize) -> Option<Countdown> {

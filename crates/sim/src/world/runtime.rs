@@ -58,8 +58,8 @@ pub(super) struct ArmedTimer {
 /// A node's physical clock, with an offset and a drift relative to true time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct SkewedClock {
-    since: Micros,
-    local: i64,
+    pub since: Micros,
+    pub local: i64,
     /// The offset at the time the clock was set, in µs.
     pub offset: i64,
     /// The drift, in ppm.

@@ -17,7 +17,7 @@ use crate::properties::{PropertyKind, PropertyStatus, Verdict};
 use crate::shared_vec::SharedVec;
 use crate::story::StoryLine;
 use crate::trace::{DeliveryStatus, Trace};
-use crate::value::{ClockDial, Countdown, Health, InspectorField, NodeView, Value};
+use crate::value::{Countdown, Health, InspectorField, NodeView, Value};
 use crate::view::{CommandGestures, ProtocolView};
 use netsplit_text::msg;
 
@@ -29,12 +29,6 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         self.protocol.fill_node_view(node, &mut view);
         for at in view.badges.iter_mut().flat_map(|badge| badge.since.iter_mut().chain(&mut badge.until)) {
             *at = lane.skew.true_time(*at, self.now);
-        }
-        for dial in view.badges.iter_mut().filter_map(|badge| badge.dial.as_mut()) {
-            // The rates compound: the dial drifts against the node's clock, and that clock against true time.
-            let drift = i64::from(lane.skew.drift);
-            let rate = dial.rate + drift + dial.rate * drift / 1_000_000;
-            *dial = ClockDial { at: self.now, shows: dial.reading_at(lane.skew.local_time(self.now)), rate };
         }
         if self.protocol.clock_display().is_none() {
             if !lane.clock.vector.is_empty() {

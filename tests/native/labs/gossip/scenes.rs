@@ -26,6 +26,12 @@ fn stand(played: &Played, role: &str) -> usize {
 }
 
 #[test]
+fn a_swarm_has_no_picture() {
+    let has_picture = |nodes| world(lab("gossip"), &[("nodes", nodes)], 1).picture().is_some();
+    assert_eq!([100, 101].map(has_picture), [true, false]);
+}
+
+#[test]
 fn the_tail_of_push_is_the_longest_and_that_of_push_pull_the_shortest() {
     let cycles = ["push", "pull", "push-pull"].map(|id| numbers(&scene(id), "gossip.all-know")[1]);
     assert!(cycles[0] > cycles[1] && cycles[1] > cycles[2], "{cycles:?}");

@@ -62,25 +62,40 @@ pub fn gauge(out: &mut Shapes, gauge: &Gauge, rect: Rect, time: f64) {
     out.rect(Rect { width: width * share.clamp(0.0, 1.0), ..bar }, 5.0, style);
 }
 
-/// Draws a clock face whose hand turns once a second, with an arc from the true time to the hand.
-pub fn dial(out: &mut Shapes, dial: &ClockDial, rect: Rect, time: f64) {
-    let radius = rect.height / 2.0 - 1.0;
-    let middle = Point::new(rect.at.x + radius + 2.0, rect.middle().y);
+/// Returns the direction of a clock's hand after this many turns.
+pub fn direction(turns: f64) -> Point {
+    let (sin, cos) = libm::sincos(turns * std::f64::consts::TAU);
+    Point::new(sin, -cos)
+}
+
+/// Draws a hand that turns once a second, with an arc from the true time to the hand. Returns the error, in µs.
+pub fn hand(
+    out: &mut Shapes,
+    dial: &ClockDial,
+    (middle, radius): (Point, f64),
+    time: f64,
+    class: &'static str,
+) -> i64 {
     let error = dial.reading_at(time.max(0.0) as u64) - time.max(0.0) as i64;
     // An error of more than half a turn would look like one in the other direction.
     let (truth, off) = (time / TURN, (error as f64 / TURN).clamp(-0.49, 0.49));
-    let at = |turns: f64, radius: f64| {
-        let (sin, cos) = libm::sincos(turns * std::f64::consts::TAU);
-        middle + Point::new(sin, -cos) * radius
-    };
+    let at = |turns: f64, radius: f64| middle + direction(turns) * radius;
     let pair = |point: Point| format!("{} {}", number(point.x, 2), number(point.y, 2));
     let (from, to, size) = (pair(at(truth, radius)), pair(at(truth + off, radius)), px(radius));
-    out.circle(middle, radius, ("hollow", ""));
     out.path(
         format!("M{}L{from}A{size} {size} 0 0 {} {to}Z", pair(middle), u8::from(off > 0.0)),
         ("error", ""),
     );
-    out.line(middle, at(truth + off, radius - 2.0), ("threshold", ""));
+    out.line(middle, at(truth + off, radius * 0.9), (class, ""));
+    error
+}
+
+/// Draws a small clock face, with the clock's error beside it.
+pub fn dial(out: &mut Shapes, dial: &ClockDial, rect: Rect, time: f64) {
+    let radius = rect.height / 2.0 - 1.0;
+    let middle = Point::new(rect.at.x + radius + 2.0, rect.middle().y);
+    out.circle(middle, radius, ("hollow", ""));
+    let error = hand(out, dial, (middle, radius), time, "threshold");
     let start = Point::new(middle.x + radius + 8.0, middle.y);
     let text = Font::Bold.fitted(&FormattedClockOffset(error).to_string(), rect.right() - start.x);
     out.text(&text, (start, Align::Start), Font::Bold, ("", ""));

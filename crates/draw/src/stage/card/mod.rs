@@ -2,6 +2,7 @@
 //! card moves.
 
 mod cells;
+mod clock_face;
 mod log;
 mod meters;
 mod parts;

@@ -5,6 +5,7 @@ mod band;
 mod block_tree;
 mod bus;
 mod chart;
+mod plot;
 pub mod space_time;
 mod waterfall;
 
@@ -28,6 +29,7 @@ pub fn extent(figure: &Figure, stage_width: f64) -> Extent {
         Figure::Band { .. } => Extent::default(),
         Figure::Bus => Extent::new((0.0, 36.0), (0.0, 48.0)),
         Figure::BlockTree { .. } => Extent::new((history(350.0), 170.0), (900.0, 250.0)),
+        Figure::Plot(_) => Extent::new((history(290.0).min(340.0), 160.0), (560.0, 300.0)),
         Figure::SpaceTime => Extent::new((history(284.0), 230.0), (1_200.0, 620.0)),
         Figure::Chart(_) => Extent::new((240.0, 90.0), (520.0, 150.0)),
         Figure::Waterfall(_) => Extent::new((300.0, 130.0), (620.0, 260.0)),
@@ -63,6 +65,7 @@ pub fn draw(out: &mut Shapes, cx: FigureContext) {
             Figure::BlockTree { tree, contents, remarks } => {
                 block_tree::draw(&mut shapes, tree, [contents, remarks], rect, cx);
             }
+            Figure::Plot(curves) => plot::draw(&mut shapes, curves, rect, cx.player.playhead_time_us()),
             // The stage draws this figure itself, because messages travel inside it.
             Figure::SpaceTime => {}
             Figure::Chart(chart) => chart::draw(&mut shapes, chart, rect),

@@ -14,13 +14,13 @@ const IN_THE_END: u64 = 10_000 * MS;
 
 netsplit_sim::properties! {
     SAFETY "Accountable Safety":
-        "Two conflicting checkpoints can't both be finalized unless validators with at least a third of the \
-         stake have broken a slashing condition.";
+        "Undoing finality costs a third of the stake. Two conflicting checkpoints can't both be finalized unless \
+         validators with at least a third of the stake have broken a slashing condition.";
     HONEST "No Honest Loss": "An honest validator is never slashed.";
     LIVENESS "Plausible Liveness" => "Liveness":
-        "Once the faults have ended, new checkpoints are eventually finalized, if honest validators hold two \
-         thirds of the stake and votes arrive in time. Casper itself only proves plausible liveness: \
-         finalizing always remains possible without anybody being slashed.", eventually IN_THE_END;
+        "New checkpoints are eventually finalized. For that, the faults must have ended, honest validators must \
+         hold two thirds of the stake, and votes must arrive in time. Casper itself only proves plausible \
+         liveness: finalizing always remains possible without anybody being slashed.", eventually IN_THE_END;
 }
 
 /// Liveness is checked only if the deadline leaves time for this many checkpoints.

@@ -20,12 +20,12 @@ const LIFEGUARD_EXTRA_PERIODS: u64 = 10;
 
 netsplit_sim::properties! {
     COMPLETE "Strong Completeness":
-        "Every crashed member is eventually suspected by every member that is running.";
+        "Every crash is eventually detected. Every running member comes to suspect every crashed one.";
     ACCURATE "Eventual Accuracy": "Once all faults are over, every false suspicion eventually ends. That's weaker than the textbook \
          definition, which also rules out new false suspicions from some time on. A crash counts as a \
          fault until the member restarts, so the verdict stays pending while any member is down.", eventually WITHIN;
     BOUNDED "Time-Bounded Completeness":
-        "In SWIM, every running member suspects a crashed member within about two rounds of pings. Random \
+        "A crash is detected in bounded time. In SWIM, every running member suspects a crashed member within about two rounds of pings. Random \
          probing also finds every crash eventually, but it can't guarantee a deadline. (§4.3)";
 }
 

@@ -42,6 +42,12 @@ pub struct Segment {
 }
 
 impl Segment {
+    /// Returns when the segment begins, if it begins with a sign of life.
+    pub fn heartbeat(&self) -> Option<Micros> {
+        let (Growth::Linear(heard) | Growth::Phi(heard, _)) = self.growth else { return None };
+        (heard == self.local_start && heard > 0).then_some(self.start)
+    }
+
     /// The level of suspicion at a time within the segment.
     pub fn level(&self, at: Micros) -> f64 {
         let local = self.local_start + (at - self.start);

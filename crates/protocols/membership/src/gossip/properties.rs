@@ -17,13 +17,13 @@ const SPARE_ROUNDS: f64 = 10.0;
 netsplit_sim::properties! {
     NEWEST_WINS "Newest Wins": "A node never replaces an update with an older one.";
     REMOVED_IS_FINAL "Removed Is Final":
-        "A node that has lost interest in an update never starts spreading it again.";
+        "A node that has lost interest never spreads the update again.";
     REACHES_EVERYBODY "Reaches Everybody":
-        "With anti-entropy, if one running node has the newest update, every running node eventually gets \
-         it.", eventually WITHIN;
+        "With anti-entropy, the update reaches every node. If one running node has the newest update, every \
+         running node eventually gets it.", eventually WITHIN;
     RUMOURS_END "Rumours End": "Every rumour eventually dies out.", eventually WITHIN;
     NO_RESURRECTION "No Resurrection":
-        "Once a node has deleted the item, no older copy of it ever returns to that node. This is only \
+        "A deleted item stays deleted. No older copy ever returns to a node that has deleted it. This is only \
          guaranteed if death certificates are kept until they have reached every node.";
 }
 

@@ -9,13 +9,14 @@ use netsplit_text::msg;
 
 netsplit_sim::properties! {
     WITHIN "Within Its Bound":
-        "The time that a computer measures never differs from the true time by more than its error bound.";
+        "A clock is set to within its error bound. The time that a computer measures never differs from the \
+         true time by more than this bound.";
     FORWARD "Time Goes Forward": "The clock of a running computer never goes backwards.";
     MAJORITY "Agreed Time":
-        "The time that a clock is set to agrees with more than half of the replies since the last request. \
-         A slow reply has a large error bound, so it agrees with a wide range of times.";
-    LEASE_RESPECTED "No Work After Expiry": "A job never writes a log entry after its lease has actually \
-        expired, whatever its own clock says.";
+        "A clock follows the majority. The time that it is set to agrees with more than half of the replies \
+         since the last request. A slow reply has a large error bound, so it agrees with a wide range of times.";
+    LEASE_RESPECTED "No Work After Expiry": "A job stops before its lease expires. It never writes a log \
+        entry after that, whatever its own clock says.";
 }
 
 /// The maximum number of clocks plotted in the chart.
@@ -144,6 +145,11 @@ impl Monitors {
             self.narrated = true;
             report.add_story_line(story::APART.fill_placeholders([Value::Time(apart.unsigned_abs())]));
         }
+    }
+
+    /// Returns a computer's clock error over time, as (true time, error) in µs.
+    pub fn errors(&self, node: NodeId) -> impl Iterator<Item = (Micros, i64)> {
+        self.clocks.get(&node).into_iter().flat_map(|clock| clock.errors.iter().copied())
     }
 
     pub fn series(&self, names: [&'static str; CURVES]) -> LineChart {

@@ -30,6 +30,7 @@ fn tolerated(world: &dyn Sim) -> Faults {
         network: false,
         offset: 0,
         drift: 0,
+        slight_drift: true,
         liars,
     }
 }

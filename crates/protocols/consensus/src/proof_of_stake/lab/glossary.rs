@@ -44,6 +44,16 @@ pub static GLOSSARY: &[Word] = &[
          have provably broken a slashing condition.",
     ),
     (
+        "Sybil attack",
+        "One attacker poses as many nodes in order to outvote the others. It fails if votes are weighted by \
+         something scarce, such as stake.",
+    ),
+    (
+        "long-range attack",
+        "Former validators, who have withdrawn their stake and can't be slashed, use their old keys to sign a \
+         different history.",
+    ),
+    (
         "double vote",
         "Two different votes by the same validator for target checkpoints at the same height. It's \
          punished by slashing.",

@@ -4,6 +4,7 @@ mod challenges;
 mod fault_model;
 mod glossary;
 mod messages;
+mod picture;
 mod scenes;
 mod view;
 
@@ -38,7 +39,7 @@ pub static ABOUT: About = About {
              randomness that the validators contribute (RANDAO)."
         ),
     ],
-    opening: Opening::plain("justified"),
+    opening: Opening::scene("both-sides", "stake lost"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

@@ -38,7 +38,7 @@ pub static SCENES: &[Scene] = &[
         script: || vec![(0, byzantine(V1, &TWO_FACED, BYZANTINE_FAULTS))],
         until: 3_000 * MS,
         point: Aim::Reach("stake lost"),
-        opens: 395 * MS,
+        opens: 590 * MS,
     },
     Scene {
         id: "long-split",

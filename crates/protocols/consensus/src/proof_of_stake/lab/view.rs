@@ -1,12 +1,14 @@
 //! How validators are displayed: glyphs, inspector fields, the block tree and the table of stakes.
 
+use super::picture;
 use crate::proof_of_stake::stake::COIN;
-use crate::proof_of_stake::{Block, Config, Monitors, Timer, Validator};
+use crate::proof_of_stake::{Block, Config, Message, Monitors, Timer, Validator};
 use netsplit_kit::blockchain;
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::{
-    BlockTreeNode, CommandParser, CommandSpec, Epoch, FormattedMs, Glyph, GlyphShape, LogCell, NetworkConfig,
-    NodeContext, NodeId, NodeState, NodeView, Panel, ProtocolView, Tone, Value, format_decimal, label,
+    BlockTree, BlockTreeNode, CommandParser, CommandSpec, Epoch, FormattedMs, Glyph, GlyphShape,
+    NetworkConfig, NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext,
+    ProtocolView, Tone, Value, format_decimal, label,
 };
 use netsplit_text::{marked, msg, t};
 
@@ -44,34 +46,27 @@ impl ProtocolView for Validator {
         out.add_disk_field(msg!("votes"), disk.votes.len() as u64);
         let stake = disk.head_block().stake(node.me, node.config);
         out.add_disk_field(msg!("stake"), coins(stake));
-        if stake == 0 {
-            out.add_badge(t!("slashed"), Tone::Bad);
-        }
-        if disk.height() > 0 {
-            out.caption = Some(t!("finalized up to {block}", block = sure));
-        }
-        let cell = |block: &Block| LogCell {
-            index: block.height,
-            mark: "v",
-            epoch: u64::from(block.proposer.0) + 1,
-            value: block.hash.short(),
-            committed: block.height <= sure,
-        };
-        blockchain::view(&disk.chain, disk.head, cell, out);
+        out.add_disk_field(msg!("block hash"), disk.head.to_string());
+    }
+
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        Some(t!("Validator {number}", number = node.me.0 + 1))
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture::picture(world))
+    }
+
+    fn payload(message: &Message, ends: (NodeId, NodeId), world: &PictureContext<Self>) -> Option<Payload> {
+        picture::payload(message, ends, world)
     }
 
     fn panels(slots: &[NodeState<Self>], monitors: &Monitors, config: &Config) -> Vec<Panel> {
-        let at = blockchain::nodes_by_head(slots.iter().map(|slot| slot.disk.head));
-        let main = at.iter().max_by_key(|(hash, nodes)| {
-            (nodes.len(), monitors.blocks.get(*hash).map_or(0, |entry| entry.block.height))
-        });
-        let main = main.map(|(hash, _)| *hash);
         let is_final = |hash: Hash| monitors.finalized.contains(&hash);
         let is_justified = |hash: Hash| slots.iter().any(|slot| slot.disk.justified.contains(&hash));
-        let tree = blockchain::tree(msg!("Blocks"), &monitors.blocks, main, |_, block| BlockTreeNode {
+        let tree = tree(slots, monitors, |block| BlockTreeNode {
             label: format!("v{}", block.proposer.0 + 1),
             hue: u64::from(block.proposer.0) + 1,
-            at: at.get(&block.hash).cloned().unwrap_or_default(),
             text: block.text(),
             mark: match () {
                 () if !config.is_checkpoint(block.height) => None,
@@ -81,12 +76,37 @@ impl ProtocolView for Validator {
             },
             ..BlockTreeNode::default()
         });
-        vec![tree, stakes(slots, config)]
+        vec![Panel::Tree(tree), stakes(slots, config)]
     }
 
     fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
         warnings(config, network)
     }
+}
+
+/// Returns the head that most validators build on. Of several such heads, it returns the highest.
+pub fn main_head(slots: &[NodeState<Validator>], monitors: &Monitors) -> Option<Hash> {
+    let at = blockchain::nodes_by_head(slots.iter().map(|slot| slot.disk.head));
+    // A validator that is down stays on its old head, which says nothing about the chain's present state.
+    let running = |nodes: &[NodeId]| nodes.iter().filter(|node| slots[node.index()].state.is_some()).count();
+    let main = at.iter().max_by_key(|(hash, nodes)| {
+        (running(nodes), monitors.blocks.get(*hash).map_or(0, |entry| entry.block.height))
+    });
+    main.map(|(hash, _)| *hash)
+}
+
+/// Builds the tree of every block proposed so far. `describe` gives a block its texts and its colour.
+pub fn tree(
+    slots: &[NodeState<Validator>],
+    monitors: &Monitors,
+    describe: impl Fn(&Block) -> BlockTreeNode,
+) -> BlockTree {
+    let at = blockchain::nodes_by_head(slots.iter().map(|slot| slot.disk.head));
+    let panel = blockchain::tree(msg!("Blocks"), &monitors.blocks, main_head(slots, monitors), |_, block| {
+        BlockTreeNode { at: at.get(&block.hash).cloned().unwrap_or_default(), ..describe(block) }
+    });
+    let Panel::Tree(tree) = panel else { unreachable!("it builds a tree") };
+    tree
 }
 
 /// Formats a stake in coins, rounded up to hundredths so that only a slashed validator shows 0.

@@ -1,11 +1,12 @@
 //! The failure detectors lab.
 
 mod challenges;
-mod chart;
 mod experiments;
 mod fault_model;
 mod glossary;
 mod messages;
+mod picture;
+mod plot;
 mod scenes;
 mod view;
 
@@ -72,7 +73,7 @@ pub static ABOUT: About = About {
              paper, it starts at six times the minimum."
         ),
     ],
-    opening: Opening::scene("thresholds", "suspected").with_first_panel(),
+    opening: Opening::scene("rises", "suspected"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

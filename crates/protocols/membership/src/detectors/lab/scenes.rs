@@ -81,6 +81,18 @@ pub static SCENES: &[Scene] = &[
         opens: WINDOWS_FULL,
     },
     Scene {
+        id: "rises",
+        title: "Suspicion grows in the silence",
+        about: "n3 crashes, and its heartbeats stop. The longer the silence lasts, the higher the \
+            suspicion level, φ, rises. At φ = 8, the others suspect n3.",
+        settings: &[ACCRUAL, ("members", 3), ("delay_min", 60_000), ("delay_max", 90_000)],
+        seed: 1,
+        script: || vec![(0, jitter(800 * MS)), (WINDOWS_FULL + 300 * MS, kill(N3))],
+        until: WINDOWS_FULL + 5_000 * MS,
+        point: Aim::Reach("suspected"),
+        opens: WINDOWS_FULL,
+    },
+    Scene {
         id: "thresholds",
         title: "One φ, three thresholds",
         about: "n3 crashes, so n1's suspicion level, φ, rises. At φ = 2, n1's load balancer avoids n3. At φ \

@@ -1,11 +1,10 @@
-//! How members are displayed: badges for their suspicions, and a table of all their opinions.
+//! How members are displayed: their inspector fields, and a table of all their opinions.
 
-use super::chart::suspicion_chart;
-use super::messages::name;
-use crate::detectors::{Application, Config, Member, Method, Monitors, Opinion, Timer};
+use super::picture;
+use crate::detectors::{Application, Config, Member, Message, Method, Monitors, Opinion, Timer};
 use netsplit_sim::{
     CommandParser, CommandSpec, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId, NodeState, NodeView,
-    Panel, ProtocolView, Tone, Value, label,
+    Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
@@ -28,17 +27,6 @@ impl ProtocolView for Member {
 
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
         let Some(member) = node.state else { return };
-        for peer in with(member, Opinion::Failed) {
-            out.add_badge(t!("considers {name} dead", name = name(peer)), Tone::Bad);
-        }
-        for peer in with(member, Opinion::Suspected) {
-            out.add_badge(t!("suspects {name}", name = name(peer)), Tone::Candidate);
-        }
-        for (peer, known) in &member.peers {
-            if known.opinion == Opinion::Trusted && !known.avoided_by.is_empty() {
-                out.add_badge(t!("avoids {name}", name = name(*peer)), Tone::Follow);
-            }
-        }
         out.add_memory_field(msg!("trusts"), list(member, Opinion::Trusted));
         out.add_memory_field(msg!("suspects"), list(member, Opinion::Suspected));
         out.add_memory_field(msg!("considers dead"), list(member, Opinion::Failed));
@@ -59,7 +47,19 @@ impl ProtocolView for Member {
         }
     }
 
-    fn panels(slots: &[NodeState<Self>], monitors: &Monitors, config: &Config) -> Vec<Panel> {
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        Some(t!("Member {number}", number = node.me.0 + 1))
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture::picture(world))
+    }
+
+    fn payload(message: &Message, ends: (NodeId, NodeId), world: &PictureContext<Self>) -> Option<Payload> {
+        picture::payload(message, ends, world)
+    }
+
+    fn panels(slots: &[NodeState<Self>], _: &Monitors, _: &Config) -> Vec<Panel> {
         let row = |(slot, place): (&NodeState<Self>, u16)| {
             let member = slot.state.as_ref()?;
             let all = [Opinion::Trusted, Opinion::Suspected, Opinion::Failed];
@@ -67,14 +67,11 @@ impl ProtocolView for Member {
             Some(std::iter::once(NodeId(place).into()).chain(lists).collect())
         };
         let head = vec![msg!("Member"), msg!("Trusts"), msg!("Suspects"), msg!("Considers dead")];
-        vec![
-            suspicion_chart(slots, &monitors.log, config),
-            Panel::Table {
-                title: msg!("Opinions"),
-                head,
-                rows: slots.iter().zip(0..).filter_map(row).collect(),
-            },
-        ]
+        vec![Panel::Table {
+            title: msg!("Opinions"),
+            head,
+            rows: slots.iter().zip(0..).filter_map(row).collect(),
+        }]
     }
 
     fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {

@@ -6,6 +6,7 @@ mod experiments;
 mod fault_model;
 mod glossary;
 mod messages;
+mod picture;
 mod scenes;
 mod view;
 
@@ -41,7 +42,7 @@ pub static ABOUT: About = About {
              a dormant copy for much longer and spread it again if the deleted item reappears."
         ),
     ],
-    opening: Opening::plain("gossip.hears"),
+    opening: Opening::scene("spreads", "gossip.hears"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

@@ -1,6 +1,6 @@
 //! One-click scenarios. They are small, so that the user can follow every contact.
 //!
-//! The first three differ only in their mode: push, pull or push-pull.
+//! The scenes `push`, `pull` and `push-pull` differ only in their mode.
 
 use crate::gossip::FIRST;
 use netsplit_kit::lab::{Aim, Scene};
@@ -25,6 +25,18 @@ pub(super) const SHORT_RETENTION: [(&str, i64); 4] = [TEN[0], TEN[1], TEN[2], ("
 
 /// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
+    Scene {
+        id: "spreads",
+        title: "A rumour spreads",
+        about: "n1 has news. In each cycle, every infective node tells a random partner. A node loses \
+            interest, and counts as removed, after two calls in a row to nodes that already knew.",
+        settings: &[("nodes", 12), ("mode", 0), ("k", 2)],
+        seed: 1,
+        script: Vec::new,
+        until: 2_000 * MS,
+        point: Aim::Reach("gossip.hears"),
+        opens: 390 * MS,
+    },
     Scene {
         id: "push",
         title: "Push: slow at the end",

@@ -1,16 +1,17 @@
 //! How gossip is displayed: glyphs, inspector fields, the epidemic chart and warnings about settings.
 
 use super::commands::COMMANDS;
+use super::picture;
 use crate::gossip::epidemic::{Counts, Epidemic, pittel};
-use crate::gossip::{Config, FIRST, Gossip, Monitors, Phase, Timer, Update};
+use crate::gossip::{Config, FIRST, Gossip, Message, Monitors, Phase, Timer, Update};
 use netsplit_sim::{
     CommandParser, CommandSpec, Curve, Epoch, FormattedMs, Glyph, GlyphShape, LineChart, NetworkConfig,
-    NodeContext, NodeState, NodeView, Panel, ProtocolView, Tone, Value, format_decimal, label,
+    NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView,
+    SWARM_THRESHOLD, Tone, Value, format_decimal, label,
 };
-use netsplit_text::{marked, msg, tn};
+use netsplit_text::{marked, msg, t, tn};
 
 impl ProtocolView for Gossip {
-    const BADGES: bool = false;
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -56,6 +57,23 @@ impl ProtocolView for Gossip {
             out.add_memory_field(msg!("counter"), u64::from(state.counter));
         }
         out.add_memory_field(msg!("updates sent"), u64::from(state.sent));
+    }
+
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        (node.config.nodes <= picture::RING_MAX).then(|| t!("Node {number}", number = node.me.0 + 1))
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        // A swarm is drawn from the glyphs alone.
+        (world.nodes.len() <= SWARM_THRESHOLD).then(|| picture::picture(world))
+    }
+
+    fn payload(
+        message: &Message,
+        (_, to): (NodeId, NodeId),
+        world: &PictureContext<Self>,
+    ) -> Option<Payload> {
+        picture::payload(message, to, world)
     }
 
     fn panels(_: &[NodeState<Self>], monitors: &Monitors, config: &Config) -> Vec<Panel> {

@@ -6,7 +6,13 @@ use netsplit_sim::{Input, MS, RandomStream, Sim};
 /// time servers can be faulty.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["computer", "time server"],
-    tolerated: |world| Faults { offset: 0, drift: 0, liars: liars(world), ..Faults::ALL },
+    tolerated: |world| Faults {
+        offset: 0,
+        drift: 0,
+        slight_drift: false,
+        liars: liars(world),
+        ..Faults::ALL
+    },
     required_settings: &[("majority", &[("method", 1)])],
     prologues: &[],
     clusters: &[

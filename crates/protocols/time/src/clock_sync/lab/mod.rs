@@ -4,6 +4,7 @@ mod experiments;
 mod fault_model;
 mod glossary;
 mod messages;
+mod picture;
 mod scenes;
 mod view;
 
@@ -66,7 +67,7 @@ pub static ABOUT: About = About {
              discards replies whose round-trip time exceeds a limit."
         ),
     ],
-    opening: Opening::plain("clock set"),
+    opening: Opening::scene("again", "clock set"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

@@ -41,6 +41,24 @@ pub static SCENES: &[Scene] = &[
         opens: 0,
     },
     Scene {
+        id: "again",
+        title: "Drift, correct, repeat",
+        about: "One clock runs too fast and the other too slowly. Once a second, each computer asks the time \
+            server and corrects its clock, which then starts to drift again.",
+        settings: &[
+            ("computers", 2),
+            ("drift", 1_000),
+            ("off", 0),
+            ("delay_min", 30_000),
+            ("delay_max", 40_000),
+        ],
+        seed: 1,
+        script: Vec::new,
+        until: 6_000 * MS,
+        point: Aim::Reach("clock set"),
+        opens: 2_900 * MS,
+    },
+    Scene {
         id: "ask",
         title: "Cristian's algorithm",
         about: "n1 asks the time server for the time. When the reply arrives, the time in it is already out \

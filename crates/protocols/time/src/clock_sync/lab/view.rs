@@ -1,25 +1,15 @@
 use super::commands::COMMANDS;
 use super::messages::clock;
-use crate::clock_sync::{
-    Computer, Config, FALSETICKER_OFFSET, Kind, MASTER, Method, Monitors, Node, Sample, Timer,
-};
+use super::picture;
+use crate::clock_sync::{Computer, Config, Kind, MASTER, Method, Monitors, Node, Sample, Timer};
 use netsplit_sim::{
-    ClockDial, CommandParser, CommandSpec, FormattedClockOffset, Glyph, GlyphShape, NetworkConfig,
-    NodeContext, NodeId, NodeState, NodeView, Panel, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, FormattedClockOffset, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId,
+    NodeState, NodeView, Panel, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
 impl ProtocolView for Node {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
-
-    fn talks_to(from: &NodeContext<Self>, to: &NodeContext<Self>) -> bool {
-        match from.config.method {
-            Method::Berkeley => from.me == MASTER,
-            Method::Cristian | Method::Ntp => {
-                matches!((from.kind, to.kind), (Kind::Computer, Kind::TimeServer))
-            }
-        }
-    }
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
@@ -42,14 +32,23 @@ impl ProtocolView for Node {
 
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
         match node.state {
-            Some(Node::TimeServer(server)) => {
-                let shows = if node.fault.is_some() { FALSETICKER_OFFSET } else { 0 };
-                out.add_clock_dial(ClockDial { at: 0, shows, rate: 0 }, Tone::Lead);
-                out.add_memory_field(msg!("replies"), server.answers);
-            }
+            Some(Node::TimeServer(server)) => out.add_memory_field(msg!("replies"), server.answers),
             Some(Node::Computer(computer)) => view_computer(computer, node.config, out),
             None => {}
         }
+    }
+
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        let (number, servers) = (u64::from(node.me.0) + 1, node.config.time_servers());
+        Some(match node.kind {
+            Kind::TimeServer if servers == 1 => t!("Time server").to_owned(),
+            Kind::TimeServer => t!("Time server {number}", number),
+            Kind::Computer => t!("Computer {number}", number = number - servers),
+        })
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture::picture(world))
     }
 
     fn panels(slots: &[NodeState<Self>], monitors: &Monitors, _: &Config) -> Vec<Panel> {
@@ -63,12 +62,9 @@ impl ProtocolView for Node {
 }
 
 fn view_computer(computer: &Computer, config: &Config, out: &mut NodeView) {
-    out.add_clock_dial(computer.clock.dial(), Tone::Follow);
     out.add_memory_field(msg!("correction"), FormattedClockOffset(computer.clock.correction).to_string());
     let last = computer.last.as_ref().filter(|_| config.method != Method::Berkeley);
     out.add_memory_field(msg!("error bound"), last.map_or(Value::None, |last| Value::Time(last.error)));
-    let slewing = computer.clock.slewing.map(|_| t!("slewing"));
-    out.caption = slewing.or(computer.lease.map(|_| t!("running a job"))).map(str::to_owned);
 }
 
 /// Builds a table of the latest replies, each with its four timestamps.

@@ -1,0 +1,119 @@
+//! The picture of proof of stake: the block tree with its justified and finalized checkpoints, above the
+//! validators and their stakes.
+
+use super::view;
+use crate::proof_of_stake::stake::COIN;
+use crate::proof_of_stake::{self as pos, Message, Validator};
+use netsplit_sim::{
+    Block, BlockBranchStatus, BlockTreeNode, Card, Figure, Gauge, Group, Icon, NodeId, Note, Part, Payload,
+    PayloadContent, Picture, PictureContext, Tone,
+};
+use netsplit_text::t;
+
+type World<'a> = PictureContext<'a, Validator>;
+
+/// The colours of blocks, as in [`netsplit_sim::Cell::hue`].
+const AMBER: u64 = 2;
+const GREEN: u64 = 4;
+const RED: u64 = 5;
+
+pub fn picture(world: &World) -> Picture {
+    // Stakes depend on the chain, so show those of the chain that most validators follow.
+    let main = view::main_head(world.nodes, world.monitors).and_then(|head| world.monitors.blocks.get(head));
+    let head = main.map_or(world.nodes[0].disk.head_block(), |entry| &*entry.block);
+    let mut picture = Picture::new(world.ids().map(|node| card(world, node, head)).collect());
+    let tree = Block::Figure(picture.add_figure(block_tree(world)));
+    let heading = picture.add_group(Group { is_heading: true, ..Group::new(t!("Share of the stake")) });
+    let bus = Block::Figure(picture.add_figure(Figure::Bus));
+    let validators: Vec<NodeId> = world.ids().collect();
+    let row = |nodes: &[NodeId]| Block::row(nodes.iter().copied()).tight();
+    let (above, below) = validators.split_at(validators.len().div_ceil(2));
+    picture.arrangements = vec![
+        Block::column([tree.clone(), row(&validators).in_group(heading), bus.clone()]).tight(),
+        Block::column([tree, row(above).in_group(heading), bus, row(below)]).tight(),
+    ];
+    picture
+}
+
+fn card(world: &World, node: NodeId, head: &pos::Block) -> Card {
+    let stake = head.stake(node, world.config);
+    let filled = (1_000 * stake / head.total_stake(world.config).max(1)) as u32;
+    let conduct = match world.node(node).disk.last {
+        _ if stake == 0 => Note::toned(t!("slashed"), Tone::Bad),
+        _ if world.monitors.guilty.contains(&node) => Note::toned(t!("conflicting votes"), Tone::Bad),
+        _ if stake < world.config.deposit(node) * COIN => Note::toned(t!("stake has leaked"), Tone::Bad),
+        Some(vote) => {
+            let [from, to] =
+                [vote.source_height, vote.target_height].map(|height| height * world.config.spacing);
+            Note::new(t!("voted {from} → {to}", from, to))
+        }
+        None => Note::new(t!("no vote yet")),
+    };
+    let label = t!("{share}%", share = (filled + 5) / 10);
+    Card {
+        icon: Icon::Bank,
+        status: String::new(),
+        tone: Some(Tone::Follow),
+        width: 122,
+        parts: vec![Part::Gauge(Gauge { filled, label, ..Gauge::default() }), Part::Note(conduct)],
+        ..world.card(node)
+    }
+}
+
+fn block_tree(world: &World) -> Figure {
+    let mut tree = view::tree(world.nodes, world.monitors, |_| BlockTreeNode::default());
+    let blocks = world.monitors.blocks.since(world.monitors.blocks.len() - tree.nodes.len());
+    let blocks: Vec<&pos::Block> = blocks.into_iter().map(|entry| &*entry.block).collect();
+    let mut has_final_child = vec![false; blocks.len()];
+    let mut is_followed: Vec<bool> = tree.nodes.iter().map(|node| !node.at.is_empty()).collect();
+    let (mut contents, mut remarks) = (Vec::new(), Vec::new());
+    // Children come first, because finalizing a checkpoint also finalizes its ancestors.
+    for (nth, (node, block)) in tree.nodes.iter_mut().zip(blocks).enumerate().rev() {
+        let is_final =
+            has_final_child[nth] || block.height == 0 || world.monitors.finalized.contains(&block.hash);
+        if let Some(parent) = node.parent {
+            has_final_child[parent as usize] |= is_final;
+            is_followed[parent as usize] |= is_followed[nth];
+        }
+        let is_justified = || world.nodes.iter().any(|slot| slot.disk.justified.contains(&block.hash));
+        let is_conflicting = is_final && node.status == BlockBranchStatus::Side;
+        let is_abandoned = node.status == BlockBranchStatus::Side && !is_followed[nth];
+        let (hue, label, tone) = match () {
+            () if block.height == 0 => (GREEN, t!("genesis"), None),
+            () if is_conflicting => (RED, t!("finalized"), Some(Tone::Bad)),
+            () if is_final => (GREEN, t!("finalized"), Some(Tone::Good)),
+            () if is_justified() => (AMBER, t!("justified"), Some(Tone::Lead)),
+            () if is_abandoned => (0, t!("abandoned"), None),
+            () => (0, t!("proposed"), None),
+        };
+        (node.hue, node.label) = (hue, label.to_owned());
+        let note = match tone {
+            Some(tone) => Some(Note::toned(label, tone)).filter(|_| !has_final_child[nth]),
+            None => support(world, block).filter(|_| !node.at.is_empty()),
+        };
+        contents.extend(note.map(|note| (nth as u32, note)));
+        let remark = match block.evidence.first() {
+            _ if is_conflicting && !has_final_child[nth] => Some(t!("conflicting finality").to_owned()),
+            evidence => evidence.map(|evidence| t!("slashes {name}", name = world.title(evidence.culprit()))),
+        };
+        remarks.extend(remark.map(|remark| (nth as u32, Note::toned(remark, Tone::Bad))));
+    }
+    Figure::BlockTree { tree, contents, remarks }
+}
+
+/// Says what share of the stake has just voted for a block, if any has.
+fn support(world: &World, block: &pos::Block) -> Option<Note> {
+    let has_voted = |node: &NodeId| world.node(*node).disk.last.is_some_and(|vote| vote.target == block.hash);
+    let stake: u64 = world.ids().filter(has_voted).map(|node| block.stake(node, world.config)).sum();
+    (stake > 0)
+        .then(|| Note::new(t!("{share}% voted", share = 100 * stake / block.total_stake(world.config))))
+}
+
+/// Blocks and votes are broadcast, so only the copy for the next validator is labelled.
+pub fn payload(message: &Message, (from, to): (NodeId, NodeId), world: &World) -> Option<Payload> {
+    let is_next = to.index() == (from.index() + 1) % world.nodes.len();
+    match message {
+        Message::Block(_) | Message::Vote(_) if !is_next => Some(PayloadContent::Minor.into()),
+        _ => None,
+    }
+}

@@ -1,0 +1,72 @@
+//! The plot of one member's suspicion of another, with a horizontal line for each threshold.
+
+use crate::detectors::suspicion_log::{SPAN, SuspicionLog};
+use crate::detectors::{Member, Method};
+use netsplit_sim::{FormattedMs, Micros, Note, PictureContext, Plot, PlotAxis, PlotCurve, Tone};
+use netsplit_text::t;
+
+/// The time between consecutive points on the curve, in µs.
+const STEP: Micros = SPAN / 200;
+
+/// With φ accrual, the plot shows φ and the applications' thresholds; otherwise, it shows the running timeout.
+pub fn suspicion(world: &PictureContext<Member>) -> Plot {
+    let (config, log) = (world.config, &world.monitors.log);
+    let (observer, target) = (world.title(log.observer), world.title(log.target));
+    let level = |phi: u64, text: String, tone| (phi as f64, Note::toned(text, tone));
+    let limit = |time: Micros, text: String| vec![(time as f64 / 1e6, Note::toned(text, Tone::Bad))];
+    let (title, name, levels) = match config.method {
+        Method::Accrual => {
+            let (low, middle, high) =
+                (config.balancer_threshold, config.scheduler_threshold, config.threshold);
+            let levels = vec![
+                level(high, t!("φ = {phi}: suspected", phi = high), Tone::Bad),
+                level(middle, t!("φ = {phi}: scheduler gives up", phi = middle), Tone::Lead),
+                level(low, t!("φ = {phi}: load balancer avoids it", phi = low), Tone::Lead),
+            ];
+            (t!("{observer}'s suspicion of {target}", observer, target), "φ", levels)
+        }
+        Method::Timeout => {
+            let text = t!("timeout, {time}: suspected", time = FormattedMs(config.timeout));
+            (
+                t!("{observer} waits to hear from {target}", observer, target),
+                t!("silence"),
+                limit(config.timeout, text),
+            )
+        }
+        Method::Swim => {
+            let member = world.node(log.observer).state;
+            let timeout =
+                member.map_or(config.suspicion, |member| member.suspicion_timeout(log.target, config));
+            let text = t!("after {time}: declared dead", time = FormattedMs(timeout));
+            (t!("{observer}'s suspicion of {target}", observer, target), t!("duration"), limit(timeout, text))
+        }
+    };
+    let top = 1.25 * levels.iter().map(|(height, _)| *height).fold(0.0, f64::max);
+    // The observer's next event is at most a period away.
+    let points = points(log, log.now + config.every.min(SPAN));
+    let heartbeats = log.segments.iter().filter_map(|segment| Some(segment.heartbeat()? as f64));
+    Plot {
+        title,
+        x: PlotAxis::Recent(SPAN),
+        y: (0.0, top),
+        levels,
+        curves: vec![PlotCurve { name: name.to_owned(), tone: Some(Tone::Follow), points, is_filled: true }],
+        events: (
+            heartbeats.filter(|_| config.method != Method::Swim).collect(),
+            t!("last heartbeat").to_owned(),
+        ),
+    }
+}
+
+/// Samples the suspicion level over time. Both ends of each segment are included, so that a heartbeat shows
+/// as a vertical drop.
+fn points(log: &SuspicionLog, until: Micros) -> Vec<(f64, f64)> {
+    let left = log.now.saturating_sub(SPAN);
+    let ends = log.segments.iter().skip(1).map(|next| next.start).chain([until]);
+    let mut points = Vec::new();
+    for (segment, end) in log.segments.iter().zip(ends) {
+        let times = (segment.start.max(left)..end).step_by(STEP as usize).chain([end]);
+        points.extend(times.map(|at| (at as f64, segment.level(at))));
+    }
+    points
+}

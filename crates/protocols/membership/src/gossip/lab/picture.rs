@@ -1,0 +1,93 @@
+//! The picture of gossip: which nodes know the newest update, beside the curves of the epidemic.
+
+use crate::gossip::epidemic::{Counts, pittel};
+use crate::gossip::{Gossip, Message};
+use netsplit_sim::{
+    Block, Card, Figure, Icon, NodeId, Payload, PayloadContent, Picture, PictureContext, Plot, PlotAxis,
+    PlotCurve, Tone,
+};
+use netsplit_text::t;
+
+type World<'a> = PictureContext<'a, Gossip>;
+
+/// More nodes than this stand in rows instead of a ring, and keep their short names.
+pub const RING_MAX: u64 = 20;
+
+pub fn picture(world: &World) -> Picture {
+    let mut picture = Picture::new(world.ids().map(|node| card(world, node)).collect());
+    let nodes = if world.config.nodes <= RING_MAX {
+        Block::ring(world.ids())
+    } else {
+        Block::row(world.ids()).tight()
+    };
+    let plot = Block::Figure(picture.add_figure(Figure::Plot(plot(world))));
+    picture.arrangements =
+        vec![Block::row([nodes.clone(), plot.clone()]), Block::column([nodes, plot]).tight()];
+    picture
+}
+
+/// Only the nodes that have the newest update are coloured, as in the plot.
+fn card(world: &World, node: NodeId) -> Card {
+    let width = if world.config.nodes <= RING_MAX { 92 } else { 56 };
+    let card = Card { status: String::new(), width, ..world.card(node) };
+    match world.node(node).disk.update() {
+        None => Card { tone: None, ..card },
+        held if held == world.monitors.epidemic.update => card,
+        Some(_) => {
+            Card { tone: Some(Tone::Follow), icon: Icon::Document, status: t!("old").to_owned(), ..card }
+        }
+    }
+}
+
+fn plot(world: &World) -> Plot {
+    let (epidemic, has_rumours) = (&world.monitors.epidemic, world.config.rumours());
+    let is_deletion = epidemic.update.is_some_and(|update| update.is_certificate);
+    let curve = |name: &str, tone: Option<Tone>, of: fn(Counts) -> u32| PlotCurve {
+        name: name.to_owned(),
+        tone: tone.map(|tone| if is_deletion { Tone::Bad } else { tone }),
+        points: epidemic
+            .course
+            .iter()
+            .map(|(cycle, counts)| (f64::from(*cycle), f64::from(of(*counts))))
+            .collect(),
+        is_filled: tone == Some(Tone::Lead),
+    };
+    let mut curves = vec![
+        curve(t!("infective"), Some(Tone::Lead), |counts| counts.infective),
+        curve(t!("susceptible"), None, |counts| counts.susceptible),
+    ];
+    if has_rumours {
+        curves.push(curve(t!("removed"), Some(Tone::Good), |counts| counts.removed));
+    }
+    let all = epidemic.counts.total();
+    let reached = all - epidemic.counts.susceptible;
+    let title = match epidemic.update {
+        None => t!("No node has any news yet").to_owned(),
+        Some(_) if is_deletion => t!("The deletion has reached {reached} of {all} nodes", reached, all),
+        Some(_) if has_rumours => t!("The rumour has reached {reached} of {all} nodes", reached, all),
+        Some(_) => t!("The update has reached {reached} of {all} nodes", reached, all),
+    };
+    let expected = libm::ceil(pittel(world.config.nodes)) as u32;
+    let end = epidemic.course.last().map_or(0, |(cycle, _)| *cycle).max(expected);
+    Plot {
+        title,
+        x: PlotAxis::Count { name: t!("{end} cycles", end), end },
+        y: (0.0, world.config.nodes as f64),
+        levels: Vec::new(),
+        curves,
+        events: (Vec::new(), String::new()),
+    }
+}
+
+/// A message that carries the update is labelled only if it is news to its receiver.
+pub fn payload(message: &Message, to: NodeId, world: &World) -> Option<Payload> {
+    match message {
+        Message::Rumour(update) | Message::Update(update)
+            if world.node(to).disk.update() != Some(*update) =>
+        {
+            None
+        }
+        Message::Feedback { needed: true, .. } => Some(PayloadContent::Hidden.into()),
+        _ => Some(PayloadContent::Minor.into()),
+    }
+}

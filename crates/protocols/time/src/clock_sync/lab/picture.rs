@@ -1,0 +1,114 @@
+//! The picture of clock synchronisation: a clock face for each node, and each computer's error over time.
+
+use crate::clock_sync::{FALSETICKER_OFFSET, Kind, MASTER, Method, Node};
+use netsplit_sim::{
+    Block, Card, ClockDial, Figure, Icon, MS, Micros, NodeId, Note, Part, Picture, PictureContext, Plot,
+    PlotAxis, PlotCurve, Tone,
+};
+use netsplit_text::t;
+
+type World<'a> = PictureContext<'a, Node>;
+
+/// How far back the plot reaches.
+const SPAN: Micros = 3_000 * MS;
+/// The least error that the plot has room for, in µs.
+const RANGE_MIN: f64 = 50_000.0;
+/// How far the plot reaches beyond its outer lines, as a factor.
+const HEADROOM: f64 = 1.3;
+/// With more nodes than this, a phone has no room for the plot.
+const TALL_PLOT_NODES_MAX: usize = 4;
+/// The colours of the computers, on their cards and in the plot.
+const TONES: [Tone; 3] = [Tone::Follow, Tone::Candidate, Tone::Client];
+
+pub fn picture(world: &World) -> Picture {
+    let mut picture = Picture::new(world.ids().map(|node| card(world, node)).collect());
+    let nodes: Vec<NodeId> = world.ids().collect();
+    // Without a time server, the master takes its place.
+    let (sources, others) = nodes.split_at(world.config.time_servers().max(1) as usize);
+    for source in sources {
+        for other in others {
+            picture.add_link(*source, *other);
+        }
+    }
+    let row = |nodes: &[NodeId]| Block::row(nodes.iter().copied()).tight();
+    let clocks = Block::column([row(sources), row(others)]);
+    let plot = Block::Figure(picture.add_figure(Figure::Plot(plot(world))));
+    let wide = Block::row([clocks.clone(), plot.clone()]);
+    let tall = if nodes.len() > TALL_PLOT_NODES_MAX { clocks } else { Block::column([clocks, plot]).tight() };
+    picture.arrangements = vec![wide, tall];
+    picture
+}
+
+fn tone(world: &World, computer: NodeId) -> Tone {
+    TONES[(computer.index() - world.config.time_servers() as usize) % TONES.len()]
+}
+
+/// Returns a running node's clock, measured against the true time.
+fn dial(world: &World, me: NodeId) -> Option<ClockDial> {
+    let node = world.node(me);
+    let local = match node.state? {
+        Node::TimeServer(_) => {
+            ClockDial { at: 0, shows: if node.fault.is_some() { FALSETICKER_OFFSET } else { 0 }, rate: 0 }
+        }
+        Node::Computer(computer) => computer.clock.dial(),
+    };
+    Some(world.true_dial(me, local))
+}
+
+fn card(world: &World, me: NodeId) -> Card {
+    let node = world.node(me);
+    let mut card = Card {
+        icon: Icon::Server,
+        status: String::new(),
+        width: 116,
+        parts: vec![Part::ClockFace(dial(world, me))],
+        ..world.card(me)
+    };
+    if node.kind == Kind::Computer {
+        let is_master = world.config.method == Method::Berkeley && me == MASTER;
+        let activity = match node.state {
+            Some(Node::Computer(computer)) if computer.clock.slewing.is_some() => t!("slewing"),
+            Some(Node::Computer(computer)) if computer.lease.is_some() => t!("running a job"),
+            _ if is_master => t!("master"),
+            _ => "",
+        };
+        card.parts.push(Part::Note(Note::new(activity)));
+        card.tone = Some(tone(world, me));
+        card.icon = if is_master { Icon::Crown } else { Icon::Server };
+    }
+    card
+}
+
+fn plot(world: &World) -> Plot {
+    let mut range = RANGE_MIN;
+    let mut curve = |node: NodeId| {
+        let mut points: Vec<_> = world.monitors.errors(node).collect();
+        let latest = points.last().map_or(0, |(at, _)| *at);
+        let (first, end) = (latest.saturating_sub(SPAN), latest + SPAN);
+        points.drain(..points.partition_point(|(at, _)| *at < first).saturating_sub(1));
+        if let Some(dial) = dial(world, node) {
+            points.push((end, dial.reading_at(end) - end as i64));
+        }
+        let points: Vec<_> = points.into_iter().map(|(at, error)| (at as f64, error as f64)).collect();
+        // The last point lies in the future. Doubling the range keeps the scale from changing often.
+        while points.iter().rev().skip(1).any(|(_, error)| error.abs() > HEADROOM * range) {
+            range *= 2.0;
+        }
+        PlotCurve { name: world.title(node), tone: Some(tone(world, node)), points, is_filled: true }
+    };
+    let curves =
+        world.ids().filter(|node| world.node(*node).kind == Kind::Computer).map(&mut curve).collect();
+    let ms = (range / 1e3) as u64;
+    Plot {
+        title: t!("Clock offset from the true time").to_owned(),
+        x: PlotAxis::Recent(SPAN),
+        y: (-HEADROOM * range, HEADROOM * range),
+        levels: vec![
+            (range, Note::new(t!("{amount} ahead", amount = format!("{ms} ms")))),
+            (-range, Note::new(t!("{amount} behind", amount = format!("{ms} ms")))),
+            (0.0, Note::default()),
+        ],
+        curves,
+        events: (Vec::new(), String::new()),
+    }
+}
