@@ -46,12 +46,11 @@ pub use panel::{
 pub use param::{Config, Param, SettingError, SwitchOrChoice, Unit, choice_name_to_id, parse_fixed_point};
 pub use picture::OperationBar;
 pub use picture::{
-    Axis, Block, BlockNote, Bubble, Card, CardForm, CardId, Cell, CellState, Figure, Gauge, Group, Icon,
-    Link, Log, LogMark, Note, Part, Payload, PayloadContent, Picture, PictureContext, Queue, RingPlaces, Row,
-    STOPWATCH, Spacing, Vote, Votes,
+    Axis, Block, BlockNote, Bubble, Card, CardForm, CardId, Cell, CellState, Figure, Finger, FingerTable,
+    Gauge, Group, HashRing, Icon, Link, Log, LogMark, Note, Part, Payload, PayloadContent, PhaseBand,
+    Picture, PictureContext, Plot, PlotAxis, PlotCurve, Queue, RingNode, RingPlaces, Row, STOPWATCH,
+    SequenceDiagram, Spacing, StoredKey, TreeLevel, TreeState, Vote, Votes,
 };
-pub use picture::{PhaseBand, SequenceDiagram, TreeLevel, TreeState};
-pub use picture::{Finger, FingerTable, HashRing, RingNode, StoredKey};
 pub use properties::{
     MonitorContext, Properties, PropertyDescription, PropertyKind, PropertyReport, PropertyStatus, Verdict,
     Violation,

@@ -35,6 +35,7 @@ pub enum Figure {
         /// Words after the last block of a branch.
         remarks: Vec<BlockNote>,
     },
+    Plot(super::Plot),
     /// The latest events as a space-time diagram. The nodes' cards, in a line beside it, head its lanes.
     SpaceTime,
     /// The latest messages as a sequence diagram. Its lanes are headed like those of a space-time diagram.

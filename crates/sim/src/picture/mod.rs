@@ -8,9 +8,10 @@ mod arrangement;
 mod card;
 mod context;
 mod figure;
-mod history;
 mod hash_ring;
+mod history;
 mod part;
+mod plot;
 mod sequence;
 mod state_tree;
 
@@ -19,9 +20,10 @@ pub use card::{Bubble, Card, CardForm, CardId, Icon, Queue};
 pub(crate) use context::EngineFacts;
 pub use context::PictureContext;
 pub use figure::{BlockNote, Figure};
-pub use history::OperationBar;
 pub use hash_ring::{Finger, FingerTable, HashRing, RingNode, StoredKey};
+pub use history::OperationBar;
 pub use part::{Cell, CellState, Gauge, Log, LogMark, Note, Part, Row, STOPWATCH, Vote, Votes};
+pub use plot::{Plot, PlotAxis, PlotCurve};
 pub use sequence::{PhaseBand, SequenceDiagram};
 pub use state_tree::{TreeLevel, TreeState};
 

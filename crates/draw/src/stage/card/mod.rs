@@ -2,8 +2,9 @@
 //! card moves.
 
 mod cells;
-mod document;
+mod clock_face;
 mod disc;
+mod document;
 mod log;
 mod meters;
 mod parts;

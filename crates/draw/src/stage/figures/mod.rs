@@ -7,6 +7,7 @@ mod block_tree;
 mod bus;
 mod chart;
 mod history;
+mod plot;
 pub mod space_time;
 mod state_tree;
 mod waterfall;
@@ -40,6 +41,7 @@ pub fn extent(figure: &Figure, stage_width: f64) -> Extent {
         Figure::FingerTable(_) => hash_ring::finger_table::extent(stage_width),
         Figure::Bus => Extent::new((0.0, 36.0), (0.0, 48.0)),
         Figure::BlockTree { .. } => Extent::new((history(350.0), 170.0), (900.0, 250.0)),
+        Figure::Plot(_) => Extent::new((history(290.0).min(340.0), 160.0), (560.0, 300.0)),
         Figure::SpaceTime => Extent::new((history(284.0), 230.0), (1_200.0, 620.0)),
         Figure::Sequence(diagram) => {
             let least = if diagram.phases.is_empty() { 330.0 } else { 210.0 };
@@ -87,6 +89,7 @@ pub fn draw(out: &mut Shapes, cx: FigureContext) {
             Figure::SpaceTime | Figure::Sequence(_) => {}
             Figure::StateTree(levels) => state_tree::draw(&mut shapes, levels, rect),
             Figure::Arrows(told) => arrows::draw(&mut shapes, told, cx.layout),
+            Figure::Plot(curves) => plot::draw(&mut shapes, curves, rect, cx.player.playhead_time_us()),
             Figure::Chart(chart) => chart::draw(&mut shapes, chart, rect),
             Figure::Waterfall(spans) => waterfall::draw(&mut shapes, spans, rect, cx.player.node_titles()),
         }
