@@ -229,3 +229,22 @@ fn standard_names_open_the_same_labs_and_lessons_as_the_ids() {
         assert_eq!(route::parse(standard).expect(standard), route::parse(id).expect(id));
     }
 }
+
+#[test]
+fn the_right_answers_are_spread_evenly_over_the_positions() {
+    // For each number of options, how often each position is the right one.
+    let mut counts = [vec![], vec![], vec![0; 2], vec![0; 3], vec![0; 4]];
+    for id in lesson::ids() {
+        let lesson = lesson::find(id).expect("it was compiled");
+        for one in lesson.steps.iter().flat_map(|step| &step.moves) {
+            if let Told::Ask(Question { answers: Answers::Choose(choices), .. }) = &one.what {
+                let right = choices.iter().position(|choice| choice.right).expect("one answer is right");
+                counts[choices.len()][right] += 1;
+            }
+        }
+    }
+    for positions in counts {
+        let even = positions.iter().sum::<usize>() / positions.len().max(1);
+        assert!(positions.iter().all(|count| count.abs_diff(even) <= even / 5 + 2), "{positions:?}");
+    }
+}
