@@ -5,7 +5,7 @@ use crate::run::Run;
 use crate::words::list;
 use netsplit_core::labs::Lab;
 use netsplit_kit::script::run_command;
-use netsplit_sim::{Input, MS, NodeId, Tone};
+use netsplit_sim::{Input, MS, NodeId, Value};
 use netsplit_text::t;
 
 pub const COMMANDER: NodeId = NodeId(0);
@@ -54,11 +54,14 @@ impl Siege {
         Siege(run)
     }
 
-    /// Returns each message that a lieutenant received, as its sender and a flag that is set if it says
-    /// “attack”. The lab encodes the order in the message's tone.
+    /// Returns the sender of each message that a lieutenant received, with a flag that is set if that sender
+    /// only ever said “attack”.
     pub fn heard(&self, lieutenant: NodeId) -> impl Iterator<Item = (NodeId, bool)> {
+        let Some(Value::List(retreating)) = self.0.field(lieutenant, "told to retreat by") else {
+            unreachable!("every lieutenant shows this field")
+        };
         let received = self.0.trace().messages.iter().filter(move |message| message.name.to == lieutenant);
-        received.map(|message| (message.name.from, message.style.tone == Tone::Bad))
+        received.map(move |message| (message.name.from, !retreating.contains(&message.name.from.into())))
     }
 
     pub fn attacks(&self, lieutenant: NodeId) -> bool {

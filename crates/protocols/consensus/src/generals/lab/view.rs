@@ -3,10 +3,10 @@
 use super::commands::COMMANDS;
 use super::picture;
 use crate::generals::parameters::Traitor;
-use crate::generals::{Config, General, Kind, Monitors, Path, Timer};
+use crate::generals::{Config, General, Kind, Monitors, Path, Plan, Timer};
 use netsplit_sim::{
     CommandGestures, CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, NetworkConfig, NodeContext,
-    NodeId, NodeState, NodeView, Panel, Picture, PictureContext, ProtocolView, SortedMap, Tone, Value, label,
+    NodeId, NodeSet, NodeState, NodeView, Panel, Picture, PictureContext, ProtocolView, SortedMap, Tone, Value, label,
 };
 use netsplit_text::{msg, t, tn, tr};
 
@@ -31,6 +31,14 @@ impl ProtocolView for General {
         out.add_memory_field(msg!("day"), general.day);
         out.add_memory_field(msg!("round"), general.round);
         out.add_memory_field(msg!("received"), general.heard.len() as u64);
+        let senders = |wanted: Plan| -> NodeSet {
+            let reports = general.heard.iter().filter(|(_, plan)| *plan == wanted);
+            reports.filter_map(|(path, _)| path.last().copied()).collect()
+        };
+        if node.kind == Kind::Lieutenant {
+            out.add_memory_field(msg!("told to attack by"), senders(Plan::Attack));
+            out.add_memory_field(msg!("told to retreat by"), senders(Plan::Retreat));
+        }
         if node.disk.victims.count() > 0 {
             out.add_disk_field(msg!("lies to"), node.disk.victims);
         }
