@@ -56,10 +56,7 @@ fn play(lab: &'static Lab, scene: &'static Scene) -> End {
 /// Returns all user-visible text on the nodes in `frame`.
 fn words(frame: &Frame) -> Vec<String> {
     let node = |view: &netsplit_sim::NodeView| {
-        let captions = view.caption.iter().cloned();
-        let badges = view.badges.iter().map(|badge| badge.text.clone());
-        let fields = view.fields.iter().map(|InspectorField { value, .. }| value.display_text(&[]));
-        captions.chain(badges).chain(fields).collect::<Vec<_>>()
+        view.fields.iter().map(|InspectorField { value, .. }| value.display_text(&[])).collect::<Vec<_>>()
     };
     frame.nodes.iter().flat_map(|slot| node(&slot.view)).collect()
 }

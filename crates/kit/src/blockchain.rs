@@ -2,10 +2,9 @@
 
 use super::sha256::Hash;
 use netsplit_sim::{
-    BlockBranchStatus, BlockTree, BlockTreeNode, LogCell, NodeId, NodeView, Panel, SharedMap, SharedVec,
-    SortedMap, Value,
+    BlockBranchStatus, BlockTree, BlockTreeNode, NodeId, Panel, SharedMap, SharedVec, SortedMap, Value,
 };
-use netsplit_text::{t, tn};
+use netsplit_text::t;
 use serde::{Serialize, Serializer};
 use std::rc::Rc;
 
@@ -194,18 +193,6 @@ impl<B: Block> OrphanBlocks<B> {
         let place = self.0.iter().position(|block| block.prev() == hash)?;
         Some(self.0.swap_remove(place))
     }
-}
-
-/// The maximum number of blocks shown beside a node.
-const CELLS: usize = 6;
-
-/// Shows the chain that ends at `end` beside a node, omitting the root.
-pub fn view<B: Block>(chain: &Chain<B>, end: Hash, cell: impl Fn(&B) -> LogCell, out: &mut NodeView) {
-    let blocks = || chain.ancestors(end).map(|entry| &*entry.block).take_while(|block| block.height() > 0);
-    out.cells = blocks().take(CELLS).map(cell).collect();
-    out.cells.reverse();
-    out.cells_total = blocks().next().map_or(0, Block::height);
-    out.cells_summary = tn!(out.cells_total, "{n} block", "{n} blocks");
 }
 
 /// Describes a range of blocks by height, as in `blocks 3–7`.

@@ -20,7 +20,7 @@ pub fn set_arrival_timer<P: Protocol>(between: Option<Micros>, timer: P::Timer, 
     cx.set_timer(timer, after);
 }
 
-/// Formats a queue length for a badge. An empty queue gets text too, so that the layout doesn't shift when a
+/// Formats a queue length for a card. An empty queue gets text too, so that the layout doesn't shift when a
 /// request has to wait.
 pub fn describe_queue(count: u64) -> String {
     if count == 0 { t!("none waiting").to_owned() } else { tn!(count, "{n} waiting", "{n} waiting") }

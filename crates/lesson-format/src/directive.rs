@@ -14,8 +14,8 @@ const WORDS: &str = msg!(
 );
 
 /// The parts of the page that a lesson can show and hide. They all start out hidden, whereas the stage and
-/// the play and pause controls are always visible. `cells` refers to the log entries or blocks shown next to
-/// nodes.
+/// the play and pause controls are always visible. `cells` no longer changes anything, but existing
+/// lesson files use it.
 pub const PARTS: [&str; 5] = ["cells", "diagram", "panels", "scenarios", "tools"];
 
 /// The keyword that selects all of [`PARTS`] and all nodes.

@@ -40,6 +40,10 @@ impl Look {
         self.0.as_deref()
     }
 
+    pub fn badges(&self) -> &[String] {
+        &self.1
+    }
+
     /// Truncates the role and badges to fit on the stage.
     pub fn fitted(self) -> Self {
         let fit = |text: &String| shortened(text, BADGE_CHARS_MAX);
@@ -93,7 +97,7 @@ impl ProtocolView for Node {
     }
 
     fn picture(world: &PictureContext<Self>) -> Option<Picture> {
-        picture::picture(world)
+        Some(picture::picture(world))
     }
 
     fn payload(message: &Message, _: (NodeId, NodeId), world: &PictureContext<Self>) -> Option<Payload> {
@@ -103,9 +107,6 @@ impl ProtocolView for Node {
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
         if let Some(state) = node.state {
             out.fields = fields(&state.memory, false);
-            for badge in &state.look.1 {
-                out.add_badge(badge, Tone::Follow);
-            }
         }
         out.fields.extend(fields(&node.disk.json, true));
     }

@@ -14,7 +14,7 @@ use super::properties::Verdict;
 use super::shared_vec::SharedVec;
 use super::story::StoryLine;
 use super::trace::Trace;
-use super::value::{Countdown, Glyph, Health, InspectorField, NodeView, StagePosition};
+use super::value::{Glyph, Health, InspectorField, NodeView, StagePosition};
 use super::view::CommandGestures;
 use netsplit_text::t;
 use serde::Serialize;
@@ -52,11 +52,9 @@ pub struct NodeFrame {
     /// The node's Byzantine fault, if any.
     pub fault: Option<&'static ByzantineFault>,
     pub glyph: Glyph,
-    /// The timer that fires next on this node.
-    pub countdown: Option<Countdown>,
     /// The offset (µs) and drift (ppm) of the node's clock.
     pub skew: (i64, i32),
-    /// The node's fields, cells and caption. Empty in a swarm.
+    /// The node's fields. Empty in a swarm.
     pub view: NodeView,
 }
 
@@ -70,8 +68,6 @@ pub struct Frame {
     pub cuts: Vec<Cut>,
     /// Whether messages are held until delivered by hand.
     pub held: bool,
-    /// Whether nodes might show badges at some point in the run.
-    pub badges: bool,
 }
 
 impl Frame {
@@ -145,7 +141,7 @@ pub trait Sim {
 
     /// Returns a snapshot of the world for the stage to draw.
     fn frame(&self) -> Frame;
-    /// Returns the protocol's own picture, if it has one.
+    /// Returns the picture on the stage. Only a swarm can lack one.
     fn picture(&self) -> Option<Picture>;
     /// Returns the vector clock that the simulator keeps for a node. It is empty in a swarm.
     fn vector_clock(&self, node: NodeId) -> &[u32];
@@ -155,8 +151,6 @@ pub trait Sim {
     fn message_count(&self) -> u64;
     /// Returns the number of messages in flight.
     fn flight_count(&self) -> usize;
-    /// Whether two nodes normally communicate with each other.
-    fn are_linked(&self, a: NodeId, b: NodeId) -> bool;
     /// Returns the node names, indexed by id.
     fn node_names(&self) -> &[String];
     /// Returns the full view of one node, for the inspector.

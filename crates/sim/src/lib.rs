@@ -67,8 +67,8 @@ pub use trace::{
     StoryRecord, Trace, Traffic, first_index_where,
 };
 pub use value::{
-    Badge, ClockDial, Countdown, Epoch, Glyph, GlyphShape, Health, InspectorField, LogCell, NodeView,
-    StagePosition, Tone, Value,
+    ClockDial, Countdown, Epoch, Glyph, GlyphShape, Health, InspectorField, LogCell, NodeView, StagePosition,
+    Tone, Value,
 };
 pub use view::{
     CommandGestures, CommandParser, Message, MessageRole, MessageStyle, NodeContext, ProtocolView,

@@ -3,7 +3,7 @@
 
 use super::hash_ring::HashRingView;
 use super::ids::{Micros, NodeId, join_names};
-use netsplit_text::{Label, marked, msg, t};
+use netsplit_text::{Label, msg, t};
 use serde::Serialize;
 
 /// A compact summary of a node's appearance. It is `Copy` because, in a swarm of 10,000 nodes, it is all that
@@ -88,20 +88,19 @@ impl Health {
     }
 }
 
-/// A node's position on the stage.
+/// A node's place in the system. The picture decides where the node is drawn; the page uses this only to
+/// suggest a partition and to choose a client near a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum StagePosition {
-    /// On the ellipse, in roster order.
+    /// One of the peers.
     Ring,
-    /// Outside the ring. Used for clients.
+    /// A client of the peers.
     Side,
-    /// In the given column, counting from the left, and below any earlier nodes in that column. Used for
-    /// tiers and pipelines. On a stage in portrait orientation, the columns become rows, counting from the
-    /// top.
+    /// In the given tier of a pipeline.
     Column(u8),
-    /// On a circle, at this many thousandths of a turn clockwise from the top. Used for hash rings.
+    /// On a hash ring, at this many thousandths of a turn.
     At(u16),
-    /// In the given data centre or rack. Each site has its own ring.
+    /// In the given data centre or rack.
     Site(u8),
 }
 
@@ -210,7 +209,7 @@ pub struct Countdown {
     pub whole: Micros,
 }
 
-/// One cell of the strip beside a node, such as a log entry, a block or a chunk.
+/// One cell in a panel of logs, such as a log entry, a block or a chunk.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct LogCell {
     /// The cell's index, starting at 1.
@@ -236,22 +235,7 @@ impl LogCell {
     }
 }
 
-/// A short tag beside a node, such as `A €100`, `stale` or, with a stopwatch, `lock A 340 ms`. Only the first
-/// few badges are shown, so list them in order of importance.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-pub struct Badge {
-    /// The badge's text. At most 16 characters, including six for the stopwatch if there is one.
-    pub text: String,
-    pub tone: Tone,
-    /// The stopwatch's start time in µs, if there is a stopwatch. In
-    /// [`ProtocolView::fill_node_view`](super::ProtocolView::fill_node_view), it is measured on the node's
-    /// own clock. In a frame, it is simulated time.
-    pub since: Option<Micros>,
-    /// The time at which the stopwatch stops and the badge reads *ended*, on the same clock as `since`.
-    pub until: Option<Micros>,
-}
-
-/// A clock face shown beside a node, with a hand that goes round once a second.
+/// A clock face, with a hand that goes round once a second.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct ClockDial {
     /// The reference time in µs. In a picture, it is simulated time.
@@ -270,65 +254,17 @@ impl ClockDial {
     }
 }
 
-impl Badge {
-    /// Returns the badge's text at the given simulated time (µs).
-    pub fn text_at(&self, time: Micros) -> String {
-        let Some(since) = self.since else { return self.text.clone() };
-        if self.until.is_some_and(|until| time >= until) {
-            return t!("{badge} ended", badge = self.text);
-        }
-        let ms = time.saturating_sub(since) / 1_000;
-        match ms {
-            0..1_000 => format!("{} {ms} ms", self.text),
-            1_000..100_000 => {
-                let seconds = marked(format!("{}.{}", ms / 1_000, ms % 1_000 / 100));
-                format!("{} {seconds} s", self.text)
-            }
-            _ => format!("{} {} s", self.text, ms / 1_000),
-        }
-    }
-}
-
-/// Everything that the inspector and the stage show about one node.
+/// Everything that the inspector shows about one node.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct NodeView {
     /// Fields, in the paper's order.
     pub fields: Vec<InspectorField>,
-    /// The last few cells, oldest first.
-    pub cells: Vec<LogCell>,
-    /// The total number of cells.
-    pub cells_total: u64,
-    /// A textual summary of the cells, used when space is tight, e.g. `len 12 · commit 9`.
-    pub cells_summary: String,
-    /// An optional caption that explains the state, e.g. `old leader, cannot commit`.
-    pub caption: Option<String>,
-    /// The badges, most important first.
-    pub badges: Vec<Badge>,
     /// The node's part of the hash ring, in labs that have one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub hash_ring: Option<HashRingView>,
 }
 
 impl NodeView {
-    pub fn add_badge(&mut self, text: impl Into<String>, tone: Tone) {
-        self.badges.push(Badge { text: text.into(), tone, since: None, until: None });
-    }
-
-    /// Adds a badge with a stopwatch that started at `since` on the node's own clock.
-    pub fn add_stopwatch_badge(&mut self, text: impl Into<String>, tone: Tone, since: Micros) {
-        self.badges.push(Badge { text: text.into(), tone, since: Some(since), until: None });
-    }
-
-    /// Adds a badge with a stopwatch that runs from `since` to `until` on the node's own clock.
-    pub fn add_expiring_stopwatch_badge(
-        &mut self,
-        text: impl Into<String>,
-        tone: Tone,
-        (since, until): (Micros, Micros),
-    ) {
-        self.badges.push(Badge { text: text.into(), tone, since: Some(since), until: Some(until) });
-    }
-
     /// Adds a volatile field, which is lost in a crash.
     pub fn add_memory_field(&mut self, name: &'static str, value: impl Into<Value>) {
         self.fields.push(InspectorField { name, value: value.into(), disk: false });

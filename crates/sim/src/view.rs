@@ -3,6 +3,7 @@
 use super::byzantine::ByzantineFault;
 use super::clock::{LogicalClock, LogicalClockDisplay};
 use super::command::{CommandError, CommandSpec};
+use super::facade::SWARM_THRESHOLD;
 use super::ids::NodeId;
 use super::input::CommandCall;
 use super::network::NetworkConfig;
@@ -84,9 +85,6 @@ pub trait ProtocolView: Properties {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)];
     /// The commands that are bound to a gesture.
     const GESTURES: CommandGestures = CommandGestures { drag: None, key: None };
-    /// Whether to reserve space for badges beside the nodes. The space is reserved from the start, so that
-    /// nodes don't move when a badge appears.
-    const BADGES: bool = true;
 
     /// Returns the commands for this configuration. These are [`ProtocolView::COMMANDS`], unless the protocol
     /// is defined at run time.
@@ -117,10 +115,11 @@ pub trait ProtocolView: Properties {
     fn title(_node: &NodeContext<Self>, _name: &str) -> Option<String> {
         None
     }
-    /// Describes the picture on the stage. Without one, each node gets a plain card with the cells, badges and
-    /// caption of its [`NodeView`].
-    fn picture(_world: &PictureContext<Self>) -> Option<Picture> {
-        None
+    /// Describes the picture on the stage. Return `None` only for a [swarm](SWARM_THRESHOLD). By default,
+    /// each node gets a [simple card](PictureContext::simple_card) on a ring.
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        let cards = world.ids().map(|node| world.simple_card(node));
+        (world.nodes.len() <= SWARM_THRESHOLD).then(|| Picture::ring(cards.collect()))
     }
     /// Says how a message is drawn in the protocol's picture, given its sender and receiver. By default, it is
     /// a pill with the message's label.
@@ -130,11 +129,6 @@ pub trait ProtocolView: Properties {
         _world: &PictureContext<Self>,
     ) -> Option<Payload> {
         None
-    }
-    /// Whether one node normally sends messages to another. The stage always draws a line between two such
-    /// nodes. Any other pair is joined by a line only while a message is in flight between them.
-    fn talks_to(_from: &NodeContext<Self>, _to: &NodeContext<Self>) -> bool {
-        true
     }
     /// Returns extra panels, such as logs, charts and tables. Any history that they need is kept in the
     /// monitors.

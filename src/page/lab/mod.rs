@@ -277,7 +277,6 @@ impl LabPage {
                 ..LayoutSlots::default()
             },
         };
-        let features_panel = self.active_lesson.is_none() && self.player().lab().about.opening.features_panel;
         html! {
             <>
                 { parts.header }
@@ -294,7 +293,6 @@ impl LabPage {
                 </main>
                 <aside class="right" aria-label={t!("Panels")}>
                     { parts.panels }
-                    if features_panel { <div class="featured">{ parts.featured }</div> }
                 </aside>
                 { parts.blackout }
             </>

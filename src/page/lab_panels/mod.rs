@@ -56,8 +56,6 @@ pub struct LayoutSlots {
     pub diagram: Html,
     /// The tabs and the open panel.
     pub panels: Html,
-    /// The chart that the lab shows at all times.
-    pub featured: Html,
     pub blackout: Html,
 }
 

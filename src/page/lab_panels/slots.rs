@@ -33,7 +33,6 @@ impl LoadedLabPanels {
             },
             diagram: html! { <DiagramStrip {diagram} is_open={self.is_diagram_open} set_open={self.happens.reform(Event::Diagram)} /> },
             panels: self.tabs(playback, lesson.is_some()),
-            featured: panels::featured_panel_view(player, &self.dispatch),
             blackout: self.shown.blackout_view(),
         }
     }

@@ -11,7 +11,7 @@ use netsplit_core::lesson::progress::Progress;
 use netsplit_core::lesson::{self, Answer, Guide, State};
 use netsplit_core::player::Player;
 use netsplit_core::scenario::route::{self, LessonSource};
-use netsplit_draw::stage::look::{Highlights, PlainCells};
+use netsplit_draw::stage::look::Highlights;
 use netsplit_lesson_format::Answers;
 use netsplit_text::t;
 use std::rc::Rc;
@@ -89,14 +89,12 @@ fn open(which: &LessonSource, step: usize) -> Result<(Box<dyn ActiveLesson>, Pla
     Ok((Box::new(active_lesson), player))
 }
 
-/// Returns the stage highlights for the guide's current step. `cells` sets whether cells are drawn beside the
-/// nodes.
-pub(super) fn stage_highlights_for_guide(guide: &Guide, cells: bool) -> Highlights {
+/// Returns the stage highlights for the guide's current step.
+pub(super) fn stage_highlights_for_guide(guide: &Guide) -> Highlights {
     Highlights {
         hidden: guide.hidden().to_vec(),
         pointed: guide.focus().to_vec(),
         rings: guide.rings().to_vec(),
-        cells: if cells { PlainCells::Values } else { PlainCells::Hidden },
         ..Highlights::default()
     }
 }
@@ -116,7 +114,7 @@ impl GuidedLesson {
 
     /// Refreshes the stage highlights from the guide and invalidates the card.
     fn look(&mut self) {
-        let light = stage_highlights_for_guide(&self.guide, self.shows("cells"));
+        let light = stage_highlights_for_guide(&self.guide);
         if *self.light != light {
             self.light = Rc::new(light);
         }

@@ -119,7 +119,7 @@ fn figure(guide: &Guide, player: &Player) -> Figure {
 }
 
 fn stage(guide: &Guide, player: &Player) -> Html {
-    let light = stage_highlights_for_guide(guide, guide.shows("cells"));
+    let light = stage_highlights_for_guide(guide);
     let (width, height) = SIZE;
     html! {
         <svg class="drawing stage-view" viewBox={format!("0 0 {width} {height}")} role="img" aria-label={about(player, &light)}>

@@ -15,25 +15,20 @@ const THEORY: usize = 5;
 pub fn line_chart_view(series: &LineChart, names: &[String]) -> Html {
     html! {
         <section class="sect series" aria-label={tr(series.title)}>
-            { chart_view(series, SIZE) }
+            { chart(&picture(series), SIZE, &spoken(series)) }
             { legend_view(series) }
             { measures_view(series, names) }
         </section>
     }
 }
 
-/// Renders just the chart, at `size` pixels.
-pub fn chart_view(series: &LineChart, size: (f64, f64)) -> Html {
-    chart(&picture(series), size, &spoken(series))
-}
-
 /// Renders the legend: each curve's name and latest value.
-pub fn legend_view(series: &LineChart) -> Html {
+fn legend_view(series: &LineChart) -> Html {
     html! { <ul class="legend">{ for series.curves.iter().map(entry) }</ul> }
 }
 
 /// Renders the measurements that accompany the curves.
-pub fn measures_view(series: &LineChart, names: &[String]) -> Html {
+fn measures_view(series: &LineChart, names: &[String]) -> Html {
     let measure = |(name, value): &(&'static str, Value)| {
         html! { <div key={*name}><dt>{ tr(name) }</dt><dd data-measure={*name}>{ value.display_text(names) }</dd></div> }
     };

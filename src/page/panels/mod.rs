@@ -5,7 +5,6 @@ mod causes;
 mod checks;
 mod clients;
 mod document_editor;
-mod featured;
 mod fold;
 mod inspect;
 mod line_chart;
@@ -20,7 +19,7 @@ pub use checks::{guarantees_view, status_symbol_and_css_class};
 pub use clients::ClientOperationsPanel;
 pub use fold::fold_view;
 pub use story::StoryPanel;
-pub use tabs::{BREAK_IT, SETTINGS, TabbedPanels, featured_panel_view, prefetch_panels};
+pub use tabs::{BREAK_IT, SETTINGS, TabbedPanels, prefetch_panels};
 
 use netsplit_core::controls::{Msg, PlayerHandle, Selection};
 

@@ -1,7 +1,6 @@
 //! The tab bar and the active panel.
 
 use super::causes::causes;
-use super::featured::{FeaturedPanel, FeaturedPanelProps};
 use super::inspect::inspector_view;
 use super::protocol_panels::{ProtocolPanelProps, protocol_panel_view};
 use super::{ClientOperationsPanel, PanelProps, StoryPanel};
@@ -55,17 +54,6 @@ static CLIENTS_PANEL: Lazy<fn(&PanelProps) -> Html> =
     lazy!(panels: fn(&PanelProps) -> Html = |props| html! { <ClientOperationsPanel ..props.clone() /> });
 static EXTRA_PANEL: Lazy<fn(&ProtocolPanelProps) -> Html> =
     lazy!(panels: fn(&ProtocolPanelProps) -> Html = protocol_panel_view);
-static FEATURED_PANEL: Lazy<fn(&FeaturedPanelProps) -> Html> =
-    lazy!(panels: fn(&FeaturedPanelProps) -> Html = |props| html! { <FeaturedPanel ..props.clone() /> });
-
-/// Renders the featured panel, if the lab has one.
-pub fn featured_panel_view(player: &PlayerHandle, dispatch: &Callback<Msg>) -> Html {
-    if !player.get().lab().about.opening.features_panel || player.get().world().panels().is_empty() {
-        return Html::default();
-    }
-    let props = FeaturedPanelProps { player: player.clone(), dispatch: dispatch.clone() };
-    html! { <>{ lazy_view("featured", props, &FEATURED_PANEL) }</> }
-}
 
 /// The delay before hidden panels are prefetched, in ms. This gives the page time to finish rendering.
 const FETCHED_AFTER: u32 = 1_000;

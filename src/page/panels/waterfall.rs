@@ -51,7 +51,7 @@ pub fn WaterfallPanel(props: &WaterfallProps) -> Html {
 }
 
 /// Returns a callback that selects the node whose bar was clicked.
-pub fn select_node(dispatch: &Callback<Msg>) -> Callback<NodeId> {
+fn select_node(dispatch: &Callback<Msg>) -> Callback<NodeId> {
     dispatch.reform(|node| Msg::Select(Some(Selection::Node(node))))
 }
 

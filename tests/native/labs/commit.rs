@@ -2,7 +2,7 @@
 
 use crate::labs::leaders::scripted;
 use crate::labs::support::{
-    Played, assert_says, lab, plan, play_on, played, schedule, schedules_hold, world,
+    Played, assert_says, lab, log_cells, plan, play_on, played, schedule, schedules_hold, world,
 };
 use netsplit_core::labs::Lab;
 use netsplit_kit::script::{delay, kill, restart, run_command};
@@ -198,7 +198,7 @@ fn with_presumed_abort_a_bank_forces_commits_but_not_aborts() {
     let mut world = world(two(), scene.settings, scene.seed);
     play_on(&mut *world, &(scene.script)());
     let last_record = |world: &dyn Sim| {
-        let cell = world.frame().nodes[1].view.cells.last().cloned().expect("p1 has a log");
+        let cell = log_cells(world, NodeId(1)).pop().expect("p1 has a log");
         (cell.mark, cell.committed)
     };
     assert_eq!(last_record(&*world), ("A", false));

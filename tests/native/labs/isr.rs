@@ -3,7 +3,7 @@
 use crate::labs::support::{self, Measured, Played, lab, measured, played, schedule, told_in_file, world};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{kill, run_command, set};
-use netsplit_sim::{Bubble, CellState, Input, MS, Micros, NodeId, Part, Sim, Trace, When};
+use netsplit_sim::{Bubble, CellState, Input, MS, Micros, NodeId, Part, Sim, Trace, Value, When};
 
 const SECOND: Micros = 1_000 * MS;
 const LOST: &str = "No Committed Record Lost";
@@ -15,8 +15,8 @@ fn scene(id: &str) -> Played {
 
 /// Returns a node's log as text, such as `a1 b1`.
 fn log(played: &Played, node: u16) -> String {
-    let view = played.world.inspect_node(NodeId(node));
-    let cells = view.cells.iter().map(|cell| format!("{}{}", cell.mark, cell.epoch));
+    let cells = support::log_cells(&*played.world, NodeId(node));
+    let cells = cells.iter().map(|cell| format!("{}{}", cell.mark, cell.epoch));
     cells.collect::<Vec<_>>().join(" ")
 }
 
@@ -285,7 +285,11 @@ fn stuck(world: &dyn Sim) -> Option<String> {
     support::run(&mut *later, 16 * SECOND, &mut Trace::default());
     let read = |world: &dyn Sim| {
         let nodes = world.frame().nodes;
-        let read = nodes.iter().filter(|node| node.kind == "consumer").map(|node| node.view.cells_total);
+        let consumers = nodes.iter().filter(|node| node.kind == "consumer");
+        let read = consumers.flat_map(|node| &node.view.fields).filter_map(|field| match field.value {
+            Value::Int(offset) if field.name == "logEndOffset" => Some(offset),
+            _ => None,
+        });
         read.min().unwrap_or_default()
     };
     (read(world) >= read(&*later)).then(|| format!("nothing read in 4 s after {}", read(world)))

@@ -14,7 +14,7 @@ use netsplit_draw::stage::picture::staged;
 use netsplit_draw::stage::route::Route;
 use netsplit_draw::stage::shape::Shapes;
 use netsplit_kit::lab::Scene;
-use netsplit_sim::{Input, MS, NodeFrame, NodeId, NodeSet, StagePosition, When};
+use netsplit_sim::{Input, MS, NodeId, NodeSet, When};
 use std::collections::BTreeSet;
 
 /// The stage's size in a laptop's window, on a projector and on a phone.
@@ -73,11 +73,6 @@ fn the_layout_does_not_shift_during_a_scene() {
                 if request(&player, SIZES[0], &light) != first {
                     wrong.insert(format!("{} {}: a card changes its size or its place", lab.about.id, scene.id));
                 }
-                let frame = player.frame();
-                let has_badge = |node: &NodeFrame| node.place != StagePosition::Side && !node.view.badges.is_empty();
-                if !frame.badges && frame.nodes.iter().any(has_badge) {
-                    wrong.insert(format!("{}: `BADGES` is false, but there are some", lab.about.id));
-                }
             }
         }
     }
@@ -110,10 +105,10 @@ fn no_text_overlaps_other_text_or_leaves_the_stage() {
 }
 
 #[test]
-fn a_lab_with_a_picture_opens_in_full_detail_at_every_size() {
+fn every_lab_opens_in_full_detail_at_every_size() {
     for lab in chosen_labs() {
         let (player, _) = Player::from_scenario(&route::from_opening(lab).expect("it has one")).expect("valid");
-        for size in SIZES.into_iter().filter(|_| player.picture().is_some()) {
+        for size in SIZES {
             assert_eq!(layout(&player, size).detail, Detail::Full, "{} on {size:?}", lab.about.id);
         }
     }
@@ -138,7 +133,7 @@ fn links_join_only_kinds_of_node_that_exchange_messages() {
         }
         wrong.extend(drawn.difference(&used).map(|kinds| format!("{}: {kinds:?}", lab.about.id)));
     }
-    assert!(wrong.is_empty(), "in no scene do these talk; say so in `talks_to`:\n{}", wrong.join("\n"));
+    assert!(wrong.is_empty(), "in no scene do these talk; remove their link:\n{}", wrong.join("\n"));
 }
 
 #[test]
@@ -236,7 +231,7 @@ fn the_line_that_was_drawn_is_shown_and_each_side_says_whether_it_has_a_majority
 #[test]
 fn an_instant_looks_the_same_whether_it_was_played_or_sought() {
     for lab in chosen_labs() {
-        let Some((scene, mut played)) = drawn_scenes(lab).next().filter(|(_, player)| player.picture().is_some()) else {
+        let Some((scene, mut played)) = drawn_scenes(lab).next() else {
             continue;
         };
         let (layout, light) = (layout(&played, SIZES[0]), Highlights::default());

@@ -4,7 +4,7 @@ use netsplit_core::search::schedule::Plan as Schedule;
 use netsplit_kit::lab::Scene;
 use netsplit_kit::experiment::{Plan, PublishedFigure, Tally};
 use netsplit_core::labs::{Lab, Settings, find};
-use netsplit_sim::{Input, Micros, NodeId, Outcome, PropertyStatus, RandomStream, RunOutcome, Sim, Trace, When};
+use netsplit_sim::{LogCell, Panel, Input, Micros, NodeId, Outcome, PropertyStatus, RandomStream, RunOutcome, Sim, Trace, When};
 use std::collections::BTreeSet;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -277,4 +277,10 @@ pub fn measured(lab: &Lab, id: &str, settings: &[(&str, &str)]) -> Vec<Measured>
     points
         .map(|(point, tallies)| Measured { label: plan.label(*point), published: published(*point), tallies })
         .collect()
+}
+
+/// Returns a node's row in the lab's first panel, which must show the logs.
+pub fn log_cells(world: &dyn Sim, node: NodeId) -> Vec<LogCell> {
+    let Some(Panel::Grid { rows, .. }) = world.panels().into_iter().next() else { panic!("the logs come first") };
+    rows.into_iter().find(|row| row.node == node).expect("the node has a log").cells
 }

@@ -63,14 +63,23 @@ fn a_bus_runs_between_two_rows_of_cards() {
 }
 
 #[test]
-fn a_look_without_parts_keeps_plain_cards() {
+fn a_look_without_parts_keeps_simple_cards() {
     for look in ["() => ({ role: 'leader', badge: 1 })", "(node) => node", "(node) => ({ ...node })"] {
         let source = format!(
             "export const nodes = 1; export const look = {look};
              export function start(node) {{ node.log = [1]; node.count = 0; }}"
         );
-        assert_eq!(run(&source, 10).picture(), None, "{look}");
+        let card = &picture(&source, 10).cards[0];
+        assert!(card.parts.is_empty() && matches!(card.footer, Some(Part::Tags { .. })), "{look}: {card:?}");
     }
+}
+
+#[test]
+fn simple_cards_show_badges_below_them_and_are_joined_by_lines() {
+    let picture = picture("export const nodes = 3; export const look = () => ({ badge: ['a', 0] });", 10);
+    let Some(Part::Tags { tags, .. }) = &picture.cards[2].footer else { panic!("the badges are missing") };
+    assert_eq!(tags.iter().map(|tag| tag.text.as_str()).collect::<Vec<_>>(), ["a", "0"]);
+    assert_eq!(picture.links.len(), 3);
 }
 
 #[test]

@@ -42,7 +42,7 @@ impl Pictures {
 }
 
 impl Player {
-    /// Returns the protocol's own picture at the playhead, if it has one.
+    /// Returns the protocol's picture at the playhead. Only a swarm can lack one.
     pub fn picture(&self) -> Option<Rc<Picture>> {
         self.pictures.present.get_or_init(|| self.world().picture().map(Rc::new)).clone()
     }

@@ -4,12 +4,13 @@ use crate::numbers::number;
 use crate::stage::drawing::cards;
 use crate::stage::figure::card;
 use crate::stage::layout::{LayoutRequest, Viewport};
-use crate::stage::look::{PlainCells, spoken};
-use crate::stage::plain;
+use crate::stage::look::spoken;
 use crate::stage::route::Route;
 use crate::stage::shape::{Shapes, hatch};
 use netsplit_own_runs::{NodeState, Run, shortened};
-use netsplit_sim::{CardId, Frame, NodeFrame, NodeId, NodeView, StagePosition};
+use netsplit_sim::{
+    Bubble, Card, CardForm, CardId, Frame, NodeFrame, NodeId, NodeView, Note, Part, Picture, StagePosition,
+};
 use netsplit_text::t;
 use yew::prelude::*;
 
@@ -25,10 +26,7 @@ pub fn has_stage(run: &Run) -> bool {
 
 fn frame(run: &Run, event: u32) -> Frame {
     let node = |lane: u16| {
-        let NodeState { glyph, health, is_disconnected, commit } = run.state(lane, event);
-        let commit = commit.map(|index| t!("commit {index}", index));
-        let caption = if is_disconnected { Some(t!("disconnected").to_owned()) } else { commit };
-        let view = NodeView { caption, ..NodeView::default() };
+        let NodeState { glyph, health, .. } = run.state(lane, event);
         NodeFrame {
             id: NodeId(lane),
             kind: "",
@@ -36,18 +34,35 @@ fn frame(run: &Run, event: u32) -> Frame {
             health,
             fault: None,
             glyph,
-            countdown: None,
             skew: (0, 0),
-            view,
+            view: NodeView::default(),
         }
     };
     Frame { nodes: (0..run.nodes().len() as u16).map(node).collect(), ..Frame::default() }
 }
 
+/// Returns the few words that go with a node's card, if any.
+fn remark(run: &Run, node: NodeId, event: u32) -> Option<String> {
+    let NodeState { is_disconnected, commit, .. } = run.state(node.0, event);
+    if is_disconnected {
+        Some(t!("disconnected").to_owned())
+    } else {
+        commit.map(|index| t!("commit {index}", index))
+    }
+}
+
+fn card_with_remark(card: Card, remark: Option<String>) -> Card {
+    if card.form == CardForm::Person {
+        return Card { bubble: remark.map(Bubble::new), ..card };
+    }
+    let tags = remark.map(Note::new).into_iter().collect();
+    Card { footer: Some(Part::Tags { tags, lines: 1 }), width: Card::WIDE, ..card }
+}
+
 /// Describes the nodes for screen readers.
 pub fn about(run: &Run, event: u32) -> String {
     let words = |node: &NodeFrame| {
-        let all = [Some(spoken(node, &run.lanes[node.id.index()])), node.view.caption.clone()];
+        let all = [Some(spoken(node, &run.lanes[node.id.index()])), remark(run, node.id, event)];
         all.into_iter().flatten().collect::<Vec<_>>().join(", ")
     };
     frame(run, event).nodes.iter().map(words).collect::<Vec<_>>().join("; ")
@@ -57,7 +72,10 @@ pub fn about(run: &Run, event: u32) -> String {
 pub fn drawing(run: &Run, event: u32, size: (f64, f64)) -> Html {
     let frame = frame(run, event);
     let names: Vec<String> = run.nodes().iter().map(|name| shortened(name, 11).into_owned()).collect();
-    let picture = plain::picture(&frame, &names, PlainCells::Hidden, &|_, _| true);
+    let node_card = |(node, name): (&NodeFrame, &String)| {
+        card_with_remark(Card::from_glyph(name.clone(), node.glyph), remark(run, node.id, event))
+    };
+    let picture = Picture::ring(frame.nodes.iter().zip(&names).map(node_card).collect());
     let layout =
         LayoutRequest::new(&picture, Viewport { size, insets: (8.0, 8.0), big: false }, &[]).arrange();
     let mut lines = Shapes::default();

@@ -16,19 +16,8 @@ pub struct Highlights {
     pub rings: Vec<NodeRing>,
     /// The node in the spotlight. Everything except this node and its links is dimmed.
     pub spot: Option<NodeId>,
-    pub cells: PlainCells,
     /// Whether nodes and messages show their vector clocks.
     pub vector_clocks: bool,
-}
-
-/// What the cells of a plain card show.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum PlainCells {
-    #[default]
-    Epochs,
-    /// A reader who has never heard of a log finds `ticket←Ann` easier to understand than `1`.
-    Values,
-    Hidden,
 }
 
 impl Highlights {

@@ -20,7 +20,6 @@ pub mod layout;
 pub mod links;
 pub mod look;
 pub mod picture;
-pub mod plain;
 pub mod route;
 pub mod shape;
 pub mod swarm;

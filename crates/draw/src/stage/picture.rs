@@ -1,18 +1,17 @@
-//! The picture that the stage shows: the protocol's own or a plain one, with what a lesson or the reader has
-//! added to it.
+//! The picture that the stage shows: the protocol's own, with what a lesson or the reader has added to it.
 
-use super::look::{Highlights, PlainCells};
-use super::plain;
+use super::look::Highlights;
 use netsplit_core::player::Player;
-use netsplit_sim::{Bubble, CardForm, NodeId, Operation, Outcome, Part, Picture};
-use netsplit_text::{capital, t, tr, tr_as};
+use netsplit_sim::{CardForm, NodeId, Part, Picture};
+use netsplit_text::capital;
 use std::rc::Rc;
 
 /// How many events are searched, backwards from the playhead, for the one before a node's latest.
 const EVENTS_SEARCHED: u64 = 400;
 
+/// Returns the picture to draw. It is empty for a swarm that has none.
 pub fn staged(player: &Player, light: &Highlights) -> Rc<Picture> {
-    let mut picture = player.picture().unwrap_or_else(|| Rc::new(plain_picture(player, light.cells)));
+    let Some(mut picture) = player.picture() else { return Rc::default() };
     for node in (0..player.node_names().len()).map(NodeId::from) {
         if let Some(label) = player.node_label(node) {
             let card = &mut Rc::make_mut(&mut picture).cards[node.index()];
@@ -32,30 +31,6 @@ pub fn staged(player: &Player, light: &Highlights) -> Rc<Picture> {
         add_vector_clocks(Rc::make_mut(&mut picture), player);
     }
     picture
-}
-
-fn plain_picture(player: &Player, cells: PlainCells) -> Picture {
-    let world = player.world();
-    let mut picture =
-        plain::picture(&player.frame(), player.node_titles(), cells, &|a, b| world.are_linked(a, b));
-    for (node, card) in picture.cards.iter_mut().enumerate() {
-        if card.bubble.as_ref().is_some_and(|bubble| bubble.text.is_empty()) {
-            card.bubble = Operation::latest_of(world.client_operations(), node.into()).and_then(reply);
-        }
-    }
-    picture
-}
-
-/// Describes the outcome of an operation, if it has ended.
-fn reply(operation: &Operation) -> Option<Bubble> {
-    let reply = match &operation.ended.as_ref()?.1 {
-        Outcome::Unknown => return Some(Bubble::bad(t!("no reply"))),
-        Outcome::Ok(Some(value)) => tr_as(Some("outcome"), value),
-        Outcome::Ok(None) if operation.f == "read" => t!("no value"),
-        Outcome::Ok(None) => t!("ok"),
-        Outcome::Fail(why) => tr(why),
-    };
-    Some(Bubble::new(t!("reply: {reply}", reply)))
 }
 
 /// Makes each node's vector clock the first part of its card, so that even a compact card shows it.

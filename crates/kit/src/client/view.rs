@@ -75,6 +75,5 @@ impl<P: ClientBehaviour> Client<P> {
         }
         out.add_memory_field(msg!("queued"), self.requests.queued() as u64);
         out.add_memory_field(msg!("session"), u64::from(self.session));
-        out.caption = request.map(|request| t!("waiting: {operation}", operation = request.what.op));
     }
 }

@@ -26,25 +26,17 @@ pub struct Opening {
     pub scene: Option<&'static str>,
     /// The id of the milestone or other story sentence that the reader must see within ten seconds.
     pub subject: &'static str,
-    /// Whether the lab's first panel, a chart or a waterfall, is always shown below the nodes.
-    pub features_panel: bool,
 }
 
 impl Opening {
     /// Opens on the lab's default run, which must show `subject`.
     pub const fn plain(subject: &'static str) -> Self {
-        Opening { scene: None, subject, features_panel: false }
+        Opening { scene: None, subject }
     }
 
     /// Opens on the scenario `scene`, which must show `subject`.
     pub const fn scene(scene: &'static str, subject: &'static str) -> Self {
-        Opening { scene: Some(scene), subject, features_panel: false }
-    }
-
-    /// Also shows the lab's first panel below the nodes.
-    #[must_use]
-    pub const fn with_first_panel(self) -> Self {
-        Opening { features_panel: true, ..self }
+        Opening { scene: Some(scene), subject }
     }
 }
 

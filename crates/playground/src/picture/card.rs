@@ -8,13 +8,13 @@ use crate::node::HandlerName;
 use netsplit_kit::client::bubble;
 use netsplit_sim::{Bubble, Card, CardForm, ClockDial, Icon, MS, Micros, NodeId, Part, Queue, Tone};
 
-/// The fields of a look. The first [`PLAIN_FIELDS`] of them are all that a plain card needs.
+/// The fields of a look. The first [`SIMPLE_FIELDS`] of them are all that a simple card needs.
 #[rustfmt::skip]
 pub const FIELDS: [&str; 20] = [
     "role", "term", "badge", "status", "icon", "group", "bubble", "timeout", "queue", "log", "commit",
     "cells", "rows", "value", "note", "tally", "gauge", "dial", "pieces", "vectorClock",
 ];
-pub const PLAIN_FIELDS: usize = 3;
+pub const SIMPLE_FIELDS: usize = 3;
 
 const ICONS: [(&str, Icon); 14] = [
     ("server", Icon::Server),

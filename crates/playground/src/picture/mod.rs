@@ -9,6 +9,7 @@ mod card;
 mod field;
 mod figures;
 mod parts;
+mod simple;
 
 use crate::manifest::declaration_line;
 use crate::mistake::Mistake;
@@ -27,8 +28,8 @@ const REPLY_BYTES_MAX: usize = 100_000;
 const CARRIED_CELLS_MAX: usize = 3;
 const NOTHING: &str = "null";
 
-/// Returns the program's picture, or `None` if plain cards show all that it has asked for.
-pub fn picture(world: &World) -> Option<Picture> {
+/// Returns the program's picture. It has simple cards if those show all that the program has asked for.
+pub fn picture(world: &World) -> Picture {
     let replies: Vec<_> =
         world.ids().map(|node| (node, first_look(world, node), look(world, node))).collect();
     let looks = replies.iter().map(|(node, first, current)| Looks {
@@ -41,19 +42,19 @@ pub fn picture(world: &World) -> Option<Picture> {
     for look in looks.iter().flat_map(|look| [&look.current, &look.first]).filter(|look| look.is_object()) {
         if let Err(mistake) = look.check_object(&card::FIELDS, "") {
             world.config.program.note_picture_mistake(mistake, "look");
-            return None;
+            return simple::picture(world);
         }
     }
     let figures = figures(world);
-    let is_plain = |name: String| card::FIELDS[..card::PLAIN_FIELDS].contains(&name.as_str());
+    let is_simple = |name: String| card::FIELDS[..card::SIMPLE_FIELDS].contains(&name.as_str());
     let has_payloads = || ask(world, world.config.request("hasCarries"), 0, Some("carries")) == "true";
-    if figures.is_empty() && looks.iter().flat_map(Looks::names).all(is_plain) && !has_payloads() {
-        return None;
+    if figures.is_empty() && looks.iter().flat_map(Looks::names).all(is_simple) && !has_payloads() {
+        return simple::picture(world);
     }
     let mut picture =
         Picture { figures, ..Picture::new(looks.iter().map(|look| look.card(world)).collect()) };
     arrangement::arrange(&mut picture, &looks.iter().map(Looks::group).collect::<Vec<_>>());
-    Some(picture)
+    picture
 }
 
 /// Calls the sandbox, and returns `null` on a mistake. If `export` is given, the mistake is reported as its.
@@ -124,6 +125,10 @@ fn figures(world: &World) -> Vec<Figure> {
 }
 
 pub fn payload(message: &Message, world: &World) -> Option<Payload> {
+    // Most programs don't export it, and a call for each message in flight would slow them down.
+    if !world.config.program.source.contains("carries") {
+        return None;
+    }
     let mut request = world.config.request("carried");
     request.json(&message.json).json(&serde_json::to_string(message.kind.name).ok()?);
     let json = ask(world, request, 0, Some("carries"));

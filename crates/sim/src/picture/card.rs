@@ -54,6 +54,8 @@ pub struct Card {
 impl Card {
     /// The default width, in px.
     pub const WIDTH: u16 = 160;
+    /// A width that leaves room for any name, role and epoch, in px.
+    pub const WIDE: u16 = 184;
 
     /// Creates an empty card, with the role, epoch and colour of a node's glyph.
     pub fn from_glyph(title: String, glyph: Glyph) -> Self {

@@ -1,6 +1,6 @@
 //! What a protocol can look at while it describes its picture.
 
-use super::Card;
+use super::{Card, CardForm};
 use crate::{
     ClockDial, Countdown, Micros, NodeContext, NodeId, NodeState, Operation, ProtocolView, SharedVec,
 };
@@ -12,6 +12,8 @@ pub(crate) trait EngineFacts {
     fn true_dial(&self, node: NodeId, local: ClockDial) -> ClockDial;
     /// Returns the countdown of the timer in this slot, if it is running.
     fn countdown(&self, node: NodeId, slot: usize) -> Option<Countdown>;
+    /// Returns the countdown of the timer that fires next.
+    fn next_countdown(&self, node: NodeId) -> Option<Countdown>;
     fn operations(&self) -> &SharedVec<Operation>;
 }
 
@@ -53,6 +55,16 @@ impl<'a, P: ProtocolView> PictureContext<'a, P> {
     /// Returns a card with a node's name, role, epoch and colour, and an empty body.
     pub fn card(&self, node: NodeId) -> Card {
         Card::from_glyph(self.title(node), P::glyph(&self.node(node)))
+    }
+
+    /// Like [`PictureContext::card`], but a server's card also counts down to its next timer. It suits a protocol
+    /// about which nothing more is known.
+    pub fn simple_card(&self, node: NodeId) -> Card {
+        let card = self.card(node);
+        if card.form == CardForm::Person {
+            return card;
+        }
+        Card { timeout: self.engine.next_countdown(node), width: Card::WIDE, ..card }
     }
 
     /// Returns the countdown of one of a node's timers, if it is running.

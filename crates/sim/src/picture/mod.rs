@@ -58,6 +58,24 @@ impl Picture {
         Picture { cards, ..Picture::default() }
     }
 
+    /// Puts the nodes' cards on a ring and joins each pair with a line. People stand beside the ring, unless
+    /// there is nobody else.
+    pub fn ring(cards: Vec<Card>) -> Self {
+        /// With more cards than this on the ring, a line appears only while it carries a message.
+        const LINKED_MAX: usize = 9;
+        let has_servers = cards.iter().any(|card| card.form != CardForm::Person);
+        let is_beside = |card: &CardId| has_servers && cards[card.index()].form == CardForm::Person;
+        let (people, ring): (Vec<_>, Vec<_>) = (0..cards.len() as u16).map(CardId).partition(is_beside);
+        let mut picture = Picture::new(cards);
+        for (nth, card) in ring.iter().enumerate().filter(|_| ring.len() <= LINKED_MAX) {
+            for other in &ring[nth + 1..] {
+                picture.add_link(*card, *other);
+            }
+        }
+        picture.arrangements = Block::ring(ring).with_clients(&people);
+        picture
+    }
+
     /// Adds a card that isn't a node, such as an input file or a task.
     pub fn add_card(&mut self, card: Card) -> CardId {
         self.cards.push(card);

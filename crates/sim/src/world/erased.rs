@@ -96,8 +96,6 @@ pub trait ErasedProtocol {
     fn delay_rules(&self) -> Vec<DelayRule>;
     /// Whether messages wait until they are delivered by hand.
     fn holds_messages(&self) -> bool;
-    /// Whether nodes can have badges.
-    fn has_badges(&self) -> bool;
     /// Whether an adversary holds back the message in this slot.
     fn holds_back(&self, from: NodeId, to: NodeId, slot: u32) -> bool;
     /// Returns which clock to show beside each event, if the nodes keep their own logical clocks.

@@ -128,10 +128,6 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
         P::clock_display(&self.config)
     }
 
-    fn has_badges(&self) -> bool {
-        P::BADGES
-    }
-
     fn protocol_logical_clock(&self, node: NodeId) -> Option<LogicalClock> {
         self.clock_display().map(|_| P::logical_clock(&self.slot(node).disk))
     }

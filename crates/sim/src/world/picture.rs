@@ -34,6 +34,11 @@ impl<T: ErasedProtocol> EngineFacts for Engine<T> {
         (self.protocol.health(node) == Health::Up).then_some(Countdown { due: timer.due, whole: timer.whole })
     }
 
+    fn next_countdown(&self, node: NodeId) -> Option<Countdown> {
+        let timer = self.nodes[node.index()].next_timer()?;
+        (self.protocol.health(node) == Health::Up).then_some(Countdown { due: timer.due, whole: timer.whole })
+    }
+
     fn operations(&self) -> &SharedVec<Operation> {
         &self.history
     }

@@ -17,19 +17,16 @@ use crate::properties::{PropertyKind, PropertyStatus, Verdict};
 use crate::shared_vec::SharedVec;
 use crate::story::StoryLine;
 use crate::trace::{DeliveryStatus, Trace};
-use crate::value::{Countdown, Health, InspectorField, NodeView, Value};
+use crate::value::{Health, InspectorField, NodeView, Value};
 use crate::view::{CommandGestures, ProtocolView};
 use netsplit_text::msg;
 
 impl<T: ErasedProtocol + ?Sized> Engine<T> {
-    /// Builds a node's inspector view, converting badge times to simulated time.
+    /// Builds a node's inspector view.
     fn node_view(&self, node: NodeId) -> NodeView {
         let lane = &self.nodes[node.index()];
         let mut view = NodeView::default();
         self.protocol.fill_node_view(node, &mut view);
-        for at in view.badges.iter_mut().flat_map(|badge| badge.since.iter_mut().chain(&mut badge.until)) {
-            *at = lane.skew.true_time(*at, self.now);
-        }
         if self.protocol.clock_display().is_none() {
             if !lane.clock.vector.is_empty() {
                 view.add_memory_field(msg!("vector clock"), Value::Clock(lane.clock.vector.to_vec()));
@@ -42,16 +39,13 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
 
     fn node_frame(&self, i: usize) -> NodeFrame {
         let (id, lane, chair) = (NodeId::from(i), &self.nodes[i], &self.infos[i]);
-        let health = self.protocol.health(id);
-        let next = if health == Health::Up { lane.next_timer() } else { None };
         NodeFrame {
             id,
             kind: chair.role,
             place: chair.place,
-            health,
+            health: self.protocol.health(id),
             fault: self.protocol.byzantine_fault(id),
             glyph: self.protocol.glyph(id),
-            countdown: next.map(|set| Countdown { due: set.due, whole: set.whole }),
             skew: (lane.skew.offset, lane.skew.drift),
             view: if self.nodes.len() <= SWARM_THRESHOLD { self.node_view(id) } else { NodeView::default() },
         }
@@ -103,7 +97,6 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             nodes: (0..self.nodes.len()).map(|i| self.node_frame(i)).collect(),
             cuts: self.network.cuts.clone(),
             held: self.network.held,
-            badges: self.protocol.has_badges(),
         }
     }
 
@@ -205,11 +198,6 @@ impl<P: ProtocolView> Sim for World<P> {
 
     fn flight_count(&self) -> usize {
         self.engine().flight_count()
-    }
-
-    fn are_linked(&self, a: NodeId, b: NodeId) -> bool {
-        let [a, b] = [a, b].map(|node| self.0.protocol.node_context(node));
-        P::talks_to(&a, &b) || P::talks_to(&b, &a)
     }
 
     fn node_names(&self) -> &[String] {

@@ -16,16 +16,9 @@ pub fn node_details_view(player: &Player, id: NodeId, dispatch: &Callback<Msg>) 
         return missing_selection_view(t!("This run has no such node."));
     };
     let view = player.world().inspect_node(id);
-    let caption = view.caption.clone();
     html! {
         <section class="sect" aria-label={t!("Selected node {node}", node = name(names, id))}>
             <h3>{ node_title(node, names) }</h3>
-            <div>if let Some(caption) = caption { <p class="statement">{ caption }</p> }</div>
-            <div>
-                if !view.badges.is_empty() {
-                    <div class="row">{ for view.badges.iter().map(|badge| html! { <span class="chip">{ badge.text_at(frame.when.at) }</span> }) }</div>
-                }
-            </div>
             { fields(&view.fields, names, Some(id)) }
             { skew(node) }
             <div class="row">

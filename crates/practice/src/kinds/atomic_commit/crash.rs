@@ -2,6 +2,7 @@
 
 use super::rule::{Bank, Fate, Protocol, Record, State};
 use crate::figure::{Cell, Figure, Table};
+use crate::kinds::logs;
 use crate::run::Run;
 use netsplit_core::labs::Lab;
 use netsplit_kit::script::{cut, kill, run_command};
@@ -91,7 +92,7 @@ impl Crash {
     }
 
     pub fn record(&self) -> Record {
-        match self.run.world().inspect_node(COORDINATOR).cells.last().map(|cell| cell.mark) {
+        match logs::cells(&self.run)[COORDINATOR.index()].last().map(|cell| cell.mark) {
             Some("C") => Record::Commit,
             Some("A") => Record::Abort,
             _ => Record::Start,

@@ -168,14 +168,13 @@ impl Monitors {
             seen.operations.ended.iter().filter_map(|number| seen.operations.operation_by_number(*number));
         let answered = ended.find(|operation| matches!(operation.ended, Some((_, Outcome::Ok(_)))));
         if let (Some(operation), Some(reply)) = (answered, &client.memory.reply) {
-            match &operation.value {
-                Some(value) => self.on_acknowledged(reply.origin, Op::write(&operation.key, value)),
-                None => {
-                    let flaw = self.check_read(seen, &Read { key: &operation.key, reply }, report);
-                    self.flawed_reads.extend(flaw.map(|flaw| (operation.events.1, flaw)));
-                    if self.flawed_reads.len() > RECENT_OPERATIONS {
-                        self.flawed_reads.remove(0);
-                    }
+            if let Some(value) = &operation.value {
+                self.on_acknowledged(reply.origin, Op::write(&operation.key, value));
+            } else {
+                let flaw = self.check_read(seen, &Read { key: &operation.key, reply }, report);
+                self.flawed_reads.extend(flaw.map(|flaw| (operation.events.1, flaw)));
+                if self.flawed_reads.len() > RECENT_OPERATIONS {
+                    self.flawed_reads.remove(0);
                 }
             }
         }

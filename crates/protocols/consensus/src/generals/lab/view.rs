@@ -6,7 +6,8 @@ use crate::generals::parameters::Traitor;
 use crate::generals::{Config, General, Kind, Monitors, Path, Plan, Timer};
 use netsplit_sim::{
     CommandGestures, CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, NetworkConfig, NodeContext,
-    NodeId, NodeSet, NodeState, NodeView, Panel, Picture, PictureContext, ProtocolView, SortedMap, Tone, Value, label,
+    NodeId, NodeSet, NodeState, NodeView, Panel, Picture, PictureContext, ProtocolView, SortedMap, Tone,
+    Value, label,
 };
 use netsplit_text::{msg, t, tn, tr};
 
@@ -31,9 +32,10 @@ impl ProtocolView for General {
         out.add_memory_field(msg!("day"), general.day);
         out.add_memory_field(msg!("round"), general.round);
         out.add_memory_field(msg!("received"), general.heard.len() as u64);
-        let senders = |wanted: Plan| -> NodeSet {
+        let senders = |wanted: Plan| {
             let reports = general.heard.iter().filter(|(_, plan)| *plan == wanted);
-            reports.filter_map(|(path, _)| path.last().copied()).collect()
+            let senders: NodeSet = reports.filter_map(|(path, _)| path.last().copied()).collect();
+            Value::List(senders.iter().map(Value::from).collect())
         };
         if node.kind == Kind::Lieutenant {
             out.add_memory_field(msg!("told to attack by"), senders(Plan::Attack));

@@ -18,7 +18,6 @@ use netsplit_text::{msg, t};
 const COLUMNS: u64 = 60;
 
 impl ProtocolView for MultiPaxos {
-    const BADGES: bool = false;
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
 
     fn timer_name(timer: Timer) -> &'static str {

@@ -3,13 +3,11 @@
 use super::commands::COMMANDS;
 use super::{panels, picture};
 use crate::proof_of_work::{
-    Block, Config, Disk, DoubleSpend, Kind, Message, Miner, Monitors, Node, OrderStatus, Peer, Shop, Timer,
+    Config, DoubleSpend, Kind, Message, Miner, Monitors, Node, OrderStatus, Peer, Shop, Timer,
 };
-use netsplit_kit::blockchain;
 use netsplit_sim::{
-    CommandGestures, CommandParser, CommandSpec, Epoch, Glyph, GlyphShape, LogCell, NetworkConfig,
-    NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone,
-    label,
+    CommandGestures, CommandParser, CommandSpec, Epoch, Glyph, GlyphShape, NetworkConfig, NodeContext,
+    NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, label,
 };
 use netsplit_text::{msg, t};
 
@@ -42,9 +40,6 @@ impl ProtocolView for Node {
         let last = node.disk.last();
         out.add_disk_field(msg!("block hash"), last.hash.to_string());
         out.add_disk_field(msg!("block text"), last.text());
-        if node.kind == Kind::Miner {
-            view_chain(node.disk, node.config, out);
-        }
         match node.state {
             Some(Node::Shop(_, shop)) => view_shop(shop, node.config, out),
             Some(Node::Miner(peer, miner)) => view_miner(peer, miner, out),
@@ -74,20 +69,6 @@ impl ProtocolView for Node {
     fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
         warnings(config, network)
     }
-}
-
-fn view_chain(disk: &Disk, config: &Config, out: &mut NodeView) {
-    let height = disk.height();
-    let cell = |block: &Block| LogCell {
-        index: block.height,
-        mark: "m",
-        epoch: u64::from(block.miner.0),
-        value: block.hash.short(),
-        committed: height - block.height + 1 >= config.confirmations,
-    };
-    blockchain::view(&disk.chain, disk.head, cell, out);
-    // When there is no room for cells, the head's hash still shows which branch a node is on.
-    out.cells_summary = disk.head.short();
 }
 
 fn view_miner(peer: &Peer, miner: &Miner, out: &mut NodeView) {

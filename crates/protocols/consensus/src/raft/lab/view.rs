@@ -18,14 +18,13 @@ use netsplit_sim::{
 };
 use netsplit_text::{msg, t};
 
-/// The number of log cells shown beside a node.
-const CELLS: u64 = 5;
+/// The number of log entries that the inspector lists.
+const LISTED: u64 = 5;
 
 /// The number of columns in the panel of logs.
 const COLUMNS: u64 = 60;
 
 impl ProtocolView for Raft {
-    const BADGES: bool = false;
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -66,13 +65,13 @@ impl ProtocolView for Raft {
         match node.state {
             Some(Raft::Client(client)) => client.view(out),
             Some(Raft::Server(server)) => {
-                view_disk(disk, server.commit_index, out);
+                view_disk(disk, out);
                 view_server(server, node.config, out);
             }
             // A crashed client has nothing on disk to show, and neither does a server that crashed before
             // anything happened.
             None if disk.current_term == 0 && disk.log.last_index() == 0 => {}
-            None => view_disk(disk, 0, out),
+            None => view_disk(disk, out),
         }
     }
 
@@ -97,8 +96,7 @@ impl ProtocolView for Raft {
     }
 }
 
-fn view_disk(disk: &Disk, commit_index: u64, out: &mut NodeView) {
-    let last = disk.log.last_index();
+fn view_disk(disk: &Disk, out: &mut NodeView) {
     out.add_disk_field("currentTerm", Value::Epoch(term_epoch(disk.current_term)));
     out.add_disk_field("votedFor", disk.voted_for);
     if let Some(snapshot) = &disk.snapshot {
@@ -107,18 +105,6 @@ fn view_disk(disk: &Disk, commit_index: u64, out: &mut NodeView) {
     }
     view_configuration(disk.configurations.latest(), out);
     out.add_disk_field("log", Value::Text(log_in_short(disk)));
-    let first = last.saturating_sub(CELLS).max(disk.log.last_discarded()) + 1;
-    out.cells = disk.log.from(first).zip(first..).map(|(entry, i)| cell(entry, i, commit_index)).collect();
-    out.cells_total = last - disk.log.last_discarded();
-    out.cells_summary = match disk.log.last_discarded() {
-        0 => t!("{commit} of {length} committed", length = last, commit = commit_index),
-        base => t!(
-            "snapshot up to {base}, entries after it: {length}, committed up to {commit}",
-            base,
-            length = last - base,
-            commit = commit_index,
-        ),
-    };
 }
 
 /// Adds the server's current configuration to the inspector.
@@ -139,7 +125,7 @@ fn log_in_short(disk: &Disk) -> String {
     if last == base {
         return if base == 0 { t!("empty").to_owned() } else { t!("snapshot up to {index}", index = base) };
     }
-    let first = last.saturating_sub(CELLS).max(base) + 1;
+    let first = last.saturating_sub(LISTED).max(base) + 1;
     let entries = disk.log.from(first).map(|entry| format!("T{} {}", entry.term, entry.command));
     let entries = entries.collect::<Vec<_>>().join(", ");
     if first > base + 1 {

@@ -19,7 +19,6 @@ use netsplit_text::{msg, t, tr};
 const COLUMNS: u64 = 60;
 
 impl ProtocolView for Zab {
-    const BADGES: bool = false;
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
 
     fn timer_name(timer: Timer) -> &'static str {

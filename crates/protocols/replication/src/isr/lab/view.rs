@@ -5,17 +5,15 @@ use super::messages::leader_epoch;
 use super::picture;
 use super::warnings::warnings;
 use crate::isr::{
-    Broker, Config, Disk, Entry, Isr, Kind, Leader, Message, Monitors, Partition, Producer, Role, Timer,
+    Broker, Config, Entry, Isr, Kind, Leader, Message, Monitors, Partition, Producer, Role, Timer,
 };
 use netsplit_sim::{
     CommandParser, CommandSpec, Glyph, GlyphShape, LogCell, LogGridRow, LogIndexMarker, NetworkConfig,
     NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone,
     Value, label,
 };
-use netsplit_text::{msg, t};
+use netsplit_text::msg;
 
-/// The number of log cells shown beside a node.
-const CELLS: u64 = 5;
 /// The number of columns in the logs panel.
 const COLUMNS: u64 = 60;
 
@@ -69,7 +67,7 @@ impl ProtocolView for Isr {
                 if let Some(Isr::Broker(broker)) = node.state {
                     view_broker(broker, out);
                 }
-                view_log(node.disk, node.disk.high_watermark, out);
+                out.add_disk_field("logEndOffset", node.disk.log_end_offset());
                 out.add_disk_field("highWatermark", node.disk.high_watermark);
                 if node.config.flush_interval > 0 {
                     out.add_disk_field(msg!("flushed up to"), node.disk.flushed);
@@ -84,7 +82,7 @@ impl ProtocolView for Isr {
                 if let Some(Isr::Consumer(consumer)) = node.state {
                     out.add_memory_field("leader", consumer.metadata.leader);
                 }
-                view_log(node.disk, u64::MAX, out);
+                out.add_disk_field("logEndOffset", node.disk.log_end_offset());
             }
             Kind::Controller => view_partition(&node.disk.cluster.partition, out),
         }
@@ -132,25 +130,6 @@ fn view_leader(leader: &Leader, out: &mut NodeView) {
     out.add_memory_field(msg!("replicas' log end offsets"), Value::Map(ends.collect()));
     out.add_memory_field(msg!("requested ISR"), leader.asked_isr);
     out.add_memory_field(msg!("awaiting commit"), leader.pending.len() as u64);
-}
-
-/// Shows a log, marking the records before `high_watermark` as committed.
-fn view_log(disk: &Disk, high_watermark: u64, out: &mut NodeView) {
-    let end = disk.log_end_offset();
-    out.add_disk_field("logEndOffset", end);
-    let first = end.saturating_sub(CELLS);
-    out.cells = disk
-        .log
-        .from(first + 1)
-        .zip(first..)
-        .map(|(entry, offset)| cell(entry, offset, high_watermark))
-        .collect();
-    out.cells_total = end;
-    out.cells_summary = if high_watermark == u64::MAX {
-        t!("{end} read", end)
-    } else {
-        t!("{commit} of {length} committed", length = end, commit = high_watermark)
-    };
 }
 
 fn cell(entry: &Entry, offset: u64, high_watermark: u64) -> LogCell {

@@ -14,7 +14,6 @@ use netsplit_sim::{
 use netsplit_text::{msg, t};
 
 impl ProtocolView for PrimaryBackup {
-    const BADGES: bool = false;
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
 
     fn timer_name(timer: Timer) -> &'static str {

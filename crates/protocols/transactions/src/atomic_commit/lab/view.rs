@@ -12,17 +12,13 @@ use netsplit_sim::{
 };
 use netsplit_text::{msg, t};
 
-/// How many records are drawn beside a node.
-const CELLS: u64 = 5;
+/// The number of records that the inspector lists.
+const LISTED: u64 = 5;
 /// The number of records per node shown in the logs panel.
 const COLUMNS: u64 = 60;
 
 impl ProtocolView for Commit {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
-
-    fn talks_to(from: &NodeContext<Self>, _: &NodeContext<Self>) -> bool {
-        from.kind == Kind::Participant || from.config.replicated
-    }
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
@@ -170,13 +166,7 @@ fn stage(part: &Participation) -> String {
 
 fn view_log(disk: &Disk, out: &mut NodeView) {
     let log = &disk.log;
-    let first = log.len().saturating_sub(CELLS);
-    out.cells = cells(disk, first);
-    out.cells_total = log.len();
-    out.cells_summary = match log.iter().next_back() {
-        Some(record) => t!("{length}, last: {record}", length = log.len(), record = describe(record)),
-        None => t!("empty log").to_owned(),
-    };
+    let first = log.len().saturating_sub(LISTED);
     let records = log.from(first).map(describe).collect::<Vec<_>>().join(", ");
     let records = if first > 0 { t!("{count} earlier, {records}", count = first, records) } else { records };
     out.add_disk_field("DT log", if log.is_empty() { Value::None } else { Value::Text(records) });

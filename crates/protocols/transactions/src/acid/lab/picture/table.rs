@@ -14,12 +14,12 @@ pub fn card(world: &World) -> Card {
         Some(Acid::Database(database)) => Some(database),
         _ => None,
     };
-    let shown = |row: acid::Row| match database {
-        Some(database) => in_memory(database, row),
-        None => {
-            let value = node.disk.pages.get(row.index())?.image.value?;
-            Some(Row { suffix: t!("on disk").to_owned(), ..Row::new(row.name(), value.to_string()) })
+    let shown = |row: acid::Row| {
+        if let Some(database) = database {
+            return in_memory(database, row);
         }
+        let value = node.disk.pages.get(row.index())?.image.value?;
+        Some(Row { suffix: t!("on disk").to_owned(), ..Row::new(row.name(), value.to_string()) })
     };
     let large = |row| Part::Row(Row { is_large: true, ..row });
     let mut parts: Vec<Part> = acid::Row::all().filter_map(shown).map(large).collect();
