@@ -27,8 +27,14 @@ fn a_program_can_use_every_part() {
     assert_eq!(a.footer, Some(Part::Tally(votes)));
     assert_eq!((b.icon, b.status.as_str(), b.timeout.is_some()), (Icon::Database, "in sync", true));
     assert_eq!(d.queue.as_ref().map(|queue| queue.arrivals.len()), Some(2));
-    let [Part::Value(..), Part::Note(_), Part::Gauge(gauge), Part::Dial(Some(dial)), Part::Pieces(_), ..] =
-        &d.parts[..]
+    let [
+        Part::Value(..),
+        Part::Note(_),
+        Part::Gauge(gauge),
+        Part::ClockFace(Some(dial)),
+        Part::Pieces(_),
+        ..,
+    ] = &d.parts[..]
     else {
         panic!("the parts are in the order in which they were written: {:?}", d.parts)
     };

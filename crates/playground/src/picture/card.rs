@@ -115,7 +115,7 @@ impl Looks<'_> {
             "value" => parts::note(&field).map(|words| Part::Value(words.text, words.tone))?,
             "note" => Part::Note(parts::note(&field)?),
             "gauge" => parts::gauge(&field)?,
-            "dial" => Part::Dial(field.present().map(|field| self.dial(&field, world)).transpose()?),
+            "dial" => Part::ClockFace(field.present().map(|field| self.dial(&field, world)).transpose()?),
             "pieces" => parts::pieces(&field)?,
             // Zeros would be wrong for a node that has lost its clock in a crash.
             "vectorClock" if field.is_absent() => {

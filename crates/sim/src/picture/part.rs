@@ -29,8 +29,6 @@ pub enum Part {
     Gauge(Gauge),
     /// A clock face, with the clock's error. The dial's reference time is simulated time. `None` is a stopped
     /// clock.
-    Dial(Option<ClockDial>),
-    /// Like `Dial`, but large, for a picture whose subject is the clocks.
     ClockFace(Option<ClockDial>),
     /// For each piece of a whole, whether the node has it.
     Pieces(Vec<bool>),

@@ -23,7 +23,7 @@ pub fn draw(out: &mut Shapes, dial: Option<&ClockDial>, rect: Rect, time: f64) {
         out.line(middle + way * (radius - length), middle + way * (radius - 1.0), (class, ""));
     }
     let Some(dial) = dial else { return };
-    let error = meters::hand(out, dial, (middle, radius), time, "clock-hand");
+    let error = meters::hand(out, dial, (middle, radius), time);
     out.circle(middle, 2.0, ("clock-hand", ""));
     let ms = (error.unsigned_abs() + 500) / 1_000;
     let amount = if ms < 1_000 { format!("{ms} ms") } else { format!("{} s", shown(ms as f64 / 1e3, 1)) };

@@ -5,7 +5,7 @@ use crate::stage::geometry::{Point, Rect};
 use crate::stage::icons;
 use crate::stage::shape::{Align, Shapes, hue};
 use crate::stage::text::Font;
-use netsplit_sim::{ClockDial, FormattedClockOffset, Gauge, Vote, Votes};
+use netsplit_sim::{ClockDial, Gauge, Vote, Votes};
 use netsplit_text::t;
 
 /// The distance between the dots of a tally, in px, and the least that is still legible.
@@ -69,13 +69,7 @@ pub fn direction(turns: f64) -> Point {
 }
 
 /// Draws a hand that turns once a second, with an arc from the true time to the hand. Returns the error, in µs.
-pub fn hand(
-    out: &mut Shapes,
-    dial: &ClockDial,
-    (middle, radius): (Point, f64),
-    time: f64,
-    class: &'static str,
-) -> i64 {
+pub fn hand(out: &mut Shapes, dial: &ClockDial, (middle, radius): (Point, f64), time: f64) -> i64 {
     let error = dial.reading_at(time.max(0.0) as u64) - time.max(0.0) as i64;
     // An error of more than half a turn would look like one in the other direction.
     let (truth, off) = (time / TURN, (error as f64 / TURN).clamp(-0.49, 0.49));
@@ -86,19 +80,8 @@ pub fn hand(
         format!("M{}L{from}A{size} {size} 0 0 {} {to}Z", pair(middle), u8::from(off > 0.0)),
         ("error", ""),
     );
-    out.line(middle, at(truth + off, radius * 0.9), (class, ""));
+    out.line(middle, at(truth + off, radius * 0.9), ("clock-hand", ""));
     error
-}
-
-/// Draws a small clock face, with the clock's error beside it.
-pub fn dial(out: &mut Shapes, dial: &ClockDial, rect: Rect, time: f64) {
-    let radius = rect.height / 2.0 - 1.0;
-    let middle = Point::new(rect.at.x + radius + 2.0, rect.middle().y);
-    out.circle(middle, radius, ("hollow", ""));
-    let error = hand(out, dial, (middle, radius), time, "threshold");
-    let start = Point::new(middle.x + radius + 8.0, middle.y);
-    let text = Font::Bold.fitted(&FormattedClockOffset(error).to_string(), rect.right() - start.x);
-    out.text(&text, (start, Align::Start), Font::Bold, ("", ""));
 }
 
 /// Draws a slot for each piece. If there is room, a piece looks like the numbered cell in which it travels.

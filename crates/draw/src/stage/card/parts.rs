@@ -43,7 +43,6 @@ pub fn draw(card: &mut CardDrawing, part: &Part, earlier: Option<&Part>, rect: R
         Part::Tags { tags, .. } => drop(flow_tags(out, tags, rect, false, cx)),
         Part::Tally(votes) => drop(meters::tally(out, votes, rect, false)),
         Part::Gauge(gauge) => meters::gauge(out, gauge, rect, cx.time),
-        Part::Dial(dial) => dial.iter().for_each(|dial| meters::dial(out, dial, rect, cx.time)),
         Part::ClockFace(dial) => super::clock_face::draw(out, dial.as_ref(), rect, cx.time),
         Part::Pieces(pieces) => meters::pieces(out, pieces, rect),
         Part::VectorClock { entries, changed } => {
