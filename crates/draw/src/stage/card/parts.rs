@@ -162,10 +162,8 @@ pub fn flow_tags(
         let mut x = if is_centred { rect.middle().x - length(line) / 2.0 } else { rect.at.x };
         for (text, width, tag) in line {
             let plate = Rect::new(x, rect.at.y + nth as f64 * (HEIGHT + 2.0), *width, HEIGHT);
-            let mut shapes = Shapes::default();
-            shapes.rect(plate, 5.0, ("soft", tone_or_grey(tag.tone)));
-            shapes.text(text, (plate.middle(), Align::Middle), Font::Small, ("", ""));
-            out.group(tag.tone.map(|_| ("data-badge", cx.name.to_owned())).into_iter().collect(), shapes);
+            out.rect(plate, 5.0, ("soft", tone_or_grey(tag.tone)));
+            out.text(text, (plate.middle(), Align::Middle), Font::Small, ("", ""));
             plates.push(plate);
             x += width + 3.0;
         }
