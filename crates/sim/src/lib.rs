@@ -44,10 +44,12 @@ pub use panel::{
     SpanWaterfall, TerminalScreen, WaterfallBar,
 };
 pub use param::{Config, Param, SettingError, SwitchOrChoice, Unit, choice_name_to_id, parse_fixed_point};
+pub use picture::OperationBar;
 pub use picture::{
-    Axis, Block, BlockNote, Bubble, Card, CardForm, CardId, Cell, CellState, Figure, Gauge, Group, Icon,
-    Link, Log, LogMark, Note, Part, Payload, PayloadContent, Picture, PictureContext, Queue, RingPlaces, Row,
-    STOPWATCH, Spacing, Vote, Votes,
+    Axis, Block, BlockNote, Bubble, Card, CardForm, CardId, Cell, CellState, Figure, Finger, FingerTable,
+    Gauge, Group, HashRing, Icon, Link, Log, LogMark, Note, Part, Payload, PayloadContent, PhaseBand,
+    Picture, PictureContext, Plot, PlotAxis, PlotCurve, Queue, RingNode, RingPlaces, Row, STOPWATCH,
+    SequenceDiagram, Spacing, StoredKey, TreeLevel, TreeState, Vote, Votes,
 };
 pub use properties::{
     MonitorContext, Properties, PropertyDescription, PropertyKind, PropertyReport, PropertyStatus, Verdict,
@@ -65,8 +67,8 @@ pub use trace::{
     StoryRecord, Trace, Traffic, first_index_where,
 };
 pub use value::{
-    Badge, ClockDial, Countdown, Epoch, Glyph, GlyphShape, Health, InspectorField, LogCell, NodeView,
-    StagePosition, Tone, Value,
+    ClockDial, Countdown, Epoch, Glyph, GlyphShape, Health, InspectorField, LogCell, NodeView, StagePosition,
+    Tone, Value,
 };
 pub use view::{
     CommandGestures, CommandParser, Message, MessageRole, MessageStyle, NodeContext, ProtocolView,

@@ -2,7 +2,7 @@
 
 use crate::labs::leaders::scripted;
 use crate::labs::support::{
-    Played, assert_says, lab, plan, play_on, played, schedule, schedules_hold, world,
+    Played, assert_says, lab, log_cells, plan, play_on, played, schedule, schedules_hold, world,
 };
 use netsplit_core::labs::Lab;
 use netsplit_kit::script::{delay, kill, restart, run_command};
@@ -198,7 +198,7 @@ fn with_presumed_abort_a_bank_forces_commits_but_not_aborts() {
     let mut world = world(two(), scene.settings, scene.seed);
     play_on(&mut *world, &(scene.script)());
     let last_record = |world: &dyn Sim| {
-        let cell = world.frame().nodes[1].view.cells.last().cloned().expect("p1 has a log");
+        let cell = log_cells(world, NodeId(1)).pop().expect("p1 has a log");
         (cell.mark, cell.committed)
     };
     assert_eq!(last_record(&*world), ("A", false));
@@ -436,4 +436,24 @@ fn the_wait_for_votes_allows_for_unsent_requests() {
     let inputs = [(50, "tm transfer from=p1 to=p2 amount=30")];
     let played = scripted("two-phase-commit", "rate=0 send_gap=350", 1, &inputs, 3_000);
     assert_eq!((played.milestones("committed"), played.milestones("aborted")), (1, 0));
+}
+
+#[test]
+fn a_bank_is_not_called_blocked_while_a_reply_can_still_be_on_its_way() {
+    let settings = "rate=0 delay_min=300 delay_max=300 vote_timeout=1000 decision_timeout=200";
+    let transfer = (100, "tm transfer from=p1 to=p2 amount=10");
+    let slow = scripted("two-phase-commit", settings, 1, &[transfer], 3_000);
+    assert_eq!((slow.milestones("blocked"), slow.milestones("committed")), (0, 1));
+    assert_eq!(told_at(&slow, "commit.still-waits")[0], 800);
+    assert!(slow.world.setting_warnings().iter().any(|warning| warning.contains("already on its way")));
+    let crashed = scripted("two-phase-commit", settings, 1, &[transfer, (500, "kill tm")], 3_000);
+    assert_eq!(told_at(&crashed, "commit.blocked"), [1_400, 1_402]);
+}
+
+#[test]
+fn tr3_is_told_as_a_conclusion_that_rests_on_an_assumption() {
+    let inputs = [(100, "tm transfer from=p1 to=p2 amount=10"), (150, "cut tm p1 | p2")];
+    let played = scripted("three-phase-commit", "rate=0 delay_min=20 delay_max=20", 1, &inputs, 2_000);
+    assert_eq!(told_at(&played, "commit.decides-commit"), [244]);
+    assert_says(&played.told("commit.tr3")[0].1, &["p2 assumes", "concludes"]);
 }

@@ -27,8 +27,14 @@ fn a_program_can_use_every_part() {
     assert_eq!(a.footer, Some(Part::Tally(votes)));
     assert_eq!((b.icon, b.status.as_str(), b.timeout.is_some()), (Icon::Database, "in sync", true));
     assert_eq!(d.queue.as_ref().map(|queue| queue.arrivals.len()), Some(2));
-    let [Part::Value(..), Part::Note(_), Part::Gauge(gauge), Part::Dial(Some(dial)), Part::Pieces(_), ..] =
-        &d.parts[..]
+    let [
+        Part::Value(..),
+        Part::Note(_),
+        Part::Gauge(gauge),
+        Part::ClockFace(Some(dial)),
+        Part::Pieces(_),
+        ..,
+    ] = &d.parts[..]
     else {
         panic!("the parts are in the order in which they were written: {:?}", d.parts)
     };
@@ -63,14 +69,23 @@ fn a_bus_runs_between_two_rows_of_cards() {
 }
 
 #[test]
-fn a_look_without_parts_keeps_plain_cards() {
+fn a_look_without_parts_keeps_simple_cards() {
     for look in ["() => ({ role: 'leader', badge: 1 })", "(node) => node", "(node) => ({ ...node })"] {
         let source = format!(
             "export const nodes = 1; export const look = {look};
              export function start(node) {{ node.log = [1]; node.count = 0; }}"
         );
-        assert_eq!(run(&source, 10).picture(), None, "{look}");
+        let card = &picture(&source, 10).cards[0];
+        assert!(card.parts.is_empty() && matches!(card.footer, Some(Part::Tags { .. })), "{look}: {card:?}");
     }
+}
+
+#[test]
+fn simple_cards_show_badges_below_them_and_are_joined_by_lines() {
+    let picture = picture("export const nodes = 3; export const look = () => ({ badge: ['a', 0] });", 10);
+    let Some(Part::Tags { tags, .. }) = &picture.cards[2].footer else { panic!("the badges are missing") };
+    assert_eq!(tags.iter().map(|tag| tag.text.as_str()).collect::<Vec<_>>(), ["a", "0"]);
+    assert_eq!(picture.links.len(), 3);
 }
 
 #[test]

@@ -8,13 +8,13 @@ use crate::node::HandlerName;
 use netsplit_kit::client::bubble;
 use netsplit_sim::{Bubble, Card, CardForm, ClockDial, Icon, MS, Micros, NodeId, Part, Queue, Tone};
 
-/// The fields of a look. The first [`PLAIN_FIELDS`] of them are all that a plain card needs.
+/// The fields of a look. The first [`SIMPLE_FIELDS`] of them are all that a simple card needs.
 #[rustfmt::skip]
 pub const FIELDS: [&str; 20] = [
     "role", "term", "badge", "status", "icon", "group", "bubble", "timeout", "queue", "log", "commit",
     "cells", "rows", "value", "note", "tally", "gauge", "dial", "pieces", "vectorClock",
 ];
-pub const PLAIN_FIELDS: usize = 3;
+pub const SIMPLE_FIELDS: usize = 3;
 
 const ICONS: [(&str, Icon); 14] = [
     ("server", Icon::Server),
@@ -115,7 +115,7 @@ impl Looks<'_> {
             "value" => parts::note(&field).map(|words| Part::Value(words.text, words.tone))?,
             "note" => Part::Note(parts::note(&field)?),
             "gauge" => parts::gauge(&field)?,
-            "dial" => Part::Dial(field.present().map(|field| self.dial(&field, world)).transpose()?),
+            "dial" => Part::ClockFace(field.present().map(|field| self.dial(&field, world)).transpose()?),
             "pieces" => parts::pieces(&field)?,
             // Zeros would be wrong for a node that has lost its clock in a crash.
             "vectorClock" if field.is_absent() => {

@@ -54,6 +54,8 @@ pub struct Card {
 impl Card {
     /// The default width, in px.
     pub const WIDTH: u16 = 160;
+    /// A width that leaves room for any name, role and epoch, in px.
+    pub const WIDE: u16 = 184;
 
     /// Creates an empty card, with the role, epoch and colour of a node's glyph.
     pub fn from_glyph(title: String, glyph: Glyph) -> Self {
@@ -81,6 +83,9 @@ pub enum CardForm {
     Box,
     /// A body without a header, for a piece of data.
     Sheet,
+    /// A small round node for a hash ring, filled with its hue. It shows only its status, with one line for
+    /// each piece between ` · `.
+    Disc,
     /// A client, with a speech bubble above and any parts below.
     Person,
     /// Like `Person`, for a node that stands for many clients.
@@ -94,6 +99,9 @@ pub enum Icon {
     None,
     Server,
     Database,
+    Laptop,
+    Phone,
+    Cross,
     /// Only for a leader.
     Crown,
     /// A raised hand, for a candidate or a proposer.

@@ -1,15 +1,20 @@
 //! What a protocol can look at while it describes its picture.
 
-use super::Card;
-use crate::{Countdown, Micros, NodeContext, NodeId, NodeState, Operation, ProtocolView};
+use super::{Card, CardForm};
+use crate::{
+    ClockDial, Countdown, Micros, NodeContext, NodeId, NodeState, Operation, ProtocolView, SharedVec,
+};
 
 /// The facts that the simulator keeps about the nodes, apart from the protocol's own state.
 pub(crate) trait EngineFacts {
     fn name(&self, node: NodeId) -> &str;
     fn true_time(&self, node: NodeId, local: Micros) -> Micros;
+    fn true_dial(&self, node: NodeId, local: ClockDial) -> ClockDial;
     /// Returns the countdown of the timer in this slot, if it is running.
     fn countdown(&self, node: NodeId, slot: usize) -> Option<Countdown>;
-    fn latest_operation(&self, client: NodeId) -> Option<&Operation>;
+    /// Returns the countdown of the timer that fires next.
+    fn next_countdown(&self, node: NodeId) -> Option<Countdown>;
+    fn operations(&self) -> &SharedVec<Operation>;
 }
 
 /// The whole world, read-only. It has no current time, because a picture lasts until the next event: parts
@@ -52,6 +57,16 @@ impl<'a, P: ProtocolView> PictureContext<'a, P> {
         Card::from_glyph(self.title(node), P::glyph(&self.node(node)))
     }
 
+    /// Like [`PictureContext::card`], but a server's card also counts down to its next timer. It suits a protocol
+    /// about which nothing more is known.
+    pub fn simple_card(&self, node: NodeId) -> Card {
+        let card = self.card(node);
+        if card.form == CardForm::Person {
+            return card;
+        }
+        Card { timeout: self.engine.next_countdown(node), width: Card::WIDE, ..card }
+    }
+
     /// Returns the countdown of one of a node's timers, if it is running.
     pub fn countdown(&self, node: NodeId, timer: P::Timer) -> Option<Countdown> {
         let slot = self.timers[node.index()].iter().position(|known| *known == timer)?;
@@ -63,8 +78,18 @@ impl<'a, P: ProtocolView> PictureContext<'a, P> {
         self.engine.true_time(node, local)
     }
 
+    /// Converts a dial that runs against a node's own clock to one that runs against simulated time.
+    pub fn true_dial(&self, node: NodeId, local: ClockDial) -> ClockDial {
+        self.engine.true_dial(node, local)
+    }
+
     /// Returns the operation that a client began most recently.
     pub fn latest_operation(&self, client: NodeId) -> Option<&'a Operation> {
-        self.engine.latest_operation(client)
+        Operation::latest_of(self.operations(), client)
+    }
+
+    /// Returns all clients' operations, in the order in which they began.
+    pub fn operations(&self) -> &'a SharedVec<Operation> {
+        self.engine.operations()
     }
 }

@@ -1,6 +1,6 @@
 //! Figures: the parts of a picture that belong to no single node.
 
-use super::Note;
+use super::{CardId, Note, SequenceDiagram, TreeLevel};
 use crate::{BlockTree, LineChart, NodeSet, SpanWaterfall};
 
 #[derive(Clone, Debug, PartialEq)]
@@ -14,11 +14,16 @@ pub enum Figure {
         /// The number to print under the cell with index 1.
         first: u64,
     },
+    /// The latest operations as bars on a time line, oldest first. The clients' cards, in a line beside it, head
+    /// its lanes.
+    History(Vec<super::OperationBar>),
     /// A band through the cards of a ring.
     Band {
         /// The band is highlighted between neighbours that are both in this set.
         highlighted: NodeSet,
     },
+    HashRing(super::HashRing),
+    FingerTable(super::FingerTable),
     /// A shared line that every card is connected to and that all messages travel along, for protocols in
     /// which everything is broadcast. Put it in a column, next to the rows of cards.
     Bus,
@@ -30,8 +35,15 @@ pub enum Figure {
         /// Words after the last block of a branch.
         remarks: Vec<BlockNote>,
     },
+    Plot(super::Plot),
     /// The latest events as a space-time diagram. The nodes' cards, in a line beside it, head its lanes.
     SpaceTime,
+    /// The latest messages as a sequence diagram. Its lanes are headed like those of a space-time diagram.
+    Sequence(SequenceDiagram),
+    /// The last levels of a tree of global states, from the root down.
+    StateTree(Vec<TreeLevel>),
+    /// Arrows from one card of a ring to another, each with what the first has told the second.
+    Arrows(Vec<(CardId, CardId, Note)>),
     Chart(LineChart),
     Waterfall(SpanWaterfall),
 }

@@ -8,14 +8,24 @@ mod arrangement;
 mod card;
 mod context;
 mod figure;
+mod hash_ring;
+mod history;
 mod part;
+mod plot;
+mod sequence;
+mod state_tree;
 
 pub use arrangement::{Axis, Block, RingPlaces, Spacing};
 pub use card::{Bubble, Card, CardForm, CardId, Icon, Queue};
 pub(crate) use context::EngineFacts;
 pub use context::PictureContext;
 pub use figure::{BlockNote, Figure};
+pub use hash_ring::{Finger, FingerTable, HashRing, RingNode, StoredKey};
+pub use history::OperationBar;
 pub use part::{Cell, CellState, Gauge, Log, LogMark, Note, Part, Row, STOPWATCH, Vote, Votes};
+pub use plot::{Plot, PlotAxis, PlotCurve};
+pub use sequence::{PhaseBand, SequenceDiagram};
+pub use state_tree::{TreeLevel, TreeState};
 
 use crate::{NodeSet, Tone};
 
@@ -31,6 +41,8 @@ pub struct Picture {
     pub arrangements: Vec<Block>,
     /// The lines that are always drawn. Any other line appears only while a message travels along it.
     pub links: Vec<Link>,
+    /// The ends of those `links` that are bold arrows, because data always flows along them in one direction.
+    pub arrows: Vec<(CardId, CardId)>,
     /// Whether lines curve from one column or row to the next, as in a flow chart.
     pub has_curved_links: bool,
     /// If set, each side of a partition says whether it has a majority of these nodes.
@@ -44,6 +56,24 @@ impl Picture {
     /// Starts a picture from the nodes' cards, in id order.
     pub fn new(cards: Vec<Card>) -> Self {
         Picture { cards, ..Picture::default() }
+    }
+
+    /// Puts the nodes' cards on a ring and joins each pair with a line. People stand beside the ring, unless
+    /// there is nobody else.
+    pub fn ring(cards: Vec<Card>) -> Self {
+        /// With more cards than this on the ring, a line appears only while it carries a message.
+        const LINKED_MAX: usize = 9;
+        let has_servers = cards.iter().any(|card| card.form != CardForm::Person);
+        let is_beside = |card: &CardId| has_servers && cards[card.index()].form == CardForm::Person;
+        let (people, ring): (Vec<_>, Vec<_>) = (0..cards.len() as u16).map(CardId).partition(is_beside);
+        let mut picture = Picture::new(cards);
+        for (nth, card) in ring.iter().enumerate().filter(|_| ring.len() <= LINKED_MAX) {
+            for other in &ring[nth + 1..] {
+                picture.add_link(*card, *other);
+            }
+        }
+        picture.arrangements = Block::ring(ring).with_clients(&people);
+        picture
     }
 
     /// Adds a card that isn't a node, such as an input file or a task.
@@ -62,6 +92,13 @@ impl Picture {
     pub fn add_figure(&mut self, figure: Figure) -> u16 {
         self.figures.push(figure);
         self.figures.len() as u16 - 1
+    }
+
+    /// Adds a bold arrow from one card to another.
+    pub fn add_arrow(&mut self, from: impl Into<CardId>, to: impl Into<CardId>) {
+        let ends = (from.into(), to.into());
+        self.add_link(ends.0, ends.1);
+        self.arrows.push(ends);
     }
 
     /// Adds a plain line between two cards.

@@ -11,6 +11,11 @@ pub enum Part {
         cells: Vec<Cell>,
         lines: u8,
     },
+    /// Running text in large type. Each cell is a stretch of it, highlighted in the cell's hue.
+    Document {
+        stretches: Vec<Cell>,
+        lines: u8,
+    },
     Row(Row),
     /// One value in large type. It flashes when it changes.
     Value(String, Option<Tone>),
@@ -24,7 +29,7 @@ pub enum Part {
     Gauge(Gauge),
     /// A clock face, with the clock's error. The dial's reference time is simulated time. `None` is a stopped
     /// clock.
-    Dial(Option<ClockDial>),
+    ClockFace(Option<ClockDial>),
     /// For each piece of a whole, whether the node has it.
     Pieces(Vec<bool>),
     VectorClock {
@@ -40,7 +45,7 @@ impl Part {
     /// Returns whether the part is an empty row, value or note, which only keeps room for later.
     pub fn is_blank(&self) -> bool {
         match self {
-            Part::Row(row) => *row == Row::default(),
+            Part::Row(row) => *row == Row { is_large: row.is_large, ..Row::default() },
             Part::Value(text, _) | Part::Note(Note { text, .. }) => text.is_empty(),
             _ => false,
         }
@@ -102,6 +107,8 @@ pub enum CellState {
     Pending,
     /// Lost or deleted. Drawn struck through.
     Lost,
+    /// A hole where a cell should be. Drawn in red.
+    Missing,
 }
 
 /// A name and its value. The row flashes when the value changes.

@@ -35,6 +35,8 @@ pub enum HandlerCall {
 pub struct HandlerCallContext<'a> {
     /// The time on the node's own clock, in µs.
     pub now: Micros,
+    /// The longest usual message delay, in µs.
+    pub delay_max: Micros,
     /// The node's random stream.
     pub stream: &'a mut RandomStream,
     /// The number of the next operation.
@@ -94,8 +96,6 @@ pub trait ErasedProtocol {
     fn delay_rules(&self) -> Vec<DelayRule>;
     /// Whether messages wait until they are delivered by hand.
     fn holds_messages(&self) -> bool;
-    /// Whether nodes can have badges.
-    fn has_badges(&self) -> bool;
     /// Whether an adversary holds back the message in this slot.
     fn holds_back(&self, from: NodeId, to: NodeId, slot: u32) -> bool;
     /// Returns which clock to show beside each event, if the nodes keep their own logical clocks.
@@ -156,6 +156,7 @@ pub trait ErasedProtocol {
     fn steps_taken(&self) -> Option<u64>;
     /// Whether the property at this index applies with the current settings.
     fn is_property_enabled(&self, property: usize) -> bool;
+    fn is_property_given_up(&self, property: usize) -> bool;
     /// Whether the assumptions behind the `eventually` properties hold.
     fn do_liveness_assumptions_hold(&self, network: &crate::NetworkConfig) -> bool;
     /// Whether the `eventually` property at this index is currently fulfilled.

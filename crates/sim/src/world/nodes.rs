@@ -128,10 +128,6 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
         P::clock_display(&self.config)
     }
 
-    fn has_badges(&self) -> bool {
-        P::BADGES
-    }
-
     fn protocol_logical_clock(&self, node: NodeId) -> Option<LogicalClock> {
         self.clock_display().map(|_| P::logical_clock(&self.slot(node).disk))
     }
@@ -182,6 +178,7 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
         let mut cx = Context {
             me: node,
             now: local.now,
+            delay_max: local.delay_max,
             config: &self.config,
             fault: slot.byzantine_fault(),
             disk: &mut slot.disk,
@@ -300,6 +297,10 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
 
     fn is_property_enabled(&self, property: usize) -> bool {
         P::is_property_enabled(property, &self.config)
+    }
+
+    fn is_property_given_up(&self, property: usize) -> bool {
+        P::is_property_given_up(property, &self.config)
     }
 
     fn do_liveness_assumptions_hold(&self, network: &crate::NetworkConfig) -> bool {

@@ -3,7 +3,9 @@
 use super::erased::{ErasedProtocol, MessageLocation};
 use super::{Engine, World};
 use crate::picture::EngineFacts;
-use crate::{Countdown, Health, Micros, NodeId, Operation, Picture, PictureContext, ProtocolView};
+use crate::{
+    ClockDial, Countdown, Health, Micros, NodeId, Operation, Picture, PictureContext, ProtocolView, SharedVec,
+};
 
 /// The most messages whose payloads are described. A stage can't show more.
 const PAYLOADS_MAX: usize = 256;
@@ -17,13 +19,28 @@ impl<T: ErasedProtocol> EngineFacts for Engine<T> {
         self.nodes[node.index()].skew.true_time(local, self.now)
     }
 
+    fn true_dial(&self, node: NodeId, local: ClockDial) -> ClockDial {
+        let skew = &self.nodes[node.index()].skew;
+        // The rates compound: the dial drifts against the node's clock, and that clock against true time.
+        let drift = i64::from(skew.drift);
+        let rate = local.rate + drift + local.rate * drift / 1_000_000;
+        // A picture lasts until the next event, so the dial must not depend on the present time.
+        let passed = skew.local - local.at as i64;
+        ClockDial { at: skew.since, shows: local.shows + passed + passed * local.rate / 1_000_000, rate }
+    }
+
     fn countdown(&self, node: NodeId, slot: usize) -> Option<Countdown> {
         let timer = self.nodes[node.index()].timers.get(slot)?.set?;
         (self.protocol.health(node) == Health::Up).then_some(Countdown { due: timer.due, whole: timer.whole })
     }
 
-    fn latest_operation(&self, client: NodeId) -> Option<&Operation> {
-        Operation::latest_of(&self.history, client)
+    fn next_countdown(&self, node: NodeId) -> Option<Countdown> {
+        let timer = self.nodes[node.index()].next_timer()?;
+        (self.protocol.health(node) == Health::Up).then_some(Countdown { due: timer.due, whole: timer.whole })
+    }
+
+    fn operations(&self) -> &SharedVec<Operation> {
+        &self.history
     }
 }
 

@@ -5,7 +5,7 @@ use crate::stage::geometry::{Point, Rect};
 use crate::stage::icons;
 use crate::stage::shape::{Align, Shapes, hue};
 use crate::stage::text::Font;
-use netsplit_sim::{ClockDial, FormattedClockOffset, Gauge, Vote, Votes};
+use netsplit_sim::{ClockDial, Gauge, Vote, Votes};
 use netsplit_text::t;
 
 /// The distance between the dots of a tally, in px, and the least that is still legible.
@@ -62,35 +62,42 @@ pub fn gauge(out: &mut Shapes, gauge: &Gauge, rect: Rect, time: f64) {
     out.rect(Rect { width: width * share.clamp(0.0, 1.0), ..bar }, 5.0, style);
 }
 
-/// Draws a clock face whose hand turns once a second, with an arc from the true time to the hand.
-pub fn dial(out: &mut Shapes, dial: &ClockDial, rect: Rect, time: f64) {
-    let radius = rect.height / 2.0 - 1.0;
-    let middle = Point::new(rect.at.x + radius + 2.0, rect.middle().y);
+/// Returns the direction of a clock's hand after this many turns.
+pub fn direction(turns: f64) -> Point {
+    let (sin, cos) = libm::sincos(turns * std::f64::consts::TAU);
+    Point::new(sin, -cos)
+}
+
+/// Draws a hand that turns once a second, with an arc from the true time to the hand. Returns the error, in µs.
+pub fn hand(out: &mut Shapes, dial: &ClockDial, (middle, radius): (Point, f64), time: f64) -> i64 {
     let error = dial.reading_at(time.max(0.0) as u64) - time.max(0.0) as i64;
     // An error of more than half a turn would look like one in the other direction.
     let (truth, off) = (time / TURN, (error as f64 / TURN).clamp(-0.49, 0.49));
-    let at = |turns: f64, radius: f64| {
-        let (sin, cos) = libm::sincos(turns * std::f64::consts::TAU);
-        middle + Point::new(sin, -cos) * radius
-    };
+    let at = |turns: f64, radius: f64| middle + direction(turns) * radius;
     let pair = |point: Point| format!("{} {}", number(point.x, 2), number(point.y, 2));
     let (from, to, size) = (pair(at(truth, radius)), pair(at(truth + off, radius)), px(radius));
-    out.circle(middle, radius, ("hollow", ""));
     out.path(
         format!("M{}L{from}A{size} {size} 0 0 {} {to}Z", pair(middle), u8::from(off > 0.0)),
         ("error", ""),
     );
-    out.line(middle, at(truth + off, radius - 2.0), ("threshold", ""));
-    let start = Point::new(middle.x + radius + 8.0, middle.y);
-    let text = Font::Bold.fitted(&FormattedClockOffset(error).to_string(), rect.right() - start.x);
-    out.text(&text, (start, Align::Start), Font::Bold, ("", ""));
+    out.line(middle, at(truth + off, radius * 0.9), ("clock-hand", ""));
+    error
 }
 
+/// Draws a slot for each piece. If there is room, a piece looks like the numbered cell in which it travels.
 pub fn pieces(out: &mut Shapes, pieces: &[bool], rect: Rect) {
     let step = rect.width / pieces.len().max(1) as f64;
-    for (nth, is_there) in pieces.iter().enumerate() {
-        let piece =
-            Rect::new(rect.at.x + step * nth as f64, rect.at.y, step - (step / 5.0).min(2.0), rect.height);
-        out.rect(piece, 2.0, (if *is_there { "solid" } else { "slot" }, ""));
+    let width = step - (step / 5.0).min(2.0);
+    for (number, is_there) in (1_u32..).zip(pieces) {
+        let piece = Rect::new(rect.at.x + step * f64::from(number - 1), rect.at.y, width, rect.height);
+        let style = match () {
+            () if !is_there => ("slot", ""),
+            () if width < 5.0 => ("solid", ""),
+            () => ("cell", hue(number.into())),
+        };
+        out.rect(piece, (width / 4.0).min(4.0), style);
+        if *is_there && Font::SmallBold.width(&pieces.len().to_string()) < width {
+            out.text(&number.to_string(), (piece.middle(), Align::Middle), Font::SmallBold, ("", ""));
+        }
     }
 }

@@ -22,6 +22,7 @@ pub fn draw(card: &mut CardDrawing, part: &Part, earlier: Option<&Part>, rect: R
     match part {
         Part::Log(_) => {}
         Part::Cells { cells, .. } => cells::flow(out, cells, rect),
+        Part::Document { stretches, lines } => super::document::draw(out, stretches, *lines, rect),
         Part::Row(now) => {
             let has_changed =
                 matches!(earlier, Some(Part::Row(then)) if then.value != now.value && then.name == now.name);
@@ -42,7 +43,7 @@ pub fn draw(card: &mut CardDrawing, part: &Part, earlier: Option<&Part>, rect: R
         Part::Tags { tags, .. } => drop(flow_tags(out, tags, rect, false, cx)),
         Part::Tally(votes) => drop(meters::tally(out, votes, rect, false)),
         Part::Gauge(gauge) => meters::gauge(out, gauge, rect, cx.time),
-        Part::Dial(dial) => dial.iter().for_each(|dial| meters::dial(out, dial, rect, cx.time)),
+        Part::ClockFace(dial) => super::clock_face::draw(out, dial.as_ref(), rect, cx.time),
         Part::Pieces(pieces) => meters::pieces(out, pieces, rect),
         Part::VectorClock { names, entries, changed } => {
             cells::clock_cells(out, names, entries, changed, rect.widened(3.0));
@@ -161,10 +162,8 @@ pub fn flow_tags(
         let mut x = if is_centred { rect.middle().x - length(line) / 2.0 } else { rect.at.x };
         for (text, width, tag) in line {
             let plate = Rect::new(x, rect.at.y + nth as f64 * (HEIGHT + 2.0), *width, HEIGHT);
-            let mut shapes = Shapes::default();
-            shapes.rect(plate, 5.0, ("soft", tone_or_grey(tag.tone)));
-            shapes.text(text, (plate.middle(), Align::Middle), Font::Small, ("", ""));
-            out.group(tag.tone.map(|_| ("data-badge", cx.name.to_owned())).into_iter().collect(), shapes);
+            out.rect(plate, 5.0, ("soft", tone_or_grey(tag.tone)));
+            out.text(text, (plate.middle(), Align::Middle), Font::Small, ("", ""));
             plates.push(plate);
             x += width + 3.0;
         }

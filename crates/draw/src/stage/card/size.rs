@@ -27,14 +27,15 @@ pub fn part_height(part: &Part, card: &Card) -> f64 {
     match part {
         Part::Log(_) => 34.0,
         Part::Cells { lines, .. } => f64::from(*lines) * (CELL_HEIGHT + 4.0) - 2.0,
+        Part::Document { lines, .. } => f64::from(*lines) * super::document::LINE,
         Part::Tags { lines, .. } => f64::from(*lines) * 21.0 - 2.0,
         Part::Row(row) if row.is_large => 34.0,
         Part::Row(_) | Part::Tally(_) => 22.0,
         Part::Value(..) => 26.0,
         Part::Note(note) if note.has_two_lines => 32.0,
         Part::Note(_) | Part::Gauge(_) => 18.0,
-        Part::Dial(_) => 44.0,
-        Part::Pieces(_) => 16.0,
+        Part::Pieces(_) => 24.0,
+        Part::ClockFace(_) => 80.0,
         Part::VectorClock { names, entries, .. } => {
             clock_lines(entries.len(), f64::from(card.width)) as f64 * (clock_line_height(names) + 1.0)
         }
@@ -155,6 +156,10 @@ impl CardSize {
                 return Spot { room, body: room, port: room, is_shown: true };
             }
         };
+        if self.form == CardForm::Disc {
+            let room = Rect::around(middle, self.width, super::disc::HEIGHT);
+            return Spot { room, body: room, port: room, is_shown: true };
+        }
         let width = libm::round(width).max(libm::ceil(self.name_width));
         let footer = self.footer.get(detail as usize).copied().unwrap_or_default();
         if matches!(self.form, CardForm::Person | CardForm::Crowd) {

@@ -1,14 +1,19 @@
 //! Draws the figures of a picture, each in the room that the layout has given it.
 
+mod arrows;
 mod axis;
 mod band;
 mod block_tree;
 mod bus;
 mod chart;
+mod history;
+mod plot;
 pub mod space_time;
+mod state_tree;
 mod waterfall;
 
 use super::card::{CardDrawing, note};
+use super::hash_ring;
 use super::layout::{Extent, Layout};
 use super::shape::Shapes;
 use netsplit_core::player::Player;
@@ -25,12 +30,26 @@ pub fn extent(figure: &Figure, stage_width: f64) -> Extent {
             Extent::new((60.0, height), (60.0, height))
         }
         Figure::LogAxis { .. } => Extent::new((0.0, 10.0), (0.0, 10.0)),
-        Figure::Band { .. } => Extent::default(),
+        // Its height keeps time running across wherever the stage is wide enough for that.
+        Figure::History(_) if stage_width >= 700.0 => Extent::new((420.0, 330.0), (1_200.0, 620.0)),
+        Figure::History(_) => Extent::new((284.0, 200.0), (1_200.0, 620.0)),
+        Figure::Band { .. } | Figure::Arrows(_) => Extent::default(),
+        Figure::HashRing(_) => {
+            let least = crate::numbers::within(stage_width * 0.33, 224.0, 360.0);
+            Extent::new((least, least), (460.0, 460.0))
+        }
+        Figure::FingerTable(_) => hash_ring::finger_table::extent(stage_width),
         Figure::Bus => Extent::new((0.0, 36.0), (0.0, 48.0)),
         Figure::BlockTree { .. } => Extent::new((history(350.0), 170.0), (900.0, 250.0)),
+        Figure::Plot(_) => Extent::new((history(290.0).min(340.0), 160.0), (560.0, 300.0)),
         Figure::SpaceTime => Extent::new((history(284.0), 230.0), (1_200.0, 620.0)),
+        Figure::Sequence(diagram) => {
+            let least = if diagram.phases.is_empty() { 330.0 } else { 210.0 };
+            Extent::new((history(least), 150.0), (1_200.0, 620.0))
+        }
+        Figure::StateTree(_) => Extent::new((330.0, 166.0), (440.0, 330.0)),
         Figure::Chart(_) => Extent::new((240.0, 90.0), (520.0, 150.0)),
-        Figure::Waterfall(_) => Extent::new((300.0, 130.0), (620.0, 260.0)),
+        Figure::Waterfall(_) => Extent::new((330.0, 130.0), (620.0, 240.0)),
     }
 }
 
@@ -56,15 +75,21 @@ pub fn draw(out: &mut Shapes, cx: FigureContext) {
         match figure {
             Figure::Note(words) => note(&mut shapes, words, rect, true, cx.player.playhead_time_us()),
             Figure::LogAxis { name, first } => axis::draw(&mut shapes, name, *first, rect, cx.cards),
+            Figure::History(bars) => history::draw(&mut shapes, bars, rect, cx),
             Figure::Band { highlighted } => {
                 band::draw(&mut shapes, highlighted, cx.layout);
             }
+            Figure::HashRing(ring) => hash_ring::draw(&mut shapes, ring, rect, cx),
+            Figure::FingerTable(table) => hash_ring::finger_table::draw(&mut shapes, table, rect),
             Figure::Bus => bus::draw(&mut shapes, rect, cx.layout),
             Figure::BlockTree { tree, contents, remarks } => {
                 block_tree::draw(&mut shapes, tree, [contents, remarks], rect, cx);
             }
-            // The stage draws this figure itself, because messages travel inside it.
-            Figure::SpaceTime => {}
+            // The stage draws these figures itself, because messages travel inside them.
+            Figure::SpaceTime | Figure::Sequence(_) => {}
+            Figure::StateTree(levels) => state_tree::draw(&mut shapes, levels, rect),
+            Figure::Arrows(told) => arrows::draw(&mut shapes, told, cx.layout),
+            Figure::Plot(curves) => plot::draw(&mut shapes, curves, rect, cx.player.playhead_time_us()),
             Figure::Chart(chart) => chart::draw(&mut shapes, chart, rect),
             Figure::Waterfall(spans) => waterfall::draw(&mut shapes, spans, rect, cx.player.node_titles()),
         }

@@ -1,11 +1,13 @@
 //! How generals are displayed: glyphs, inspector fields and the panel of who said what.
 
 use super::commands::COMMANDS;
+use super::picture;
 use crate::generals::parameters::Traitor;
 use crate::generals::{Config, General, Kind, Monitors, Path, Plan, Timer};
 use netsplit_sim::{
     CommandGestures, CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, NetworkConfig, NodeContext,
-    NodeId, NodeState, NodeView, Panel, ProtocolView, SortedMap, Tone, Value, label,
+    NodeId, NodeSet, NodeState, NodeView, Panel, Picture, PictureContext, ProtocolView, SortedMap, Tone,
+    Value, label,
 };
 use netsplit_text::{msg, t, tn, tr};
 
@@ -30,20 +32,29 @@ impl ProtocolView for General {
         out.add_memory_field(msg!("day"), general.day);
         out.add_memory_field(msg!("round"), general.round);
         out.add_memory_field(msg!("received"), general.heard.len() as u64);
+        let senders = |wanted: Plan| {
+            let reports = general.heard.iter().filter(|(_, plan)| *plan == wanted);
+            let senders: NodeSet = reports.filter_map(|(path, _)| path.last().copied()).collect();
+            Value::List(senders.iter().map(Value::from).collect())
+        };
+        if node.kind == Kind::Lieutenant {
+            out.add_memory_field(msg!("told to attack by"), senders(Plan::Attack));
+            out.add_memory_field(msg!("told to retreat by"), senders(Plan::Retreat));
+        }
         if node.disk.victims.count() > 0 {
             out.add_disk_field(msg!("lies to"), node.disk.victims);
         }
-        let tone = |plan| if plan == Plan::Attack { Tone::Bad } else { Tone::Client };
-        match (node.kind, general.obeys) {
-            (Kind::Commander, Some(plan)) => {
-                out.add_badge(t!("order: {plan}", plan = tr(plan.word())), tone(plan));
-            }
-            (Kind::Lieutenant, Some(plan)) => {
-                out.add_badge(t!("will {plan}", plan = tr(plan.word())), tone(plan));
-            }
-            (_, None) => out.add_badge(t!("waiting"), Tone::Follow),
-        }
-        out.caption = heard(general);
+    }
+
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        Some(match node.kind {
+            Kind::Commander => t!("Commander").to_owned(),
+            Kind::Lieutenant => t!("Lieutenant {number}", number = node.me.0),
+        })
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture::picture(world))
     }
 
     fn panels(slots: &[NodeState<Self>], _: &Monitors, _: &Config) -> Vec<Panel> {
@@ -53,16 +64,6 @@ impl ProtocolView for General {
     fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
         warnings(config, network)
     }
-}
-
-/// Summarises how often a general has received each order, such as `attack 2× · retreat 1×`.
-fn heard(general: &General) -> Option<String> {
-    let times = |plan: Plan| {
-        let count = general.heard.iter().filter(|(_, heard)| *heard == plan).count();
-        (count > 0).then(|| t!("{plan} {count}×", plan = tr(plan.word()), count))
-    };
-    let all: Vec<String> = [Plan::Attack, Plan::Retreat].into_iter().filter_map(times).collect();
-    (!all.is_empty()).then(|| all.join(" · "))
 }
 
 /// Builds a table with a row for each path, showing the order that each general received along that path.
