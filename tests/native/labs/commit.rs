@@ -135,8 +135,13 @@ fn the_picture_shows_the_replies_that_led_to_the_decision() {
     assert_eq!(card(two(), "transfer"), (vec![(2, 0)], "commit T1".to_owned()));
     assert_eq!(card(two(), "one-no"), (vec![(1, 1)], "abort T1".to_owned()));
     assert_eq!(card(two(), "cooperative"), (vec![(2, 0)], "commit T1".to_owned()), "after a crash");
-    assert_eq!(card(three(), "transfer"), (vec![(2, 0), (2, 0)], "commit T1".to_owned()));
-    assert_eq!(card(three(), "split"), (vec![(2, 0), (1, 0)], "commit T1".to_owned()));
+    let rows = |scene| -> Vec<String> {
+        let picture = played(three(), scene).world.picture().expect("the lab has a picture");
+        let value = |part: &Part| if let Part::Row(row) = part { Some(row.value.clone()) } else { None };
+        picture.cards[0].parts.iter().filter_map(value).collect()
+    };
+    assert_eq!(rows("transfer"), ["2 of 2 Yes", "2 of 2 ACKs", "commit T1"]);
+    assert_eq!(rows("split"), ["2 of 2 Yes", "1 of 2 ACKs", "commit T1"]);
 }
 
 /// Returns each transfer's request time (ms), reply time (ms) and outcome.

@@ -1,6 +1,7 @@
 //! A sequence diagram: which messages were sent, in order, and what the nodes did in between.
 
 use super::Note;
+use crate::NodeId;
 
 /// How a run is told as a sequence diagram. Routine messages are left out.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -23,4 +24,6 @@ pub struct PhaseBand {
     pub name: String,
     /// The words below the band, such as the number of votes that end the phase.
     pub caption: String,
+    /// If set, the arrows to all other nodes are faint. This untangles a phase in which everybody tells everybody.
+    pub receiver: Option<NodeId>,
 }

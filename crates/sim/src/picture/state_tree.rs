@@ -1,12 +1,12 @@
 //! A tree of global states: the path that a run has taken, and the branches that it could have taken.
 
-use super::{Cell, Note};
+use super::Note;
 
-/// The states that can follow the one that the run took on the previous level.
+/// The states that can be reached from the one that the run took on the previous level.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct TreeLevel {
-    /// The words beside the level, such as `Round 2`.
-    pub name: String,
+    /// The words on the arrow that the run took to this level. They can be empty.
+    pub cause: String,
     /// The states on the left, in the middle and on the right.
     pub states: [Option<TreeState>; 3],
     /// The index of the state that the run took, or `None` if it hasn't got this far.
@@ -17,6 +17,6 @@ pub struct TreeLevel {
 pub struct TreeState {
     /// The state's name, in the state's colour.
     pub title: Note,
-    /// One short value per node.
-    pub cells: Vec<Cell>,
+    /// A few words below the name.
+    pub caption: String,
 }

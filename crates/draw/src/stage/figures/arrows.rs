@@ -10,19 +10,29 @@ use netsplit_sim::{CardId, Note, Tone};
 /// How far each of two opposite arrows keeps to its right, in px.
 const KEEP_RIGHT: f64 = 12.0;
 /// The places along its arrow at which a label can stand, best first.
-const LABEL_PLACES: [f64; 7] = [0.36, 0.5, 0.64, 0.26, 0.74, 0.18, 0.82];
+const LABEL_PLACES: [f64; 7] = [0.5, 0.36, 0.64, 0.26, 0.74, 0.18, 0.82];
 
 /// Draws the arrows. The first ones get the first choice of room for their words.
 pub fn draw(out: &mut Shapes, told: &[(CardId, CardId, Note)], layout: &Layout) {
-    let route = |(from, to, _): &(CardId, CardId, Note)| {
-        let is_answered = told.iter().any(|(back, forth, _)| (back, forth) == (to, from));
-        Some(Route::between(layout, *from, *to)?.aside(if is_answered { KEEP_RIGHT } else { 0.0 }))
-    };
-    let routes: Vec<(Route, &Note)> = told.iter().filter_map(|said| Some((route(said)?, &said.2))).collect();
+    let answer =
+        |from: CardId, to: CardId| told.iter().find(|(back, forth, _)| (*back, *forth) == (to, from));
+    let mut routes: Vec<(Route, &Note)> = Vec::new();
+    for (from, to, note) in told {
+        let Some(route) = Route::between(layout, *from, *to) else { continue };
+        match answer(*from, *to) {
+            // Two cards that have told each other the same share one line and one label.
+            Some((.., same)) if same == note && from > to => arrow(out, &route, note.tone, true),
+            Some((.., other)) if other != note => routes.push((route.aside(KEEP_RIGHT), note)),
+            _ => routes.push((route, note)),
+        }
+    }
     let mut taken: Vec<Rect> = layout.shown().map(|(_, spot)| spot.body).collect();
     let mut labels = Shapes::default();
     for (route, note) in &routes {
         arrow(out, route, note.tone, true);
+        if note.text.is_empty() {
+            continue;
+        }
         let areas = LABEL_PLACES.map(|share| pill_area(&note.text, route.at(share)));
         let is_free =
             |area: &&Rect| area.inside(layout.size) && !taken.iter().any(|other| area.overlaps(other));

@@ -58,11 +58,6 @@ pub fn outcomes_of(start: Start, config: &Config) -> Outcomes {
     Graph::of(config).deciding.map(|deciding| contains(deciding, start))
 }
 
-/// Returns the starts that can follow a round that starts with `start`.
-pub fn next_starts(start: Start, config: &Config) -> impl Iterator<Item = Start> + use<> {
-    members(play_round(start, &vec![Past::default(); config.processes as usize], config).next)
-}
-
 /// Explores the rounds that some process has already started, then looks up all later rounds in the cached
 /// graph.
 fn search(disks: &[&Disk], delivery: Option<(NodeId, NodeId)>, config: &Config) -> Valence {

@@ -1,12 +1,14 @@
-//! The picture of the FLP result: the processes, beside the tree of configurations in which each round can
-//! start. The 0-valent ones are on the left, the bivalent ones in the middle and the 1-valent ones on the right.
+//! The picture of the FLP result: the processes and the message that the adversary holds back, beside the tree
+//! of configurations. The 0-valent ones are on the left, the bivalent ones in the middle and the 1-valent ones on
+//! the right.
 
+use crate::flp::adversary::holds_back;
 use crate::flp::message::digit;
-use crate::flp::valence::{Start, next_starts, outcomes_of, start_of};
-use crate::flp::{Config, Disk, Outcomes, Process, Value, only_value, valence};
+use crate::flp::valence::{outcomes_of, start_of};
+use crate::flp::{Disk, Message, Outcomes, Process, Value, only_value, valence};
 use netsplit_sim::{
-    Block, Card, Cell, Figure, Group, NodeId, Note, Part, Picture, PictureContext, Row, Tone, TreeLevel,
-    TreeState,
+    Block, Card, CardId, Cell, Figure, Group, Health, NodeId, Note, Part, PayloadContent, Picture,
+    PictureContext, RingPlaces, Row, Tone, TreeLevel, TreeState,
 };
 use netsplit_text::t;
 
@@ -14,23 +16,67 @@ type World<'a> = PictureContext<'a, Process>;
 
 /// The most rounds that the tree reaches back.
 const ROUNDS: u64 = 3;
+const BIVALENT: Outcomes = [true; 2];
 
 pub fn picture(world: &World) -> Picture {
     let mut picture = Picture::new(world.ids().map(|process| card(world, process)).collect());
     let disks: Vec<&Disk> = world.nodes.iter().map(|slot| &slot.disk).collect();
     let outcomes = valence(&disks, world.config).outcomes;
-    let tree = picture.add_figure(Figure::StateTree(levels(&disks, outcomes, world.config)));
-    let verdict = picture.add_figure(Figure::Note(verdict(outcomes, world.config)));
+    let tree = picture.add_figure(Figure::StateTree(levels(world, &disks, outcomes)));
+    let verdict = picture.add_figure(Figure::Note(verdict(world, outcomes)));
     let group = picture.add_group(Group::new(t!("Tree of configurations")));
     let tree = Block::column([Block::Figure(tree), Block::Figure(verdict)]).tight().in_group(group);
-    let both = [Block::ring(world.ids()), tree];
+    let held = held_back(world);
+    let arrow = held.map(|(from, to)| (from.into(), to.into(), Note::toned(t!("held back"), Tone::Bad)));
+    let figure = Some(picture.add_figure(Figure::Arrows(Vec::from_iter(arrow))));
+    let cards = world.ids().map(CardId::from).collect();
+    let both = [Block::Ring { cards, places: RingPlaces::Free, figure }, tree];
     picture.arrangements = vec![Block::row(both.clone()).tight(), Block::column(both).tight()];
     for one in world.ids() {
-        for other in world.ids().filter(|other| one < *other) {
+        // A line would run through the arrow's label.
+        let is_free = |other: &NodeId| held != Some((one, *other)) && held != Some((*other, one));
+        for other in world.ids().filter(|other| one < *other).filter(is_free) {
             picture.add_link(one, other);
         }
     }
     picture
+}
+
+fn is_adversary_at_work(world: &World) -> bool {
+    world.config.adversary
+        && !world.config.by_hand
+        && world.nodes.iter().all(|slot| slot.health == Health::Up)
+}
+
+/// Returns the processes that haven't finished the oldest step yet.
+fn slowest<'a>(world: &'a World) -> impl Iterator<Item = NodeId> + 'a {
+    let step = world.nodes.iter().map(|slot| slot.disk.step()).min();
+    world.ids().filter(move |process| Some(world.node(*process).disk.step()) == step)
+}
+
+/// Returns the sender and the receiver of a message that the adversary won't let through at the moment.
+fn held_back(world: &World) -> Option<(NodeId, NodeId)> {
+    let is_held = |(from, to): &(NodeId, NodeId)| {
+        let receiver = world.node(*to).disk;
+        let step = receiver.step();
+        let vote = world.node(*from).disk.said.get(step as usize).filter(|_| !receiver.heard.contains(from));
+        vote.is_some_and(|vote| {
+            holds_back(*from, *to, &Message { step, vote: *vote, again: false }, world.nodes, world.config)
+        })
+    };
+    let receivers = slowest(world).filter(|_| is_adversary_at_work(world));
+    receivers.flat_map(|to| world.ids().map(move |from| (from, to))).find(is_held)
+}
+
+/// Under the adversary, the wires are full of messages that wait or come too late. So the picture follows one
+/// process at a time, and shows the messages that can get through to it.
+pub fn payload(message: &Message, (from, to): (NodeId, NodeId), world: &World) -> PayloadContent {
+    let step = world.node(to).disk.step();
+    let is_shown = !is_adversary_at_work(world)
+        || slowest(world).next() == Some(to)
+            && message.step == step
+            && !holds_back(from, to, message, world.nodes, world.config);
+    if is_shown { PayloadContent::Label } else { PayloadContent::Hidden }
 }
 
 fn card(world: &World, process: NodeId) -> Card {
@@ -47,60 +93,76 @@ fn cell(value: Value) -> Cell {
     Cell::new(digit(value).to_string(), digit(value) + 1)
 }
 
-fn verdict(outcomes: Outcomes, config: &Config) -> Note {
+fn verdict(world: &World, outcomes: Outcomes) -> Note {
     match only_value(outcomes) {
         Some(value) => Note::toned(t!("Only {value} can be decided now", value = digit(value)), Tone::Good),
         None if outcomes == [false; 2] => Note::toned(t!("No value can be decided"), Tone::Bad),
-        None if config.adversary && !config.by_hand => {
+        None if is_adversary_at_work(world) => {
             Note::toned(t!("The adversary delays messages: still no consensus"), Tone::Bad)
         }
         None => Note::new(t!("Both 0 and 1 are still possible")),
     }
 }
 
-/// Returns a level for each of the latest rounds that all processes have started, and one for the next round.
-/// `outcomes` are the values that can still be decided.
-fn levels(disks: &[&Disk], outcomes: Outcomes, config: &Config) -> Vec<TreeLevel> {
+/// Returns a level for each of the latest rounds that all processes have started. `outcomes` are the values that
+/// can still be decided.
+fn levels(world: &World, disks: &[&Disk], outcomes: Outcomes) -> Vec<TreeLevel> {
     let decisions = || disks.iter().filter_map(|disk| disk.decided);
     // The rounds after the last decision add nothing.
-    let end = decisions().map(|(_, round)| round + 1).max().filter(|_| decisions().count() == disks.len());
+    let end = decisions().map(|(_, round)| round).max().filter(|_| decisions().count() == disks.len());
     let last = disks.iter().map(|disk| disk.round()).chain(end).min().unwrap_or(1);
-    let level = |round: u64| {
-        let mut level = TreeLevel { name: t!("Round {round}", round), ..TreeLevel::default() };
-        let earlier = (round > 1).then(|| start_of(round - 1, disks));
-        for start in earlier.into_iter().flat_map(|start| next_starts(start, config)) {
-            let own = outcomes_of(start, config);
-            // The part of the current round that has already happened can rule a value out.
-            if round <= last || outcomes == [true; 2] || own == outcomes {
-                level.states[column(own)] = Some(state(start, own, config));
-            }
+    let (mut levels, mut parent) = (Vec::new(), [false; 2]);
+    for round in last.saturating_sub(ROUNDS) + 1..=last {
+        let mut own = outcomes_of(start_of(round, disks), world.config);
+        for (value, _) in decisions().filter(|(_, decided_in)| *decided_in < round) {
+            own[usize::from(value)] = true;
         }
-        if round <= last {
-            let start = start_of(round, disks);
-            let mut own = outcomes_of(start, config);
-            for (value, _) in decisions().filter(|(_, decided_in)| *decided_in < round) {
-                own[usize::from(value)] = true;
-            }
-            level.states[column(own)] = Some(state(start, own, config));
-            level.taken = Some(column(own));
+        let caption =
+            if own == BIVALENT { t!("round {round}: 0 or 1?", round) } else { t!("round {round}", round) };
+        let mut level = taking(branches(parent), own, caption);
+        if round == last && own == BIVALENT && is_adversary_at_work(world) {
+            t!("adversary").clone_into(&mut level.cause);
         }
-        level
+        levels.push(level);
+        parent = own;
+    }
+    if end.is_some() || outcomes != parent {
+        let caption = if end.is_some() { t!("all have decided") } else { t!("now") };
+        levels.push(taking(branches(parent), outcomes, caption.to_owned()));
+    } else if last < ROUNDS {
+        let mut next = branches(parent);
+        next.states[column(parent)] = Some(state(parent, t!("next round").to_owned()));
+        levels.push(next);
+    }
+    levels
+}
+
+/// Returns the univalent configurations that a bivalent one can lead to, in this round or a later one.
+fn branches(parent: Outcomes) -> TreeLevel {
+    let side = |value: Value| {
+        (parent == BIVALENT).then(|| state([!value, value], t!("must decide {value}", value = digit(value))))
     };
-    (last.saturating_sub(ROUNDS) + 1..=last + u64::from(end.is_none())).map(level).collect()
+    TreeLevel { states: [side(false), None, side(true)], ..TreeLevel::default() }
+}
+
+/// Adds the configuration that the run has reached to a level.
+fn taking(mut level: TreeLevel, outcomes: Outcomes, caption: String) -> TreeLevel {
+    level.states[column(outcomes)] = Some(state(outcomes, caption));
+    TreeLevel { taken: Some(column(outcomes)), ..level }
 }
 
 fn column(outcomes: Outcomes) -> usize {
     only_value(outcomes).map_or(1, |value| 2 * usize::from(value))
 }
 
-fn state(start: Start, outcomes: Outcomes, config: &Config) -> TreeState {
+fn state(outcomes: Outcomes, caption: String) -> TreeState {
     let title = match only_value(outcomes) {
         Some(value) => Note::toned(
             t!("{value}-valent", value = digit(value)),
             if value { Tone::Lead } else { Tone::Follow },
         ),
-        None if outcomes == [true; 2] => Note::toned(t!("bivalent"), Tone::Bad),
+        None if outcomes == BIVALENT => Note::toned(t!("bivalent"), Tone::Bad),
         None => Note::new(t!("undecided")),
     };
-    TreeState { title, cells: (0..config.processes).map(|place| cell(start >> place & 1 == 1)).collect() }
+    TreeState { title, caption }
 }

@@ -2,10 +2,10 @@
 
 use super::picture;
 use crate::flp::message::digit;
-use crate::flp::{Config, Disk, Monitors, Process, Timer, Vote, only_value, valence};
+use crate::flp::{Config, Disk, Message, Monitors, Process, Timer, Vote, only_value, valence};
 use netsplit_sim::{
     CommandParser, CommandSpec, Epoch, FormattedMs, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId,
-    NodeState, NodeView, Panel, Picture, PictureContext, ProtocolView, Tone, Value, label,
+    NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
@@ -40,6 +40,10 @@ impl ProtocolView for Process {
 
     fn picture(world: &PictureContext<Self>) -> Option<Picture> {
         Some(picture::picture(world))
+    }
+
+    fn payload(message: &Message, ends: (NodeId, NodeId), world: &PictureContext<Self>) -> Option<Payload> {
+        Some(picture::payload(message, ends, world).into())
     }
 
     fn panels(slots: &[NodeState<Self>], _: &Monitors, config: &Config) -> Vec<Panel> {

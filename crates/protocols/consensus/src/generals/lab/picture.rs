@@ -4,9 +4,10 @@
 use super::messages::plan_tone;
 use crate::generals::{COMMANDER, Config, General, Path, Plan, oral, signed};
 use netsplit_sim::{
-    Block, Card, CardId, Figure, Icon, NodeId, Note, Part, Picture, PictureContext, RingPlaces, Tone,
+    Block, Card, CardId, Figure, Icon, NodeId, Note, Part, PayloadContent, Picture, PictureContext,
+    RingPlaces, Row, Tone,
 };
-use netsplit_text::{t, tr};
+use netsplit_text::{t, tn, tr};
 
 type World<'a> = PictureContext<'a, General>;
 
@@ -46,6 +47,9 @@ fn arrows(world: &World) -> Vec<(CardId, CardId, Note)> {
             }
             if order_known_to(world, from).is_some_and(|known| known != *plan) {
                 arrows.insert(0, (from.into(), to.into(), Note::toned(t!("lie: {word}", word), Tone::Lie)));
+            } else if world.node(to).fault.is_some() && world.config.generals == ALL_ARROWS_MAX {
+                // This arrow crosses the middle, where the loyal lieutenants' label stands.
+                arrows.push((from.into(), to.into(), Note::default()));
             } else if from == COMMANDER || world.config.generals <= ALL_ARROWS_MAX {
                 arrows.push((from.into(), to.into(), Note::toned(word, plan_tone(*plan))));
             }
@@ -54,46 +58,60 @@ fn arrows(world: &World) -> Vec<(CardId, CardId, Note)> {
     arrows
 }
 
+pub fn payload((from, to): (NodeId, NodeId), world: &World) -> PayloadContent {
+    let is_wasted = from != COMMANDER && world.node(to).fault.is_some();
+    if is_wasted { PayloadContent::Hidden } else { PayloadContent::Label }
+}
+
 fn card(world: &World, node: NodeId) -> Card {
     let (general, card) = (world.node(node), world.card(node));
-    let (value, tone, note) = match (general.fault, general.state.map(|state| (state, state.obeys))) {
-        (Some(fault), _) => (t!("traitor"), Some(Tone::Lie), tr(fault.label).to_owned()),
-        (None, Some((_, Some(plan)))) if node == COMMANDER => {
+    let (value, tone) = match (general.fault, general.state.and_then(|state| state.obeys)) {
+        (Some(_), _) => (t!("traitor"), Some(Tone::Lie)),
+        (None, Some(plan)) if node == COMMANDER => {
             let order = if plan == Plan::Attack { t!("orders an attack") } else { t!("orders a retreat") };
-            (order, Some(plan_tone(plan)), String::new())
+            (order, Some(plan_tone(plan)))
         }
-        (None, Some((state, Some(plan)))) => {
-            let action = if plan == Plan::Attack { t!("attacks") } else { t!("retreats") };
-            (action, Some(plan_tone(plan)), reason(state, node, plan, world.config))
+        (None, Some(plan)) => {
+            (if plan == Plan::Attack { t!("attacks") } else { t!("retreats") }, Some(plan_tone(plan)))
         }
-        (None, _) => (t!("undecided"), None, String::new()),
+        (None, None) => (t!("undecided"), None),
     };
+    let mut parts = vec![Part::Value(value.to_owned(), tone)];
+    if node != COMMANDER {
+        let state = general.state.filter(|_| general.fault.is_none());
+        parts
+            .extend(state.map(|state| reasons(state, node, world.config)).unwrap_or_default().map(Part::Row));
+    }
     Card {
         icon: if node == COMMANDER { card.icon } else { Icon::Flag },
         status: String::new(),
         width: 126,
-        parts: vec![Part::Value(value.to_owned(), tone), Part::Note(Note::new(note))],
+        parts,
         ..card
     }
 }
 
-/// Says why a lieutenant has decided on `plan`.
-fn reason(general: &General, me: NodeId, plan: Plan, config: &Config) -> String {
-    let reason = if general.heard.is_empty() {
-        t!("heard nothing")
-    } else if !config.compare || config.traitors == 0 {
-        t!("just obeys")
-    } else if config.signed && signed::has_both(general) {
-        t!("two signed orders")
-    } else if config.signed {
-        t!("one signed order")
-    } else {
-        let all = oral::votes(general, &Path::from_slice(&[COMMANDER]), me, config);
-        let votes = all.iter().filter(|vote| **vote == plan).count();
-        if 2 * votes > all.len() {
-            return t!("majority: {votes} of {all}", votes, all = all.len());
+/// Returns a lieutenant's count of the votes, or else the rule by which it has decided.
+fn reasons(general: &General, me: NodeId, config: &Config) -> [Row; 2] {
+    let is_comparing = config.compare && config.traitors > 0;
+    let reason = match general.obeys {
+        None if !is_comparing || config.signed => "",
+        Some(_) if general.heard.is_empty() => t!("heard nothing"),
+        Some(_) if !is_comparing => t!("just obeys"),
+        Some(_) if config.signed && signed::has_both(general) => t!("two signed orders"),
+        Some(_) if config.signed => t!("one signed order"),
+        Some(_) => return tally(&oral::votes(general, &Path::from_slice(&[COMMANDER]), me, config)),
+        None => {
+            let reports = general.heard.iter().filter(|(path, _)| path.len() <= 2);
+            return tally(&reports.map(|(_, plan)| *plan).collect::<Vec<_>>());
         }
-        t!("a tie")
     };
-    reason.to_owned()
+    [Row::new(reason, ""), Row::default()]
+}
+
+fn tally(all: &[Plan]) -> [Row; 2] {
+    [Plan::Attack, Plan::Retreat].map(|plan| {
+        let votes = all.iter().filter(|vote| **vote == plan).count() as u64;
+        Row::new(tr(plan.word()), tn!(votes, "{votes} vote", "{votes} votes", votes))
+    })
 }

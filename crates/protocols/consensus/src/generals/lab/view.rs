@@ -3,10 +3,11 @@
 use super::commands::COMMANDS;
 use super::picture;
 use crate::generals::parameters::Traitor;
-use crate::generals::{Config, General, Kind, Monitors, Path, Timer};
+use crate::generals::{Config, General, Kind, Monitors, Path, Report, Timer};
 use netsplit_sim::{
     CommandGestures, CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, NetworkConfig, NodeContext,
-    NodeId, NodeState, NodeView, Panel, Picture, PictureContext, ProtocolView, SortedMap, Tone, Value, label,
+    NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, SortedMap, Tone,
+    Value, label,
 };
 use netsplit_text::{msg, t, tn, tr};
 
@@ -45,6 +46,10 @@ impl ProtocolView for General {
 
     fn picture(world: &PictureContext<Self>) -> Option<Picture> {
         Some(picture::picture(world))
+    }
+
+    fn payload(_: &Report, ends: (NodeId, NodeId), world: &PictureContext<Self>) -> Option<Payload> {
+        Some(picture::payload(ends, world).into())
     }
 
     fn panels(slots: &[NodeState<Self>], _: &Monitors, _: &Config) -> Vec<Panel> {

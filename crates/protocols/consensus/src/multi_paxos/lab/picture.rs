@@ -1,17 +1,21 @@
 //! The picture of Multi-Paxos: the servers' logs, one above the other so that each slot forms a column. A slot
-//! is chosen, only accepted, or a gap that holds up the slots after it.
+//! is executed, chosen, only accepted, or a gap that holds up the slots after it.
 
 use super::view::last_slot;
 use crate::multi_paxos::server::Role;
 use crate::multi_paxos::{Disk, Entry, Kind, Message, MultiPaxos, Server};
 use netsplit_kit::client;
 use netsplit_sim::{
-    Block, Card, Cell, CellState, Figure, Log, LogMark, NodeId, Note, Part, PayloadContent, Picture,
-    PictureContext, Tone,
+    Block, Card, Cell, CellState, Figure, Log, NodeId, Note, Part, PayloadContent, Picture, PictureContext,
+    Tone,
 };
 use netsplit_text::t;
 
 type World<'a> = PictureContext<'a, MultiPaxos>;
+
+/// The colours of slots, as in [`Cell::hue`].
+const AMBER: u64 = 2;
+const GREEN: u64 = 4;
 
 fn server<'a>(world: &World<'a>, node: NodeId) -> Option<&'a Server> {
     match world.node(node).state {
@@ -40,12 +44,15 @@ pub fn picture(world: &World) -> Picture {
     let remark = Block::Figure(picture.add_figure(Figure::Note(remark(world))));
     // A column of bare cards could be wrapped, and then the slots would no longer line up.
     let aligned = Block::column(servers.iter().map(|node| Block::row([*node])));
+    let axis = Block::Figure(picture.add_figure(Figure::LogAxis { name: t!("slot").to_owned(), first: 1 }));
+    let numbered = |cards: Block| Block::column([axis.clone(), cards, remark.clone()]).tight();
     let logs = |cards: Block| Block::column([cards, remark.clone()]).tight();
     let (beside, above) = (Block::column(clients.clone()).tight(), Block::row(clients.clone()).tight());
     picture.arrangements = vec![
-        Block::row([beside.clone(), logs(aligned.clone())]),
-        Block::column([above.clone(), logs(aligned.clone())]),
-        Block::row([beside.clone(), logs(aligned.tight())]),
+        Block::row([beside.clone(), numbered(aligned.clone())]),
+        // The clients' lines would cross an axis at the top.
+        Block::column([above.clone(), logs(Block::column([aligned.clone(), axis.clone()]).tight())]),
+        Block::row([beside.clone(), numbered(aligned.tight())]),
         Block::column([above.clone(), logs(Block::column(servers.clone()).tight())]).tight(),
     ];
     if is_crowded(world) {
@@ -92,19 +99,24 @@ fn remark(world: &World) -> Note {
 fn server_card(world: &World, node: NodeId) -> Card {
     let (disk, server, card) = (world.node(node).disk, server(world, node), world.card(node));
     let last = last_slot(disk);
-    let cells = (last.saturating_sub(Log::TAIL) + 1..=last).map(|slot| slot_cell(disk, slot)).collect();
-    let is_proposer = proposer(world).is_some_and(|proposer| proposer.me == node);
-    let executed = server.filter(|server| is_proposer && server.executed > 0).map(|server| server.executed);
-    // Below the bottom row, the label would cover the remark.
-    let has_room = !is_crowded(world) && u64::from(node.0) + 1 < world.config.total_servers();
-    let label = if has_room { t!("executed").to_owned() } else { String::new() };
-    let marks = Vec::from_iter(executed.map(|after| LogMark { after, label }));
+    // One log names the states of its slots, and the others only repeat the colours.
+    let has_words = proposer(world).map_or(NodeId(0), |proposer| proposer.me) == node && !is_crowded(world);
+    let executed = server.map_or(0, |server| if world.config.in_order { server.executed } else { last });
+    let cell = |slot| {
+        let cell = slot_cell(disk, slot, slot <= executed);
+        match () {
+            () if is_crowded(world) => Cell { above: slot.to_string(), ..cell },
+            () if has_words => cell,
+            () => Cell { above: String::new(), ..cell },
+        }
+    };
+    let cells = (last.saturating_sub(Log::TAIL) + 1..=last).map(cell).collect();
     let is_member = server.is_none_or(|server| server.members.at(disk.first_unknown_slot()).contains(node));
     Card {
         status: if is_member { status(world, node) } else { t!("not a member").to_owned() },
         tone: card.tone.filter(|_| is_member),
-        width: if is_crowded(world) { 200 } else { 330 },
-        parts: vec![Part::Log(Log { cells, marks })],
+        width: if is_crowded(world) { 200 } else { 350 },
+        parts: vec![Part::Log(Log { cells, marks: Vec::new() })],
         ..card
     }
 }
@@ -125,24 +137,27 @@ fn status(world: &World, node: NodeId) -> String {
     }
 }
 
-fn slot_cell(disk: &Disk, slot: u64) -> Cell {
-    match (disk.chosen(slot), disk.accepted.get(&slot)) {
-        (Some(entry), _) => Cell { details: t!("{slot}: chosen", slot), ..cell(entry, slot) },
-        (None, Some(entry)) => {
-            Cell { state: CellState::Pending, details: t!("{slot}: accepted", slot), ..cell(entry, slot) }
+fn slot_cell(disk: &Disk, slot: u64, is_executed: bool) -> Cell {
+    let (entry, word, hue) = match (disk.chosen(slot), disk.accepted.get(&slot)) {
+        (Some(entry), _) if is_executed => (entry, t!("executed"), Some(GREEN)),
+        (Some(entry), _) => (entry, t!("chosen"), Some(AMBER)),
+        (None, Some(entry)) => (entry, t!("accepted"), None),
+        (None, None) => {
+            let text = t!("gap").to_owned();
+            return Cell { text, state: CellState::Missing, index: Some(slot), ..Cell::default() };
         }
-        (None, None) => Cell { state: CellState::Missing, ..numbered(t!("gap").to_owned(), slot) },
+    };
+    Cell {
+        above: word.to_owned(),
+        hue,
+        state: if hue.is_some() { CellState::Solid } else { CellState::Pending },
+        details: format!("{}: {word}", t!("slot {slot}", slot)),
+        ..cell(entry, slot)
     }
 }
 
-fn numbered(text: String, slot: u64) -> Cell {
-    // Longer labels would leave room for too few slots.
-    let above = if slot < 100 { t!("slot {slot}", slot) } else { slot.to_string() };
-    Cell { text, above, index: Some(slot), ..Cell::default() }
-}
-
 fn cell(entry: &Entry, slot: u64) -> Cell {
-    Cell { hue: Some(entry.term), ..numbered(entry.command.to_string(), slot) }
+    Cell { text: entry.command.to_string(), index: Some(slot), ..Cell::default() }
 }
 
 pub fn payload(message: &Message) -> PayloadContent {

@@ -3,7 +3,7 @@
 use crate::pbft::{Config, Disk, Kind, Message, Pbft, Phase, Timer};
 use netsplit_sim::{
     Block, Card, CardForm, Figure, NodeId, Note, Outcome, Part, Payload, PayloadContent, PhaseBand, Picture,
-    PictureContext, Row, SequenceDiagram, Tone, Votes,
+    PictureContext, Row, SequenceDiagram, Tone,
 };
 use netsplit_text::{t, tr};
 
@@ -24,33 +24,47 @@ pub fn picture(world: &World) -> Picture {
         picture.arrangements = Block::ring(replicas).with_clients(&clients);
         return picture;
     }
-    let diagram = SequenceDiagram { phases: phases(world.config), ..SequenceDiagram::default() };
+    let diagram = SequenceDiagram { phases: phases(world, &replicas), ..SequenceDiagram::default() };
     let diagram = Block::Figure(picture.add_figure(Figure::Sequence(diagram)));
     // A line of bare cards could wrap, and two cards would then share a lane.
-    let heads = clients.into_iter().chain(replicas).map(|node| Block::row([node]));
-    picture.arrangements = vec![Block::row([Block::column(heads).tight(), diagram]).tight()];
+    let heads = clients.iter().chain(&replicas).map(|node| Block::row([*node]));
+    let lanes = Block::row([Block::column(heads).tight(), diagram]).tight();
+    let (all, f) = (world.nodes.len() - clients.len(), world.config.f);
+    let limit = Note::new(t!("At most f = {f} of the {all} replicas may be Byzantine", f, all));
+    let limit = Block::Figure(picture.add_figure(Figure::Note(limit)));
+    picture.arrangements = vec![Block::column([lanes.clone(), limit]).tight(), lanes];
     picture
 }
 
-/// Names the bands as the paper does, with the number of matching messages that each phase needs.
-fn phases(config: &Config) -> Vec<PhaseBand> {
-    let (prepares, quorum) = if config.quorums { ("2f", "2f + 1") } else { ("f", "f + 1") };
+/// Names the bands as the paper does, with the number of replicas that must agree in each phase. The primary's
+/// PRE-PREPARE counts as its PREPARE.
+fn phases(world: &World, replicas: &[NodeId]) -> Vec<PhaseBand> {
+    let (config, quorum) = (world.config, Some(world.config.quorum()));
+    let is_honest_backup = |node: &NodeId| {
+        let replica = world.node(*node);
+        replica.state.is_some() && replica.fault.is_none() && config.primary(replica.disk.view) != *node
+    };
+    // All replicas count votes in the same way, so one of them can stand for the rest.
+    let counter = replicas.iter().copied().find(is_honest_backup);
     let needed = [
-        ("REQUEST", ""),
-        (Phase::PrePrepare.name(), ""),
-        (Phase::Prepare.name(), prepares),
-        (Phase::Commit.name(), if config.commit_phase { quorum } else { "" }),
-        ("REPLY", if config.equal_replies { "f + 1" } else { "1" }),
-        ("VIEW-CHANGE", quorum),
-        ("NEW-VIEW", ""),
-        ("CHECKPOINT", quorum),
-        ("STATE", ""),
+        ("REQUEST", None, None),
+        (Phase::PrePrepare.name(), None, None),
+        (Phase::Prepare.name(), quorum, counter),
+        (Phase::Commit.name(), quorum.filter(|_| config.commit_phase), counter),
+        ("REPLY", Some(config.replies()), None),
+        ("VIEW-CHANGE", quorum, counter),
+        ("NEW-VIEW", None, None),
+        ("CHECKPOINT", quorum, counter),
+        ("STATE", None, None),
     ];
-    let band = |(kind, votes): (&'static str, &str)| PhaseBand {
+    let band = |(kind, votes, receiver): (&'static str, Option<u64>, Option<NodeId>)| PhaseBand {
         kind,
         // The hyphen lets the longest name break on a narrow band.
         name: if kind == "CHECKPOINT" { "check-point".to_owned() } else { kind.to_ascii_lowercase() },
-        caption: if votes.is_empty() { String::new() } else { t!("needs {votes}", votes) },
+        caption: votes
+            .map(|votes| t!("needs {votes} of {all}", votes, all = replicas.len()))
+            .unwrap_or_default(),
+        receiver,
     };
     needed.into_iter().map(band).collect()
 }
@@ -66,7 +80,7 @@ fn client_card(world: &World, node: NodeId) -> Card {
             let replies = memory.map_or(&[][..], |memory| &memory.replies);
             let matching = replies.iter().map(|one| replies.iter().filter(|other| other.r == one.r).count());
             let (yes, needed) = (matching.max().unwrap_or(0) as u64, world.config.replies());
-            Part::Tally(Votes { yes, no: 0, voters: needed, needed, label: t!("replies").to_owned() })
+            Part::Row(Row::new(t!("replies"), t!("{count} of {all}", count = yes.min(needed), all = needed)))
         }
         Some(_) if memory.is_some_and(|memory| memory.taken_in) => verdict(t!("deceived"), Tone::Lie),
         Some(operation) if matches!(operation.ended, Some((_, Outcome::Ok(_)))) => {
@@ -133,7 +147,7 @@ fn progress(disk: &Disk, config: &Config) -> Row {
 /// The bands already name the honest votes and replies, so only requests, proposals and lies show words.
 pub fn payload(message: &Message) -> Option<Payload> {
     let content = match message {
-        Message::Vote(vote) if vote.is_lie() => PayloadContent::Text(t!("false vote").to_owned()),
+        Message::Vote(vote) if vote.is_lie() => PayloadContent::Text(t!("lie").to_owned()),
         Message::PrePrepare(vote, _) => PayloadContent::Text(format!("#{}: {}", vote.n, vote.d)),
         Message::Request(_) => return None,
         _ if message.is_lie() => return None,

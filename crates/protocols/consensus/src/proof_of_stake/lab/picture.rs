@@ -3,7 +3,7 @@
 
 use super::view;
 use crate::proof_of_stake::stake::COIN;
-use crate::proof_of_stake::{self as pos, Message, Validator};
+use crate::proof_of_stake::{self as pos, Evidence, Message, Validator};
 use netsplit_sim::{
     Block, BlockBranchStatus, BlockTreeNode, Card, Figure, Gauge, Group, Icon, NodeId, Note, Part, Payload,
     PayloadContent, Picture, PictureContext, Tone,
@@ -23,6 +23,8 @@ pub fn picture(world: &World) -> Picture {
     let head = main.map_or(world.nodes[0].disk.head_block(), |entry| &*entry.block);
     let mut picture = Picture::new(world.ids().map(|node| card(world, node, head)).collect());
     let tree = Block::Figure(picture.add_figure(block_tree(world)));
+    let offence = Note { has_two_lines: true, ..offence(world, head) };
+    let tree = Block::column([tree, Block::Figure(picture.add_figure(Figure::Note(offence)))]).tight();
     let heading = picture.add_group(Group { is_heading: true, ..Group::new(t!("Share of the stake")) });
     let bus = Block::Figure(picture.add_figure(Figure::Bus));
     let validators: Vec<NodeId> = world.ids().collect();
@@ -35,6 +37,24 @@ pub fn picture(world: &World) -> Picture {
     picture
 }
 
+/// Returns proof of an offence, if a validator holds any.
+fn evidence(world: &World) -> Option<Evidence> {
+    world.nodes.iter().find_map(|slot| slot.disk.evidence.iter().next().map(|(_, evidence)| *evidence))
+}
+
+fn offence(world: &World, head: &pos::Block) -> Note {
+    let Some(Evidence(one, other)) = evidence(world) else { return Note::default() };
+    let (name, height) = (world.title(one.by), one.target_height * world.config.spacing);
+    let deed = if one.target_height == other.target_height {
+        t!("{name} voted for two rival blocks at height {height}.", name, height)
+    } else {
+        t!("One of {name}'s votes surrounds another.", name)
+    };
+    let is_slashed = head.stake(one.by, world.config) == 0;
+    let price = if is_slashed { t!("Its stake is slashed.") } else { t!("It has been caught.") };
+    Note::toned(format!("{deed} {price}"), Tone::Bad)
+}
+
 fn card(world: &World, node: NodeId, head: &pos::Block) -> Card {
     let stake = head.stake(node, world.config);
     let filled = (1_000 * stake / head.total_stake(world.config).max(1)) as u32;
@@ -45,7 +65,7 @@ fn card(world: &World, node: NodeId, head: &pos::Block) -> Card {
         Some(vote) => {
             let [from, to] =
                 [vote.source_height, vote.target_height].map(|height| height * world.config.spacing);
-            Note::new(t!("voted {from} → {to}", from, to))
+            Note::new(t!("vote: Block {from} → {to}", from, to))
         }
         None => Note::new(t!("no vote yet")),
     };
@@ -54,7 +74,7 @@ fn card(world: &World, node: NodeId, head: &pos::Block) -> Card {
         icon: Icon::Bank,
         status: String::new(),
         tone: Some(Tone::Follow),
-        width: 122,
+        width: 136,
         parts: vec![Part::Gauge(Gauge { filled, label, ..Gauge::default() }), Part::Note(conduct)],
         ..world.card(node)
     }
@@ -67,6 +87,7 @@ fn block_tree(world: &World) -> Figure {
     let mut has_final_child = vec![false; blocks.len()];
     let mut is_followed: Vec<bool> = tree.nodes.iter().map(|node| !node.at.is_empty()).collect();
     let (mut contents, mut remarks) = (Vec::new(), Vec::new());
+    let double_vote = evidence(world).filter(|Evidence(one, other)| one.target_height == other.target_height);
     // Children come first, because finalizing a checkpoint also finalizes its ancestors.
     for (nth, (node, block)) in tree.nodes.iter_mut().zip(blocks).enumerate().rev() {
         let is_final =
@@ -92,11 +113,22 @@ fn block_tree(world: &World) -> Figure {
             None => support(world, block).filter(|_| !node.at.is_empty()),
         };
         contents.extend(note.map(|note| (nth as u32, note)));
-        let remark = match block.evidence.first() {
+        let remark = match double_vote {
             _ if is_conflicting && !has_final_child[nth] => Some(t!("conflicting finality").to_owned()),
-            evidence => evidence.map(|evidence| t!("slashes {name}", name = world.title(evidence.culprit()))),
+            Some(Evidence(one, other)) if node.status == BlockBranchStatus::Side => {
+                let is_target = [one.target, other.target].contains(&block.hash);
+                is_target.then(|| t!("{name} voted twice", name = world.title(one.by)))
+            }
+            _ => None,
         };
+        if remark.is_some() {
+            node.hue = RED;
+        }
         remarks.extend(remark.map(|remark| (nth as u32, Note::toned(remark, Tone::Bad))));
+    }
+    // Who builds on which block only matters while there is a choice.
+    if tree.nodes.iter().all(|node| node.at.is_empty() || node.status == BlockBranchStatus::Main) {
+        tree.nodes.iter_mut().for_each(|node| node.at.clear());
     }
     Figure::BlockTree { tree, contents, remarks }
 }
@@ -109,11 +141,15 @@ fn support(world: &World, block: &pos::Block) -> Option<Note> {
         .then(|| Note::new(t!("{share}% voted", share = 100 * stake / block.total_stake(world.config))))
 }
 
-/// Blocks and votes are broadcast, so only the copy for the next validator is labelled.
+/// Blocks and votes are broadcast, so only the copy for the next validator is shown. The cards already show
+/// everybody's vote, so the validators take turns to stand for the rest.
 pub fn payload(message: &Message, (from, to): (NodeId, NodeId), world: &World) -> Option<Payload> {
-    let is_next = to.index() == (from.index() + 1) % world.nodes.len();
-    match message {
-        Message::Block(_) | Message::Vote(_) if !is_next => Some(PayloadContent::Minor.into()),
-        _ => None,
-    }
+    let count = world.config.validators;
+    let is_next = u64::from(to.0) == (u64::from(from.0) + 1) % count;
+    let is_shown = match message {
+        Message::Block(_) => is_next,
+        Message::Vote(vote) => is_next && vote.target_height % count == u64::from(from.0),
+        Message::Request(_) | Message::Blocks(_) => true,
+    };
+    (!is_shown).then(|| PayloadContent::Hidden.into())
 }

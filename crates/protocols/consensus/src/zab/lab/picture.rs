@@ -1,12 +1,12 @@
-//! Zab's picture: the ensemble in one box, which names the current phase, above the clients that are connected
+//! Zab's picture: the ensemble in one box, which names the current phase, and the clients that are connected
 //! to its servers. Every transaction in a history shows its zxid, in a colour for its epoch.
 
 use crate::zab::{Kind, LeaderState, Message, Phase, Server, Step, Transaction, Zab, zxid};
 use netsplit_kit::client;
 use netsplit_kit::quorum::majority;
 use netsplit_sim::{
-    Block, Card, Cell, CellState, Group, Log, Message as _, NodeId, Part, PayloadContent, Picture,
-    PictureContext, Row, Votes,
+    Block, Card, Cell, CellState, Figure, Group, Log, Message as _, NodeId, Note, Part, PayloadContent,
+    Picture, PictureContext, Row, Tone,
 };
 use netsplit_text::t;
 
@@ -25,16 +25,21 @@ pub fn picture(world: &World) -> Picture {
     let mut picture = Picture::new(world.ids().map(card).collect());
     let (mut servers, clients): (Vec<NodeId>, Vec<NodeId>) = world.ids().partition(is_server);
     picture.voters = Some(servers.iter().copied().collect());
-    let group = picture.add_group(Group::new(format!("{} · {}", t!("ZooKeeper ensemble"), phase(world))));
+    let group = picture.add_group(Group::new(t!("ZooKeeper ensemble")));
     // The last server wins the first election.
     let top = Block::row(servers.pop());
-    let ensemble = |others: Block| Block::column([top.clone(), others]).in_group(group);
-    let (others, below) = (Block::row(servers), Block::row(clients.clone()));
+    let remark = Block::Figure(picture.add_figure(Figure::Note(remark(world))));
+    let ensemble = |cards: Block| Block::column([remark.clone(), cards]).tight().in_group(group);
+    // An empty note lengthens the wires, so that a message doesn't cover the head of its arrow.
+    let gap = Block::Figure(picture.add_figure(Figure::Note(Note::default())));
+    let wide = ensemble(Block::row([top.clone(), gap, Block::column(servers.clone()).tight()]));
+    let tall = ensemble(Block::column([top, Block::row(servers).tight()]));
+    let (beside, below) = (Block::column(clients.clone()).tight(), Block::row(clients));
     picture.arrangements = vec![
-        Block::column([ensemble(others.clone()), below.clone()]),
-        Block::column([ensemble(others.clone().tight()), below.clone()]),
-        Block::column([ensemble(others.clone().tight()), below.tight()]).tight(),
-        Block::row([Block::column(clients).tight(), ensemble(others.tight())]),
+        Block::row([wide, beside.clone()]),
+        Block::column([tall.clone(), below.clone()]),
+        Block::column([tall.clone(), below.tight()]).tight(),
+        Block::row([beside, tall]),
     ];
     for node in world.ids() {
         let peer = match world.node(node).state {
@@ -49,18 +54,33 @@ pub fn picture(world: &World) -> Picture {
     picture
 }
 
-/// Names the phase that the most advanced leader has reached.
-fn phase(world: &World) -> &'static str {
-    let steps = world.ids().filter_map(|node| match &server(world, node)?.phase {
-        Phase::Leading(leader) => Some(leader.step),
+/// Names the phase that the newest leader has reached, and says what it is doing.
+fn remark(world: &World) -> Note {
+    let leaders = world.ids().filter_map(|node| match &server(world, node)?.phase {
+        Phase::Leading(leader) => Some((leader.step, server(world, node)?)),
         _ => None,
     });
-    match steps.max() {
-        Some(Step::Discovery) => t!("phase 1: discovery"),
-        Some(Step::Synchronization) => t!("phase 2: synchronization"),
-        Some(Step::Broadcast) => t!("phase 3: broadcast"),
-        Some(Step::Lost) | None => t!("no leader"),
-    }
+    let newest = leaders.max_by_key(|(step, server)| (*step, world.node(server.me).disk.last_zxid()));
+    let (text, tone) = match newest {
+        Some((Step::Discovery, _)) => {
+            (t!("Discovery: the leader proposes a new epoch").to_owned(), Tone::Candidate)
+        }
+        Some((Step::Synchronization, _)) => {
+            (t!("Synchronization: the followers copy the leader's history").to_owned(), Tone::Candidate)
+        }
+        Some((Step::Broadcast, server)) => {
+            let disk = world.node(server.me).disk;
+            match (disk.history.last_index(), disk.last_zxid()) {
+                (0, _) => (t!("Broadcast: the leader waits for a write").to_owned(), Tone::Lead),
+                (last, zxid) if last > server.delivered => {
+                    (t!("Broadcast: the leader proposes zxid {zxid}", zxid), Tone::Lead)
+                }
+                (_, zxid) => (t!("Broadcast: a quorum has zxid {zxid}, so it's committed", zxid), Tone::Good),
+            }
+        }
+        Some((Step::Lost, _)) | None => (t!("Election: there is no leader").to_owned(), Tone::Bad),
+    };
+    Note::toned(text, tone)
 }
 
 fn server_card(world: &World, node: NodeId) -> Card {
@@ -80,7 +100,8 @@ fn server_card(world: &World, node: NodeId) -> Card {
 fn cell(transaction: &Transaction, index: u64) -> Cell {
     let (zxid, change) = (zxid(transaction), transaction.command.to_string());
     Cell {
-        above: zxid.to_string(),
+        // Without the space, a phone has room for three cells.
+        above: zxid.to_string().replace(' ', ""),
         index: Some(index),
         details: format!("zxid {zxid}: {change}"),
         ..Cell::new(change, zxid.epoch)
@@ -113,13 +134,17 @@ fn quorum(world: &World, server: &Server, leader: &LeaderState) -> Part {
             (backups.filter(|backup| backup.accepted.is_some()).count(), t!("in sync").to_owned())
         }
         Step::Broadcast if last == 0 => return Part::Row(Row::default()),
-        Step::Broadcast => (
-            backups.filter(|backup| backup.accepted >= Some(last)).count(),
-            t!("have zxid {zxid}", zxid = disk.last_zxid()),
-        ),
+        Step::Broadcast => {
+            (backups.filter(|backup| backup.accepted >= Some(last)).count(), t!("ACKs").to_owned())
+        }
     };
-    let voters = world.config.servers;
-    Part::Tally(Votes { yes: yes as u64, no: 0, voters, needed: majority(voters), label })
+    let (count, needed) = (yes as u64, majority(world.config.servers));
+    let value = if count < needed {
+        t!("{count} of {needed} needed", count, needed)
+    } else {
+        t!("{count} of {all}: a quorum", count, all = world.config.servers)
+    };
+    Part::Row(Row { tone: (count >= needed).then_some(Tone::Good), ..Row::new(label, value) })
 }
 
 pub fn payload(message: &Message, from: NodeId, world: &World) -> PayloadContent {
@@ -129,6 +154,7 @@ pub fn payload(message: &Message, from: NodeId, world: &World) -> PayloadContent
         Message::Propose { index, transaction } => PayloadContent::Cells(vec![cell(transaction, *index)]),
         Message::Ack { index, .. } => named("ACK", *index),
         Message::Commit { index, .. } => named("COMMIT", *index),
+        Message::Forward { .. } => PayloadContent::Text(t!("Forward {request}", request = message.label())),
         Message::Ping { .. } | Message::Pong => PayloadContent::Hidden,
         Message::NewEpoch { epoch } => PayloadContent::Text(format!("NEWEPOCH {epoch}")),
         Message::CEpoch { .. }

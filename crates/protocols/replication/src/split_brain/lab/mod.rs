@@ -53,7 +53,7 @@ pub static ABOUT: About = About {
              A plain check that the token is at least the highest would accept it."
         ),
     ],
-    opening: Opening::scene("pause-fencing", "leader"),
+    opening: Opening::scene("pause-fencing", "rejected"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

@@ -4,9 +4,9 @@
 mod bank;
 mod worker;
 
-use crate::split_brain::{Answer, Disk, Kind, Message, Request, SplitBrain, StorageOperation};
+use crate::split_brain::{Answer, Disk, Kind, Message, Request, SplitBrain, StorageOperation, Timer};
 use netsplit_sim::{
-    Block, Card, Countdown, Group, Icon, NodeContext, NodeId, Note, Part, PayloadContent, Picture,
+    Block, Card, Countdown, Figure, Group, Icon, NodeContext, NodeId, Note, Part, PayloadContent, Picture,
     PictureContext, Tone,
 };
 use netsplit_text::t;
@@ -39,11 +39,14 @@ pub fn picture(world: &World) -> Picture {
     for worker in &workers {
         picture.add_link(*worker, config.storage());
     }
-    for replica in &replicas {
-        if let Disk::Replica(grants) = world.node(*replica).disk
-            && let Some(lease) = grants.lease
-        {
-            picture.add_link(*replica, lease.holder.worker);
+    // The replicas' cards name the holder, so one line to each holder is enough.
+    for worker in &workers {
+        let has_granted = |replica: &&NodeId| {
+            matches!(world.node(**replica).disk, Disk::Replica(grants)
+                if grants.lease.is_some_and(|lease| lease.holder.worker == *worker))
+        };
+        if let Some(replica) = replicas.iter().rfind(has_granted) {
+            picture.add_link(*replica, *worker);
         }
     }
     let mut resources = vec![config.storage()];
@@ -65,7 +68,11 @@ pub fn picture(world: &World) -> Picture {
             line(resources.clone()),
         ]
     };
-    picture.arrangements = vec![Block::row(tiers(Block::column)), Block::column(tiers(Block::row))];
+    // An empty note makes room for the words of the requests.
+    let gap = Block::Figure(picture.add_figure(Figure::Note(Note::default())));
+    let [left, centre, right] = tiers(Block::column);
+    let wide = Block::row([left, Block::row([centre, gap, right]).tight()]);
+    picture.arrangements = vec![wide, Block::column(tiers(Block::row))];
     picture.voters = config.majority.then(|| replicas.into());
     picture
 }
@@ -83,6 +90,9 @@ fn replica_card(world: &World, node: NodeId) -> Card {
         let [since, due] = [lease.since, lease.until].map(|time| world.true_time(node, time));
         Countdown { due, whole: due.saturating_sub(since).max(1) }
     });
+    // The holder's own bar is enough, unless it has stopped or runs late.
+    let own = lease.and_then(|lease| world.countdown(lease.holder.worker, Timer::Expiry));
+    let timeout = timeout.filter(|timeout| own.is_none_or(|own| own.due > timeout.due));
     let parts = vec![Part::Note(Note::new(text))];
     Card { status: String::new(), width: 113, timeout, parts, ..world.card(node) }
 }

@@ -94,7 +94,7 @@ pub static SCENES: &[Scene] = &[
         script: pause,
         until: 2_400 * MS,
         point: Aim::Reach("rejected"),
-        opens: 1_500 * MS,
+        opens: 1_720 * MS,
     },
     Scene {
         id: "pause-stonith",

@@ -38,6 +38,9 @@ pub fn picture(world: &World) -> Picture {
     let (above, below) = banks.split_at(banks.len() / 2);
     let tall = if coordinators.len() > 2 {
         Block::row([&coordinators, &banks].map(|nodes| Block::column(nodes.iter().copied())))
+    } else if world.config.is_three_phase() && banks.len() == 2 {
+        // The banks talk to each other when the coordinator has crashed, so they are neighbours.
+        Block::column([row(&coordinators), row(above), row(below)])
     } else {
         Block::column([row(above), row(&coordinators), row(below)])
     };
@@ -46,8 +49,11 @@ pub fn picture(world: &World) -> Picture {
     picture
 }
 
-pub fn payload(message: &Message) -> PayloadContent {
+pub fn payload(message: &Message, to: NodeId, world: &World) -> PayloadContent {
+    let has_taken_over = matches!(world.node(to).state, Some(Commit::Participant(bank))
+        if bank.parts.iter().any(|part| part.leading.is_some()));
     let text = match message.body {
+        Body::UrElected if has_taken_over => return PayloadContent::Hidden,
         Body::VoteReq(_) => t!("Can you commit?"),
         Body::Vote(true) | Body::Prepared(_) => t!(vote: "Yes"),
         Body::Vote(false) => t!(vote: "No"),

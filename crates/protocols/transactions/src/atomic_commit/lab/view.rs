@@ -66,8 +66,12 @@ impl ProtocolView for Commit {
         Some(picture::picture(world))
     }
 
-    fn payload(message: &Message, _: (NodeId, NodeId), _: &PictureContext<Self>) -> Option<Payload> {
-        Some(picture::payload(message).into())
+    fn payload(
+        message: &Message,
+        (_, to): (NodeId, NodeId),
+        world: &PictureContext<Self>,
+    ) -> Option<Payload> {
+        Some(picture::payload(message, to, world).into())
     }
 
     fn panels(slots: &[NodeState<Self>], _: &Monitors, config: &Config) -> Vec<Panel> {

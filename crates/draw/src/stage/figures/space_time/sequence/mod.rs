@@ -143,7 +143,18 @@ fn message(out: &mut Shapes, words: &mut Words, steps: &Steps, sent: &MessageRec
     let (from, reached) = (route.at(0.0), message_dot(sent, time, route, None, false).at);
     let (is_flying, is_lost) = (is_shown(sent, time, events), matches!(sent.fate, DeliveryStatus::Lost(_)));
     let end = if is_flying || is_lost { reached } else { route.at(1.0) };
-    arrow(out, &Route::Straight(from, end), tone, !is_flying && !is_lost);
+    let receiver = steps.receiver(sent);
+    if receiver.is_some_and(|node| node != sent.name.to) {
+        out.line(from, end, ("transfer aside", tone_or_grey(tone)));
+    } else {
+        arrow(out, &Route::Straight(from, end), tone, !is_flying && !is_lost);
+        if let Some(area) = Some(pill_area(t!("lie"), from.towards(end, 0.25)))
+            .filter(|_| receiver.is_some() && tone.is_some() && !is_flying)
+            .and_then(|area| words.take(&[area]))
+        {
+            pill(&mut words.shapes, t!("lie"), area, tone);
+        }
+    }
     // Until the message's token has gone, the token says what it is.
     if is_flying {
         return;

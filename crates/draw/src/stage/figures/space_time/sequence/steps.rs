@@ -186,8 +186,18 @@ impl<'a> Steps<'a> {
         }
     }
 
-    /// Returns the visible part of a message's arrow.
+    /// Returns the only node whose arrows stand out in the band of a message, if there is one.
+    pub fn receiver(&self, message: &MessageRecord) -> Option<NodeId> {
+        let phase = self.diagram.phases.iter().find(|phase| phase.kind == message.style.kind.id())?;
+        phase.receiver.filter(|node| self.lane(*node).is_some())
+    }
+
+    /// Returns the visible part of the arrow along which a message's token travels. A faint arrow has no token,
+    /// unless the reader has to deliver the message.
     pub fn route(&self, number: u64, message: &MessageRecord) -> Option<Route> {
+        if message.due != Micros::MAX && self.receiver(message).is_some_and(|node| node != message.name.to) {
+            return None;
+        }
         let nth =
             self.all.iter().rposition(|step| step.messages().iter().any(|(other, _)| *other == number))?;
         self.route_in(nth, message)

@@ -44,6 +44,13 @@ fn parts(world: &World, account: &Account) -> Vec<Part> {
     vec![Part::Row(balance), Part::Row(check), Part::Note(note)]
 }
 
+/// Returns the token with which a worker's latest request was rejected, if that was recently.
+pub fn rejected_token(world: &World, worker: NodeId) -> Option<u64> {
+    let Disk::Storage(account) = world.node(world.config.storage()).disk else { return None };
+    let latest = account.entries.iter().rev().take(RECENT).find(|entry| entry.right.holder == worker)?;
+    matches!(latest.verdict, Verdict::Rejected(_)).then_some(latest.right.token)
+}
+
 fn rejection(world: &World, entry: &Entry) -> Option<String> {
     let (worker, token) = (world.title(entry.right.holder), entry.right.token);
     Some(match entry.verdict {

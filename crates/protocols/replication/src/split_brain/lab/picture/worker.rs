@@ -1,9 +1,9 @@
-//! A worker's card: its fencing token, its lease, and the deposit that it is making.
+//! A worker's card: its fencing token and the deposit that it is making.
 
-use super::World;
+use super::{World, bank};
 use crate::split_brain::{Job, JobStep, SplitBrain, Timer, Worker};
 use netsplit_kit::quorum::majority;
-use netsplit_sim::{Card, NodeId, Note, Part, ProtocolView as _, Row, STOPWATCH, Tone, Votes};
+use netsplit_sim::{Card, NodeId, Part, ProtocolView as _, Row, Tone};
 use netsplit_text::t;
 
 fn running<'a>(world: &World<'a>, node: NodeId) -> Option<&'a Worker> {
@@ -24,42 +24,38 @@ pub fn card(world: &World, node: NodeId) -> Card {
     let job = worker.and_then(|worker| worker.job);
     let token = lease.map(|lease| lease.token).or(job.map(|job| job.token));
     let name = if world.config.fencing { t!("fencing token") } else { t!("token") };
-    let token = token.map_or_else(|| Row::new(t!("no lease"), ""), |token| Row::new(name, token.to_string()));
-    let note = match (lease, job) {
-        (Some(lease), _) => Note {
-            since: Some(world.true_time(node, lease.since)),
-            until: Some(world.true_time(node, lease.until)),
-            ..Note::new(t!("its lease: {time}", time = STOPWATCH))
-        },
-        (None, Some(_)) => Note::toned(t!("lease expired"), Tone::Bad),
-        (None, None) => Note::default(),
-    };
-    let activity = worker.map_or(Part::Row(Row::default()), |worker| activity(world, worker));
-    let role = SplitBrain::glyph(&world.node(node)).role.text();
     let is_plain = worker.is_none_or(Worker::is_idle);
+    let rejected =
+        bank::rejected_token(world, node).filter(|old| token.map_or(is_plain, |token| token == *old));
+    let (token, activity) = match rejected {
+        Some(old) => (
+            Row { tone: Some(Tone::Bad), ..Row::new(name, old.to_string()) },
+            Row { tone: Some(Tone::Bad), ..Row::new(t!("too old"), t!("rejected")) },
+        ),
+        None => (
+            token.map_or_else(|| Row::new(t!("no lease"), ""), |token| Row::new(name, token.to_string())),
+            worker.map(|worker| activity(world, worker)).unwrap_or_default(),
+        ),
+    };
+    let role = SplitBrain::glyph(&world.node(node)).role.text();
     Card {
         status: if is_plain { String::new() } else { role.to_owned() },
         // Two workers just fit side by side on a phone.
         width: 166,
         timeout: lease.and_then(|_| world.countdown(node, Timer::Expiry)),
-        parts: vec![Part::Row(Row { is_large: true, ..token }), activity, Part::Note(note)],
+        parts: vec![Part::Row(Row { is_large: true, ..token }), Part::Row(activity)],
         ..world.card(node)
     }
 }
 
-fn activity(world: &World, worker: &Worker) -> Part {
+fn activity(world: &World, worker: &Worker) -> Row {
     let config = world.config;
     if let Some(asking) = &worker.asking {
-        return Part::Tally(Votes {
-            yes: asking.yes.count(),
-            no: asking.no.count(),
-            voters: config.replicas,
-            needed: if config.majority { majority(config.replicas) } else { 1 },
-            label: t!("grants").to_owned(),
-        });
+        let needed = if config.majority { majority(config.replicas) } else { 1 };
+        return Row::new(t!("grants"), t!("{count} of {needed} needed", count = asking.yes.count(), needed));
     }
     let euros = |amount: u64| t!("€{amount}", amount);
-    Part::Row(match worker.job {
+    match worker.job {
         Some(Job { step: JobStep::Reading, .. }) => Row::new(t!("reading the balance"), ""),
         Some(Job { step: JobStep::Working(read), .. }) => {
             Row::new(t!("will write"), euros(read + config.amount))
@@ -69,5 +65,5 @@ fn activity(world: &World, worker: &Worker) -> Part {
             Row::new(t!("waiting for STONITH"), "")
         }
         None => Row::default(),
-    })
+    }
 }

@@ -2,7 +2,7 @@
 
 use super::{WIDTH, World};
 use crate::atomic_commit::{Commit, Config, Decision, Disk, Event, Participation, Record, Stage, Timer};
-use netsplit_sim::{Card, Cell, CellState, Icon, NodeId, Note, Part, Row, STOPWATCH, Tone};
+use netsplit_sim::{Card, Icon, NodeId, Note, Part, Row, STOPWATCH, Tone};
 use netsplit_text::t;
 
 pub fn card(world: &World, node: NodeId) -> Card {
@@ -28,8 +28,8 @@ pub fn card(world: &World, node: NodeId) -> Card {
     let queued = parts.iter().find(|part| part.stage == Stage::Waiting);
     let footer = queued.map(|part| Note::toned(t!("{tx} waits for the lock", tx = part.tx), Tone::Bad));
     let body = if world.config.is_three_phase() {
-        let phases = phases(voted, durable_record(disk, bank.is_some()), world.config);
-        vec![Part::Row(account), phases, Part::Note(note)]
+        let phase = phase(voted, durable_record(disk, bank.is_some()), world.config);
+        vec![Part::Row(account), Part::Row(phase), Part::Note(note)]
     } else {
         vec![Part::Row(account), Part::Note(Note { has_two_lines: true, ..note })]
     };
@@ -85,32 +85,22 @@ fn knowledge(part: &Participation, config: &Config) -> Note {
     }
 }
 
-/// Returns the three phases, of which only the one that the bank has reached is coloured.
-fn phases(voted: Option<&Participation>, record: Option<Record>, config: &Config) -> Part {
-    const AMBER: u64 = 2;
-    const GREEN: u64 = 4;
-    const RED: u64 = 5;
-    let (vote, pre_commit, commit) = (t!(phase: "vote"), t!(phase: "pre-commit"), t!(phase: "commit"));
-    let reached = match (voted.map(|part| part.stage), record.map(|record| record.event)) {
+/// Returns the phase that a bank has reached.
+fn phase(voted: Option<&Participation>, record: Option<Record>, config: &Config) -> Row {
+    let all: u64 = if config.precommit { 3 } else { 2 };
+    let (number, name, tone) = match (voted.map(|part| part.stage), record.map(|record| record.event)) {
         (Some(Stage::Committable), _) | (None, Some(Event::Ready(Decision::Commit))) => {
-            Some((1, pre_commit, AMBER))
+            (2, t!(phase: "pre-commit"), Tone::Lead)
         }
         (Some(Stage::Abortable), _) | (None, Some(Event::Ready(Decision::Abort))) => {
-            Some((1, t!(phase: "pre-abort"), RED))
+            (2, t!(phase: "pre-abort"), Tone::Bad)
         }
-        (Some(_), _) | (None, Some(Event::Yes(_))) => Some((0, vote, AMBER)),
-        (None, Some(Event::Decided(Decision::Commit))) => Some((2, commit, GREEN)),
-        (None, Some(Event::Decided(Decision::Abort))) => Some((2, t!(phase: "abort"), RED)),
-        (None, _) => None,
+        (Some(_), _) | (None, Some(Event::Yes(_))) => (1, t!(phase: "vote"), Tone::Lead),
+        (None, Some(Event::Decided(Decision::Commit))) => (all, t!(phase: "commit"), Tone::Good),
+        (None, Some(Event::Decided(Decision::Abort))) => (all, t!(phase: "abort"), Tone::Bad),
+        (None, _) => return Row::new(t!("no phase yet"), ""),
     };
-    let mut cells = [vote, pre_commit, commit].map(|text| Cell { text: text.to_owned(), ..Cell::default() });
-    if !config.precommit {
-        cells[1].state = CellState::Lost;
-    }
-    if let Some((place, text, hue)) = reached {
-        cells[place] = Cell::new(text, hue);
-    }
-    Part::Cells { cells: cells.to_vec(), lines: 1 }
+    Row { tone: Some(tone), ..Row::new(t!("phase {number} of {all}", number, all), name) }
 }
 
 /// Returns the newest record in the log. A crashed bank only keeps the records that it has forced to disk.

@@ -75,15 +75,20 @@ fn tallies(world: &World, node: NodeId, tx: Option<Tx>, active: Option<&ActiveTr
     if let Some(tx) = tx.filter(|_| config.replicated) {
         replies.yes = world.node(node).disk.acceptor(tx).accepted.yes;
     }
+    if config.is_three_phase() {
+        let votes = t!("{count} of {all} Yes", count = replies.yes.count(), all = voters);
+        let acks = t!("{count} of {all} ACKs", count = replies.acks.count(), all = voters);
+        return vec![
+            Part::Row(Row::new(t!("1. vote"), votes)),
+            Part::Row(Row::new(t!("2. pre-commit"), acks)),
+        ];
+    }
     let tally = |yes: Tally, no: Tally, needed, label: &str| {
         Part::Tally(Votes { yes: yes.count(), no: no.count(), voters, needed, label: label.to_owned() })
     };
-    let label = if config.is_three_phase() { t!("1. votes") } else { t!("votes received") };
-    let mut parts = vec![tally(replies.yes, replies.no, voters, label)];
-    if config.is_three_phase() || config.presumed_abort {
-        let needed = if config.quorum { majority(voters) } else { voters };
-        let label = if config.is_three_phase() { t!("2. pre-commit ACKs") } else { t!("ACKs received") };
-        parts.push(tally(replies.acks, Tally::default(), needed, label));
+    let mut parts = vec![tally(replies.yes, replies.no, voters, t!("votes received"))];
+    if config.presumed_abort {
+        parts.push(tally(replies.acks, Tally::default(), voters, t!("ACKs received")));
     }
     parts
 }
