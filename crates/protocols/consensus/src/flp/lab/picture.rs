@@ -49,7 +49,7 @@ fn is_adversary_at_work(world: &World) -> bool {
 }
 
 /// Returns the processes that haven't finished the oldest step yet.
-fn slowest<'a>(world: &'a World) -> impl Iterator<Item = NodeId> + 'a {
+fn slowest(world: &World) -> impl Iterator<Item = NodeId> {
     let step = world.nodes.iter().map(|slot| slot.disk.step()).min();
     world.ids().filter(move |process| Some(world.node(*process).disk.step()) == step)
 }

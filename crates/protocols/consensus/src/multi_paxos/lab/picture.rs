@@ -100,13 +100,15 @@ fn server_card(world: &World, node: NodeId) -> Card {
     let (disk, server, card) = (world.node(node).disk, server(world, node), world.card(node));
     let last = last_slot(disk);
     // One log names the states of its slots, and the others only repeat the colours.
-    let has_words = proposer(world).map_or(NodeId(0), |proposer| proposer.me) == node && !is_crowded(world);
+    let named = proposer(world).map_or(NodeId(0), |proposer| proposer.me);
+    // With more than three logs, a phone has no room for the axis, so another log has the numbers.
+    let has_numbers = world.config.total_servers() > 3 && node == NodeId(u16::from(named.0 == 0));
     let executed = server.map_or(0, |server| if world.config.in_order { server.executed } else { last });
     let cell = |slot| {
         let cell = slot_cell(disk, slot, slot <= executed);
         match () {
-            () if is_crowded(world) => Cell { above: slot.to_string(), ..cell },
-            () if has_words => cell,
+            () if is_crowded(world) || has_numbers => Cell { above: slot.to_string(), ..cell },
+            () if node == named => cell,
             () => Cell { above: String::new(), ..cell },
         }
     };
