@@ -1,9 +1,9 @@
-//! A worker's card: its fencing token and the deposit that it is making.
+//! A worker's card: its fencing token, its lease, and the deposit that it is making.
 
 use super::{World, bank};
 use crate::split_brain::{Job, JobStep, SplitBrain, Timer, Worker};
 use netsplit_kit::quorum::majority;
-use netsplit_sim::{Card, NodeId, Part, ProtocolView as _, Row, Tone};
+use netsplit_sim::{Card, Health, NodeId, Note, Part, ProtocolView as _, Row, STOPWATCH, Tone};
 use netsplit_text::t;
 
 fn running<'a>(world: &World<'a>, node: NodeId) -> Option<&'a Worker> {
@@ -43,8 +43,25 @@ pub fn card(world: &World, node: NodeId) -> Card {
         // Two workers just fit side by side on a phone.
         width: 166,
         timeout: lease.and_then(|_| world.countdown(node, Timer::Expiry)),
-        parts: vec![Part::Row(Row { is_large: true, ..token }), Part::Row(activity)],
+        parts: vec![
+            Part::Row(Row { is_large: true, ..token }),
+            Part::Row(activity),
+            Part::Note(lease_age(world, node)),
+        ],
         ..world.card(node)
+    }
+}
+
+/// Shows the age of a worker's lease when that is the story: while the worker is paused, or has a rival.
+fn lease_age(world: &World, node: NodeId) -> Note {
+    let lease_of = |node: NodeId| running(world, node)?.lease.as_ref();
+    let is_paused = world.nodes[node.index()].health == Health::Paused;
+    let has_rival = world.ids().any(|other| other != node && lease_of(other).is_some());
+    let Some(lease) = lease_of(node).filter(|_| is_paused || has_rival) else { return Note::default() };
+    Note {
+        since: Some(world.true_time(node, lease.since)),
+        until: Some(world.true_time(node, lease.until)),
+        ..Note::new(t!("its lease: {time}", time = STOPWATCH))
     }
 }
 
