@@ -17,7 +17,7 @@ use netsplit_text::t;
 
 /// The most messages that show words at the same time, on a wide and on a narrow stage.
 const LABELS_MAX: (usize, usize) = (3, 2);
-/// The same limit for vector clocks and held messages, which the reader has to compare.
+/// The same limit for vector clocks, held messages and cells with one character, which the reader has to compare.
 const COMPARED_MAX: usize = 5;
 /// A stage is narrow if it is less wide than this, in px.
 const NARROW: f64 = 520.0;
@@ -132,7 +132,11 @@ impl Placer<'_> {
     /// land in a log are always shown.
     fn is_one_too_many(&self, wanted: &Wanted, spelled_out: &[&Wanted]) -> bool {
         let alike = || spelled_out.iter().filter(|other| other.flight.face.kind == wanted.flight.face.kind);
-        let most = if self.is_narrow() { 1 } else { LABELS_MAX.0 };
+        let most = match &wanted.content {
+            PayloadContent::Cells(cells) if cells.len() == 1 && cells[0].text.len() == 1 => COMPARED_MAX,
+            _ if self.is_narrow() => 1,
+            _ => LABELS_MAX.0,
+        };
         wanted.slot.is_none()
             && !wanted.is_chosen
             && (alike().count() >= most || alike().any(|other| other.content == wanted.content))

@@ -86,7 +86,8 @@ fn row(out: &mut Shapes, row: &Row, rect: Rect) {
     left +=
         out.text(&name, (Point::new(left, y), Align::Start), name_font, (style, "")).max(NAME_WIDTH) + 6.0;
     if right - left >= 26.0 {
-        cells::flow(out, &row.cells, Rect::new(left, rect.at.y, right - left, rect.height));
+        let height = rect.height.min(cells::CELL_HEIGHT);
+        cells::flow(out, &row.cells, Rect::new(left, y - height / 2.0, right - left, height));
     }
 }
 

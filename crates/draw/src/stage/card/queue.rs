@@ -38,5 +38,11 @@ pub fn draw(out: &mut Shapes, queue: &Queue, room: Rect, time: f64) {
         let style = if tone(*oldest) == "tone-bad" { ("toned", "tone-bad") } else { ("muted", "") };
         lane.text(&text, (Point::new(room.right() - 4.0, y - 20.0), Align::End), Font::SmallBold, style);
     }
+    let late = queue.arrivals.iter().filter(|arrival| tone(**arrival) == "tone-bad").count();
+    let stretch = step * (late * shown / count.max(1)) as f64;
+    if stretch >= Font::SmallBold.width(t!("overdue")) {
+        let at = Point::new(room.right() - 4.0 - stretch / 2.0, y + 20.0);
+        lane.text(t!("overdue"), (at, Align::Middle), Font::SmallBold, ("toned", "tone-bad"));
+    }
     out.group(Vec::new(), lane);
 }

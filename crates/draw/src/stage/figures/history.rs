@@ -11,7 +11,7 @@ use netsplit_sim::{CardForm, OperationBar, Tone};
 use netsplit_text::t;
 
 /// The length and the thickness of the bar for one round trip, in px, if time runs across and if it runs down.
-const BAR_ACROSS: (f64, f64) = (108.0, 42.0);
+const BAR_ACROSS: (f64, f64) = (132.0, 50.0);
 const BAR_DOWN: (f64, f64) = (48.0, 104.0);
 /// The most room that a pause and a wait take, in round trips.
 const LONGEST: (f64, f64) = (0.3, 2.0);
@@ -121,16 +121,17 @@ fn draw_bar(out: &mut Shapes, bar: &OperationBar, (from, to): (f64, f64), across
     let mut shapes = Shapes::default();
     shapes.rect(rect, 6.0, ("blank", ""));
     shapes.rect(rect, 6.0, (if bar.to.is_some() { "operation" } else { "operation open" }, tone));
-    let mut lines = Font::SmallBold.two_lines(&bar.text, rect.width - 6.0);
+    let font = if lanes.is_tall { Font::SmallBold } else { Font::Bold };
+    let mut lines = font.two_lines(&bar.text, rect.width - 6.0);
     let is_whole = !lines.iter().any(|line| line.ends_with('…'));
-    let fits = |count: usize| count as f64 * Font::SmallBold.height() <= rect.height - 2.0;
+    let fits = |count: usize| count as f64 * font.height() <= rect.height - 2.0;
     if !bar.remark.is_empty() && fits(lines.len() + 1) {
-        lines.push(Font::SmallBold.fitted(&bar.remark, rect.width - 6.0));
+        lines.push(font.fitted(&bar.remark, rect.width - 6.0));
     }
     // A bar that is still growing, or is leaving the stage, shows no stumps of words.
     if fits(lines.len()) && (is_whole || to - from >= lanes.bar.0 - 0.5) {
         let style = if bar.tone == Tone::Bad { ("toned", tone) } else { ("", "") };
-        shapes.lines(&lines, rect.middle(), Font::SmallBold, style);
+        shapes.lines(&lines, rect.middle(), font, style);
     }
     out.group(Vec::new(), shapes);
 }

@@ -46,6 +46,8 @@ pub fn draw(out: &mut Shapes, ring: &HashRing, picture: &Picture, circle: &Circl
     }
     out.path(ticks, ("points", ""));
     let mut dots: Vec<Point> = Vec::new();
+    // The keys that stay recede behind those that move.
+    let unmarked = if ring.stored_keys.iter().any(|key| key.is_marked) { 0.7 * KEY } else { KEY };
     for key in &ring.stored_keys {
         // A dot that would be hidden by another, or by a node, moves further inwards.
         let place = |row: u32| {
@@ -57,7 +59,8 @@ pub fn draw(out: &mut Shapes, ring: &HashRing, picture: &Picture, circle: &Circl
         };
         let at = (0..ROWS).map(place).find(is_clear).unwrap_or_else(|| place(0));
         dots.push(at);
-        out.circle(at, KEY, (if key.is_marked { "stored marked" } else { "stored" }, hue_of(key.holder)));
+        let (radius, kind) = if key.is_marked { (KEY, "stored marked") } else { (unmarked, "stored") };
+        out.circle(at, radius, (kind, hue_of(key.holder)));
     }
     out.group(Vec::new(), words);
 }

@@ -9,6 +9,8 @@ use netsplit_sim::{RingPlaces, float_sort_key, sorted_indices};
 const STEPS: usize = 120;
 /// The smallest gap between two nodes on a hash ring, as a fraction of the ring. It leaves room for an arrow.
 const GAP_MIN: f64 = 0.085;
+/// Cards up to this width, in px, stand close together, so that they still form a ring on a phone.
+const SMALL_CARD: f64 = 56.0;
 
 /// The outline along which a ring's cards are spread.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -91,7 +93,7 @@ impl Ring {
             }
         };
         let gap = match options.detail {
-            Detail::Full | Detail::Compact if !is_circle => Point::new(26.0, 6.0),
+            Detail::Full | Detail::Compact if !is_circle && card.x > SMALL_CARD => Point::new(26.0, 6.0),
             Detail::Speck => Point::new(1.0, 1.0),
             _ => Point::new(5.0, 4.0),
         };

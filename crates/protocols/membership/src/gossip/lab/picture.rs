@@ -3,8 +3,8 @@
 use crate::gossip::epidemic::{Counts, pittel};
 use crate::gossip::{Gossip, Message};
 use netsplit_sim::{
-    Block, Card, Figure, Icon, NodeId, Payload, PayloadContent, Picture, PictureContext, Plot, PlotAxis,
-    PlotCurve, Tone,
+    Block, Card, CardForm, Figure, Icon, NodeId, Payload, PayloadContent, Picture, PictureContext, Plot,
+    PlotAxis, PlotCurve, Tone,
 };
 use netsplit_text::t;
 
@@ -28,15 +28,27 @@ pub fn picture(world: &World) -> Picture {
 
 /// Only the nodes that have the newest update are coloured, as in the plot.
 fn card(world: &World, node: NodeId) -> Card {
-    let width = if world.config.nodes <= RING_MAX { 92 } else { 56 };
-    let card = Card { status: String::new(), width, ..world.card(node) };
-    match world.node(node).disk.update() {
+    let card = Card { status: String::new(), width: 56, ..world.card(node) };
+    let card = match world.node(node).disk.update() {
         None => Card { tone: None, ..card },
         held if held == world.monitors.epidemic.update => card,
         Some(_) => {
             Card { tone: Some(Tone::Follow), icon: Icon::Document, status: t!("old").to_owned(), ..card }
         }
-    }
+    };
+    if world.config.nodes <= RING_MAX { disc(card) } else { card }
+}
+
+/// Discs are small enough to form a ring even on a phone.
+fn disc(card: Card) -> Card {
+    let (hue, remark) = match card.tone {
+        None => (None, ""),
+        Some(Tone::Lead) => (Some(2), ""),
+        Some(Tone::Good) => (Some(4), t!("done")),
+        Some(Tone::Bad) => (Some(5), t!("deleted")),
+        Some(_) => (Some(1), t!("old")),
+    };
+    Card { form: CardForm::Disc, status: format!("{} · {remark}", card.title), hue, ..card }
 }
 
 fn plot(world: &World) -> Plot {
@@ -56,7 +68,7 @@ fn plot(world: &World) -> Plot {
         curve(t!("infective"), Some(Tone::Lead), |counts| counts.infective),
         curve(t!("susceptible"), None, |counts| counts.susceptible),
     ];
-    if has_rumours {
+    if has_rumours && epidemic.counts.removed > 0 {
         curves.push(curve(t!("removed"), Some(Tone::Good), |counts| counts.removed));
     }
     let all = epidemic.counts.total();
@@ -87,7 +99,11 @@ pub fn payload(message: &Message, to: NodeId, world: &World) -> Option<Payload> 
         {
             None
         }
-        Message::Feedback { needed: true, .. } => Some(PayloadContent::Hidden.into()),
+        Message::Feedback { .. } => Some(PayloadContent::Hidden.into()),
+        // Wasted calls become the story only once nodes lose interest.
+        Message::Rumour(_) if world.monitors.epidemic.counts.removed == 0 => {
+            Some(PayloadContent::Hidden.into())
+        }
         _ => Some(PayloadContent::Minor.into()),
     }
 }

@@ -5,10 +5,10 @@ use crate::consistency::client::usual_server;
 use crate::consistency::ordered::SEQUENCER;
 use crate::consistency::properties::{Flaw, RECENT_OPERATIONS};
 use crate::consistency::{Config, Kind, Message, Promise, SharedMemory, Update};
-use netsplit_kit::store_picture::{pair, person, request, travelling};
+use netsplit_kit::store_picture::{pair, person, request};
 use netsplit_sim::{
-    Block, Card, Figure, Group, Icon, NodeId, Note, Operation, OperationBar, Outcome, Part, Payload,
-    PayloadContent, Picture, PictureContext, Tone,
+    Block, Bubble, Card, Cell, Figure, Group, Icon, NodeId, Note, Operation, OperationBar, Outcome, Part,
+    Payload, PayloadContent, Picture, PictureContext, Tone,
 };
 use netsplit_text::t;
 
@@ -27,7 +27,7 @@ pub fn title(node: NodeId, config: &Config) -> Option<String> {
 pub fn picture(world: &World) -> Picture {
     let card = |node| match world.node(node).kind {
         Kind::Server => server_card(world, node),
-        Kind::Client => Card { width: 84, ..world.card(node) },
+        Kind::Client => client_card(world, node),
     };
     let mut picture = Picture::new(world.ids().map(card).collect());
     let count = world.config.servers as usize;
@@ -43,7 +43,11 @@ pub fn picture(world: &World) -> Picture {
     let recent = operations.iter_from(operations.len().saturating_sub(RECENT_OPERATIONS));
     let bars = recent.map(|operation| bar(world, operation)).collect();
     let history = Block::Figure(picture.add_figure(Figure::History(bars)));
-    let heading = picture.add_group(Group { is_heading: true, ..Group::new(model(world.config.promise)) });
+    let heading = picture.add_group(Group {
+        is_heading: true,
+        tone: Some(Tone::Follow),
+        ..Group::new(model(world.config.promise))
+    });
     let servers = || world.ids().take(count);
     // A line of bare cards could wrap, and two clients would then share a lane.
     let people = || world.ids().skip(count).map(|client| Block::row([client]));
@@ -54,6 +58,13 @@ pub fn picture(world: &World) -> Picture {
     let tall = Block::column([Block::row(servers()).tight(), Block::row(people()), history]).tight();
     picture.arrangements = vec![wide.in_group(heading), tall.in_group(heading)];
     picture
+}
+
+/// A client speaks only to complain about a stale read.
+fn client_card(world: &World, node: NodeId) -> Card {
+    let flaw = world.latest_operation(node).and_then(|operation| world.monitors.flaw(operation));
+    let bubble = matches!(flaw, Some(Flaw::Stale)).then(|| Bubble::bad(t!("I got an old value!")));
+    Card { width: 84, bubble, ..world.card(node) }
 }
 
 fn model(promise: Promise) -> &'static str {
@@ -115,7 +126,7 @@ fn server_card(world: &World, node: NodeId) -> Card {
         None if is_waiting => Note::toned(t!("catching up"), Tone::Candidate),
         None if lags => Note::toned(t!("lags behind"), Tone::Lead),
         None if node == SEQUENCER && world.config.promise.is_ordered() => Note::new(t!("sequencer")),
-        None => Note::default(),
+        None => Note::new(t!("replica")),
     };
     let note = Part::Note(note);
     let parts = if others.is_blank() { vec![first, note, others] } else { vec![first, others, note] };
@@ -127,12 +138,17 @@ pub fn payload(message: &Message) -> Option<Payload> {
         Message::Updates(updates) if updates.len() == 1 => {
             let op = &updates[0].op;
             let read = || PayloadContent::Text(request(op)).into();
-            Some(op.value.as_ref().map_or_else(read, |value| travelling(&op.key, value)))
+            let write = |value: &str| {
+                let note = Some(Note::new(t!("update")));
+                PayloadContent::Cells(vec![Cell { note, ..Cell::new(pair(&op.key, value), 2) }]).into()
+            };
+            Some(op.value.as_deref().map_or_else(read, write))
         }
         Message::Order { op, .. } => Some(PayloadContent::Text(request(op)).into()),
         // The bars already say what a client has asked for and what it was told.
-        Message::ClientRequest { .. } | Message::ClientReply(_) => Some(PayloadContent::Dot.into()),
-        Message::Have(_) => Some(PayloadContent::Hidden.into()),
+        Message::ClientRequest { .. } | Message::ClientReply(_) | Message::Have(_) => {
+            Some(PayloadContent::Hidden.into())
+        }
         Message::Updates(_) => None,
     }
 }

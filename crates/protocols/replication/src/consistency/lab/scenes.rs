@@ -233,7 +233,7 @@ pub static SCENES: &[Scene] = &[
         },
         until: 240 * MS,
         point: Aim::Reach("stale read"),
-        opens: 45 * MS,
+        opens: 130 * MS,
     },
     Scene {
         id: "distant-replica",

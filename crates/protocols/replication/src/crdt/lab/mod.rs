@@ -46,7 +46,7 @@ pub static ABOUT: About = About {
              while they're connected."
         ),
     ],
-    opening: Opening::scene("no-connection", "merged"),
+    opening: Opening::scene("two-edits", "merged"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

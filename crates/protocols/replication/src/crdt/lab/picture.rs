@@ -34,9 +34,13 @@ pub fn picture(world: &World) -> Picture {
     for device in world.ids() {
         (0..device.0).for_each(|other| picture.add_link(NodeId(other), device));
     }
-    let caption =
-        if world.config.sends_state() { t!("State-based CRDT") } else { t!("Operation-based CRDT") };
-    let heading = picture.add_group(Group { is_heading: true, ..Group::new(caption) });
+    let caption = if world.config.sends_state() {
+        t!("State-based CRDT: replicas merge their states")
+    } else {
+        t!("CRDT: replicas merge concurrent edits")
+    };
+    let heading =
+        picture.add_group(Group { is_heading: true, tone: Some(Tone::Follow), ..Group::new(caption) });
     let two_rows = |is_above: fn(&NodeId) -> bool| {
         let below = world.ids().filter(|device| !is_above(device));
         Block::column([Block::row(world.ids().filter(is_above)), Block::row(below)])
@@ -61,11 +65,23 @@ fn card(world: &World, device: NodeId) -> Card {
         cells: vec![Cell { state: CellState::Pending, ..edit(operation) }],
         ..Row::new(t!("held back"), "")
     });
-    parts.extend(held_back.into_iter().chain(rows(world, &node.disk.note)).map(Part::Row));
+    let mut below: Vec<Row> = held_back.into_iter().chain(rows(world, &node.disk.note)).collect();
+    if below.is_empty() {
+        below.extend(latest_edit(node.disk, device));
+    }
+    parts.extend(below.into_iter().map(Part::Row));
     parts.resize(4, Part::Row(Row::default()));
     let (status, tone) = status(world, device);
     let (icon, hue) = (DEVICES[device.index()].1, Some(colour(device)));
-    Card { icon, status, tone: Some(tone), hue, width: 166, parts, ..world.card(device) }
+    let width = if world.config.devices == 2 { 200 } else { 166 };
+    Card { icon, status, tone: Some(tone), hue, width, parts, ..world.card(device) }
+}
+
+/// Returns a row with the edit that a device has applied last.
+fn latest_edit(disk: &Disk, device: NodeId) -> Option<Row> {
+    let operation = disk.log.last()?;
+    let name = if operation.dot.node == device { t!("own edit") } else { t!("merged in") };
+    Some(Row { cells: vec![edit(operation)], ..Row::new(name, "") })
 }
 
 /// Says how a replica compares with the others.
@@ -81,7 +97,7 @@ fn status(world: &World, device: NodeId) -> (String, Tone) {
             (t!("converged").to_owned(), Tone::Good)
         }
         0 => (String::new(), Tone::Follow),
-        missing => (tn!(u64::from(missing), "lacks {n} edit", "lacks {n} edits"), Tone::Follow),
+        missing => (tn!(u64::from(missing), "{n} edit to merge", "{n} edits to merge"), Tone::Follow),
     }
 }
 

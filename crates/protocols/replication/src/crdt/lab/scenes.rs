@@ -96,13 +96,36 @@ pub static SCENES: &[Scene] = &[
         opens: 40 * MS,
     },
     Scene {
+        id: "two-edits",
+        title: "Two edits, one text",
+        about: "The laptop and the phone are disconnected, and each adds to the same list. Once they're connected \
+            again, each merges in the other's edit, and both show the same text.",
+        // The lab opens on this scene, so devices keep making random edits afterwards. At this rate, the
+        // first random edit comes no earlier than 333 ms.
+        settings: &[("rate", 150), SCRIPTED[1], SCRIPTED[2], ("catch_up", 100_000), ("devices", 2)],
+        seed: 1,
+        script: || {
+            vec![
+                (10 * MS, types(LAPTOP, 0, "Party list\ncake\n")),
+                (90 * MS, cut(&[&[PHONE], &[LAPTOP]])),
+                (95 * MS, types(LAPTOP, 11, "lemon ")),
+                (95 * MS, types(PHONE, 16, "green tea")),
+                (125 * MS, heal()),
+                // The two edits then travel one after the other, instead of hiding each other.
+                (155 * MS, delay(PHONE, LAPTOP, 3, 22 * MS)),
+            ]
+        },
+        until: 230 * MS,
+        point: Aim::Reach("merged"),
+        opens: 90 * MS,
+    },
+    Scene {
         id: "no-connection",
         title: "Editing offline",
         about: "A network partition cuts off the phone, but both it and the laptop go on editing. When the \
             partition heals, they merge their changes, and all replicas converge on “big cake, tea” and 2 \
             guests.",
-        // The lab opens on this scene, so devices keep making random edits afterwards. At this rate, the
-        // first random edit comes no earlier than 333 ms.
+        // At this rate, the first random edit comes no earlier than 333 ms.
         settings: &[("rate", 150), SCRIPTED[1], SCRIPTED[2], ("catch_up", 100_000)],
         seed: 1,
         script: || {

@@ -46,7 +46,7 @@ pub static ABOUT: About = About {
              heartbeats instead."
         ),
     ],
-    opening: Opening::scene("busy-shop", "given again"),
+    opening: Opening::scene("redelivery", "given again"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

@@ -21,13 +21,17 @@ pub fn picture(world: &World) -> Picture {
         Kind::Database => database_card(world, node),
     };
     let mut picture = Picture::new(world.ids().map(card).collect());
-    let dead_letters = picture.add_card(dead_letter_card(world));
+    let has_dead_letters = world.config.broken > 0 || !world.node(QUEUE).disk.dead_letters.is_empty();
+    let dead_letters = has_dead_letters.then(|| picture.add_card(dead_letter_card(world)));
+    let with_dead_letters = |node: NodeId| std::iter::once(CardId::from(node)).chain(dead_letters);
     let (packers, database): (Vec<NodeId>, Vec<NodeId>) =
         world.ids().skip(2).partition(|node| world.node(*node).kind == Kind::Packer);
-    picture.add_link(SHOP, QUEUE);
-    picture.add_link(QUEUE, dead_letters);
+    picture.add_arrow(SHOP, QUEUE);
+    if let Some(dead_letters) = dead_letters {
+        picture.add_link(QUEUE, dead_letters);
+    }
     for packer in &packers {
-        picture.add_link(QUEUE, *packer);
+        picture.add_arrow(QUEUE, *packer);
         for database in &database {
             picture.add_link(*packer, *database);
         }
@@ -36,12 +40,12 @@ pub fn picture(world: &World) -> Picture {
     picture.arrangements = vec![
         Block::row([
             SHOP.into(),
-            Block::column([CardId::from(QUEUE), dead_letters]),
+            Block::column(with_dead_letters(QUEUE)),
             Block::column(packers.clone()).tight().in_group(consumers),
             Block::column(database.clone()),
         ]),
         Block::column([
-            Block::row([CardId::from(SHOP), dead_letters]).tight(),
+            Block::row(with_dead_letters(SHOP)).tight(),
             QUEUE.into(),
             Block::row(packers).tight().in_group(consumers),
             Block::row(database),

@@ -85,6 +85,28 @@ pub static SCENES: &[Scene] = &[
         opens: 55 * MS,
     },
     Scene {
+        id: "redelivery",
+        title: "No acknowledgement, so once more",
+        about: "Four orders are in the queue. Packer 1 crashes with the first, which stays in flight until its \
+            visibility timeout expires. Then the queue redelivers it to Packer 2.",
+        settings: &[EVEN[0], EVEN[1], EVEN[2], ("work", 520_000), ("patience", 600_000)],
+        seed: 1,
+        script: || {
+            vec![
+                (60 * MS, orders("ann")),
+                (120 * MS, orders("ben")),
+                (180 * MS, orders("cleo")),
+                (240 * MS, orders("ben")),
+                (300 * MS, kill(PACK1)),
+                (1_000 * MS, restart(PACK1)),
+                (1_000 * MS, set("rate", 200)),
+            ]
+        },
+        until: 1_000 * MS,
+        point: Aim::Reach("given again"),
+        opens: 230 * MS,
+    },
+    Scene {
         id: "busy-shop",
         title: "A crash on a busy day",
         about: "Packer 1 crashes with an order, which stays in flight until its visibility timeout expires. \

@@ -1,15 +1,18 @@
-//! The picture of a retry storm: calls pile up in front of a service, above a chart of load and goodput.
+//! The picture of a retry storm: calls pile up in front of a service, beside the curves of load and goodput.
 
 use super::load_chart::load_chart;
 use crate::retries::{Caller, Circuit, Kind, Message, Retries, Timer, callee_of, last_service};
 use netsplit_kit::load::describe_queue;
 use netsplit_sim::{
-    Block, Bubble, Card, CardForm, Figure, Group, Icon, NodeId, Note, Part, Payload, PayloadContent, Picture,
-    PictureContext, Queue, Row, Tone,
+    Block, Bubble, Card, CardForm, Curve, Figure, Icon, NodeId, Note, Part, Payload, PayloadContent, Picture,
+    PictureContext, Plot, PlotAxis, PlotCurve, Queue, Row, Tone,
 };
-use netsplit_text::{capital, t, tn};
+use netsplit_text::{capital, t, tn, tr};
 
 type World<'a> = PictureContext<'a, Retries>;
+
+/// The plot covers at least this many seconds.
+const PLOT_SECONDS: u64 = 3;
 
 pub fn picture(world: &World) -> Picture {
     let card = |node| match world.node(node).kind {
@@ -50,22 +53,39 @@ fn arrange_services(world: &World, picture: &mut Picture) {
         picture.arrangements = vec![wide, tall];
         return;
     }
-    let mut chart = load_chart(&world.monitors.traffic.samples, world.config);
-    // A phone has room to name only three curves. The panel also shows the new requests.
-    chart.curves.retain(|curve| curve.tone != Tone::Follow);
-    let chart = Figure::Chart(chart);
-    let chart = Block::Figure(picture.add_figure(chart)).in_group(picture.add_group(chart_heading(world)));
+    let plot = Block::Figure(picture.add_figure(Figure::Plot(plot(world))));
     picture.arrangements =
-        vec![Block::column([wide, chart.clone()]).tight(), Block::column([tall, chart]).tight()];
+        vec![Block::row([tall.clone(), plot.clone()]), Block::column([tall, plot]).tight()];
 }
 
-fn chart_heading(world: &World) -> Group {
-    let (label, tone) = if world.monitors.traffic.is_retry_storm() {
-        (t!("Retry storm"), Some(Tone::Bad))
-    } else {
-        (t!("Load and goodput"), None)
-    };
-    Group { tone, is_heading: true, ..Group::new(label) }
+/// Plots load and goodput against the current capacity. The panel also shows the new requests.
+fn plot(world: &World) -> Plot {
+    let traffic = &world.monitors.traffic;
+    let (mut curves, mut levels) = (Vec::new(), Vec::new());
+    let chart = load_chart(&traffic.samples, world.config);
+    for Curve { name, tone, points } in chart.curves {
+        match tone {
+            Tone::Lead => levels.extend(points.last().map(|(_, rate)| (*rate, Note::new(tr(name))))),
+            Tone::Follow => {}
+            _ => curves.push(PlotCurve {
+                name: tr(name).to_owned(),
+                tone: Some(tone),
+                points,
+                is_filled: tone == Tone::Good,
+            }),
+        }
+    }
+    let seconds = traffic.samples.last().map_or(0, |last| last.at.div_ceil(1_000_000)).max(PLOT_SECONDS);
+    let title =
+        if traffic.is_retry_storm() { t!("Retry storm: calls per second") } else { t!("Calls per second") };
+    Plot {
+        title: title.to_owned(),
+        x: PlotAxis::Count { name: format!("{seconds} s"), end: seconds as u32 },
+        y: (0.0, chart.y.1),
+        levels,
+        curves,
+        events: (Vec::new(), String::new()),
+    }
 }
 
 fn caller<'a>(world: &World<'a>, node: NodeId) -> Option<&'a Caller> {
@@ -183,7 +203,9 @@ fn contender_card(world: &World, node: NodeId) -> Card {
 pub fn payload(message: &Message) -> Option<Payload> {
     let content = match message {
         Message::Call { by_hand: false, .. } | Message::Write(..) => PayloadContent::Dot,
-        Message::Answer { call: 2.., .. } | Message::Read(_) | Message::Version(..) => PayloadContent::Minor,
+        // The plot counts the replies that matter.
+        Message::Answer { call: 2.., .. } => PayloadContent::Hidden,
+        Message::Read(_) | Message::Version(..) => PayloadContent::Minor,
         _ => return None,
     };
     Some(content.into())

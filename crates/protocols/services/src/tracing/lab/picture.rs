@@ -4,12 +4,15 @@ use super::messages::short;
 use super::waterfall::{self, RUNNING};
 use crate::tracing::{COLLECTOR, CUSTOMER, Kind, Message, SERVICES, Tracing, WEB, service_spec};
 use netsplit_sim::{
-    Block, Bubble, Card, Figure, FormattedMs, Group, Icon, Link, NodeId, Note, Outcome, Part, Payload,
+    Block, Bubble, Card, Cell, Figure, FormattedMs, Group, Icon, Link, NodeId, Note, Outcome, Payload,
     PayloadContent, Picture, PictureContext, Tone,
 };
 use netsplit_text::{capital, t, tn};
 
 type World<'a> = PictureContext<'a, Tracing>;
+
+/// The rows of the call tree on a phone, as places in [`SERVICES`]. The longest chain runs down the middle.
+const NARROW_TREE: [&[u16]; 3] = [&[1, 2, 6], &[3, 5, 4], &[7]];
 
 pub fn picture(world: &World) -> Picture {
     let slow = waterfall::slow_service(world.monitors, world.config);
@@ -28,15 +31,14 @@ pub fn picture(world: &World) -> Picture {
     let waterfall = Figure::Waterfall(waterfall::live(world.nodes, world.monitors, world.config));
     let waterfall = Block::Figure(picture.add_figure(waterfall));
     let trace = picture.add_group(Group::new(heading(world, slow)));
-    let levels = levels();
-    let tree = |top: Block| Block::column(std::iter::once(top).chain(levels.iter().cloned()));
-    picture.arrangements = vec![
-        Block::row([
-            tree(Block::column([CUSTOMER, WEB])),
-            Block::column([waterfall.clone(), COLLECTOR.into()]).tight().in_group(trace),
-        ]),
-        Block::column([tree(Block::row([CUSTOMER, WEB, COLLECTOR])), waterfall.in_group(trace)]).tight(),
-    ];
+    let trace = Block::column([COLLECTOR.into(), waterfall]).tight().in_group(trace);
+    let wide = Block::column(std::iter::once(Block::column([CUSTOMER, WEB])).chain(levels()));
+    let service = |place: &u16| NodeId(WEB.0 + place);
+    let rows = NARROW_TREE.map(|places| Block::row(places.iter().map(service)));
+    let margin = Block::Figure(picture.add_figure(Figure::Note(Note::default())));
+    let top = Block::row([CUSTOMER.into(), WEB.into(), margin]);
+    let tall = Block::column(std::iter::once(top).chain(rows));
+    picture.arrangements = vec![Block::row([wide, trace.clone()]), Block::column([tall, trace]).tight()];
     picture
 }
 
@@ -85,18 +87,11 @@ fn customer_card(world: &World) -> Card {
 
 fn service_card(world: &World, node: NodeId, is_slow: bool) -> Card {
     let tone = match world.node(node).state {
-        _ if is_slow => Tone::Bad,
-        Some(Tracing::Service(service)) if !service.work.is_empty() => RUNNING,
-        _ => Tone::Follow,
+        _ if is_slow => Some(Tone::Bad),
+        Some(Tracing::Service(service)) if !service.work.is_empty() => Some(RUNNING),
+        _ => None,
     };
-    // Four services stand side by side on a phone, so each is only as wide as its name.
-    Card {
-        icon: Icon::Server,
-        title: capital(&world.title(node)),
-        tone: Some(tone),
-        width: 76,
-        ..Card::default()
-    }
+    Card { icon: Icon::Server, title: capital(&world.title(node)), tone, width: 96, ..Card::default() }
 }
 
 fn collector_card(world: &World) -> Card {
@@ -104,18 +99,20 @@ fn collector_card(world: &World) -> Card {
     Card {
         icon: Icon::Database,
         title: t!("Collector").to_owned(),
-        status: String::new(),
-        width: 112,
-        parts: vec![Part::Note(Note::new(tn!(stored, "{n} trace stored", "{n} traces stored")))],
+        status: tn!(stored, "{n} trace stored", "{n} traces stored"),
+        width: 330,
         ..world.card(COLLECTOR)
     }
 }
 
-pub fn payload(message: &Message) -> Option<Payload> {
+pub fn payload(message: &Message, world: &World) -> Option<Payload> {
     match message {
         Message::Ask { context, .. } => {
             Some(PayloadContent::Text(t!("trace {id}", id = short(context.trace))).into())
         }
-        Message::Answer { .. } | Message::Report(_) => None,
+        // With a steady stream of orders, the spans would cross the tree all the time.
+        Message::Report(_) if world.config.rate > 0 => Some(PayloadContent::Hidden.into()),
+        Message::Report(_) => Some(PayloadContent::Cells(vec![Cell::new(t!("span"), 1)]).into()),
+        Message::Answer { .. } => None,
     }
 }

@@ -51,8 +51,8 @@ impl ProtocolView for Tracing {
         Some(picture::picture(world))
     }
 
-    fn payload(message: &Message, _: (NodeId, NodeId), _: &PictureContext<Self>) -> Option<Payload> {
-        picture::payload(message)
+    fn payload(message: &Message, _: (NodeId, NodeId), world: &PictureContext<Self>) -> Option<Payload> {
+        picture::payload(message, world)
     }
 
     fn panels(slots: &[NodeState<Self>], monitors: &Monitors, config: &Config) -> Vec<Panel> {

@@ -2,7 +2,7 @@
 //! to the map has moved stand out.
 
 use super::ring;
-use crate::placement::{Change, Config, KEEPER, KEYS, Message, Placement, Scheme, rack};
+use crate::placement::{Change, Config, KEEPER, KEYS, Kind, Message, Placement, Scheme, rack};
 use netsplit_sim::{
     Block, Bubble, Card, CardForm, CardId, Cell, CellState, Figure, Group, Health, Icon, NodeId, Note,
     Outcome, Part, Payload, PayloadContent, Picture, PictureContext, RingPlaces, Tone,
@@ -66,15 +66,6 @@ fn rack_block(world: &World, nth: u64, picture: &mut Picture) -> Block {
     Block::column(nodes).tight().in_group(picture.add_group(group))
 }
 
-pub fn change_note(world: &World, change: &Change) -> String {
-    let node = world.title(change.node);
-    match change.weights {
-        (0, _) => t!("{node} has joined", node),
-        (_, 0) => t!("{node} has left", node),
-        (_, weight) => t!("{node} now has weight {weight}", node, weight),
-    }
-}
-
 pub fn moved_note(change: &Change) -> Note {
     let count = u64::from(change.moved_count());
     Note::toned(tn!(count, "{n} of {all} keys moves", "{n} of {all} keys move", all = KEYS), Tone::Candidate)
@@ -122,7 +113,7 @@ fn node_card(world: &World, node: NodeId) -> Card {
         };
     }
     let is_new = world.monitors.change.is_some_and(|change| change.node == node && is_member);
-    // A node with a single point sits on the ring, and its arc says how many keys it has.
+    // A node with a single point sits on the ring, beside the dots of its keys.
     let below = if world.config.points == 1 {
         t!("at {place}", place = ring::place(node) / 10)
     } else {
@@ -164,8 +155,12 @@ fn person(world: &World, client: NodeId) -> Card {
 pub fn payload(message: &Message, (from, to): (NodeId, NodeId), world: &World) -> Option<Payload> {
     let content = match message {
         Message::Newer { .. } | Message::TransferDone { .. } => PayloadContent::Hidden,
-        Message::Map(_) if from == KEEPER => PayloadContent::Minor,
+        Message::Map(_) if from == KEEPER && world.node(to).kind == Kind::Node => PayloadContent::Hidden,
         Message::Map(_) => PayloadContent::Text(t!("new map").to_owned()),
+        // Neighbours on the ring are too close for a heap of cells. Each key's dot changes colour instead.
+        Message::Transfer { .. } if world.config.way == Scheme::Ring && world.config.points == 1 => {
+            PayloadContent::Hidden
+        }
         Message::Transfer { key, .. } => PayloadContent::Cells(vec![key_cell(world, *key, to)]),
         Message::Get { .. } | Message::Value { .. } => return None,
     };

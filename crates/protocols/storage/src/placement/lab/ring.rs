@@ -1,7 +1,7 @@
 //! The hash ring in the picture. It is drawn from the keeper's map, which is the newest.
 
-use super::picture::{World, change_note, moved_note, storage_nodes};
-use crate::placement::{Config, KEEPER, Map, Placement, key_position, ring_points, ring_position};
+use super::picture::{World, moved_note, storage_nodes};
+use crate::placement::{Config, KEEPER, KEYS, Map, Placement, key_position, ring_points, ring_position};
 use netsplit_sim::{HashRing, NodeId, Note, RingNode, StoredKey};
 use netsplit_text::{t, tn};
 
@@ -45,13 +45,16 @@ pub fn ring(world: &World) -> HashRing {
             let is_marked = world.monitors.change.is_some_and(|change| change.moves(*key));
             StoredKey { position: position_of_key(*key), holder, is_marked }
         };
-        ring.stored_keys.extend(node.disk.keys.iter().map(stored));
-        let count = node.disk.keys.len() as u64;
-        ring.arc_labels.push(if is_single {
-            tn!(count, "{n} key", "{n} keys")
-        } else {
-            holder.0.to_string()
-        });
+        // A key that has reached its new node isn't drawn twice while the acknowledgement travels.
+        let is_handed_over = |key: &u16| {
+            let mut transfers = node.disk.transfers.iter();
+            world.config.replicas == 1
+                && transfers.any(|(other, to)| other == key && world.node(*to).disk.keys.contains(key))
+        };
+        ring.stored_keys.extend(node.disk.keys.iter().filter(|key| !is_handed_over(key)).map(stored));
+        if !is_single {
+            ring.arc_labels.push(holder.0.to_string());
+        }
         if let Some(Placement::Client(client)) = node.state {
             ring.wanted_keys.extend(client.pending.map(|read| wanted(read.key, &ring.points, is_single)));
         }
@@ -69,8 +72,14 @@ pub fn ring(world: &World) -> HashRing {
     }));
     if let Some(change) = &world.monitors.change {
         let moved = moved_note(change);
-        let joined = Note { text: change_note(world, change), ..moved.clone() };
-        ring.caption.extend(is_single.then_some(joined).into_iter().chain([moved]));
+        let (node, count) = (world.title(change.node), change.moved_count());
+        let text = match change.weights {
+            _ if !is_single => moved.text.clone(),
+            (0, _) => t!("{node} joins and takes {count} of {all} keys", node, count, all = KEYS),
+            (_, 0) => t!("{node} leaves and hands over {count} of {all} keys", node, count, all = KEYS),
+            _ => moved.text.clone(),
+        };
+        ring.caption.push(Note { text, ..moved });
     }
     ring
 }

@@ -59,7 +59,7 @@ pub static ABOUT: About = About {
              s, it is usually among the last, but still takes only about 6% longer than the average peer."
         ),
     ],
-    opening: Opening::scene("pieces-travel", "peer uploads"),
+    opening: Opening::scene("small-swarm", "peer uploads"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

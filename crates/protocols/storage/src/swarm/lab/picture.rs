@@ -1,24 +1,21 @@
-//! The swarm's picture: which pieces each peer has, which peers it has unchoked, and the uploads in progress.
+//! The swarm's picture: which pieces each peer has, which peers it has unchoked, and the pieces on their way.
 
 use crate::swarm::{Disk, Message, Peer, Piece, SEED};
 use netsplit_sim::{
-    Block, Card, Cell, Icon, Link, NodeId, Note, Part, Payload, PayloadContent, Picture, PictureContext, Tone,
+    Block, Card, Cell, Icon, NodeId, Note, Part, Payload, PayloadContent, Picture, PictureContext, Tone,
 };
 use netsplit_text::{t, tn};
 
 type World<'a> = PictureContext<'a, Peer>;
 
+const LINKED_PEERS_MAX: u64 = 3;
+
 pub fn picture(world: &World) -> Picture {
     let mut picture = Picture::new(world.ids().map(|node| card(world, node)).collect());
     picture.arrangements = vec![Block::ring(world.ids())];
-    for node in world.ids() {
-        if let Some((to, piece)) = world.node(node).state.and_then(|peer| peer.uploads.front()) {
-            picture.links.push(Link {
-                ends: (node.into(), (*to).into()),
-                hue: piece_cell(*piece).hue,
-                is_dashed: false,
-            });
-        }
+    // Every peer is connected to every other, but only a few such lines are easy to follow.
+    for node in world.ids().filter(|_| world.config.peers <= LINKED_PEERS_MAX) {
+        (0..node.0).for_each(|other| picture.add_link(NodeId(other), node));
     }
     picture
 }
@@ -35,7 +32,7 @@ fn card(world: &World, node: NodeId) -> Card {
     } else if world.config.is_free_rider(node) {
         card.status.clone()
     } else {
-        tn!(count as u64, "{n} piece", "{n} pieces")
+        t!("{count} of {all} pieces", count, all)
     };
     let pieces = (0..all).map(|piece| disk.pieces.contains(&(piece as Piece))).collect();
     Card {
@@ -61,6 +58,10 @@ fn note(world: &World, node: NodeId) -> Note {
     let neighbours = || world.node(node).state.into_iter().flat_map(|peer| peer.neighbours.iter());
     if let Some((liar, _)) = neighbours().find(|(_, other)| other.banned) {
         return Note::toned(t!("Has banned {peer}", peer = world.title(*liar)), Tone::Bad);
+    }
+    // With a slot for every peer, none is ever choked.
+    if world.config.slots >= world.config.peers {
+        return Note::default();
     }
     let unchoked: Vec<NodeId> =
         neighbours().filter(|(_, other)| other.unchoked.is_some()).map(|(node, _)| *node).collect();

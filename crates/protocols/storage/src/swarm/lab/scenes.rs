@@ -14,6 +14,25 @@ fn corrupt(peer: NodeId) -> Input {
 /// The lab's scenes, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
+        id: "small-swarm",
+        title: "A seed and three peers",
+        about: "The file is cut into six pieces. The seed sends each peer different ones, and the peers get the \
+            rest from each other.",
+        settings: &[
+            ("delay_min", 140_000),
+            ("delay_max", 140_000),
+            ("peers", 3),
+            ("slots", 3),
+            ("pieces", 6),
+            ("upload", 150_000),
+        ],
+        seed: 1,
+        script: Vec::new,
+        until: 2_000 * MS,
+        point: Aim::Reach("peer uploads"),
+        opens: 1_000 * MS,
+    },
+    Scene {
         id: "pieces-travel",
         title: "Downloaders upload, too",
         about: "The seed has all eight pieces of the file, and sends different ones to different peers. As soon \

@@ -31,11 +31,14 @@ pub fn picture(world: &World) -> Picture {
     for client in &clients {
         picture.add_link(*client, DATABASE);
     }
+    let log = picture.add_card(table::log_card(world));
+    picture.add_link(DATABASE, log);
+    let database = Block::column([DATABASE.into(), Block::Card(log)]).tight();
     let (above, below) = clients.split_at(clients.len().min(2));
     let row = |clients: &[NodeId]| Block::row(clients.iter().copied());
     picture.arrangements = vec![
-        Block::column([row(&clients), DATABASE.into()]),
-        Block::column([row(above).tight(), DATABASE.into(), row(below).tight()]),
+        Block::column([row(&clients), database.clone()]),
+        Block::column([row(above).tight(), database, row(below).tight()]),
     ];
     picture
 }

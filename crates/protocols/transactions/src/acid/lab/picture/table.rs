@@ -1,8 +1,8 @@
-//! The database's card: the rows, the locks on them, and the end of the write-ahead log.
+//! The database's cards: the rows with the locks on them, and the end of the write-ahead log.
 
 use super::{World, hue};
-use crate::acid::{self, Acid, DATABASE, Database, Disk, Mode, Phenomenon, Record, Target, Tx};
-use netsplit_sim::{Card, Cell, CellState, Icon, Note, Part, Row, Tone};
+use crate::acid::{self, Acid, DATABASE, Database, Mode, Phenomenon, Record, Target, Transaction, Tx};
+use netsplit_sim::{Card, CardForm, Cell, CellState, Icon, Note, Part, Row, Tone};
 use netsplit_text::t;
 
 /// How many log records are shown.
@@ -24,7 +24,7 @@ pub fn card(world: &World) -> Card {
     let large = |row| Part::Row(Row { is_large: true, ..row });
     let mut parts: Vec<Part> = acid::Row::all().filter_map(shown).map(large).collect();
     let missing = acid::Row::COUNT - parts.len();
-    parts.extend([Part::Row(log(node.disk, database.is_some())), Part::Note(anomaly(world))]);
+    parts.push(Part::Note(anomaly(world)));
     // Rows can be inserted later.
     parts.extend((0..missing).map(|_| large(Row::default())));
     let status = t!("isolation: {level}", level = world.config.isolation.label().text());
@@ -46,13 +46,25 @@ fn in_memory(database: &Database, row: acid::Row) -> Option<Row> {
     }
     let lock = lock(database, row);
     let is_uncommitted = database.open.iter().any(|open| Some(open.tx) == image.by);
+    let waiter = waiter(database, row);
+    // A phone has room for only one remark beside the lock.
+    let is_awaited = waiter.is_some();
     Some(Row {
         is_locked: lock.is_some(),
-        cells: lock.into_iter().chain(cells).collect(),
-        tone: is_uncommitted.then_some(Tone::Bad),
-        suffix: if is_uncommitted { t!("uncommitted") } else { "" }.to_owned(),
+        cells: lock.into_iter().chain(waiter).chain(cells).collect(),
+        suffix: if is_uncommitted && !is_awaited { t!("uncommitted") } else { "" }.to_owned(),
         ..Row::new(row.name(), image.value.map(|value| value.to_string()).unwrap_or_default())
     })
+}
+
+/// Names the first transaction that waits for a lock on a row.
+fn waiter(database: &Database, row: acid::Row) -> Option<Cell> {
+    let wants_row = |open: &&Transaction| {
+        let request = open.pending.and_then(|pending| pending.request);
+        request.is_some_and(|request| [Target::Row(row), Target::Every].contains(&request.on))
+    };
+    let text = t!("{tx} waits", tx = database.open.iter().find(wants_row)?.tx);
+    Some(Cell { text, state: CellState::Missing, ..Cell::default() })
 }
 
 /// Names the transactions that hold the strongest lock on a row.
@@ -71,8 +83,10 @@ fn lock(database: &Database, row: acid::Row) -> Option<Cell> {
     Some(Cell { text, hue: only.map(|open| hue(open.client)), ..Cell::default() })
 }
 
-/// Returns the newest log records. A crash takes those that haven't been forced to disk.
-fn log(disk: &Disk, is_up: bool) -> Row {
+/// Shows the newest log records. A crash takes those that haven't been forced to disk.
+pub fn log_card(world: &World) -> Card {
+    let node = world.node(DATABASE);
+    let (disk, is_up) = (node.disk, node.state.is_some());
     let forced = disk.log.forced();
     let end = if is_up { disk.log.len() } else { forced };
     let first = end.saturating_sub(RECORDS);
@@ -88,7 +102,8 @@ fn log(disk: &Disk, is_up: bool) -> Row {
         Cell { text, state, ..Cell::default() }
     };
     let cells: Vec<Cell> = disk.log.from(first).zip(first..end).map(cell).collect();
-    if cells.is_empty() { Row::default() } else { Row { cells, ..Row::new(t!("write-ahead log"), "") } }
+    let parts = vec![Part::Row(Row { cells, ..Row::new(t!("write-ahead log"), "") })];
+    Card { form: CardForm::Sheet, width: 350, parts, ..Card::default() }
 }
 
 /// Names the latest anomaly, until the clients have moved on to other transactions.
