@@ -65,7 +65,7 @@ fn one_order(settings: &str, until_ms: u64) -> Box<dyn Sim> {
 /// stage, and 1 is the stored trace.
 fn bars(world: &dyn Sim, which: usize) -> Vec<(String, i64, i64, Tone)> {
     let figure = world.picture().expect("the lab has one").figures.remove(0);
-    let ((0, Figure::Waterfall(waterfall), _) | (1, _, Panel::Waterfall(waterfall))) = (which, figure, world.panels().remove(0)) else { panic!("it is no waterfall") };
+    let ((0, Figure::Waterfall(waterfall), _) | (1, _, Panel::Waterfall(waterfall))) = (which, figure, world.panels().remove(1)) else { panic!("it is no waterfall") };
     let name = |node: usize| world.node_names()[node].clone();
     waterfall
         .bars

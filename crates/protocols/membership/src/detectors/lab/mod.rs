@@ -1,6 +1,7 @@
 //! The failure detectors lab.
 
 mod challenges;
+mod chart;
 mod experiments;
 mod fault_model;
 mod glossary;

@@ -1,5 +1,6 @@
 //! How members are displayed: their inspector fields, and a table of all their opinions.
 
+use super::chart::suspicion_chart;
 use super::picture;
 use crate::detectors::{Application, Config, Member, Message, Method, Monitors, Opinion, Timer};
 use netsplit_sim::{
@@ -59,7 +60,7 @@ impl ProtocolView for Member {
         picture::payload(message, ends, world)
     }
 
-    fn panels(slots: &[NodeState<Self>], _: &Monitors, _: &Config) -> Vec<Panel> {
+    fn panels(slots: &[NodeState<Self>], monitors: &Monitors, config: &Config) -> Vec<Panel> {
         let row = |(slot, place): (&NodeState<Self>, u16)| {
             let member = slot.state.as_ref()?;
             let all = [Opinion::Trusted, Opinion::Suspected, Opinion::Failed];
@@ -67,11 +68,14 @@ impl ProtocolView for Member {
             Some(std::iter::once(NodeId(place).into()).chain(lists).collect())
         };
         let head = vec![msg!("Member"), msg!("Trusts"), msg!("Suspects"), msg!("Considers dead")];
-        vec![Panel::Table {
-            title: msg!("Opinions"),
-            head,
-            rows: slots.iter().zip(0..).filter_map(row).collect(),
-        }]
+        vec![
+            suspicion_chart(slots, &monitors.log, config),
+            Panel::Table {
+                title: msg!("Opinions"),
+                head,
+                rows: slots.iter().zip(0..).filter_map(row).collect(),
+            },
+        ]
     }
 
     fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {

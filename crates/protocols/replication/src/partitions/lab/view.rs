@@ -2,10 +2,10 @@
 
 use super::commands::COMMANDS;
 use super::picture;
-use crate::partitions::{Config, Disk, Kind, Message, Register, Timer};
+use crate::partitions::{Config, Disk, Kind, Message, Monitors, Register, Timer};
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, NodeContext, NodeId, NodeView, Payload, Picture,
-    PictureContext, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, Glyph, GlyphShape, NodeContext, NodeId, NodeState, NodeView, Panel, Payload,
+    Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::msg;
 
@@ -36,6 +36,14 @@ impl ProtocolView for Register {
         if let Some(Register::Client(client)) = node.state {
             client.view_with(&[], out);
         }
+    }
+
+    fn panels(slots: &[NodeState<Self>], _: &Monitors, config: &Config) -> Vec<Panel> {
+        let row = |(place, slot): (usize, &NodeState<Self>)| {
+            vec![NodeId::from(place).into(), data(&slot.disk, config)]
+        };
+        let rows = slots.iter().take(config.servers as usize).enumerate().map(row).collect();
+        vec![Panel::Table { title: msg!("Data"), head: vec![msg!("Server"), msg!("Data")], rows }]
     }
 
     fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {

@@ -1,6 +1,9 @@
 use super::commands::COMMANDS;
 use super::picture;
-use crate::deployment::{Config, Deployment, Disk, Kind, Message, Monitors, People, Rollout, Server, Timer};
+use crate::deployment::{
+    Analysis, BALANCER, Config, Deployment, Disk, Group, Kind, Message, Monitors, People, Rollout, Server,
+    Timer,
+};
 use netsplit_sim::{
     CommandParser, CommandSpec, Epoch, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId, NodeState,
     NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
@@ -72,8 +75,10 @@ impl ProtocolView for Deployment {
         picture::payload(message)
     }
 
-    fn panels(_: &[NodeState<Self>], monitors: &Monitors, _: &Config) -> Vec<Panel> {
-        vec![Panel::Series(monitors.series())]
+    fn panels(slots: &[NodeState<Self>], monitors: &Monitors, config: &Config) -> Vec<Panel> {
+        let analysis =
+            config.strategy.watches().then(|| analysis_table(slots[BALANCER.index()].disk.rollout.analysis));
+        std::iter::once(Panel::Series(monitors.series())).chain(analysis).collect()
     }
 
     fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
@@ -102,6 +107,18 @@ fn view_rollout(rollout: &Rollout, config: &Config, out: &mut NodeView) {
     out.add_disk_field(msg!("versions"), Value::Map(runs.collect()));
     if config.has_flag() {
         out.add_disk_field(msg!("feature on"), Value::Bool(rollout.feature));
+    }
+}
+
+fn analysis_table(analysis: Analysis) -> Panel {
+    let row = |name: &str, group: Group| {
+        let percent = (group.requests > 0).then(|| (group.error_rate() + 50) / 100);
+        vec![name.into(), group.requests.into(), group.failed.into(), percent.into()]
+    };
+    Panel::Table {
+        title: msg!("Canary analysis"),
+        head: vec![msg!("Group"), msg!("Requests"), msg!("Failed"), msg!("Error rate (%)")],
+        rows: vec![row(t!("canary"), analysis.canary), row(t!("control group"), analysis.control)],
     }
 }
 

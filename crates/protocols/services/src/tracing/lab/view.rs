@@ -56,7 +56,11 @@ impl ProtocolView for Tracing {
     }
 
     fn panels(slots: &[NodeState<Self>], monitors: &Monitors, config: &Config) -> Vec<Panel> {
-        vec![waterfall::stored(slots, monitors, config), waterfall::logs(slots, monitors)]
+        vec![
+            Panel::Waterfall(waterfall::live(slots, monitors, config)),
+            waterfall::stored(slots, monitors, config),
+            waterfall::logs(slots, monitors),
+        ]
     }
 
     fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {

@@ -1,9 +1,9 @@
 use super::commands::COMMANDS;
 use super::numbers::number;
-use crate::chord::{Chord, Config, Disk, Message, Purpose, Timer};
+use crate::chord::{Chord, Config, Disk, Message, Monitors, Purpose, Timer};
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId, NodeView, Payload,
-    Picture, PictureContext, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId, NodeState, NodeView,
+    Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
@@ -59,6 +59,19 @@ impl ProtocolView for Chord {
             t!("Nodes might give up before a reply has had time to arrive, and mistake running nodes for \
              crashed ones. Increase the timeout or the stabilize interval.");
         if config.waits_long_enough(network) { Vec::new() } else { vec![warning.to_owned()] }
+    }
+
+    fn panels(slots: &[NodeState<Self>], _: &Monitors, config: &Config) -> Vec<Panel> {
+        let mut members: Vec<&NodeState<Self>> = slots.iter().filter(|slot| slot.disk.is_member()).collect();
+        members.sort_by_key(|slot| slot.disk.me.id);
+        let row = |slot: &&NodeState<Self>| {
+            let before = slot.state.as_ref().and_then(|state| state.predecessor);
+            let disk = &slot.disk;
+            let before = before.map(|(peer, _)| peer.node).into();
+            vec![disk.me.node.into(), number(disk.me.id, config).into(), before, disk.successor().node.into()]
+        };
+        let head = vec![msg!("Node"), msg!("Position"), msg!("Predecessor"), msg!("Successor")];
+        vec![Panel::Table { title: msg!("Ring"), head, rows: members.iter().map(row).collect() }]
     }
 
     fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {

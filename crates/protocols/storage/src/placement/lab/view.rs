@@ -1,9 +1,9 @@
 use super::commands::COMMANDS;
 use super::ring;
-use crate::placement::{Config, FailureDomain, Kind, Message, Placement, Scheme, Timer};
+use crate::placement::{Config, FailureDomain, KEEPER, Kind, Message, Monitors, Placement, Scheme, Timer};
 use netsplit_sim::{
     CommandParser, CommandSpec, Glyph, GlyphShape, HashRingView, NetworkConfig, NodeContext, NodeId,
-    NodeView, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
+    NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
@@ -58,6 +58,24 @@ impl ProtocolView for Placement {
             return Vec::new();
         };
         vec![warning.to_owned()]
+    }
+
+    fn panels(slots: &[NodeState<Self>], _: &Monitors, _: &Config) -> Vec<Panel> {
+        let map = &slots[KEEPER.index()].disk.map;
+        let row = |(slot, number): (&NodeState<Self>, u16)| {
+            let weight =
+                map.members.iter().find(|member| member.node.0 == number).map(|member| member.weight);
+            let is_node = weight.is_some() || !slot.disk.keys.is_empty();
+            is_node.then(|| {
+                vec![Value::Node(NodeId(number)), weight.into(), (slot.disk.keys.len() as u64).into()]
+            })
+        };
+        let rows = slots.iter().zip(0..).filter_map(row).collect();
+        vec![Panel::Table {
+            title: msg!("Keys"),
+            head: vec![msg!("Node"), msg!("Weight"), msg!("Keys")],
+            rows,
+        }]
     }
 
     fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {

@@ -1,9 +1,9 @@
 use super::commands::COMMANDS;
 use super::picture::text_so_far;
-use crate::swarm::{Config, Message, Monitors, Neighbour, Peer, Reason, SEED, Timer};
+use crate::swarm::{Config, Disk, Message, Monitors, Neighbour, Peer, Reason, SEED, Timer};
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId, NodeState, NodeView,
-    Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, Glyph, GlyphShape, LogCell, LogGridRow, NetworkConfig, NodeContext, NodeId,
+    NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
@@ -61,7 +61,17 @@ impl ProtocolView for Peer {
     }
 
     fn panels(slots: &[NodeState<Self>], monitors: &Monitors, _: &Config) -> Vec<Panel> {
-        vec![Panel::Series(monitors.series()), uploads(slots)]
+        let row = |(slot, node): (&NodeState<Self>, u16)| LogGridRow {
+            node: NodeId(node),
+            cells: cells(&slot.disk),
+            marks: Vec::new(),
+        };
+        let rows = slots.iter().zip(0..).map(row).collect();
+        vec![
+            Panel::Grid { title: msg!("Pieces"), first: 1, rows },
+            Panel::Series(monitors.series()),
+            uploads(slots),
+        ]
     }
 
     fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
@@ -107,4 +117,15 @@ fn uploads(slots: &[NodeState<Peer>]) -> Panel {
         ),
     ];
     Panel::Table { title: msg!("Uploads"), head, rows }
+}
+
+fn cells(disk: &Disk) -> Vec<LogCell> {
+    let cell = |(piece, text): &(u8, String)| LogCell {
+        index: u64::from(*piece) + 1,
+        mark: "",
+        epoch: u64::from(*piece) + 1,
+        value: format!("“{text}”"),
+        committed: true,
+    };
+    disk.pieces.iter().map(cell).collect()
 }

@@ -64,7 +64,7 @@ impl ProtocolView for Shop {
     }
 
     fn panels(slots: &[NodeState<Self>], _: &Monitors, _: &Config) -> Vec<Panel> {
-        vec![sagas(slots)]
+        vec![sagas(slots), books(slots)]
     }
 
     fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
@@ -146,6 +146,17 @@ fn sagas(slots: &[NodeState<Shop>]) -> Panel {
         msg!("Status"),
     ];
     Panel::Table { title: msg!("Sagas"), head, rows }
+}
+
+fn books(slots: &[NodeState<Shop>]) -> Panel {
+    let row = |step: Step| {
+        let service = step.service();
+        let books = slots[service.index()].disk.books.iter();
+        let held = books.map(|(account, held)| Value::Text(amount(account, held))).collect();
+        vec![service.into(), Value::List(held)]
+    };
+    let head = vec![msg!("Service"), msg!("Balances")];
+    Panel::Table { title: msg!("Books"), head, rows: Step::ALL.into_iter().map(row).collect() }
 }
 
 /// Warns if the retry interval is so short that requests are resent while their replies are still in flight.
