@@ -96,7 +96,7 @@ pub fn DocumentEditor(props: &Props) -> Html {
         });
     }
     let player = props.player.get();
-    let who = name(player.node_titles(), node);
+    let (who, title) = (name(player.node_names(), node), name(player.node_titles(), node));
     let entry = |DocumentField { name, value, presses }: &DocumentField| {
         let press = |(label, command): &(String, CommandCall)| {
             let command = command.clone();
@@ -117,7 +117,7 @@ pub fn DocumentEditor(props: &Props) -> Html {
     };
     html! {
         <section class="sheet" aria-label={t!("Document on {who}", who)}>
-            <h3><i class={class!("writer", colour)}></i>{ who }{ connection(&props.player, node, &props.dispatch) }
+            <h3><i class={class!("writer", colour)}></i>{ title }{ connection(&props.player, node, &props.dispatch) }
                 { step("undo", t!("Undo edit"), icons::UNDO, *undo) }{ step("redo", t!("Redo edit"), icons::REDO, *redo) }
             </h3>
             <div class="sheet-text">
