@@ -1,12 +1,23 @@
-// Tests that a lab's warnings and violations appear below the stage, where they cover no nodes.
-import { assert, pageTest } from "./support/lib.mjs";
-import { alert, boxOf, stage } from "./support/lab.mjs";
+// Tests that a lab's chart, warnings and violations appear where they cover no nodes.
+import { assert, axe, pageTest } from "./support/lib.mjs";
+import { alert, boxOf, seek, stage, tab } from "./support/lab.mjs";
 
 async function assertBelowStage(page, element) {
   await element.waitFor();
   const [nodes, box] = [await boxOf(stage(page)), await boxOf(element)];
   assert.ok(box.y >= nodes.y + nodes.height - 1, `it begins at ${box.y}, but the stage ends at ${nodes.y + nodes.height}`);
 }
+
+pageTest("on a phone the retry storm chart appears without a click, and its tab has the numbers", { route: "#/retries?scenario=slow-moment-bug", size: "phone" }, async ({ page }) => {
+  await seek(page, 3_000);
+  const chart = await boxOf(stage(page).getByRole("group", { name: /^Live: / }));
+  for (const card of await page.locator("[data-node]").all()) {
+    const { y, height } = await boxOf(card);
+    assert.ok(y + height <= chart.y || y >= chart.y + chart.height, `a card at ${y} overlaps the chart at ${chart.y}`);
+  }
+  assert.deepEqual(await axe(page, { within: [".stage-view"] }), []);
+  await (await tab(page, "Load")).locator('[data-curve="goodput"][data-value="0"]').waitFor();
+});
 
 pageTest("a warning and a violation appear below the stage", { route: "#/load-balancing?scenario=none-left-bug" }, async ({ page }) => {
   await assertBelowStage(page, page.getByText("so queues keep growing"));

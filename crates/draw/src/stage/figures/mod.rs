@@ -18,6 +18,7 @@ use super::layout::{Extent, Layout};
 use super::shape::Shapes;
 use netsplit_core::player::Player;
 use netsplit_sim::{Figure, Picture};
+use netsplit_text::{t, tr};
 
 /// Returns the least room that a figure needs, and the most that it can use. It must depend only on the
 /// figure's kind and the stage's width, so that nothing moves while a run plays.
@@ -93,6 +94,17 @@ pub fn draw(out: &mut Shapes, cx: FigureContext) {
             Figure::Chart(chart) => chart::draw(&mut shapes, chart, rect),
             Figure::Waterfall(spans) => waterfall::draw(&mut shapes, spans, rect, cx.player.node_titles()),
         }
-        out.group(Vec::new(), shapes);
+        out.group(accessible_name(figure), shapes);
     }
+}
+
+/// Returns the attributes that name a chart or a waterfall for screen readers, and keep its words together.
+fn accessible_name(figure: &Figure) -> Vec<(&'static str, String)> {
+    let title = match figure {
+        Figure::Chart(chart) => tr(chart.title),
+        Figure::Waterfall(spans) => tr(spans.title),
+        Figure::Plot(curves) => &curves.title,
+        _ => return Vec::new(),
+    };
+    vec![("role", "group".to_owned()), ("aria-label", t!("Live: {title}", title))]
 }
