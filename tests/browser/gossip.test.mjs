@@ -30,7 +30,7 @@ pageTest("the epidemic curves grow, match the stage and return to earlier values
 pageTest("a partition keeps the update from half of the nodes until it heals", { route: "#/gossip?seed=1&nodes=10&spread=anti-entropy&mode=push-pull" }, async ({ page }) => {
   await seek(page, 50);
   const side = (i) => (i < 5 ? "A" : "B");
-  await split(page, Object.fromEntries(Array.from({ length: 10 }, (_, i) => [`n${i + 1}`, side(i)])));
+  await split(page, Object.fromEntries(Array.from({ length: 10 }, (_, i) => [`Node ${i + 1}`, side(i)])));
   await seek(page, 1_500);
   const roles = async () => (await nodes(page)).map((node) => node.role);
   assert.deepEqual(await roles(), [...Array(5).fill("infective"), ...Array(5).fill("susceptible")]);
@@ -39,14 +39,14 @@ pageTest("a partition keeps the update from half of the nodes until it heals", {
   assert.deepEqual(await roles(), Array(10).fill("infective"));
 });
 
-pageTest("after an update at n7, the inspector of another node mentions n7", { route: "#/gossip?seed=1&nodes=10&spread=anti-entropy&mode=push-pull" }, async ({ page }) => {
+pageTest("after an update at n7, the inspector of another node mentions it by its title", { route: "#/gossip?seed=1&nodes=10&spread=anti-entropy&mode=push-pull" }, async ({ page }) => {
   await seek(page, 1_500);
   const bar = await select(page, "n7");
   await bar.getByRole("button", { name: "Make an update", exact: true }).click();
   await seek(page, 3_000);
   await node(page, "n3").click();
   const panel = await tab(page, "Inspect");
-  await panel.getByText("n7", { exact: true }).first().waitFor();
+  await panel.getByText("Node 7", { exact: true }).first().waitFor();
 });
 
 pageTest("the gossip experiment finishes and shows the published figures", { route: "#/gossip?seed=1" }, async ({ page }) => {

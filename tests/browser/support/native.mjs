@@ -33,5 +33,5 @@ export function nativeFile(args, option) {
   return readFileSync(file, "utf8");
 }
 
-// Returns a pattern for a sentence from the command line as the page shows it, where a node such as n2 may have a readable title.
-export const onThePage = (line) => new RegExp(line.replace(/[.*+?^${}()|[\]\\]/g, "\\$&").replace(/\b[a-z]+\d+\b/g, "[\\w ,]+"), "i");
+// Returns a pattern for a sentence from the command line as the page shows it, where a node such as n2 or db may have a readable title.
+export const onThePage = (line) => new RegExp(line.replace(/[.*+?^${}()|[\]\\]/g, "\\$&").replace(/\b([a-z]+\d+|db)\b/g, "[\\w ,]+"), "i");
