@@ -5,14 +5,14 @@ import { seek, tab } from "./support/lab.mjs";
 for (const [route, name, fact] of [
   ["saga", "Books", /till €\d+/],
   ["tracing", "Waterfall", /\d ms/],
-  ["deployment", "Canary analysis", /control group/],
+  ["deployment?scenario=canary", "Canary analysis", /control group/],
   ["chord", "Ring", /Predecessor/],
   ["placement", "Keys", /Weight/],
   ["swarm", "Pieces", /Seed/],
   ["partitions", "Data", /Server/],
   ["detectors", "Suspicion level", /monitored member/],
 ]) {
-  pageTest(`the ${route} lab also tells what its picture shows in the ${name} panel`, { route: `#/${route}` }, async ({ page }) => {
+  pageTest(`the ${route.split("?")[0]} lab also tells what its picture shows in the ${name} panel`, { route: `#/${route}` }, async ({ page }) => {
     await seek(page, 2_000);
     assert.match(await (await tab(page, name)).textContent(), fact);
     assert.deepEqual(await axe(page, { within: ["[role=tabpanel]"] }), []);

@@ -19,13 +19,17 @@ async function playUntil(page, ms) {
   return paused;
 }
 
+// The property that a lab's first scenario gives up by design. Its violation doesn't pause the run.
+const GIVEN_UP = { partitions: "Availability" };
+
 // Only the first scenario of each lab; tests/native/labs/every.rs plays them all.
 for (const { id, scenarios: [scene] } of sample(native("list"), 3)) {
   pageTest(`${id}: the scenario "${scene.title}" plays to its end as it does natively`, { route: `#/${id}` }, async ({ page }) => {
     const run = native("run", id, "--scenario", scene.id);
     await chooseScenario(page, scene.title);
     const paused = await playUntil(page, run.time_ms);
-    const violated = run.verdicts.filter(({ verdict }) => verdict === "violated");
+    // A missed deadline has no event to pause at.
+    const violated = run.verdicts.filter(({ property, violation }) => violation && property !== GIVEN_UP[id]);
     assert.equal(paused > 0, violated.length > 0, `it paused ${paused} times`);
     const end = await seek(page, run.time_ms);
     assert.deepEqual([end.events, end.digest], [run.events, run.digest]);

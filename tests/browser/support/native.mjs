@@ -33,5 +33,8 @@ export function nativeFile(args, option) {
   return readFileSync(file, "utf8");
 }
 
-// Returns a pattern for a sentence from the command line as the page shows it, where a node such as n2 or db may have a readable title.
-export const onThePage = (line) => new RegExp(line.replace(/[.*+?^${}()|[\]\\]/g, "\\$&").replace(/\b([a-z]+\d+|db)\b/g, "[\\w ,]+"), "i");
+// The id of a node: n2, L1, or one of the few that have no number.
+const NODE = /\b([a-z]+\d+|L\d+|C|db|tm)\b/g;
+
+// Returns a pattern for a sentence from the command line as the page shows it, where a node may have a readable title.
+export const onThePage = (line) => new RegExp(line.replace(/[.*+?^${}()|[\]\\]/g, "\\$&").replace(NODE, "[\\w ,]+"), "i");
