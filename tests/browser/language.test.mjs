@@ -82,7 +82,7 @@ pageTest("the lang parameter in the address selects the language", { route: "?la
 for (const [lab, scenario, ms] of sample([
   ["raft", "leader-in-minority", 1_500],
   ["two-phase-commit", "coordinator-crash", 1_500],
-  ["three-phase-commit", "late", 1_500],
+  ["three-phase-commit", "late", 1_100],
   ["quorum", "sloppy-stale", 1_300],
   ["split-brain", "split", 1_700],
   ["gossip", "split", 1_300],
