@@ -60,7 +60,7 @@ pub fn actions_view(props: &ActionsProps) -> Html {
                 <span class="armed">{ t!("Kill is still on.") }</span>
             }
             <button class="btn danger" aria-label={t!("Split the network")} onclick={ask(Msg::Dialog(Some(Dialog::Split)))}
-                title={t!("You can also drag a line across the stage.")}>{ icon(icons::CUT) }{ t!("Split") }</button>
+                title={t!("You can also drag a line across the picture.")}>{ icon(icons::CUT) }{ t!("Split") }</button>
             <button class="btn" aria-label={t!("Heal the network")} aria-disabled={is_whole.to_string()} onclick={heal}>{ t!("Heal") }</button>
             if let Some(command) = primary_protocol_command(player.world()) {
                 <button class="btn" title={tr(command.about)} onclick={ask(Msg::Dialog(Some(Dialog::Command(command.name, node))))}>{ tr(command.label) }</button>
@@ -74,7 +74,7 @@ pub fn tool_hint_view(playback: &Playback, dispatch: &Callback<Msg>) -> Option<H
     let (hint, leave) = match playback.tool_to_explain()? {
         Tool::Select => return None,
         Tool::Kill => (t!("Click or tap a node to kill it."), t!("Cancel")),
-        Tool::Cut => (t!("Drag a line across the stage to split the network."), t!("Cancel")),
+        Tool::Cut => (t!("Drag a line across the picture to split the network."), t!("Cancel")),
         Tool::Links => (t!("Click or tap a link to cut or restore it."), t!(finish: "Done")),
     };
     let default_tool = playback.default_tool;

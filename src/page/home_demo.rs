@@ -159,7 +159,7 @@ impl Component for HomePageDemo {
                 data-events={player.current_instant().events.to_string()} data-running={player.is_playing().to_string()}>
                 <p class="hero-hint">
                     { t!("A cable has broken, and now two servers wear the crown. The real leader is the one that can reach three of the five.") }
-                    <b>{ t!("Click a server to kill it, or drag a line across the stage to split the network.") }</b>
+                    <b>{ t!("Click a server to kill it, or drag a line across the picture to split the network.") }</b>
                 </p>
                 <div class="hero-stage" ref={self.stage.clone()}>{ self.drawing(run) }</div>
                 <div class="hero-buttons">

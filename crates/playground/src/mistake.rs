@@ -330,14 +330,14 @@ fn in_picture(code: &str, place: &str, second: &str, third: &str) -> Option<Stri
     Some(match code {
         "picture-field" => {
             t!(
-                "The stage doesn't know the field `{place}`. Use one of these: {known}.",
+                "The picture doesn't know the field `{place}`. Use one of these: {known}.",
                 place,
                 known = second
             )
         }
         "picture-value" => {
             t!(
-                "The stage can't draw `{found}` as `{place}`. Write something like `{example}`.",
+                "The picture can't draw `{found}` as `{place}`. Write something like `{example}`.",
                 found,
                 place,
                 example = third
@@ -359,7 +359,7 @@ fn in_picture(code: &str, place: &str, second: &str, third: &str) -> Option<Stri
         }
         "picture-function" => t!("`{name}` must be a function.", name = place),
         "picture-size" => t!(
-            "This function returns more than {limit} KB. Return only what the stage should show.",
+            "This function returns more than {limit} KB. Return only what the picture should show.",
             limit = place
         ),
         _ => return None,

@@ -269,10 +269,10 @@ pub fn SpaceTimeDiagram(props: &DiagramProps) -> Html {
 fn no_room(lanes: u64) -> String {
     tn!(
         lanes,
-        "This diagram has no room for {n} node. Select nodes or messages on the stage to see their lanes \
-         here.",
-        "This diagram has no room for {n} nodes. Select nodes or messages on the stage to see their lanes \
-         here."
+        "This diagram has no room for {n} node. Select nodes or messages in the picture to see their \
+         lanes here.",
+        "This diagram has no room for {n} nodes. Select nodes or messages in the picture to see their \
+         lanes here."
     )
 }
 

@@ -64,7 +64,7 @@ fn by_hand_view(is_swarm: bool, dispatch: &Callback<Msg>) -> Html {
     let arm = |tool: Tool| dispatch.reform(move |_: MouseEvent| Msg::Tool(tool));
     html! {
         <div class="by-hand">
-            <p>{ t!("You can draw the cut on the stage yourself.") }{ " " }
+            <p>{ t!("You can draw the cut in the picture yourself.") }{ " " }
                 <span class="with-mouse">{ t!("With a mouse, you can do that at any time.") }</span></p>
             <p class="buttons">
                 <button class="btn danger" onclick={arm(Tool::Cut)}>{ icon(icons::CUT) }{ t!("Draw a cut") }</button>

@@ -256,7 +256,7 @@ impl Workbench {
                     }
                     { text_with_code_view(explanation) }
                 </p>
-                if self.load_mistake.is_some() && program(ctx).load_mistake.is_none() { <p>{ t!("Until you fix this, the stage shows the last version that loaded successfully.") }</p> }
+                if self.load_mistake.is_some() && program(ctx).load_mistake.is_none() { <p>{ t!("Until you fix this, the picture shows the last version that loaded successfully.") }</p> }
             </div>
         }
     }

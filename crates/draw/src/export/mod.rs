@@ -66,10 +66,10 @@ pub enum FigureError {
         "{}",
         tn!(
             *.0 as u64,
-            "a space-time diagram has room for {most} nodes, but this run has {lanes} node. Export the stage \
-             instead",
+            "a space-time diagram has room for {most} nodes, but this run has {lanes} node. Export the \
+             picture instead",
             "a space-time diagram has room for {most} nodes, but this run has {lanes} nodes. Export the \
-             stage instead",
+             picture instead",
             lanes = .0,
             most = SWARM_THRESHOLD
         )
@@ -79,7 +79,7 @@ pub enum FigureError {
     #[error("{}", t!("the diagram must end after it starts. Enter a later end"))]
     Span,
     /// The run was loaded from a file and has no stage, because it contains spans or has too many nodes.
-    #[error("{}", t!("this run can't be shown on a stage. Draw its diagram instead"))]
+    #[error("{}", t!("this run can't be shown as a picture. Draw its diagram instead"))]
     NoStage,
 }
 

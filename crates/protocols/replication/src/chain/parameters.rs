@@ -31,8 +31,8 @@ netsplit_sim::config! {
             "A server applies updates in the order that the head gave them, and never skips one. With this \
              rule off, it applies them as they arrive, so servers can end up with different histories.";
         master: bool = true, rule, "A master reconfigures the chain",
-            "Only the master can remove a server from the chain. With this rule off, a server drops its \
-             successor if it stops replying. If that successor was only cut off, there are now two tails.";
+            "Only the master can remove a server from the chain. With this rule off, a server drops any \
+             successor that stops replying. If that successor was only cut off, there are now two tails.";
         leased: bool = true, rule, "The tail needs a lease to answer reads",
             "The tail answers reads only while it holds a lease from the master. With this rule off, a tail \
              that has been cut off and replaced keeps answering reads, and can return stale data.";

@@ -13,7 +13,7 @@ netsplit_sim::choices! {
 netsplit_sim::config! {
     pub struct Config {
         rate: u64 = 100, 0..=10_000, Unit::PerSecond, live, "Orders",
-            "Average number of orders per second. At 0, ann orders only when you tell her to.";
+            "Average number of orders per second. At 0, Ann orders only when you tell her to.";
         work: u64 = 20_000, 0..=1_000_000, Unit::Ms, live, "Work per service",
             "How long each service works on an order, not counting the calls it makes.";
         vary: bool = false, live, "Vary the work",
@@ -43,7 +43,7 @@ netsplit_sim::config! {
              begins.";
         limit: u64 = 500_000, 0..=10_000_000, Unit::Ms, live, "Slow after",
             "With tail sampling, a trace counts as slow if one of its spans takes longer than this. The \
-             time that messages spend between ann and the web service isn't part of any span.";
+             time that messages spend between Ann and the web service isn't part of any span.";
         context: bool = true, rule, "Propagate trace context",
             "Every call carries the trace ID, the caller's span ID and the sampling decision. With this \
              rule off, each call starts a new trace and is sampled separately, so you can't tell which \

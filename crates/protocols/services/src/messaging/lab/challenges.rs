@@ -8,7 +8,7 @@ pub static CHALLENGES: &[Challenge] = &[
     Challenge {
         id: "two-lamps",
         title: "One order, two lamps",
-        caption: "ann orders one lamp. Get her order packed twice.",
+        caption: "Ann orders one lamp. Get her order packed twice.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("patience", 600_000)],
         seed: 1,
         script: || vec![(60 * MS, orders("ann"))],
@@ -18,7 +18,7 @@ pub static CHALLENGES: &[Challenge] = &[
     Challenge {
         id: "no-lamp",
         title: "An order vanishes",
-        caption: "Here, an order counts as acknowledged as soon as the queue has sent it to a packer. ann \
+        caption: "Here, an order counts as acknowledged as soon as the queue has sent it to a packer. Ann \
             orders a lamp. Make her order vanish.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("before", 1)],
         seed: 1,
@@ -32,7 +32,7 @@ pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "before-or-after",
         title: "At most once or at least once?",
-        about: "In both runs, pack1 crashes while it's packing ann's order. On the left, the order has \
+        about: "In both runs, Packer 1 crashes while it's packing Ann's order. On the left, the order has \
             already been acknowledged, so it's lost. On the right, the queue delivers it again.",
         scene: "acknowledged-before",
         with: None,
@@ -41,7 +41,7 @@ pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "one-or-four",
         title: "Window size: 4 or 1?",
-        about: "ann's order is lost. On the left, the next two are already in flight, so the queue holds \
+        about: "Ann's order is lost. On the left, the next two are already in flight, so the queue holds \
             them back. On the right, the shop sends each order only after the previous one is acknowledged \
             (stop-and-wait).",
         scene: "lost-order",

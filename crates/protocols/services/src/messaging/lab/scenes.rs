@@ -41,8 +41,9 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "order",
         title: "From the shop to a packer",
-        about: "The shop sends ann's order to the queue, and the queue delivers it to pack1. Once pack1 has \
-            packed the order, it sends an acknowledgement. Only then does the queue delete the order.",
+        about: "The shop sends Ann's order to the queue, and the queue delivers it to Packer 1. Once \
+            Packer 1 has packed the order, it sends an acknowledgement. Only then does the queue delete \
+            the order.",
         settings: &EVEN,
         seed: 1,
         script: one_order,
@@ -53,8 +54,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "lost-order",
         title: "Head-of-line blocking",
-        about: "ann's order is lost on the way. ben's and cleo's arrive, but the queue holds them back until \
-            the shop has sent ann's again.",
+        about: "Ann's order is lost on the way. Ben's and Cleo's arrive, but the queue holds them back \
+            until the shop has sent Ann's again.",
         settings: &EVEN,
         seed: 1,
         script: || {
@@ -72,8 +73,9 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "packer-dies",
         title: "The packer crashes",
-        about: "pack1 crashes before it can acknowledge ann's order. When the visibility timeout expires, \
-            the queue delivers the order again, to pack2. Then pack1 restarts, and more orders arrive.",
+        about: "Packer 1 crashes before it can acknowledge Ann's order. When the visibility timeout \
+            expires, the queue delivers the order again, to Packer 2. Then Packer 1 restarts, and more \
+            orders arrive.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("patience", 600_000)],
         seed: 1,
         script: || {
@@ -130,8 +132,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "packed-twice",
         title: "The acknowledgement is lost",
-        about: "pack1 has packed ann's order, but its acknowledgement is lost. So the queue delivers the \
-            order to pack2 as well, and ann gets two lamps.",
+        about: "Packer 1 has packed Ann's order, but its acknowledgement is lost. So the queue delivers \
+            the order to Packer 2 as well, and Ann gets two lamps.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("patience", 600_000)],
         seed: 1,
         script: acknowledgement_lost,
@@ -142,8 +144,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "acknowledged-before",
         title: "Acknowledged too soon",
-        about: "Here, the queue deletes ann's order as soon as it has sent it to pack1 (automatic \
-            acknowledgement). Then pack1 crashes, and the order is lost: at-most-once delivery.",
+        about: "Here, the queue deletes Ann's order as soon as it has sent it to Packer 1 (automatic \
+            acknowledgement). Then Packer 1 crashes, and the order is lost: at-most-once delivery.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("before", 1)],
         seed: 1,
         script: crash_at_work,
@@ -154,8 +156,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "dead-letter",
         title: "A poison message",
-        about: "No packer can pack ben's order. After three attempts, the queue moves it to the dead-letter \
-            queue, so it no longer takes up the packers' time.",
+        about: "No packer can pack Ben's order. After three attempts, the queue moves it to the \
+            dead-letter queue, so it no longer takes up the packers' time.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("broken", 2), ("tries", 3), ("work", 150_000)],
         seed: 1,
         script: || vec![(60 * MS, orders("ann")), (65 * MS, orders("ben")), (70 * MS, orders("cleo"))],
@@ -167,7 +169,7 @@ pub static SCENES: &[Scene] = &[
         id: "own-packer",
         title: "Partitioned by customer",
         about: "Each packer serves one customer, as each consumer in a Kafka consumer group reads its own \
-            partitions. After pack2 crashes, the queue rebalances the customers between the other two.",
+            partitions. After Packer 2 crashes, the queue rebalances the customers between the other two.",
         settings: &[("by_customer", 1), ("packers", 3), ("rate", 400), ("patience", 700_000)],
         seed: 1,
         script: || vec![(1_000 * MS, kill(PACK2)), (2_600 * MS, restart(PACK2))],
@@ -190,8 +192,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "out-of-turn-bug",
         title: "Accepted out of order",
-        about: "ann's order is lost on the way. Here, the queue doesn't wait for it: it accepts ben's order \
-            first, although ann ordered earlier.",
+        about: "Ann's order is lost on the way. Here, the queue doesn't wait for it: it accepts Ben's \
+            order first, although Ann ordered earlier.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("in_order", 0)],
         seed: 1,
         script: || vec![(60 * MS, orders("ann")), (61 * MS, orders("ben")), (70 * MS, lose(SHOP, QUEUE, 1))],
@@ -202,7 +204,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "taken-for-new-bug",
         title: "A duplicate is accepted",
-        about: "The queue's acknowledgement is lost, so the shop sends ann's order again. Here, the queue \
+        about: "The queue's acknowledgement is lost, so the shop sends Ann's order again. Here, the queue \
             doesn't recognise duplicates: it accepts the order again and delivers it to a second packer.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("once", 0)],
         seed: 1,
@@ -214,8 +216,9 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "not-written-bug",
         title: "Acknowledged, then forgotten",
-        about: "Here, the queue acknowledges ann's order before writing it to disk. Then the queue and pack1 \
-            crash. The shop believes that the order is safe and doesn't send it again, so it's lost.",
+        about: "Here, the queue acknowledges Ann's order before writing it to disk. Then the queue and \
+            Packer 1 crash. The shop believes that the order is safe and doesn't send it again, so it's \
+            lost.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("stable", 0), ("packers", 1)],
         seed: 1,
         script: || {
@@ -233,8 +236,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "two-packers-bug",
         title: "The second overtakes the first",
-        about: "ann has ordered twice, and two packers work on her orders at the same time. pack1 crashes \
-            with the first order, so her second order is packed first.",
+        about: "Ann has ordered twice, and two packers work on her orders at the same time. Packer 1 \
+            crashes with the first order, so her second order is packed first.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("by_customer", 1), ("owner", 0)],
         seed: 1,
         script: || {
@@ -252,8 +255,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "own-list",
         title: "Each packer keeps its own list",
-        about: "pack1 remembers that it has packed ann's order, but its acknowledgement is lost. The queue \
-            redelivers the order to pack2, whose list is empty, so ann still gets two lamps.",
+        about: "Packer 1 remembers that it has packed Ann's order, but its acknowledgement is lost. The \
+            queue redelivers the order to Packer 2, whose list is empty, so Ann still gets two lamps.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("patience", 600_000), ("deduplication", 1)],
         seed: 1,
         script: acknowledgement_lost,
@@ -264,8 +267,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "idempotent",
         title: "An idempotent consumer",
-        about: "The packers share a database, which stores each order's ID with its shipment. pack1's \
-            acknowledgement is lost and pack2 gets ann's order too, but only one lamp is shipped.",
+        about: "The packers share a database, which stores each order's ID with its shipment. Packer 1's \
+            acknowledgement is lost and Packer 2 gets Ann's order too, but only one lamp is shipped.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("patience", 600_000), ("deduplication", 2)],
         seed: 1,
         script: acknowledgement_lost,
@@ -276,8 +279,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "late-id-bug",
         title: "The ID is stored too late",
-        about: "The database records ann's shipment, then crashes before it has stored the order's ID. When \
-            the order is redelivered, it looks new, and a second lamp is shipped.",
+        about: "The database records Ann's shipment, then crashes before it has stored the order's ID. \
+            When the order is redelivered, it looks new, and a second lamp is shipped.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("patience", 600_000), ("deduplication", 2), ("atomic", 0)],
         seed: 1,
         script: || {

@@ -7,7 +7,7 @@ pub static CHALLENGES: &[Challenge] = &[
     Challenge {
         id: "make-it-fail",
         title: "A failed order",
-        caption: "ann orders a lamp. Make her order fail, then see what the trace tells you about the \
+        caption: "Ann orders a lamp. Make her order fail, then see what the trace tells you about the \
             failure.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], EVEN[3], ("patience", 300_000)],
         seed: 1,

@@ -22,8 +22,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "order",
         title: "An order becomes a trace",
-        about: "ann orders a lamp. Every call carries the same trace ID, and every service reports a span. \
-            In the waterfall, each span is nested under the span of the service that made the call.",
+        about: "Ann orders a lamp. Every call carries the same trace ID, and every service reports a \
+            span. In the waterfall, each span is nested under the span of the service that made the call.",
         settings: &EVEN,
         seed: 1,
         script: one,
@@ -131,7 +131,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "no-wait-bug",
         title: "The parent doesn't wait",
-        about: "No service waits for the reply to its last call, so ann's order is confirmed before the \
+        about: "No service waits for the reply to its last call, so Ann's order is confirmed before the \
             payment has been made. Child spans outlive their parents.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], EVEN[3], ("wait", 0)],
         seed: 1,
