@@ -40,7 +40,7 @@ pub fn draw(out: &mut Shapes, told: &[(CardId, CardId, Note)], layout: &Layout) 
         let is_clear = |area: &&Rect| {
             let mut others = routes.iter().filter(|(other, _)| other != route);
             others
-                .all(|(other, _)| (0..=40).all(|nth| area.distance_to(other.at(f64::from(nth) / 40.0)) > 1.0))
+                .all(|(other, _)| (0..=40).all(|nth| area.distance_to(other.at(f64::from(nth) / 40.0)) > 8.0))
         };
         let free = || areas.iter().filter(is_free);
         if let Some(area) = free().find(is_clear).or_else(|| free().next()) {

@@ -1,13 +1,14 @@
 //! The newest blocks of a tree, with the main chain on top and each node on the block that it builds on.
 
 use super::FigureContext;
+use super::arrows::{arrow, pill, pill_area};
 use crate::numbers::within;
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::icons;
 use crate::stage::route::Route;
 use crate::stage::shape::{Align, Shapes, hue, ink, tone_class};
 use crate::stage::text::Font;
-use netsplit_sim::{BlockBranchStatus, BlockNote, BlockTree, BlockTreeNode, Health, NodeId, Note};
+use netsplit_sim::{BlockBranchStatus, BlockNote, BlockTree, BlockTreeNode, Health, NodeId, Note, Tone};
 use netsplit_text::t;
 
 /// The number of colours that cards can have.
@@ -41,11 +42,24 @@ pub fn draw(out: &mut Shapes, tree: &BlockTree, notes: [&[BlockNote]; 2], rect: 
     for (_, node, place) in shown() {
         link(out, nodes, node, place, &places);
     }
+    let rivals = rivals(nodes, &places);
     let mut taken: Vec<Rect> = places.iter().flatten().copied().collect();
     for (nth, node, place) in shown() {
         let note = contents.iter().find(|(block, _)| *block as usize == nth).map(|(_, note)| note);
-        block(out, node, note, place, is_live[nth]);
-        taken.extend(markers(out, &node.at, place, cx));
+        let letter = match rivals {
+            Some((_, [upper, _])) if upper == nth => "a",
+            Some((_, [_, lower])) if lower == nth => "b",
+            _ => "",
+        };
+        block(out, node, (letter, note), place, is_live[nth]);
+        let is_single = |builder: &NodeId| rivals.is_none_or(|(voter, _)| voter != *builder);
+        let builders: Vec<NodeId> = node.at.iter().copied().filter(is_single).collect();
+        taken.extend(markers(out, &builders, place, cx));
+    }
+    if let Some((voter, [upper, lower])) = rivals
+        && let (Some(spot), Some(upper), Some(lower)) = (cx.layout.spot(voter), places[upper], places[lower])
+    {
+        double_vote(out, spot.body, upper, lower);
     }
     // The newest remarks get the first choice of room.
     for (block, note) in remarks.iter().rev() {
@@ -54,6 +68,32 @@ pub fn draw(out: &mut Shapes, tree: &BlockTree, notes: [&[BlockNote]; 2], rect: 
             let has_child = nodes.iter().any(|node| node.parent == Some(*block));
             remark(out, note, place.widened(if has_child { 12.0 } else { 0.0 }), rect, &mut taken);
         }
+    }
+}
+
+/// Returns a node that backs two blocks of the same height, and those blocks, the upper one first.
+fn rivals(nodes: &[BlockTreeNode], places: &[Option<Rect>]) -> Option<(NodeId, [usize; 2])> {
+    let backed = || (0..nodes.len()).filter(|nth| !nodes[*nth].at.is_empty());
+    backed().flat_map(|upper| backed().map(move |lower| [upper, lower])).find_map(|[upper, lower]| {
+        let is_pair = nodes[upper].level == nodes[lower].level && places[upper]?.at.y < places[lower]?.at.y;
+        let voter = nodes[upper].at.iter().find(|node| is_pair && nodes[lower].at.contains(node))?;
+        Some((*voter, [upper, lower]))
+    })
+}
+
+/// Draws an arrow from a card to each of two rival blocks. The one to the upper block bends around the lower one.
+fn double_vote(out: &mut Shapes, card: Rect, upper: Rect, lower: Rect) {
+    let start = |aside: f64| Point::new(card.middle().x + aside, card.at.y);
+    let (end, beside) = (Point::new(upper.right() - 14.0, upper.bottom() + 1.0), lower.right() + 80.0);
+    let bends = [Point::new(beside, lower.bottom() + 36.0), Point::new(beside, lower.at.y)];
+    let routes = [
+        Route::Straight(start(-24.0), Point::new(lower.middle().x - 12.0, lower.bottom() + 1.0)),
+        Route::Curve([start(24.0), bends[0], bends[1], end]),
+    ];
+    for (route, share) in routes.iter().zip([0.45, 0.64]) {
+        let text = t!("vote");
+        arrow(out, route, Some(Tone::Bad), true);
+        pill(out, text, pill_area(text, route.at(share)), Some(Tone::Bad));
     }
 }
 
@@ -122,7 +162,13 @@ fn link(
     out.path(Route::Curve([from, from + bend, to - bend, to]).path(), ("parent-link", kind));
 }
 
-fn block(out: &mut Shapes, node: &BlockTreeNode, note: Option<&Note>, place: Rect, is_live: bool) {
+fn block(
+    out: &mut Shapes,
+    node: &BlockTreeNode,
+    (letter, note): (&str, Option<&Note>),
+    place: Rect,
+    is_live: bool,
+) {
     // A mark on a side branch says that the block's contents no longer count.
     let is_void = node.status == BlockBranchStatus::Side && node.mark.is_some();
     let is_live = is_live && !is_void;
@@ -140,8 +186,8 @@ fn block(out: &mut Shapes, node: &BlockTreeNode, note: Option<&Note>, place: Rec
     }
     let (room, has_two_lines) = (place.width - 2.0, place.height >= 32.0);
     let half = Point::new(0.0, if has_two_lines { 8.0 } else { 0.0 });
-    let title = t!("Block {height}", height = node.level);
-    let title = if Font::SmallBold.width(&title) <= room { title } else { node.level.to_string() };
+    let title = t!("Block {height}", height = node.level) + letter;
+    let title = if Font::SmallBold.width(&title) <= room { title } else { node.level.to_string() + letter };
     let style = (if is_live { "" } else { "muted" }, "");
     out.text(&title, (place.middle() - half, Align::Middle), Font::SmallBold, style);
     if has_two_lines {

@@ -47,7 +47,7 @@ pub fn extent(figure: &Figure, stage_width: f64) -> Extent {
             let least = if diagram.phases.is_empty() { 330.0 } else { 210.0 };
             Extent::new((history(least), 150.0), (1_200.0, 620.0))
         }
-        Figure::StateTree(_) => Extent::new((330.0, 204.0), (440.0, 310.0)),
+        Figure::StateTree(_) => Extent::new((330.0, 150.0), (440.0, 220.0)),
         Figure::Chart(_) => Extent::new((240.0, 90.0), (520.0, 150.0)),
         Figure::Waterfall(_) => Extent::new((330.0, 130.0), (620.0, 240.0)),
     }

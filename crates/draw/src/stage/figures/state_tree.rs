@@ -11,7 +11,7 @@ use netsplit_sim::{TreeLevel, TreeState};
 /// The greatest width of a state, and its height, in px.
 const STATE: (f64, f64) = (116.0, 40.0);
 /// The number of levels that are shown.
-const LEVELS: usize = 3;
+const LEVELS: usize = 2;
 
 pub fn draw(out: &mut Shapes, levels: &[TreeLevel], rect: Rect) {
     let (step, column) = ((rect.height - STATE.1) / (LEVELS - 1) as f64, rect.width / 3.0);
@@ -33,7 +33,7 @@ pub fn draw(out: &mut Shapes, levels: &[TreeLevel], rect: Rect) {
                 let edge = Route::Straight(from + Point::new(aside, half), to - Point::new(0.0, half + 1.0));
                 arrow(out, &edge, state.title.tone.filter(|_| is_taken), true);
                 if is_taken && !level.cause.is_empty() {
-                    cause = Some((pill_area(&level.cause, edge.at(0.42)), state.title.tone));
+                    cause = Some((pill_area(&level.cause, edge.at(0.55)), state.title.tone));
                 }
             }
             boxed(out, state, place(nth), is_taken);

@@ -15,7 +15,7 @@ use netsplit_text::t;
 type World<'a> = PictureContext<'a, Process>;
 
 /// The most rounds that the tree reaches back.
-const ROUNDS: u64 = 3;
+const ROUNDS: u64 = 2;
 const BIVALENT: Outcomes = [true; 2];
 
 pub fn picture(world: &World) -> Picture {
@@ -32,13 +32,6 @@ pub fn picture(world: &World) -> Picture {
     let cards = world.ids().map(CardId::from).collect();
     let both = [Block::Ring { cards, places: RingPlaces::Free, figure }, tree];
     picture.arrangements = vec![Block::row(both.clone()).tight(), Block::column(both).tight()];
-    for one in world.ids() {
-        // A line would run through the arrow's label.
-        let is_free = |other: &NodeId| held != Some((one, *other)) && held != Some((*other, one));
-        for other in world.ids().filter(|other| one < *other).filter(is_free) {
-            picture.add_link(one, other);
-        }
-    }
     picture
 }
 
@@ -117,24 +110,29 @@ fn levels(world: &World, disks: &[&Disk], outcomes: Outcomes) -> Vec<TreeLevel> 
         for (value, _) in decisions().filter(|(_, decided_in)| *decided_in < round) {
             own[usize::from(value)] = true;
         }
-        let caption =
-            if own == BIVALENT { t!("round {round}: 0 or 1?", round) } else { t!("round {round}", round) };
-        let mut level = taking(branches(parent), own, caption);
-        if round == last && own == BIVALENT && is_adversary_at_work(world) {
-            t!("adversary").clone_into(&mut level.cause);
-        }
-        levels.push(level);
+        let is_now = round == last && end.is_none() && own == outcomes;
+        let caption = if is_now { t!("now: round {round}", round) } else { t!("round {round}", round) };
+        levels.push(taking(branches(parent), own, caption));
         parent = own;
     }
     if end.is_some() || outcomes != parent {
         let caption = if end.is_some() { t!("all have decided") } else { t!("now") };
         levels.push(taking(branches(parent), outcomes, caption.to_owned()));
-    } else if last < ROUNDS {
-        let mut next = branches(parent);
-        next.states[column(parent)] = Some(state(parent, t!("next round").to_owned()));
-        levels.push(next);
+    } else {
+        levels.push(next_level(world, parent));
     }
     levels
+}
+
+/// Returns where the run can go from here, and the branch that the adversary steers it towards.
+fn next_level(world: &World, now: Outcomes) -> TreeLevel {
+    let caption = if now == BIVALENT { t!("still 0 or 1") } else { t!("next round") };
+    let mut next = taking(branches(now), now, caption.to_owned());
+    next.taken = next.taken.filter(|_| now == BIVALENT && is_adversary_at_work(world));
+    if let Some((from, to)) = held_back(world) {
+        next.cause = t!("hold back P{from} → P{to}", from = from.index() + 1, to = to.index() + 1);
+    }
+    next
 }
 
 /// Returns the univalent configurations that a bivalent one can lead to, in this round or a later one.

@@ -47,9 +47,6 @@ fn arrows(world: &World) -> Vec<(CardId, CardId, Note)> {
             }
             if order_known_to(world, from).is_some_and(|known| known != *plan) {
                 arrows.insert(0, (from.into(), to.into(), Note::toned(t!("lie: {word}", word), Tone::Lie)));
-            } else if world.node(to).fault.is_some() && world.config.generals == ALL_ARROWS_MAX {
-                // This arrow crosses the middle, where the loyal lieutenants' label stands.
-                arrows.push((from.into(), to.into(), Note::default()));
             } else if from == COMMANDER || world.config.generals <= ALL_ARROWS_MAX {
                 arrows.push((from.into(), to.into(), Note::toned(word, plan_tone(*plan))));
             }

@@ -1,11 +1,12 @@
 //! PBFT's picture, after the paper's Figure 1: a lane for each client and replica, and a band for each phase.
 
 use crate::pbft::{Config, Disk, Kind, Message, Pbft, Phase, Timer};
+use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
     Block, Card, CardForm, Figure, NodeId, Note, Outcome, Part, Payload, PayloadContent, PhaseBand, Picture,
     PictureContext, Row, SequenceDiagram, Tone,
 };
-use netsplit_text::{t, tr};
+use netsplit_text::{t, tn, tr};
 
 type World<'a> = PictureContext<'a, Pbft>;
 
@@ -24,49 +25,85 @@ pub fn picture(world: &World) -> Picture {
         picture.arrangements = Block::ring(replicas).with_clients(&clients);
         return picture;
     }
-    let diagram = SequenceDiagram { phases: phases(world, &replicas), ..SequenceDiagram::default() };
+    let counter = counter(world, &replicas);
+    let diagram = SequenceDiagram { phases: phases(world, counter), ..SequenceDiagram::default() };
     let diagram = Block::Figure(picture.add_figure(Figure::Sequence(diagram)));
     // A line of bare cards could wrap, and two cards would then share a lane.
     let heads = clients.iter().chain(&replicas).map(|node| Block::row([*node]));
     let lanes = Block::row([Block::column(heads).tight(), diagram]).tight();
-    let (all, f) = (world.nodes.len() - clients.len(), world.config.f);
-    let limit = Note::new(t!("At most f = {f} of the {all} replicas may be Byzantine", f, all));
-    let limit = Block::Figure(picture.add_figure(Figure::Note(limit)));
-    picture.arrangements = vec![Block::column([lanes.clone(), limit]).tight(), lanes];
+    let (all, f) = (replicas.len(), world.config.f);
+    let limit = || Note::new(t!("At most f = {f} of the {all} replicas may be Byzantine", f, all));
+    let point = counter.and_then(|node| tally(world, node)).unwrap_or_else(limit);
+    let point = Block::Figure(picture.add_figure(Figure::Note(Note { has_two_lines: true, ..point })));
+    picture.arrangements = vec![Block::column([lanes.clone(), point]).tight(), lanes];
     picture
 }
 
-/// Names the bands as the paper does, with the number of replicas that must agree in each phase. The primary's
-/// PRE-PREPARE counts as its PREPARE.
-fn phases(world: &World, replicas: &[NodeId]) -> Vec<PhaseBand> {
-    let (config, quorum) = (world.config, Some(world.config.quorum()));
+/// All replicas count votes in the same way, so this one stands for the rest.
+fn counter(world: &World, replicas: &[NodeId]) -> Option<NodeId> {
+    let config = world.config;
     let is_honest_backup = |node: &NodeId| {
         let replica = world.node(*node);
         replica.state.is_some() && replica.fault.is_none() && config.primary(replica.disk.view) != *node
     };
-    // All replicas count votes in the same way, so one of them can stand for the rest.
-    let counter = replicas.iter().copied().find(is_honest_backup);
-    let needed = [
-        ("REQUEST", None, None),
-        (Phase::PrePrepare.name(), None, None),
-        (Phase::Prepare.name(), quorum, counter),
-        (Phase::Commit.name(), quorum.filter(|_| config.commit_phase), counter),
-        ("REPLY", Some(config.replies()), None),
-        ("VIEW-CHANGE", quorum, counter),
-        ("NEW-VIEW", None, None),
-        ("CHECKPOINT", quorum, counter),
-        ("STATE", None, None),
-    ];
-    let band = |(kind, votes, receiver): (&'static str, Option<u64>, Option<NodeId>)| PhaseBand {
+    replicas.iter().copied().find(is_honest_backup)
+}
+
+/// Says how a replica's count stands for the next request, or else for the one that it executed last.
+fn tally(world: &World, node: NodeId) -> Option<Note> {
+    let (disk, config, name) = (world.node(node).disk, world.config, world.title(node));
+    let accepted = |n: u64| disk.log.get(&n).and_then(|entry| Some((entry, &entry.pre_prepare()?.d)));
+    let (entry, digest) = accepted(disk.last_executed + 1).or_else(|| accepted(disk.last_executed))?;
+    let is_committing = config.commit_phase && entry.voters(Phase::Prepare, digest).count() >= config.two_f();
+    let (phase, needed) =
+        if is_committing { (Phase::Commit, config.quorum()) } else { (Phase::Prepare, config.two_f()) };
+    let count = entry.voters(phase, digest).count();
+    let lies = entry.votes.iter().filter(|vote| vote.phase == phase && vote.d != *digest && vote.is_lie());
+    let liars = lies.fold(Tally::default(), |liars, vote| liars.with(vote.author())).count();
+    let votes = match (is_committing, count >= needed) {
+        (true, true) => {
+            t!("Its commit and {others} matching ones are a quorum.", others = count.saturating_sub(1))
+        }
+        (true, false) => t!("It has {count} of {needed} matching commits.", count, needed),
+        (false, _) => {
+            t!("It has the pre-prepare and {count} of {needed} prepares.", count = count.min(needed), needed)
+        }
+    };
+    let lead = match liars {
+        0 => t!("The arrows show the votes that {name} receives.", name),
+        _ => tn!(
+            liars,
+            "{name} counts the votes and ignores {liars} liar.",
+            "{name} counts the votes and ignores {liars} liars.",
+            name,
+            liars
+        ),
+    };
+    let tone = if is_committing && count >= needed { Tone::Good } else { Tone::Follow };
+    Some(Note::toned(format!("{lead} {votes}"), tone))
+}
+
+/// Names the bands as the paper does. Where everybody tells everybody, only the votes for `counter` are drawn.
+fn phases(world: &World, counter: Option<NodeId>) -> Vec<PhaseBand> {
+    let quorum = t!("needs {votes} of {all}", votes = world.config.quorum(), all = world.config.replicas());
+    let band = |kind: &'static str, receiver: Option<NodeId>, caption: &str| PhaseBand {
         kind,
         // The hyphen lets the longest name break on a narrow band.
         name: if kind == "CHECKPOINT" { "check-point".to_owned() } else { kind.to_ascii_lowercase() },
-        caption: votes
-            .map(|votes| t!("needs {votes} of {all}", votes, all = replicas.len()))
-            .unwrap_or_default(),
+        caption: caption.to_owned(),
         receiver,
     };
-    needed.into_iter().map(band).collect()
+    vec![
+        band("REQUEST", None, ""),
+        band(Phase::PrePrepare.name(), None, ""),
+        band(Phase::Prepare.name(), counter, ""),
+        band(Phase::Commit.name(), counter, ""),
+        band("REPLY", None, ""),
+        band("VIEW-CHANGE", counter, &quorum),
+        band("NEW-VIEW", None, ""),
+        band("CHECKPOINT", counter, &quorum),
+        band("STATE", None, ""),
+    ]
 }
 
 fn client_card(world: &World, node: NodeId) -> Card {
@@ -133,7 +170,7 @@ fn progress(disk: &Disk, config: &Config) -> Row {
     }
     match disk.executed.last().and_then(Option::as_ref) {
         Some(last) => {
-            let state = if last.skipped { t!("skipped") } else { t!("executed") };
+            let state = if last.skipped { t!("skipped") } else { t!(card: "executed") };
             Row {
                 tone: Some(if last.lie { Tone::Lie } else { Tone::Good }),
                 ..Row::new(state, last.d.to_string())

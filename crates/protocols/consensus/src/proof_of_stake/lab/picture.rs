@@ -5,7 +5,7 @@ use super::view;
 use crate::proof_of_stake::stake::COIN;
 use crate::proof_of_stake::{self as pos, Evidence, Message, Validator};
 use netsplit_sim::{
-    Block, BlockBranchStatus, BlockTreeNode, Card, Figure, Gauge, Group, Icon, NodeId, Note, Part, Payload,
+    Block, BlockBranchStatus, BlockTreeNode, Card, Figure, Gauge, Icon, NodeId, Note, Part, Payload,
     PayloadContent, Picture, PictureContext, Tone,
 };
 use netsplit_text::t;
@@ -17,22 +17,33 @@ const AMBER: u64 = 2;
 const GREEN: u64 = 4;
 const RED: u64 = 5;
 
+/// A double vote is drawn until the chain has grown by this many blocks.
+const OFFENCE_BLOCKS: u64 = 3;
+
 pub fn picture(world: &World) -> Picture {
     // Stakes depend on the chain, so show those of the chain that most validators follow.
     let main = view::main_head(world.nodes, world.monitors).and_then(|head| world.monitors.blocks.get(head));
     let head = main.map_or(world.nodes[0].disk.head_block(), |entry| &*entry.block);
-    let mut picture = Picture::new(world.ids().map(|node| card(world, node, head)).collect());
-    let tree = Block::Figure(picture.add_figure(block_tree(world)));
+    let double_vote = evidence(world).filter(|Evidence(one, other)| {
+        one.target_height == other.target_height
+            && head.height <= one.target_height * world.config.spacing + OFFENCE_BLOCKS
+    });
+    let card = |node| card(world, node, head, double_vote.is_some());
+    let mut picture = Picture::new(world.ids().map(card).collect());
+    let tree = Block::Figure(picture.add_figure(block_tree(world, double_vote)));
     let offence = Note { has_two_lines: true, ..offence(world, head) };
-    let tree = Block::column([tree, Block::Figure(picture.add_figure(Figure::Note(offence)))]).tight();
-    let heading = picture.add_group(Group { is_heading: true, ..Group::new(t!("Share of the stake")) });
-    let bus = Block::Figure(picture.add_figure(Figure::Bus));
+    let offence = Block::Figure(picture.add_figure(Figure::Note(offence)));
     let validators: Vec<NodeId> = world.ids().collect();
-    let row = |nodes: &[NodeId]| Block::row(nodes.iter().copied()).tight();
+    let row = |nodes: &[NodeId]| {
+        let row = Block::row(nodes.iter().copied());
+        if validators.len() > 4 { row.tight() } else { row }
+    };
     let (above, below) = validators.split_at(validators.len().div_ceil(2));
+    // The margins keep a young chain near the middle of a wide stage.
+    let [left, right] = [(); 2].map(|()| Block::Figure(picture.add_figure(Figure::Note(Note::default()))));
     picture.arrangements = vec![
-        Block::column([tree.clone(), row(&validators).in_group(heading), bus.clone()]).tight(),
-        Block::column([tree, row(above).in_group(heading), bus, row(below)]).tight(),
+        Block::column([offence.clone(), Block::row([left, tree.clone(), right]), row(&validators)]).tight(),
+        Block::column([offence, tree, row(above), row(below)]).tight(),
     ];
     picture
 }
@@ -55,13 +66,15 @@ fn offence(world: &World, head: &pos::Block) -> Note {
     Note::toned(format!("{deed} {price}"), Tone::Bad)
 }
 
-fn card(world: &World, node: NodeId, head: &pos::Block) -> Card {
+fn card(world: &World, node: NodeId, head: &pos::Block, is_offence_drawn: bool) -> Card {
     let stake = head.stake(node, world.config);
     let filled = (1_000 * stake / head.total_stake(world.config).max(1)) as u32;
     let conduct = match world.node(node).disk.last {
         _ if stake == 0 => Note::toned(t!("slashed"), Tone::Bad),
         _ if world.monitors.guilty.contains(&node) => Note::toned(t!("conflicting votes"), Tone::Bad),
         _ if stake < world.config.deposit(node) * COIN => Note::toned(t!("stake has leaked"), Tone::Bad),
+        // The offender's two votes are the story, and later votes would distract from it.
+        _ if is_offence_drawn && world.node(node).fault.is_none() => Note::new(t!("honest")),
         Some(vote) => {
             let [from, to] =
                 [vote.source_height, vote.target_height].map(|height| height * world.config.spacing);
@@ -69,7 +82,7 @@ fn card(world: &World, node: NodeId, head: &pos::Block) -> Card {
         }
         None => Note::new(t!("no vote yet")),
     };
-    let label = t!("{share}%", share = (filled + 5) / 10);
+    let label = t!("{share}% stake", share = (filled + 5) / 10);
     Card {
         icon: Icon::Bank,
         status: String::new(),
@@ -80,14 +93,14 @@ fn card(world: &World, node: NodeId, head: &pos::Block) -> Card {
     }
 }
 
-fn block_tree(world: &World) -> Figure {
+fn block_tree(world: &World, double_vote: Option<Evidence>) -> Figure {
     let mut tree = view::tree(world.nodes, world.monitors, |_| BlockTreeNode::default());
     let blocks = world.monitors.blocks.since(world.monitors.blocks.len() - tree.nodes.len());
     let blocks: Vec<&pos::Block> = blocks.into_iter().map(|entry| &*entry.block).collect();
     let mut has_final_child = vec![false; blocks.len()];
     let mut is_followed: Vec<bool> = tree.nodes.iter().map(|node| !node.at.is_empty()).collect();
     let (mut contents, mut remarks) = (Vec::new(), Vec::new());
-    let double_vote = evidence(world).filter(|Evidence(one, other)| one.target_height == other.target_height);
+    let mut rivals = Vec::new();
     // Children come first, because finalizing a checkpoint also finalizes its ancestors.
     for (nth, (node, block)) in tree.nodes.iter_mut().zip(blocks).enumerate().rev() {
         let is_final =
@@ -113,22 +126,23 @@ fn block_tree(world: &World) -> Figure {
             None => support(world, block).filter(|_| !node.at.is_empty()),
         };
         contents.extend(note.map(|note| (nth as u32, note)));
-        let remark = match double_vote {
-            _ if is_conflicting && !has_final_child[nth] => Some(t!("conflicting finality").to_owned()),
-            Some(Evidence(one, other)) if node.status == BlockBranchStatus::Side => {
-                let is_target = [one.target, other.target].contains(&block.hash);
-                is_target.then(|| t!("{name} voted twice", name = world.title(one.by)))
-            }
-            _ => None,
-        };
-        if remark.is_some() {
-            node.hue = RED;
+        if is_conflicting && !has_final_child[nth] {
+            remarks.push((nth as u32, Note::toned(t!("conflicting finality"), Tone::Bad)));
         }
-        remarks.extend(remark.map(|remark| (nth as u32, Note::toned(remark, Tone::Bad))));
+        if double_vote.is_some_and(|Evidence(one, other)| [one.target, other.target].contains(&block.hash)) {
+            rivals.push(nth);
+        }
     }
     // Who builds on which block only matters while there is a choice.
     if tree.nodes.iter().all(|node| node.at.is_empty() || node.status == BlockBranchStatus::Main) {
         tree.nodes.iter_mut().for_each(|node| node.at.clear());
+    }
+    // The stage draws arrows from a node that is on two blocks of the same height.
+    if let Some(Evidence(vote, _)) = double_vote.filter(|_| rivals.len() == 2) {
+        tree.nodes.iter_mut().for_each(|node| node.at.retain(|other| *other != vote.by));
+        for nth in rivals {
+            tree.nodes[nth].at.push(vote.by);
+        }
     }
     Figure::BlockTree { tree, contents, remarks }
 }

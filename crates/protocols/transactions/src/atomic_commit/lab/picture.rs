@@ -6,7 +6,9 @@ mod coordinator;
 
 use super::messages::word;
 use crate::atomic_commit::{Body, Commit, Kind, Message};
-use netsplit_sim::{Block, Message as _, NodeContext, NodeId, PayloadContent, Picture, PictureContext};
+use netsplit_sim::{
+    Block, Figure, Message as _, NodeContext, NodeId, Note, PayloadContent, Picture, PictureContext, Tone,
+};
 use netsplit_text::{t, tr};
 
 type World<'a> = PictureContext<'a, Commit>;
@@ -28,9 +30,10 @@ pub fn picture(world: &World) -> Picture {
     let card = |node| if is_bank(&node) { bank::card(world, node) } else { coordinator::card(world, node) };
     let mut picture = Picture::new(world.ids().map(card).collect());
     let (banks, coordinators): (Vec<NodeId>, Vec<NodeId>) = world.ids().partition(is_bank);
+    let successor = successor(world);
     // With more lines than this, it is clearer to draw only those that carry a message.
     for coordinator in coordinators.iter().filter(|_| coordinators.len() * banks.len() <= 9) {
-        for bank in &banks {
+        for bank in banks.iter().filter(|bank| successor.is_none_or(|only| only == **bank)) {
             picture.add_link(*coordinator, *bank);
         }
     }
@@ -45,8 +48,25 @@ pub fn picture(world: &World) -> Picture {
         Block::column([row(above), row(&coordinators), row(below)])
     };
     picture.arrangements = vec![Block::column([row(&coordinators), row(&banks)]), tall];
+    if world.config.is_three_phase() {
+        let text = successor.map(|_| t!("The coordinator crashed, but the banks carry on without it."));
+        let note = Note { has_two_lines: true, ..Note::toned(text.unwrap_or_default(), Tone::Good) };
+        let note = Block::Figure(picture.add_figure(Figure::Note(note)));
+        for cards in &mut picture.arrangements {
+            *cards = Block::column([cards.clone(), note.clone()]).tight();
+        }
+    }
     picture.voters = world.config.replicated.then(|| coordinators.into());
     picture
+}
+
+/// Returns the bank that has taken over a transaction from its crashed coordinator, unless it is blocked.
+fn successor(world: &World) -> Option<NodeId> {
+    world.ids().find(|node| {
+        matches!(world.node(*node).state, Some(Commit::Participant(bank)) if bank.parts.iter().any(|part| {
+            world.node(part.tx.coordinator).state.is_none() && part.leading.is_some_and(|leading| !leading.blocked)
+        }))
+    })
 }
 
 pub fn payload(message: &Message, to: NodeId, world: &World) -> PayloadContent {

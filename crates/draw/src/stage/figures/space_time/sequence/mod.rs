@@ -14,7 +14,7 @@ use crate::stage::layout::Layout;
 use crate::stage::route::Route;
 use crate::stage::shape::{Align, Shapes, ink, tone_or_grey};
 use crate::stage::text::Font;
-use netsplit_sim::{DeliveryStatus, Health, MessageRecord, NodeId, Note, Tone};
+use netsplit_sim::{DeliveryStatus, Health, MessageRecord, Micros, NodeId, Note, Tone};
 use netsplit_text::t;
 use steps::{Content, Step};
 
@@ -145,7 +145,10 @@ fn message(out: &mut Shapes, words: &mut Words, steps: &Steps, sent: &MessageRec
     let end = if is_flying || is_lost { reached } else { route.at(1.0) };
     let receiver = steps.receiver(sent);
     if receiver.is_some_and(|node| node != sent.name.to) {
-        out.line(from, end, ("transfer aside", tone_or_grey(tone)));
+        // A line is only needed to lead to a cross, or to a token that the reader has to deliver.
+        if is_lost || is_flying && sent.due == Micros::MAX {
+            out.line(from, end, ("transfer aside", tone_or_grey(tone)));
+        }
     } else {
         arrow(out, &Route::Straight(from, end), tone, !is_flying && !is_lost);
         if let Some(area) = Some(pill_area(t!("lie"), from.towards(end, 0.25)))

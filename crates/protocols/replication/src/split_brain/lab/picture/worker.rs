@@ -30,7 +30,11 @@ pub fn card(world: &World, node: NodeId) -> Card {
     let (token, activity) = match rejected {
         Some(old) => (
             Row { tone: Some(Tone::Bad), ..Row::new(name, old.to_string()) },
-            Row { tone: Some(Tone::Bad), ..Row::new(t!("last request"), t!("rejected")) },
+            if lease.is_none() && job.is_some() {
+                Row { tone: Some(Tone::Bad), ..Row::new(t!("lease"), t!("expired")) }
+            } else {
+                Row { tone: Some(Tone::Bad), ..Row::new(t!("last request"), t!("rejected")) }
+            },
         ),
         None => (
             token.map_or_else(|| Row::new(t!("no lease"), ""), |token| Row::new(name, token.to_string())),

@@ -1,6 +1,6 @@
 //! A bank's card: its account, the lock on it, and what the bank is waiting for.
 
-use super::{WIDTH, World};
+use super::{WIDTH, World, successor};
 use crate::atomic_commit::{Commit, Config, Decision, Disk, Event, Participation, Record, Stage, Timer};
 use netsplit_sim::{Card, Icon, NodeId, Note, Part, Row, STOPWATCH, Tone};
 use netsplit_text::t;
@@ -26,12 +26,16 @@ pub fn card(world: &World, node: NodeId) -> Card {
         (None, _) => last_record(disk, bank.is_some()),
     };
     let queued = parts.iter().find(|part| part.stage == Stage::Waiting);
-    let footer = queued.map(|part| Note::toned(t!("{tx} waits for the lock", tx = part.tx), Tone::Bad));
-    let body = if world.config.is_three_phase() {
+    let queued = queued.map(|part| Note::toned(t!("{tx} waits for the lock", tx = part.tx), Tone::Bad));
+    let queued = Part::Note(queued.unwrap_or_default());
+    let (body, footer) = if world.config.is_three_phase() {
         let phase = phase(voted, durable_record(disk, bank.is_some()), world.config);
-        vec![Part::Row(account), Part::Row(phase), Part::Note(note)]
+        // The caption tells the story of a takeover, so the cards only add bad news.
+        let is_told = note.tone != Some(Tone::Bad) && successor(world).is_some();
+        let note = if is_told { Note::default() } else { note };
+        (vec![Part::Row(account), Part::Row(phase), Part::Note(note), queued], None)
     } else {
-        vec![Part::Row(account), Part::Note(Note { has_two_lines: true, ..note })]
+        (vec![Part::Row(account), Part::Note(Note { has_two_lines: true, ..note })], Some(queued))
     };
     Card {
         icon: if voted.is_some_and(|part| part.leading.is_some()) { Icon::Flag } else { Icon::Bank },
@@ -39,7 +43,7 @@ pub fn card(world: &World, node: NodeId) -> Card {
         width: WIDTH,
         timeout: voted.and_then(|part| world.countdown(node, Timer::Decision(part.tx))),
         parts: body,
-        footer: Some(Part::Note(footer.unwrap_or_default())),
+        footer,
         ..card
     }
 }
