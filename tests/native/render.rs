@@ -291,27 +291,62 @@ fn the_page_placeholders_of_every_lab_are_up_to_date() {
     golden_files::assert_unchanged(&differ, "render");
 }
 
+/// The topics whose thumbnail would look like another's if it showed the lab's opening. Each has a scenario
+/// and a time in ms to show instead.
+const OWN_THUMBNAILS: [(&str, &str, u64); 2] = [
+    (
+        "distributed-systems",
+        r#"{"version": 1, "lab": "quorum", "seed": 1,
+            "config": {"rate": "0", "nodes": "2", "clients": "2", "n": "2", "r": "1", "w": "1",
+                "read_first": "off", "anti_entropy": "off"},
+            "inputs": [{"at_ms": 0, "do": "cut c1 n1 | c2 n2"},
+                {"at_ms": 10, "do": "c1 write to=n1 key=plan value=Zoo"},
+                {"at_ms": 20, "do": "c2 write to=n2 key=plan value=Bar"}]}"#,
+        300,
+    ),
+    (
+        "three-phase-commit",
+        r#"{"version": 1, "lab": "three-phase-commit", "seed": 1,
+            "config": {"rate": "0", "delay_min": "20", "delay_max": "20"},
+            "inputs": [{"at_ms": 100, "do": "tm transfer from=p1 to=p2 amount=30"}]}"#,
+        173,
+    ),
+];
+
 /// Checks the thumbnails on the home page (`src/page/catalogue/thumbnail.rs`).
 /// `UPDATE_GOLDEN=1 cargo test --test all render` regenerates them.
 #[test]
-fn the_catalogue_thumbnail_of_every_lab_is_up_to_date() {
+fn the_catalogue_thumbnail_of_every_topic_is_up_to_date() {
     let mut differ = Vec::new();
+    for (topic, written, at_ms) in OWN_THUMBNAILS {
+        let mut scenario = file::read(written).expect("the scenario can be read");
+        scenario.shown = netsplit_sim::When::after_all_events_at(at_ms * netsplit_sim::MS);
+        let (player, _) = Player::from_scenario(&scenario).expect("it can be played");
+        differ.extend(thumbnail_differences(topic, &player));
+    }
     for lab in netsplit_core::labs::all() {
+        if OWN_THUMBNAILS.iter().any(|(topic, ..)| *topic == lab.about.id) {
+            continue;
+        }
         let opening = route::from_opening(lab).expect("it opens on a scene that it has");
         let playback = netsplit_core::controls::Playback::open(&opening).expect("it can be opened");
         let mut player = playback.player_mut();
         play_to_a_telling_instant(&mut player, lab.about.opening.subject);
-        for (theme, dark) in [("light", false), ("dark", true)] {
-            // The proportions are those of `.thumbnail` in `static/map.css`.
-            let size = (720.0, 450.0);
-            let how =
-                FigureOptions { what: FigureContent::Stage, size, scale: 1.0, dark, big: false, span: None };
-            let drawn = svg(&player, &how).expect("a stage can be drawn").svg;
-            let path = format!("static/thumbnails/{}-{theme}.svg", lab.about.id);
-            differ.extend(golden_files::difference(&path, &drawn));
-        }
+        differ.extend(thumbnail_differences(lab.about.id, &player));
     }
     golden_files::assert_unchanged(&differ, "render");
+}
+
+fn thumbnail_differences(topic: &str, player: &Player) -> Vec<String> {
+    let differs = |(theme, dark): (&str, bool)| {
+        // The proportions are those of `.thumbnail` in `static/map.css`.
+        let size = (720.0, 450.0);
+        let how =
+            FigureOptions { what: FigureContent::Stage, size, scale: 1.0, dark, big: false, span: None };
+        let drawn = svg(player, &how).expect("a stage can be drawn").svg;
+        golden_files::difference(&format!("static/thumbnails/{topic}-{theme}.svg"), &drawn)
+    };
+    [("light", false), ("dark", true)].into_iter().filter_map(differs).collect()
 }
 
 /// Plays a lab's opening until its subject has happened, but for at least five seconds, so that the picture

@@ -1,6 +1,6 @@
 //! A topic's card: a thumbnail, a teaser, and links to the lesson and the lab.
 
-use super::thumbnail::lab_thumbnail_view;
+use super::thumbnail::thumbnail_view;
 use crate::page::lesson::progress::load_progress;
 use netsplit_core::lesson::progress::Progress;
 use netsplit_core::scenario::route;
@@ -64,7 +64,7 @@ pub fn topic_card_view(topic: &Topic) -> Html {
     let done = next.is_none() && !topic.lessons.is_empty();
     html! {
         <li key={topic.id.clone()} class="topic" data-topic={topic.id.clone()}>
-            { lab_thumbnail_view(topic.lab) }
+            { thumbnail_view(&topic.id) }
             <div class="topic-words"><h3>{ &topic.title }</h3><p>{ &topic.hook }</p></div>
             <p class="ways">
                 { for next.or(topic.lessons.first().map(|first| (0, first))).map(|(i, lesson)| lesson_link_view(i, lesson, topic.lessons.len(), done)) }
