@@ -299,8 +299,8 @@ impl Stage<'_> {
                 Some(PayloadContent::Cells(cells)) if cells.iter().any(|cell| cell.index.is_none()) => {
                     flight.face.routine = false;
                 }
-                // The dot that travels is the dot that joins a queue.
-                Some(PayloadContent::Dot) => flight.face.tone = Tone::Follow,
+                // The dot that travels is the dot that joins a queue. A retry stays red.
+                Some(PayloadContent::Dot) if flight.face.tone != Tone::Bad => flight.face.tone = Tone::Follow,
                 _ => {}
             }
             flight.label = self.player.with_node_titles(&flight.label).into();

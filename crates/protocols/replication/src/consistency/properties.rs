@@ -52,6 +52,8 @@ pub struct Monitors {
     expected: SortedMap<NodeId, Option<Rc<Update>>>,
     /// The latest reads that were stale or broke a guarantee, each with the number of the event that ended it.
     flawed_reads: Vec<(u64, Flaw)>,
+    /// For the first operations, the number of the event that ended each, and its place in the sequencer's order.
+    places: Vec<(u64, u32)>,
 }
 
 /// What is wrong with a read.
@@ -65,6 +67,9 @@ pub enum Flaw {
 
 /// The number of operations that the picture shows.
 pub const RECENT_OPERATIONS: usize = 40;
+
+/// The length of the longest history whose order the picture shows.
+pub const NUMBERED_OPERATIONS: usize = 9;
 
 impl Properties for SharedMemory {
     type Monitors = Monitors;
@@ -152,6 +157,12 @@ impl Monitors {
         self.flawed_reads.iter().find(|(event, _)| *event == operation.events.1).map(|(_, flaw)| *flaw)
     }
 
+    /// Returns an operation's place in the sequencer's order. Update n is at 2n, and the reads that were answered
+    /// after it are at 2n + 1.
+    pub fn place(&self, operation: &Operation) -> Option<u32> {
+        self.places.iter().find(|(event, _)| *event == operation.events.1).map(|(_, place)| *place)
+    }
+
     /// Returns the newest acknowledged write to each key.
     pub fn acknowledged_writes(&self) -> impl Iterator<Item = &Rc<Update>> {
         self.acknowledged.iter().map(|(_, update)| update)
@@ -168,15 +179,21 @@ impl Monitors {
             seen.operations.ended.iter().filter_map(|number| seen.operations.operation_by_number(*number));
         let answered = ended.find(|operation| matches!(operation.ended, Some((_, Outcome::Ok(_)))));
         if let (Some(operation), Some(reply)) = (answered, &client.memory.reply) {
-            match &operation.value {
-                Some(value) => self.on_acknowledged(reply.origin, Op::write(&operation.key, value)),
+            let place = match &operation.value {
+                Some(value) => self
+                    .on_acknowledged(reply.origin, Op::write(&operation.key, value))
+                    .map(|number| 2 * number),
                 None => {
                     let flaw = self.check_read(seen, &Read { key: &operation.key, reply }, report);
                     self.flawed_reads.extend(flaw.map(|flaw| (operation.events.1, flaw)));
                     if self.flawed_reads.len() > RECENT_OPERATIONS {
                         self.flawed_reads.remove(0);
                     }
+                    Some(2 * reply.token.parts().next().map_or(0, |(_, applied, _)| applied) + 1)
                 }
+            };
+            if self.places.len() < NUMBERED_OPERATIONS {
+                self.places.extend(place.map(|place| (operation.events.1, place)));
             }
         }
         if let Some(request) = client.requests.outstanding() {
@@ -184,11 +201,14 @@ impl Monitors {
         }
     }
 
-    fn on_acknowledged(&mut self, origin: RequestId, op: Op) {
-        let Some(update) = self.sessions.add_acknowledgement(origin, op) else { return };
+    /// Returns the sequence number of the write's update, if that exists already.
+    fn on_acknowledged(&mut self, origin: RequestId, op: Op) -> Option<u32> {
+        let update = self.sessions.add_acknowledgement(origin, op)?;
+        let number = update.dot.count;
         if self.acknowledged.get(&update.op.key).is_none_or(|newest| newest.rank() < update.rank()) {
             self.acknowledged.insert(update.op.key.clone(), update);
         }
+        Some(number)
     }
 
     fn check_read(

@@ -3,7 +3,7 @@
 
 use crate::consistency::client::usual_server;
 use crate::consistency::ordered::SEQUENCER;
-use crate::consistency::properties::{Flaw, RECENT_OPERATIONS};
+use crate::consistency::properties::{Flaw, NUMBERED_OPERATIONS, RECENT_OPERATIONS};
 use crate::consistency::{Config, Kind, Message, Promise, SharedMemory, Update};
 use netsplit_kit::store_picture::{pair, person, request};
 use netsplit_sim::{
@@ -16,6 +16,7 @@ type World<'a> = PictureContext<'a, SharedMemory>;
 
 /// The scenarios slow down the link to the third server, so that one is far away.
 const CITIES: [&str; 5] = ["London", "Paris", "Sydney", "Lima", "Seoul"];
+const SERVER_WIDTH: u16 = 112;
 
 pub fn title(node: NodeId, config: &Config) -> Option<String> {
     match node.index().checked_sub(config.servers as usize) {
@@ -41,7 +42,9 @@ pub fn picture(world: &World) -> Picture {
     }
     let operations = world.operations();
     let recent = operations.iter_from(operations.len().saturating_sub(RECENT_OPERATIONS));
-    let bars = recent.map(|operation| bar(world, operation)).collect();
+    let order = legal_order(world);
+    let number = |operation: &Operation| order.iter().position(|other| other.events == operation.events);
+    let bars = recent.map(|operation| bar(world, operation, number(operation))).collect();
     let history = Block::Figure(picture.add_figure(Figure::History(bars)));
     let heading = picture.add_group(Group {
         is_heading: true,
@@ -55,28 +58,77 @@ pub fn picture(world: &World) -> Picture {
     // Messages between servers curve through this margin.
     let margin = Block::Figure(picture.add_figure(Figure::Note(Note::default())));
     let wide = Block::row([margin, Block::column(servers()), lanes_across]).tight();
-    let tall = Block::column([Block::row(servers()).tight(), Block::row(people()), history]).tight();
-    picture.arrangements = vec![wide.in_group(heading), tall.in_group(heading)];
+    let tall = Block::column([Block::row(servers()).tight(), Block::row(people()).tight(), history]).tight();
+    let verdict = Block::Figure(picture.add_figure(Figure::Note(verdict(world, &order))));
+    let with_words = |block| Block::column([block, verdict.clone()]).tight().in_group(heading);
+    picture.arrangements = vec![with_words(wide), with_words(tall)];
     picture
 }
 
-/// A client speaks only to complain about a stale read.
+/// Returns the finished operations of a short history in the sequencer's order. Returns none unless that order
+/// shows the history to be sequentially consistent.
+fn legal_order<'a>(world: &World<'a>) -> Vec<&'a Operation> {
+    let (operations, mut order) = (world.operations(), Vec::<&Operation>::new());
+    if world.config.promise != Promise::Sequential || operations.len() > NUMBERED_OPERATIONS {
+        return order;
+    }
+    for operation in operations.iter().filter(|operation| operation.ended.is_some()) {
+        let place = world.monitors.place(operation);
+        let nth = order.partition_point(|other| world.monitors.place(other) <= place);
+        let overtakes_own = order[nth..].iter().any(|other| other.client == operation.client);
+        if place.is_none() || overtakes_own || is_forbidden(world, operation) {
+            return Vec::new();
+        }
+        order.insert(nth, operation);
+    }
+    // A read can return a write that hasn't finished yet, and so isn't in the order.
+    let is_explained = |(nth, read): (usize, &&Operation)| {
+        let mut earlier = order[..nth].iter().rev().filter(|other| other.key == read.key);
+        let latest = earlier.find_map(|other| other.value.as_deref());
+        read.value.is_some()
+            || matches!(&read.ended, Some((_, Outcome::Ok(found))) if found.as_deref() == latest)
+    };
+    if order.iter().enumerate().all(is_explained) { order } else { Vec::new() }
+}
+
+fn verdict(world: &World, order: &[&Operation]) -> Note {
+    match order.len() {
+        last if order.iter().any(|operation| world.monitors.flaw(operation).is_some()) => Note::toned(
+            t!("Stale but legal: the order 1 to {last} explains every read", last),
+            Tone::Candidate,
+        ),
+        0 => Note::default(),
+        _ => Note::new(t!("The numbers show one legal order")),
+    }
+}
+
+/// Returns whether the chosen model forbids an operation's result.
+fn is_forbidden(world: &World, operation: &Operation) -> bool {
+    let flaw = world.monitors.flaw(operation);
+    flaw.is_some_and(|flaw| flaw != Flaw::Stale || world.config.promise == Promise::Linearizable)
+}
+
+/// A client speaks only to complain about a stale read that the model forbids.
 fn client_card(world: &World, node: NodeId) -> Card {
-    let flaw = world.latest_operation(node).and_then(|operation| world.monitors.flaw(operation));
+    let forbidden = world.latest_operation(node).filter(|operation| is_forbidden(world, operation));
+    let flaw = forbidden.and_then(|operation| world.monitors.flaw(operation));
     let bubble = matches!(flaw, Some(Flaw::Stale)).then(|| Bubble::bad(t!("I got an old value!")));
-    Card { width: 84, bubble, ..world.card(node) }
+    // A few clients are as wide as the servers, so that each stands straight below its own.
+    let clients = world.nodes.len() - world.config.servers as usize;
+    Card { width: if clients <= 3 { SERVER_WIDTH } else { 84 }, bubble, ..world.card(node) }
 }
 
 fn model(promise: Promise) -> &'static str {
     match promise {
         Promise::Linearizable => t!("Linearizability: no read is stale"),
-        Promise::Sequential => t!("Sequential consistency: reads can be stale"),
+        Promise::Sequential => t!("Sequential consistency: one order, not real time"),
         Promise::Causal => t!("Causal consistency: causes come before effects"),
         Promise::Eventual => t!("Eventual consistency: replicas agree eventually"),
     }
 }
 
-fn bar(world: &World, operation: &Operation) -> OperationBar {
+/// `place` is the operation's index in the legal order, if one is shown.
+fn bar(world: &World, operation: &Operation, place: Option<usize>) -> OperationBar {
     let (key, outcome) = (&operation.key, operation.ended.as_ref().map(|(_, outcome)| outcome));
     let (text, tone) = match (&operation.value, outcome) {
         (Some(value), _) => (t!("write {what}", what = pair(key, value)), Tone::Lead),
@@ -98,9 +150,13 @@ fn bar(world: &World, operation: &Operation) -> OperationBar {
         client: operation.client,
         from: operation.invoked,
         to: operation.ended.as_ref().map(|(at, _)| *at),
-        text,
+        text: place.map(|place| format!("{}. {text}", place + 1)).unwrap_or(text),
         remark: remark.unwrap_or_default().to_owned(),
-        tone: if remark.is_some() { Tone::Bad } else { tone },
+        tone: match flaw {
+            _ if is_abandoned || is_forbidden(world, operation) => Tone::Bad,
+            Some(_) => Tone::Candidate,
+            None => tone,
+        },
     }
 }
 
@@ -130,7 +186,7 @@ fn server_card(world: &World, node: NodeId) -> Card {
     };
     let note = Part::Note(note);
     let parts = if others.is_blank() { vec![first, note, others] } else { vec![first, others, note] };
-    Card { icon: Icon::Database, status: String::new(), width: 112, parts, ..world.card(node) }
+    Card { icon: Icon::Database, status: String::new(), width: SERVER_WIDTH, parts, ..world.card(node) }
 }
 
 pub fn payload(message: &Message) -> Option<Payload> {
@@ -139,7 +195,8 @@ pub fn payload(message: &Message) -> Option<Payload> {
             let op = &updates[0].op;
             let read = || PayloadContent::Text(request(op)).into();
             let write = |value: &str| {
-                let note = Some(Note::new(t!("update")));
+                // A caption would run into the clients' lines.
+                let note = Some(Note::default());
                 PayloadContent::Cells(vec![Cell { note, ..Cell::new(pair(&op.key, value), 2) }]).into()
             };
             Some(op.value.as_deref().map_or_else(read, write))

@@ -1,6 +1,7 @@
-//! The picture of CRDTs: each device's replica of the note, with every edit in its author's colour.
+//! The picture of CRDTs: each device's replica of the note, with every later edit in its author's colour.
 
 use crate::crdt::operation::brief;
+use crate::crdt::text::{Run, Stamp};
 use crate::crdt::{Disk, Message, Note, Operation, Replica, Text, Update};
 use netsplit_sim::{
     Block, Card, Cell, CellState, Group, Icon, NodeId, Part, Payload, PayloadContent, Picture,
@@ -37,7 +38,7 @@ pub fn picture(world: &World) -> Picture {
     let caption = if world.config.sends_state() {
         t!("State-based CRDT: replicas merge their states")
     } else {
-        t!("CRDT: replicas merge concurrent edits")
+        t!("CRDT: unique IDs let concurrent edits merge")
     };
     let heading =
         picture.add_group(Group { is_heading: true, tone: Some(Tone::Follow), ..Group::new(caption) });
@@ -60,21 +61,45 @@ pub fn picture(world: &World) -> Picture {
 
 fn card(world: &World, device: NodeId) -> Card {
     let node = world.node(device);
-    let mut parts = vec![Part::Document { stretches: stretches(&node.disk.note.text), lines: 3 }];
+    let original = original(world);
+    let mut parts = vec![Part::Document { stretches: stretches(&node.disk.note.text, original), lines: 3 }];
     let held_back = node.state.and_then(|replica| replica.held_back.first()).map(|operation| Row {
         cells: vec![Cell { state: CellState::Pending, ..edit(operation) }],
         ..Row::new(t!("held back"), "")
     });
     let mut below: Vec<Row> = held_back.into_iter().chain(rows(world, &node.disk.note)).collect();
-    if below.is_empty() {
+    if below.is_empty() && world.config.devices == 2 {
+        below.extend(edits_with_ids(node.disk, original));
+    } else if below.is_empty() {
         below.extend(latest_edit(node.disk, device));
     }
     parts.extend(below.into_iter().map(Part::Row));
     parts.resize(4, Part::Row(Row::default()));
     let (status, tone) = status(world, device);
     let (icon, hue) = (DEVICES[device.index()].1, Some(colour(device)));
-    let width = if world.config.devices == 2 { 200 } else { 166 };
+    let width = if world.config.devices == 2 { 230 } else { 166 };
     Card { icon, status, tone: Some(tone), hue, width, parts, ..world.card(device) }
+}
+
+/// Returns the letters of the text that all devices started from, if there is one.
+fn original(world: &World) -> Option<Run> {
+    let mut firsts = world.ids().filter_map(|device| world.node(device).disk.log.get(0));
+    let first = firsts.next().filter(|first| matches!(first.update, Update::Insert { .. }))?;
+    firsts
+        .all(|other| other.dot == first.dot)
+        .then(|| Run { first: first.stamp, length: first.update.length() })
+}
+
+fn id(stamp: Stamp) -> String {
+    format!("{}@{}", stamp.count, title(stamp.node).unwrap_or_default())
+}
+
+/// Returns a row for each of the last two edits since the original text. An insertion has its first letter's id.
+fn edits_with_ids(disk: &Disk, original: Option<Run>) -> impl Iterator<Item = Row> {
+    let latest = disk.log.iter_from(disk.log.len().saturating_sub(2));
+    latest.filter(move |operation| original.is_none_or(|run| run.first != operation.stamp)).map(|operation| {
+        Row { cells: vec![edit(operation)], ..Row::new(t!("ID {id}", id = id(operation.stamp)), "") }
+    })
 }
 
 /// Returns a row with the edit that a device has applied last.
@@ -101,16 +126,16 @@ fn status(world: &World, device: NodeId) -> (String, Tone) {
     }
 }
 
-/// Splits the text wherever the author changes, or tombstones begin or end.
-fn stretches(text: &Text) -> Vec<Cell> {
+/// Splits the text wherever the author changes, or tombstones begin or end. The original text stays plain.
+fn stretches(text: &Text, original: Option<Run>) -> Vec<Cell> {
     let shows_tombstones = text.letters().filter(|letter| !text.shows(letter)).nth(TOMBSTONES_MAX).is_none();
     let mut cells: Vec<Cell> = Vec::new();
     for letter in text.letters().filter(|letter| shows_tombstones || text.shows(letter)).take(LETTERS_MAX) {
         let state = if text.shows(letter) { CellState::Solid } else { CellState::Lost };
-        let author = colour(letter.stamp.node);
-        match cells.last_mut().filter(|cell| (cell.hue, cell.state) == (Some(author), state)) {
+        let hue = original.is_none_or(|run| !run.contains(letter.stamp)).then(|| colour(letter.stamp.node));
+        match cells.last_mut().filter(|cell| (cell.hue, cell.state) == (hue, state)) {
             Some(cell) => cell.text.push(letter.letter),
-            None => cells.push(Cell { state, ..Cell::new(letter.letter, author) }),
+            None => cells.push(Cell { text: letter.letter.into(), hue, state, ..Cell::default() }),
         }
     }
     cells
@@ -156,7 +181,13 @@ fn edit(operation: &Operation) -> Cell {
 pub fn payload(message: &Message) -> Option<Payload> {
     let content = match message {
         Message::Operations(edits) | Message::Missing(edits) if edits.len() == 1 => {
-            PayloadContent::Cells(vec![edit(&edits[0])])
+            let note = match edits[0].update {
+                Update::Insert { after: Some(anchor), .. } => {
+                    Some(netsplit_sim::Note::toned(t!("after ID {id}", id = id(anchor)), Tone::Candidate))
+                }
+                _ => None,
+            };
+            PayloadContent::Cells(vec![Cell { note, ..edit(&edits[0]) }])
         }
         Message::Operations(edits) | Message::Missing(edits) => {
             PayloadContent::Text(tn!(edits.len() as u64, "{n} edit", "{n} edits"))

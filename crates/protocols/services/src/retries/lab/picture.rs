@@ -47,6 +47,7 @@ fn arrange_services(world: &World, picture: &mut Picture) {
     let chain =
         |crowds: Block| std::iter::once(crowds.tight()).chain(services.iter().map(|node| Block::from(*node)));
     let wide = Block::row(chain(Block::column(crowds.clone())));
+    let has_few_crowds = crowds.len() <= 2;
     let tall = Block::column(chain(Block::row(crowds)));
     if services.len() > 1 {
         picture.has_curved_links = true;
@@ -54,8 +55,9 @@ fn arrange_services(world: &World, picture: &mut Picture) {
         return;
     }
     let plot = Block::Figure(picture.add_figure(Figure::Plot(plot(world))));
-    picture.arrangements =
-        vec![Block::row([tall.clone(), plot.clone()]), Block::column([tall, plot]).tight()];
+    // Calls from the side join the queue at its tail, but a phone has no room for a long column of crowds.
+    let above = if has_few_crowds { wide } else { tall.clone() };
+    picture.arrangements = vec![Block::row([tall, plot.clone()]), Block::column([above, plot]).tight()];
 }
 
 /// Plots load and goodput against the current capacity. The panel also shows the new requests.

@@ -4,15 +4,15 @@ use super::messages::short;
 use super::waterfall::{self, RUNNING};
 use crate::tracing::{COLLECTOR, CUSTOMER, Kind, Message, SERVICES, Tracing, WEB, service_spec};
 use netsplit_sim::{
-    Block, Bubble, Card, Cell, Figure, FormattedMs, Group, Icon, Link, NodeId, Note, Outcome, Payload,
-    PayloadContent, Picture, PictureContext, Tone,
+    Block, Bubble, Card, CardForm, Cell, Figure, FormattedMs, Group, Icon, Link, NodeId, Outcome, Part,
+    Payload, PayloadContent, Picture, PictureContext, Tone,
 };
 use netsplit_text::{capital, t, tn};
 
 type World<'a> = PictureContext<'a, Tracing>;
 
-/// The rows of the call tree on a phone, as places in [`SERVICES`]. The longest chain runs down the middle.
-const NARROW_TREE: [&[u16]; 3] = [&[1, 2, 6], &[3, 5, 4], &[7]];
+/// The rows of the call tree on a phone, as places in [`SERVICES`]. The customer stands before the first row.
+const NARROW_TREE: [&[u16]; 3] = [&[0, 1], &[4, 2, 3], &[6, 5, 7]];
 
 pub fn picture(world: &World) -> Picture {
     let slow = waterfall::slow_service(world.monitors, world.config);
@@ -30,15 +30,21 @@ pub fn picture(world: &World) -> Picture {
     }
     let waterfall = Figure::Waterfall(waterfall::live(world.nodes, world.monitors, world.config));
     let waterfall = Block::Figure(picture.add_figure(waterfall));
-    let trace = picture.add_group(Group::new(heading(world, slow)));
-    let trace = Block::column([COLLECTOR.into(), waterfall]).tight().in_group(trace);
+    let root = world.monitors.followed_spans().first().map(|span| short(span.context.trace));
+    let label = root.map_or_else(|| t!("Trace").to_owned(), |id| t!("Trace {id}", id));
+    let trace = picture.add_group(Group::new(label));
+    let parts = vec![verdict(world, slow)];
+    let verdict = picture.add_card(Card { form: CardForm::Sheet, width: 280, parts, ..Card::default() });
+    let trace = Block::column([verdict.into(), waterfall, COLLECTOR.into()]).tight().in_group(trace);
     let wide = Block::column(std::iter::once(Block::column([CUSTOMER, WEB])).chain(levels()));
     let service = |place: &u16| NodeId(WEB.0 + place);
-    let rows = NARROW_TREE.map(|places| Block::row(places.iter().map(service)));
-    let margin = Block::Figure(picture.add_figure(Figure::Note(Note::default())));
-    let top = Block::row([CUSTOMER.into(), WEB.into(), margin]);
-    let tall = Block::column(std::iter::once(top).chain(rows));
-    picture.arrangements = vec![Block::row([wide, trace.clone()]), Block::column([tall, trace]).tight()];
+    let [top, middle, bottom] = NARROW_TREE.map(|places| places.iter().map(service));
+    let tall = Block::column([
+        Block::row(std::iter::once(CUSTOMER).chain(top)),
+        Block::row(middle),
+        Block::row(bottom),
+    ]);
+    picture.arrangements = vec![Block::row([wide, trace.clone()]), Block::column([trace, tall]).tight()];
     picture
 }
 
@@ -57,19 +63,21 @@ fn levels() -> Vec<Block> {
     rows
 }
 
-fn heading(world: &World, slow: Option<NodeId>) -> String {
-    let spans = world.monitors.followed_spans();
-    let Some(root) = spans.first().map(|span| span.context) else { return t!("Trace").to_owned() };
-    let (order, id) = (world.monitors.followed, short(root.trace));
+/// Says what the waterfall shows.
+fn verdict(world: &World, slow: Option<NodeId>) -> Part {
+    let (spans, order) = (world.monitors.followed_spans(), world.monitors.followed);
     let separate = spans.iter().filter(|span| span.context.parent.is_none()).count();
-    match slow {
+    let text = match slow {
+        _ if spans.is_empty() => t!("No spans yet").to_owned(),
         _ if separate > 1 => t!("Order {order}: {separate} separate traces", order, separate),
         _ if spans.iter().all(|span| !span.context.sampled) => t!("Order {order}: not sampled", order),
         Some(slow) => {
-            t!("Trace {id}: {service} is the bottleneck", id, service = capital(&world.title(slow)))
+            let service = capital(&world.title(slow));
+            return Part::Value(t!("{service} is the bottleneck", service), Some(Tone::Bad));
         }
-        None => t!("Trace {id}: the spans of order {order}", id, order),
-    }
+        None => t!("The spans of order {order}", order),
+    };
+    Part::Value(text, None)
 }
 
 fn customer_card(world: &World) -> Card {
@@ -82,7 +90,7 @@ fn customer_card(world: &World) -> Card {
         }
         Some(_) => Bubble::bad(t!("failed")),
     });
-    Card { width: 104, bubble, ..world.card(CUSTOMER) }
+    Card { width: 96, bubble, ..world.card(CUSTOMER) }
 }
 
 fn service_card(world: &World, node: NodeId, is_slow: bool) -> Card {
@@ -100,7 +108,8 @@ fn collector_card(world: &World) -> Card {
         icon: Icon::Database,
         title: t!("Collector").to_owned(),
         status: tn!(stored, "{n} trace stored", "{n} traces stored"),
-        width: 330,
+        tone: None,
+        width: 220,
         ..world.card(COLLECTOR)
     }
 }
@@ -113,6 +122,7 @@ pub fn payload(message: &Message, world: &World) -> Option<Payload> {
         // With a steady stream of orders, the spans would cross the tree all the time.
         Message::Report(_) if world.config.rate > 0 => Some(PayloadContent::Hidden.into()),
         Message::Report(_) => Some(PayloadContent::Cells(vec![Cell::new(t!("span"), 1)]).into()),
+        Message::Answer { failed: false, .. } => Some(PayloadContent::Minor.into()),
         Message::Answer { .. } => None,
     }
 }

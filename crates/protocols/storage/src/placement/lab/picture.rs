@@ -50,8 +50,13 @@ pub fn picture(world: &World) -> Picture {
             Block::row(nodes).tight(),
         ),
     };
-    picture.add_link(KEEPER, clients[0]);
-    picture.arrangements = vec![Block::row([side, wide]), Block::column([top, tall]).tight()];
+    picture.arrangements = if world.config.way == Scheme::Ring {
+        // The ring is the subject, so it comes first.
+        vec![Block::row([wide, side.tight()]), Block::column([tall, top]).tight()]
+    } else {
+        picture.add_link(KEEPER, clients[0]);
+        vec![Block::row([side, wide]), Block::column([top, tall]).tight()]
+    };
     picture
 }
 
@@ -73,19 +78,19 @@ pub fn moved_note(change: &Change) -> Note {
 
 fn keeper_card(world: &World) -> Card {
     let count = world.node(KEEPER).disk.map.members.len() as u64;
+    let card = Card { icon: Icon::Document, status: String::new(), width: 160, ..world.card(KEEPER) };
     let rule = match world.config.way {
-        Scheme::Ring => tn!(count, "Cluster map: {n} node", "Cluster map: {n} nodes"),
+        // The ring itself shows the map and what has moved.
+        Scheme::Ring => {
+            return Card { tone: None, status: t!("stores the ring").to_owned(), width: 180, ..card };
+        }
         Scheme::Modulo => format!("hash(key) mod {count}"),
         Scheme::Rendezvous => t!("highest hash(key, node)").to_owned(),
         Scheme::Crush => t!("a rack, then a node").to_owned(),
     };
-    let mut parts = vec![Part::Note(Note::new(rule))];
-    // A ring says this in its middle.
-    if world.config.way != Scheme::Ring {
-        let moved = world.monitors.change.as_ref().map(moved_note).unwrap_or_default();
-        parts.push(Part::Note(Note { tone: Some(Tone::Lead), ..moved }));
-    }
-    Card { icon: Icon::Document, status: String::new(), width: 160, parts, ..world.card(KEEPER) }
+    let moved = world.monitors.change.as_ref().map(moved_note).unwrap_or_default();
+    let moved = Note { tone: Some(Tone::Lead), ..moved };
+    Card { parts: vec![Part::Note(Note::new(rule)), Part::Note(moved)], ..card }
 }
 
 fn node_card(world: &World, node: NodeId) -> Card {
@@ -149,7 +154,8 @@ fn person(world: &World, client: NodeId) -> Card {
             Some(Outcome::Unknown) => Bubble::bad(t!("No reply")),
         }
     });
-    Card { width: 98, bubble, ..world.card(client) }
+    let card = world.card(client);
+    Card { width: 98, tone: card.tone.filter(|_| bubble.is_some()), bubble, ..card }
 }
 
 pub fn payload(message: &Message, (from, to): (NodeId, NodeId), world: &World) -> Option<Payload> {

@@ -73,15 +73,31 @@ pub fn ring(world: &World) -> HashRing {
     if let Some(change) = &world.monitors.change {
         let moved = moved_note(change);
         let (node, count) = (world.title(change.node), change.moved_count());
-        let text = match change.weights {
+        let giver = next_node(&ring.points, change.node).filter(|_| world.config.replicas == 1 && count > 1);
+        let text = match (change.weights, giver) {
             _ if !is_single => moved.text.clone(),
-            (0, _) => t!("{node} joins and takes {count} of {all} keys", node, count, all = KEYS),
-            (_, 0) => t!("{node} leaves and hands over {count} of {all} keys", node, count, all = KEYS),
+            ((0, _), Some(giver)) => {
+                t!(
+                    "{node} joins and takes {count} keys from {giver}",
+                    node,
+                    count,
+                    giver = world.title(giver)
+                )
+            }
+            ((0, _), None) => t!("{node} joins and takes {count} of {all} keys", node, count, all = KEYS),
+            ((_, 0), _) => t!("{node} leaves and hands over {count} of {all} keys", node, count, all = KEYS),
             _ => moved.text.clone(),
         };
         ring.caption.push(Note { text, ..moved });
     }
     ring
+}
+
+/// Returns the node that follows `node` clockwise, if `node` has exactly one point.
+fn next_node(points: &[(u32, NodeId)], node: NodeId) -> Option<NodeId> {
+    let is_own = |(_, owner): &(u32, NodeId)| *owner == node;
+    let only = points.iter().position(is_own).filter(|first| !points[first + 1..].iter().any(is_own))?;
+    Some(points[(only + 1) % points.len()].1).filter(|next| *next != node)
 }
 
 /// Returns a key's position and name. Where nodes show their positions from 0 to 99, the key does too.

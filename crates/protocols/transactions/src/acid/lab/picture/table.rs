@@ -1,7 +1,7 @@
 //! The database's cards: the rows with the locks on them, and the end of the write-ahead log.
 
 use super::{World, hue};
-use crate::acid::{self, Acid, DATABASE, Database, Mode, Phenomenon, Record, Target, Transaction, Tx};
+use crate::acid::{self, Acid, DATABASE, Database, Disk, Mode, Phenomenon, Record, Target, Transaction, Tx};
 use netsplit_sim::{Card, CardForm, Cell, CellState, Icon, Note, Part, Row, Tone};
 use netsplit_text::t;
 
@@ -15,7 +15,7 @@ pub fn card(world: &World) -> Card {
         _ => None,
     };
     let shown = |row: acid::Row| match database {
-        Some(database) => in_memory(database, row),
+        Some(database) => in_memory(database, node.disk, row),
         None => {
             let value = node.disk.pages.get(row.index())?.image.value?;
             Some(Row { suffix: t!("on disk").to_owned(), ..Row::new(row.name(), value.to_string()) })
@@ -32,7 +32,7 @@ pub fn card(world: &World) -> Card {
 }
 
 /// Returns a row as the running database has it, unless it neither exists nor is about to.
-fn in_memory(database: &Database, row: acid::Row) -> Option<Row> {
+fn in_memory(database: &Database, disk: &Disk, row: acid::Row) -> Option<Row> {
     let image = database.rows[row.index()].image;
     let mut cells = Vec::new();
     for open in &database.open {
@@ -45,15 +45,28 @@ fn in_memory(database: &Database, row: acid::Row) -> Option<Row> {
         return None;
     }
     let lock = lock(database, row);
-    let is_uncommitted = database.open.iter().any(|open| Some(open.tx) == image.by);
+    let writer = database.open.iter().find(|open| Some(open.tx) == image.by);
+    let before = writer.and_then(|writer| {
+        disk.log.from(writer.first).find_map(|record| match *record {
+            Record::Update { tx, row: written, before, .. } if (tx, written) == (writer.tx, row) => {
+                Some(before)
+            }
+            _ => None,
+        })
+    });
+    let now = image.value.map(|value| value.to_string()).unwrap_or_default();
     let waiter = waiter(database, row);
     // A phone has room for only one remark beside the lock.
-    let is_awaited = waiter.is_some();
+    let (value, suffix) = match before.and_then(|before| before.value) {
+        _ if writer.is_none() || waiter.is_some() => (now, ""),
+        Some(before) => (format!("{before} → {now}"), ""),
+        None => (now, t!("uncommitted")),
+    };
     Some(Row {
         is_locked: lock.is_some(),
         cells: lock.into_iter().chain(waiter).chain(cells).collect(),
-        suffix: if is_uncommitted && !is_awaited { t!("uncommitted") } else { "" }.to_owned(),
-        ..Row::new(row.name(), image.value.map(|value| value.to_string()).unwrap_or_default())
+        suffix: suffix.to_owned(),
+        ..Row::new(row.name(), value)
     })
 }
 
