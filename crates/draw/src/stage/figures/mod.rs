@@ -31,8 +31,8 @@ pub fn extent(figure: &Figure, stage_width: f64) -> Extent {
         }
         Figure::LogAxis { .. } => Extent::new((0.0, 10.0), (0.0, 10.0)),
         // Its height keeps time running across wherever the stage is wide enough for that.
-        Figure::History(_) if stage_width >= 700.0 => Extent::new((420.0, 330.0), (1_200.0, 620.0)),
-        Figure::History(_) => Extent::new((284.0, 200.0), (1_200.0, 620.0)),
+        Figure::History(_) if stage_width >= 700.0 => Extent::new((420.0, 306.0), (1_200.0, 620.0)),
+        Figure::History(_) => Extent::new((284.0, 176.0), (1_200.0, 620.0)),
         Figure::Band { .. } | Figure::Arrows(_) => Extent::default(),
         Figure::HashRing(_) => {
             let least = crate::numbers::within(stage_width * 0.33, 224.0, 360.0);

@@ -13,6 +13,8 @@ type World<'a> = PictureContext<'a, Tracing>;
 
 /// The rows of the call tree on a phone, as places in [`SERVICES`]. The customer stands before the first row.
 const NARROW_TREE: [&[u16]; 3] = [&[0, 1], &[4, 2, 3], &[6, 5, 7]];
+/// The hue that is closest to the slow service's colour.
+const RED: u64 = 5;
 
 pub fn picture(world: &World) -> Picture {
     let slow = waterfall::slow_service(world.monitors, world.config);
@@ -33,8 +35,8 @@ pub fn picture(world: &World) -> Picture {
     let root = world.monitors.followed_spans().first().map(|span| short(span.context.trace));
     let label = root.map_or_else(|| t!("Trace").to_owned(), |id| t!("Trace {id}", id));
     let trace = picture.add_group(Group::new(label));
-    let parts = vec![verdict(world, slow)];
-    let verdict = picture.add_card(Card { form: CardForm::Sheet, width: 280, parts, ..Card::default() });
+    let parts = vec![Part::Document { stretches: vec![verdict(world, slow)], lines: 1 }];
+    let verdict = picture.add_card(Card { form: CardForm::Sheet, width: 240, parts, ..Card::default() });
     let trace = Block::column([verdict.into(), waterfall, COLLECTOR.into()]).tight().in_group(trace);
     let wide = Block::column(std::iter::once(Block::column([CUSTOMER, WEB])).chain(levels()));
     let service = |place: &u16| NodeId(WEB.0 + place);
@@ -64,7 +66,7 @@ fn levels() -> Vec<Block> {
 }
 
 /// Says what the waterfall shows.
-fn verdict(world: &World, slow: Option<NodeId>) -> Part {
+fn verdict(world: &World, slow: Option<NodeId>) -> Cell {
     let (spans, order) = (world.monitors.followed_spans(), world.monitors.followed);
     let separate = spans.iter().filter(|span| span.context.parent.is_none()).count();
     let text = match slow {
@@ -73,11 +75,11 @@ fn verdict(world: &World, slow: Option<NodeId>) -> Part {
         _ if spans.iter().all(|span| !span.context.sampled) => t!("Order {order}: not sampled", order),
         Some(slow) => {
             let service = capital(&world.title(slow));
-            return Part::Value(t!("{service} is the bottleneck", service), Some(Tone::Bad));
+            return Cell::new(t!("{service} is the bottleneck", service), RED);
         }
         None => t!("The spans of order {order}", order),
     };
-    Part::Value(text, None)
+    Cell { text, ..Cell::default() }
 }
 
 fn customer_card(world: &World) -> Card {
