@@ -69,7 +69,7 @@ pub enum Flaw {
 pub const RECENT_OPERATIONS: usize = 40;
 
 /// The length of the longest history whose order the picture shows.
-pub const NUMBERED_OPERATIONS: usize = 9;
+pub const ORDERED_OPERATIONS: usize = 5;
 
 impl Properties for SharedMemory {
     type Monitors = Monitors;
@@ -189,7 +189,7 @@ impl Monitors {
                 }
                 Some(2 * reply.token.parts().next().map_or(0, |(_, applied, _)| applied) + 1)
             };
-            if self.places.len() < NUMBERED_OPERATIONS {
+            if self.places.len() < ORDERED_OPERATIONS {
                 self.places.extend(place.map(|place| (operation.events.1, place)));
             }
         }

@@ -3,7 +3,7 @@
 
 use crate::consistency::client::usual_server;
 use crate::consistency::ordered::SEQUENCER;
-use crate::consistency::properties::{Flaw, NUMBERED_OPERATIONS, RECENT_OPERATIONS};
+use crate::consistency::properties::{Flaw, ORDERED_OPERATIONS, RECENT_OPERATIONS};
 use crate::consistency::{Config, Kind, Message, Promise, SharedMemory, Update};
 use netsplit_kit::store_picture::{pair, person, request};
 use netsplit_sim::{
@@ -42,9 +42,7 @@ pub fn picture(world: &World) -> Picture {
     }
     let operations = world.operations();
     let recent = operations.iter_from(operations.len().saturating_sub(RECENT_OPERATIONS));
-    let order = legal_order(world);
-    let number = |operation: &Operation| order.iter().position(|other| other.events == operation.events);
-    let bars = recent.map(|operation| bar(world, operation, number(operation))).collect();
+    let bars = recent.map(|operation| bar(world, operation)).collect();
     let history = Block::Figure(picture.add_figure(Figure::History(bars)));
     let heading = picture.add_group(Group {
         is_heading: true,
@@ -59,8 +57,9 @@ pub fn picture(world: &World) -> Picture {
     let margin = Block::Figure(picture.add_figure(Figure::Note(Note::default())));
     let wide = Block::row([margin, Block::column(servers()), lanes_across]).tight();
     let tall = Block::column([Block::row(servers()).tight(), Block::row(people()).tight(), history]).tight();
-    let verdict = Block::Figure(picture.add_figure(Figure::Note(verdict(world, &order))));
-    let with_words = |block| Block::column([block, verdict.clone()]).tight().in_group(heading);
+    let [verdict, order] =
+        explanation(world).map(|note| Block::Figure(picture.add_figure(Figure::Note(note))));
+    let with_words = |block| Block::column([block, verdict.clone(), order.clone()]).tight().in_group(heading);
     picture.arrangements = vec![with_words(wide), with_words(tall)];
     picture
 }
@@ -69,7 +68,7 @@ pub fn picture(world: &World) -> Picture {
 /// shows the history to be sequentially consistent.
 fn legal_order<'a>(world: &World<'a>) -> Vec<&'a Operation> {
     let (operations, mut order) = (world.operations(), Vec::<&Operation>::new());
-    if world.config.promise != Promise::Sequential || operations.len() > NUMBERED_OPERATIONS {
+    if world.config.promise != Promise::Sequential || operations.len() > ORDERED_OPERATIONS {
         return order;
     }
     for operation in operations.iter().filter(|operation| operation.ended.is_some()) {
@@ -91,15 +90,25 @@ fn legal_order<'a>(world: &World<'a>) -> Vec<&'a Operation> {
     if order.iter().enumerate().all(is_explained) { order } else { Vec::new() }
 }
 
-fn verdict(world: &World, order: &[&Operation]) -> Note {
-    match order.len() {
-        last if order.iter().any(|operation| world.monitors.flaw(operation).is_some()) => Note::toned(
-            t!("Stale but legal: the order 1 to {last} explains every read", last),
-            Tone::Candidate,
-        ),
-        0 => Note::default(),
-        _ => Note::new(t!("The numbers show one legal order")),
+/// Returns two lines that spell out the legal order, if there is one and it concerns a single key.
+fn explanation(world: &World) -> [Note; 2] {
+    let order = legal_order(world);
+    if order.is_empty() || order.iter().any(|operation| operation.key != order[0].key) {
+        return Default::default();
     }
+    let step = |operation: &&Operation| match (&operation.value, &operation.ended) {
+        (Some(value), _) => t!("write {what}", what = value),
+        (None, Some((_, Outcome::Ok(Some(value))))) => t!("read {value}", value),
+        _ => t!("read nothing").to_owned(),
+    };
+    let steps = order.iter().map(step).collect::<Vec<_>>().join(" → ");
+    let is_stale = order.iter().any(|operation| world.monitors.flaw(operation).is_some());
+    let verdict =
+        if is_stale { t!("Stale but legal: it fits this one order") } else { t!("The agreed order") };
+    [
+        Note::toned(verdict, if is_stale { Tone::Candidate } else { Tone::Follow }),
+        Note::toned(steps, Tone::Follow),
+    ]
 }
 
 /// Returns whether the chosen model forbids an operation's result.
@@ -127,8 +136,7 @@ fn model(promise: Promise) -> &'static str {
     }
 }
 
-/// `place` is the operation's index in the legal order, if one is shown.
-fn bar(world: &World, operation: &Operation, place: Option<usize>) -> OperationBar {
+fn bar(world: &World, operation: &Operation) -> OperationBar {
     let (key, outcome) = (&operation.key, operation.ended.as_ref().map(|(_, outcome)| outcome));
     let (text, tone) = match (&operation.value, outcome) {
         (Some(value), _) => (t!("write {what}", what = pair(key, value)), Tone::Lead),
@@ -150,7 +158,7 @@ fn bar(world: &World, operation: &Operation, place: Option<usize>) -> OperationB
         client: operation.client,
         from: operation.invoked,
         to: operation.ended.as_ref().map(|(at, _)| *at),
-        text: place.map(|place| format!("{}. {text}", place + 1)).unwrap_or(text),
+        text,
         remark: remark.unwrap_or_default().to_owned(),
         tone: match flaw {
             _ if is_abandoned || is_forbidden(world, operation) => Tone::Bad,

@@ -181,13 +181,7 @@ fn edit(operation: &Operation) -> Cell {
 pub fn payload(message: &Message) -> Option<Payload> {
     let content = match message {
         Message::Operations(edits) | Message::Missing(edits) if edits.len() == 1 => {
-            let note = match edits[0].update {
-                Update::Insert { after: Some(anchor), .. } => {
-                    Some(netsplit_sim::Note::toned(t!("after ID {id}", id = id(anchor)), Tone::Candidate))
-                }
-                _ => None,
-            };
-            PayloadContent::Cells(vec![Cell { note, ..edit(&edits[0]) }])
+            PayloadContent::Cells(vec![edit(&edits[0])])
         }
         Message::Operations(edits) | Message::Missing(edits) => {
             PayloadContent::Text(tn!(edits.len() as u64, "{n} edit", "{n} edits"))

@@ -27,7 +27,8 @@ pub fn picture(world: &World) -> Picture {
     picture.add_link(CUSTOMER, WEB);
     for caller in world.ids() {
         for callee in callees(caller) {
-            picture.links.push(Link { ends: (caller.into(), callee.into()), hue: Some(1), is_dashed: false });
+            let hue = slow.is_some_and(|slow| leads_to(callee, slow)).then_some(RED);
+            picture.links.push(Link { ends: (caller.into(), callee.into()), hue, is_dashed: false });
         }
     }
     let waterfall = Figure::Waterfall(waterfall::live(world.nodes, world.monitors, world.config));
@@ -52,6 +53,11 @@ pub fn picture(world: &World) -> Picture {
 
 fn callees(node: NodeId) -> impl Iterator<Item = NodeId> {
     service_spec(node).into_iter().flat_map(|spec| spec.calls).map(|place| NodeId(WEB.0 + place))
+}
+
+/// Returns whether `from` is `to`, or calls it directly or through other services.
+fn leads_to(from: NodeId, to: NodeId) -> bool {
+    from == to || callees(from).any(|callee| leads_to(callee, to))
 }
 
 /// Returns one row for each level of the call tree below its root.
