@@ -7,8 +7,8 @@ use crate::flp::message::digit;
 use crate::flp::valence::{outcomes_of, start_of};
 use crate::flp::{Disk, Message, Outcomes, Process, Value, only_value, valence};
 use netsplit_sim::{
-    Block, Card, CardId, Cell, Figure, Group, Health, NodeId, Note, Part, PayloadContent, Picture,
-    PictureContext, RingPlaces, Row, Tone, TreeLevel, TreeState,
+    Block, Card, CardId, Cell, Figure, Group, Health, Message as _, NodeId, Note, Part, PayloadContent,
+    Picture, PictureContext, RingPlaces, Row, Tone, TreeLevel, TreeState,
 };
 use netsplit_text::t;
 
@@ -27,7 +27,8 @@ pub fn picture(world: &World) -> Picture {
     let group = picture.add_group(Group::new(t!("Tree of configurations")));
     let tree = Block::column([Block::Figure(tree), Block::Figure(verdict)]).tight().in_group(group);
     let held = held_back(world);
-    let arrow = held.map(|(from, to)| (from.into(), to.into(), Note::toned(t!("held back"), Tone::Bad)));
+    let arrow =
+        held.map(|(from, to, message)| (from.into(), to.into(), Note::toned(message.label(), Tone::Bad)));
     let figure = Some(picture.add_figure(Figure::Arrows(Vec::from_iter(arrow))));
     let cards = world.ids().map(CardId::from).collect();
     let both = [Block::Ring { cards, places: RingPlaces::Free, figure }, tree];
@@ -47,18 +48,18 @@ fn slowest(world: &World) -> impl Iterator<Item = NodeId> {
     world.ids().filter(move |process| Some(world.node(*process).disk.step()) == step)
 }
 
-/// Returns the sender and the receiver of a message that the adversary won't let through at the moment.
-fn held_back(world: &World) -> Option<(NodeId, NodeId)> {
-    let is_held = |(from, to): &(NodeId, NodeId)| {
-        let receiver = world.node(*to).disk;
+/// Returns a message that the adversary won't let through at the moment, after its sender and its receiver.
+fn held_back(world: &World) -> Option<(NodeId, NodeId, Message)> {
+    let held = |(from, to): (NodeId, NodeId)| {
+        let receiver = world.node(to).disk;
         let step = receiver.step();
-        let vote = world.node(*from).disk.said.get(step as usize).filter(|_| !receiver.heard.contains(from));
-        vote.is_some_and(|vote| {
-            holds_back(*from, *to, &Message { step, vote: *vote, again: false }, world.nodes, world.config)
-        })
+        let vote =
+            world.node(from).disk.said.get(step as usize).filter(|_| !receiver.heard.contains(&from))?;
+        let message = Message { step, vote: *vote, again: false };
+        holds_back(from, to, &message, world.nodes, world.config).then_some((from, to, message))
     };
     let receivers = slowest(world).filter(|_| is_adversary_at_work(world));
-    receivers.flat_map(|to| world.ids().map(move |from| (from, to))).find(is_held)
+    receivers.flat_map(|to| world.ids().map(move |from| (from, to))).find_map(held)
 }
 
 /// Under the adversary, the wires are full of messages that wait or come too late. So the picture follows one
@@ -90,9 +91,7 @@ fn verdict(world: &World, outcomes: Outcomes) -> Note {
     match only_value(outcomes) {
         Some(value) => Note::toned(t!("Only {value} can be decided now", value = digit(value)), Tone::Good),
         None if outcomes == [false; 2] => Note::toned(t!("No value can be decided"), Tone::Bad),
-        None if is_adversary_at_work(world) => {
-            Note::toned(t!("The adversary delays messages: still no consensus"), Tone::Bad)
-        }
+        None if is_adversary_at_work(world) => Note::new(t!("The adversary keeps consensus out of reach")),
         None => Note::new(t!("Both 0 and 1 are still possible")),
     }
 }
@@ -129,8 +128,8 @@ fn next_level(world: &World, now: Outcomes) -> TreeLevel {
     let caption = if now == BIVALENT { t!("still 0 or 1") } else { t!("next round") };
     let mut next = taking(branches(now), now, caption.to_owned());
     next.taken = next.taken.filter(|_| now == BIVALENT && is_adversary_at_work(world));
-    if let Some((from, to)) = held_back(world) {
-        next.cause = t!("hold back P{from} → P{to}", from = from.index() + 1, to = to.index() + 1);
+    if held_back(world).is_some() {
+        t!("hold back").clone_into(&mut next.cause);
     }
     next
 }
@@ -159,7 +158,7 @@ fn state(outcomes: Outcomes, caption: String) -> TreeState {
             t!("{value}-valent", value = digit(value)),
             if value { Tone::Lead } else { Tone::Follow },
         ),
-        None if outcomes == BIVALENT => Note::toned(t!("bivalent"), Tone::Bad),
+        None if outcomes == BIVALENT => Note::toned(t!("bivalent"), Tone::Client),
         None => Note::new(t!("undecided")),
     };
     TreeState { title, caption }

@@ -1,12 +1,11 @@
 //! PBFT's picture, after the paper's Figure 1: a lane for each client and replica, and a band for each phase.
 
 use crate::pbft::{Config, Disk, Kind, Message, Pbft, Phase, Timer};
-use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
     Block, Card, CardForm, Figure, NodeId, Note, Outcome, Part, Payload, PayloadContent, PhaseBand, Picture,
     PictureContext, Row, SequenceDiagram, Tone,
 };
-use netsplit_text::{t, tn, tr};
+use netsplit_text::{t, tr};
 
 type World<'a> = PictureContext<'a, Pbft>;
 
@@ -26,14 +25,18 @@ pub fn picture(world: &World) -> Picture {
         return picture;
     }
     let counter = counter(world, &replicas);
-    let diagram = SequenceDiagram { phases: phases(world, counter), ..SequenceDiagram::default() };
+    let remarks = counter.map(|node| remarks(world.node(node).disk, world.config)).unwrap_or_default();
+    let diagram = SequenceDiagram { phases: phases(world, counter), remarks, setup: &[] };
     let diagram = Block::Figure(picture.add_figure(Figure::Sequence(diagram)));
     // A line of bare cards could wrap, and two cards would then share a lane.
     let heads = clients.iter().chain(&replicas).map(|node| Block::row([*node]));
     let lanes = Block::row([Block::column(heads).tight(), diagram]).tight();
     let (all, f) = (replicas.len(), world.config.f);
     let limit = || Note::new(t!("At most f = {f} of the {all} replicas may be Byzantine", f, all));
-    let point = counter.and_then(|node| tally(world, node)).unwrap_or_else(limit);
+    let point = counter.map_or_else(limit, |_| {
+        let votes = needed(world.config, world.config.commit_phase);
+        Note::toned(t!("Every replica needs {votes} matching votes, its own included", votes), Tone::Follow)
+    });
     let point = Block::Figure(picture.add_figure(Figure::Note(Note { has_two_lines: true, ..point })));
     picture.arrangements = vec![Block::column([lanes.clone(), point]).tight(), lanes];
     picture
@@ -49,38 +52,43 @@ fn counter(world: &World, replicas: &[NodeId]) -> Option<NodeId> {
     replicas.iter().copied().find(is_honest_backup)
 }
 
-/// Says how a replica's count stands for the next request, or else for the one that it executed last.
-fn tally(world: &World, node: NodeId) -> Option<Note> {
-    let (disk, config, name) = (world.node(node).disk, world.config, world.title(node));
-    let accepted = |n: u64| disk.log.get(&n).and_then(|entry| Some((entry, &entry.pre_prepare()?.d)));
-    let (entry, digest) = accepted(disk.last_executed + 1).or_else(|| accepted(disk.last_executed))?;
-    let is_committing = config.commit_phase && entry.voters(Phase::Prepare, digest).count() >= config.two_f();
-    let (phase, needed) =
-        if is_committing { (Phase::Commit, config.quorum()) } else { (Phase::Prepare, config.two_f()) };
-    let count = entry.voters(phase, digest).count();
-    let lies = entry.votes.iter().filter(|vote| vote.phase == phase && vote.d != *digest && vote.is_lie());
-    let liars = lies.fold(Tally::default(), |liars, vote| liars.with(vote.author())).count();
-    let votes = match (is_committing, count >= needed) {
-        (true, true) => {
-            t!("Its commit and {others} matching ones are a quorum.", others = count.saturating_sub(1))
+/// Returns how many votes end a phase. Among the prepares, the pre-prepare counts as the primary's vote.
+fn needed(config: &Config, is_committing: bool) -> u64 {
+    if is_committing { config.quorum() } else { config.two_f() + 1 }
+}
+
+/// Says which phases' lies a replica has ignored, and how its count stands for the newest request.
+fn remarks(disk: &Disk, config: &Config) -> Vec<(&'static str, Note)> {
+    let accepted = || disk.log.iter().filter_map(|(_, entry)| Some((entry, &entry.pre_prepare()?.d)));
+    let mut remarks = Vec::new();
+    for phase in [Phase::Prepare, Phase::Commit] {
+        let has_lie = |is_counted: bool| {
+            accepted().any(|(entry, digest)| {
+                let mut lies = entry.votes.iter().filter(|vote| vote.phase == phase && vote.is_lie());
+                lies.any(|vote| (vote.d == *digest) == is_counted)
+            })
+        };
+        if has_lie(false) && !has_lie(true) {
+            remarks.push((phase.name(), Note::toned(t!("lie"), Tone::Lie)));
         }
-        (true, false) => t!("It has {count} of {needed} matching commits.", count, needed),
-        (false, _) => {
-            t!("It has the pre-prepare and {count} of {needed} prepares.", count = count.min(needed), needed)
-        }
-    };
-    let lead = match liars {
-        0 => t!("The arrows show the votes that {name} receives.", name),
-        _ => tn!(
-            liars,
-            "{name} counts the votes and ignores {liars} liar.",
-            "{name} counts the votes and ignores {liars} liars.",
-            name,
-            liars
-        ),
-    };
-    let tone = if is_committing && count >= needed { Tone::Good } else { Tone::Follow };
-    Some(Note::toned(format!("{lead} {votes}"), tone))
+    }
+    if let Some((entry, digest)) = accepted().next_back() {
+        let prepares = entry.voters(Phase::Prepare, digest).count();
+        let is_committing = config.commit_phase && prepares >= config.two_f();
+        let (phase, count) = if is_committing {
+            (Phase::Commit, entry.voters(Phase::Commit, digest).count())
+        } else {
+            (Phase::Prepare, prepares + 1)
+        };
+        let all = needed(config, is_committing);
+        let tally = if count >= all {
+            Note::toned(t!("{count} match ✓", count), Tone::Good)
+        } else {
+            Note::toned(t!("{count} of {all}", count, all), Tone::Follow)
+        };
+        remarks.push((phase.name(), tally));
+    }
+    remarks
 }
 
 /// Names the bands as the paper does. Where everybody tells everybody, only the votes for `counter` are drawn.
@@ -142,20 +150,21 @@ fn replica_card(world: &World, node: NodeId) -> Card {
     let (replica, card) = (world.node(node), world.card(node));
     let (view, primary) = (replica.disk.view, world.config.primary(replica.disk.view));
     let role = match replica.fault {
-        Some(_) => Note::toned(t!("Byzantine"), Tone::Lie),
+        Some(fault) => Note::new(tr(fault.label)),
         None if replica.disk.changing => Note::toned(t!("wants view {view}", view), Tone::Candidate),
         None if primary == node => Note::toned(t!("primary, view {view}", view), Tone::Lead),
-        None => Note::new(t!("backup")),
+        None => Note::new(""),
     };
     let progress = match replica.fault {
-        Some(fault) => Part::Row(Row::new(tr(fault.label), "")),
+        Some(_) => verdict(t!("Byzantine"), Tone::Lie),
         None => Part::Row(progress(replica.disk, world.config)),
     };
     Card {
         status: String::new(),
         width: CARD_WIDTH,
         timeout: world.countdown(node, Timer::View),
-        parts: vec![progress, Part::Note(role)],
+        parts: vec![progress],
+        footer: Some(Part::Note(role)),
         ..card
     }
 }

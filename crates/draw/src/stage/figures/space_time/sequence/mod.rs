@@ -2,6 +2,7 @@
 //! it says what each message was, and can gather the messages of a phase in a band.
 
 mod steps;
+mod votes;
 
 pub use steps::Steps;
 
@@ -26,6 +27,10 @@ struct Words<'a> {
     shapes: Shapes,
     taken: Vec<Rect>,
     layout: &'a Layout,
+    /// The area of the tally, at whose edge the arrows of votes end.
+    tally: Option<Rect>,
+    /// Whether an ignored lie has been labelled. One label explains them all.
+    has_named_lie: bool,
 }
 
 impl Words<'_> {
@@ -57,8 +62,19 @@ impl Words<'_> {
 
 /// Draws the diagram, and returns the areas that the words of messages must not cover.
 pub fn draw(out: &mut Shapes, steps: &Steps, layout: &Layout) -> Vec<Rect> {
-    let (mut lines, mut words) =
-        (Shapes::default(), Words { shapes: Shapes::default(), taken: Vec::new(), layout });
+    let tally = votes::tally(steps).map(|(note, area)| (note, area.pushed_inside(layout.size, 1.0)));
+    let mut lines = Shapes::default();
+    let area = tally.map(|(_, area)| area);
+    let mut words = Words {
+        shapes: Shapes::default(),
+        taken: Vec::from_iter(area),
+        layout,
+        tally: area,
+        has_named_lie: false,
+    };
+    if let Some((note, area)) = tally {
+        votes::draw_tally(&mut words.shapes, note, area);
+    }
     for step in steps.all.iter().filter(|step| steps.has_bands() && step.span.1 > steps.span.0 + 6.0) {
         band(&mut lines, &mut words, steps, step);
     }
@@ -91,7 +107,8 @@ pub fn draw(out: &mut Shapes, steps: &Steps, layout: &Layout) -> Vec<Rect> {
 fn lane(out: &mut Shapes, steps: &Steps, node: NodeId, layout: &Layout) {
     let (Some(across), Some(spot)) = (steps.lane(node), layout.spot(node)) else { return };
     let start = steps.point(if steps.is_tall { spot.body.bottom() } else { spot.body.right() }, across);
-    let style = |is_down: bool| ("lifeline", if is_down { "pending" } else { "" });
+    let up = if steps.diagram.phases.iter().any(|phase| phase.receiver == Some(node)) { "past" } else { "" };
+    let style = |is_down: bool| ("lifeline", if is_down { "pending" } else { up });
     let (mut from, end) = (start, steps.point(steps.span.1, across));
     for step in &steps.all {
         let along = f64::midpoint(step.span.0, step.span.1);
@@ -138,7 +155,7 @@ fn band(out: &mut Shapes, words: &mut Words, steps: &Steps, step: &Step) {
 /// Draws a message's arrow as far as the message has come.
 fn message(out: &mut Shapes, words: &mut Words, steps: &Steps, sent: &MessageRecord, route: &Route) {
     let (time, events) = (steps.player.playhead_time_us(), steps.player.current_instant().events);
-    // In a band full of arrows, only the lies stand out.
+    // In a band full of arrows, only the lies keep their colour.
     let tone = Some(sent.style.tone).filter(|tone| !steps.has_bands() || *tone == Tone::Lie);
     let (from, reached) = (route.at(0.0), message_dot(sent, time, route, None, false).at);
     let (is_flying, is_lost) = (is_shown(sent, time, events), matches!(sent.fate, DeliveryStatus::Lost(_)));
@@ -149,8 +166,24 @@ fn message(out: &mut Shapes, words: &mut Words, steps: &Steps, sent: &MessageRec
         if is_lost || is_flying && sent.due == Micros::MAX {
             out.line(from, end, ("transfer aside", tone_or_grey(tone)));
         }
+    } else if let Some(note) =
+        votes::remark(steps, sent, true).filter(|_| tone.is_some() && !is_flying && !is_lost)
+    {
+        let short = from.towards(end, 0.72);
+        out.line(from, short, ("transfer ignored", tone_or_grey(tone)));
+        out.icon(icons::CROSS, short, 0.7, ("lost-mark", ""));
+        if !std::mem::replace(&mut words.has_named_lie, true) {
+            words.write(note, from.towards(end, 0.25), &[(0.0, 0.0)]);
+        }
     } else {
-        arrow(out, &Route::Straight(from, end), tone, !is_flying && !is_lost);
+        let tally = words.tally.filter(|area| receiver.is_some() && area.distance_to(end) < 1.0);
+        let tip = tally.map_or(end, |area| area.exit(end, (from - end).unit()));
+        arrow(
+            out,
+            &Route::Straight(from, tip),
+            tone.or(receiver.map(|_| Tone::Follow)),
+            !is_flying && !is_lost,
+        );
         if let Some(area) = Some(pill_area(t!("lie"), from.towards(end, 0.25)))
             .filter(|_| receiver.is_some() && tone.is_some() && !is_flying)
             .and_then(|area| words.take(&[area]))
