@@ -27,7 +27,7 @@ pub fn tally<'a>(steps: &Steps<'a>) -> Option<(&'a Note, Rect)> {
     steps.all.iter().rev().find_map(in_step).filter(|(_, area)| area.at.x > steps.span.0)
 }
 
-/// Draws a tally, which is filled once it is a quorum.
+/// Draws a tally, which is filled once there are enough votes.
 pub fn draw_tally(out: &mut Shapes, note: &Note, area: Rect) {
     let (ground, style) = if note.tone == Some(Tone::Good) {
         ("solid", ("reversed", ""))
