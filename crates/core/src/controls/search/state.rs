@@ -315,10 +315,10 @@ mod tests {
     use crate::player::{Player, Setup};
     use crate::search::{BEGIN, RunningJob};
 
-    /// Returns a run of Raft with `rule` turned off.
+    /// Returns a run of the first lab with `rule` turned off.
     fn without(rule: &str) -> Scenario {
         let settings = vec![(rule.to_owned(), 0)];
-        Scenario { lab: "raft".to_owned(), settings, seed: 7, ..Scenario::default() }
+        Scenario { lab: labs::all()[0].about.id.to_owned(), settings, seed: 7, ..Scenario::default() }
     }
 
     /// Starts a job. Outside the browser, the search code is always loaded.

@@ -69,7 +69,7 @@ pub enum Flaw {
 pub const RECENT_OPERATIONS: usize = 40;
 
 /// The length of the longest history whose order the picture shows.
-pub const ORDERED_OPERATIONS: usize = 5;
+pub const ORDERED_OPERATIONS: usize = 4;
 
 impl Properties for SharedMemory {
     type Monitors = Monitors;

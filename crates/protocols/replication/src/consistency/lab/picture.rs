@@ -57,9 +57,8 @@ pub fn picture(world: &World) -> Picture {
     let margin = Block::Figure(picture.add_figure(Figure::Note(Note::default())));
     let wide = Block::row([margin, Block::column(servers()), lanes_across]).tight();
     let tall = Block::column([Block::row(servers()).tight(), Block::row(people()).tight(), history]).tight();
-    let [verdict, order] =
-        explanation(world).map(|note| Block::Figure(picture.add_figure(Figure::Note(note))));
-    let with_words = |block| Block::column([block, verdict.clone(), order.clone()]).tight().in_group(heading);
+    let order = Block::Figure(picture.add_figure(Figure::Note(explanation(world))));
+    let with_words = |block| Block::column([block, order.clone()]).tight().in_group(heading);
     picture.arrangements = vec![with_words(wide), with_words(tall)];
     picture
 }
@@ -90,11 +89,11 @@ fn legal_order<'a>(world: &World<'a>) -> Vec<&'a Operation> {
     if order.iter().enumerate().all(is_explained) { order } else { Vec::new() }
 }
 
-/// Returns two lines that spell out the legal order, if there is one and it concerns a single key.
-fn explanation(world: &World) -> [Note; 2] {
+/// Spells out the legal order, if there is one and it concerns a single key.
+fn explanation(world: &World) -> Note {
     let order = legal_order(world);
     if order.is_empty() || order.iter().any(|operation| operation.key != order[0].key) {
-        return Default::default();
+        return Note::default();
     }
     let step = |operation: &&Operation| match (&operation.value, &operation.ended) {
         (Some(value), _) => t!("write {what}", what = value),
@@ -103,12 +102,7 @@ fn explanation(world: &World) -> [Note; 2] {
     };
     let steps = order.iter().map(step).collect::<Vec<_>>().join(" → ");
     let is_stale = order.iter().any(|operation| world.monitors.flaw(operation).is_some());
-    let verdict =
-        if is_stale { t!("Stale but legal: it fits this one order") } else { t!("The agreed order") };
-    [
-        Note::toned(verdict, if is_stale { Tone::Candidate } else { Tone::Follow }),
-        Note::toned(steps, Tone::Follow),
-    ]
+    Note::toned(t!("Legal order: {steps}", steps), if is_stale { Tone::Candidate } else { Tone::Follow })
 }
 
 /// Returns whether the chosen model forbids an operation's result.
