@@ -216,24 +216,6 @@ fn a_cuts_line_crosses_every_link_between_its_sides_however_the_nodes_are_divide
 }
 
 #[test]
-fn the_phases_of_pbft_stay_in_order_when_a_liar_votes_early() {
-    let lab = labs::find("pbft").expect("a lab");
-    let mut scenario = route::from_scene(lab, "two-faced").expect("a scene");
-    let mut has_both = false;
-    for ms in (0..200).step_by(5) {
-        scenario.shown = When::after_all_events_at(ms * MS);
-        let (player, _) = Player::from_scenario(&scenario).expect("it can be played");
-        let words = texts(&draw(&player, &layout(&player, SIZES[0]), &Highlights::default()));
-        let first = |name: &str| words.iter().find(|(text, _)| text == name).map(|(_, place)| place.at.x);
-        if let (Some(_), Some(prepare), Some(commit)) = (first("pre-prepare"), first("prepare"), first("commit")) {
-            assert!(prepare < commit, "at {ms} ms");
-            has_both = true;
-        }
-    }
-    assert!(has_both);
-}
-
-#[test]
 fn majorities_are_not_counted_if_a_voter_reaches_both_sides() {
     let mut player = raft(&[]);
     let sides = [vec![NodeId(0), NodeId(1)], vec![NodeId(2)]].map(NodeSet::from).to_vec();

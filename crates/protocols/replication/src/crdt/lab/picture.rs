@@ -35,11 +35,8 @@ pub fn picture(world: &World) -> Picture {
     for device in world.ids() {
         (0..device.0).for_each(|other| picture.add_link(NodeId(other), device));
     }
-    let caption = if world.config.sends_state() {
-        t!("State-based CRDT: replicas merge their states")
-    } else {
-        t!("CRDT: unique IDs let concurrent edits merge")
-    };
+    let caption =
+        if world.config.sends_state() { t!("State-based CRDT") } else { t!("Operation-based CRDT") };
     let heading =
         picture.add_group(Group { is_heading: true, tone: Some(Tone::Follow), ..Group::new(caption) });
     let two_rows = |is_above: fn(&NodeId) -> bool| {

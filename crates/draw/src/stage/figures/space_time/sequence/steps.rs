@@ -9,7 +9,7 @@ use crate::stage::layout::Layout;
 use crate::stage::route::Route;
 use netsplit_core::player::Player;
 use netsplit_sim::{
-    EventKind, Figure, Health, MessageId, MessageRecord, Micros, NodeId, Note, Picture, SequenceDiagram,
+    EventKind, Figure, Health, MessageRecord, Micros, NodeId, Note, Picture, SequenceDiagram,
     first_index_where,
 };
 
@@ -138,49 +138,17 @@ impl<'a> Steps<'a> {
         }
         match self.band_for(message).map(|band| &mut self.all[band].content) {
             Some(Content::Messages(_, messages)) => messages.push((number, message)),
-            _ => {
-                let content = Content::Messages(message.style.kind.id(), vec![(number, message)]);
-                let place = self.all.len() - self.premature_bands(message);
-                self.all.insert(place, Step { content, at: message.sent, span: (0.0, 0.0) });
-            }
+            _ => self.push(Content::Messages(message.style.kind.id(), vec![(number, message)]), message.sent),
         }
-    }
-
-    /// Counts the newest bands that only Byzantine nodes have begun, and whose phase comes after the message's.
-    /// A liar can vote before it is due to, and the phases should still appear in the protocol's order.
-    fn premature_bands(&self, message: &MessageRecord) -> usize {
-        let rank = |message: &MessageRecord| {
-            self.diagram.phases.iter().position(|phase| phase.kind == message.style.kind.id())
-        };
-        let Some(own) = rank(message) else { return 0 };
-        let (frame, cause) = (self.player.frame(), self.cause(message));
-        let is_premature = |(_, other): &(u64, &MessageRecord)| {
-            frame.nodes[other.name.from.index()].fault.is_some()
-                && rank(other) > Some(own)
-                && Some(other.name) != cause
-        };
-        let is_passed = |step: &&Step| {
-            self.is_recent(step, message)
-                && !step.messages().is_empty()
-                && step.messages().iter().all(is_premature)
-        };
-        self.all.iter().rev().take_while(is_passed).count()
-    }
-
-    fn cause(&self, message: &MessageRecord) -> Option<MessageId> {
-        self.player.trace().message_received_by(message.sent_by).map(|cause| cause.name)
-    }
-
-    fn is_recent(&self, step: &Step, message: &MessageRecord) -> bool {
-        step.at + BAND_DELAYS * self.player.world().network_config().delay_max >= message.sent
     }
 
     /// Returns the recent band that a message can join: one of its kind, after the message that caused it.
     fn band_for(&self, message: &MessageRecord) -> Option<usize> {
-        let cause = self.cause(message);
+        let cause = self.player.trace().message_received_by(message.sent_by).map(|cause| cause.name);
+        let open_for = BAND_DELAYS * self.player.world().network_config().delay_max;
         let is_open = |step: &Step| {
             self.has_bands()
-                && self.is_recent(step, message)
+                && step.at + open_for >= message.sent
                 && step.messages().iter().all(|(_, other)| Some(other.name) != cause)
         };
         let is_alike = |step: &Step| matches!(step.content, Content::Messages(kind, _) if kind == message.style.kind.id());
