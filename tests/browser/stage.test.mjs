@@ -66,8 +66,8 @@ pageTest("a sideways swipe on a phone's stage cuts instead of going back", { rou
 pageTest("the Vector clocks switch puts each node's clock on its card and the sender's clock on messages", { route: "#/raft?seed=42&servers=3&clients=0" }, async ({ page }) => {
   await seek(page, 208);
   const description = () => node(page, "n2").getAttribute("aria-description");
-  assert.doesNotMatch(await description(), /0, 2, 0/);
+  assert.doesNotMatch(await description(), /n1, 0, n2, 2, n3, 0/);
   await button(page, "Vector clocks").click();
-  await eventually("n2's card shows its clock", async () => /0, 2, 0/.test(await description()));
+  await eventually("n2's card shows its clock", async () => /n1, 0, n2, 2, n3, 0/.test(await description()));
   assert.deepEqual(await page.locator('[data-message][data-from="n2"][data-to="n1"] text').allTextContents(), ["0", "2", "0"]);
 });
