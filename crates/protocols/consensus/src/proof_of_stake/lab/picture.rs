@@ -56,14 +56,14 @@ fn evidence(world: &World) -> Option<Evidence> {
 fn offence(world: &World, head: &pos::Block) -> Note {
     let Some(Evidence(one, other)) = evidence(world) else { return Note::default() };
     let (name, height) = (world.title(one.by), one.target_height * world.config.spacing);
-    let deed = if one.target_height == other.target_height {
+    let charge = if one.target_height == other.target_height {
         t!("{name} voted for two rival blocks at height {height}.", name, height)
     } else {
         t!("One of {name}'s votes surrounds another.", name)
     };
     let is_slashed = head.stake(one.by, world.config) == 0;
     let price = if is_slashed { t!("Its stake is slashed.") } else { t!("It has been caught.") };
-    Note::toned(format!("{deed} {price}"), Tone::Bad)
+    Note::toned(format!("{charge} {price}"), Tone::Bad)
 }
 
 fn card(world: &World, node: NodeId, head: &pos::Block, is_offence_drawn: bool) -> Card {
