@@ -24,6 +24,6 @@ pub struct PhaseBand {
     pub name: String,
     /// The words below the band, such as the number of votes that end the phase.
     pub caption: String,
-    /// If set, the arrows to all other nodes are faint. This untangles a phase in which everybody tells everybody.
+    /// If set, only the arrows to this node are drawn. This untangles a phase in which everybody tells everybody.
     pub receiver: Option<NodeId>,
 }

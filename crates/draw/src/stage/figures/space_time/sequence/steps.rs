@@ -192,8 +192,8 @@ impl<'a> Steps<'a> {
         phase.receiver.filter(|node| self.lane(*node).is_some())
     }
 
-    /// Returns the visible part of the arrow along which a message's token travels. A faint arrow has no token,
-    /// unless the reader has to deliver the message.
+    /// Returns the visible part of the arrow along which a message's token travels. A message that isn't drawn
+    /// has no token, unless the reader has to deliver it.
     pub fn route(&self, number: u64, message: &MessageRecord) -> Option<Route> {
         if message.due != Micros::MAX && self.receiver(message).is_some_and(|node| node != message.name.to) {
             return None;
