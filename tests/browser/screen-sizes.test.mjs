@@ -23,10 +23,9 @@ for (const [width, height] of sample(SIZES, 2)) {
     await crowd(page);
     const controls = [
       ...["Kill nodes", "Split the network", "Heal the network", "Write"].map((name) => button(page, name)),
-      ...["Play", "Vector clocks", "Back to now", "Share this moment", "Menu"].map((name) => button(page, name)),
+      ...["Play", "Step back", "Step forward", "Vector clocks", "Back to now", "Share this moment", "Menu"].map((name) => button(page, name)),
       slider(page, "Time"),
       ...(width > 1200 ? [slider(page, "Speed")] : []),
-      ...(width > 600 ? [button(page, "Step back"), button(page, "Step forward")] : []),
       page.getByRole("combobox", { name: "Branch" }),
     ];
     for (const control of controls) {

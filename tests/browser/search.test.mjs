@@ -44,7 +44,7 @@ async function searchOn(page) {
   });
 }
 
-const sentence = (page) => region(page).getByText(/ is violated (after \d+ actions?|without a single action): /);
+const sentence = (page) => region(page).getByText(/ is violated (after \d+ actions?|in an undisturbed run): /);
 
 // Returns the summary, steps and link of the schedule that was found.
 async function result(page) {
@@ -249,7 +249,7 @@ for (const [, lab, rule, property, , inputs] of sample([...soonest.values()], 12
     await tryIt(page);
     await phase(page, "found");
     assert.ok((await region(page).innerText()).includes(`without “${label}”`));
-    const steps = inputs === "0" ? "without a single action" : `after ${inputs} action${inputs === "1" ? "" : "s"}`;
+    const steps = inputs === "0" ? "in an undisturbed run" : `after ${inputs} action${inputs === "1" ? "" : "s"}`;
     assert.ok((await sentence(page).innerText()).includes(`${property} is violated ${steps}: `), await sentence(page).innerText());
   });
 }

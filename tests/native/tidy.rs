@@ -261,7 +261,7 @@ const TEXT: &[(&str, &[&str])] = &[
         "ink",
         &["paper", "panel", "hover", "accent-soft", "lead-soft", "follow-soft", "cand-soft", "down-soft"],
     ),
-    ("ink", &["byz-soft", "client-soft", "e1", "e2", "e3", "e4", "e5", "e6"]),
+    ("ink", &["byz-soft", "client-soft", "e1", "e2", "e3", "e4", "e5", "e6", "e7", "e8"]),
     ("ink-2", &["paper", "panel", "hover"]),
     ("ink-3", &["paper", "panel", "hover"]),
     ("accent", &["paper", "panel", "accent-soft"]),

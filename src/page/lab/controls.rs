@@ -2,6 +2,7 @@
 //! load after the first frame.
 
 use super::banner::notice_banner_view;
+use super::clock_key::clock_key_view;
 use super::host_mode::{EmbedControls, EmbedOptions, HostMode};
 use super::sentence::Sentence;
 use super::status::run_status_view;
@@ -65,7 +66,9 @@ impl LabPage {
         ControlSlots {
             actions: with_tools(&actions),
             goal: html! { <>{ self.goal_line(ctx) }{ notice_banner_view(result, &self.dispatch, &close) }</> },
-            warnings: with_tools(&|| warnings_view(&self.playback)),
+            warnings: with_tools(
+                &|| html! { <>{ clock_key_view(&self.playback) }{ warnings_view(&self.playback) }</> },
+            ),
             sentence: match embedding {
                 Some(embedding) => self.embed_bar(embedding, self.sentence()),
                 None => self.sentence(),

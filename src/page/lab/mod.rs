@@ -2,6 +2,7 @@
 //! and embeds omit most of it.
 
 mod banner;
+mod clock_key;
 mod controls;
 mod embedded;
 mod goal;

@@ -47,6 +47,15 @@ fn next_line(player: &Player, held: Held, count: usize) -> usize {
     newest(|line| line.line.milestone.is_some()).unwrap_or(count - 1)
 }
 
+/// Returns what to say until the story has its first line.
+fn before_the_story(player: &Player) -> &'static str {
+    if player.current_branch().violations.is_empty() {
+        t!("Nothing notable has happened yet. Let the run continue, or kill a node.")
+    } else {
+        t!("This is a replay of the run that goes wrong. Watch what happens next.")
+    }
+}
+
 #[component]
 pub fn Sentence(props: &SentenceProps) -> Html {
     let held = use_mut_ref(|| None::<Held>);
@@ -56,7 +65,7 @@ pub fn Sentence(props: &SentenceProps) -> Html {
     *held = held.filter(|held| props.is_playing && held.branch == branch && held.index < count);
     let end = held.map_or(count, |held| next_line(&player, held, count) + 1);
     let Some((index, record)) = player.trace().story_lines(0..end).next_back() else {
-        return html! { <div class="latest"><p class="quiet">{ t!("Nothing notable has happened yet. Let the run continue, or kill a node.") }</p></div> };
+        return html! { <div class="latest"><p class="quiet">{ before_the_story(&player) }</p></div> };
     };
     let letters = record.line.plain_text(player.node_titles()).chars().count();
     if held.is_none_or(|held| held.index != index) {

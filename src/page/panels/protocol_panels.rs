@@ -190,7 +190,7 @@ fn column_head(index: u64, first: u64) -> Html {
 
 /// Returns the CSS class that gives an epoch its colour.
 pub fn epoch_colour_css_class(epoch: u64) -> String {
-    format!("e{}", epoch.saturating_sub(1) % 6 + 1)
+    format!("e{}", epoch.saturating_sub(1) % 8 + 1)
 }
 
 fn grid_row(row: &LogGridRow, first: u64, marks: &[(usize, f64, String)], top: f64) -> Html {

@@ -155,6 +155,9 @@ fn found(search: &SearchState, it: &FoundFailure, whole: bool, dispatch: &Callba
                 <p>{ t!("The search made this new run as small as it could. Your own run is kept as a branch.") }</p>
                 <p class="hint">{ t!("Changed settings: {settings}", settings = settings.join(", ")) }</p>
             }
+            if whole {
+                <p>{ t!("The replay starts by itself, and you can play it again.") }</p>
+            }
             <p class="row">
                 <button type="button" class="btn primary" onclick={ask(dispatch, SearchCardAction::PlayAndCloseDrawer)}>{ t!("Play it") }</button>
                 <button type="button" class="btn" onclick={ask(dispatch, SearchCardAction::CopyLink)}>{ t!("Copy link") }</button>

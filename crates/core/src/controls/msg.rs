@@ -167,11 +167,13 @@ pub enum Msg {
 }
 
 /// Returns the lab's main command. This is the first command in the list that is issued by clients, or else
-/// the command bound to the drag gesture.
+/// the command bound to the drag gesture, or else the first command if it takes arguments, as *Produce* does.
 pub fn primary_protocol_command(world: &dyn Sim) -> Option<&'static CommandSpec> {
     let (commands, drag) = (world.commands(), world.command_gestures().drag);
     let dragged = || commands.iter().find(|command| Some(command.name) == drag);
-    commands.iter().find(|command| command.issuer != CommandIssuer::User).or_else(dragged).copied()
+    let first = || commands.first().filter(|command| !command.arguments.is_empty());
+    let by_clients = commands.iter().find(|command| command.issuer != CommandIssuer::User);
+    by_clients.or_else(dragged).or_else(first).copied()
 }
 
 impl Msg {

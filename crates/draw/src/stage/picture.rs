@@ -9,7 +9,7 @@ use std::rc::Rc;
 /// How many events are searched, backwards from the playhead, for the one before a node's latest.
 const EVENTS_SEARCHED: u64 = 400;
 /// With more nodes than this, naming the entries of a vector clock would crowd out the rest of a card.
-const NAMED_ENTRIES_MAX: usize = 9;
+pub const NAMED_ENTRIES_MAX: usize = 9;
 
 /// Returns the picture to draw. It is empty for a swarm that has none.
 pub fn staged(player: &Player, light: &Highlights) -> Rc<Picture> {

@@ -207,7 +207,7 @@ pub fn ink(tone: Option<Tone>, plain: &'static str) -> Style {
 
 /// Returns the CSS class for a cell's fill, cycling through six hues from 1.
 pub fn hue(number: u64) -> &'static str {
-    ["hue1", "hue2", "hue3", "hue4", "hue5", "hue6"][(number.saturating_sub(1) % 6) as usize]
+    ["hue1", "hue2", "hue3", "hue4", "hue5", "hue6", "hue7", "hue8"][(number.saturating_sub(1) % 8) as usize]
 }
 
 /// Returns the CSS class for the colour of a partition's side.

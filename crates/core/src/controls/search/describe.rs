@@ -103,7 +103,7 @@ pub fn describe_failure(failure: &Failure) -> String {
     let property = lab.map_or(failure.property.clone(), |lab| lab.property_in_sentence(&failure.property));
     let what = &failure.text;
     if failure.inputs == 0 {
-        return t!("{property} is violated without a single action: {what}", property, what);
+        return t!("{property} is violated in an undisturbed run: {what}", property, what);
     }
     tn!(
         failure.inputs.into(),

@@ -15,7 +15,7 @@ pub use ring::RingScale;
 use super::card::{self, CardSize};
 use super::figures;
 use super::geometry::{Point, Rect};
-use netsplit_sim::{Axis, Block, CardId, NodeId, Picture, SortedMap};
+use netsplit_sim::{Axis, Block, CardId, Figure, NodeId, Part, Picture, SortedMap};
 
 /// How much of each card is shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -66,6 +66,8 @@ pub struct LayoutRequest {
     has_curved_links: bool,
     /// The nodes that a lesson hides. They take no room.
     hidden: Vec<NodeId>,
+    /// The cards whose vector clocks can't be read anywhere else in the picture.
+    with_clocks: Vec<CardId>,
 }
 
 impl LayoutRequest {
@@ -78,8 +80,18 @@ impl LayoutRequest {
             groups: picture.groups.len(),
             has_curved_links: picture.has_curved_links,
             hidden: hidden.to_vec(),
+            with_clocks: cards_with_clocks(picture),
         }
     }
+}
+
+fn cards_with_clocks(picture: &Picture) -> Vec<CardId> {
+    if picture.figures.iter().any(|figure| matches!(figure, Figure::SpaceTime)) {
+        return Vec::new();
+    }
+    let cards = (0..).map(CardId).zip(&picture.cards);
+    let with_clocks = cards.filter(|(_, card)| matches!(card.parts.first(), Some(Part::VectorClock { .. })));
+    with_clocks.map(|(id, _)| id).collect()
 }
 
 /// Where one card is.

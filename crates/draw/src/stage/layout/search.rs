@@ -83,8 +83,14 @@ impl LayoutRequest {
         let score = |candidate: &Candidate| candidate.fit.min(self.scale_max() * AIR) * candidate.liking;
         let mut closest = None;
         for detail in DETAILS {
-            let (fitting, others): (Vec<_>, Vec<_>) =
-                self.candidates(detail).into_iter().partition(|candidate| candidate.fit >= 1.0);
+            let fits = |candidate: &Candidate| candidate.fit >= 1.0;
+            let mut candidates = self.candidates(&self.arrangements, detail);
+            // A card with only a header has no vector clock, so give up the arrangement first.
+            if detail == Detail::Compact && !candidates.iter().any(fits) {
+                let plain = Block::row(self.with_clocks.iter().copied());
+                candidates = self.candidates(&[plain.clone(), plain.tight()], detail);
+            }
+            let (fitting, others): (Vec<_>, Vec<_>) = candidates.into_iter().partition(fits);
             if !fitting.is_empty() {
                 return fitting.into_iter().rev().max_by(|a, b| score(a).total_cmp(&score(b)));
             }
@@ -93,9 +99,9 @@ impl LayoutRequest {
         closest
     }
 
-    fn candidates(&self, detail: Detail) -> Vec<Candidate> {
+    fn candidates(&self, arrangements: &[Block], detail: Detail) -> Vec<Candidate> {
         let mut all = Vec::new();
-        for (nth, arrangement) in self.arrangements.iter().enumerate() {
+        for (nth, arrangement) in arrangements.iter().enumerate() {
             let mut previous = None;
             for (wrap, liking) in WRAPS {
                 let Some(block) = self.shaped(arrangement, wrap, detail) else { continue };
