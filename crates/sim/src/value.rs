@@ -94,12 +94,8 @@ impl Health {
 pub enum StagePosition {
     /// One of the peers.
     Ring,
-    /// A client of the peers.
+    /// A node that isn't one of the peers, such as a client or a tier of a service.
     Side,
-    /// In the given tier of a pipeline.
-    Column(u8),
-    /// On a hash ring, at this many thousandths of a turn.
-    At(u16),
     /// In the given data centre or rack.
     Site(u8),
 }

@@ -76,11 +76,6 @@ pub enum Command {
 /// The context passed to every handler.
 pub type Context<'a> = netsplit_sim::Context<'a, Paxos>;
 
-/// The first of the stage's three columns, which are ordered so that a value travels from left to right.
-const PROPOSERS: StagePosition = StagePosition::Column(0);
-const ACCEPTORS: StagePosition = StagePosition::Column(1);
-const LEARNERS: StagePosition = StagePosition::Column(2);
-
 /// Each proposer's initial value: competing entries for the same line of an account's ledger.
 const WISHES: [&str; 5] = ["debit 500", "credit 80", "debit 20", "credit 300", "debit 7"];
 
@@ -97,10 +92,12 @@ impl Protocol for Paxos {
             |name: String, kind, role, place| NodeSpec { name, kind, role, place, disk: Disk::default() };
         let proposer = |nth: u64| NodeSpec {
             disk: Disk { wish: WISHES[nth as usize % WISHES.len()].into(), ..Disk::default() },
-            ..seat(format!("p{}", nth + 1), Kind::Proposer, noun!("proposer"), PROPOSERS)
+            ..seat(format!("p{}", nth + 1), Kind::Proposer, noun!("proposer"), StagePosition::Side)
         };
-        let acceptor = |nth: u64| seat(format!("a{}", nth + 1), Kind::Acceptor, noun!("acceptor"), ACCEPTORS);
-        let learner = |nth: u64| seat(format!("l{}", nth + 1), Kind::Learner, noun!("learner"), LEARNERS);
+        let acceptor =
+            |nth: u64| seat(format!("a{}", nth + 1), Kind::Acceptor, noun!("acceptor"), StagePosition::Ring);
+        let learner =
+            |nth: u64| seat(format!("l{}", nth + 1), Kind::Learner, noun!("learner"), StagePosition::Side);
         let proposers = (0..config.proposers).map(proposer);
         proposers
             .chain((0..config.acceptors).map(acceptor))

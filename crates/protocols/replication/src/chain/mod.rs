@@ -104,9 +104,8 @@ impl Protocol for ChainReplication {
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let spec =
             |name: String, kind, role, place| NodeSpec { name, kind, role, place, disk: Disk::default() };
-        let server = |nth: u64| {
-            spec(format!("n{}", nth + 1), Kind::Server, noun!("server"), StagePosition::Column(nth as u8))
-        };
+        let server =
+            |nth: u64| spec(format!("n{}", nth + 1), Kind::Server, noun!("server"), StagePosition::Ring);
         let client =
             |nth: u64| spec(format!("c{}", nth + 1), Kind::Client, noun!("client"), StagePosition::Side);
         let master = NodeSpec {

@@ -119,12 +119,6 @@ pub enum Command {
 /// The context passed to event handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, Isr>;
 
-/// The stage's columns are ordered so that records flow from left to right.
-const PRODUCERS: StagePosition = StagePosition::Column(0);
-const BROKERS: StagePosition = StagePosition::Column(1);
-/// The controller is drawn below the consumers, where its messages cross no other node.
-const CONSUMERS: StagePosition = StagePosition::Column(2);
-
 impl Protocol for Isr {
     type Kind = Kind;
     type Message = Message;
@@ -136,12 +130,15 @@ impl Protocol for Isr {
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let spec =
             |name: String, kind, role, place| NodeSpec { name, kind, role, place, disk: Disk::default() };
-        let broker = |nth: u64| spec(format!("b{}", nth + 1), Kind::Broker, noun!("broker"), BROKERS);
-        let producer = |nth: u64| spec(format!("p{}", nth + 1), Kind::Producer, noun!("producer"), PRODUCERS);
-        let consumer = |nth: u64| spec(format!("k{}", nth + 1), Kind::Consumer, noun!("consumer"), CONSUMERS);
+        let broker =
+            |nth: u64| spec(format!("b{}", nth + 1), Kind::Broker, noun!("broker"), StagePosition::Ring);
+        let producer =
+            |nth: u64| spec(format!("p{}", nth + 1), Kind::Producer, noun!("producer"), StagePosition::Side);
+        let consumer =
+            |nth: u64| spec(format!("k{}", nth + 1), Kind::Consumer, noun!("consumer"), StagePosition::Side);
         let controller = NodeSpec {
             disk: Disk { cluster: Cluster::new(config), ..Disk::default() },
-            ..spec("ctrl".to_owned(), Kind::Controller, noun!("controller"), CONSUMERS)
+            ..spec("ctrl".to_owned(), Kind::Controller, noun!("controller"), StagePosition::Side)
         };
         let brokers = (0..config.brokers).map(broker);
         let clients = (0..config.producers).map(producer).chain((0..config.consumers).map(consumer));

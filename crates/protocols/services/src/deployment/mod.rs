@@ -128,11 +128,11 @@ impl Protocol for Deployment {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let spec = |name: String, kind, role, column| NodeSpec {
+        let spec = |name: String, kind, role| NodeSpec {
             name,
             kind,
             role,
-            place: StagePosition::Column(column),
+            place: StagePosition::Side,
             disk: Disk::default(),
         };
         let server = |nth: u64| {
@@ -142,12 +142,12 @@ impl Protocol for Deployment {
                 (true, false) => format!("green{}", nth - config.servers + 1),
                 (false, _) => format!("shop{}", nth + 1),
             };
-            spec(name, Kind::Server, noun!("server"), 2)
+            spec(name, Kind::Server, noun!("server"))
         };
         [
-            spec("people".to_owned(), Kind::People, noun!("crowd"), 0),
-            spec("balancer".to_owned(), Kind::Balancer, noun!("balancer"), 1),
-            spec("records".to_owned(), Kind::Database, noun!("database"), 3),
+            spec("people".to_owned(), Kind::People, noun!("crowd")),
+            spec("balancer".to_owned(), Kind::Balancer, noun!("balancer")),
+            spec("records".to_owned(), Kind::Database, noun!("database")),
         ]
         .into_iter()
         .chain((0..config.all_servers()).map(server))

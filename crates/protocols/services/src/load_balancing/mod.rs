@@ -90,16 +90,11 @@ impl Protocol for Balancing {
     const LINK_KIND: LinkKind = LinkKind::Stream;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let spec = |name: String, kind, role, column| NodeSpec {
-            name,
-            kind,
-            role,
-            place: StagePosition::Column(column),
-            disk: 0,
-        };
-        let server = |nth| spec(format!("shop{}", nth + 1), Kind::Server, noun!("server"), 2);
-        let client = |nth| spec(format!("c{}", nth + 1), Kind::Client, noun!("client"), 0);
-        std::iter::once(spec("balancer".to_owned(), Kind::Balancer, noun!("balancer"), 1))
+        let spec =
+            |name: String, kind, role| NodeSpec { name, kind, role, place: StagePosition::Side, disk: 0 };
+        let server = |nth| spec(format!("shop{}", nth + 1), Kind::Server, noun!("server"));
+        let client = |nth| spec(format!("c{}", nth + 1), Kind::Client, noun!("client"));
+        std::iter::once(spec("balancer".to_owned(), Kind::Balancer, noun!("balancer")))
             .chain((0..config.servers + config.reserve).map(server))
             .chain((0..config.clients).map(client))
             .collect()

@@ -95,24 +95,22 @@ impl Protocol for Messaging {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let spec = |name: String, kind, role, column| NodeSpec {
+        let spec = |name: String, kind, role| NodeSpec {
             name,
             kind,
             role,
-            place: StagePosition::Column(column),
+            place: StagePosition::Side,
             disk: Disk::default(),
         };
         [
-            spec("shop".to_owned(), Kind::Shop, noun!("shop"), 0),
-            spec("queue".to_owned(), Kind::Queue, noun!("queue"), 1),
+            spec("shop".to_owned(), Kind::Shop, noun!("shop")),
+            spec("queue".to_owned(), Kind::Queue, noun!("queue")),
         ]
         .into_iter()
-        .chain(
-            (0..config.packers).map(|nth| spec(format!("pack{}", nth + 1), Kind::Packer, noun!("packer"), 2)),
-        )
+        .chain((0..config.packers).map(|nth| spec(format!("pack{}", nth + 1), Kind::Packer, noun!("packer"))))
         .chain(
             (config.deduplication == Deduplication::Shared)
-                .then(|| spec("database".to_owned(), Kind::Database, noun!("database"), 3)),
+                .then(|| spec("database".to_owned(), Kind::Database, noun!("database"))),
         )
         .collect()
     }

@@ -115,14 +115,13 @@ impl Protocol for Retries {
         }
         // If there is only one service, it's named `payment`.
         let names = if config.layers == 1 { &SERVICES[1..2] } else { &SERVICES[..config.layers as usize] };
-        let service = |(column, name): (u8, &&str)| {
-            let works = usize::from(column) == names.len();
+        let service = |(layer, name): (usize, &&str)| {
+            let works = layer == names.len();
             let (kind, role) =
                 if works { (Kind::Service, noun!("service")) } else { (Kind::Layer, noun!("layer")) };
-            spec((*name).to_owned(), kind, role, StagePosition::Column(column))
+            spec((*name).to_owned(), kind, role, StagePosition::Side)
         };
-        let crowd =
-            |nth| spec(format!("crowd{}", nth + 1), Kind::Crowd, noun!("crowd"), StagePosition::Column(0));
+        let crowd = |nth| spec(format!("crowd{}", nth + 1), Kind::Crowd, noun!("crowd"), StagePosition::Side);
         (1..).zip(names).map(service).chain((0..2).map(crowd)).collect()
     }
 

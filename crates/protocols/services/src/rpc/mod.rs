@@ -80,16 +80,16 @@ impl Protocol for Rpc {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let spec = |name: &str, kind, role, column| NodeSpec {
+        let spec = |name: &str, kind, role| NodeSpec {
             name: name.to_owned(),
             kind,
             role,
-            place: StagePosition::Column(column),
+            place: StagePosition::Side,
             disk: Disk::default(),
         };
         let customers = CUSTOMERS.iter().take(config.customers as usize);
-        std::iter::once(spec("payment", Kind::Callee, noun!("server"), 1))
-            .chain(customers.map(|name| spec(name, Kind::Caller, noun!("customer"), 0)))
+        std::iter::once(spec("payment", Kind::Callee, noun!("server")))
+            .chain(customers.map(|name| spec(name, Kind::Caller, noun!("customer"))))
             .collect()
     }
 

@@ -99,24 +99,23 @@ pub const WEB: NodeId = NodeId(1);
 /// A service of the shop.
 pub struct ServiceSpec {
     pub name: &'static str,
-    column: u8,
     /// The services that this service calls, in order, as indices into `SERVICES`.
     pub calls: &'static [u16],
 }
 
-const fn service(name: &'static str, column: u8, calls: &'static [u16]) -> ServiceSpec {
-    ServiceSpec { name, column, calls }
+const fn service(name: &'static str, calls: &'static [u16]) -> ServiceSpec {
+    ServiceSpec { name, calls }
 }
 
 pub const SERVICES: [ServiceSpec; 8] = [
-    service("web", 1, &[1, 2]),
-    service("cart", 2, &[3]),
-    service("orders", 2, &[4, 5, 6]),
-    service("prices", 3, &[]),
-    service("stock", 3, &[]),
-    service("payment", 3, &[7]),
-    service("shipping", 3, &[]),
-    service("bank", 4, &[]),
+    service("web", &[1, 2]),
+    service("cart", &[3]),
+    service("orders", &[4, 5, 6]),
+    service("prices", &[]),
+    service("stock", &[]),
+    service("payment", &[7]),
+    service("shipping", &[]),
+    service("bank", &[]),
 ];
 
 pub const COLLECTOR: NodeId = NodeId(WEB.0 + SERVICES.len() as u16);
@@ -146,18 +145,17 @@ impl Protocol for Tracing {
     type Disk = Disk;
 
     fn roster(_: &Config) -> Vec<NodeSpec<Self>> {
-        let spec = |name: &str, kind, role, column| NodeSpec {
+        let spec = |name: &str, kind, role| NodeSpec {
             name: name.to_owned(),
             kind,
             role,
-            place: StagePosition::Column(column),
+            place: StagePosition::Side,
             disk: Disk::default(),
         };
-        let services =
-            SERVICES.iter().map(|part| spec(part.name, Kind::Service, noun!("service"), part.column));
-        std::iter::once(spec("ann", Kind::Customer, noun!("customer"), 0))
+        let services = SERVICES.iter().map(|part| spec(part.name, Kind::Service, noun!("service")));
+        std::iter::once(spec("ann", Kind::Customer, noun!("customer")))
             .chain(services)
-            .chain([spec("collector", Kind::Collector, noun!("collector"), 4)])
+            .chain([spec("collector", Kind::Collector, noun!("collector"))])
             .collect()
     }
 

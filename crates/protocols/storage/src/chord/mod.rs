@@ -42,7 +42,7 @@ pub use trail::{Progress, Trail};
 
 use crate::recent_interval::RecentInterval;
 use netsplit_kit::client::{set_wake_timer, wake_schedule};
-use netsplit_sim::{MS, Micros, NodeId, NodeSpec, Protocol, SortedMap, StagePosition, sorted_indices};
+use netsplit_sim::{MS, Micros, NodeId, NodeSpec, Protocol, SortedMap, StagePosition};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -94,17 +94,6 @@ pub type Context<'a> = netsplit_sim::Context<'a, Chord>;
 /// The time of the first node's first random lookup, in µs.
 const FIRST: Micros = 30 * MS;
 
-/// Returns the nodes' positions on the drawn ring, in thousandths of a turn. Positions are distinct, so the
-/// drawing preserves the ring order.
-pub fn places(peers: &[Peer]) -> Vec<u16> {
-    let (mut places, mut free) = (vec![0; peers.len()], 0);
-    for i in sorted_indices(peers.iter().map(|peer| peer.id.into())) {
-        places[i] = (((u64::from(peers[i].id) * 1_000) >> 32) as u16).max(free);
-        free = places[i] + 1;
-    }
-    places
-}
-
 impl Protocol for Chord {
     type Kind = ();
     type Message = Message;
@@ -118,14 +107,14 @@ impl Protocol for Chord {
             (0..config.nodes + config.outside).map(|nth| Peer::of(NodeId(nth as u16))).collect();
         let mut members = all[..config.nodes as usize].to_vec();
         members.sort_by_key(|peer| peer.id);
-        let spec = |(peer, place): (&Peer, u16)| NodeSpec {
+        let spec = |peer: &Peer| NodeSpec {
             name: peer.name(),
             kind: (),
             role: noun!("node"),
-            place: StagePosition::At(place),
+            place: StagePosition::Ring,
             disk: Disk::of(*peer, &members, config.successors as usize),
         };
-        all.iter().zip(places(&all)).map(spec).collect()
+        all.iter().map(spec).collect()
     }
 
     fn start((): (), cx: &mut Context) -> Self {

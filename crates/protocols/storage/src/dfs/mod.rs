@@ -102,24 +102,24 @@ impl Protocol for Files {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let spec = |name: String, kind, role, column| NodeSpec {
+        let spec = |name: String, kind, role| NodeSpec {
             name,
             kind,
             role,
-            place: StagePosition::Column(column),
+            place: StagePosition::Side,
             disk: Disk::default(),
         };
         let first = if config.is_nfs() { "server" } else { "master" };
-        let clients = CLIENTS.iter().map(|name| spec((*name).to_owned(), Kind::Client, noun!("client"), 0));
+        let clients = CLIENTS.iter().map(|name| spec((*name).to_owned(), Kind::Client, noun!("client")));
         let server = |nth: u16| {
             let rack = nth / SERVERS_PER_RACK;
             // u1 and u2 are in the first rack, v1 and v2 in the second.
             let name = format!("{}{}", char::from(b'u' + rack as u8), nth % SERVERS_PER_RACK + 1);
-            spec(name, Kind::ChunkServer, noun!("chunk server"), 2 + rack as u8)
+            spec(name, Kind::ChunkServer, noun!("chunk server"))
         };
         let servers = if config.is_nfs() { 0 } else { config.racks as u16 * SERVERS_PER_RACK };
         let role = if config.is_nfs() { noun!("server") } else { noun!("master") };
-        std::iter::once(spec(first.to_owned(), Kind::Master, role, 1))
+        std::iter::once(spec(first.to_owned(), Kind::Master, role))
             .chain(clients)
             .chain((0..servers).map(server))
             .collect()

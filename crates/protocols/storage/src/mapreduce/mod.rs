@@ -101,16 +101,12 @@ impl Protocol for MapReduce {
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let spec =
             |name: String, kind, role, place| NodeSpec { name, kind, role, place, disk: Disk::default() };
-        let columns = if config.workers > 3 { 2 } else { 1 };
-        std::iter::once(spec("master".to_owned(), Kind::Master, noun!("master"), StagePosition::Column(0)))
-            .chain((0..config.workers).map(|nth| {
-                spec(
-                    format!("w{}", nth + 1),
-                    Kind::Worker,
-                    noun!("worker"),
-                    StagePosition::Column(1 + (nth % columns) as u8),
-                )
-            }))
+        std::iter::once(spec("master".to_owned(), Kind::Master, noun!("master"), StagePosition::Side))
+            .chain(
+                (0..config.workers).map(|nth| {
+                    spec(format!("w{}", nth + 1), Kind::Worker, noun!("worker"), StagePosition::Ring)
+                }),
+            )
             .collect()
     }
 

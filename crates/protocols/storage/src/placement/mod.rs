@@ -107,10 +107,6 @@ impl Protocol for Placement {
                 placed.iter().filter(|(_, owners)| owners.contains(&me)).map(|(key, _)| *key).collect();
             let place = match config.way {
                 Scheme::Crush => StagePosition::Site(rack(me, config.racks) as u8),
-                // With one point per node, draw each node at its point on the ring.
-                Scheme::Ring if config.points == 1 => {
-                    StagePosition::At(((u128::from(ring_position(me, 0)) * 1_000) >> 64) as u16)
-                }
                 _ => StagePosition::Ring,
             };
             spec(format!("n{}", nth + 1), Kind::Node, noun!("node"), place, keys)

@@ -109,20 +109,20 @@ impl Protocol for Node {
     const BYZANTINE_FAULTS: &'static [ByzantineFault] = &[FALSETICKER];
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        // A single server is drawn separately, whereas multiple servers share a ring with the computers.
-        let on_ring = config.time_servers() != 1;
+        // With a single time server, the interesting partition separates it from a computer.
+        let place = if config.time_servers() == 1 { StagePosition::Side } else { StagePosition::Ring };
         let server = |nth: u64| NodeSpec {
             name: if config.time_servers() == 1 { "time".to_owned() } else { format!("time{}", nth + 1) },
             kind: Kind::TimeServer,
             role: noun!("time server"),
-            place: if on_ring { StagePosition::Ring } else { StagePosition::Column(0) },
+            place,
             disk: Disk::default(),
         };
         let computer = |nth: u64| NodeSpec {
             name: format!("n{}", nth + 1),
             kind: Kind::Computer,
             role: noun!("computer"),
-            place: if on_ring { StagePosition::Ring } else { StagePosition::Column(1) },
+            place,
             disk: Disk::default(),
         };
         (0..config.time_servers()).map(server).chain((0..config.computers).map(computer)).collect()

@@ -94,15 +94,14 @@ impl Protocol for Acid {
             name: "db".to_owned(),
             kind: Kind::Database,
             role: noun!("database"),
-            place: StagePosition::Column(1),
+            place: StagePosition::Side,
             disk: Disk::initial(config),
         };
         let terminal = |place: u64| NodeSpec {
             name: format!("c{}", place + 1),
             kind: Kind::Terminal,
             role: noun!("client"),
-            // The database is drawn between its clients.
-            place: StagePosition::Column(if place.is_multiple_of(2) { 0 } else { 2 }),
+            place: StagePosition::Side,
             disk: Disk::default(),
         };
         std::iter::once(database).chain((0..config.clients).map(terminal)).collect()

@@ -102,11 +102,11 @@ impl Protocol for Shop {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let spec = |name: &str, kind, role, column, accounts: &[(Account, i64)]| NodeSpec {
+        let spec = |name: &str, kind, role, accounts: &[(Account, i64)]| NodeSpec {
             name: name.to_owned(),
             kind,
             role,
-            place: StagePosition::Column(column),
+            place: StagePosition::Side,
             disk: Disk { books: Books::of(accounts), ..Disk::default() },
         };
         let customers = || CUSTOMERS.iter().take(config.customers as usize).zip(FIRST_CUSTOMER.0..);
@@ -118,10 +118,10 @@ impl Protocol for Shop {
                 Step::Inventory => ("inventory", &[(Account::Shelf, config.lamps as i64)][..]),
                 Step::Shipping => ("shipping", &[(Account::Sent, 0)][..]),
             };
-            spec(name, Kind::Service(step), noun!("service"), 2, accounts)
+            spec(name, Kind::Service(step), noun!("service"), accounts)
         };
-        let customer = |(name, _): (&&str, u16)| spec(name, Kind::Customer, noun!("customer"), 0, &[]);
-        std::iter::once(spec("orders", Kind::Orders, noun!("order service"), 1, &[]))
+        let customer = |(name, _): (&&str, u16)| spec(name, Kind::Customer, noun!("customer"), &[]);
+        std::iter::once(spec("orders", Kind::Orders, noun!("order service"), &[]))
             .chain(Step::ALL.map(service))
             .chain(customers().map(customer))
             .collect()

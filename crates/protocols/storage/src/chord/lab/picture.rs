@@ -2,10 +2,10 @@
 
 use super::numbers::{number, number_among, shown_bits};
 use crate::chord::ring::BITS;
-use crate::chord::{Chord, Message, Peer, Progress, Trail, identifier, places};
+use crate::chord::{Chord, Message, Peer, Progress, Trail, identifier};
 use netsplit_sim::{
     Block, Card, CardForm, Figure, Finger, FingerTable, HashRing, NodeId, Note, Payload, PayloadContent,
-    Picture, PictureContext, RingNode, RingPlaces, Tone,
+    Picture, PictureContext, RingNode, RingPlaces, Tone, sorted_indices,
 };
 use netsplit_text::{t, tn};
 
@@ -36,6 +36,17 @@ pub fn picture(world: &World) -> Picture {
     picture.arrangements =
         vec![Block::row([ring.clone(), table.clone()]), Block::column([ring, table]).tight()];
     picture
+}
+
+/// Returns the nodes' positions on the drawn ring, in thousandths of a turn. Positions are distinct, so the
+/// drawing preserves the ring order.
+fn places(peers: &[Peer]) -> Vec<u16> {
+    let (mut places, mut free) = (vec![0; peers.len()], 0);
+    for i in sorted_indices(peers.iter().map(|peer| peer.id.into())) {
+        places[i] = (((u64::from(peers[i].id) * 1_000) >> 32) as u16).max(free);
+        free = places[i] + 1;
+    }
+    places
 }
 
 /// Returns a node's name as the paper writes it, such as `N42`.
