@@ -357,6 +357,24 @@ fn in_picture(code: &str, place: &str, second: &str, third: &str) -> Option<Stri
         "picture-bubble" => {
             t!("Only a node of the kind `client` has a speech bubble. Use `note` instead of `bubble`.").into()
         }
+        "picture-order" => t!("`{place}` must be greater than `{other}`.", place, other = second),
+        "picture-clash" => t!(
+            "The picture can't show both `{place}` and `{other}`, because each decides where the cards go. Remove one of them.",
+            place,
+            other = second
+        ),
+        "picture-lane" => t!(
+            "`{name}` has no lane in `{place}`. Give this node the kind `client`, or return `shape: \"person\"` from `look`.",
+            name = second,
+            place
+        ),
+        "picture-group" => t!(
+            "The picture has no group for `{place}`. Name the group in `look`, and don't use a figure that decides where the cards go.",
+            place
+        ),
+        "picture-block" => {
+            t!("`{place}` is `{found}`, but it must be the `id` of one of the blocks.", place, found)
+        }
         "picture-function" => t!("`{name}` must be a function.", name = place),
         "picture-size" => t!(
             "This function returns more than {limit} KB. Return only what the picture should show.",

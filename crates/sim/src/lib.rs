@@ -48,8 +48,8 @@ pub use picture::OperationBar;
 pub use picture::{
     Axis, Block, BlockNote, Bubble, Card, CardForm, CardId, Cell, CellState, Figure, Finger, FingerTable,
     Gauge, Group, HashRing, Icon, Link, Log, LogMark, Note, Part, Payload, PayloadContent, PhaseBand,
-    Picture, PictureContext, Plot, PlotAxis, PlotCurve, Queue, RingNode, RingPlaces, Row, STOPWATCH,
-    SequenceDiagram, Spacing, StoredKey, TreeLevel, TreeState, Vote, Votes,
+    Picture, PictureContext, Plot, PlotAxis, PlotCurve, Queue, RingNode, RingPlaces, RivalBlocks, Row,
+    STOPWATCH, SequenceDiagram, Spacing, StoredKey, TreeLevel, TreeState, Vote, Votes,
 };
 pub use properties::{
     MonitorContext, Properties, PropertyDescription, PropertyKind, PropertyReport, PropertyStatus, Verdict,

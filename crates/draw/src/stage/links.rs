@@ -29,7 +29,7 @@ fn all(picture: &Picture, flights: &[Flight], traffic: &LinkTraffic) -> Vec<Link
         traffic.iter().filter(|_| picture.links.is_empty()).map(|((a, b), _)| ((*a).into(), (*b).into()));
     for (a, b) in notable.chain(busy) {
         if !links.iter().any(|link| link.ends == (a, b) || link.ends == (b, a)) {
-            links.push(Link { ends: (a, b), hue: None, is_dashed: false });
+            links.push(Link::new(a, b));
         }
     }
     links
@@ -53,25 +53,23 @@ pub fn draw(
     let moving: Vec<_> = moving.map(|flight| (ends(picture, flight), flight.face.routine)).collect();
     let is_down =
         |card: NodeId| frame.nodes.get(card.index()).is_some_and(|node| node.health == Health::Crashed);
+    let plain = picture.links.iter().filter(|link| !link.is_arrow).count();
     for (nth, link) in links.iter().enumerate() {
         let Some(route) = Route::between(layout, link.ends.0, link.ends.1) else { continue };
         let (a, b) = (NodeId(link.ends.0.min(link.ends.1).0), NodeId(link.ends.0.max(link.ends.1).0));
         let back = (link.ends.1, link.ends.0);
         let is_used = moving.iter().any(|(ends, _)| *ends == link.ends || *ends == back);
         let [goes, returns] = [link.ends, back].map(|ends| moving.contains(&(ends, false)));
-        let is_spare = picture.links.len() > STANDING_MAX + picture.arrows.len()
-            && !is_used
-            && traffic.get(&(a, b)).is_none();
+        let is_spare = plain > STANDING_MAX && !is_used && traffic.get(&(a, b)).is_none();
         // A passing line that has to run beneath other cards would seem to join them.
         if nth >= picture.links.len() && !is_faint && !route.is_clear(layout, link.ends) {
             continue;
         }
         let is_idle = is_spare || is_down(a) || is_down(b);
-        let is_arrow = picture.arrows.contains(&link.ends);
         let kind = match () {
             () if light.dims_link((a, b)) => "link dimmed",
             () if is_link_cut(&frame.cuts, a, b) => "link is-cut",
-            () if is_arrow && !is_down(a) && !is_down(b) => "link arrow",
+            () if link.is_arrow && !is_down(a) && !is_down(b) => "link arrow",
             () if is_faint => "link faint",
             () if is_idle && link.hue.is_some() => "link hued idle",
             () if is_idle => "link idle",

@@ -1,72 +1,146 @@
 //! Arranges a program's cards and figures, for a wide stage and for a tall one.
 
-use netsplit_sim::{Axis, Block, CardForm, CardId, Figure, Group, Picture, Spacing};
+use netsplit_sim::{Axis, Block, CardForm, CardId, Figure, Group, Picture, RingPlaces, Spacing};
 
-/// Adds the groups and the arrangements. `groups` has the name of each card's group.
-pub fn arrange(picture: &mut Picture, groups: &[Option<String>]) {
-    let cards = || (0..groups.len() as u16).map(CardId);
-    let figures = (0..picture.figures.len() as u16).map(Block::Figure);
-    let diagram = picture.figures.iter().position(|figure| *figure == Figure::SpaceTime);
-    let bus = picture.figures.iter().position(|figure| *figure == Figure::Bus);
-    let mut figures: Vec<Block> = figures.collect();
-    let cores = if let Some(diagram) = diagram {
-        // The cards head the diagram's lanes, so they can't be in groups as well.
-        let diagram = figures.remove(diagram);
-        figures.retain(|figure| bus.is_none_or(|bus| *figure != Block::Figure(bus as u16)));
-        // A line of bare cards could wrap, and two cards would then share a lane.
-        let heads = || cards().map(|card| Block::row([card]));
-        vec![
-            Block::row([Block::column(heads()).tight(), diagram.clone()]).tight(),
-            Block::column([Block::row(heads()).tight(), diagram]).tight(),
-        ]
-    } else if let Some(bus) = bus {
-        let (bus, cards) = (figures.remove(bus), cards().collect::<Vec<_>>());
-        let (above, below) = cards.split_at(cards.len().div_ceil(2));
-        let row = |cards: &[CardId]| Block::row(cards.iter().copied()).tight();
-        vec![Block::column([row(above), bus, row(below)]).tight()]
-    } else {
-        let is_client = |card: &CardId| {
-            picture.cards[card.index()].form == CardForm::Person && groups[card.index()].is_none()
-        };
-        let (clients, servers): (Vec<CardId>, Vec<CardId>) = cards().partition(is_client);
-        let cores = if servers.is_empty() { Vec::new() } else { grouped(picture, &servers, groups) };
-        let all: Vec<Block> = cores.into_iter().flat_map(|core| core.with_clients(&clients)).collect();
-        if all.is_empty() { vec![Block::ring(clients)] } else { all }
+/// What a program has said about its arrangement.
+pub struct Wishes {
+    /// The number of cards that are nodes.
+    pub nodes: usize,
+    /// The name of each card's group.
+    pub groups: Vec<Option<String>>,
+    /// The direction of the line that the cards form, if they don't form a ring.
+    pub axis: Option<Axis>,
+    pub has_figures_above: bool,
+}
+
+/// Adds the groups and the arrangements.
+pub fn arrange(picture: &mut Picture, wishes: &Wishes) {
+    let is_client = |card: &CardId| {
+        matches!(picture.cards[card.index()].form, CardForm::Person | CardForm::Crowd)
+            && wishes.groups[card.index()].is_none()
     };
-    if figures.is_empty() {
-        picture.arrangements = cores;
-        return;
+    let (mut clients, mut servers): (Vec<_>, Vec<_>) = cards(picture).partition(is_client);
+    if servers.is_empty() {
+        std::mem::swap(&mut clients, &mut servers);
     }
-    let (stacked, abreast) = (Block::column(figures.clone()).tight(), Block::row(figures).tight());
+    let around = around_first_figure(picture, wishes, &servers, &clients);
+    let (mut below, mut figures) = (Vec::new(), Vec::new());
+    for (nth, figure) in (0..).zip(&picture.figures).skip(around.iter().count()) {
+        // A note is only as wide as its column, and arrows take no room at all.
+        let is_small = matches!(figure, Figure::Note(_) | Figure::Arrows(_));
+        if is_small { &mut below } else { &mut figures }.push(Block::Figure(nth));
+    }
+    let cores = around.unwrap_or_else(|| {
+        grouped(picture, &servers, wishes).into_iter().flat_map(|core| core.with_clients(&clients)).collect()
+    });
+    let (stacked, abreast) = (Block::column(figures.clone()).tight(), Block::row(figures.clone()).tight());
     for core in cores {
-        picture.arrangements.extend([
-            Block::column([core.clone(), stacked.clone()]).tight(),
-            Block::column([core.clone(), abreast.clone()]).tight(),
-            Block::row([core, stacked.clone()]).tight(),
-        ]);
+        let choices = match () {
+            () if figures.is_empty() => vec![core],
+            () if wishes.has_figures_above => vec![Block::column([stacked.clone(), core])],
+            () => vec![
+                Block::column([core.clone(), stacked.clone()]).tight(),
+                Block::column([core.clone(), abreast.clone()]).tight(),
+                Block::row([core, stacked.clone()]).tight(),
+            ],
+        };
+        let with_notes = |block| Block::column([vec![block], below.clone()].concat()).tight();
+        picture.arrangements.extend(choices.into_iter().map(with_notes));
     }
 }
 
-/// Returns the ways to arrange `cards`: in a ring, or with each group in a column or a row of its own.
-fn grouped(picture: &mut Picture, cards: &[CardId], groups: &[Option<String>]) -> Vec<Block> {
-    let mut members: Vec<(&Option<String>, Vec<Block>)> = Vec::new();
+fn cards(picture: &Picture) -> impl Iterator<Item = CardId> + use<> {
+    (0..picture.cards.len() as u16).map(CardId)
+}
+
+fn line(axis: Axis, cards: &[CardId]) -> Block {
+    Block::Line(axis, Spacing::Tight, cards.iter().copied().map(Block::Card).collect())
+}
+
+/// Returns the arrangements of all cards, if the first figure decides where they go. They then have no groups.
+fn around_first_figure(
+    picture: &Picture,
+    wishes: &Wishes,
+    servers: &[CardId],
+    clients: &[CardId],
+) -> Option<Vec<Block>> {
+    let (figure, all) = (Block::Figure(0), cards(picture).collect::<Vec<_>>());
+    let (nodes, others) = all.split_at(wishes.nodes);
+    Some(match picture.figures.first()? {
+        Figure::SpaceTime => lanes(nodes, others).into(),
+        Figure::Sequence(diagram) => {
+            // Bands can't run down the stage.
+            lanes(nodes, others).into_iter().take(if diagram.phases.is_empty() { 2 } else { 1 }).collect()
+        }
+        Figure::History(_) => {
+            let is_person = |card: &CardId| picture.cards[card.index()].form == CardForm::Person;
+            let (people, others): (Vec<_>, Vec<_>) = cards(picture).partition(is_person);
+            lanes(&people, &others).into()
+        }
+        Figure::Bus => {
+            let (above, below) = all.split_at(all.len().div_ceil(2));
+            vec![Block::column([line(Axis::Row, above), figure, line(Axis::Row, below)]).tight()]
+        }
+        Figure::HashRing(ring) if ring.nodes.is_empty() => vec![
+            Block::row([figure.clone(), line(Axis::Column, &all)]).tight(),
+            Block::column([figure, line(Axis::Row, &all)]).tight(),
+        ],
+        Figure::HashRing(ring) => {
+            let (members, places): (Vec<_>, _) =
+                ring.nodes.iter().map(|one| (CardId::from(one.node), one.place)).unzip();
+            let beside: Vec<_> = cards(picture).filter(|card| !members.contains(card)).collect();
+            Block::Ring { cards: members, places: RingPlaces::At(places), figure: Some(0) }
+                .with_clients(&beside)
+        }
+        Figure::Band { .. } => {
+            Block::Ring { cards: servers.to_vec(), places: RingPlaces::Free, figure: Some(0) }
+                .with_clients(clients)
+        }
+        Figure::LogAxis { .. } => {
+            Block::column([figure, Block::column(unwrapped(servers))]).tight().with_clients(clients)
+        }
+        _ => return None,
+    })
+}
+
+/// Returns blocks that stay in one line. Bare cards could wrap, and two of them would then share a lane.
+fn unwrapped(cards: &[CardId]) -> Vec<Block> {
+    cards.iter().map(|card| Block::row([*card])).collect()
+}
+
+/// Puts `heads` at the start of the first figure's lanes, with time running across and with time running down.
+fn lanes(heads: &[CardId], others: &[CardId]) -> [Block; 2] {
+    [
+        Block::row([line(Axis::Column, others), Block::column(unwrapped(heads)), Block::Figure(0)]).tight(),
+        Block::column([line(Axis::Row, others), Block::row(unwrapped(heads)).tight(), Block::Figure(0)])
+            .tight(),
+    ]
+}
+
+/// Returns the ways to arrange `cards`: in a ring or a line, or with each group in a column or a row of its own.
+fn grouped(picture: &mut Picture, cards: &[CardId], wishes: &Wishes) -> Vec<Block> {
+    let mut members: Vec<(&Option<String>, Vec<CardId>)> = Vec::new();
     for card in cards {
-        match members.iter_mut().find(|(name, _)| **name == groups[card.index()]) {
-            Some((_, blocks)) => blocks.push(Block::Card(*card)),
-            None => members.push((&groups[card.index()], vec![Block::Card(*card)])),
+        match members.iter_mut().find(|(name, _)| **name == wishes.groups[card.index()]) {
+            Some((_, cards)) => cards.push(*card),
+            None => members.push((&wishes.groups[card.index()], vec![*card])),
         }
     }
     if matches!(members[..], [(None, _)]) {
-        return vec![Block::ring(cards.iter().copied())];
+        let cards = || cards.iter().copied();
+        return match wishes.axis {
+            None => vec![Block::ring(cards())],
+            Some(Axis::Row) => vec![Block::row(cards()), Block::column(cards())],
+            Some(Axis::Column) => vec![Block::column(cards())],
+        };
     }
     let regions: Vec<Option<u16>> = members
         .iter()
         .map(|(name, _)| name.as_ref().map(|name| picture.add_group(Group::new(name))))
         .collect();
     let lines = |axis| {
-        members.iter().zip(&regions).map(move |((_, blocks), region)| {
-            let line = Block::Line(axis, Spacing::Tight, blocks.clone());
-            if let Some(region) = region { line.in_group(*region) } else { line }
+        members.iter().zip(&regions).map(move |((_, cards), region)| {
+            if let Some(region) = region { line(axis, cards).in_group(*region) } else { line(axis, cards) }
         })
     };
     vec![Block::row(lines(Axis::Column)), Block::column(lines(Axis::Row))]

@@ -8,24 +8,28 @@ mod arrangement;
 mod card;
 mod field;
 mod figures;
+mod names;
 mod parts;
+mod payload;
 mod simple;
+
+pub use payload::payload;
 
 use crate::manifest::declaration_line;
 use crate::mistake::Mistake;
-use crate::node::{Message, Node, check_size};
+use crate::node::{Node, check_size};
 use crate::program::Program;
 use crate::sandbox::{self, Environment, Request};
+use arrangement::Wishes;
 use card::Looks;
 use field::Field;
-use netsplit_sim::{Figure, Micros, NodeId, Payload, PayloadContent, Picture, PictureContext};
+use figures::{Figures, Replies};
+use netsplit_sim::{Figure, Micros, NodeId, Picture, PictureContext};
 
 type World<'a> = PictureContext<'a, Node>;
 
 /// The maximum size of what `look`, `figure` or `carries` returns, as JSON.
 const REPLY_BYTES_MAX: usize = 100_000;
-/// The most cells that a message shows.
-const CARRIED_CELLS_MAX: usize = 3;
 const NOTHING: &str = "null";
 
 /// Returns the program's picture. It has simple cards if those show all that the program has asked for.
@@ -33,11 +37,12 @@ pub fn picture(world: &World) -> Picture {
     let replies: Vec<_> =
         world.ids().map(|node| (node, first_look(world, node), look(world, node))).collect();
     let looks = replies.iter().map(|(node, first, current)| Looks {
-        node: *node,
+        node: Some(*node),
+        name: world.title(*node),
         first: Field::new("look", first),
         current: Field::new("look", current),
     });
-    let looks: Vec<Looks> = looks.collect();
+    let mut looks: Vec<Looks> = looks.collect();
     // Programs that are older than these cards can return anything, such as all the fields of a node.
     for look in looks.iter().flat_map(|look| [&look.current, &look.first]).filter(|look| look.is_object()) {
         if let Err(mistake) = look.check_object(&card::FIELDS, "") {
@@ -45,15 +50,29 @@ pub fn picture(world: &World) -> Picture {
             return simple::picture(world);
         }
     }
-    let figures = figures(world);
+    let replies = Replies::ask(world);
+    let figures = Figures::new(&replies, world);
     let is_simple = |name: String| card::FIELDS[..card::SIMPLE_FIELDS].contains(&name.as_str());
     let has_payloads = || ask(world, world.config.request("hasCarries"), 0, Some("carries")) == "true";
     if figures.is_empty() && looks.iter().flat_map(Looks::names).all(is_simple) && !has_payloads() {
         return simple::picture(world);
     }
-    let mut picture =
-        Picture { figures, ..Picture::new(looks.iter().map(|look| look.card(world)).collect()) };
-    arrangement::arrange(&mut picture, &looks.iter().map(Looks::group).collect::<Vec<_>>());
+    looks.extend(figures.looks());
+    let mut picture = Picture::new(looks.iter().map(|look| look.card(world)).collect());
+    figures.add_to(&mut picture);
+    if let Some(Figure::HashRing(ring)) = picture.figures.first() {
+        for (look, card) in looks.iter().zip(&mut picture.cards) {
+            look.adapt_to_ring(card, ring);
+        }
+    }
+    let wishes = Wishes {
+        nodes: world.nodes.len(),
+        groups: looks.iter().map(Looks::group).collect(),
+        axis: figures.axis(),
+        has_figures_above: figures.are_above_cards(),
+    };
+    arrangement::arrange(&mut picture, &wishes);
+    figures.style_groups(&mut picture);
     picture
 }
 
@@ -87,82 +106,6 @@ fn look(world: &World, node: NodeId) -> String {
     }
     // `look` can rely on the node's memory, so it isn't a mistake if it fails without any.
     ask(world, request, now, node.state.map(|_| "look"))
-}
-
-fn figures(world: &World) -> Vec<Figure> {
-    let program = world.config.program;
-    let first = ask(world, world.config.request("firstFigure"), 0, None);
-    let mut request = world.config.request("liveFigure");
-    request.list(|states| {
-        for node in world.ids().map(|node| world.node(node)) {
-            if let Some(state) = node.state {
-                states.list(|own| _ = own.number(node.me.0.into()).json(&node.disk.json).json(&state.memory));
-            }
-        }
-    });
-    request.json(world.monitors.notes());
-    let times: Option<Vec<Micros>> = world.ids().map(|node| world.node(node).disk.last_event).collect();
-    let now = times.and_then(|times| times.into_iter().max());
-    let current = now.map_or(NOTHING.to_owned(), |now| ask(world, request, now, Some("figure")));
-    let (first, current) = (Field::new("figure", &first), Field::new("figure", &current));
-    if let Err(mistake) = current.check_object(&figures::FIELDS, r#"{ note: "…" }"#) {
-        program.note_picture_mistake(mistake, "figure");
-    }
-    let entries = [first.entries(), current.entries()].concat();
-    let has_room = |name: &&str| {
-        let is_switch = matches!(*name, "spaceTime" | "bus");
-        entries.iter().any(|(known, field)| known == name && !(is_switch && field.is_absent()))
-    };
-    let figure = |name: &str| {
-        let read = |field: &Field| figures::figure(name, field, &node_names(world));
-        let blank = |mistake| {
-            program.note_picture_mistake(mistake, "figure");
-            read(&Field::new("", NOTHING))
-        };
-        read(&current.get(name)).or_else(blank).ok()
-    };
-    figures::FIELDS.into_iter().filter(has_room).filter_map(figure).collect()
-}
-
-pub fn payload(message: &Message, world: &World) -> Option<Payload> {
-    // Most programs don't export it, and a call for each message in flight would slow them down.
-    if !world.config.program.source.contains("carries") {
-        return None;
-    }
-    let mut request = world.config.request("carried");
-    request.json(&message.json).json(&serde_json::to_string(message.kind.name).ok()?);
-    let json = ask(world, request, 0, Some("carries"));
-    let content = carried(&Field::new("carries", &json).present()?, world);
-    content
-        .map_err(|mistake| world.config.program.note_picture_mistake(mistake, "carries"))
-        .ok()
-        .map(Into::into)
-}
-
-fn carried(field: &Field, world: &World) -> Result<PayloadContent, Mistake> {
-    if !field.is_object() && !field.is_list() {
-        return Ok(PayloadContent::Text(field.text(parts::NAME_CHARS_MAX)));
-    }
-    field
-        .check_object(&["text", "cells", "vectorClock", "dot", "minor", "hidden"], r#"{ cells: ["x=5"] }"#)?;
-    let mut cells = parts::cells(&field.get("cells"))?;
-    cells.truncate(CARRIED_CELLS_MAX);
-    let has = |name| !field.get(name).is_absent();
-    Ok(match () {
-        () if has("hidden") => PayloadContent::Hidden,
-        () if has("minor") => PayloadContent::Minor,
-        () if !cells.is_empty() => PayloadContent::Cells(cells),
-        () if has("vectorClock") => {
-            PayloadContent::VectorClock(parts::vector_clock(&field.get("vectorClock"), &node_names(world))?)
-        }
-        () if has("text") => PayloadContent::Text(field.get("text").text(parts::NAME_CHARS_MAX)),
-        () if has("dot") => PayloadContent::Dot,
-        () => PayloadContent::Label,
-    })
-}
-
-fn node_names(world: &World) -> Vec<&'static str> {
-    world.config.program.manifest.nodes.iter().map(|(name, _)| name.as_str()).collect()
 }
 
 impl Program {

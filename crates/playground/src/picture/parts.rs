@@ -2,8 +2,9 @@
 //! height, so that the card keeps its size.
 
 use super::field::{Field, last, one_line};
+use super::names::Names;
 use crate::mistake::Mistake;
-use netsplit_sim::{Cell, CellState, Gauge, Log, LogMark, Note, Part, Row, Tone, Votes};
+use netsplit_sim::{Cell, CellState, Gauge, Log, LogMark, Note, Part, Row, STOPWATCH, Tone, Votes};
 
 pub const TEXT_CHARS_MAX: usize = 60;
 pub const NAME_CHARS_MAX: usize = 24;
@@ -13,28 +14,79 @@ const ROWS_MAX: usize = 8;
 const PIECES_MAX: usize = 64;
 const VOTERS_MAX: u64 = 1_000;
 const CLOCK_ENTRIES_MAX: usize = 16;
-const INDEX_MAX: u64 = 1_000_000_000;
-const TONES: [(&str, Tone); 3] = [("good", Tone::Good), ("warning", Tone::Candidate), ("bad", Tone::Bad)];
+const DOCUMENT_CHARS_MAX: usize = 300;
+const TAGS_MAX: usize = 12;
+const MARKS_MAX: usize = 3;
+pub const INDEX_MAX: u64 = 1_000_000_000;
+const TONES: [(&str, Tone); 7] = [
+    ("good", Tone::Good),
+    ("warning", Tone::Candidate),
+    ("bad", Tone::Bad),
+    ("leader", Tone::Lead),
+    ("follower", Tone::Follow),
+    ("client", Tone::Client),
+    ("byzantine", Tone::Lie),
+];
 /// The fields that say how a cell is drawn, rather than what is in it.
-const CELL_STYLE: [&str; 6] = ["term", "index", "colour", "color", "pending", "lost"];
+const CELL_STYLE: [&str; 7] = ["term", "index", "colour", "color", "pending", "lost", "missing"];
 
-/// Reads any value as text, or `{ text, tone }` as text in a colour.
-pub fn note(field: &Field) -> Result<Note, Mistake> {
+/// Reads the field `tone` of an object.
+pub fn tone(field: &Field) -> Result<Option<Tone>, Mistake> {
+    field.get("tone").choice(&TONES)
+}
+
+/// Reads the field `colour` of an object, in either spelling.
+pub fn colour(field: &Field) -> Result<Option<u64>, Mistake> {
+    field.get("colour").or(field.get("color")).count(INDEX_MAX)
+}
+
+/// Reads any value as text, or an object with `text` and the other fields in `known`.
+fn styled(field: &Field, known: &[&str], chars_max: usize) -> Result<Note, Mistake> {
     if field.is_absent() {
         return Ok(Note::default());
     }
     if !field.entries().iter().any(|(name, _)| name == "text") {
-        return Ok(Note::new(field.text(TEXT_CHARS_MAX)));
+        return Ok(Note::new(field.text(chars_max)));
     }
-    field.check_object(&["text", "tone", "locked"], "")?;
-    Ok(Note { tone: field.get("tone").choice(&TONES)?, ..Note::new(field.get("text").text(TEXT_CHARS_MAX)) })
+    field.check_object(known, "")?;
+    Ok(Note { tone: tone(field)?, ..Note::new(field.get("text").text(chars_max)) })
 }
 
-pub fn badges(field: &Field) -> Result<Part, Mistake> {
-    let badges = if field.is_list() { field.items("")? } else { vec![field.clone()] };
-    let tag = |badge: Field| Note::toned(badge.text(16), Tone::Follow);
-    let tags = badges.into_iter().filter_map(Field::present).take(3).map(tag).collect();
-    Ok(Part::Tags { tags, lines: 1 })
+/// Reads any value as text, or `{ text, tone }` as text in a colour.
+pub fn words(field: &Field, chars_max: usize) -> Result<Note, Mistake> {
+    // `locked` does nothing here, but a program can use the same value in a row.
+    styled(field, &["text", "tone", "locked"], chars_max)
+}
+
+/// Like [`words`], but `since` adds a stopwatch after the text.
+pub fn note(field: &Field) -> Result<Note, Mistake> {
+    let mut note = styled(field, &["text", "tone", "locked", "since", "until"], TEXT_CHARS_MAX)?;
+    if field.has("text") && field.has("since") {
+        note.text = format!("{} {STOPWATCH}", note.text);
+        (note.since, note.until) = (Some(field.get("since").time()?), field.get("until").optional_time()?);
+    }
+    Ok(note)
+}
+
+pub fn badges(field: &Field) -> Part {
+    let tags =
+        field.one_or_more().iter().take(3).map(|badge| Note::toned(badge.text(16), Tone::Follow)).collect();
+    Part::Tags { tags, lines: 1 }
+}
+
+pub fn tags(field: &Field) -> Result<Vec<Note>, Mistake> {
+    field.one_or_more().iter().take(TAGS_MAX).map(note).collect()
+}
+
+/// Reads a text, or a list of stretches that are written like cells.
+pub fn document(field: &Field) -> Result<Vec<Cell>, Mistake> {
+    let mut stretches = Vec::new();
+    for stretch in field.one_or_more().iter().take(CELLS_MAX) {
+        let text = stretch.shorthand("text", &["text", "colour", "color", "lost"])?.lines(DOCUMENT_CHARS_MAX);
+        let state = if stretch.has("lost") { CellState::Lost } else { CellState::Solid };
+        stretches.push(Cell { text, hue: colour(stretch)?.filter(|hue| *hue > 0), state, ..Cell::default() });
+    }
+    Ok(stretches)
 }
 
 /// Reads a cell. An object without `text` shows its other values, so that a log can be returned as it is.
@@ -47,19 +99,22 @@ fn cell(field: &Field) -> Result<Cell, Mistake> {
     };
     let details = one_line(&values.join(" "), TEXT_CHARS_MAX);
     let term = field.get("term").count(INDEX_MAX)?;
-    let colour = field.get("colour").count(INDEX_MAX)?.or(field.get("color").count(INDEX_MAX)?);
     let state = match () {
-        () if !field.get("lost").is_absent() => CellState::Lost,
-        () if !field.get("pending").is_absent() => CellState::Pending,
+        () if field.has("missing") => CellState::Missing,
+        () if field.has("lost") => CellState::Lost,
+        () if field.has("pending") => CellState::Pending,
         () => CellState::Solid,
     };
     let text = one_line(&details, CELL_CHARS_MAX);
+    // Without `text`, these fields are part of the contents.
+    let extra = |name| field.get(name).present().filter(|_| field.has("text"));
+    let above = extra("above").map(|above| above.text(CELL_CHARS_MAX));
     Ok(Cell {
-        above: term.map(|term| format!("T{term}")).unwrap_or_default(),
-        hue: Some(colour.or(term).unwrap_or(1)).filter(|hue| *hue > 0),
+        above: above.or(term.map(|term| format!("T{term}"))).unwrap_or_default(),
+        hue: Some(colour(field)?.or(term).unwrap_or(1)).filter(|hue| *hue > 0),
         state,
         index: field.get("index").count(INDEX_MAX)?.filter(|index| *index > 0),
-        note: None,
+        note: extra("note").map(|note| words(&note, CELL_CHARS_MAX)).transpose()?,
         details: if text == details { String::new() } else { details },
         text,
     })
@@ -70,7 +125,7 @@ pub fn cells(field: &Field) -> Result<Vec<Cell>, Mistake> {
 }
 
 /// Reads a log. If `commit` is given, the entries after that many are pending.
-pub fn log(field: &Field, commit: &Field) -> Result<Part, Mistake> {
+pub fn log(field: &Field, commit: &Field, marks: &Field) -> Result<Part, Mistake> {
     let commit = commit.count(INDEX_MAX)?;
     let entries = field.items(r#"[{ term: 1, text: "x=5" }]"#)?.into_iter().zip(1..).collect();
     let mut log = Log::default();
@@ -84,26 +139,39 @@ pub fn log(field: &Field, commit: &Field) -> Result<Part, Mistake> {
         }
     }
     log.marks.extend(commit.map(|after| LogMark { after, label: String::new() }));
+    for (name, mark) in marks.named("{ applied: 2 }")?.iter().take(MARKS_MAX) {
+        log.marks.extend(mark.count(INDEX_MAX)?.map(|after| LogMark { after, label: one_line(name, 16) }));
+    }
     Ok(Part::Log(log))
 }
 
 /// Reads rows, and adds blank ones until there are as many as in `first`.
 pub fn rows(field: &Field, first: &Field) -> Result<Vec<Part>, Mistake> {
-    if !field.is_object() && !field.is_absent() {
-        return Err(field.wrong("{ balance: 100 }"));
-    }
+    const KNOWN: [&str; 6] = ["text", "tone", "locked", "large", "suffix", "cells"];
+    let first = first.entries();
+    let is_large = |nth: usize| first.get(nth).is_some_and(|(_, value)| value.get("large").is_true());
     let mut rows = Vec::new();
-    for (name, value) in field.entries().iter().take(ROWS_MAX) {
-        // In a row, `false` is a value like any other.
-        let words = if value.is_absent() { Note::new(value.text(TEXT_CHARS_MAX)) } else { note(value)? };
-        let is_locked = !value.get("locked").is_absent();
-        rows.push(Row {
-            tone: words.tone,
-            is_locked,
-            ..Row::new(one_line(name, NAME_CHARS_MAX), words.text)
-        });
+    for (nth, (name, value)) in field.named("{ balance: 100 }")?.iter().take(ROWS_MAX).enumerate() {
+        let mut row = Row {
+            is_large: is_large(nth),
+            is_locked: value.has("locked"),
+            ..Row::new(one_line(name, NAME_CHARS_MAX), "")
+        };
+        if value.entries().iter().any(|(name, field)| name == "text" || name == "cells" && field.is_list()) {
+            value.check_object(&KNOWN, "")?;
+            (row.value, row.suffix) =
+                (value.get("text").text(TEXT_CHARS_MAX), value.get("suffix").text(CELL_CHARS_MAX));
+            (row.tone, row.cells) = (tone(value)?, cells(&value.get("cells"))?);
+            row.is_large |= value.has("large");
+        } else {
+            // In a row, `false` is a value like any other.
+            row.value = value.text(TEXT_CHARS_MAX);
+        }
+        rows.push(row);
     }
-    rows.resize(rows.len().max(first.entries().len()).clamp(1, ROWS_MAX), Row::default());
+    for nth in rows.len()..first.len().clamp(1, ROWS_MAX) {
+        rows.push(Row { is_large: is_large(nth), ..Row::default() });
+    }
     Ok(rows.into_iter().map(Part::Row).collect())
 }
 
@@ -130,8 +198,14 @@ pub fn tally(field: &Field) -> Result<Part, Mistake> {
 
 pub fn gauge(field: &Field) -> Result<Part, Mistake> {
     const EXAMPLE: &str = "{ value: 3, of: 8 }";
-    let share = if field.is_object() {
-        field.check_object(&["value", "of", "label"], EXAMPLE)?;
+    let mut running = None;
+    if field.is_object() {
+        field.check_object(&["value", "of", "from", "until", "label", "colour", "color"], EXAMPLE)?;
+    }
+    let share = if field.has("until") {
+        running = Some((field.get("from").time()?, field.get("until").time()?));
+        0.0
+    } else if field.is_object() {
         field.get("value").number("3")? / field.get("of").present().map_or(Ok(1.0), |of| of.number("8"))?
     } else if field.is_absent() {
         0.0
@@ -139,7 +213,7 @@ pub fn gauge(field: &Field) -> Result<Part, Mistake> {
         field.number(EXAMPLE)?
     };
     let (filled, label) = ((share.clamp(0.0, 1.0) * 1_000.0) as u32, field.get("label").text(NAME_CHARS_MAX));
-    Ok(Part::Gauge(Gauge { filled, label, ..Gauge::default() }))
+    Ok(Part::Gauge(Gauge { filled, running, hue: colour(field)?.filter(|hue| *hue > 0), label }))
 }
 
 pub fn pieces(field: &Field) -> Result<Part, Mistake> {
@@ -148,10 +222,10 @@ pub fn pieces(field: &Field) -> Result<Part, Mistake> {
 }
 
 /// Reads a vector clock, given as an array or as an object with an entry for some of the nodes in `names`.
-pub fn vector_clock(field: &Field, names: &[&str]) -> Result<Vec<u32>, Mistake> {
+pub fn vector_clock(field: &Field, names: &Names) -> Result<Vec<u32>, Mistake> {
     let entries = if field.is_object() || field.is_absent() {
-        field.check_object(names, "")?;
-        names.iter().map(|name| field.get(name)).collect()
+        field.check_object(names.all(), "")?;
+        names.all().iter().map(|name| field.get(name)).collect()
     } else {
         field.items("[2, 0, 1]")?
     };

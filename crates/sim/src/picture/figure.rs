@@ -1,7 +1,7 @@
 //! Figures: the parts of a picture that belong to no single node.
 
 use super::{CardId, Note, SequenceDiagram, TreeLevel};
-use crate::{BlockTree, LineChart, NodeSet, SpanWaterfall};
+use crate::{BlockTree, NodeId, NodeSet, SpanWaterfall};
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Figure {
@@ -34,6 +34,7 @@ pub enum Figure {
         contents: Vec<BlockNote>,
         /// Words after the last block of a branch.
         remarks: Vec<BlockNote>,
+        rivals: Option<RivalBlocks>,
     },
     Plot(super::Plot),
     /// The latest events as a space-time diagram. The nodes' cards, in a line beside it, head its lanes.
@@ -44,9 +45,19 @@ pub enum Figure {
     StateTree(Vec<TreeLevel>),
     /// Arrows from one card of a ring to another, each with what the first has told the second.
     Arrows(Vec<(CardId, CardId, Note)>),
-    Chart(LineChart),
     Waterfall(SpanWaterfall),
 }
 
 /// A note on the block with this index in [`BlockTree::nodes`].
 pub type BlockNote = (u32, Note);
+
+/// Two blocks on different branches that one node backs at the same time. They are lettered *a* and *b*, and an
+/// arrow leads to each from the node's card, which belongs below the tree.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RivalBlocks {
+    pub backer: NodeId,
+    /// The blocks' indices in [`BlockTree::nodes`].
+    pub blocks: [u32; 2],
+    /// The words on both arrows, in the arrows' colour.
+    pub label: Note,
+}

@@ -19,7 +19,7 @@ pub use arrangement::{Axis, Block, RingPlaces, Spacing};
 pub use card::{Bubble, Card, CardForm, CardId, Icon, Queue};
 pub(crate) use context::EngineFacts;
 pub use context::PictureContext;
-pub use figure::{BlockNote, Figure};
+pub use figure::{BlockNote, Figure, RivalBlocks};
 pub use hash_ring::{Finger, FingerTable, HashRing, RingNode, StoredKey};
 pub use history::OperationBar;
 pub use part::{Cell, CellState, Gauge, Log, LogMark, Note, Part, Row, STOPWATCH, Vote, Votes};
@@ -41,8 +41,6 @@ pub struct Picture {
     pub arrangements: Vec<Block>,
     /// The lines that are always drawn. Any other line appears only while a message travels along it.
     pub links: Vec<Link>,
-    /// The ends of those `links` that are bold arrows, because data always flows along them in one direction.
-    pub arrows: Vec<(CardId, CardId)>,
     /// Whether lines curve from one column or row to the next, as in a flow chart.
     pub has_curved_links: bool,
     /// If set, each side of a partition says whether it has a majority of these nodes.
@@ -96,14 +94,12 @@ impl Picture {
 
     /// Adds a bold arrow from one card to another.
     pub fn add_arrow(&mut self, from: impl Into<CardId>, to: impl Into<CardId>) {
-        let ends = (from.into(), to.into());
-        self.add_link(ends.0, ends.1);
-        self.arrows.push(ends);
+        self.links.push(Link { is_arrow: true, ..Link::new(from, to) });
     }
 
     /// Adds a plain line between two cards.
     pub fn add_link(&mut self, a: impl Into<CardId>, b: impl Into<CardId>) {
-        self.links.push(Link { ends: (a.into(), b.into()), hue: None, is_dashed: false });
+        self.links.push(Link::new(a, b));
     }
 }
 
@@ -134,6 +130,15 @@ pub struct Link {
     pub hue: Option<u64>,
     /// Whether the line is dashed, for a path that carries no data.
     pub is_dashed: bool,
+    /// Whether the line is a bold arrow, because data always flows from its first end to its second.
+    pub is_arrow: bool,
+}
+
+impl Link {
+    /// Creates a plain grey line.
+    pub fn new(a: impl Into<CardId>, b: impl Into<CardId>) -> Self {
+        Link { ends: (a.into(), b.into()), hue: None, is_dashed: false, is_arrow: false }
+    }
 }
 
 /// How a message is drawn, if not as a pill with its label.

@@ -23,8 +23,8 @@ pub enum PlotAxis {
     /// This many µs of simulated time, up to the instant shown. Curves can reach beyond that instant, so that
     /// they keep growing between events.
     Recent(Micros),
-    /// A count from 0 to `end`, such as rounds.
-    Count { name: String, end: u32 },
+    /// Any other quantity, such as rounds. `name` stands at the right end of the axis.
+    Range { name: String, start: f64, end: f64 },
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]

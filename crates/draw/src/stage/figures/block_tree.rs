@@ -8,7 +8,9 @@ use crate::stage::icons;
 use crate::stage::route::Route;
 use crate::stage::shape::{Align, Shapes, hue, ink, tone_class};
 use crate::stage::text::Font;
-use netsplit_sim::{BlockBranchStatus, BlockNote, BlockTree, BlockTreeNode, Health, NodeId, Note, Tone};
+use netsplit_sim::{
+    BlockBranchStatus, BlockNote, BlockTree, BlockTreeNode, Health, NodeId, Note, RivalBlocks,
+};
 use netsplit_text::t;
 
 /// The number of colours that cards can have.
@@ -26,14 +28,27 @@ const MARKER: f64 = 18.0;
 /// The most markers on one block. Any others are counted.
 const MARKERS_MAX: usize = 5;
 
-pub fn draw(out: &mut Shapes, tree: &BlockTree, notes: [&[BlockNote]; 2], rect: Rect, cx: FigureContext) {
+pub fn draw(
+    out: &mut Shapes,
+    tree: &BlockTree,
+    notes: [&[BlockNote]; 2],
+    rivals: Option<&RivalBlocks>,
+    rect: Rect,
+    cx: FigureContext,
+) {
     let ([contents, remarks], nodes) = (notes, &tree.nodes[..]);
-    let places = places(nodes, rect);
+    let is_rival = |nth: usize| rivals.is_some_and(|rivals| rivals.blocks.contains(&(nth as u32)));
+    let is_backed: Vec<bool> =
+        (0..nodes.len()).map(|nth| !nodes[nth].at.is_empty() || is_rival(nth)).collect();
+    let places = places(nodes, &is_backed, rect);
     let shown =
         || nodes.iter().zip(&places).enumerate().filter_map(|(nth, (node, at))| Some((nth, node, (*at)?)));
     // A side branch is still in the race as long as a node builds on it.
-    let mut is_live: Vec<bool> =
-        nodes.iter().map(|node| !node.at.is_empty() || node.status != BlockBranchStatus::Side).collect();
+    let mut is_live: Vec<bool> = nodes
+        .iter()
+        .zip(&is_backed)
+        .map(|(node, is_backed)| *is_backed || node.status != BlockBranchStatus::Side)
+        .collect();
     for (nth, node) in nodes.iter().enumerate().rev() {
         if let Some(parent) = node.parent {
             is_live[parent as usize] |= is_live[nth];
@@ -42,24 +57,22 @@ pub fn draw(out: &mut Shapes, tree: &BlockTree, notes: [&[BlockNote]; 2], rect: 
     for (_, node, place) in shown() {
         link(out, nodes, node, place, &places);
     }
-    let rivals = rivals(nodes, &places);
+    let rivals = rivals.and_then(|rivals| Some((rivals, upper_first(rivals.blocks, &places)?)));
     let mut taken: Vec<Rect> = places.iter().flatten().copied().collect();
     for (nth, node, place) in shown() {
         let note = contents.iter().find(|(block, _)| *block as usize == nth).map(|(_, note)| note);
         let letter = match rivals {
-            Some((_, [upper, _])) if upper == nth => "a",
-            Some((_, [_, lower])) if lower == nth => "b",
+            Some((_, [(upper, _), _])) if upper == nth => "a",
+            Some((_, [_, (lower, _)])) if lower == nth => "b",
             _ => "",
         };
         block(out, node, (letter, note), place, is_live[nth]);
-        let is_single = |builder: &NodeId| rivals.is_none_or(|(voter, _)| voter != *builder);
-        let builders: Vec<NodeId> = node.at.iter().copied().filter(is_single).collect();
-        taken.extend(markers(out, &builders, place, cx));
+        taken.extend(markers(out, &node.at, place, cx));
     }
-    if let Some((voter, [upper, lower])) = rivals
-        && let (Some(spot), Some(upper), Some(lower)) = (cx.layout.spot(voter), places[upper], places[lower])
+    if let Some((rivals, [(_, upper), (_, lower)])) = rivals
+        && let Some(spot) = cx.layout.spot(rivals.backer)
     {
-        double_vote(out, spot.body, upper, lower);
+        rival_arrows(out, &rivals.label, spot.body, upper, lower);
     }
     // The newest remarks get the first choice of room.
     for (block, note) in remarks.iter().rev() {
@@ -71,18 +84,15 @@ pub fn draw(out: &mut Shapes, tree: &BlockTree, notes: [&[BlockNote]; 2], rect: 
     }
 }
 
-/// Returns a node that backs two blocks of the same height, and those blocks, the upper one first.
-fn rivals(nodes: &[BlockTreeNode], places: &[Option<Rect>]) -> Option<(NodeId, [usize; 2])> {
-    let backed = || (0..nodes.len()).filter(|nth| !nodes[*nth].at.is_empty());
-    backed().flat_map(|upper| backed().map(move |lower| [upper, lower])).find_map(|[upper, lower]| {
-        let is_pair = nodes[upper].level == nodes[lower].level && places[upper]?.at.y < places[lower]?.at.y;
-        let voter = nodes[upper].at.iter().find(|node| is_pair && nodes[lower].at.contains(node))?;
-        Some((*voter, [upper, lower]))
-    })
+/// Returns the indices and places of two blocks, the upper one first, if both are shown.
+fn upper_first(blocks: [u32; 2], places: &[Option<Rect>]) -> Option<[(usize, Rect); 2]> {
+    let placed = |block: u32| Some((block as usize, places.get(block as usize).copied()??));
+    let (one, other) = (placed(blocks[0])?, placed(blocks[1])?);
+    Some(if one.1.at.y <= other.1.at.y { [one, other] } else { [other, one] })
 }
 
 /// Draws an arrow from a card to each of two rival blocks. The one to the upper block bends around the lower one.
-fn double_vote(out: &mut Shapes, card: Rect, upper: Rect, lower: Rect) {
+fn rival_arrows(out: &mut Shapes, label: &Note, card: Rect, upper: Rect, lower: Rect) {
     let start = |aside: f64| Point::new(card.middle().x + aside, card.at.y);
     let (end, beside) = (Point::new(upper.right() - 14.0, upper.bottom() + 1.0), lower.right() + 80.0);
     let bends = [Point::new(beside, lower.bottom() + 36.0), Point::new(beside, lower.at.y)];
@@ -91,16 +101,15 @@ fn double_vote(out: &mut Shapes, card: Rect, upper: Rect, lower: Rect) {
         Route::Curve([start(24.0), bends[0], bends[1], end]),
     ];
     for (route, share) in routes.iter().zip([0.45, 0.64]) {
-        let text = t!("vote");
-        arrow(out, route, Some(Tone::Bad), true);
-        pill(out, text, pill_area(text, route.at(share)), Some(Tone::Bad));
+        arrow(out, route, label.tone, true);
+        pill(out, &label.text, pill_area(&label.text, route.at(share)), label.tone);
     }
 }
 
 /// Returns up to `count` levels, in order: those of the tips that nodes build on, and those just before them.
-fn levels(nodes: &[BlockTreeNode], count: usize) -> Vec<u64> {
+fn levels(nodes: &[BlockTreeNode], is_backed: &[bool], count: usize) -> Vec<u64> {
     let all = || nodes.iter().map(|node| node.level);
-    let tips = nodes.iter().rev().filter(|node| !node.at.is_empty()).map(|node| node.level);
+    let tips = (0..nodes.len()).rev().filter(|nth| is_backed[*nth]).map(|nth| nodes[nth].level);
     let tips: Vec<u64> = all().max().into_iter().chain(tips).collect();
     let (first, mut levels) = (all().min().unwrap_or(0), Vec::new());
     for level in (0..count as u64).flat_map(|back| tips.iter().filter_map(move |tip| tip.checked_sub(back))) {
@@ -112,11 +121,11 @@ fn levels(nodes: &[BlockTreeNode], count: usize) -> Vec<u64> {
 }
 
 /// Returns the place of each block, or `None` if there is no room for it.
-fn places(nodes: &[BlockTreeNode], rect: Rect) -> Vec<Option<Rect>> {
+fn places(nodes: &[BlockTreeNode], is_backed: &[bool], rect: Rect) -> Vec<Option<Rect>> {
     let (least, kept) = if rect.width > 460.0 { (COLUMN.1, REMARK) } else { (COLUMN.0, 0.0) };
     let span = rect.width - kept - BLOCK.0 - 2.0 * MARKER;
     let gaps = ((span / least) as usize).max(1);
-    let (levels, rows) = (levels(nodes, gaps + 1), crate::tree::rows(nodes));
+    let (levels, rows) = (levels(nodes, is_backed, gaps + 1), crate::tree::rows(nodes));
     let column = |node: &BlockTreeNode| levels.iter().position(|level| *level == node.level);
     let mut used: Vec<usize> = Vec::new();
     for (_, row) in nodes.iter().zip(&rows).filter(|(node, _)| column(node).is_some()) {

@@ -5,7 +5,6 @@ mod axis;
 mod band;
 mod block_tree;
 mod bus;
-mod chart;
 mod history;
 mod plot;
 pub mod space_time;
@@ -49,7 +48,6 @@ pub fn extent(figure: &Figure, stage_width: f64) -> Extent {
             Extent::new((history(least), 150.0), (1_200.0, 620.0))
         }
         Figure::StateTree(_) => Extent::new((330.0, 150.0), (440.0, 220.0)),
-        Figure::Chart(_) => Extent::new((240.0, 90.0), (520.0, 150.0)),
         Figure::Waterfall(_) => Extent::new((330.0, 130.0), (620.0, 240.0)),
     }
 }
@@ -83,25 +81,23 @@ pub fn draw(out: &mut Shapes, cx: FigureContext) {
             Figure::HashRing(ring) => hash_ring::draw(&mut shapes, ring, rect, cx),
             Figure::FingerTable(table) => hash_ring::finger_table::draw(&mut shapes, table, rect),
             Figure::Bus => bus::draw(&mut shapes, rect, cx.layout),
-            Figure::BlockTree { tree, contents, remarks } => {
-                block_tree::draw(&mut shapes, tree, [contents, remarks], rect, cx);
+            Figure::BlockTree { tree, contents, remarks, rivals } => {
+                block_tree::draw(&mut shapes, tree, [contents, remarks], rivals.as_ref(), rect, cx);
             }
             // The stage draws these figures itself, because messages travel inside them.
             Figure::SpaceTime | Figure::Sequence(_) => {}
             Figure::StateTree(levels) => state_tree::draw(&mut shapes, levels, rect),
             Figure::Arrows(told) => arrows::draw(&mut shapes, told, cx.layout),
             Figure::Plot(curves) => plot::draw(&mut shapes, curves, rect, cx.player.playhead_time_us()),
-            Figure::Chart(chart) => chart::draw(&mut shapes, chart, rect),
             Figure::Waterfall(spans) => waterfall::draw(&mut shapes, spans, rect, cx.player.node_titles()),
         }
         out.group(accessible_name(figure), shapes);
     }
 }
 
-/// Returns the attributes that name a chart or a waterfall for screen readers, and keep its words together.
+/// Returns the attributes that name a plot or a waterfall for screen readers, and keep its words together.
 fn accessible_name(figure: &Figure) -> Vec<(&'static str, String)> {
     let title = match figure {
-        Figure::Chart(chart) => tr(chart.title),
         Figure::Waterfall(spans) => tr(spans.title),
         Figure::Plot(curves) => &curves.title,
         _ => return Vec::new(),

@@ -1,11 +1,11 @@
 //! A plot: large curves and thresholds, each labelled in place.
 
-use crate::numbers::within;
+use crate::numbers::{number, within};
 use crate::stage::geometry::{Point, Rect, path};
 use crate::stage::shape::{Align, Shapes, ink, tone_or_grey};
 use crate::stage::text::Font;
 use netsplit_sim::{Plot, PlotAxis, PlotCurve, Tone};
-use netsplit_text::t;
+use netsplit_text::{marked, t};
 
 /// The height of the title above the curves, and of the labels below them, in px.
 const TEXT_ROWS: (f64, f64) = (30.0, 20.0);
@@ -84,7 +84,7 @@ pub fn draw(out: &mut Shapes, plot: &Plot, rect: Rect, time: f64) {
             let ago = t!("{seconds} s ago", seconds = span / 1_000_000);
             ((time - *span as f64, time), ago, t!("now").to_owned())
         }
-        PlotAxis::Count { name, end } => ((0.0, f64::from(*end)), "0".to_owned(), name.clone()),
+        PlotAxis::Range { name, start, end } => ((*start, *end), marked(number(*start, 2)), name.clone()),
     };
     let frame = Frame { area, x, y: plot.y };
     let mut labels = Labels { room, taken: Vec::new(), shapes: Shapes::default() };

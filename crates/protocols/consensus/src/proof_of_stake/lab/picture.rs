@@ -6,7 +6,7 @@ use crate::proof_of_stake::stake::COIN;
 use crate::proof_of_stake::{self as pos, Evidence, Message, Validator};
 use netsplit_sim::{
     Block, BlockBranchStatus, BlockTreeNode, Card, Figure, Gauge, Icon, NodeId, Note, Part, Payload,
-    PayloadContent, Picture, PictureContext, Tone,
+    PayloadContent, Picture, PictureContext, RivalBlocks, Tone,
 };
 use netsplit_text::t;
 
@@ -130,21 +130,23 @@ fn block_tree(world: &World, double_vote: Option<Evidence>) -> Figure {
             remarks.push((nth as u32, Note::toned(t!("conflicting finality"), Tone::Bad)));
         }
         if double_vote.is_some_and(|Evidence(one, other)| [one.target, other.target].contains(&block.hash)) {
-            rivals.push(nth);
+            rivals.push(nth as u32);
         }
     }
     // Who builds on which block only matters while there is a choice.
     if tree.nodes.iter().all(|node| node.at.is_empty() || node.status == BlockBranchStatus::Main) {
         tree.nodes.iter_mut().for_each(|node| node.at.clear());
     }
-    // The stage draws arrows from a node that is on two blocks of the same height.
-    if let Some(Evidence(vote, _)) = double_vote.filter(|_| rivals.len() == 2) {
-        tree.nodes.iter_mut().for_each(|node| node.at.retain(|other| *other != vote.by));
-        for nth in rivals {
-            tree.nodes[nth].at.push(vote.by);
-        }
+    let rivals = double_vote.zip(rivals.try_into().ok()).map(|(Evidence(vote, _), blocks)| RivalBlocks {
+        backer: vote.by,
+        blocks,
+        label: Note::toned(t!("vote"), Tone::Bad),
+    });
+    // The offender has its two arrows instead of a marker.
+    if let Some(rivals) = &rivals {
+        tree.nodes.iter_mut().for_each(|node| node.at.retain(|other| *other != rivals.backer));
     }
-    Figure::BlockTree { tree, contents, remarks }
+    Figure::BlockTree { tree, contents, remarks, rivals }
 }
 
 /// Says what share of the stake has just voted for a block, if any has.

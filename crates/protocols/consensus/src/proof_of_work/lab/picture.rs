@@ -110,7 +110,7 @@ fn block_tree(world: &World) -> Figure {
     }
     let contents = (0..).zip(&blocks).filter_map(|(nth, block)| Some((nth, contents(block)?))).collect();
     let is_attackers = |nth: u32| world.node(blocks[nth as usize].miner).fault.is_some();
-    Figure::BlockTree { remarks: remarks(&tree, &blocks, is_attackers), contents, tree }
+    Figure::BlockTree { remarks: remarks(&tree, &blocks, is_attackers), contents, tree, rivals: None }
 }
 
 /// Names the most remarkable thing in a block.

@@ -83,7 +83,7 @@ fn plot(world: &World) -> Plot {
     let end = epidemic.course.last().map_or(0, |(cycle, _)| *cycle).max(expected);
     Plot {
         title,
-        x: PlotAxis::Count { name: t!("{end} cycles", end), end },
+        x: PlotAxis::Range { name: t!("{end} cycles", end), start: 0.0, end: end.into() },
         y: (0.0, world.config.nodes as f64),
         levels: Vec::new(),
         curves,

@@ -38,8 +38,7 @@ pub fn picture(world: &World) -> Picture {
             }
             Some(ChainReplication::Master(_)) => {
                 let members = &world.node(node).disk.chain.members;
-                let watch =
-                    |member: NodeId| Link { ends: (node.into(), member.into()), hue: None, is_dashed: true };
+                let watch = |member: NodeId| Link { is_dashed: true, ..Link::new(node, member) };
                 picture.links.extend(members.iter().map(|member| watch(member.node)));
             }
             _ => {}

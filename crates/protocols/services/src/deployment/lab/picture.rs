@@ -45,7 +45,7 @@ pub fn picture(world: &World) -> Picture {
     for server in servers.iter().copied() {
         if in_use.contains(&server) {
             let hue = Some(hue(world.node(server).disk.installed.version));
-            picture.links.push(Link { ends: (BALANCER.into(), server.into()), hue, is_dashed: false });
+            picture.links.push(Link { hue, ..Link::new(BALANCER, server) });
         }
         picture.add_link(server, DATABASE);
     }

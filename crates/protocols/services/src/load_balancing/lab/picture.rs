@@ -31,8 +31,7 @@ pub fn picture(world: &World) -> Picture {
         picture.add_link(*client, BALANCER);
     }
     for server in servers.iter().copied() {
-        let ends = (BALANCER.into(), server.into());
-        picture.links.push(Link { ends, hue: None, is_dashed: !is_in_use(server) });
+        picture.links.push(Link { is_dashed: !is_in_use(server), ..Link::new(BALANCER, server) });
     }
     let crowds = |clients: &[NodeId]| Block::column(clients.iter().copied()).tight();
     let (above, below) = clients.split_at(clients.len().div_ceil(2));

@@ -82,7 +82,7 @@ fn plot(world: &World) -> Plot {
         if traffic.is_retry_storm() { t!("Retry storm: calls per second") } else { t!("Calls per second") };
     Plot {
         title: title.to_owned(),
-        x: PlotAxis::Count { name: format!("{seconds} s"), end: seconds as u32 },
+        x: PlotAxis::Range { name: format!("{seconds} s"), start: 0.0, end: seconds as f64 },
         y: (0.0, chart.y.1),
         levels,
         curves,

@@ -4,8 +4,8 @@ use super::messages::short;
 use super::waterfall::{self, RUNNING};
 use crate::tracing::{COLLECTOR, CUSTOMER, Kind, Message, SERVICES, Tracing, WEB, service_spec};
 use netsplit_sim::{
-    Block, Bubble, Card, CardForm, Cell, Figure, FormattedMs, Group, Icon, Link, NodeId, Outcome, Part,
-    Payload, PayloadContent, Picture, PictureContext, Tone,
+    Block, Bubble, Card, Cell, Figure, FormattedMs, Group, Icon, Link, NodeId, Note, Outcome, Payload,
+    PayloadContent, Picture, PictureContext, Tone,
 };
 use netsplit_text::{capital, t, tn};
 
@@ -28,7 +28,7 @@ pub fn picture(world: &World) -> Picture {
     for caller in world.ids() {
         for callee in callees(caller) {
             let hue = slow.is_some_and(|slow| leads_to(callee, slow)).then_some(RED);
-            picture.links.push(Link { ends: (caller.into(), callee.into()), hue, is_dashed: false });
+            picture.links.push(Link { hue, ..Link::new(caller, callee) });
         }
     }
     let waterfall = Figure::Waterfall(waterfall::live(world.nodes, world.monitors, world.config));
@@ -36,9 +36,8 @@ pub fn picture(world: &World) -> Picture {
     let root = world.monitors.followed_spans().first().map(|span| short(span.context.trace));
     let label = root.map_or_else(|| t!("Trace").to_owned(), |id| t!("Trace {id}", id));
     let trace = picture.add_group(Group::new(label));
-    let parts = vec![Part::Document { stretches: vec![verdict(world, slow)], lines: 1 }];
-    let verdict = picture.add_card(Card { form: CardForm::Sheet, width: 240, parts, ..Card::default() });
-    let trace = Block::column([verdict.into(), waterfall, COLLECTOR.into()]).tight().in_group(trace);
+    let verdict = Block::Figure(picture.add_figure(Figure::Note(verdict(world, slow))));
+    let trace = Block::column([verdict, waterfall, COLLECTOR.into()]).tight().in_group(trace);
     let wide = Block::column(std::iter::once(Block::column([CUSTOMER, WEB])).chain(levels()));
     let service = |place: &u16| NodeId(WEB.0 + place);
     let [top, middle, bottom] = NARROW_TREE.map(|places| places.iter().map(service));
@@ -72,7 +71,7 @@ fn levels() -> Vec<Block> {
 }
 
 /// Says what the waterfall shows.
-fn verdict(world: &World, slow: Option<NodeId>) -> Cell {
+fn verdict(world: &World, slow: Option<NodeId>) -> Note {
     let (spans, order) = (world.monitors.followed_spans(), world.monitors.followed);
     let separate = spans.iter().filter(|span| span.context.parent.is_none()).count();
     let text = match slow {
@@ -81,11 +80,11 @@ fn verdict(world: &World, slow: Option<NodeId>) -> Cell {
         _ if spans.iter().all(|span| !span.context.sampled) => t!("Order {order}: not sampled", order),
         Some(slow) => {
             let service = capital(&world.title(slow));
-            return Cell::new(t!("{service} is the bottleneck", service), RED);
+            return Note::toned(t!("{service} is the bottleneck", service), Tone::Bad);
         }
         None => t!("The spans of order {order}", order),
     };
-    Cell { text, ..Cell::default() }
+    Note::new(text)
 }
 
 fn customer_card(world: &World) -> Card {

@@ -60,7 +60,7 @@ pub fn picture(world: &World) -> Picture {
         Block::column([Block::row([ANN, BEN]), MASTER.into(), packed]).tight(),
     ];
     for client in [ANN, BEN] {
-        picture.links.push(Link { ends: (CardId::from(client), MASTER.into()), hue: None, is_dashed: true });
+        picture.links.push(Link { is_dashed: true, ..Link::new(client, MASTER) });
     }
     picture
 }

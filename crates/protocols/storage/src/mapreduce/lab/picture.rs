@@ -64,16 +64,16 @@ pub fn picture(world: &World) -> Picture {
     let maps = job(world).map_or(&[][..], |job| &job.maps);
     for (split, task) in (0..splits_shown(config)).zip(maps) {
         for node in task.worker.into_iter().chain(task.backup) {
-            let ends = (split_id(split, config), node.into());
-            picture.links.push(Link { ends, hue: None, is_dashed: task.worker != Some(node) });
+            let is_dashed = task.worker != Some(node);
+            picture.links.push(Link { is_dashed, ..Link::new(split_id(split, config), node) });
         }
     }
     let is_shuffling = maps.iter().all(Task::is_completed) && config.workers * config.parts <= PATHS_SHOWN;
     let has_paths = |node: &NodeId| is_shuffling && worker(world, *node).is_some();
     for node in workers(world).filter(has_paths) {
         for part in 0..config.parts as u32 {
-            let ends = (node.into(), reduce_id(part, config));
-            picture.links.push(Link { ends, hue: Some(u64::from(part) + 1), is_dashed: false });
+            let hue = Some(u64::from(part) + 1);
+            picture.links.push(Link { hue, ..Link::new(node, reduce_id(part, config)) });
         }
     }
     picture

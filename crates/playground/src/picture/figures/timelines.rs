@@ -1,0 +1,101 @@
+//! The figures in which time runs along an axis: a history, a waterfall and a sequence diagram.
+
+use crate::mistake::Mistake;
+use crate::picture::World;
+use crate::picture::field::{Field, last, one_line};
+use crate::picture::names::Names;
+use crate::picture::parts::{self, NAME_CHARS_MAX};
+use netsplit_sim::{
+    CardForm, Micros, Operation, OperationBar, Outcome, Picture, SequenceDiagram, SpanWaterfall, Tone,
+    WaterfallBar, sorted_indices,
+};
+use netsplit_text::{msg, t};
+
+const BARS_MAX: usize = 24;
+const SPANS_MAX: usize = 15;
+const DEPTH_MAX: u64 = 100;
+
+/// Reads the times `from` and `until`, in µs.
+fn times(field: &Field) -> Result<(Micros, Option<Micros>), Mistake> {
+    let (from, until) = (field.get("from"), field.get("until"));
+    let (start, end) = (from.time()?, until.optional_time()?);
+    if end.is_some_and(|end| end < start) {
+        return Err(Mistake::new("picture-order", &[until.path(), from.path()]));
+    }
+    Ok((start, end))
+}
+
+/// Reads a list of operations. `true` stands for those that the program has recorded with `node.invoke`.
+pub fn history(
+    field: &Field,
+    world: &World,
+    picture: &Picture,
+    names: &Names,
+) -> Result<Vec<OperationBar>, Mistake> {
+    const EXAMPLE: &str = r#"{ node: "c1", from: 10, until: 40, text: "read x" }"#;
+    let mut bars = Vec::new();
+    if field.is_true() {
+        let operations = world.operations();
+        bars.extend(operations.iter_from(operations.len().saturating_sub(BARS_MAX)).map(recorded));
+    } else {
+        for bar in last(field.present_items(&format!("[{EXAMPLE}]"))?, BARS_MAX) {
+            bar.check_object(&["node", "from", "until", "text", "note", "tone"], EXAMPLE)?;
+            let (client, (from, to)) = (names.one(&bar.get("node"))?, times(&bar)?);
+            let [text, remark] = ["text", "note"].map(|name| bar.get(name).text(NAME_CHARS_MAX));
+            let tone = parts::tone(&bar)?.unwrap_or(Tone::Follow);
+            bars.push(OperationBar { client, from, to, text, remark, tone });
+        }
+    }
+    if let Some(bar) = bars.iter().find(|bar| picture.cards[bar.client.index()].form != CardForm::Person) {
+        return Err(Mistake::new("picture-lane", &[field.path(), names.all()[bar.client.index()]]));
+    }
+    Ok(sorted_indices(bars.iter().map(|bar| bar.from)).into_iter().map(|nth| bars[nth].clone()).collect())
+}
+
+fn recorded(operation: &Operation) -> OperationBar {
+    let key = &operation.key;
+    let (text, tone) = match (&operation.value, &operation.ended) {
+        (Some(value), _) => (t!("write {what}", what = format!("{key}={value}")), Tone::Lead),
+        (None, Some((_, Outcome::Ok(found)))) => {
+            let found = found.as_deref().unwrap_or(t!("nothing"));
+            (format!("{} →\u{a0}{found}", t!("read {key}", key)), Tone::Follow)
+        }
+        (None, _) => (t!("read {key}", key), Tone::Follow),
+    };
+    let is_abandoned = matches!(operation.ended, Some((_, Outcome::Fail(_) | Outcome::Unknown)));
+    OperationBar {
+        client: operation.client,
+        from: operation.invoked,
+        to: operation.ended.as_ref().map(|(at, _)| *at),
+        text: one_line(&text, NAME_CHARS_MAX),
+        remark: if is_abandoned { t!("no reply").to_owned() } else { String::new() },
+        tone: if is_abandoned { Tone::Bad } else { tone },
+    }
+}
+
+/// Reads spans, each followed by its children. A span that hasn't ended reaches as far as any other.
+pub fn spans(field: &Field, names: &Names) -> Result<SpanWaterfall, Mistake> {
+    const EXAMPLE: &str = r#"{ node: "n1", from: 10, until: 40, depth: 0 }"#;
+    let spans = field.present_items(&format!("[{EXAMPLE}]"))?;
+    let (spans, mut latest) = (&spans[..spans.len().min(SPANS_MAX)], 0);
+    for span in spans {
+        span.check_object(&["node", "from", "until", "depth", "tone"], EXAMPLE)?;
+        latest = times(span).map(|(from, to)| to.unwrap_or(from))?.max(latest);
+    }
+    let mut bars = Vec::new();
+    for span in spans {
+        let (from, to) = times(span)?;
+        bars.push(WaterfallBar {
+            node: names.one(&span.get("node"))?,
+            level: span.get("depth").count(DEPTH_MAX)?.unwrap_or(0) as u32,
+            from: from as i64,
+            to: to.unwrap_or(latest) as i64,
+            tone: parts::tone(span)?.unwrap_or(Tone::Follow),
+        });
+    }
+    Ok(SpanWaterfall { title: msg!("Waterfall"), bars, file: None })
+}
+
+pub fn sequence(field: &Field, world: &World, names: &Names) -> Result<SequenceDiagram, Mistake> {
+    Ok(SequenceDiagram::default())
+}
