@@ -113,8 +113,19 @@ export type Badge = string | number | false | null | undefined;
 /** A part that is absent stays blank and keeps its room, so you can write `condition && value`. */
 export type Blank = false | null | undefined;
 
+export type Tone = "good" | "warning" | "bad" | "leader" | "follower" | "client" | "byzantine";
+
 /** A few words, optionally in a colour. */
-export type Words = string | number | { text: string | number; tone?: "good" | "warning" | "bad" | Blank };
+export type Words = string | number | { text: string | number; tone?: Tone | Blank };
+
+/** Like `Words`, but `since` adds a stopwatch after the text. Both times are in ms. */
+export type Note = Words | { text: string | number; tone?: Tone | Blank; since?: number | Blank; until?: number | Blank };
+
+/** A list whose blanks are skipped. */
+export type List<Item> = readonly (Item | Blank)[] | Blank;
+
+/** A piece of a document. */
+export type Stretch = string | { text: string; above?: string; colour?: number; lost?: boolean };
 
 /** A piece of data. An object without `text` shows its other values. */
 export type Cell = string | number | {
@@ -125,6 +136,12 @@ export type Cell = string | number | {
   colour?: number;
   pending?: boolean;
   lost?: boolean;
+  /** A hole where a cell should be. */
+  missing?: boolean;
+  /** Replaces the term above the text. */
+  above?: string;
+  /** A few words after a loose cell. */
+  note?: Words | Blank;
   /** On a message, the position in the logs between which the cell travels, counting from 1. */
   index?: number;
   [other: string]: unknown;
@@ -137,7 +154,8 @@ export type Voters = number | readonly unknown[] | ReadonlySet<unknown>;
 export type VectorClock = readonly number[] | Record<string, number>;
 
 export type Icon =
-  | "server" | "database" | "crown" | "hand" | "star" | "tick" | "bank" | "gear" | "pickaxe" | "fork" | "document" | "clock" | "eye" | "flag";
+  | "server" | "database" | "crown" | "hand" | "star" | "tick" | "bank" | "gear" | "pickaxe" | "fork" | "document" | "clock" | "eye" | "flag"
+  | "laptop" | "phone" | "cross" | "none";
 
 /** How the stage draws a node. The parts of its card appear in the order in which you write them. */
 export interface Appearance {
@@ -149,7 +167,18 @@ export interface Appearance {
   term?: number | null;
   /** Replaces the role and term in the card's header. */
   status?: string | Blank;
+  /** Replaces the node's name on its card. */
+  title?: string | Blank;
   icon?: Icon | Blank;
+  /** A `sheet` has no header, and a `disc` shows only its status. */
+  shape?: "box" | "sheet" | "disc" | "person" | "crowd" | Blank;
+  /** The preferred width in px, up to 400. */
+  width?: number | Blank;
+  tone?: Tone | Blank;
+  /** The colour that stands for this node in cells and on a ring. */
+  colour?: number | Blank;
+  /** The number of lines that a part has room for. A vector clock's second line has the nodes' names. */
+  lines?: { cells?: number; tags?: number; document?: number; note?: 1 | 2; footer?: 1 | 2; vectorClock?: 1 | 2 };
   /** Nodes with the same group share a labelled region. */
   group?: string | Blank;
   /** The name of a timer, shown as a bar under the header. */
@@ -162,21 +191,30 @@ export interface Appearance {
   log?: readonly (Cell | Blank)[] | Blank;
   /** How many entries of `log` are committed. */
   commit?: number | Blank;
+  /** Named lines in `log`, each after this many entries. */
+  marks?: Record<string, number | Blank> | Blank;
   cells?: readonly Cell[] | ReadonlySet<Cell> | Blank;
-  /** Up to 8 names with their values. A value can be `Words`, or `{ text, locked: true }` for a padlock. */
+  tags?: List<Note>;
+  /** Running text. */
+  document?: Stretch | List<Stretch>;
+  /** Up to 8 names with their values. A value can be `{ text, tone, locked, large, suffix, cells }`. */
   rows?: Record<string, unknown> | ReadonlyMap<string, unknown> | Blank;
   /** One value in large type. */
   value?: Words | Blank;
-  note?: Words | Blank;
-  /** One dot per voter, below the card. `needed` defaults to a majority. */
+  note?: Note | Blank;
+  /** A note below the card. */
+  footer?: Note | Blank;
+  /** One dot per voter, below the card unless there is a `footer`. `needed` defaults to a majority. */
   tally?: { yes?: Voters; no?: Voters; of: Voters; needed?: number; label?: string } | Blank;
-  /** A bar: a share from 0 to 1, or `value` out of `of`. */
-  gauge?: number | { value: number; of?: number; label?: string } | Blank;
+  /** A bar: a share from 0 to 1, `value` out of `of`, or the time that has passed between `from` and `until`. */
+  gauge?: number | (({ value: number; of?: number } | { from: number; until: number }) & { label?: string; colour?: number }) | Blank;
   /** A clock face with its error, given the clock's reading in ms, such as `node.now + node.offset`. */
   dial?: number | Blank;
   /** For each of up to 64 pieces of a whole, whether the node has it. */
   pieces?: readonly boolean[] | Blank;
   vectorClock?: VectorClock | Blank;
+  /** The nodes whose entries in `vectorClock` are outlined. */
+  changed?: List<string>;
 }
 
 /** `look`: runs after each of a node's events. Without it, the stage uses `node.role` and either `node.term` or `node.disk.term`. */
@@ -185,19 +223,77 @@ export type Look<State = Fields, Disk = Fields> = (node: NodeView<State, Disk>) 
 /** `carries`: what a message shows while it travels. If it returns nothing, the message shows its type. */
 export type Carries = (message: any, type: string) =>
   | string | number | Blank | void
-  | { text?: string; cells?: readonly Cell[] | Blank; vectorClock?: VectorClock | Blank; dot?: boolean; minor?: boolean; hidden?: boolean };
+  | { text?: string; cells?: readonly Cell[] | Blank; vectorClock?: VectorClock | Blank; dot?: boolean; minor?: boolean; hidden?: boolean; route?: readonly string[] };
 
-/** The parts of the picture that belong to no single node. */
+/** A curve's `[x, y]` points, from left to right. */
+export type Points = readonly (readonly number[])[];
+
+/**
+ * The parts of the picture that belong to no single node. Times are in ms.
+ * `spaceTime` and the fields after it decide where the cards go, so use only one of those.
+ */
 export interface Figures {
-  note?: Words | Blank;
-  /** Up to 4 named curves of `[x, y]` points, with `y` from 0 upwards. `x` and `y` name the axes. */
-  chart?: { x?: string; y?: string; curves: Record<string, readonly (readonly number[])[]> } | Blank;
+  note?: Note | Blank;
+  /** Up to 4 named curves. `x` and `y` name the axes. With `seconds`, x is the time and the chart scrolls. */
+  chart?: {
+    x?: string; y?: string; min?: number; max?: number; seconds?: number;
+    curves: Record<string, Points | { points: Points; tone?: Tone; filled?: boolean }>;
+    levels?: Record<string, number>;
+    events?: Record<string, readonly number[]>;
+  } | Blank;
   /** A tree of blocks, parents first. `nodes` are the nodes that build on a block. */
-  blocks?: readonly { id: string | number; parent?: string | number | null; text?: string; nodes?: readonly string[] }[] | Blank;
+  blocks?: readonly {
+    id: string | number; parent?: string | number | null; text?: string; nodes?: List<string>;
+    colour?: number; tone?: Tone | Blank; note?: Words | Blank; secret?: boolean; refused?: boolean; lost?: boolean;
+  }[] | Blank;
+  /** Arrows from a node to two of the `blocks`. */
+  rivals?: { node: string; blocks: readonly (string | number)[]; text: string } | Blank;
+  /** A waterfall, with each span followed by its children. */
+  spans?: List<{ node: string; from: number; until?: number | Blank; depth?: number; tone?: Tone | Blank }>;
+  /** Cells joined by arrows, below up to two lines of words. */
+  chain?: readonly Cell[] | { cells: readonly Cell[]; caption?: Words | List<Words> } | Blank;
+  fingerTable?: { title?: string; rows: List<{ sum?: string; start: string | number; node: string; chosen?: boolean }>; note?: Words | Blank } | Blank;
+  /** Permanent lines between cards. */
+  links?: List<readonly string[] | { from: string; to: string; arrow?: boolean; dashed?: boolean; colour?: number }>;
+  /** Whether lines curve, as in a flow chart. */
+  curved?: boolean;
+  /** Labelled arrows. `blocked` puts a barrier in the way, with these words beside it. */
+  arrows?: List<{ from: string; to: string; text?: string; tone?: Tone | Blank; filled?: boolean; blocked?: boolean | string }>;
+  /** Up to 8 cards that aren't nodes, by name. */
+  cards?: Record<string, Omit<Appearance, "role" | "term" | "badge" | "timeout" | "dial"> | Blank>;
+  layout?: "ring" | "row" | "column";
+  /** The colours of the groups that `look` has named, and the cards that their regions cover. */
+  groups?: Record<string, { tone?: Tone | Blank; members?: List<string>; heading?: boolean }>;
+  /** Each side of a partition says whether it has a majority of these nodes. */
+  voters?: List<string>;
   /** The space-time diagram, with the cards at the head of its lanes. */
   spaceTime?: boolean;
+  /** A sequence diagram, with one arrow per message or one band per type of message. */
+  sequence?: boolean | Record<string, string | { text?: string; faint?: boolean; receiver?: string; note?: string; tally?: Words | Blank; complete?: boolean }>;
+  /** The clients' operations as bars. `true` takes them from `node.invoke`. */
+  history?: true | List<{ node: string; from: number; until?: number | Blank; text?: string; note?: Words | Blank; colour?: number }>;
+  /** A hash ring with `size` positions, or 100 by default. A list of positions gives a node virtual nodes. */
+  ring?: {
+    size?: number;
+    nodes: Record<string, number | List<number>>;
+    keys?: List<{ at: number; node: string; marked?: boolean }>;
+    lookups?: List<number | { at: number; text?: string }>;
+    caption?: Words | List<Words>;
+    successors?: Record<string, string | Blank>;
+    fingers?: List<readonly string[]>;
+    path?: List<string>;
+  } | Blank;
+  /** A band through the ring of cards, highlighted between these nodes. */
+  band?: List<string>;
   /** A shared line between two rows of cards. All messages travel along it. */
   bus?: boolean;
+  /** Puts the cards in a column, with numbers above their logs. */
+  logAxis?: boolean | string | { name: string; first?: number };
+  /** Up to three states that the run can reach next. */
+  states?: {
+    now?: string;
+    next: List<string | { text: string; tone?: Tone | Blank; note?: string; cause?: Words | Blank; taken?: boolean; blocked?: boolean }>;
+  } | Blank;
 }
 
 /** `figure`: takes the same arguments as a property, but its changes to `notes` aren't kept. */

@@ -1,4 +1,4 @@
-// Uses every part of a picture. The native and the browser tests share it.
+// Uses the common parts of a picture; gallery.js has the rest. The native and the browser tests share it.
 export const nodes = ["a", "b", "d", { name: "c", kind: "client" }];
 
 export function start(node) {

@@ -11,6 +11,7 @@ mod repeated_search;
 mod samples;
 mod slices;
 mod state;
+mod vocabulary;
 
 use netsplit_core::labs::{self, Lab};
 use netsplit_core::scenario::{Scenario, link};

@@ -15,7 +15,7 @@ fn hint(source: &str) -> Option<&'static Mistake> {
 }
 
 #[test]
-fn a_program_can_use_every_part() {
+fn a_look_fills_its_card() {
     let picture = picture(EVERY_PART, 200);
     assert_eq!(hint(EVERY_PART), None);
     let [a, b, d, c] = &picture.cards[..] else { panic!("there are four nodes") };
@@ -42,7 +42,7 @@ fn a_program_can_use_every_part() {
     assert!(matches!(&d.parts[5], Part::VectorClock { entries, .. } if *entries == [2, 0, 7, 0]));
     assert!(c.bubble.as_ref().is_some_and(|bubble| bubble.is_bad));
     assert_eq!(picture.groups.len(), 2);
-    assert!(matches!(&picture.figures[..], [Figure::Note(_), Figure::Chart(_)]));
+    assert!(matches!(&picture.figures[..], [Figure::Note(_), Figure::Plot(_)]));
     let carried = &picture.payloads[0].1.content;
     assert!(matches!(carried, PayloadContent::Cells(cells) if cells[0].index == Some(2)), "{carried:?}");
 }
@@ -55,6 +55,15 @@ fn cards_have_their_parts_before_the_nodes_have_booted() {
     };
     let unbooted = lab(EVERY_PART).build(&[], 1).expect("the default settings are valid");
     assert_eq!(unbooted.picture().map(shape), Some(shape(picture(EVERY_PART, 500))));
+}
+
+#[test]
+fn a_chart_spans_its_points_and_names_its_scale() {
+    let source = "export const nodes = 1;
+        export const figure = () => ({ chart: { x: 'ms', y: 'requests', curves: { sent: [[5, 0], [10, 3]] } } });";
+    let [Figure::Plot(plot)] = &picture(source, 10).figures[..] else { panic!("a chart is a plot") };
+    assert_eq!(plot.x, netsplit_sim::PlotAxis::Range { name: "10 ms".to_owned(), start: 5.0, end: 10.0 });
+    assert_eq!((plot.title.as_str(), plot.levels[0].1.text.as_str()), ("requests", "3"));
 }
 
 #[test]
@@ -95,12 +104,32 @@ fn a_mistake_in_the_picture_is_a_hint_and_the_run_goes_on() {
         ("look = () => ({ log: 5 })", "can't draw `5` as `look.log`"),
         ("look = () => ({ tally: { yes: 9, of: 5 } })", "`look.tally.yes` is `9`"),
         ("look = () => ({ tally: { of: 1e300 } })", "a whole number from 0 to 1000"),
-        ("look = () => ({ icon: 'cat' })", "one of these: server"),
+        ("look = () => ({ icon: 'cat' })", "one of these: none, server"),
         ("look = () => ({ dial: NaN })", "as `look.dial`"),
         ("look = () => ({ bubble: 'hello' })", "Use `note` instead"),
         ("look = () => ({ note: 'x'.repeat(100001) })", "more than 100 KB"),
         ("figure = () => ({ blocks: [{}] })", "as `figure.blocks[0]`"),
         ("figure = () => { for (;;); }", "ran for too long"),
+        (
+            "figure = () => ({ links: [['n1', 'n9']] })",
+            "`figure.links[0][1]` is `n9`, but it must be one of these: n1",
+        ),
+        (
+            "figure = () => ({ bus: true, spaceTime: true })",
+            "can't show both `figure.bus` and `figure.spaceTime`",
+        ),
+        ("figure = () => ({ history: [{ node: 'n1', from: 0 }] })", "`n1` has no lane"),
+        (
+            "figure = () => ({ spans: [{ node: 'n1', from: 5, until: 2 }] })",
+            "`figure.spans[0].until` must be greater",
+        ),
+        ("figure = () => ({ ring: { size: 8, nodes: { n1: 8 } } })", "a whole number from 0 to 7"),
+        ("figure = () => ({ groups: { Rack: {} } })", "no group for `figure.groups.Rack`"),
+        (
+            "figure = () => ({ cards: { file: { dial: 5 } } })",
+            "doesn't know the field `figure.cards.file.dial`",
+        ),
+        ("look = () => ({ ring: {} })", "doesn't know the field `look.ring`"),
         ("carries = {}", "`carries` must be a function"),
     ] {
         let source = format!("export const nodes = 1;\nexport const {code};");

@@ -99,6 +99,10 @@ fn around_first_figure(
         Figure::LogAxis { .. } => {
             Block::column([figure, Block::column(unwrapped(servers))]).tight().with_clients(clients)
         }
+        Figure::StateTree(tree) => {
+            let both = [Block::ring(all).in_group(tree.root), figure];
+            vec![Block::row(both.clone()).tight(), Block::column(both).tight()]
+        }
         _ => return None,
     })
 }

@@ -14,10 +14,10 @@ use netsplit_sim::{
 /// The fields of a look. The first [`SIMPLE_FIELDS`] of them are all that a simple card needs, and only a node can
 /// have the first [`NODE_FIELDS`].
 #[rustfmt::skip]
-pub const FIELDS: [&str; 31] = [
+pub const FIELDS: [&str; 32] = [
     "role", "term", "badge", "timeout", "dial", "title", "status", "icon", "shape", "tone", "colour", "color", "width",
     "group", "bubble", "queue", "log", "commit", "marks", "cells", "document", "rows", "value", "note", "tags",
-    "tally", "gauge", "pieces", "vectorClock", "footer", "lines",
+    "tally", "gauge", "pieces", "vectorClock", "changed", "footer", "lines",
 ];
 pub const SIMPLE_FIELDS: usize = 3;
 pub const NODE_FIELDS: usize = 5;
@@ -216,7 +216,9 @@ impl Looks<'_> {
                     if field.is_absent() { Vec::new() } else { parts::vector_clock(&field, &nodes)? };
                 let names =
                     nodes.all().iter().filter(|_| lines(1) > 1).map(|name| (*name).to_owned()).collect();
-                Part::VectorClock { names, changed: vec![false; entries.len()], entries }
+                let changed = nodes.list(&look.get("changed"))?;
+                let changed = (0..entries.len()).map(|nth| changed.contains(&nth.into())).collect();
+                Part::VectorClock { names, entries, changed }
             }
             _ => return Ok(None),
         }))

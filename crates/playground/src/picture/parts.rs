@@ -82,15 +82,24 @@ pub fn tags(field: &Field) -> Result<Vec<Note>, Mistake> {
 pub fn document(field: &Field) -> Result<Vec<Cell>, Mistake> {
     let mut stretches = Vec::new();
     for stretch in field.one_or_more().iter().take(CELLS_MAX) {
-        let text = stretch.shorthand("text", &["text", "colour", "color", "lost"])?.lines(DOCUMENT_CHARS_MAX);
+        let text = stretch
+            .shorthand("text", &["text", "above", "colour", "color", "lost"])?
+            .lines(DOCUMENT_CHARS_MAX);
         let state = if stretch.has("lost") { CellState::Lost } else { CellState::Solid };
-        stretches.push(Cell { text, hue: colour(stretch)?.filter(|hue| *hue > 0), state, ..Cell::default() });
+        let above = stretch.get("above").text(CELL_CHARS_MAX);
+        stretches.push(Cell {
+            text,
+            above,
+            hue: colour(stretch)?.filter(|hue| *hue > 0),
+            state,
+            ..Cell::default()
+        });
     }
     Ok(stretches)
 }
 
 /// Reads a cell. An object without `text` shows its other values, so that a log can be returned as it is.
-fn cell(field: &Field) -> Result<Cell, Mistake> {
+pub fn cell(field: &Field) -> Result<Cell, Mistake> {
     let is_content = |(name, _): &(String, Field)| !CELL_STYLE.contains(&name.as_str());
     let values: Vec<String> = match field.get("text").present() {
         Some(text) => vec![text.text(TEXT_CHARS_MAX)],

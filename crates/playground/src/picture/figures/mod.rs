@@ -10,7 +10,7 @@ mod timelines;
 use super::card::{self, Looks};
 use super::field::{Field, one_line};
 use super::names::Names;
-use super::parts::{self, NAME_CHARS_MAX};
+use super::parts::{self, NAME_CHARS_MAX, TEXT_CHARS_MAX};
 use super::{NOTHING, World, ask};
 use crate::mistake::Mistake;
 use netsplit_sim::{Axis, Figure, Group, Micros, Picture};
@@ -18,13 +18,13 @@ use netsplit_sim::{Axis, Figure, Group, Micros, Picture};
 /// The fields of a reply. The first [`ARRANGING`] are figures that decide where the cards go, so a picture can have
 /// only one of them. The first [`FIGURES`] are all the figures, and the rest add to the cards.
 #[rustfmt::skip]
-const FIELDS: [&str; 21] = [
-    "spaceTime", "sequence", "history", "bus", "ring", "band", "logAxis",
-    "note", "chart", "blocks", "fingerTable", "states", "spans", "arrows",
+const FIELDS: [&str; 22] = [
+    "spaceTime", "sequence", "history", "bus", "ring", "band", "logAxis", "states",
+    "note", "chart", "blocks", "fingerTable", "chain", "spans", "arrows",
     "rivals", "links", "curved", "layout", "groups", "voters", "cards",
 ];
-const ARRANGING: usize = 7;
-const FIGURES: usize = 14;
+const ARRANGING: usize = 8;
+const FIGURES: usize = 15;
 const CARDS_MAX: usize = 8;
 
 /// What `figure` has returned just after `start`, and what it returns now, as JSON.
@@ -137,6 +137,9 @@ impl<'a> Figures<'a> {
             let figure = self.checked(read(&self.current.get(name))).or_else(|| read(&Field::blank()).ok());
             picture.figures.extend(figure);
         }
+        if arranging.first() == Some(&"states") {
+            picture.add_group(Group::new(self.current.get("states").get("now").text(TEXT_CHARS_MAX)));
+        }
         picture.links = self.checked(lines::links(&self.current.get("links"), &cards)).unwrap_or_default();
         picture.has_curved_links = !self.steady("curved").is_absent();
         let voters = self.steady("voters").present().and_then(|voters| self.checked(nodes.list(&voters)));
@@ -153,7 +156,7 @@ impl<'a> Figures<'a> {
         let ([nodes, cards], first) = (names, self.first.get(name));
         Ok(match name {
             "spaceTime" => Figure::SpaceTime,
-            "sequence" => Figure::Sequence(timelines::sequence(&field.clone().or(first), self.world, nodes)?),
+            "sequence" => Figure::Sequence(timelines::sequence(field, &first, self.world, nodes)?),
             "history" => Figure::History(timelines::history(field, self.world, picture, nodes)?),
             "bus" => Figure::Bus,
             "ring" => Figure::HashRing(ring::ring(field, &first, nodes)?),
@@ -165,7 +168,8 @@ impl<'a> Figures<'a> {
                 blocks::tree(field, &rivals, nodes)?
             }
             "fingerTable" => Figure::FingerTable(ring::finger_table(field)?),
-            "states" => Figure::StateTree(states::levels(field)?),
+            "states" => Figure::StateTree(states::tree(field)?),
+            "chain" => states::chain(field)?,
             "spans" => Figure::Waterfall(timelines::spans(field, nodes)?),
             "arrows" => lines::arrows(field, cards)?,
             _ => Figure::Note(parts::note(field)?),

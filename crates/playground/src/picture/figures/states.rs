@@ -1,35 +1,45 @@
-//! A program's tree of global states.
+//! Where a program's run can go next, and an order in which it has done things.
 
 use crate::mistake::Mistake;
 use crate::picture::field::{Field, last};
-use crate::picture::parts::{self, NAME_CHARS_MAX};
-use netsplit_sim::{Note, TreeLevel, TreeState};
+use crate::picture::parts::{self, NAME_CHARS_MAX, TEXT_CHARS_MAX};
+use netsplit_sim::{Branch, Figure, Note, StateTree};
 
-const EXAMPLE: &str = r#"{ cause: "n1 votes", states: ["commit", "abort"], taken: 0 }"#;
-/// The stage shows no more than these.
-const LEVELS_MAX: usize = 2;
+const CHAIN_CELLS_MAX: usize = 5;
 
-pub fn levels(field: &Field) -> Result<Vec<TreeLevel>, Mistake> {
-    last(field.present_items(&format!("[{EXAMPLE}]"))?, LEVELS_MAX).iter().map(level).collect()
-}
-
-fn level(field: &Field) -> Result<TreeLevel, Mistake> {
-    field.check_object(&["cause", "states", "taken"], EXAMPLE)?;
-    let states = field.get("states").items(r#"["commit", "abort"]"#)?;
+/// Reads a tree that grows out of the picture's first group.
+pub fn tree(field: &Field) -> Result<StateTree, Mistake> {
+    field.check_object(&["now", "next"], r#"{ now: "undecided", next: ["commit", "abort"] }"#)?;
+    let states = field.get("next").items(r#"["commit", "abort"]"#)?;
     // Fewer than three states are centred.
-    let columns: &[usize] = match states.len() {
-        0 | 1 => &[1],
+    let places: &[usize] = match states.len() {
+        1 => &[1],
         2 => &[0, 2],
         _ => &[0, 1, 2],
     };
-    let taken = field.get("taken").count(columns.len() as u64 - 1)?.map(|nth| columns[nth as usize]);
-    let taken = taken.or((states.len() == 1).then_some(1));
-    let mut level =
-        TreeLevel { cause: field.get("cause").text(NAME_CHARS_MAX), taken, ..TreeLevel::default() };
-    for (state, column) in states.iter().zip(columns).filter(|(state, _)| !state.is_absent()) {
-        let text = state.shorthand("text", &["text", "tone", "note"])?.text(NAME_CHARS_MAX);
-        let title = Note { tone: parts::tone(state)?, ..Note::new(text) };
-        level.states[*column] = Some(TreeState { title, caption: state.get("note").text(NAME_CHARS_MAX) });
+    let mut tree = StateTree::default();
+    for (state, place) in states.iter().zip(places).filter(|(state, _)| !state.is_absent()) {
+        let text = state.shorthand("text", &["text", "tone", "note", "cause", "taken", "blocked"])?.text(13);
+        tree.branches[*place] = Some(Branch {
+            title: Note { tone: parts::tone(state)?, ..Note::new(text) },
+            caption: state.get("note").text(NAME_CHARS_MAX),
+            cause: parts::words(&state.get("cause"), NAME_CHARS_MAX)?,
+            is_taken: state.has("taken"),
+            is_blocked: state.has("blocked"),
+        });
     }
-    Ok(level)
+    Ok(tree)
+}
+
+pub fn chain(field: &Field) -> Result<Figure, Mistake> {
+    let cells =
+        last(field.shorthand("cells", &["cells", "caption"])?.items(r#"["a", "b"]"#)?, CHAIN_CELLS_MAX);
+    let mut captions = [Note::default(), Note::default()];
+    // A single line goes next to the cells.
+    for (caption, line) in
+        captions.iter_mut().rev().zip(field.get("caption").one_or_more().iter().take(2).rev())
+    {
+        *caption = parts::words(line, TEXT_CHARS_MAX)?;
+    }
+    Ok(Figure::Chain { captions, cells: cells.iter().map(parts::cell).collect::<Result<_, _>>()? })
 }

@@ -1,16 +1,20 @@
 //! The figures in which time runs along an axis: a history, a waterfall and a sequence diagram.
 
 use crate::mistake::Mistake;
+use crate::node::HandlerName;
 use crate::picture::World;
 use crate::picture::field::{Field, last, one_line};
 use crate::picture::names::Names;
 use crate::picture::parts::{self, NAME_CHARS_MAX};
 use netsplit_sim::{
-    CardForm, Micros, Operation, OperationBar, Outcome, Picture, SequenceDiagram, SpanWaterfall, Tone,
-    WaterfallBar, sorted_indices,
+    CardForm, Inbox, Micros, Note, Operation, OperationBar, Outcome, PhaseBand, Picture, SequenceDiagram,
+    SpanWaterfall, Tone, WaterfallBar, sorted_indices,
 };
 use netsplit_text::{msg, t};
 
+/// The colours of bars, as in [`netsplit_sim::Cell::hue`].
+const READ: u64 = 1;
+const WRITE: u64 = 2;
 const BARS_MAX: usize = 24;
 const SPANS_MAX: usize = 15;
 const DEPTH_MAX: u64 = 100;
@@ -39,11 +43,11 @@ pub fn history(
         bars.extend(operations.iter_from(operations.len().saturating_sub(BARS_MAX)).map(recorded));
     } else {
         for bar in last(field.present_items(&format!("[{EXAMPLE}]"))?, BARS_MAX) {
-            bar.check_object(&["node", "from", "until", "text", "note", "tone"], EXAMPLE)?;
+            bar.check_object(&["node", "from", "until", "text", "note", "colour", "color"], EXAMPLE)?;
             let (client, (from, to)) = (names.one(&bar.get("node"))?, times(&bar)?);
-            let [text, remark] = ["text", "note"].map(|name| bar.get(name).text(NAME_CHARS_MAX));
-            let tone = parts::tone(&bar)?.unwrap_or(Tone::Follow);
-            bars.push(OperationBar { client, from, to, text, remark, tone });
+            let (text, hue) = (bar.get("text").text(NAME_CHARS_MAX), parts::colour(&bar)?.or(Some(READ)));
+            let remark = parts::words(&bar.get("note"), NAME_CHARS_MAX)?;
+            bars.push(OperationBar { client, from, to, text, hue: hue.filter(|hue| *hue > 0), remark });
         }
     }
     if let Some(bar) = bars.iter().find(|bar| picture.cards[bar.client.index()].form != CardForm::Person) {
@@ -54,13 +58,13 @@ pub fn history(
 
 fn recorded(operation: &Operation) -> OperationBar {
     let key = &operation.key;
-    let (text, tone) = match (&operation.value, &operation.ended) {
-        (Some(value), _) => (t!("write {what}", what = format!("{key}={value}")), Tone::Lead),
+    let (text, hue) = match (&operation.value, &operation.ended) {
+        (Some(value), _) => (t!("write {what}", what = format!("{key}={value}")), WRITE),
         (None, Some((_, Outcome::Ok(found)))) => {
             let found = found.as_deref().unwrap_or(t!("nothing"));
-            (format!("{} →\u{a0}{found}", t!("read {key}", key)), Tone::Follow)
+            (format!("{} →\u{a0}{found}", t!("read {key}", key)), READ)
         }
-        (None, _) => (t!("read {key}", key), Tone::Follow),
+        (None, _) => (t!("read {key}", key), READ),
     };
     let is_abandoned = matches!(operation.ended, Some((_, Outcome::Fail(_) | Outcome::Unknown)));
     OperationBar {
@@ -68,8 +72,8 @@ fn recorded(operation: &Operation) -> OperationBar {
         from: operation.invoked,
         to: operation.ended.as_ref().map(|(at, _)| *at),
         text: one_line(&text, NAME_CHARS_MAX),
-        remark: if is_abandoned { t!("no reply").to_owned() } else { String::new() },
-        tone: if is_abandoned { Tone::Bad } else { tone },
+        hue: Some(hue),
+        remark: if is_abandoned { Note::toned(t!("no reply"), Tone::Bad) } else { Note::default() },
     }
 }
 
@@ -96,6 +100,38 @@ pub fn spans(field: &Field, names: &Names) -> Result<SpanWaterfall, Mistake> {
     Ok(SpanWaterfall { title: msg!("Waterfall"), bars, file: None })
 }
 
-pub fn sequence(field: &Field, world: &World, names: &Names) -> Result<SequenceDiagram, Mistake> {
-    Ok(SequenceDiagram::default())
+/// Reads `true`, or the phases by type of message. While it is blank, the diagram keeps the bands of `first`.
+pub fn sequence(
+    field: &Field,
+    first: &Field,
+    world: &World,
+    names: &Names,
+) -> Result<SequenceDiagram, Mistake> {
+    let mut diagram = SequenceDiagram::default();
+    let kinds: Vec<&'static str> = HandlerName::all(world.config).iter().map(|(name, _)| *name).collect();
+    if !field.is_true() {
+        field.check_object(&kinds, r#"{ Prepare: "Phase 1" }"#)?;
+    }
+    for (name, _) in field.clone().or(first.clone()).entries() {
+        let Some(kind) = kinds.iter().copied().find(|kind| *kind == name) else { continue };
+        let phase = field.get(kind);
+        let text = phase.shorthand("text", &["text", "faint", "receiver", "note", "tally", "complete"])?;
+        let tally =
+            phase.get("tally").present().map(|tally| parts::words(&tally, NAME_CHARS_MAX)).transpose()?;
+        let inbox = names.optional(&phase.get("receiver"))?.map(|node| Inbox {
+            node,
+            caption: phase.get("note").text(NAME_CHARS_MAX),
+            tally,
+            is_complete: phase.has("complete"),
+            ignores_marked: false,
+        });
+        diagram.phases.push(PhaseBand {
+            kind,
+            name: if text.is_absent() || text.is_true() { name } else { text.text(NAME_CHARS_MAX) },
+            is_faint: phase.has("faint"),
+            marked: None,
+            inboxes: Vec::from_iter(inbox),
+        });
+    }
+    Ok(diagram)
 }
