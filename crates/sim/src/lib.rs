@@ -44,13 +44,13 @@ pub use panel::{
     SpanWaterfall, TerminalScreen, WaterfallBar,
 };
 pub use param::{Config, Param, SettingError, SwitchOrChoice, Unit, choice_name_to_id, parse_fixed_point};
-pub use picture::OperationBar;
 pub use picture::{
     Axis, Block, BlockNote, Bubble, Card, CardForm, CardId, Cell, CellState, Figure, Finger, FingerTable,
     Gauge, Group, HashRing, Icon, Link, Log, LogMark, Note, Part, Payload, PayloadContent, PhaseBand,
     Picture, PictureContext, Plot, PlotAxis, PlotCurve, Queue, RingNode, RingPlaces, Row, STOPWATCH,
-    SequenceDiagram, Spacing, StoredKey, TreeLevel, TreeState, Vote, Votes,
+    SequenceDiagram, Spacing, StoredKey, Vote, Votes,
 };
+pub use picture::{Branch, Inbox, LabelledArrow, OperationBar, StateTree};
 pub use properties::{
     MonitorContext, Properties, PropertyDescription, PropertyKind, PropertyReport, PropertyStatus, Verdict,
     Violation,

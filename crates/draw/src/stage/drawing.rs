@@ -152,7 +152,8 @@ pub fn draw_figures(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
     let Stage { player, picture, layout, light, .. } = *stage;
     figures::draw(&mut out.backdrop, FigureContext { player, picture, layout, cards: &out.cards });
     groups::rings(&mut out.backdrop, &light.rings, layout);
-    if let Some(steps) = sequence::Steps::new(player, picture, layout) {
+    let chosen = stage.attention.node.or(light.pointed.first().copied());
+    if let Some(steps) = sequence::Steps::new(player, picture, layout, chosen) {
         out.solids.extend(sequence::draw(&mut out.backdrop, &steps, layout));
         return Some(stage.flights(&|number, message| steps.route(number, message)));
     }

@@ -1,6 +1,6 @@
 //! Figures: the parts of a picture that belong to no single node.
 
-use super::{CardId, Note, SequenceDiagram, TreeLevel};
+use super::{CardId, Cell, Note, SequenceDiagram, StateTree};
 use crate::{BlockTree, LineChart, NodeSet, SpanWaterfall};
 
 #[derive(Clone, Debug, PartialEq)]
@@ -17,6 +17,11 @@ pub enum Figure {
     /// The latest operations as bars on a time line, oldest first. The clients' cards, in a line beside it, head
     /// its lanes.
     History(Vec<super::OperationBar>),
+    /// Cells in a fixed order, joined by arrows, below two lines of words.
+    Chain {
+        captions: [Note; 2],
+        cells: Vec<Cell>,
+    },
     /// A band through the cards of a ring.
     Band {
         /// The band is highlighted between neighbours that are both in this set.
@@ -40,13 +45,30 @@ pub enum Figure {
     SpaceTime,
     /// The latest messages as a sequence diagram. Its lanes are headed like those of a space-time diagram.
     Sequence(SequenceDiagram),
-    /// The last levels of a tree of global states, from the root down.
-    StateTree(Vec<TreeLevel>),
-    /// Arrows from one card of a ring to another, each with what the first has told the second.
-    Arrows(Vec<(CardId, CardId, Note)>),
+    StateTree(StateTree),
+    /// Arrows between the cards of a ring. The first ones get the first choice of room for their words.
+    Arrows(Vec<LabelledArrow>),
     Chart(LineChart),
     Waterfall(SpanWaterfall),
 }
 
 /// A note on the block with this index in [`BlockTree::nodes`].
 pub type BlockNote = (u32, Note);
+
+/// An arrow with what one card has told another.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LabelledArrow {
+    pub from: CardId,
+    pub to: CardId,
+    pub label: Note,
+    /// Whether the label is filled with its colour, so that it stands out.
+    pub is_filled: bool,
+    /// If set, the label waits in front of a barrier, with these words beside it.
+    pub barrier: Option<String>,
+}
+
+impl LabelledArrow {
+    pub fn new(from: impl Into<CardId>, to: impl Into<CardId>, label: Note) -> Self {
+        LabelledArrow { from: from.into(), to: to.into(), label, is_filled: false, barrier: None }
+    }
+}

@@ -1,6 +1,7 @@
 //! The bars of a history: what each client has asked for, and when.
 
-use crate::{Micros, NodeId, Tone};
+use super::Note;
+use crate::{Micros, NodeId};
 
 /// One operation in a [`Figure::History`](super::Figure::History).
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -12,7 +13,8 @@ pub struct OperationBar {
     pub to: Option<Micros>,
     /// The operation and its result, such as `read x → 1`.
     pub text: String,
-    /// A word or two below the text, such as `stale`.
-    pub remark: String,
-    pub tone: Tone,
+    /// The bar's fill, as in [`Cell::hue`](super::Cell::hue).
+    pub hue: Option<u64>,
+    /// A word or two below the text, such as `stale`. The bar is outlined in its colour.
+    pub remark: Note,
 }

@@ -19,13 +19,13 @@ pub use arrangement::{Axis, Block, RingPlaces, Spacing};
 pub use card::{Bubble, Card, CardForm, CardId, Icon, Queue};
 pub(crate) use context::EngineFacts;
 pub use context::PictureContext;
-pub use figure::{BlockNote, Figure};
+pub use figure::{BlockNote, Figure, LabelledArrow};
 pub use hash_ring::{Finger, FingerTable, HashRing, RingNode, StoredKey};
 pub use history::OperationBar;
 pub use part::{Cell, CellState, Gauge, Log, LogMark, Note, Part, Row, STOPWATCH, Vote, Votes};
 pub use plot::{Plot, PlotAxis, PlotCurve};
-pub use sequence::{PhaseBand, SequenceDiagram};
-pub use state_tree::{TreeLevel, TreeState};
+pub use sequence::{Inbox, PhaseBand, SequenceDiagram};
+pub use state_tree::{Branch, StateTree};
 
 use crate::{NodeSet, Tone};
 

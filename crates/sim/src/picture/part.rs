@@ -11,7 +11,8 @@ pub enum Part {
         cells: Vec<Cell>,
         lines: u8,
     },
-    /// Running text in large type. Each cell is a stretch of it, highlighted in the cell's hue.
+    /// Running text in large type. Each cell is a stretch of it, highlighted in the cell's hue. A line with
+    /// labels ([`Cell::above`]) is half as high again, and they are left out if the text needs the room.
     Document {
         stretches: Vec<Cell>,
         lines: u8,
@@ -42,11 +43,12 @@ pub enum Part {
 }
 
 impl Part {
-    /// Returns whether the part is an empty row, value or note, which only keeps room for later.
+    /// Returns whether the part is an empty row, value, note or document, which only keeps room for later.
     pub fn is_blank(&self) -> bool {
         match self {
             Part::Row(row) => *row == Row { is_large: row.is_large, ..Row::default() },
             Part::Value(text, _) | Part::Note(Note { text, .. }) => text.is_empty(),
+            Part::Document { stretches, .. } => stretches.is_empty(),
             _ => false,
         }
     }
@@ -78,7 +80,7 @@ pub struct LogMark {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Cell {
     pub text: String,
-    /// A smaller line above the text, such as the entry's term. Only logs show it.
+    /// A smaller line above the text, such as the entry's term. A loose cell in a card doesn't show it.
     pub above: String,
     /// Selects one of six colours, counting from 1. `None` is white.
     pub hue: Option<u64>,

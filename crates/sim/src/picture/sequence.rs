@@ -1,7 +1,7 @@
 //! A sequence diagram: which messages were sent, in order, and what the nodes did in between.
 
 use super::Note;
-use crate::NodeId;
+use crate::{NodeId, Tone};
 
 /// How a run is told as a sequence diagram. Routine messages are left out.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -22,8 +22,26 @@ pub struct PhaseBand {
     pub kind: &'static str,
     /// The words above the band. On a narrow band, they break after a hyphen.
     pub name: String,
-    /// The words below the band, such as the number of votes that end the phase.
+    /// Whether the arrows are faint, because the phase isn't the point.
+    pub is_faint: bool,
+    /// Arrows in a band lose their colour, apart from those of messages in this tone. In an inbox, these are also
+    /// labelled with the words.
+    pub marked: Option<(Tone, String)>,
+    /// If there are any, only the arrows to one node are drawn: the one that the reader or a lesson points at, or
+    /// else the first. This untangles a phase in which everybody tells everybody.
+    pub inboxes: Vec<Inbox>,
+}
+
+/// What one node makes of the messages in a band.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Inbox {
+    pub node: NodeId,
+    /// The words below the band. Neighbouring bands with the same words share them.
     pub caption: String,
-    /// If set, only the arrows to this node are drawn. This untangles a phase in which everybody tells everybody.
-    pub receiver: Option<NodeId>,
+    /// The node's count, shown where the arrows end.
+    pub tally: Option<Note>,
+    /// Whether the count is high enough. The tally is then filled.
+    pub is_complete: bool,
+    /// Whether the node ignores the marked messages. Their arrows then end in a cross.
+    pub ignores_marked: bool,
 }

@@ -1,22 +1,26 @@
-//! A tree of global states: the path that a run has taken, and the branches that it could have taken.
+//! A tree of global states: the current one, and those that the run can go on to.
 
 use super::Note;
 
-/// The states that can be reached from the one that the run took on the previous level.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct TreeLevel {
-    /// The words on the arrow that the run took to this level. They can be empty.
-    pub cause: String,
-    /// The states on the left, in the middle and on the right.
-    pub states: [Option<TreeState>; 3],
-    /// The index of the state that the run took, or `None` if it hasn't got this far.
-    pub taken: Option<usize>,
+pub struct StateTree {
+    /// The index of the group that holds the cards of the current state. Put the tree after it or below it.
+    pub root: u16,
+    /// The branches, each in a fixed place.
+    pub branches: [Option<Branch>; 3],
 }
 
+/// A state that the run can go on to, and the arrow that leads there.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct TreeState {
+pub struct Branch {
     /// The state's name, in the state's colour.
     pub title: Note,
     /// A few words below the name.
     pub caption: String,
+    /// The words on the arrow. They can be empty.
+    pub cause: Note,
+    /// Whether the run is heading for this state.
+    pub is_taken: bool,
+    /// Whether a barrier stands across the arrow.
+    pub is_blocked: bool,
 }

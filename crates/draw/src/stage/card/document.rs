@@ -1,4 +1,4 @@
-//! Running text on ruled lines, with each stretch highlighted in its own colour.
+//! Running text, with each stretch highlighted in its own colour and labelled if there is room.
 
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::shape::{Align, Shapes, hue};
@@ -7,59 +7,112 @@ use netsplit_sim::{Cell, CellState};
 
 /// The height of a line, in px.
 pub const LINE: f64 = 25.0;
+/// How much higher a line with labels is, in px.
+const LABEL: f64 = 12.5;
 /// The width of the ellipsis that ends a text which doesn't fit, in px.
 const ELLIPSIS: f64 = 14.0;
 
-/// Draws the text in large type if it fits like that, and otherwise as much of it as fits in smaller type.
-pub fn draw(out: &mut Shapes, stretches: &[Cell], lines: u8, rect: Rect) {
-    for line in 1..=lines {
-        let y = rect.at.y + f64::from(line) * LINE - 1.0;
-        out.line(Point::new(rect.at.x, y), Point::new(rect.right(), y), ("rule ample", ""));
-    }
+/// One way to set the text.
+#[derive(Clone, Copy)]
+struct Setting {
+    font: Font,
+    has_labels: bool,
+    /// Without line breaks, a slash stands for each.
+    has_line_breaks: bool,
+}
+
+/// A word, or a whole stretch with its label.
+struct Piece<'a> {
+    text: String,
+    label: &'a str,
+    stretch: &'a Cell,
+    width: f64,
+}
+
+/// Draws the text in the first setting in which it fits, or else as much of it as fits in the plainest.
+pub fn draw(out: &mut Shapes, stretches: &[Cell], rect: Rect) {
     let mut words = Shapes::default();
-    for (font, breaks_lines) in [(Font::Large, true), (Font::Bold, true), (Font::Bold, false)] {
+    for (nth, font) in [Font::Large, Font::Bold, Font::Large, Font::Bold, Font::Bold].into_iter().enumerate()
+    {
+        let setting = Setting { font, has_labels: nth < 2, has_line_breaks: nth < 4 };
+        let lines = lines(stretches, setting, rect.width);
         words = Shapes::default();
-        if write(&mut words, stretches, (font, breaks_lines), rect) {
+        let is_cut = lines.iter().flatten().any(|piece| piece.width > rect.width);
+        if write(&mut words, &lines, font, rect) && !is_cut {
             break;
         }
     }
     out.group(Vec::new(), words);
 }
 
-/// Returns whether the whole text fits. Unless `breaks_lines` is set, a slash stands for each line break.
-fn write(out: &mut Shapes, stretches: &[Cell], (font, breaks_lines): (Font, bool), rect: Rect) -> bool {
-    let mut at = rect.at;
-    let next_line = |at: Point| Point::new(rect.at.x, at.y + LINE);
+fn lines(stretches: &[Cell], setting: Setting, room: f64) -> Vec<Vec<Piece<'_>>> {
+    let Setting { font, has_labels, has_line_breaks } = setting;
+    let room = if has_line_breaks { room } else { room - ELLIPSIS };
+    let (mut lines, mut line, mut used) = (Vec::new(), Vec::new(), 0.0);
     for stretch in stretches {
-        for piece in stretch.text.split_inclusive([' ', '\n']) {
-            let ends_line = piece.ends_with('\n');
-            let mark = if ends_line && !breaks_lines { " /" } else { "" };
-            let word = font.fitted(&format!("{}{mark}", piece.trim_end()), rect.width - ELLIPSIS);
-            let width = font.width(&word);
-            let start = if at.x + width > rect.right() - ELLIPSIS + 0.5 { next_line(at) } else { at };
-            if start.y + LINE > rect.bottom() + 0.5 {
-                out.text("…", (at + Point::new(0.0, LINE / 2.0), Align::Start), Font::Small, ("muted", ""));
-                return false;
+        let label = if has_labels { stretch.above.as_str() } else { "" };
+        for word in stretch.text.split_inclusive(|letter| letter == '\n' || letter == ' ' && label.is_empty())
+        {
+            let ends_line = word.ends_with('\n');
+            let mut text = word.trim_end().to_owned();
+            if !has_line_breaks {
+                text = font.fitted(&(text + if ends_line { " /" } else { "" }), room);
             }
-            let space = if piece.ends_with(' ') || !mark.is_empty() { font.width(" ") } else { 0.0 };
-            let plate = Rect::new(start.x, start.y + 2.0, width + space, LINE - 5.0);
-            highlighted(out, &word, font, stretch, plate);
-            at = if ends_line && breaks_lines {
-                next_line(start)
-            } else {
-                start + Point::new(plate.width, 0.0)
+            let width = match label {
+                "" if word.ends_with(' ') || ends_line && !has_line_breaks => {
+                    font.width(&text) + font.width(" ")
+                }
+                "" => font.width(&text),
+                _ => font.width(&text).max(Font::Small.width(label)) + 13.0,
             };
+            if used > 0.0 && used + width > room + 0.5 {
+                lines.push(std::mem::take(&mut line));
+                used = 0.0;
+            }
+            line.push(Piece { text, label, stretch, width });
+            used += width;
+            if ends_line && has_line_breaks {
+                used = f64::MAX;
+            }
+        }
+    }
+    lines.push(line);
+    lines
+}
+
+/// Returns whether all the lines fit.
+fn write(out: &mut Shapes, lines: &[Vec<Piece>], font: Font, rect: Rect) -> bool {
+    let mut at = rect.at;
+    for line in lines {
+        let height = LINE + if line.iter().all(|piece| piece.label.is_empty()) { 0.0 } else { LABEL };
+        if at.y + height > rect.bottom() + 0.5 {
+            out.text("…", (at - Point::new(0.0, LINE / 2.0), Align::Start), Font::Small, ("muted", ""));
+            return false;
+        }
+        at = Point::new(rect.at.x, at.y + height);
+        for piece in line {
+            highlighted(out, piece, font, at);
+            at.x += piece.width;
         }
     }
     true
 }
 
-fn highlighted(out: &mut Shapes, word: &str, font: Font, stretch: &Cell, plate: Rect) {
-    let (start, is_lost) = (Point::new(plate.at.x, plate.middle().y), stretch.state == CellState::Lost);
-    if let Some(number) = stretch.hue.filter(|_| !is_lost) {
-        out.rect(plate, 0.0, ("entry", hue(number)));
+/// Draws a piece whose bottom left corner is at `corner`.
+fn highlighted(out: &mut Shapes, piece: &Piece, font: Font, corner: Point) {
+    let (colour, is_lost) = (piece.stretch.hue.map(hue), piece.stretch.state == CellState::Lost);
+    let mut start = corner - Point::new(0.0, LINE / 2.0);
+    if !piece.label.is_empty() {
+        let plate = Rect::new(corner.x, corner.y - LINE - LABEL, piece.width - 3.0, LINE + LABEL - 2.0);
+        out.rect(plate, 4.0, (if is_lost { "cell lost" } else { "cell" }, colour.unwrap_or_default()));
+        let above = Point::new(plate.middle().x, plate.at.y + 7.8);
+        out.text(piece.label, (above, Align::Middle), Font::Small, ("faint", ""));
+        start.x = above.x - font.width(&piece.text) / 2.0;
+    } else if let Some(colour) = colour.filter(|_| !is_lost) {
+        out.rect(Rect::new(corner.x, corner.y - LINE + 2.0, piece.width, LINE - 4.0), 0.0, ("entry", colour));
     }
-    let width = out.text(word, (start, Align::Start), font, (if is_lost { "muted faint" } else { "" }, ""));
+    let width =
+        out.text(&piece.text, (start, Align::Start), font, (if is_lost { "muted faint" } else { "" }, ""));
     if is_lost {
         out.line(start, start + Point::new(width, 0.0), ("strike", ""));
     }

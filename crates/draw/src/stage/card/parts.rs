@@ -22,7 +22,7 @@ pub fn draw(card: &mut CardDrawing, part: &Part, earlier: Option<&Part>, rect: R
     match part {
         Part::Log(_) => {}
         Part::Cells { cells, .. } => cells::flow(out, cells, rect),
-        Part::Document { stretches, lines } => super::document::draw(out, stretches, *lines, rect),
+        Part::Document { stretches, .. } => super::document::draw(out, stretches, rect),
         Part::Row(now) => {
             let has_changed =
                 matches!(earlier, Some(Part::Row(then)) if then.value != now.value && then.name == now.name);

@@ -3,35 +3,31 @@
 use crate::stage::geometry::{Point, Rect, path};
 use crate::stage::layout::Layout;
 use crate::stage::route::Route;
-use crate::stage::shape::{Align, Shapes, ink, tone_class, tone_or_grey};
+use crate::stage::shape::{Shapes, ink, tone_class, tone_or_grey};
 use crate::stage::text::Font;
-use netsplit_sim::{CardId, Note, Tone};
-use netsplit_text::t;
+use netsplit_sim::{LabelledArrow, Note, Tone};
 
 /// How far each of two opposite arrows keeps to its right, in px.
 const KEEP_RIGHT: f64 = 12.0;
 /// The places along its arrow at which a label can stand, best first.
 const LABEL_PLACES: [f64; 7] = [0.5, 0.36, 0.64, 0.26, 0.74, 0.18, 0.82];
 
-/// Draws the arrows. The first ones get the first choice of room for their words. A note in [`Tone::Bad`] is a
-/// message that can't get through.
-pub fn draw(out: &mut Shapes, told: &[(CardId, CardId, Note)], layout: &Layout) {
-    let answer =
-        |from: CardId, to: CardId| told.iter().find(|(back, forth, _)| (*back, *forth) == (to, from));
-    let mut routes: Vec<(Route, &Note)> = Vec::new();
-    for (from, to, note) in told {
+pub fn draw(out: &mut Shapes, arrows: &[LabelledArrow], layout: &Layout) {
+    let mut routes: Vec<(Route, &LabelledArrow)> = Vec::new();
+    for told in arrows {
+        let LabelledArrow { from, to, label, .. } = told;
         let Some(route) = Route::between(layout, *from, *to) else { continue };
-        match answer(*from, *to) {
-            _ if note.tone == Some(Tone::Bad) => stuck(out, &route, &note.text, layout),
+        match (&told.barrier, arrows.iter().find(|back| (back.from, back.to) == (*to, *from))) {
+            (Some(words), _) => stuck(out, &route, label, words, layout),
             // Two cards that have told each other the same share one line and one label.
-            Some((.., same)) if same == note && from > to => arrow(out, &route, note.tone, true),
-            Some((.., other)) if other != note => routes.push((route.aside(KEEP_RIGHT), note)),
-            _ => routes.push((route, note)),
+            (_, Some(back)) if back.label == *label && from > to => arrow(out, &route, label.tone, true),
+            (_, Some(back)) if back.label != *label => routes.push((route.aside(KEEP_RIGHT), told)),
+            _ => routes.push((route, told)),
         }
     }
     let mut taken: Vec<Rect> = layout.shown().map(|(_, spot)| spot.body).collect();
     let mut labels = Shapes::default();
-    for (route, note) in &routes {
+    for (route, LabelledArrow { label: note, is_filled, .. }) in &routes {
         arrow(out, route, note.tone, true);
         if note.text.is_empty() {
             continue;
@@ -47,38 +43,45 @@ pub fn draw(out: &mut Shapes, told: &[(CardId, CardId, Note)], layout: &Layout) 
         };
         let free = || areas.iter().filter(is_free);
         if let Some(area) = free().find(is_clear).or_else(|| free().next()) {
-            pill(&mut labels, &note.text, *area, note.tone);
+            plate(&mut labels, std::slice::from_ref(&note.text), *area, note.tone, *is_filled);
             taken.push(*area);
         }
     }
     out.group(Vec::new(), labels);
 }
 
-/// Draws a message that waits in front of a barrier.
-fn stuck(out: &mut Shapes, route: &Route, text: &str, layout: &Layout) {
-    let (from, barrier, to) = (route.at(0.0), route.at(0.6), route.at(1.0));
-    let way = (to - from).unit();
-    let reach = |area: Rect, way: Point| f64::midpoint(way.x.abs() * area.width, way.y.abs() * area.height);
-    let size = pill_area(text, barrier);
-    let parked = size.moved(way * -(reach(size, way) * 0.8 + 8.0));
+/// Draws a message that waits in front of a barrier, with `words` beside it.
+fn stuck(out: &mut Shapes, route: &Route, label: &Note, words: &str, layout: &Layout) {
+    let (from, at, to) = (route.at(0.0), route.at(0.66), route.at(1.0));
+    let (way, size) = ((to - from).unit(), pill_area(&label.text, at));
+    let parked = size.moved(way * -(0.4 * (way.x.abs() * size.width + way.y.abs() * size.height) + 9.0));
     out.line(from, parked.middle(), ("transfer", ""));
-    out.line(barrier, to, ("lifeline", "pending"));
-    out.line(
-        barrier - way.turned() * 22.0,
-        barrier + way.turned() * 22.0,
-        ("barrier", tone_class(Tone::Bad)),
-    );
-    pill(out, text, parked, Some(Tone::Bad));
-    let words = Rect::around(parked.middle(), Font::Bold.width(t!("held back")), Font::Bold.height());
-    let aside = Point::new(f64::midpoint(parked.width, words.width) + 10.0, 0.0);
+    barrier(out, at, to, label.tone);
+    pill(out, &label.text, parked, label.tone);
+    let lines = Font::SmallBold.two_lines(words, 100.0);
+    let area = plate_area(&lines, parked.middle());
     // Beside a level line, the words would lie on the barrier.
-    let aside = if way.y.abs() < 0.5 { Point::new(0.0, 34.0) } else { aside };
-    let is_free =
-        |area: &Rect| area.inside(layout.size) && !layout.shown().any(|(_, spot)| area.overlaps(&spot.body));
-    if let Some(area) = [words.moved(aside), words.moved(aside * -1.0)].into_iter().find(is_free) {
-        let style = ("toned halo", tone_class(Tone::Bad));
-        out.text(t!("held back"), (area.middle(), Align::Middle), Font::Bold, style);
+    let aside = if way.y.abs() < 0.5 {
+        Point::new(0.0, 50.0)
+    } else {
+        Point::new(
+            f64::midpoint(parked.width, area.width).copysign(parked.middle().x - layout.ellipse.middle().x),
+            -6.0,
+        )
+    };
+    let is_free = |area: &Rect| {
+        area.inside(layout.size) && !layout.shown().any(|(_, spot)| area.inflated(-4.0).overlaps(&spot.body))
+    };
+    if let Some(area) = [area.moved(aside), area.moved(aside * -1.0)].into_iter().find(is_free) {
+        out.lines(&lines, area.middle(), Font::SmallBold, ink(label.tone, ""));
     }
+}
+
+/// Draws a barrier at `at`, and the blocked way from there to `to`.
+pub fn barrier(out: &mut Shapes, at: Point, to: Point, tone: Option<Tone>) {
+    let half = (to - at).unit().turned() * 17.0;
+    out.line(at, to, ("lifeline", "pending"));
+    out.line(at - half, at + half, ("barrier", tone_or_grey(tone)));
 }
 
 /// Draws an arrow, or only its line. Without a tone, it is thin and grey.
@@ -100,10 +103,19 @@ pub fn pill_area(text: &str, at: Point) -> Rect {
     Rect::around(at, Font::SmallBold.width(text) + 12.0, 19.0)
 }
 
-/// Draws a label. That of a lie is filled, so that it stands out.
 pub fn pill(out: &mut Shapes, text: &str, area: Rect, tone: Option<Tone>) {
-    let (ground, style) =
-        if tone == Some(Tone::Lie) { ("solid", ("reversed", "")) } else { ("outlined", ink(tone, "")) };
-    out.rect(area, area.height / 2.0, (ground, tone_or_grey(tone)));
-    out.text(text, (area.middle(), Align::Middle), Font::SmallBold, style);
+    plate(out, &[text.to_owned()], area, tone, false);
+}
+
+/// Like [`pill_area`], for a label of several lines.
+pub fn plate_area(lines: &[String], at: Point) -> Rect {
+    let width = lines.iter().map(|line| Font::SmallBold.width(line)).fold(0.0, f64::max);
+    Rect::around(at, width + 10.0, Font::SmallBold.height() * lines.len() as f64 + 6.0)
+}
+
+/// Draws a label, outlined or filled.
+pub fn plate(out: &mut Shapes, lines: &[String], area: Rect, tone: Option<Tone>, is_filled: bool) {
+    let (ground, style) = if is_filled { ("solid", ("reversed", "")) } else { ("outlined", ink(tone, "")) };
+    out.rect(area, 9.5, (ground, tone_or_grey(tone)));
+    out.lines(lines, area.middle(), Font::SmallBold, style);
 }

@@ -5,18 +5,18 @@
 
 use super::FigureContext;
 use crate::stage::geometry::{Point, Rect, path};
-use crate::stage::shape::{Align, Shapes, tone_class};
+use crate::stage::shape::{Align, Shapes, hue, ink, tone_class};
 use crate::stage::text::Font;
-use netsplit_sim::{CardForm, OperationBar, Tone};
+use netsplit_sim::{CardForm, OperationBar};
 use netsplit_text::t;
 
 /// The length and the thickness of the bar for one round trip, in px, if time runs across and if it runs down.
 const BAR_ACROSS: (f64, f64) = (132.0, 50.0);
-const BAR_DOWN: (f64, f64) = (48.0, 104.0);
+const BAR_DOWN: (f64, f64) = (35.0, 112.0);
 /// The most room that a pause and a wait take, in round trips.
 const LONGEST: (f64, f64) = (0.3, 2.0);
 /// The room at the end of a lane, for its arrowhead and its name, in px.
-const TIP: f64 = 34.0;
+const TIP: f64 = 22.0;
 
 /// The lanes' extent and direction.
 #[derive(Clone, Copy)]
@@ -27,6 +27,15 @@ struct Lanes {
 }
 
 impl Lanes {
+    fn font(self) -> Font {
+        if self.is_tall { Font::SmallBold } else { Font::Bold }
+    }
+
+    /// Returns the lines of a bar's text, if the bar is `width` px wide.
+    fn lines(self, bar: &OperationBar, width: f64) -> Vec<String> {
+        self.font().two_lines(&bar.text, width - 6.0)
+    }
+
     /// Returns the point with these coordinates along and across the direction of time.
     fn point(self, along: f64, across: f64) -> Point {
         if self.is_tall { Point::new(across, along) } else { Point::new(along, across) }
@@ -53,7 +62,7 @@ pub fn draw(out: &mut Shapes, bars: &[OperationBar], rect: Rect, cx: FigureConte
     }
     let network = cx.player.world().network_config();
     let round_trip = (network.delay_min + network.delay_max).max(1) as f64;
-    let (places, now) = places(bars, cx.player.playhead_time_us(), round_trip);
+    let (places, now) = places(bars, cx.player.playhead_time_us(), round_trip, lanes);
     let start = (span.0 + 4.0).min(span.1 - TIP - now * bar.0);
     for (operation, (from, to)) in bars.iter().zip(places) {
         if let Some(spot) = cx.layout.spot(operation.client) {
@@ -82,7 +91,7 @@ fn lane(out: &mut Shapes, lanes: Lanes, across: f64, is_named: bool) {
 }
 
 /// Returns where each bar begins and ends, and where `now` is, in round trips after the first request.
-fn places(bars: &[OperationBar], now: f64, round_trip: f64) -> (Vec<(f64, f64)>, f64) {
+fn places(bars: &[OperationBar], now: f64, round_trip: f64, lanes: Lanes) -> (Vec<(f64, f64)>, f64) {
     // The time of each request and reply, its bar, and whether it is the reply.
     let mut moments: Vec<(u64, usize, bool)> = Vec::new();
     for (nth, bar) in bars.iter().enumerate() {
@@ -101,7 +110,9 @@ fn places(bars: &[OperationBar], now: f64, round_trip: f64) -> (Vec<(f64, f64)>,
         last = time as f64;
         if is_reply {
             // Even the quickest operation needs room for its words.
-            place = f64::max(place, places[nth].0 + 1.0);
+            let lines =
+                lanes.lines(&bars[nth], lanes.bar.1).len() + usize::from(!bars[nth].remark.text.is_empty());
+            place = f64::max(place, places[nth].0 + if lanes.is_tall && lines > 2 { 1.45 } else { 1.0 });
             (places[nth].1, open) = (place, open - 1);
         } else {
             (places[nth].0, open) = (place, open + 1);
@@ -117,21 +128,26 @@ fn draw_bar(out: &mut Shapes, bar: &OperationBar, (from, to): (f64, f64), across
         return;
     }
     let (corner, size) = (lanes.point(from, across - thickness / 2.0), lanes.point(to - from, thickness));
-    let (rect, tone) = (Rect::new(corner.x, corner.y, size.x, size.y), tone_class(bar.tone));
+    let rect = Rect::new(corner.x, corner.y, size.x, size.y);
     let mut shapes = Shapes::default();
     shapes.rect(rect, 6.0, ("blank", ""));
-    shapes.rect(rect, 6.0, (if bar.to.is_some() { "operation" } else { "operation open" }, tone));
-    let font = if lanes.is_tall { Font::SmallBold } else { Font::Bold };
-    let mut lines = font.two_lines(&bar.text, rect.width - 6.0);
-    let is_whole = !lines.iter().any(|line| line.ends_with('…'));
-    let fits = |count: usize| count as f64 * font.height() <= rect.height - 2.0;
-    if !bar.remark.is_empty() && fits(lines.len() + 1) {
-        lines.push(font.fitted(&bar.remark, rect.width - 6.0));
+    shapes.rect(
+        rect,
+        6.0,
+        (if bar.to.is_some() { "cell" } else { "cell open" }, bar.hue.map_or("unowned", hue)),
+    );
+    if let Some(tone) = bar.remark.tone {
+        shapes.rect(rect, 6.0, ("remarked", tone_class(tone)));
     }
+    let (font, lines) = (lanes.font(), lanes.lines(bar, rect.width));
+    let remark = if bar.remark.text.is_empty() { 0.0 } else { font.height() };
+    let height = font.height() * lines.len() as f64;
+    let is_whole = !lines.iter().any(|line| line.ends_with('…')) && font.width(&bar.remark.text) < rect.width;
     // A bar that is still growing, or is leaving the stage, shows no stumps of words.
-    if fits(lines.len()) && (is_whole || to - from >= lanes.bar.0 - 0.5) {
-        let style = if bar.tone == Tone::Bad { ("toned", tone) } else { ("", "") };
-        shapes.lines(&lines, rect.middle(), font, style);
+    if height + remark <= rect.height - 2.0 && (is_whole || to - from >= lanes.bar.0 - 0.5) {
+        shapes.lines(&lines, rect.middle() - Point::new(0.0, remark / 2.0), font, ("", ""));
+        let below = (rect.middle() + Point::new(0.0, height / 2.0), Align::Middle);
+        shapes.text(&font.fitted(&bar.remark.text, rect.width - 2.0), below, font, ink(bar.remark.tone, ""));
     }
     out.group(Vec::new(), shapes);
 }

@@ -5,6 +5,7 @@ mod axis;
 mod band;
 mod block_tree;
 mod bus;
+mod chain;
 mod chart;
 mod history;
 mod plot;
@@ -31,9 +32,8 @@ pub fn extent(figure: &Figure, stage_width: f64) -> Extent {
             Extent::new((60.0, height), (60.0, height))
         }
         Figure::LogAxis { .. } => Extent::new((0.0, 10.0), (0.0, 10.0)),
-        // Its height keeps time running across wherever the stage is wide enough for that.
-        Figure::History(_) if stage_width >= 700.0 => Extent::new((420.0, 306.0), (1_200.0, 620.0)),
-        Figure::History(_) => Extent::new((284.0, 176.0), (1_200.0, 620.0)),
+        Figure::History(_) => Extent::new((history(284.0).min(420.0), 168.0), (1_200.0, 620.0)),
+        Figure::Chain { .. } => Extent::new((330.0, 73.0), (330.0, 73.0)),
         Figure::Band { .. } | Figure::Arrows(_) => Extent::default(),
         Figure::HashRing(_) => {
             let least = crate::numbers::within(stage_width * 0.33, 224.0, 360.0);
@@ -48,7 +48,7 @@ pub fn extent(figure: &Figure, stage_width: f64) -> Extent {
             let least = if diagram.phases.is_empty() { 330.0 } else { 210.0 };
             Extent::new((history(least), 150.0), (1_200.0, 620.0))
         }
-        Figure::StateTree(_) => Extent::new((330.0, 150.0), (440.0, 220.0)),
+        Figure::StateTree(_) => Extent::new((330.0, 156.0), (380.0, 190.0)),
         Figure::Chart(_) => Extent::new((240.0, 90.0), (520.0, 150.0)),
         Figure::Waterfall(_) => Extent::new((330.0, 130.0), (620.0, 240.0)),
     }
@@ -77,6 +77,7 @@ pub fn draw(out: &mut Shapes, cx: FigureContext) {
             Figure::Note(words) => note(&mut shapes, words, rect, true, cx.player.playhead_time_us()),
             Figure::LogAxis { name, first } => axis::draw(&mut shapes, name, *first, rect, cx.cards),
             Figure::History(bars) => history::draw(&mut shapes, bars, rect, cx),
+            Figure::Chain { captions, cells } => chain::draw(&mut shapes, captions, cells, rect),
             Figure::Band { highlighted } => {
                 band::draw(&mut shapes, highlighted, cx.layout);
             }
@@ -88,7 +89,7 @@ pub fn draw(out: &mut Shapes, cx: FigureContext) {
             }
             // The stage draws these figures itself, because messages travel inside them.
             Figure::SpaceTime | Figure::Sequence(_) => {}
-            Figure::StateTree(levels) => state_tree::draw(&mut shapes, levels, rect),
+            Figure::StateTree(tree) => state_tree::draw(&mut shapes, tree, rect, cx.layout),
             Figure::Arrows(told) => arrows::draw(&mut shapes, told, cx.layout),
             Figure::Plot(curves) => plot::draw(&mut shapes, curves, rect, cx.player.playhead_time_us()),
             Figure::Chart(chart) => chart::draw(&mut shapes, chart, rect),

@@ -1,62 +1,63 @@
-//! The last levels of a tree of global states. The path that the run has taken stands out.
+//! A tree of global states, which grows out of the group that shows the current one.
 
-use super::arrows::{arrow, pill, pill_area};
-use crate::numbers::within;
+use super::arrows::{arrow, barrier, plate, plate_area};
 use crate::stage::geometry::{Point, Rect};
+use crate::stage::layout::Layout;
 use crate::stage::route::Route;
 use crate::stage::shape::{Align, Shapes, ink, tone_or_grey};
 use crate::stage::text::Font;
-use netsplit_sim::{TreeLevel, TreeState};
+use netsplit_sim::{Branch, StateTree};
 
 /// The greatest width of a state, and its height, in px.
-const STATE: (f64, f64) = (116.0, 40.0);
-/// The number of levels that are shown.
-const LEVELS: usize = 2;
+const STATE: (f64, f64) = (124.0, 44.0);
+/// The length of an arrow between its words and its state, in px.
+const LAST_STRETCH: f64 = 40.0;
 
-pub fn draw(out: &mut Shapes, levels: &[TreeLevel], rect: Rect) {
-    let (step, column) = ((rect.height - STATE.1) / (LEVELS - 1) as f64, rect.width / 3.0);
-    let mut parent: Option<Rect> = None;
-    for (depth, level) in levels[levels.len().saturating_sub(LEVELS)..].iter().enumerate() {
-        let y = rect.at.y + STATE.1 / 2.0 + step * depth as f64;
-        let place = |nth: usize| {
-            let middle = Point::new(rect.at.x + column * (nth as f64 + 0.5), y);
-            Rect::around(middle, within(column - 10.0, 0.0, STATE.0), STATE.1)
+pub fn draw(out: &mut Shapes, tree: &StateTree, rect: Rect, layout: &Layout) {
+    let Some(root) = layout.groups[usize::from(tree.root)] else { return };
+    let is_tall = root.bottom() <= rect.at.y;
+    let way = if is_tall { Point::new(0.0, 1.0) } else { Point::new(1.0, 0.0) };
+    let width = if is_tall { STATE.0.min(rect.width / 3.0 - 4.0) } else { STATE.0 };
+    let start = root.exit(root.middle(), way);
+    for (nth, branch) in tree.branches.iter().enumerate() {
+        let Some(branch) = branch else { continue };
+        let share = (nth as f64 + 0.5) / 3.0;
+        let middle = if is_tall {
+            Point::new(rect.at.x + rect.width * share, rect.bottom() - STATE.1 / 2.0)
+        } else {
+            Point::new(rect.right() - width / 2.0, rect.at.y + rect.height * share)
         };
-        let mut cause = None;
-        for (nth, state) in level.states.iter().enumerate() {
-            let is_taken = level.taken == Some(nth);
-            // The other states of the first level would have no parent.
-            let Some(state) = state.as_ref().filter(|_| is_taken || parent.is_some()) else { continue };
-            if let Some(parent) = parent {
-                let (from, to) = (parent.middle(), place(nth).middle());
-                let (aside, half) = (within(to.x - from.x, -1.0, 1.0) * parent.width * 0.45, STATE.1 / 2.0);
-                let edge = Route::Straight(from + Point::new(aside, half), to - Point::new(0.0, half + 1.0));
-                arrow(out, &edge, state.title.tone.filter(|_| is_taken), true);
-                if is_taken && !level.cause.is_empty() {
-                    cause = Some((pill_area(&level.cause, edge.at(0.55)), state.title.tone));
-                }
-            }
-            boxed(out, state, place(nth), is_taken);
+        let place = Rect::around(middle, width, STATE.1);
+        let tip = place.exit(middle, way * -1.0);
+        // The arrows fan out first, and then run side by side, so that each has room for its words.
+        let length = if is_tall { 36.0 } else { width };
+        let bend = tip - way * (LAST_STRETCH + length);
+        let half = way * ((bend - start).dot(way) / 2.0);
+        let tone = branch.title.tone.filter(|_| branch.is_taken);
+        arrow(out, &Route::Curve([start, start + half, bend - half, bend]), tone, false);
+        if branch.is_blocked {
+            let at = tip - way * (LAST_STRETCH * 0.65);
+            arrow(out, &Route::Straight(bend, at), tone, false);
+            barrier(out, at, tip, branch.cause.tone);
+        } else {
+            arrow(out, &Route::Straight(bend, tip), tone, true);
         }
-        if let Some((area, tone)) = cause {
-            pill(out, &level.cause, area, tone);
+        if !branch.cause.text.is_empty() {
+            let lines = Font::SmallBold.two_lines(&branch.cause.text, width - 4.0);
+            plate(out, &lines, plate_area(&lines, bend + way * (length / 2.0)), branch.cause.tone, false);
         }
-        parent = level.taken.map(place);
+        state(out, branch, place);
     }
 }
 
-fn boxed(out: &mut Shapes, state: &TreeState, place: Rect, is_taken: bool) {
+fn state(out: &mut Shapes, branch: &Branch, place: Rect) {
     out.rect(
         place,
         8.0,
-        if is_taken { ("outlined", tone_or_grey(state.title.tone)) } else { ("state-not-taken", "") },
+        (if branch.is_taken { "state-taken" } else { "outlined" }, tone_or_grey(branch.title.tone)),
     );
-    let (middle, room) = (place.middle(), place.width - 4.0);
-    let half = Point::new(0.0, if state.caption.is_empty() { 0.0 } else { 8.5 });
-    let (title, caption) =
-        (Font::Bold.fitted(&state.title.text, room), Font::Small.fitted(&state.caption, room));
-    out.text(&title, (middle - half, Align::Middle), Font::Bold, ink(state.title.tone, ""));
-    if !caption.is_empty() {
-        out.text(&caption, (middle + half, Align::Middle), Font::Small, ("muted", ""));
-    }
+    let (middle, half) = (place.middle(), Point::new(0.0, 8.5));
+    out.text(&branch.title.text, (middle - half, Align::Middle), Font::Bold, ink(branch.title.tone, ""));
+    let caption = Font::Small.fitted(&branch.caption, place.width - 4.0);
+    out.text(&caption, (middle + half, Align::Middle), Font::Small, ("", ""));
 }

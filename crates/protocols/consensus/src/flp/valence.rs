@@ -49,13 +49,8 @@ pub fn valence_after(from: NodeId, to: NodeId, disks: &[&Disk], config: &Config)
 }
 
 /// Returns the values with which the processes started `round`. All of them must have reached that round.
-pub fn start_of(round: u64, disks: &[&Disk]) -> Start {
+fn start_of(round: u64, disks: &[&Disk]) -> Start {
     bits(disks.iter().map(|disk| disk.value_in(round)))
-}
-
-/// Returns the values that can be decided if a round starts with `start`.
-pub fn outcomes_of(start: Start, config: &Config) -> Outcomes {
-    Graph::of(config).deciding.map(|deciding| contains(deciding, start))
 }
 
 /// Explores the rounds that some process has already started, then looks up all later rounds in the cached

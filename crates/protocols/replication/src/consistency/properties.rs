@@ -52,7 +52,7 @@ pub struct Monitors {
     expected: SortedMap<NodeId, Option<Rc<Update>>>,
     /// The latest reads that were stale or broke a guarantee, each with the number of the event that ended it.
     flawed_reads: Vec<(u64, Flaw)>,
-    /// For the first operations, the number of the event that ended each, and its place in the sequencer's order.
+    /// For the latest operations, the number of the event that ended each, and its place in the sequencer's order.
     places: Vec<(u64, u32)>,
 }
 
@@ -67,9 +67,6 @@ pub enum Flaw {
 
 /// The number of operations that the picture shows.
 pub const RECENT_OPERATIONS: usize = 40;
-
-/// The length of the longest history whose order the picture shows.
-pub const ORDERED_OPERATIONS: usize = 4;
 
 impl Properties for SharedMemory {
     type Monitors = Monitors;
@@ -189,8 +186,9 @@ impl Monitors {
                 }
                 Some(2 * reply.token.parts().next().map_or(0, |(_, applied, _)| applied) + 1)
             };
-            if self.places.len() < ORDERED_OPERATIONS {
-                self.places.extend(place.map(|place| (operation.events.1, place)));
+            self.places.extend(place.map(|place| (operation.events.1, place)));
+            if self.places.len() > RECENT_OPERATIONS {
+                self.places.remove(0);
             }
         }
         if let Some(request) = client.requests.outstanding() {

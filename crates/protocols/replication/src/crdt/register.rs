@@ -14,6 +14,11 @@ impl Register {
         self.0.as_ref().map(|(_, value)| &**value)
     }
 
+    /// The current value's timestamp.
+    pub fn stamp(&self) -> Option<Stamp> {
+        self.0.as_ref().map(|(stamp, _)| *stamp)
+    }
+
     /// Assigns a value unless the current one has a later timestamp. With `by_stamp` off, the value is always
     /// assigned.
     pub fn assign(&mut self, stamp: Stamp, value: &Rc<str>, by_stamp: bool) {

@@ -4,8 +4,8 @@
 use super::messages::plan_tone;
 use crate::generals::{COMMANDER, Config, General, Path, Plan, oral, signed};
 use netsplit_sim::{
-    Block, Card, CardId, Figure, Icon, NodeId, Note, Part, PayloadContent, Picture, PictureContext,
-    RingPlaces, Row, Tone,
+    Block, Card, CardId, Figure, Icon, LabelledArrow, NodeId, Note, Part, PayloadContent, Picture,
+    PictureContext, RingPlaces, Row, Tone,
 };
 use netsplit_text::{t, tn, tr};
 
@@ -35,7 +35,7 @@ fn order_known_to(world: &World, general: NodeId) -> Option<Plan> {
 }
 
 /// Returns the orders and first-hand reports that have arrived today, with the lies first.
-fn arrows(world: &World) -> Vec<(CardId, CardId, Note)> {
+fn arrows(world: &World) -> Vec<LabelledArrow> {
     let mut arrows = Vec::new();
     for to in world.config.lieutenants() {
         let heard = world.node(to).state.into_iter().flat_map(|general| general.heard.iter());
@@ -46,9 +46,10 @@ fn arrows(world: &World) -> Vec<(CardId, CardId, Note)> {
                 continue;
             }
             if order_known_to(world, from).is_some_and(|known| known != *plan) {
-                arrows.insert(0, (from.into(), to.into(), Note::toned(t!("lie: {word}", word), Tone::Lie)));
+                let lie = LabelledArrow::new(from, to, Note::toned(t!("lie: {word}", word), Tone::Lie));
+                arrows.insert(0, LabelledArrow { is_filled: true, ..lie });
             } else if from == COMMANDER || world.config.generals <= ALL_ARROWS_MAX {
-                arrows.push((from.into(), to.into(), Note::toned(word, plan_tone(*plan))));
+                arrows.push(LabelledArrow::new(from, to, Note::toned(word, plan_tone(*plan))));
             }
         }
     }

@@ -2,8 +2,8 @@
 
 use crate::pbft::{Config, Disk, Kind, Message, Pbft, Phase, Timer};
 use netsplit_sim::{
-    Block, Card, CardForm, Figure, NodeId, Note, Outcome, Part, Payload, PayloadContent, PhaseBand, Picture,
-    PictureContext, Row, SequenceDiagram, Tone,
+    Block, Card, CardForm, Figure, Inbox, NodeId, Note, Outcome, Part, Payload, PayloadContent, PhaseBand,
+    Picture, PictureContext, SequenceDiagram, Tone,
 };
 use netsplit_text::{t, tr};
 
@@ -24,32 +24,16 @@ pub fn picture(world: &World) -> Picture {
         picture.arrangements = Block::ring(replicas).with_clients(&clients);
         return picture;
     }
-    let counter = counter(world, &replicas);
-    let remarks = counter.map(|node| remarks(world.node(node).disk, world.config)).unwrap_or_default();
-    let diagram = SequenceDiagram { phases: phases(world, counter), remarks, setup: &[] };
+    let diagram = SequenceDiagram { phases: phases(world, &replicas), ..SequenceDiagram::default() };
     let diagram = Block::Figure(picture.add_figure(Figure::Sequence(diagram)));
     // A line of bare cards could wrap, and two cards would then share a lane.
     let heads = clients.iter().chain(&replicas).map(|node| Block::row([*node]));
     let lanes = Block::row([Block::column(heads).tight(), diagram]).tight();
-    let (all, f) = (replicas.len(), world.config.f);
-    let limit = || Note::new(t!("At most f = {f} of the {all} replicas may be Byzantine", f, all));
-    let point = counter.map_or_else(limit, |_| {
-        let votes = needed(world.config, world.config.commit_phase);
-        Note::toned(t!("Every replica needs {votes} matching votes, its own included", votes), Tone::Follow)
-    });
+    let votes = needed(world.config, world.config.commit_phase);
+    let point = Note::new(t!("Every replica needs {votes} matching votes, its own included", votes));
     let point = Block::Figure(picture.add_figure(Figure::Note(Note { has_two_lines: true, ..point })));
     picture.arrangements = vec![Block::column([lanes.clone(), point]).tight(), lanes];
     picture
-}
-
-/// All replicas count votes in the same way, so this one stands for the rest.
-fn counter(world: &World, replicas: &[NodeId]) -> Option<NodeId> {
-    let config = world.config;
-    let is_honest_backup = |node: &NodeId| {
-        let replica = world.node(*node);
-        replica.state.is_some() && replica.fault.is_none() && config.primary(replica.disk.view) != *node
-    };
-    replicas.iter().copied().find(is_honest_backup)
 }
 
 /// Returns how many votes end a phase. Among the prepares, the pre-prepare counts as the primary's vote.
@@ -57,61 +41,76 @@ fn needed(config: &Config, is_committing: bool) -> u64 {
     if is_committing { config.quorum() } else { config.two_f() + 1 }
 }
 
-/// Says which phases' lies a replica has ignored, and how its count stands for the newest request.
-fn remarks(disk: &Disk, config: &Config) -> Vec<(&'static str, Note)> {
+/// Says whether a replica has ignored the lies in a phase, and how its count stands for the newest request.
+fn count(mut inbox: Inbox, phase: Phase, disk: &Disk, config: &Config) -> Inbox {
     let accepted = || disk.log.iter().filter_map(|(_, entry)| Some((entry, &entry.pre_prepare()?.d)));
-    let mut remarks = Vec::new();
-    for phase in [Phase::Prepare, Phase::Commit] {
-        let has_lie = |is_counted: bool| {
-            accepted().any(|(entry, digest)| {
-                let mut lies = entry.votes.iter().filter(|vote| vote.phase == phase && vote.is_lie());
-                lies.any(|vote| (vote.d == *digest) == is_counted)
-            })
-        };
-        if has_lie(false) && !has_lie(true) {
-            remarks.push((phase.name(), Note::toned(t!("lie"), Tone::Lie)));
-        }
-    }
-    if let Some((entry, digest)) = accepted().next_back() {
-        let prepares = entry.voters(Phase::Prepare, digest).count();
-        let is_committing = config.commit_phase && prepares >= config.two_f();
-        let (phase, count) = if is_committing {
-            (Phase::Commit, entry.voters(Phase::Commit, digest).count())
-        } else {
-            (Phase::Prepare, prepares + 1)
-        };
+    let has_lie = |is_counted: bool| {
+        accepted().any(|(entry, digest)| {
+            let mut lies = entry.votes.iter().filter(|vote| vote.phase == phase && vote.is_lie());
+            lies.any(|vote| (vote.d == *digest) == is_counted)
+        })
+    };
+    inbox.ignores_marked = has_lie(false) && !has_lie(true);
+    let Some((entry, digest)) = accepted().next_back() else { return inbox };
+    let is_committing = config.commit_phase && entry.voters(Phase::Prepare, digest).count() >= config.two_f();
+    if is_committing == (phase == Phase::Commit) {
+        let count = entry.voters(phase, digest).count() + u64::from(!is_committing);
         let all = needed(config, is_committing);
-        let tally = if count >= all {
-            Note::toned(t!("{count} match ✓", count), Tone::Good)
+        inbox.is_complete = count >= all;
+        inbox.tally = Some(if inbox.is_complete {
+            Note::toned(t!("{count} match", count), Tone::Good)
         } else {
             Note::toned(t!("{count} of {all}", count, all), Tone::Follow)
-        };
-        remarks.push((phase.name(), tally));
+        });
     }
-    remarks
+    inbox
 }
 
-/// Names the bands as the paper does. Where everybody tells everybody, only the votes for `counter` are drawn.
-fn phases(world: &World, counter: Option<NodeId>) -> Vec<PhaseBand> {
-    let quorum = t!("needs {votes} of {all}", votes = world.config.quorum(), all = world.config.replicas());
-    let band = |kind: &'static str, receiver: Option<NodeId>, caption: &str| PhaseBand {
+/// Names the bands as the paper does. Where everybody tells everybody, only one replica's inbox is drawn.
+fn phases(world: &World, replicas: &[NodeId]) -> Vec<PhaseBand> {
+    // All replicas count votes in the same way, so an honest backup stands for the rest.
+    let is_honest_backup = |node: &NodeId| {
+        let replica = world.node(*node);
+        replica.state.is_some() && replica.fault.is_none() && world.config.primary(replica.disk.view) != *node
+    };
+    let (first, others): (Vec<NodeId>, Vec<NodeId>) = replicas.iter().copied().partition(is_honest_backup);
+    let band = |kind: &'static str| PhaseBand {
         kind,
         // The hyphen lets the longest name break on a narrow band.
         name: if kind == "CHECKPOINT" { "check-point".to_owned() } else { kind.to_ascii_lowercase() },
-        caption: caption.to_owned(),
-        receiver,
+        marked: Some((Tone::Lie, t!("lie").to_owned())),
+        ..PhaseBand::default()
+    };
+    let all_to_all = |kind: &'static str, phase: Option<Phase>| {
+        let inbox = |node: &NodeId| {
+            let caption =
+                t!("only votes to {replica} shown", replica = world.title(*node).replace(' ', "\u{a0}"));
+            let inbox =
+                Inbox { node: *node, caption, tally: None, is_complete: false, ignores_marked: false };
+            match phase {
+                Some(phase) => count(inbox, phase, world.node(*node).disk, world.config),
+                None => inbox,
+            }
+        };
+        PhaseBand { inboxes: first.iter().chain(&others).map(inbox).collect(), ..band(kind) }
     };
     vec![
-        band("REQUEST", None, ""),
-        band(Phase::PrePrepare.name(), None, ""),
-        band(Phase::Prepare.name(), counter, ""),
-        band(Phase::Commit.name(), counter, ""),
-        band("REPLY", None, ""),
-        band("VIEW-CHANGE", counter, &quorum),
-        band("NEW-VIEW", None, ""),
-        band("CHECKPOINT", counter, &quorum),
-        band("STATE", None, ""),
+        band("REQUEST"),
+        band(Phase::PrePrepare.name()),
+        all_to_all(Phase::Prepare.name(), Some(Phase::Prepare)),
+        all_to_all(Phase::Commit.name(), Some(Phase::Commit)),
+        PhaseBand { is_faint: true, ..band("REPLY") },
+        all_to_all("VIEW-CHANGE", None),
+        band("NEW-VIEW"),
+        all_to_all("CHECKPOINT", None),
+        band("STATE"),
     ]
+}
+
+/// Returns a card that says one thing, on up to two lines.
+fn card(world: &World, node: NodeId, note: Note) -> Card {
+    let parts = vec![Part::Note(Note { has_two_lines: true, ..note })];
+    Card { form: CardForm::Box, status: String::new(), width: CARD_WIDTH, parts, ..world.card(node) }
 }
 
 fn client_card(world: &World, node: NodeId) -> Card {
@@ -119,75 +118,53 @@ fn client_card(world: &World, node: NodeId) -> Card {
         Some(Pbft::Client(client)) => Some(&client.memory),
         _ => None,
     };
-    let part = match world.latest_operation(node) {
-        None => Part::Row(Row::new(t!("no request"), "")),
+    let note = match world.latest_operation(node) {
+        None => Note::new(t!("no request")),
         Some(operation) if operation.ended.is_none() => {
             let replies = memory.map_or(&[][..], |memory| &memory.replies);
             let matching = replies.iter().map(|one| replies.iter().filter(|other| other.r == one.r).count());
-            let (yes, needed) = (matching.max().unwrap_or(0) as u64, world.config.replies());
-            Part::Row(Row::new(t!("replies"), t!("{count} of {all}", count = yes.min(needed), all = needed)))
+            let (yes, all) = (matching.max().unwrap_or(0) as u64, world.config.replies());
+            Note::new(t!("replies: {count} of {all}", count = yes.min(all), all))
         }
-        Some(_) if memory.is_some_and(|memory| memory.taken_in) => verdict(t!("deceived"), Tone::Lie),
+        Some(_) if memory.is_some_and(|memory| memory.taken_in) => Note::toned(t!("deceived"), Tone::Lie),
         Some(operation) if matches!(operation.ended, Some((_, Outcome::Ok(_)))) => {
-            verdict(t!("has its result"), Tone::Good)
+            Note::toned(t!("has its result"), Tone::Good)
         }
-        Some(_) => verdict(t!("no reply"), Tone::Bad),
+        Some(_) => Note::toned(t!("no reply"), Tone::Bad),
     };
-    Card {
-        form: CardForm::Box,
-        status: String::new(),
-        width: CARD_WIDTH,
-        parts: vec![part],
-        ..world.card(node)
-    }
-}
-
-fn verdict(text: &str, tone: Tone) -> Part {
-    Part::Row(Row { tone: Some(tone), ..Row::new("", text) })
+    card(world, node, note)
 }
 
 fn replica_card(world: &World, node: NodeId) -> Card {
-    let (replica, card) = (world.node(node), world.card(node));
-    let (view, primary) = (replica.disk.view, world.config.primary(replica.disk.view));
-    let role = match replica.fault {
-        Some(fault) => Note::new(tr(fault.label)),
-        None if replica.disk.changing => Note::toned(t!("wants view {view}", view), Tone::Candidate),
-        None if primary == node => Note::toned(t!("primary, view {view}", view), Tone::Lead),
-        None => Note::new(""),
+    let replica = world.node(node);
+    let (view, is_primary) = (replica.disk.view, world.config.primary(replica.disk.view) == node);
+    let note = match (replica.fault, progress(replica.disk, world.config)) {
+        (Some(fault), _) => Note::toned(format!("{} · {}", t!("Byzantine"), tr(fault.label)), Tone::Lie),
+        _ if replica.disk.changing => Note::toned(t!("wants view {view}", view), Tone::Candidate),
+        (_, Some(note)) if is_primary => Note { text: format!("{} · {}", t!("primary"), note.text), ..note },
+        (_, Some(note)) => note,
+        _ if is_primary => Note::toned(t!("primary, view {view}", view), Tone::Lead),
+        _ => Note::new(t!("no request")),
     };
-    let progress = match replica.fault {
-        Some(_) => verdict(t!("Byzantine"), Tone::Lie),
-        None => Part::Row(progress(replica.disk, world.config)),
-    };
-    Card {
-        status: String::new(),
-        width: CARD_WIDTH,
-        timeout: world.countdown(node, Timer::View),
-        parts: vec![progress],
-        footer: Some(Part::Note(role)),
-        ..card
-    }
+    Card { timeout: world.countdown(node, Timer::View), ..card(world, node, note) }
 }
 
 /// Says how far a replica has come with the next request, or else which request it executed last.
-fn progress(disk: &Disk, config: &Config) -> Row {
+fn progress(disk: &Disk, config: &Config) -> Option<Note> {
     let next = disk.log.get(&(disk.last_executed + 1));
     if let Some((entry, vote)) = next.and_then(|entry| Some((entry, entry.pre_prepare()?))) {
         let is_prepared = entry.voters(Phase::Prepare, &vote.d).count() >= config.two_f();
         let state = if is_prepared { t!("prepared") } else { t!("accepted") };
-        return Row { tone: vote.is_lie().then_some(Tone::Lie), ..Row::new(state, vote.d.to_string()) };
+        return Some(Note::toned(
+            format!("{state} {}", vote.d),
+            if vote.is_lie() { Tone::Lie } else { Tone::Follow },
+        ));
     }
-    match disk.executed.last().and_then(Option::as_ref) {
-        Some(last) => {
-            let state = if last.skipped { t!("skipped") } else { t!(card: "executed") };
-            Row {
-                tone: Some(if last.lie { Tone::Lie } else { Tone::Good }),
-                ..Row::new(state, last.d.to_string())
-            }
-        }
-        None if disk.last_executed > 0 => Row::new(t!("caught up"), ""),
-        None => Row::new(t!("no request"), ""),
-    }
+    let Some(last) = disk.executed.last().and_then(Option::as_ref) else {
+        return (disk.last_executed > 0).then(|| Note::new(t!("caught up")));
+    };
+    let state = if last.skipped { t!("skipped") } else { t!(card: "executed") };
+    Some(Note::toned(format!("{state} {}", last.d), if last.lie { Tone::Lie } else { Tone::Good }))
 }
 
 /// The bands already name the honest votes and replies, so only requests, proposals and lies show words.

@@ -1,14 +1,14 @@
 //! The picture of consistency models: the clients' operations as bars on a time line, beside the replicas that
-//! answer them.
+//! answer them. A value has the same colour wherever it is written, stored or read.
 
 use crate::consistency::client::usual_server;
 use crate::consistency::ordered::SEQUENCER;
-use crate::consistency::properties::{Flaw, ORDERED_OPERATIONS, RECENT_OPERATIONS};
+use crate::consistency::properties::{Flaw, RECENT_OPERATIONS};
 use crate::consistency::{Config, Kind, Message, Promise, SharedMemory, Update};
 use netsplit_kit::store_picture::{pair, person, request};
 use netsplit_sim::{
-    Block, Bubble, Card, Cell, Figure, Group, Icon, NodeId, Note, Operation, OperationBar, Outcome, Part,
-    Payload, PayloadContent, Picture, PictureContext, Tone,
+    Block, Bubble, Card, Cell, Figure, Icon, NodeId, Note, Operation, OperationBar, Outcome, Part, Payload,
+    PayloadContent, Picture, PictureContext, Tone,
 };
 use netsplit_text::t;
 
@@ -17,6 +17,8 @@ type World<'a> = PictureContext<'a, SharedMemory>;
 /// The scenarios slow down the link to the third server, so that one is far away.
 const CITIES: [&str; 5] = ["London", "Paris", "Sydney", "Lima", "Seoul"];
 const SERVER_WIDTH: u16 = 112;
+/// The number of operations whose order fits across a phone.
+const ORDERED_OPERATIONS: usize = 4;
 
 pub fn title(node: NodeId, config: &Config) -> Option<String> {
     match node.index().checked_sub(config.servers as usize) {
@@ -44,33 +46,25 @@ pub fn picture(world: &World) -> Picture {
     let recent = operations.iter_from(operations.len().saturating_sub(RECENT_OPERATIONS));
     let bars = recent.map(|operation| bar(world, operation)).collect();
     let history = Block::Figure(picture.add_figure(Figure::History(bars)));
-    let heading = picture.add_group(Group {
-        is_heading: true,
-        tone: Some(Tone::Follow),
-        ..Group::new(model(world.config.promise))
-    });
-    let servers = || world.ids().take(count);
     // A line of bare cards could wrap, and two clients would then share a lane.
+    let servers = || world.ids().take(count).map(|server| Block::row([server]));
     let people = || world.ids().skip(count).map(|client| Block::row([client]));
-    let lanes_across = Block::row([Block::column(people()), history.clone()]).tight();
+    let lanes_across = Block::row([Block::column(people()).tight(), history.clone()]).tight();
     // Messages between servers curve through this margin.
     let margin = Block::Figure(picture.add_figure(Figure::Note(Note::default())));
-    let wide = Block::row([margin, Block::column(servers()), lanes_across]).tight();
+    let wide = Block::row([margin, Block::column(servers()).tight(), lanes_across]).tight();
     let tall = Block::column([Block::row(servers()).tight(), Block::row(people()).tight(), history]).tight();
-    let order = Block::Figure(picture.add_figure(Figure::Note(explanation(world))));
-    let with_words = |block| Block::column([block, order.clone()]).tight().in_group(heading);
-    picture.arrangements = vec![with_words(wide), with_words(tall)];
+    let verdict = Block::Figure(picture.add_figure(verdict(world)));
+    let with_verdict = |block: &Block| Block::column([block.clone(), verdict.clone()]).tight();
+    picture.arrangements = vec![with_verdict(&wide), with_verdict(&tall)];
     picture
 }
 
-/// Returns the finished operations of a short history in the sequencer's order. Returns none unless that order
-/// shows the history to be sequentially consistent.
+/// Returns the latest finished operations in the sequencer's order. Returns none unless that order explains them.
 fn legal_order<'a>(world: &World<'a>) -> Vec<&'a Operation> {
     let (operations, mut order) = (world.operations(), Vec::<&Operation>::new());
-    if world.config.promise != Promise::Sequential || operations.len() > ORDERED_OPERATIONS {
-        return order;
-    }
-    for operation in operations.iter().filter(|operation| operation.ended.is_some()) {
+    let recent = || operations.iter_from(operations.len().saturating_sub(RECENT_OPERATIONS));
+    for operation in recent().filter(|operation| matches!(operation.ended, Some((_, Outcome::Ok(_))))) {
         let place = world.monitors.place(operation);
         let nth = order.partition_point(|other| world.monitors.place(other) <= place);
         let overtakes_own = order[nth..].iter().any(|other| other.client == operation.client);
@@ -79,30 +73,68 @@ fn legal_order<'a>(world: &World<'a>) -> Vec<&'a Operation> {
         }
         order.insert(nth, operation);
     }
-    // A read can return a write that hasn't finished yet, and so isn't in the order.
-    let is_explained = |(nth, read): (usize, &&Operation)| {
-        let mut earlier = order[..nth].iter().rev().filter(|other| other.key == read.key);
-        let latest = earlier.find_map(|other| other.value.as_deref());
-        read.value.is_some()
-            || matches!(&read.ended, Some((_, Outcome::Ok(found))) if found.as_deref() == latest)
+    // A read can return a write that hasn't finished yet. It joins the order together with that write.
+    let is_early = |read: &Operation| {
+        let mut open = recent().filter(|write| write.ended.is_none() && write.value.is_some());
+        open.any(|write| write.key == read.key && value_of(write) == value_of(read))
     };
-    if order.iter().enumerate().all(is_explained) { order } else { Vec::new() }
+    order.retain(|operation| operation.value.is_some() || !is_early(operation));
+    order.split_off(order.len().saturating_sub(ORDERED_OPERATIONS))
 }
 
-/// Spells out the legal order, if there is one and it concerns a single key.
-fn explanation(world: &World) -> Note {
-    let order = legal_order(world);
-    if order.is_empty() || order.iter().any(|operation| operation.key != order[0].key) {
-        return Note::default();
+/// Asks which model the history satisfies, and shows the order that proves it. Before there is a history, and in
+/// the models that have no single order, it only names the model, so as not to give away what will happen.
+fn verdict(world: &World) -> Figure {
+    let promise = world.config.promise;
+    let name = Note::toned(model(promise), Tone::Follow);
+    if !promise.is_ordered() {
+        return Figure::Note(name);
     }
-    let step = |operation: &&Operation| match (&operation.value, &operation.ended) {
-        (Some(value), _) => t!("write {what}", what = value),
-        (None, Some((_, Outcome::Ok(Some(value))))) => t!("read {value}", value),
-        _ => t!("read nothing").to_owned(),
+    let order = legal_order(world);
+    let stale = order.iter().find(|operation| world.monitors.flaw(operation).is_some());
+    let no = stale.map_or_else(Note::default, |read| {
+        Note::toned(
+            t!("Linearizable? No, {client}’s read is stale.", client = world.title(read.client)),
+            Tone::Bad,
+        )
+    });
+    let yes = match promise {
+        _ if order.len() < 2 => {
+            return Figure::Chain { captions: [name, Note::default()], cells: Vec::new() };
+        }
+        Promise::Linearizable => t!("Linearizable? Yes, in this order:"),
+        _ => t!("Sequentially consistent? Yes, in this order:"),
     };
-    let steps = order.iter().map(step).collect::<Vec<_>>().join(" → ");
-    let is_stale = order.iter().any(|operation| world.monitors.flaw(operation).is_some());
-    Note::toned(t!("Legal order: {steps}", steps), if is_stale { Tone::Candidate } else { Tone::Follow })
+    let has_one_key = order.iter().all(|operation| operation.key == order[0].key);
+    let cell = |operation: &&Operation| {
+        let value = value_of(operation).unwrap_or("–");
+        let what = if has_one_key { value.to_owned() } else { format!("{}={value}", operation.key) };
+        let text = if operation.value.is_some() {
+            t!("write {what}", what)
+        } else {
+            t!("read {value}", value = what)
+        };
+        Cell {
+            text,
+            above: world.title(operation.client),
+            hue: value_of(operation).map(hue),
+            ..Cell::default()
+        }
+    };
+    Figure::Chain { captions: [no, Note::toned(yes, Tone::Good)], cells: order.iter().map(cell).collect() }
+}
+
+/// Returns the value that an operation has written or read.
+fn value_of(operation: &Operation) -> Option<&str> {
+    match &operation.ended {
+        Some((_, Outcome::Ok(found))) if operation.value.is_none() => found.as_deref(),
+        _ => operation.value.as_deref(),
+    }
+}
+
+/// Gives consecutive numbers different colours, none of them red.
+fn hue(value: &str) -> u64 {
+    value.bytes().map(u64::from).sum::<u64>() % 4 + 1
 }
 
 /// Returns whether the chosen model forbids an operation's result.
@@ -123,27 +155,26 @@ fn client_card(world: &World, node: NodeId) -> Card {
 
 fn model(promise: Promise) -> &'static str {
     match promise {
-        Promise::Linearizable => t!("Linearizability: no read is stale"),
-        Promise::Sequential => t!("Sequential consistency: one order, not real time"),
-        Promise::Causal => t!("Causal consistency: causes come before effects"),
-        Promise::Eventual => t!("Eventual consistency: replicas agree eventually"),
+        Promise::Linearizable => t!("The store is linearizable"),
+        Promise::Sequential => t!("The store is sequentially consistent"),
+        Promise::Causal => t!("The store is causally consistent"),
+        Promise::Eventual => t!("The store is eventually consistent"),
     }
 }
 
 fn bar(world: &World, operation: &Operation) -> OperationBar {
     let (key, outcome) = (&operation.key, operation.ended.as_ref().map(|(_, outcome)| outcome));
-    let (text, tone) = match (&operation.value, outcome) {
-        (Some(value), _) => (t!("write {what}", what = pair(key, value)), Tone::Lead),
+    let text = match (&operation.value, outcome) {
+        (Some(value), _) => t!("write {what}", what = pair(key, value)),
         (None, Some(Outcome::Ok(found))) => {
-            let found = found.as_deref().unwrap_or(t!("nothing"));
-            (format!("{} →\u{a0}{found}", t!("read {key}", key)), Tone::Follow)
+            format!("{} →\u{a0}{}", t!("read {key}", key), found.as_deref().unwrap_or(t!("nothing")))
         }
-        (None, _) => (t!("read {key}", key), Tone::Follow),
+        (None, _) => t!("read {key}", key),
     };
     let flaw = world.monitors.flaw(operation).map(|flaw| match flaw {
         Flaw::Stale => t!("stale"),
-        Flaw::MissesOwnWrite => t!("misses own write"),
-        Flaw::GoesBack => t!("goes back in time"),
+        Flaw::MissesOwnWrite => t!("write missing"),
+        Flaw::GoesBack => t!("older than before"),
         Flaw::BreaksModel => t!("out of order"),
     });
     let is_abandoned = matches!(outcome, Some(Outcome::Fail(_) | Outcome::Unknown));
@@ -153,24 +184,22 @@ fn bar(world: &World, operation: &Operation) -> OperationBar {
         from: operation.invoked,
         to: operation.ended.as_ref().map(|(at, _)| *at),
         text,
-        remark: remark.unwrap_or_default().to_owned(),
-        tone: match flaw {
-            _ if is_abandoned || is_forbidden(world, operation) => Tone::Bad,
-            Some(_) => Tone::Candidate,
-            None => tone,
-        },
+        hue: value_of(operation).map(hue),
+        remark: remark.map_or_else(Note::default, |remark| Note::toned(remark, Tone::Bad)),
     }
 }
 
-fn value(update: &Update) -> String {
-    pair(&update.op.key, update.op.value.as_deref().unwrap_or_default())
+fn stored(update: &Update) -> Cell {
+    let value = update.op.value.as_deref().unwrap_or_default();
+    Cell::new(pair(&update.op.key, value), hue(value))
 }
 
 fn server_card(world: &World, node: NodeId) -> Card {
     let server = world.node(node);
-    let mut pairs = server.disk.store.iter().map(|(_, update)| value(update));
-    let first = Part::Value(pairs.next().unwrap_or_else(|| t!("empty").to_owned()), None);
-    let others = Part::Value(pairs.collect::<Vec<_>>().join(", "), None);
+    let mut pairs = server.disk.store.iter().map(|(_, update)| stored(update));
+    let empty = || Cell { text: t!("empty").to_owned(), ..Cell::default() };
+    let first = Part::Document { stretches: vec![pairs.next().unwrap_or_else(empty)], lines: 1 };
+    let others = Part::Document { stretches: pairs.collect(), lines: 1 };
     let (early, is_waiting) = match server.state {
         Some(SharedMemory::Server(state)) => (state.early.first(), !state.deferred.is_empty()),
         _ => (None, false),
@@ -199,7 +228,8 @@ pub fn payload(message: &Message) -> Option<Payload> {
             let write = |value: &str| {
                 // A caption would run into the clients' lines.
                 let note = Some(Note::default());
-                PayloadContent::Cells(vec![Cell { note, ..Cell::new(pair(&op.key, value), 2) }]).into()
+                PayloadContent::Cells(vec![Cell { note, ..Cell::new(pair(&op.key, value), hue(value)) }])
+                    .into()
             };
             Some(op.value.as_deref().map_or_else(read, write))
         }

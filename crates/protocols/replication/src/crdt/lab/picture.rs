@@ -1,10 +1,10 @@
-//! The picture of CRDTs: each device's replica of the note, with every later edit in its author's colour.
+//! The picture of CRDTs: each device's replica of the note. Every insertion has its ID and its author's colour.
 
 use crate::crdt::operation::brief;
 use crate::crdt::text::{Run, Stamp};
 use crate::crdt::{Disk, Message, Note, Operation, Replica, Text, Update};
 use netsplit_sim::{
-    Block, Card, Cell, CellState, Group, Icon, NodeId, Part, Payload, PayloadContent, Picture,
+    Block, Card, Cell, CellState, Figure, Icon, NodeId, Part, Payload, PayloadContent, Picture,
     PictureContext, Row, Tone,
 };
 use netsplit_text::{msg, t, tn, tr};
@@ -38,7 +38,7 @@ pub fn picture(world: &World) -> Picture {
     let caption =
         if world.config.sends_state() { t!("State-based CRDT") } else { t!("Operation-based CRDT") };
     let heading =
-        picture.add_group(Group { is_heading: true, tone: Some(Tone::Follow), ..Group::new(caption) });
+        Block::Figure(picture.add_figure(Figure::Note(netsplit_sim::Note::toned(caption, Tone::Follow))));
     let two_rows = |is_above: fn(&NodeId) -> bool| {
         let below = world.ids().filter(|device| !is_above(device));
         Block::column([Block::row(world.ids().filter(is_above)), Block::row(below)])
@@ -52,29 +52,27 @@ pub fn picture(world: &World) -> Picture {
         ],
         _ => vec![two_rows(|device| device.0 < 2)],
     };
-    picture.arrangements = layouts.into_iter().map(|devices| devices.in_group(heading)).collect();
+    picture.arrangements =
+        layouts.into_iter().map(|devices| Block::column([heading.clone(), devices]).tight()).collect();
     picture
 }
 
 fn card(world: &World, device: NodeId) -> Card {
     let node = world.node(device);
-    let original = original(world);
-    let mut parts = vec![Part::Document { stretches: stretches(&node.disk.note.text, original), lines: 3 }];
+    let (note, text) = (&node.disk.note, &node.disk.note.text);
+    // Until somebody types, the other data types have the room to show how they work.
+    let has_text = text.letters().next().is_some();
+    let stretches = if has_text { stretches(text, original(world)) } else { inner_workings(world, note) };
+    let mut parts = vec![Part::Document { stretches, lines: 4 }];
     let held_back = node.state.and_then(|replica| replica.held_back.first()).map(|operation| Row {
         cells: vec![Cell { state: CellState::Pending, ..edit(operation) }],
         ..Row::new(t!("held back"), "")
     });
-    let mut below: Vec<Row> = held_back.into_iter().chain(rows(world, &node.disk.note)).collect();
-    if below.is_empty() && world.config.devices == 2 {
-        below.extend(edits_with_ids(node.disk, original));
-    } else if below.is_empty() {
-        below.extend(latest_edit(node.disk, device));
-    }
-    parts.extend(below.into_iter().map(Part::Row));
+    parts.extend(held_back.into_iter().chain(rows(world, note).filter(|_| has_text)).map(Part::Row));
     parts.resize(4, Part::Row(Row::default()));
     let (status, tone) = status(world, device);
     let (icon, hue) = (DEVICES[device.index()].1, Some(colour(device)));
-    let width = if world.config.devices == 2 { 230 } else { 166 };
+    let width = if world.config.devices == 2 { 204 } else { 166 };
     Card { icon, status, tone: Some(tone), hue, width, parts, ..world.card(device) }
 }
 
@@ -87,23 +85,16 @@ fn original(world: &World) -> Option<Run> {
         .then(|| Run { first: first.stamp, length: first.update.length() })
 }
 
-fn id(stamp: Stamp) -> String {
-    format!("{}@{}", stamp.count, title(stamp.node).unwrap_or_default())
+fn id(count: u32, device: NodeId) -> String {
+    format!("{count}@{}", title(device).unwrap_or_default())
 }
 
-/// Returns a row for each of the last two edits since the original text. An insertion has its first letter's id.
-fn edits_with_ids(disk: &Disk, original: Option<Run>) -> impl Iterator<Item = Row> {
-    let latest = disk.log.iter_from(disk.log.len().saturating_sub(2));
-    latest.filter(move |operation| original.is_none_or(|run| run.first != operation.stamp)).map(|operation| {
-        Row { cells: vec![edit(operation)], ..Row::new(t!("ID {id}", id = id(operation.stamp)), "") }
-    })
+fn labelled(text: impl Into<String>, above: String, device: NodeId) -> Cell {
+    Cell { above, ..Cell::new(text, colour(device)) }
 }
 
-/// Returns a row with the edit that a device has applied last.
-fn latest_edit(disk: &Disk, device: NodeId) -> Option<Row> {
-    let operation = disk.log.last()?;
-    let name = if operation.dot.node == device { t!("own edit") } else { t!("merged in") };
-    Some(Row { cells: vec![edit(operation)], ..Row::new(name, "") })
+fn plain(text: impl Into<String>) -> Cell {
+    Cell { text: text.into(), ..Cell::default() }
 }
 
 /// Says how a replica compares with the others.
@@ -123,41 +114,84 @@ fn status(world: &World, device: NodeId) -> (String, Tone) {
     }
 }
 
-/// Splits the text wherever the author changes, or tombstones begin or end. The original text stays plain.
+/// Splits the text into stretches of letters with consecutive IDs, each labelled with the first. The original text
+/// stays white.
 fn stretches(text: &Text, original: Option<Run>) -> Vec<Cell> {
     let shows_tombstones = text.letters().filter(|letter| !text.shows(letter)).nth(TOMBSTONES_MAX).is_none();
-    let mut cells: Vec<Cell> = Vec::new();
+    let (mut cells, mut next): (Vec<Cell>, _) = (Vec::new(), None);
     for letter in text.letters().filter(|letter| shows_tombstones || text.shows(letter)).take(LETTERS_MAX) {
+        let Stamp { count, node } = letter.stamp;
         let state = if text.shows(letter) { CellState::Solid } else { CellState::Lost };
-        let hue = original.is_none_or(|run| !run.contains(letter.stamp)).then(|| colour(letter.stamp.node));
-        match cells.last_mut().filter(|cell| (cell.hue, cell.state) == (hue, state)) {
+        let hue = original.is_none_or(|run| !run.contains(letter.stamp)).then(|| colour(node));
+        let continues = |cell: &&mut Cell| {
+            next == Some(letter.stamp) && (cell.hue, cell.state) == (hue, state) && !cell.text.ends_with('\n')
+        };
+        match cells.last_mut().filter(continues) {
             Some(cell) => cell.text.push(letter.letter),
-            None => cells.push(Cell { text: letter.letter.into(), hue, state, ..Cell::default() }),
+            None => cells.push(Cell { hue, state, ..labelled(letter.letter, id(count, node), node) }),
         }
+        next = Some(Stamp { count: count + 1, node });
+    }
+    // A first line of the original text is a heading, and the lines below it need the room.
+    if let Some(heading) = cells.first_mut().filter(|cell| cell.hue.is_none() && cell.text.ends_with('\n')) {
+        heading.above.clear();
     }
     cells
 }
 
-/// Returns a row for each of the counter, the register and the set that has been used.
-fn rows(world: &World, note: &Note) -> impl Iterator<Item = Row> {
-    let (guests, seats) = (note.guests.value(), world.config.seats);
-    let entry = |device| match note.guests.entry(device) {
-        (up, 0) => Cell::new(up.to_string(), colour(device)),
-        (up, down) => Cell::new(format!("{up}−{down}"), colour(device)),
+/// Returns the counter's entries, if they are what the devices send and merge.
+fn entries(world: &World, note: &Note) -> Vec<Cell> {
+    let entry = |device| {
+        let text = match note.guests.entry(device) {
+            (up, 0) => up.to_string(),
+            (up, down) => format!("{up}−{down}"),
+        };
+        labelled(text, title(device).unwrap_or_default(), device)
     };
-    let counter = if seats > 0 {
+    world.ids().filter(|_| world.config.sends_state() && world.config.once).map(entry).collect()
+}
+
+/// Returns the counter's row, if the counter is in use.
+fn counter(world: &World, note: &Note) -> Option<Row> {
+    let (guests, seats, cells) = (note.guests.value(), world.config.seats, entries(world, note));
+    if seats > 0 {
         let tone = (guests > seats as i64).then_some(Tone::Bad);
-        Some(Row { tone, ..Row::new(t!("guests"), t!("{count} of {all}", count = guests, all = seats)) })
-    } else if world.config.sends_state() && world.config.once {
-        // The entries are what a state-based counter sends and merges.
-        Some(Row { cells: world.ids().map(entry).collect(), ..Row::new(t!("guests"), guests.to_string()) })
-    } else {
-        (guests != 0).then(|| Row::new(t!("guests"), guests.to_string()))
-    };
+        return Some(Row {
+            tone,
+            ..Row::new(t!("guests"), t!("{count} of {all}", count = guests, all = seats))
+        });
+    }
+    let cells: Vec<Cell> = cells.into_iter().map(|cell| Cell { above: String::new(), ..cell }).collect();
+    (guests != 0 || !cells.is_empty()).then(|| Row { cells, ..Row::new(t!("guests"), guests.to_string()) })
+}
+
+/// Returns a row for each of the counter, the register and the set that is in use.
+fn rows(world: &World, note: &Note) -> impl Iterator<Item = Row> {
     let register = note.title.value().map(|title| Row::new(t!("title"), title));
     let list = note.list.elements().collect::<Vec<_>>().join(", ");
     let set = (!list.is_empty()).then(|| Row::new(t!("list"), list));
-    [counter, register, set].into_iter().flatten()
+    [counter(world, note), register, set].into_iter().flatten()
+}
+
+/// Shows the counter with its entries, the set with its tags and the register with its timestamp.
+fn inner_workings(world: &World, note: &Note) -> Vec<Cell> {
+    let mut cells = Vec::new();
+    if let Some(Row { name, value, .. }) = counter(world, note) {
+        cells.extend(entries(world, note));
+        cells.extend([plain(if cells.is_empty() { "" } else { "\n" }), plain(format!("{name}: {value}\n"))]);
+    }
+    for (nth, item) in note.list.elements().enumerate() {
+        cells.extend((nth == 0).then(|| plain(format!("{}: ", t!("list")))));
+        let tags = note.list.tags(item).into_iter();
+        cells.extend(tags.map(|tag| labelled(item, t!("tag {id}", id = id(tag.count, tag.node)), tag.node)));
+    }
+    if let Some((title, Stamp { count, node })) = note.title.value().zip(note.title.stamp()) {
+        cells.extend(note.list.elements().next().map(|_| plain("\n")));
+        cells.extend([plain(format!("{}: ", t!("title"))), labelled(title, id(count, node), node)]);
+    }
+    // An empty document keeps its room.
+    cells.push(plain(""));
+    cells
 }
 
 /// Shows an operation in its author's colour.
@@ -175,10 +209,29 @@ fn edit(operation: &Operation) -> Cell {
     Cell::new(text, colour(operation.dot.node))
 }
 
-pub fn payload(message: &Message) -> Option<Payload> {
+/// Returns the word that ends with a letter, not counting spaces.
+fn word_up_to(text: &Text, last: Stamp) -> Option<String> {
+    let length = text.letters().position(|letter| letter.stamp == last)? + 1;
+    let start: String = text.letters().take(length).map(|letter| letter.letter).collect();
+    start.split_whitespace().next_back().map(brief)
+}
+
+/// Shows an operation on its way. An insertion has its ID, and says which word of the sender's text it follows.
+fn travelling(operation: &Operation, known: &Text) -> Cell {
+    let Update::Insert { after, text } = &operation.update else { return edit(operation) };
+    let (text, Stamp { count, node }) = (brief(text), operation.stamp);
+    let words = match after.map(|after| word_up_to(known, after)) {
+        None => t!("“{text}” at the start", text),
+        Some(Some(word)) => t!("“{text}” after “{word}”", text, word),
+        Some(None) => edit(operation).text,
+    };
+    labelled(words, id(count, node), node)
+}
+
+pub fn payload(message: &Message, from: NodeId, world: &World) -> Option<Payload> {
     let content = match message {
         Message::Operations(edits) | Message::Missing(edits) if edits.len() == 1 => {
-            PayloadContent::Cells(vec![edit(&edits[0])])
+            PayloadContent::Cells(vec![travelling(&edits[0], &world.node(from).disk.note.text)])
         }
         Message::Operations(edits) | Message::Missing(edits) => {
             PayloadContent::Text(tn!(edits.len() as u64, "{n} edit", "{n} edits"))

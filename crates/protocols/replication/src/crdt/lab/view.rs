@@ -46,8 +46,12 @@ impl ProtocolView for Replica {
         Some(picture::picture(world))
     }
 
-    fn payload(message: &Message, _: (NodeId, NodeId), _: &PictureContext<Self>) -> Option<Payload> {
-        picture::payload(message)
+    fn payload(
+        message: &Message,
+        (from, _): (NodeId, NodeId),
+        world: &PictureContext<Self>,
+    ) -> Option<Payload> {
+        picture::payload(message, from, world)
     }
 
     fn panels(slots: &[NodeState<Self>], _: &Monitors, config: &Config) -> Vec<Panel> {

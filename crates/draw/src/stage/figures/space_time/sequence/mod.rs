@@ -7,7 +7,7 @@ mod votes;
 pub use steps::Steps;
 
 use super::head;
-use crate::stage::figures::arrows::{arrow, pill, pill_area};
+use crate::stage::figures::arrows::{arrow, pill, pill_area, plate_area};
 use crate::stage::flight::{is_shown, message_dot};
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::icons;
@@ -29,8 +29,8 @@ struct Words<'a> {
     layout: &'a Layout,
     /// The area of the tally, at whose edge the arrows of votes end.
     tally: Option<Rect>,
-    /// Whether an ignored lie has been labelled. One label explains them all.
-    has_named_lie: bool,
+    /// Whether a marked message has been labelled. One label explains them all.
+    has_named_mark: bool,
 }
 
 impl Words<'_> {
@@ -62,21 +62,11 @@ impl Words<'_> {
 
 /// Draws the diagram, and returns the areas that the words of messages must not cover.
 pub fn draw(out: &mut Shapes, steps: &Steps, layout: &Layout) -> Vec<Rect> {
-    let tally = votes::tally(steps).map(|(note, area)| (note, area.pushed_inside(layout.size, 1.0)));
-    let mut lines = Shapes::default();
-    let area = tally.map(|(_, area)| area);
-    let mut words = Words {
-        shapes: Shapes::default(),
-        taken: Vec::from_iter(area),
-        layout,
-        tally: area,
-        has_named_lie: false,
-    };
-    if let Some((note, area)) = tally {
-        votes::draw_tally(&mut words.shapes, note, area);
-    }
-    for step in steps.all.iter().filter(|step| steps.has_bands() && step.span.1 > steps.span.0 + 6.0) {
-        band(&mut lines, &mut words, steps, step);
+    let (mut lines, mut shapes) = (Shapes::default(), Shapes::default());
+    let tally = votes::draw_tally(&mut shapes, steps);
+    let mut words = Words { shapes, taken: Vec::from_iter(tally), layout, tally, has_named_mark: false };
+    if steps.has_bands() {
+        bands(&mut lines, &mut words, steps);
     }
     for node in (0..steps.lanes.len()).map(NodeId::from) {
         lane(&mut lines, steps, node, layout);
@@ -107,7 +97,8 @@ pub fn draw(out: &mut Shapes, steps: &Steps, layout: &Layout) -> Vec<Rect> {
 fn lane(out: &mut Shapes, steps: &Steps, node: NodeId, layout: &Layout) {
     let (Some(across), Some(spot)) = (steps.lane(node), layout.spot(node)) else { return };
     let start = steps.point(if steps.is_tall { spot.body.bottom() } else { spot.body.right() }, across);
-    let up = if steps.diagram.phases.iter().any(|phase| phase.receiver == Some(node)) { "past" } else { "" };
+    let mut inboxes = steps.diagram.phases.iter().filter_map(|phase| steps.inbox_of(phase));
+    let up = if inboxes.any(|inbox| inbox.node == node) { "past" } else { "" };
     let style = |is_down: bool| ("lifeline", if is_down { "pending" } else { up });
     let (mut from, end) = (start, steps.point(steps.span.1, across));
     for step in &steps.all {
@@ -124,71 +115,83 @@ fn lane(out: &mut Shapes, steps: &Steps, node: NodeId, layout: &Layout) {
     head(out, start, end, "lifeline-head");
 }
 
-/// Draws the band behind the messages of a phase, with its name above the lanes and its caption below.
-fn band(out: &mut Shapes, words: &mut Words, steps: &Steps, step: &Step) {
-    let Content::Messages(kind, _) = step.content else { return };
+/// Draws a band behind the messages of each phase, with its name above the lanes and its caption below.
+fn bands(out: &mut Shapes, words: &mut Words, steps: &Steps) {
     let lanes = || steps.lanes.iter().flatten().copied();
     let (top, bottom) = (lanes().fold(f64::MAX, f64::min), lanes().fold(0.0, f64::max));
-    let (start, end) = (step.span.0.max(steps.span.0) + 1.0, step.span.1.min(steps.span.1) - 1.0);
-    let corner = steps.point(start, (top - 34.0).max(0.0));
-    let size = steps.point(end, (bottom + 38.0).min(words.layout.size.1)) - corner;
-    let area = Rect::new(corner.x, corner.y, size.x, size.y);
-    out.rect(area, 7.0, ("region", ""));
-    let phase = steps.diagram.phases.iter().find(|phase| phase.kind == kind);
-    let (name, caption) = phase.map_or((kind, ""), |phase| (&phase.name, &phase.caption));
-    let mut write = |text: &str, gap: char, (from, to): (f64, f64), font: Font, colour: &'static str| {
-        let fits = |line: &String| font.width(line) <= area.width + 1.0;
-        let mut lines = vec![text.to_owned()];
-        if let Some(nth) = text.find(gap).filter(|_| !fits(&lines[0])) {
-            lines = vec![text[..=nth].trim_end().to_owned(), text[nth + 1..].to_owned()];
+    let mut captions: Vec<(&str, Rect)> = Vec::new();
+    for step in &steps.all {
+        let Some((_, first)) = step.messages().first() else { continue };
+        let (start, end) = (step.span.0.max(steps.span.0) + 1.0, step.span.1.min(steps.span.1) - 1.0);
+        if end < start + 4.0 {
+            continue;
         }
-        let room = Rect::new(area.at.x, from, area.width, to - from);
-        if lines.iter().all(fits) && font.height() * lines.len() as f64 <= room.height {
-            out.lines(&lines, room.middle(), font, (colour, ""));
+        let corner = steps.point(start, (top - 34.0).max(0.0));
+        let size = steps.point(end, (bottom + 38.0).min(words.layout.size.1)) - corner;
+        let area = Rect::new(corner.x, corner.y, size.x, size.y);
+        out.rect(area, 7.0, ("region", ""));
+        let name = steps.phase(first).map_or(first.style.kind.id(), |phase| &phase.name);
+        let fits = |line: &String| Font::SmallBold.width(line) <= area.width + 1.0;
+        let mut lines = vec![name.to_owned()];
+        if !fits(&lines[0]) {
+            lines = name.split_inclusive('-').map(str::to_owned).collect();
+        }
+        let room = Rect { height: top - 2.0 - area.at.y, ..area };
+        if lines.iter().all(fits) && Font::SmallBold.height() * lines.len() as f64 <= room.height {
+            out.lines(&lines, room.middle(), Font::SmallBold, ("", ""));
             words.taken.push(room);
         }
-    };
-    write(name, '-', (area.at.y, top - 2.0), Font::SmallBold, "");
-    write(caption, ' ', (bottom + 4.0, area.bottom()), Font::Small, "muted");
+        let caption = steps.inbox(first).map_or("", |inbox| &inbox.caption);
+        match captions.last_mut().filter(|(other, _)| *other == caption) {
+            Some((_, shared)) => *shared = shared.union(area),
+            None => captions.push((caption, area)),
+        }
+    }
+    for (caption, area) in captions.into_iter().rev().filter(|(caption, _)| !caption.is_empty()) {
+        let lines = Font::SmallBold.two_lines(caption, (area.width - 10.0).max(112.0));
+        let place = plate_area(&lines, Point::new(area.middle().x, bottom + 22.0));
+        if let Some(place) = words.take(&[place.pushed_inside(words.layout.size, 0.0)]) {
+            let width = place.width.max(area.width);
+            out.rect(Rect::around(place.middle(), width, place.height), 7.0, ("soft", "tone-follow"));
+            out.lines(&lines, place.middle(), Font::SmallBold, ("toned", "tone-follow"));
+        }
+    }
 }
 
 /// Draws a message's arrow as far as the message has come.
 fn message(out: &mut Shapes, words: &mut Words, steps: &Steps, sent: &MessageRecord, route: &Route) {
     let (time, events) = (steps.player.playhead_time_us(), steps.player.current_instant().events);
-    // In a band full of arrows, only the lies keep their colour.
-    let tone = Some(sent.style.tone).filter(|tone| !steps.has_bands() || *tone == Tone::Lie);
+    let (phase, inbox) = (steps.phase(sent), steps.inbox(sent));
+    let marked = phase.and_then(|phase| phase.marked.as_ref()).filter(|(tone, _)| *tone == sent.style.tone);
+    let tone = Some(sent.style.tone).filter(|_| !steps.has_bands() || marked.is_some());
     let (from, reached) = (route.at(0.0), message_dot(sent, time, route, None, false).at);
     let (is_flying, is_lost) = (is_shown(sent, time, events), matches!(sent.fate, DeliveryStatus::Lost(_)));
     let end = if is_flying || is_lost { reached } else { route.at(1.0) };
-    let receiver = steps.receiver(sent);
-    if receiver.is_some_and(|node| node != sent.name.to) {
+    let has_arrived = !is_flying && !is_lost;
+    if inbox.is_some_and(|inbox| inbox.node != sent.name.to) {
         // A line is only needed to lead to a cross, or to a token that the reader has to deliver.
         if is_lost || is_flying && sent.due == Micros::MAX {
             out.line(from, end, ("transfer aside", tone_or_grey(tone)));
         }
-    } else if let Some(note) =
-        votes::remark(steps, sent, true).filter(|_| tone.is_some() && !is_flying && !is_lost)
-    {
-        let short = from.towards(end, 0.72);
-        out.line(from, short, ("transfer ignored", tone_or_grey(tone)));
-        out.icon(icons::CROSS, short, 0.7, ("lost-mark", ""));
-        if !std::mem::replace(&mut words.has_named_lie, true) {
-            words.write(note, from.towards(end, 0.25), &[(0.0, 0.0)]);
-        }
+    } else if tone.is_none() && phase.is_some_and(|phase| phase.is_faint) {
+        let mut faint = Shapes::default();
+        arrow(&mut faint, &Route::Straight(from, end), None, has_arrived);
+        out.group(vec![("class", "ample".to_owned())], faint);
     } else {
-        let tally = words.tally.filter(|area| receiver.is_some() && area.distance_to(end) < 1.0);
-        let tip = tally.map_or(end, |area| area.exit(end, (from - end).unit()));
-        arrow(
-            out,
-            &Route::Straight(from, tip),
-            tone.or(receiver.map(|_| Tone::Follow)),
-            !is_flying && !is_lost,
-        );
-        if let Some(area) = Some(pill_area(t!("lie"), from.towards(end, 0.25)))
-            .filter(|_| receiver.is_some() && tone.is_some() && !is_flying)
-            .and_then(|area| words.take(&[area]))
+        if has_arrived && marked.is_some() && inbox.is_some_and(|inbox| inbox.ignores_marked) {
+            let short = from.towards(end, 0.72);
+            out.line(from, short, ("transfer ignored", tone_or_grey(tone)));
+            out.icon(icons::CROSS, short, 0.7, ("lost-mark", ""));
+        } else {
+            let tally = words.tally.filter(|area| inbox.is_some() && area.distance_to(end) < 1.0);
+            let tip = tally.map_or(end, |area| area.exit(end, (from - end).unit()));
+            arrow(out, &Route::Straight(from, tip), tone.or(inbox.map(|_| Tone::Follow)), has_arrived);
+        }
+        if let Some((_, label)) = marked.filter(|_| has_arrived && inbox.is_some() && !words.has_named_mark)
+            && let Some(area) = words.take(&[pill_area(label, from.towards(end, 0.25))])
         {
-            pill(&mut words.shapes, t!("lie"), area, tone);
+            pill(&mut words.shapes, label, area, tone);
+            words.has_named_mark = true;
         }
     }
     // Until the message's token has gone, the token says what it is.

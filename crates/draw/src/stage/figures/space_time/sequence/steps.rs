@@ -9,8 +9,8 @@ use crate::stage::layout::Layout;
 use crate::stage::route::Route;
 use netsplit_core::player::Player;
 use netsplit_sim::{
-    EventKind, Figure, Health, MessageRecord, Micros, NodeId, Note, Picture, SequenceDiagram,
-    first_index_where,
+    EventKind, Figure, Health, Inbox, MessageRecord, Micros, NodeId, Note, PhaseBand, Picture,
+    SequenceDiagram, first_index_where,
 };
 
 /// Between one and two times this many events are read. The first one rarely changes, so bands keep their
@@ -49,6 +49,8 @@ impl<'a> Step<'a> {
 pub struct Steps<'a> {
     pub player: &'a Player,
     pub diagram: &'a SequenceDiagram,
+    /// The node that the reader or a lesson points at.
+    chosen: Option<NodeId>,
     /// Whether time flows downwards, and not to the right.
     pub is_tall: bool,
     /// Each node's coordinate across the direction of time, if the node is on the stage.
@@ -61,7 +63,12 @@ pub struct Steps<'a> {
 
 impl<'a> Steps<'a> {
     /// Plans the picture's sequence diagram, if it has one on the stage.
-    pub fn new(player: &'a Player, picture: &'a Picture, layout: &Layout) -> Option<Self> {
+    pub fn new(
+        player: &'a Player,
+        picture: &'a Picture,
+        layout: &Layout,
+        chosen: Option<NodeId>,
+    ) -> Option<Self> {
         let (diagram, rect) = picture.figures.iter().zip(&layout.figures).find_map(|pair| match pair {
             (Figure::Sequence(diagram), Some(rect)) => Some((diagram, rect)),
             _ => None,
@@ -71,7 +78,7 @@ impl<'a> Steps<'a> {
         let across = |point: Point| if is_tall { point.x } else { point.y };
         let lanes = spots().map(|spot| spot.map(|spot| across(spot.middle()))).collect();
         let span = if is_tall { (rect.at.y, rect.bottom()) } else { (rect.at.x, rect.right()) };
-        let mut steps = Steps { player, diagram, is_tall, lanes, span, all: Vec::new() };
+        let mut steps = Steps { player, diagram, chosen, is_tall, lanes, span, all: Vec::new() };
         steps.read_trace();
         steps.drop_setup();
         steps.place();
@@ -186,16 +193,27 @@ impl<'a> Steps<'a> {
         }
     }
 
-    /// Returns the only node whose arrows stand out in the band of a message, if there is one.
-    pub fn receiver(&self, message: &MessageRecord) -> Option<NodeId> {
-        let phase = self.diagram.phases.iter().find(|phase| phase.kind == message.style.kind.id())?;
-        phase.receiver.filter(|node| self.lane(*node).is_some())
+    pub fn phase(&self, message: &MessageRecord) -> Option<&'a PhaseBand> {
+        self.diagram.phases.iter().find(|phase| phase.kind == message.style.kind.id())
+    }
+
+    /// Returns the inbox that a phase shows, if it shows only one node's arrows.
+    pub fn inbox_of(&self, phase: &'a PhaseBand) -> Option<&'a Inbox> {
+        let mut shown = phase.inboxes.iter().filter(|inbox| self.lane(inbox.node).is_some());
+        shown.clone().find(|inbox| Some(inbox.node) == self.chosen).or_else(|| shown.next())
+    }
+
+    /// Like [`Steps::inbox_of`], for the band of a message.
+    pub fn inbox(&self, message: &MessageRecord) -> Option<&'a Inbox> {
+        self.inbox_of(self.phase(message)?)
     }
 
     /// Returns the visible part of the arrow along which a message's token travels. A message that isn't drawn
     /// has no token, unless the reader has to deliver it.
     pub fn route(&self, number: u64, message: &MessageRecord) -> Option<Route> {
-        if message.due != Micros::MAX && self.receiver(message).is_some_and(|node| node != message.name.to) {
+        if message.due != Micros::MAX
+            && self.inbox(message).is_some_and(|inbox| inbox.node != message.name.to)
+        {
             return None;
         }
         let nth =
@@ -210,6 +228,8 @@ impl<'a> Steps<'a> {
         let meanwhile =
             self.all[step + 1..].iter().take_while(|later| !self.has_bands() && later.at < message.ends);
         let (start, end) = (self.all[step].span.0, meanwhile.last().unwrap_or(&self.all[step]).span.1);
+        // The arrows to an inbox leave room for its tally.
+        let end = if self.inbox(message).is_some() { end - ((end - start) * 0.3).min(26.0) } else { end };
         let at = |along: f64| {
             let along = within(along, self.span.0, self.span.1);
             self.point(along, from + (to - from) * (along - start) / (end - start))

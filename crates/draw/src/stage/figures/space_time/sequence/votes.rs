@@ -1,39 +1,25 @@
-//! What becomes of the votes in a band that has a single receiver.
-//!
-//! A remark whose id is the band's kind of message is the receiver's tally. In [`Tone::Lie`], it instead says
-//! that the receiver ignores the lies in such bands.
+//! The tally in a band that shows one node's inbox.
 
 use super::steps::{Step, Steps};
-use crate::stage::geometry::Rect;
-use crate::stage::shape::{Align, Shapes, ink, tone_or_grey};
+use crate::stage::figures::arrows::{plate, plate_area};
+use crate::stage::geometry::{Point, Rect};
+use crate::stage::shape::Shapes;
 use crate::stage::text::Font;
-use netsplit_sim::{MessageRecord, Note, Tone};
 
-/// Returns the remark on the lies, or else the tally, for the band of a message.
-pub fn remark<'a>(steps: &Steps<'a>, sent: &MessageRecord, is_lie: bool) -> Option<&'a Note> {
-    let mut remarks = steps.diagram.remarks.iter().filter(|(id, _)| *id == sent.style.kind.id());
-    remarks.find(|(_, note)| (note.tone == Some(Tone::Lie)) == is_lie).map(|(_, note)| note)
-}
-
-/// Returns the tally and its area, at the end of the newest band in which the receiver has voted itself.
-pub fn tally<'a>(steps: &Steps<'a>) -> Option<(&'a Note, Rect)> {
+/// Draws the tally inside the newest band in which the receiver has voted itself, and returns its area.
+pub fn draw_tally(out: &mut Shapes, steps: &Steps) -> Option<Rect> {
     let in_step = |step: &Step| {
-        let (_, own) =
-            step.messages().iter().find(|(_, sent)| steps.receiver(sent) == Some(sent.name.from))?;
-        let note = remark(steps, own, false)?;
-        let at = steps.point(step.span.1.min(steps.span.1), steps.lane(own.name.from)?);
-        Some((note, Rect::around(at, Font::Bold.width(&note.text) + 16.0, 26.0)))
+        let inbox = steps.inbox(step.messages().first()?.1)?;
+        let has_voted = step.messages().iter().any(|(_, sent)| sent.name.from == inbox.node);
+        Some((inbox, inbox.tally.as_ref().filter(|_| has_voted)?, step.span))
     };
-    steps.all.iter().rev().find_map(in_step).filter(|(_, area)| area.at.x > steps.span.0)
-}
-
-/// Draws a tally, which is filled once there are enough votes.
-pub fn draw_tally(out: &mut Shapes, note: &Note, area: Rect) {
-    let (ground, style) = if note.tone == Some(Tone::Good) {
-        ("solid", ("reversed", ""))
-    } else {
-        ("outlined", ink(note.tone, ""))
-    };
-    out.rect(area, area.height / 2.0, (ground, tone_or_grey(note.tone)));
-    out.text(&note.text, (area.middle(), Align::Middle), Font::Bold, style);
+    let (inbox, tally, (start, end)) = steps.all.iter().rev().find_map(in_step)?;
+    let lines = Font::SmallBold.two_lines(&tally.text, end - start - 12.0);
+    let area = plate_area(&lines, Point::default());
+    let area =
+        area.moved(steps.point(end.min(steps.span.1) - area.width / 2.0 - 1.0, steps.lane(inbox.node)?));
+    (area.at.x >= steps.span.0).then(|| {
+        plate(out, &lines, area, tally.tone, inbox.is_complete);
+        area
+    })
 }

@@ -1,0 +1,35 @@
+//! Cells in a fixed order, joined by arrows, below the words that say what the order shows.
+
+use super::arrows::arrow;
+use crate::stage::card::{cell, cell_width, note};
+use crate::stage::geometry::{Point, Rect};
+use crate::stage::route::Route;
+use crate::stage::shape::Shapes;
+use netsplit_sim::{Cell, Note};
+
+/// The height of a caption and of a cell, in px.
+const HEIGHTS: (f64, f64) = (17.0, 36.0);
+
+pub fn draw(out: &mut Shapes, captions: &[Note; 2], cells: &[Cell], rect: Rect) {
+    let top = rect.bottom() - HEIGHTS.1;
+    for (caption, above) in captions.iter().zip([2.0, 1.0]) {
+        note(
+            out,
+            caption,
+            Rect::new(rect.at.x, top - 3.0 - above * HEIGHTS.0, rect.width, HEIGHTS.0),
+            false,
+            0.0,
+        );
+    }
+    let (count, gap) = (cells.len() as f64, if rect.width < 420.0 { 14.0 } else { 28.0 });
+    let step = (cells.iter().map(cell_width).fold(68.0, f64::max) + gap).min((rect.width + gap) / count);
+    let left = rect.middle().x - (step * count - gap) / 2.0;
+    for (nth, one) in cells.iter().enumerate() {
+        let place = Rect::new(left + step * nth as f64, top, step - gap, HEIGHTS.1);
+        cell(out, one, place, true);
+        if nth > 0 {
+            let [from, to] = [gap - 1.0, 1.0].map(|back| Point::new(place.at.x - back, place.middle().y));
+            arrow(out, &Route::Straight(from, to), None, true);
+        }
+    }
+}
