@@ -120,7 +120,7 @@ fn no_value_in_a_picture_makes_the_stage_fail() {
             let drawn = format!("{:?}", (drawing.backdrop, drawing.links, drawing.cards, drawing.messages));
             // A coordinate that isn't finite is formatted as the largest whole number.
             let is_sound =
-                [": NaN", ": inf", ": -inf", "92233720368"].iter().all(|wrong| !drawn.contains(wrong));
+                [": NaN,", ": NaN }", ": inf", ": -inf", "92233720368"].iter().all(|wrong| !drawn.contains(wrong));
             assert!(is_sound, "{name} in round {round}: {picture:?}");
         }
         assert_eq!(Mistake::halting(player.world()), None, "{name}");

@@ -8,7 +8,7 @@ use crate::dfs::{
     Timer, servers,
 };
 use netsplit_sim::{
-    Block, Card, CardId, Cell, CellState, Group, Health, Icon, Link, Micros, NodeId, Note, Part, Payload,
+    Block, Card, Cell, CellState, Group, Health, Icon, Link, Micros, NodeId, Note, Part, Payload,
     PayloadContent, Picture, PictureContext, Tone,
 };
 use netsplit_text::{t, tn};
