@@ -151,12 +151,14 @@ pub type DrawFigures = fn(&Stage, &mut Drawing) -> Option<Vec<Flight>>;
 pub fn draw_figures(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
     let Stage { player, picture, layout, light, .. } = *stage;
     figures::draw(&mut out.backdrop, FigureContext { player, picture, layout, cards: &out.cards });
-    groups::rings(&mut out.backdrop, &light.rings, layout);
     let chosen = stage.attention.node.or(light.pointed.first().copied());
     if let Some(steps) = sequence::Steps::new(player, picture, layout, chosen) {
         out.solids.extend(sequence::draw(&mut out.backdrop, &steps, layout));
+        // The bands would hide the rings' labels.
+        groups::rings(&mut out.backdrop, &light.rings, layout);
         return Some(stage.flights(&|number, message| steps.route(number, message)));
     }
+    groups::rings(&mut out.backdrop, &light.rings, layout);
     let diagram = Plan::new(player, picture, layout, light.vector_clocks)?;
     out.solids.extend(space_time::draw(&mut out.backdrop, &diagram, (picture, layout), light));
     let mut flights = stage.flights(&|_, message| diagram.route(message));

@@ -2,7 +2,7 @@
 
 use super::look::Highlights;
 use netsplit_core::player::Player;
-use netsplit_sim::{CardForm, NodeId, Part, Picture};
+use netsplit_sim::{CardForm, Figure, NodeId, Part, Picture};
 use netsplit_text::capital;
 use std::rc::Rc;
 
@@ -16,7 +16,9 @@ pub fn staged(player: &Player, light: &Highlights) -> Rc<Picture> {
     let Some(mut picture) = player.picture() else { return Rc::default() };
     for node in (0..player.node_names().len()).map(NodeId::from) {
         if let Some(label) = player.node_label(node) {
-            let card = &mut Rc::make_mut(&mut picture).cards[node.index()];
+            let Picture { cards, figures, .. } = Rc::make_mut(&mut picture);
+            let card = &mut cards[node.index()];
+            rename(figures, node, &card.title, label);
             // A label such as `your shop` says all that the title `Shop A` does.
             let noun = label.rsplit(' ').next().unwrap_or(label);
             let kind = card.title.split(' ').next().unwrap_or_default();
@@ -33,6 +35,27 @@ pub fn staged(player: &Player, light: &Highlights) -> Rc<Picture> {
         add_vector_clocks(Rc::make_mut(&mut picture), player);
     }
     picture
+}
+
+/// Makes the figures call a node by the name that a lesson has given it.
+fn rename(figures: &mut [Figure], node: NodeId, title: &str, label: &str) {
+    for figure in figures {
+        match figure {
+            Figure::Chain { cells, .. } => {
+                cells
+                    .iter_mut()
+                    .filter(|cell| cell.above == title)
+                    .for_each(|cell| cell.above = capital(label));
+            }
+            Figure::Sequence(diagram) => {
+                let inboxes = diagram.phases.iter_mut().flat_map(|phase| &mut phase.inboxes);
+                for inbox in inboxes.filter(|inbox| inbox.node == node) {
+                    inbox.caption = inbox.caption.replace(title, label);
+                }
+            }
+            _ => {}
+        }
+    }
 }
 
 /// Makes each node's vector clock the first part of its card, so that even a compact card shows it.

@@ -29,7 +29,7 @@ pub fn cell(out: &mut Shapes, cell: &Cell, rect: Rect, has_text: bool) {
         // The pale fill is translucent, and a line mustn't show through it.
         out.rect(rect, 4.0, ("blank", ""));
     }
-    out.rect(rect, 4.0, (kind, cell.hue.map_or("", hue)));
+    out.rect(rect, 4.0, (kind, cell.hue.map_or("unowned", hue)));
     if !has_text {
         return;
     }

@@ -89,7 +89,13 @@ fn write(out: &mut Shapes, lines: &[Vec<Piece>], font: Font, rect: Rect) -> bool
             out.text("…", (at - Point::new(0.0, LINE / 2.0), Align::Start), Font::Small, ("muted", ""));
             return false;
         }
-        at = Point::new(rect.at.x, at.y + height);
+        // A single line is a value or a verdict, so it stands in the middle.
+        let spare = if rect.height > LINE {
+            0.0
+        } else {
+            rect.width - line.iter().map(|piece| piece.width).sum::<f64>()
+        };
+        at = Point::new(rect.at.x + spare / 2.0, at.y + height);
         for piece in line {
             highlighted(out, piece, font, at);
             at.x += piece.width;
@@ -109,7 +115,11 @@ fn highlighted(out: &mut Shapes, piece: &Piece, font: Font, corner: Point) {
         out.text(piece.label, (above, Align::Middle), Font::Small, ("faint", ""));
         start.x = above.x - font.width(&piece.text) / 2.0;
     } else if let Some(colour) = colour.filter(|_| !is_lost) {
-        out.rect(Rect::new(corner.x, corner.y - LINE + 2.0, piece.width, LINE - 4.0), 0.0, ("entry", colour));
+        out.rect(
+            Rect::new(corner.x - 2.0, corner.y - LINE + 2.0, piece.width + 4.0, LINE - 4.0),
+            3.0,
+            ("entry", colour),
+        );
     }
     let width =
         out.text(&piece.text, (start, Align::Start), font, (if is_lost { "muted faint" } else { "" }, ""));

@@ -52,22 +52,23 @@ pub fn draw(out: &mut Shapes, arrows: &[LabelledArrow], layout: &Layout) {
 
 /// Draws a message that waits in front of a barrier, with `words` beside it.
 fn stuck(out: &mut Shapes, route: &Route, label: &Note, words: &str, layout: &Layout) {
-    let (from, at, to) = (route.at(0.0), route.at(0.66), route.at(1.0));
-    let (way, size) = ((to - from).unit(), pill_area(&label.text, at));
-    let parked = size.moved(way * -(0.4 * (way.x.abs() * size.width + way.y.abs() * size.height) + 9.0));
+    let (from, to) = (route.at(0.0), route.at(1.0));
+    let (way, size) = ((to - from).unit(), pill_area(&label.text, from));
+    let reach = f64::midpoint(way.x.abs() * size.width, way.y.abs() * size.height);
+    // On a short line, the barrier makes room for the label.
+    let length = (from.distance(to) * 0.66).max(2.0 * reach + 9.0).min(from.distance(to) - 6.0);
+    let (at, parked) = (from + way * length, size.moved(way * (length - reach - 6.0)));
     out.line(from, parked.middle(), ("transfer", ""));
     barrier(out, at, to, label.tone);
     pill(out, &label.text, parked, label.tone);
     let lines = Font::SmallBold.two_lines(words, 100.0);
     let area = plate_area(&lines, parked.middle());
+    let outwards = parked.middle() - layout.ellipse.middle();
     // Beside a level line, the words would lie on the barrier.
     let aside = if way.y.abs() < 0.5 {
-        Point::new(0.0, 50.0)
+        Point::new(0.0, 48.0_f64.copysign(-outwards.y))
     } else {
-        Point::new(
-            f64::midpoint(parked.width, area.width).copysign(parked.middle().x - layout.ellipse.middle().x),
-            -6.0,
-        )
+        Point::new(f64::midpoint(parked.width, area.width).copysign(outwards.x), -6.0)
     };
     let is_free = |area: &Rect| {
         area.inside(layout.size) && !layout.shown().any(|(_, spot)| area.inflated(-4.0).overlaps(&spot.body))

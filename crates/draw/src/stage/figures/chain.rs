@@ -1,10 +1,11 @@
 //! Cells in a fixed order, joined by arrows, below the words that say what the order shows.
 
 use super::arrows::arrow;
-use crate::stage::card::{cell, cell_width, note};
+use crate::stage::card::{cell, cell_width};
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::route::Route;
-use crate::stage::shape::Shapes;
+use crate::stage::shape::{Align, Shapes, ink};
+use crate::stage::text::Font;
 use netsplit_sim::{Cell, Note};
 
 /// The height of a caption and of a cell, in px.
@@ -12,14 +13,9 @@ const HEIGHTS: (f64, f64) = (17.0, 36.0);
 
 pub fn draw(out: &mut Shapes, captions: &[Note; 2], cells: &[Cell], rect: Rect) {
     let top = rect.bottom() - HEIGHTS.1;
-    for (caption, above) in captions.iter().zip([2.0, 1.0]) {
-        note(
-            out,
-            caption,
-            Rect::new(rect.at.x, top - 3.0 - above * HEIGHTS.0, rect.width, HEIGHTS.0),
-            false,
-            0.0,
-        );
+    for (caption, above) in captions.iter().zip([1.5, 0.5]) {
+        let at = Point::new(rect.middle().x, top - 3.0 - above * HEIGHTS.0);
+        out.text(&caption.text, (at, Align::Middle), Font::Bold, ink(caption.tone, ""));
     }
     let (count, gap) = (cells.len() as f64, if rect.width < 420.0 { 14.0 } else { 28.0 });
     let step = (cells.iter().map(cell_width).fold(68.0, f64::max) + gap).min((rect.width + gap) / count);

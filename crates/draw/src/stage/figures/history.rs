@@ -12,7 +12,7 @@ use netsplit_text::t;
 
 /// The length and the thickness of the bar for one round trip, in px, if time runs across and if it runs down.
 const BAR_ACROSS: (f64, f64) = (132.0, 50.0);
-const BAR_DOWN: (f64, f64) = (35.0, 112.0);
+const BAR_DOWN: (f64, f64) = (38.0, 112.0);
 /// The most room that a pause and a wait take, in round trips.
 const LONGEST: (f64, f64) = (0.3, 2.0);
 /// The room at the end of a lane, for its arrowhead and its name, in px.
@@ -112,7 +112,7 @@ fn places(bars: &[OperationBar], now: f64, round_trip: f64, lanes: Lanes) -> (Ve
             // Even the quickest operation needs room for its words.
             let lines =
                 lanes.lines(&bars[nth], lanes.bar.1).len() + usize::from(!bars[nth].remark.text.is_empty());
-            place = f64::max(place, places[nth].0 + if lanes.is_tall && lines > 2 { 1.45 } else { 1.0 });
+            place = f64::max(place, places[nth].0 + if lanes.is_tall && lines > 2 { 1.3 } else { 1.0 });
             (places[nth].1, open) = (place, open - 1);
         } else {
             (places[nth].0, open) = (place, open + 1);

@@ -3,10 +3,10 @@
 
 use crate::flp::message::digit;
 use crate::flp::valence::{Valence, valence_after};
-use crate::flp::{Disk, Message, Outcomes, Process, Value, only_value, valence};
+use crate::flp::{Disk, Message, Outcomes, Process, only_value, valence};
 use netsplit_sim::{
     Block, Branch, Card, CardId, Cell, Figure, Group, Health, LabelledArrow, Message as _, NodeId, Note,
-    Part, PayloadContent, Picture, PictureContext, RingPlaces, Row, StateTree, Tone,
+    Part, PayloadContent, Picture, PictureContext, RingPlaces, StateTree, Tone,
 };
 use netsplit_text::t;
 
@@ -32,8 +32,11 @@ pub fn picture(world: &World) -> Picture {
     });
     let figure = Some(picture.add_figure(Figure::Arrows(Vec::from_iter(held))));
     let root = picture.add_group(Group::new(heading(world, outcomes)));
+    // Once agreement is lost, valence means nothing.
+    let is_over = world.nodes.iter().any(|slot| slot.disk.decided.is_some()) && outcomes == BIVALENT;
     let branch = |next: Outcomes| {
-        (outcomes == BIVALENT || outcomes == next).then(|| branch(world, (outcomes, next), &choices))
+        (!is_over && (outcomes == BIVALENT || outcomes == next))
+            .then(|| branch(world, (outcomes, next), &choices))
     };
     let branches = [[true, false], BIVALENT, [false, true]].map(branch);
     let tree = Block::Figure(picture.add_figure(Figure::StateTree(StateTree { root, branches })));
@@ -94,16 +97,15 @@ pub fn payload(message: &Message, ends: (NodeId, NodeId), world: &World) -> Payl
 
 fn card(world: &World, process: NodeId) -> Card {
     let disk = world.node(process).disk;
-    let row = match disk.decided {
-        Some((value, _)) => Row { cells: vec![cell(value)], ..Row::new(t!("decided"), "") },
-        None => Row { cells: vec![cell(disk.x)], ..Row::new(t!("value"), "") },
+    let value = digit(disk.decided.map_or(disk.x, |(value, _)| value));
+    let (text, tone) = match disk.decided {
+        Some(_) => (t!("decided {value}", value), Tone::Good),
+        None => (t!("value {value}", value), Tone::Follow),
     };
-    let tone = disk.decided.map(|_| Tone::Good).or(Some(Tone::Follow));
-    Card { status: String::new(), tone, width: 112, parts: vec![Part::Row(row)], ..world.card(process) }
-}
-
-fn cell(value: Value) -> Cell {
-    Cell::new(digit(value).to_string(), digit(value) + 1)
+    let parts =
+        vec![Part::Document { stretches: vec![Cell::new(text.replace(' ', "\u{a0}"), value + 1)], lines: 1 }];
+    // Narrow cards leave room between them for a message and its barrier.
+    Card { status: String::new(), tone: Some(tone), width: 86, parts, ..world.card(process) }
 }
 
 fn heading(world: &World, outcomes: Outcomes) -> String {
@@ -112,14 +114,16 @@ fn heading(world: &World, outcomes: Outcomes) -> String {
         Some(value) if world.nodes.iter().all(|slot| slot.disk.decided.is_some()) => {
             t!("Consensus: all have decided {value}", value = digit(value))
         }
-        Some(value) => t!("Round {round}: a {value}-valent configuration", round, value = digit(value)),
+        Some(value) => {
+            t!("Now: round {round}, no consensus yet ({value}-valent)", round, value = digit(value))
+        }
         None if [false, true]
             .iter()
             .all(|value| disks(world).iter().any(|disk| disk.has_decided(*value))) =>
         {
             t!("No consensus: both values were decided").to_owned()
         }
-        None if outcomes == BIVALENT => t!("Round {round}: no consensus yet, bivalent", round),
+        None if outcomes == BIVALENT => t!("Now: round {round}, no consensus yet (bivalent)", round),
         None => t!("No value can be decided").to_owned(),
     }
 }
@@ -141,9 +145,10 @@ fn branch(world: &World, (now, next): (Outcomes, Outcomes), choices: &[Delivery]
     let cause = match delivery {
         Some(Delivery { to, message, .. }) => Note::toned(
             t!("if {process} gets “{message}”", process = world.title(*to), message = message.label()),
-            if is_blocked { Tone::Bad } else { Tone::Client },
+            if is_blocked { Tone::Bad } else { message.style().tone },
         ),
-        None => Note::default(),
+        None if choices.is_empty() => Note::default(),
+        None => Note::new(t!("after other messages")),
     };
     let is_taken = now == next && (now != BIVALENT || !choices.is_empty());
     Branch { title, caption, cause, is_taken, is_blocked }

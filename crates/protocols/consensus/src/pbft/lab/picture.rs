@@ -12,7 +12,7 @@ type World<'a> = PictureContext<'a, Pbft>;
 /// The most nodes that each get a lane. More of them stand in a ring.
 const LANES_MAX: usize = 13;
 /// Narrow enough to leave room for five bands on a phone.
-const CARD_WIDTH: u16 = 106;
+const CARD_WIDTH: u16 = 110;
 
 pub fn picture(world: &World) -> Picture {
     let is_client = |node: &NodeId| world.node(*node).kind == Kind::Client;
@@ -24,16 +24,32 @@ pub fn picture(world: &World) -> Picture {
         picture.arrangements = Block::ring(replicas).with_clients(&clients);
         return picture;
     }
-    let diagram = SequenceDiagram { phases: phases(world, &replicas), ..SequenceDiagram::default() };
+    let phases = phases(world, &replicas);
+    let point = point(world, &phases);
+    let diagram = SequenceDiagram { phases, ..SequenceDiagram::default() };
     let diagram = Block::Figure(picture.add_figure(Figure::Sequence(diagram)));
     // A line of bare cards could wrap, and two cards would then share a lane.
     let heads = clients.iter().chain(&replicas).map(|node| Block::row([*node]));
     let lanes = Block::row([Block::column(heads).tight(), diagram]).tight();
-    let votes = needed(world.config, world.config.commit_phase);
-    let point = Note::new(t!("Every replica needs {votes} matching votes, its own included", votes));
     let point = Block::Figure(picture.add_figure(Figure::Note(Note { has_two_lines: true, ..point })));
     picture.arrangements = vec![Block::column([lanes.clone(), point]).tight(), lanes];
     picture
+}
+
+/// States the rule, and then what it has achieved.
+fn point(world: &World, phases: &[PhaseBand]) -> Note {
+    let votes = needed(world.config, world.config.commit_phase);
+    let commits = phases.iter().filter(|phase| phase.kind == Phase::Commit.name());
+    let mut honest =
+        commits.flat_map(|phase| &phase.inboxes).filter(|inbox| world.node(inbox.node).fault.is_none());
+    if honest.clone().any(|inbox| inbox.ignores_marked) && honest.all(|inbox| inbox.is_complete) {
+        let words = t!(
+            "Each honest replica has {votes} matching votes, its own included, so the lie is outvoted",
+            votes
+        );
+        return Note::toned(words, Tone::Good);
+    }
+    Note::new(t!("Every replica needs {votes} matching votes, its own included", votes))
 }
 
 /// Returns how many votes end a phase. Among the prepares, the pre-prepare counts as the primary's vote.
@@ -83,8 +99,7 @@ fn phases(world: &World, replicas: &[NodeId]) -> Vec<PhaseBand> {
     };
     let all_to_all = |kind: &'static str, phase: Option<Phase>| {
         let inbox = |node: &NodeId| {
-            let caption =
-                t!("only votes to {replica} shown", replica = world.title(*node).replace(' ', "\u{a0}"));
+            let caption = t!("only votes to {replica} shown", replica = world.title(*node));
             let inbox =
                 Inbox { node: *node, caption, tally: None, is_complete: false, ignores_marked: false };
             match phase {
@@ -107,9 +122,9 @@ fn phases(world: &World, replicas: &[NodeId]) -> Vec<PhaseBand> {
     ]
 }
 
-/// Returns a card that says one thing, on up to two lines.
-fn card(world: &World, node: NodeId, note: Note) -> Card {
-    let parts = vec![Part::Note(Note { has_two_lines: true, ..note })];
+/// Neither note can be blank, or the card would shrink and its lane would move.
+fn card(world: &World, node: NodeId, notes: [Note; 2]) -> Card {
+    let parts = notes.map(Part::Note).into();
     Card { form: CardForm::Box, status: String::new(), width: CARD_WIDTH, parts, ..world.card(node) }
 }
 
@@ -132,21 +147,27 @@ fn client_card(world: &World, node: NodeId) -> Card {
         }
         Some(_) => Note::toned(t!("no reply"), Tone::Bad),
     };
-    card(world, node, note)
+    let asked = world.latest_operation(node).map(|operation| match &operation.value {
+        Some(value) => format!("{}←{value}", operation.key),
+        None => t!("read {key}", key = operation.key),
+    });
+    card(world, node, [note, Note::new(asked.unwrap_or_else(|| "–".to_owned()))])
 }
 
 fn replica_card(world: &World, node: NodeId) -> Card {
     let replica = world.node(node);
     let (view, is_primary) = (replica.disk.view, world.config.primary(replica.disk.view) == node);
-    let note = match (replica.fault, progress(replica.disk, world.config)) {
-        (Some(fault), _) => Note::toned(format!("{} · {}", t!("Byzantine"), tr(fault.label)), Tone::Lie),
-        _ if replica.disk.changing => Note::toned(t!("wants view {view}", view), Tone::Candidate),
-        (_, Some(note)) if is_primary => Note { text: format!("{} · {}", t!("primary"), note.text), ..note },
-        (_, Some(note)) => note,
-        _ if is_primary => Note::toned(t!("primary, view {view}", view), Tone::Lead),
-        _ => Note::new(t!("no request")),
+    let state = if replica.disk.changing {
+        Note::toned(t!("wants view {view}", view), Tone::Candidate)
+    } else {
+        progress(replica.disk, world.config).unwrap_or_else(|| Note::new(t!("no request")))
     };
-    Card { timeout: world.countdown(node, Timer::View), ..card(world, node, note) }
+    let notes = match replica.fault {
+        Some(fault) => [Note::toned(t!("Byzantine"), Tone::Lie), Note::new(tr(fault.label))],
+        None if is_primary && !replica.disk.changing => [state, Note::new(t!("primary, view {view}", view))],
+        None => [state, Note::new(t!("backup"))],
+    };
+    Card { timeout: world.countdown(node, Timer::View), ..card(world, node, notes) }
 }
 
 /// Says how far a replica has come with the next request, or else which request it executed last.

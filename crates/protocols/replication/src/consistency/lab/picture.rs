@@ -52,11 +52,17 @@ pub fn picture(world: &World) -> Picture {
     let lanes_across = Block::row([Block::column(people()).tight(), history.clone()]).tight();
     // Messages between servers curve through this margin.
     let margin = Block::Figure(picture.add_figure(Figure::Note(Note::default())));
-    let wide = Block::row([margin, Block::column(servers()).tight(), lanes_across]).tight();
+    // Only the models with a single order have a verdict. The others are just named.
+    let (heading, verdict) = if world.config.promise.is_ordered() {
+        (None, Some(Block::Figure(picture.add_figure(verdict(world)))))
+    } else {
+        (Some(Block::Figure(picture.add_figure(Figure::Note(model(world.config.promise))))), None)
+    };
+    let with_words =
+        |block| Block::column([heading.clone(), Some(block), verdict.clone()].into_iter().flatten()).tight();
+    let wide = Block::row([margin, Block::column(servers()).tight(), with_words(lanes_across)]).tight();
     let tall = Block::column([Block::row(servers()).tight(), Block::row(people()).tight(), history]).tight();
-    let verdict = Block::Figure(picture.add_figure(verdict(world)));
-    let with_verdict = |block: &Block| Block::column([block.clone(), verdict.clone()]).tight();
-    picture.arrangements = vec![with_verdict(&wide), with_verdict(&tall)];
+    picture.arrangements = vec![wide, with_words(tall)];
     picture
 }
 
@@ -82,32 +88,22 @@ fn legal_order<'a>(world: &World<'a>) -> Vec<&'a Operation> {
     order.split_off(order.len().saturating_sub(ORDERED_OPERATIONS))
 }
 
-/// Asks which model the history satisfies, and shows the order that proves it. Before there is a history, and in
-/// the models that have no single order, it only names the model, so as not to give away what will happen.
+/// Asks which model the history satisfies, and shows the order that proves it. Until there is an order, it only
+/// names the model, so as not to give away what will happen.
 fn verdict(world: &World) -> Figure {
-    let promise = world.config.promise;
-    let name = Note::toned(model(promise), Tone::Follow);
-    if !promise.is_ordered() {
-        return Figure::Note(name);
+    let (promise, order) = (world.config.promise, legal_order(world));
+    if order.len() < 2 {
+        return Figure::Chain { captions: [Note::default(), model(promise)], cells: Vec::new() };
     }
-    let order = legal_order(world);
-    let stale = order.iter().find(|operation| world.monitors.flaw(operation).is_some());
-    let no = stale.map_or_else(Note::default, |read| {
-        Note::toned(
-            t!("Linearizable? No, {client}’s read is stale.", client = world.title(read.client)),
-            Tone::Bad,
-        )
-    });
+    let is_stale = order.iter().any(|operation| world.monitors.flaw(operation).is_some());
+    let no = Note::toned(if is_stale { t!("Linearizable? No, a read is stale.") } else { "" }, Tone::Bad);
     let yes = match promise {
-        _ if order.len() < 2 => {
-            return Figure::Chain { captions: [name, Note::default()], cells: Vec::new() };
-        }
         Promise::Linearizable => t!("Linearizable? Yes, in this order:"),
         _ => t!("Sequentially consistent? Yes, in this order:"),
     };
     let has_one_key = order.iter().all(|operation| operation.key == order[0].key);
     let cell = |operation: &&Operation| {
-        let value = value_of(operation).unwrap_or("–");
+        let value = value_of(operation).unwrap_or(if has_one_key { t!("nothing") } else { "–" });
         let what = if has_one_key { value.to_owned() } else { format!("{}={value}", operation.key) };
         let text = if operation.value.is_some() {
             t!("write {what}", what)
@@ -153,13 +149,14 @@ fn client_card(world: &World, node: NodeId) -> Card {
     Card { width: if clients <= 3 { SERVER_WIDTH } else { 84 }, bubble, ..world.card(node) }
 }
 
-fn model(promise: Promise) -> &'static str {
-    match promise {
-        Promise::Linearizable => t!("The store is linearizable"),
-        Promise::Sequential => t!("The store is sequentially consistent"),
-        Promise::Causal => t!("The store is causally consistent"),
-        Promise::Eventual => t!("The store is eventually consistent"),
-    }
+fn model(promise: Promise) -> Note {
+    let name = match promise {
+        Promise::Linearizable => t!("Linearizability"),
+        Promise::Sequential => t!("Sequential consistency"),
+        Promise::Causal => t!("Causal consistency"),
+        Promise::Eventual => t!("Eventual consistency"),
+    };
+    Note::toned(name, Tone::Follow)
 }
 
 fn bar(world: &World, operation: &Operation) -> OperationBar {

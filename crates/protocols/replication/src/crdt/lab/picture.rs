@@ -35,8 +35,11 @@ pub fn picture(world: &World) -> Picture {
     for device in world.ids() {
         (0..device.0).for_each(|other| picture.add_link(NodeId(other), device));
     }
-    let caption =
-        if world.config.sends_state() { t!("State-based CRDT") } else { t!("Operation-based CRDT") };
+    let caption = match original(world) {
+        _ if world.config.sends_state() => t!("State-based CRDT"),
+        Some(_) => t!("Operation-based CRDT: every insertion has a unique ID"),
+        None => t!("Operation-based CRDT"),
+    };
     let heading =
         Block::Figure(picture.add_figure(Figure::Note(netsplit_sim::Note::toned(caption, Tone::Follow))));
     let two_rows = |is_above: fn(&NodeId) -> bool| {
@@ -62,7 +65,8 @@ fn card(world: &World, device: NodeId) -> Card {
     let (note, text) = (&node.disk.note, &node.disk.note.text);
     // Until somebody types, the other data types have the room to show how they work.
     let has_text = text.letters().next().is_some();
-    let stretches = if has_text { stretches(text, original(world)) } else { inner_workings(world, note) };
+    let stretches =
+        if has_text { stretches(text, original(world)) } else { inner_workings(world, node.disk) };
     let mut parts = vec![Part::Document { stretches, lines: 4 }];
     let held_back = node.state.and_then(|replica| replica.held_back.first()).map(|operation| Row {
         cells: vec![Cell { state: CellState::Pending, ..edit(operation) }],
@@ -72,7 +76,7 @@ fn card(world: &World, device: NodeId) -> Card {
     parts.resize(4, Part::Row(Row::default()));
     let (status, tone) = status(world, device);
     let (icon, hue) = (DEVICES[device.index()].1, Some(colour(device)));
-    let width = if world.config.devices == 2 { 204 } else { 166 };
+    let width = if world.config.devices == 2 { 226 } else { 166 };
     Card { icon, status, tone: Some(tone), hue, width, parts, ..world.card(device) }
 }
 
@@ -174,8 +178,8 @@ fn rows(world: &World, note: &Note) -> impl Iterator<Item = Row> {
 }
 
 /// Shows the counter with its entries, the set with its tags and the register with its timestamp.
-fn inner_workings(world: &World, note: &Note) -> Vec<Cell> {
-    let mut cells = Vec::new();
+fn inner_workings(world: &World, disk: &Disk) -> Vec<Cell> {
+    let (note, mut cells) = (&disk.note, Vec::new());
     if let Some(Row { name, value, .. }) = counter(world, note) {
         cells.extend(entries(world, note));
         cells.extend([plain(if cells.is_empty() { "" } else { "\n" }), plain(format!("{name}: {value}\n"))]);
@@ -185,9 +189,16 @@ fn inner_workings(world: &World, note: &Note) -> Vec<Cell> {
         let tags = note.list.tags(item).into_iter();
         cells.extend(tags.map(|tag| labelled(item, t!("tag {id}", id = id(tag.count, tag.node)), tag.node)));
     }
+    let has_removed = disk.log.last().is_some_and(|last| matches!(last.update, Update::Remove { .. }));
+    if has_removed && note.list.elements().next().is_none() {
+        cells.push(plain(format!("{}: {}\n", t!("list"), t!("empty"))));
+    }
     if let Some((title, Stamp { count, node })) = note.title.value().zip(note.title.stamp()) {
         cells.extend(note.list.elements().next().map(|_| plain("\n")));
-        cells.extend([plain(format!("{}: ", t!("title"))), labelled(title, id(count, node), node)]);
+        cells.extend([
+            plain(format!("{}: ", t!("title"))),
+            labelled(title, t!("timestamp {id}", id = id(count, node)), node),
+        ]);
     }
     // An empty document keeps its room.
     cells.push(plain(""));
@@ -198,9 +209,9 @@ fn inner_workings(world: &World, note: &Note) -> Vec<Cell> {
 fn edit(operation: &Operation) -> Cell {
     let text = match &operation.update {
         Update::Insert { text, .. } | Update::Restore { text, .. } => {
-            t!("insert “{text}”", text = brief(text))
+            t!("insert “{text}”", text = brief(text.trim_end()))
         }
-        Update::Delete { text, .. } => t!("delete “{text}”", text = brief(text)),
+        Update::Delete { text, .. } => t!("delete “{text}”", text = brief(text.trim_end())),
         Update::Increment(guests) => t!("guests {change}", change = format!("{guests:+}").replace('-', "−")),
         Update::Assign(title) => t!("title: {title}", title),
         Update::Add(item) => t!("add {item}", item),
@@ -219,13 +230,15 @@ fn word_up_to(text: &Text, last: Stamp) -> Option<String> {
 /// Shows an operation on its way. An insertion has its ID, and says which word of the sender's text it follows.
 fn travelling(operation: &Operation, known: &Text) -> Cell {
     let Update::Insert { after, text } = &operation.update else { return edit(operation) };
-    let (text, Stamp { count, node }) = (brief(text), operation.stamp);
-    let words = match after.map(|after| word_up_to(known, after)) {
-        None => t!("“{text}” at the start", text),
-        Some(Some(word)) => t!("“{text}” after “{word}”", text, word),
-        Some(None) => edit(operation).text,
+    let Stamp { count, node } = operation.stamp;
+    let place = match after.map(|after| word_up_to(known, after)) {
+        None => Some(t!("insert at the start").to_owned()),
+        Some(word) => word.map(|word| t!("insert after “{word}”", word)),
     };
-    labelled(words, id(count, node), node)
+    Cell {
+        note: place.map(netsplit_sim::Note::new),
+        ..labelled(brief(text.trim_end()), id(count, node), node)
+    }
 }
 
 pub fn payload(message: &Message, from: NodeId, world: &World) -> Option<Payload> {
