@@ -58,12 +58,12 @@ const EXAMPLES = {
     figure: { chart: { y: "Suspicion", seconds: 1, min: 0, max: 10, levels: { threshold: 8 }, events: { heartbeat: [0, 100] }, curves: { φ: { points: [[0, 0], [100, 1], [900, 10]], tone: "warning", filled: true } } } },
   },
   blocks: {
-    look: () => ({ width: 80, status: " " }),
     figure: {
-      blocks: [{ id: 1, text: "final", tone: "good", colour: 4 }, { id: 2, parent: 1, nodes: ["a"] }, { id: 3, parent: 1 }, { id: 4, parent: 3, secret: true, note: "withheld" }],
+      blocks: [{ id: 1, text: "final", tone: "good", colour: 4 }, { id: 2, parent: 1, nodes: ["a"] }, { id: 3, parent: 1 }],
       rivals: { node: "b", blocks: [2, 3], text: "vote" },
     },
   },
+  secret: { figure: { blocks: [{ id: "b0" }, { id: "b1", parent: "b0" }, { id: "s1", parent: "b0", secret: true, note: "withheld" }] } },
   chord: {
     figure: {
       ring: { size: 64, nodes: { a: 8, b: 32, d: 56 }, successors: { a: "b", b: "d", d: "a" }, lookups: [{ at: 54, text: "key 54" }], fingers: [["a", "d"]], path: ["a", "b"] },
@@ -77,7 +77,8 @@ const EXAMPLES = {
   spaceTime: { figure: { spaceTime: true } },
   sequence: { figure: { sequence: true } },
   phases: { figure: { sequence: { Write: { faint: true }, Copy: "Replicate", Ack: { receiver: "a", note: "needs 2", tally: "2 of 2", complete: true } } } },
-  history: { figure: { history: true, chain: { caption: "One legal order", cells: ["x=1", { text: "x=2", above: "c", colour: 2 }] } } },
+  history: { figure: { history: true } },
+  chain: { figure: { chain: { caption: "One legal order", cells: ["x=1", { text: "x=2", above: "c", colour: 2 }] } } },
   bars: { figure: { history: [{ node: "c", from: 10, until: 40, text: "read x → 0", note: { text: "stale", tone: "bad" } }, { node: "c", from: 200, text: "lock", colour: 3 }] } },
   spans: { figure: { spans: [{ node: "a", from: 0, until: 90 }, { node: "b", from: 10, until: 70, depth: 1, tone: "bad" }, { node: "d", from: 75, depth: 1 }] } },
   states: { figure: { states: { now: "Undecided", next: [{ text: "commit", tone: "good", note: "all voted Yes", cause: "b votes Yes", taken: true }, { text: "abort", cause: "b times out", blocked: true }] } } },

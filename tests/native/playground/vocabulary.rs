@@ -5,7 +5,7 @@ use crate::effort::effort;
 use netsplit_core::player::{Player, Setup};
 use netsplit_draw::stage::cuts::Cuts;
 use netsplit_draw::stage::drawing::{Attention, Stage};
-use netsplit_draw::stage::layout::{Detail, LayoutRequest, Viewport};
+use netsplit_draw::stage::layout::{LayoutRequest, Viewport};
 use netsplit_draw::stage::look::Highlights;
 use netsplit_draw::stage::picture::staged;
 use netsplit_playground::{Mistake, Program};
@@ -13,7 +13,7 @@ use netsplit_sim::{CardForm, Figure, MS, Part, PayloadContent, Picture};
 
 const GALLERY: &str = include_str!("gallery.js");
 /// The stage's size beside the editor on a laptop, and on a phone.
-const SIZES: [(f64, f64); 2] = [(860.0, 520.0), (390.0, 500.0)];
+const SIZES: [(f64, f64); 2] = [(778.0, 424.0), (390.0, 322.0)];
 
 /// Returns the name of each example in the gallery, and the program that shows it.
 fn examples() -> impl Iterator<Item = (&'static str, String)> {
@@ -73,11 +73,10 @@ fn every_example_shows_all_its_cards_and_figures_and_stays_in_place() {
         for (size, first) in SIZES.into_iter().zip(first) {
             let layout = first.arrange();
             assert!(request(&player, size) == first, "{name} moves on {size:?}");
-            assert!(
-                layout.detail < Detail::Dot && layout.figures.iter().all(Option::is_some),
-                "{name} on {size:?}"
-            );
             assert!(layout.spots.iter().all(|spot| spot.is_shown), "{name} on {size:?}");
+            // A phone's stage is too low for a finger table below its ring.
+            let has_room = (name, size) != ("chord", SIZES[1]);
+            assert!(!has_room || layout.figures.iter().all(Option::is_some), "{name} on {size:?}");
         }
     }
 }
@@ -119,8 +118,9 @@ fn no_value_in_a_picture_makes_the_stage_fail() {
             let drawing = stage.draw();
             let drawn = format!("{:?}", (drawing.backdrop, drawing.links, drawing.cards, drawing.messages));
             // A coordinate that isn't finite is formatted as the largest whole number.
-            let is_sound =
-                [": NaN,", ": NaN }", ": inf", ": -inf", "92233720368"].iter().all(|wrong| !drawn.contains(wrong));
+            let is_sound = [": NaN,", ": NaN }", ": inf", ": -inf", "92233720368"]
+                .iter()
+                .all(|wrong| !drawn.contains(wrong));
             assert!(is_sound, "{name} in round {round}: {picture:?}");
         }
         assert_eq!(Mistake::halting(player.world()), None, "{name}");

@@ -31,7 +31,12 @@ pub fn arrange(picture: &mut Picture, wishes: &Wishes) {
         if is_small { &mut below } else { &mut figures }.push(Block::Figure(nth));
     }
     let cores = around.unwrap_or_else(|| {
-        grouped(picture, &servers, wishes).into_iter().flat_map(|core| core.with_clients(&clients)).collect()
+        let cores =
+            grouped(picture, &servers, wishes).into_iter().flat_map(|core| core.with_clients(&clients));
+        // On a low stage, only a single row of cards leaves room for a figure.
+        let row = (!figures.is_empty() && picture.groups.is_empty())
+            .then(|| line(Axis::Row, &[&clients[..], &servers].concat()));
+        cores.chain(row).collect()
     });
     let (stacked, abreast) = (Block::column(figures.clone()).tight(), Block::row(figures.clone()).tight());
     for core in cores {
@@ -44,7 +49,14 @@ pub fn arrange(picture: &mut Picture, wishes: &Wishes) {
                 Block::row([core, stacked.clone()]).tight(),
             ],
         };
-        let with_notes = |block| Block::column([vec![block], below.clone()].concat()).tight();
+        // Curved lines follow the outermost line, so it mustn't be wrapped needlessly.
+        let with_notes = |block| {
+            if below.is_empty() {
+                block
+            } else {
+                Block::column([vec![block], below.clone()].concat()).tight()
+            }
+        };
         picture.arrangements.extend(choices.into_iter().map(with_notes));
     }
 }
@@ -100,8 +112,9 @@ fn around_first_figure(
             Block::column([figure, Block::column(unwrapped(servers))]).tight().with_clients(clients)
         }
         Figure::StateTree(tree) => {
+            let low = Block::column([line(Axis::Row, &all).in_group(tree.root), figure.clone()]).tight();
             let both = [Block::ring(all).in_group(tree.root), figure];
-            vec![Block::row(both.clone()).tight(), Block::column(both).tight()]
+            vec![Block::row(both.clone()).tight(), Block::column(both).tight(), low]
         }
         _ => return None,
     })

@@ -107,6 +107,8 @@ impl Looks<'_> {
                 card.width = 124;
             }
             CardForm::Disc => make_disc(&mut card),
+            // Such a card is only there for a figure, which needs the room.
+            CardForm::Box if names.is_empty() && self.node.is_some() => card.width = 124,
             CardForm::Box | CardForm::Sheet => {
                 card.width = if names.iter().any(|name| name == "log") { 200 } else { 176 };
             }

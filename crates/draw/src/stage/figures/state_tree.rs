@@ -56,7 +56,7 @@ fn state(out: &mut Shapes, branch: &Branch, place: Rect) {
         8.0,
         (if branch.is_taken { "state-taken" } else { "outlined" }, tone_or_grey(branch.title.tone)),
     );
-    let (middle, half) = (place.middle(), Point::new(0.0, 8.5));
+    let (middle, half) = (place.middle(), Point::new(0.0, if branch.caption.is_empty() { 0.0 } else { 8.5 }));
     out.text(&branch.title.text, (middle - half, Align::Middle), Font::Bold, ink(branch.title.tone, ""));
     let caption = Font::Small.fitted(&branch.caption, place.width - 4.0);
     out.text(&caption, (middle + half, Align::Middle), Font::Small, ("", ""));
