@@ -8,7 +8,7 @@ use crate::dfs::{
     Timer, servers,
 };
 use netsplit_sim::{
-    Block, Card, CardId, Cell, CellState, Group, Health, Icon, Link, Micros, NodeId, Note, Part, Payload,
+    Block, Card, Cell, CellState, Group, Health, Icon, Link, Micros, NodeId, Note, Part, Payload,
     PayloadContent, Picture, PictureContext, Tone,
 };
 use netsplit_text::{t, tn};
@@ -60,7 +60,7 @@ pub fn picture(world: &World) -> Picture {
         Block::column([Block::row([ANN, BEN]), MASTER.into(), packed]).tight(),
     ];
     for client in [ANN, BEN] {
-        picture.links.push(Link { ends: (CardId::from(client), MASTER.into()), hue: None, is_dashed: true });
+        picture.links.push(Link { is_dashed: true, ..Link::new(client, MASTER) });
     }
     picture
 }
