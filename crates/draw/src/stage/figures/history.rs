@@ -11,7 +11,7 @@ use netsplit_sim::{CardForm, OperationBar};
 use netsplit_text::t;
 
 /// The length and the thickness of the bar for one round trip, in px, if time runs across and if it runs down.
-const BAR_ACROSS: (f64, f64) = (132.0, 50.0);
+const BAR_ACROSS: (f64, f64) = (116.0, 54.0);
 const BAR_DOWN: (f64, f64) = (38.0, 112.0);
 /// The most room that a pause and a wait take, in round trips.
 const LONGEST: (f64, f64) = (0.3, 2.0);

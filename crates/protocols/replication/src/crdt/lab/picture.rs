@@ -37,7 +37,7 @@ pub fn picture(world: &World) -> Picture {
     }
     let caption = match original(world) {
         _ if world.config.sends_state() => t!("State-based CRDT"),
-        Some(_) => t!("Operation-based CRDT: every insertion has a unique ID"),
+        Some(_) => t!("CRDT: every insertion has an ID"),
         None => t!("Operation-based CRDT"),
     };
     let heading =
