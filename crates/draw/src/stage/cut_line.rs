@@ -4,7 +4,7 @@
 use super::contour::borders;
 use super::cut::{DrawnCut, Stroke};
 use super::geometry::{Point, Rect, crossing, length, point_at};
-use super::layout::Layout;
+use super::layout::{Layout, Spot};
 use super::route::Route;
 use netsplit_core::player::CutStroke;
 use netsplit_sim::{Cut, NodeSet};
@@ -31,24 +31,30 @@ pub struct CutLine {
 impl CutLine {
     /// Lays out a cut. `strokes` are the lines that the reader has drawn, newest first.
     pub fn new(cut: &Cut, layout: &Layout, nodes: usize, strokes: &[CutStroke]) -> Self {
-        let bodies =
-            |side: &NodeSet| side.iter().filter_map(|node| layout.spot(node)).map(|spot| spot.port).collect();
-        let sides: Vec<Vec<Rect>> = cut.sides.iter().map(bodies).collect();
+        let cards = |outline: fn(&Spot) -> Rect| -> Vec<Vec<Rect>> {
+            let of = |side: &NodeSet| side.iter().filter_map(|node| layout.spot(node)).map(outline).collect();
+            cut.sides.iter().map(of).collect()
+        };
+        let sides = cards(|spot| spot.port);
         let single = nodes > 2 && cut.sides.len() == 2 && cut.sides.iter().all(|side| side.len() == 1);
         let mut line = CutLine { cut: cut.clone(), single, lines: Vec::new(), region: None, sides };
         if line.sides.iter().filter(|side| !side.is_empty()).count() < 2 {
             return line;
         }
+        let rooms = cards(|spot| spot.room);
+        let regions = with_groups(&rooms, layout);
+        let straight =
+            || [&regions, &rooms, &line.sides].into_iter().find_map(|sides| line.straight(sides, layout));
         if single {
             let ends: Vec<_> = cut.sides.iter().flat_map(NodeSet::iter).collect();
             line.lines
                 .extend(Route::between(layout, ends[0].into(), ends[1].into()).map(|route| tick(&route)));
-        } else if let Some((drawn, side)) = line.drawn(layout, strokes).or_else(|| line.straight(layout)) {
+        } else if let Some((drawn, side)) = line.drawn(layout, strokes).or_else(straight) {
             let mut points = drawn.line;
             points.extend(points.first().copied().filter(|_| drawn.closed));
             (line.lines, line.region) = (vec![points], Some((drawn.region, side)));
         } else {
-            line.lines = borders(&line.sides, layout.size);
+            line.lines = borders(&rooms, layout.size);
             if let [only] = &line.lines[..] {
                 line.region = line
                     .divide(&Stroke::through(only.clone()), layout)
@@ -77,9 +83,9 @@ impl CutLine {
             .find_map(|stroke| self.divide(&Stroke::through(stroke.iter().map(point).collect()), layout))
     }
 
-    /// Returns the straight line that keeps furthest from the cards, slightly torn, if any line misses them all.
-    fn straight(&self, layout: &Layout) -> Option<(DrawnCut, usize)> {
-        let [first, second] = &self.sides[..] else { return None };
+    /// Returns the straight line that keeps furthest from both sides, slightly torn, if any line misses them.
+    fn straight(&self, sides: &[Vec<Rect>], layout: &Layout) -> Option<(DrawnCut, usize)> {
+        let [first, second] = sides else { return None };
         let attempt = |nth: u32| {
             let (sin, cos) = libm::sincos(f64::from(nth) / f64::from(DIRECTIONS) * std::f64::consts::TAU);
             let across = Point::new(cos, sin);
@@ -114,6 +120,19 @@ impl CutLine {
             Some(from + (to - from) * first)
         })
     }
+}
+
+/// Adds to each side the groups that no other side has a card in, so that a cut between two data centres runs
+/// between their boxes.
+fn with_groups(sides: &[Vec<Rect>], layout: &Layout) -> Vec<Vec<Rect>> {
+    let mut regions = sides.to_vec();
+    for group in layout.groups.iter().flatten() {
+        let mut inside = (0..sides.len()).filter(|side| sides[*side].iter().any(|card| group.overlaps(card)));
+        if let (Some(side), None) = (inside.next(), inside.next()) {
+            regions[side].push(*group);
+        }
+    }
+    regions
 }
 
 /// Returns a short zigzag across the middle of a link.

@@ -2,12 +2,13 @@
 
 use super::cut_line::CutLine;
 use super::geometry::{Point, Rect, crossing, length, nearest_place, path, point_at};
+use super::groups;
 use super::layout::Layout;
-use super::shape::{Align, Shapes, side_class};
+use super::shape::{Align, Shapes, Text, side_class};
 use super::text::Font;
 use crate::numbers::{px, translate};
 use netsplit_core::player::CutStroke;
-use netsplit_sim::{Cut, CutId, NodeSet};
+use netsplit_sim::{Cut, CutId, Group, NodeSet};
 use netsplit_text::t;
 
 const BUTTON_HEIGHT: f64 = 26.0;
@@ -17,6 +18,7 @@ const BUTTON_HEIGHT: f64 = 26.0;
 pub struct CutsRequest {
     pub cuts: Vec<Cut>,
     pub nodes: usize,
+    pub groups: Vec<Group>,
     pub strokes: Vec<CutStroke>,
     /// The voters and those of them that are up, if majorities matter.
     pub voters: Option<(NodeSet, NodeSet)>,
@@ -53,8 +55,11 @@ impl Cuts {
             tint(&mut tints, line, layout);
         }
         out.shapes.group(Vec::new(), tints);
+        let mut regions = Shapes::default();
+        groups::draw(&mut regions, &request.groups, layout);
+        let words: Vec<Rect> = regions.texts().into_iter().map(Text::bounds).collect();
         for line in &out.lines {
-            seam(&mut out.shapes, line, selected == Some(line.cut.id));
+            seam(&mut out.shapes, line, &words, selected == Some(line.cut.id));
             let button = button(line, layout, &taken);
             taken.push(button);
             out.buttons.push(button);
@@ -98,9 +103,16 @@ pub fn tint_sides(out: &mut Shapes, region: &[Point], side: usize, stage: Rect) 
     out.group(vec![("fill-rule", "evenodd".to_owned())], both);
 }
 
-fn seam(out: &mut Shapes, line: &CutLine, is_selected: bool) {
+/// Draws a cut's lines, with a gap wherever they would strike through `words`.
+fn seam(out: &mut Shapes, line: &CutLine, words: &[Rect], is_selected: bool) {
     let mut shapes = Shapes::default();
-    line.lines.iter().for_each(|points| shapes.path(path(points, false), ("", "")));
+    let is_covered = |at: &Point| words.iter().any(|text| text.distance_to(*at) < 3.0);
+    for points in &line.lines {
+        let steps = along(points, 3.0);
+        let gapped =
+            || steps.split(is_covered).filter(|run| run.len() > 1).map(|run| path(run, false)).collect();
+        shapes.path(if steps.iter().any(is_covered) { gapped() } else { path(points, false) }, ("", ""));
+    }
     if let Some((at, way)) = one_way_arrow(line) {
         let mut sign = Shapes::default();
         sign.circle(Point::default(), 13.0, ("", ""));
@@ -113,6 +125,11 @@ fn seam(out: &mut Shapes, line: &CutLine, is_selected: bool) {
     out.group(vec![("class", class.to_owned()), ("data-cut", line.cut.id.to_string())], shapes);
 }
 
+/// Returns a point every `step` px along a line.
+fn along(points: &[Point], step: f64) -> Vec<Point> {
+    (0..=(length(points) / step) as u32).map(|nth| point_at(points, f64::from(nth) * step)).collect()
+}
+
 /// Returns the position of a one-way cut's arrow, and the direction that is blocked.
 fn one_way_arrow(line: &CutLine) -> Option<(Point, Point)> {
     let points = line.lines.first().filter(|_| line.cut.one_way)?;
@@ -123,10 +140,6 @@ fn one_way_arrow(line: &CutLine) -> Option<(Point, Point)> {
 
 /// Places a cut's button on its line, as near to the bottom right as it can be without covering anything.
 fn button(line: &CutLine, layout: &Layout, taken: &[Rect]) -> Rect {
-    let along = |points: &Vec<Point>| {
-        let steps = 0..=(length(points) / 8.0) as u32;
-        steps.map(|nth| point_at(points, f64::from(nth) * 8.0)).collect::<Vec<_>>()
-    };
     if line.single {
         let middle = line.lines.first().map(|tick| point_at(tick, length(tick) / 2.0));
         return Rect::around(middle.unwrap_or_default(), BUTTON_HEIGHT, BUTTON_HEIGHT);
@@ -134,7 +147,7 @@ fn button(line: &CutLine, layout: &Layout, taken: &[Rect]) -> Rect {
     let width = Font::SmallBold.width(button_text()) + 26.0;
     let place = |at: Point| Rect::around(at, width, BUTTON_HEIGHT).pushed_inside(layout.size, 6.0);
     let is_free = |place: &Rect| !taken.iter().any(|other| place.overlaps(other));
-    let places: Vec<Rect> = line.lines.iter().flat_map(along).map(place).collect();
+    let places: Vec<Rect> = line.lines.iter().flat_map(|points| along(points, 8.0)).map(place).collect();
     let lowest = |a: &Rect, b: &Rect| (a.at.x * 0.3 + a.at.y).total_cmp(&(b.at.x * 0.3 + b.at.y));
     let end = places.iter().copied().max_by(lowest).unwrap_or_default();
     let on_line = places.into_iter().filter(is_free).max_by(lowest);

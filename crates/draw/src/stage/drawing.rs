@@ -79,6 +79,7 @@ impl CutsRequest {
         CutsRequest {
             cuts: frame.cuts.clone(),
             nodes: frame.nodes.len(),
+            groups: picture.groups.clone(),
             strokes: player.cut_strokes().to_vec(),
             voters: picture.voters.as_ref().map(|voters| (voters.clone(), up(voters))),
         }
@@ -185,7 +186,7 @@ impl Stage<'_> {
         let earlier = flashes.then(|| player.earlier_picture()).flatten();
         let cards = cards((picture, layout), (&frame, player.node_names()), earlier.as_deref(), time);
         let mut out = Drawing { cards, close_up: self.close_up(&frame), ..Drawing::default() };
-        groups::draw(&mut out.backdrop, picture, layout);
+        groups::draw(&mut out.backdrop, &picture.groups, layout);
         for (nth, (card, drawn)) in picture.cards.iter().zip(&out.cards).enumerate() {
             let Some(drawn) = drawn.as_ref().filter(|_| !light.dims(nth.into())) else { continue };
             if let Some(bar) = timeout_bar(card, &drawn.body, layout.detail, time) {

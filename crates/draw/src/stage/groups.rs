@@ -6,10 +6,10 @@ use super::layout::flow::GROUP_PADDING;
 use super::look::NodeRing;
 use super::shape::{Align, Shapes, ink, side_class, tone_class};
 use super::text::Font;
-use netsplit_sim::{Axis, Group, NodeId, NodeSet, Picture};
+use netsplit_sim::{Axis, Group, NodeId, NodeSet};
 
-pub fn draw(out: &mut Shapes, picture: &Picture, layout: &Layout) {
-    for (group, rect) in picture.groups.iter().zip(&layout.groups) {
+pub fn draw(out: &mut Shapes, groups: &[Group], layout: &Layout) {
+    for (group, rect) in groups.iter().zip(&layout.groups) {
         let Some(rect) = *rect else { continue };
         let patches =
             group.members.as_ref().map_or_else(|| vec![rect], |members| patches(members, rect, layout));
