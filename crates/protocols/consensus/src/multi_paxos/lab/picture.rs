@@ -90,9 +90,9 @@ fn remark(world: &World) -> Note {
     }
     match disk.beyond.iter().next() {
         Some((later, _)) if world.config.in_order => {
-            Note::toned(t!("Slot {later} is chosen, but must wait for slot {slot}", later, slot), Tone::Bad)
+            Note::toned(t!("Slot {later} is chosen, but slot {slot} is still open", later, slot), Tone::Bad)
         }
-        _ => Note::new(t!("Phase 1 is done, so each slot only needs phase 2")),
+        _ => Note::new(t!("Phase 2: the leader proposes a command per slot")),
     }
 }
 

@@ -151,8 +151,11 @@ fn block_tree(world: &World, double_vote: Option<Evidence>) -> Figure {
 fn support(world: &World, block: &pos::Block) -> Option<Note> {
     let has_voted = |node: &NodeId| world.node(*node).disk.last.is_some_and(|vote| vote.target == block.hash);
     let stake: u64 = world.ids().filter(has_voted).map(|node| block.stake(node, world.config)).sum();
-    (stake > 0)
-        .then(|| Note::new(t!("{share}% voted", share = 100 * stake / block.total_stake(world.config))))
+    (stake > 0).then(|| match 100 * stake / block.total_stake(world.config) {
+        // A block has no room for three digits.
+        100 => Note::new(t!("all voted")),
+        share => Note::new(t!("{share}% voted", share)),
+    })
 }
 
 /// Blocks and votes are broadcast, so only the copy for the next validator is shown. The cards already show

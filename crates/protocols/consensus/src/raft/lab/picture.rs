@@ -25,9 +25,10 @@ pub fn picture(world: &World) -> Picture {
     let clients: Vec<CardId> = clients.into_iter().map(CardId::from).collect();
     let ring = Block::ring(servers.iter().copied());
     picture.arrangements = ring.clone().with_clients(&clients);
-    // On a phone, two clients stand far apart, so that a cut can pass between each of them and the top server.
-    if clients.len() == 2 {
-        picture.arrangements[1] = Block::column([Block::row(clients), ring]).tight();
+    // On a phone, a few clients keep to their sides, so that a cut can pass between them and the top server.
+    if (2..=4).contains(&clients.len()) {
+        let side = |first: usize| Block::row(clients.iter().copied().skip(first).step_by(2)).tight();
+        picture.arrangements.insert(1, Block::column([Block::row([side(0), side(1)]), ring]).tight());
     }
     for node in servers.iter().copied() {
         let leader = server_of(&world.nodes[node.index()]).and_then(|server| server.leader_id);

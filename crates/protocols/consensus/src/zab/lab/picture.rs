@@ -116,7 +116,7 @@ fn progress(world: &World, server: &Server) -> Part {
         Phase::Following { step: Step::Lost, .. } => Row::new(t!("connection lost"), ""),
         Phase::Following { .. } => match server.store.summary() {
             data if data.is_empty() => Row::default(),
-            data => Row::new(t!("reads see"), data),
+            data => Row::new(t!("data"), data),
         },
     })
 }

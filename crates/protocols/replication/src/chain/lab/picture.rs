@@ -51,10 +51,12 @@ pub fn picture(world: &World) -> Picture {
 fn master_card(world: &World, node: NodeId) -> Card {
     let members = &world.node(node).disk.chain.members;
     let is_out = |server: &NodeId| members.iter().all(|member| member.node != *server);
-    let note = match world.ids().take(world.config.servers as usize).find(is_out) {
+    let removed: Vec<NodeId> = world.ids().take(world.config.servers as usize).filter(is_out).collect();
+    let note = match removed[..] {
         _ if world.node(node).state.is_none() => Note::default(),
-        Some(removed) => Note::toned(t!("has removed {server}", server = world.title(removed)), Tone::Bad),
-        None => Note::new(t!("watches for crashes")),
+        [] => Note::new(t!("watches for crashes")),
+        [only] => Note::toned(t!("has removed {server}", server = world.title(only)), Tone::Bad),
+        _ => Note::toned(t!("has removed {count} servers", count = removed.len()), Tone::Bad),
     };
     let parts = vec![Part::Note(Note { has_two_lines: true, ..note })];
     Card { icon: Icon::Eye, status: String::new(), width: 124, parts, ..world.card(node) }

@@ -85,14 +85,18 @@ fn condition(world: &World, node: NodeId, server: &Server) -> (String, Option<To
 
 fn mode(config: &Config) -> &'static str {
     match config.copies {
-        _ if !config.copies_first => t!("waits for no backup"),
-        Synchrony::OneBackup => t!("waits for one backup"),
-        Synchrony::AllBackups => t!("waits for all backups"),
+        _ if !config.copies_first => t!("replicates asynchronously"),
+        Synchrony::OneBackup => t!("replicates semi-synchronously"),
+        Synchrony::AllBackups => t!("replicates synchronously"),
     }
 }
 
 /// Counts the writes that a backup lacks. That is only alarming if the primary has already acknowledged one.
 fn lag(world: &World, node: NodeId, backup: &Server) -> (String, Option<Tone>) {
+    // A backup can't tell that its primary has crashed.
+    if backup.primary.is_some_and(|primary| server(world, primary).is_none()) {
+        return (t!("waits for a heartbeat").to_owned(), None);
+    }
     let followed = backup.primary.and_then(|primary| Some((primary, &server(world, primary)?.role)));
     let Some((primary, Role::Primary(state))) = followed else {
         return (t!("no primary").to_owned(), Some(Tone::Candidate));

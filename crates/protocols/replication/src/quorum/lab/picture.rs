@@ -49,14 +49,16 @@ pub fn picture(world: &World) -> Picture {
     for client in clients.iter().copied() {
         if let Some(Quorum::Client(state)) = world.node(client).state
             && let Some(coordinator) = state.asked
-            && world.latest_operation(client).is_some_and(|operation| operation.ended.is_none())
+            && world
+                .latest_operation(client)
+                .is_some_and(|operation| !matches!(operation.ended, Some((_, Outcome::Ok(_)))))
         {
             picture.add_link(client, coordinator);
         }
     }
     let figure = has_band(config).then(|| picture.add_figure(band(&recent[0], config)));
     let [cards, clients] =
-        [servers, clients].map(|nodes| nodes.into_iter().map(CardId::from).collect::<Vec<_>>());
+        [&servers, &clients].map(|nodes| nodes.iter().copied().map(CardId::from).collect::<Vec<_>>());
     let mut ring = Block::Ring { cards, places: RingPlaces::Free, figure };
     if has_band(config) {
         // Messages cross the middle of the ring, so the caption goes above it.
@@ -69,8 +71,10 @@ pub fn picture(world: &World) -> Picture {
         // From below, a client can reach the top server through the gap at the bottom of the ring.
         picture.arrangements[1] = Block::column([ring, Block::row(clients).tight()]);
     } else {
-        // A small cluster leaves room to read the messages between a client and the server below it.
-        picture.arrangements[1] = Block::column([Block::row(clients).tight(), ring]);
+        // Two clients each stand above a server of their own, so a cut can run straight between them.
+        let rows = servers.chunks(2).map(|pair| Block::row(pair.iter().copied()));
+        let people = if clients.len() > 2 { Block::row(clients).tight() } else { Block::row(clients) };
+        picture.arrangements[1] = Block::column([people, Block::column(rows)]);
     }
     picture
 }
@@ -156,7 +160,7 @@ fn tally(progress: Progress, config: &Config) -> Part {
     let label = match (has_band(config), progress.is_write) {
         (true, true) => format!("W = {needed}"),
         (true, false) => format!("R = {needed}"),
-        (false, true) => t!("stored").to_owned(),
+        (false, true) => t!("confirmed").to_owned(),
         (false, false) => t!("replied").to_owned(),
     };
     Part::Tally(Votes { yes: replies, no: 0, voters: replicas, needed, label })
