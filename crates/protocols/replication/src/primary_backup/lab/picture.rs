@@ -95,7 +95,7 @@ fn mode(config: &Config) -> &'static str {
 fn lag(world: &World, node: NodeId, backup: &Server) -> (String, Option<Tone>) {
     // A backup can't tell that its primary has crashed.
     if backup.primary.is_some_and(|primary| server(world, primary).is_none()) {
-        return (t!("waits for a heartbeat").to_owned(), None);
+        return (String::new(), None);
     }
     let followed = backup.primary.and_then(|primary| Some((primary, &server(world, primary)?.role)));
     let Some((primary, Role::Primary(state))) = followed else {
