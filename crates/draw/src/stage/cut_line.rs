@@ -43,8 +43,7 @@ impl CutLine {
         }
         let rooms = cards(|spot| spot.room);
         let regions = with_groups(&rooms, layout);
-        let straight =
-            || [&regions, &rooms, &line.sides].into_iter().find_map(|sides| line.straight(sides, layout));
+        let straight = || [&regions, &rooms].into_iter().find_map(|sides| line.straight(sides, layout));
         if single {
             let ends: Vec<_> = cut.sides.iter().flat_map(NodeSet::iter).collect();
             line.lines
