@@ -46,6 +46,8 @@ pub struct ArgumentSpec {
 pub enum ArgumentKind {
     /// Text of at most this many characters.
     Text(usize),
+    /// Like `Text`, but a form shows this label instead of the argument's name, which old links rely on.
+    RelabelledText(usize, &'static str),
     /// The name of a node that offers the command.
     Node,
     /// The name of a node with this role (see [`NodeSpec::role`](super::NodeSpec::role)).

@@ -54,7 +54,7 @@ fn input(
     for argument in command.arguments {
         let value = values.get(argument.name).cloned().unwrap_or_else(|| argument.default.to_owned());
         let value = match argument.kind {
-            ArgumentKind::Text(_) => value,
+            ArgumentKind::Text(_) | ArgumentKind::RelabelledText(..) => value,
             ArgumentKind::Node | ArgumentKind::NodeOfRole(_) => {
                 chosen(&node_options(player, command, argument, target), &value).to_owned()
             }
@@ -77,7 +77,9 @@ fn node_options(
     let frame = player.frame();
     let may = |kind: &str| match argument.kind {
         ArgumentKind::NodeOfRole(role) => kind == role,
-        ArgumentKind::Node | ArgumentKind::Text(_) => command.at.contains(&kind),
+        ArgumentKind::Node | ArgumentKind::Text(_) | ArgumentKind::RelabelledText(..) => {
+            command.at.contains(&kind)
+        }
     };
     let fits = frame.nodes.iter().filter(|node| may(node.kind));
     let others = fits.filter(|node| !(dragged && target == Some(node.id)));
@@ -129,9 +131,13 @@ pub fn CommandForm(props: &Props) -> Html {
             })
         };
         let value = values.get(argument.name).cloned().unwrap_or_else(|| argument.default.to_owned());
+        let label = match argument.kind {
+            ArgumentKind::RelabelledText(_, label) => label,
+            _ => argument.name,
+        };
         match argument.kind {
-            ArgumentKind::Text(longest) => html! {
-                <label key={argument.name} class="line">{ capital(tr(argument.name)) }
+            ArgumentKind::Text(longest) | ArgumentKind::RelabelledText(longest, _) => html! {
+                <label key={argument.name} class="line">{ capital(tr(label)) }
                     <input class="field" name={argument.name} {value} maxlength={longest.to_string()} {oninput} autocomplete="off" />
                 </label>
             },

@@ -21,8 +21,11 @@ const TEXT: ArgumentSpec =
 const GUESTS: ArgumentSpec = ArgumentSpec { name: msg!("guests"), default: "1", kind: ArgumentKind::Text(5) };
 const TITLE: ArgumentSpec =
     ArgumentSpec { name: msg!("title"), default: "Picnic", kind: ArgumentKind::Text(WORD_MAX) };
-const THING: ArgumentSpec =
-    ArgumentSpec { name: msg!("thing"), default: "juice", kind: ArgumentKind::Text(WORD_MAX) };
+const THING: ArgumentSpec = ArgumentSpec {
+    name: "thing",
+    default: "juice",
+    kind: ArgumentKind::RelabelledText(WORD_MAX, msg!("item")),
+};
 
 /// Builds the specification of a command that the user can give to a device.
 const fn command(

@@ -9,7 +9,7 @@ impl netsplit_sim::Message for Message {
             Message::Segment { .. } => (label!("Order"), MessageRole::Request, Tone::Client),
             Message::Acknowledge { .. } => (label!("Acknowledgement"), MessageRole::Reply, Tone::Good),
             Message::Ready => (label!("Ready"), MessageRole::Request, Tone::Follow),
-            Message::Job { .. } => (label!("Job"), MessageRole::Request, Tone::Lead),
+            Message::Job { .. } => (label!("Job" => "Delivery"), MessageRole::Request, Tone::Lead),
             Message::Done { .. } => (label!("Done"), MessageRole::Reply, Tone::Good),
             Message::Failed { .. } => (label!("Not done" => "Rejected"), MessageRole::Rejection, Tone::Bad),
             Message::Ship { .. } => (label!("Transaction"), MessageRole::Request, Tone::Candidate),
