@@ -24,7 +24,8 @@ pub fn draw(out: &mut CardDrawing, card: &Card, detail: Detail, cx: CardContext)
     let number = name.trim_start_matches(|letter: char| !letter.is_ascii_digit());
     let fits = |text: &&str| Font::SmallBold.width(text) <= outline.width - 2.0;
     if let Some(name) = [name, number].into_iter().find(fits).filter(|_| detail < Detail::Speck) {
-        let has_two_lines = !below.is_empty() && detail < Detail::Dot;
+        let has_two_lines =
+            !below.is_empty() && detail < Detail::Dot && Font::Small.width(below) <= outline.width;
         let shift = Point::new(0.0, if has_two_lines { 7.1 } else { 0.0 });
         out.contents.text(name, (outline.middle() - shift, Align::Middle), Font::SmallBold, ("", ""));
         if has_two_lines {

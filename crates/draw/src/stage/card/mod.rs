@@ -170,7 +170,9 @@ impl CardDrawing {
             // Count from the end, because the reader can put a vector clock in front.
             let earlier =
                 cx.earlier.and_then(|earlier| earlier.parts.iter().nth_back(card.parts.len() - 1 - nth));
-            parts::draw(self, part, earlier, rect, cx);
+            if !part.is_blank() {
+                parts::draw(self, part, earlier, rect, cx);
+            }
             rect.at.y += rect.height + size::PART_GAP;
         }
     }

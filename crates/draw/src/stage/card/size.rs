@@ -72,14 +72,14 @@ pub fn shown_parts(card: &Card, detail: Detail) -> usize {
 }
 
 /// Returns a spot whose outline follows what the card shows at the moment: a box ends above its blank parts,
-/// and lines to a person end at the speech bubble.
+/// and lines to a person end at the speech bubble or below the parts.
 pub fn fitted(card: &Card, spot: Spot, detail: Detail) -> Spot {
     let (shown, reserved) = (shown_parts(card, detail), reserved_parts(card, detail));
+    let height = |parts: &[Part]| parts.iter().map(|part| part_height(part, card) + PART_GAP).sum::<f64>();
     match card.form {
         _ if detail >= Detail::Header => spot,
         CardForm::Box if card.queue.is_none() && card.footer.is_none() => {
-            let blank: f64 =
-                card.parts[shown..reserved].iter().map(|part| part_height(part, card) + PART_GAP).sum();
+            let blank = height(&card.parts[shown..reserved]);
             let body =
                 Rect { height: if shown == 0 { HEADER } else { spot.body.height - blank }, ..spot.body };
             Spot { body, port: body, ..spot }
@@ -87,8 +87,9 @@ pub fn fitted(card: &Card, spot: Spot, detail: Detail) -> Spot {
         CardForm::Person | CardForm::Crowd => {
             let is_speaking = card.bubble.as_ref().is_some_and(|bubble| !bubble.text.is_empty());
             let top = Point::new(0.0, if is_speaking { -SHORT_BUBBLE } else { 0.0 });
+            let bottom = Point::new(0.0, height(&card.parts[..shown]));
             // A person has no outline for messages to vanish behind, so they stop short.
-            Spot { port: spot.port.union(spot.port.moved(top)).inflated(5.0), ..spot }
+            Spot { port: spot.port.moved(bottom).union(spot.port.moved(top)).inflated(5.0), ..spot }
         }
         _ => spot,
     }
@@ -157,7 +158,7 @@ impl CardSize {
             }
         };
         if self.form == CardForm::Disc {
-            let room = Rect::around(middle, self.width, super::disc::HEIGHT);
+            let room = Rect::around(middle, self.width, super::disc::HEIGHT.min(self.width));
             return Spot { room, body: room, port: room, is_shown: true };
         }
         let width = libm::round(width).max(libm::ceil(self.name_width));

@@ -12,6 +12,8 @@ type World<'a> = PictureContext<'a, Gossip>;
 
 /// More nodes than this stand in rows instead of a ring, and keep their short names.
 pub const RING_MAX: u64 = 20;
+/// With more nodes than this on the ring, a phone has room for the plot only if they show just their numbers.
+const NAMED_MAX: u64 = 12;
 
 pub fn picture(world: &World) -> Picture {
     let mut picture = Picture::new(world.ids().map(|node| card(world, node)).collect());
@@ -36,19 +38,20 @@ fn card(world: &World, node: NodeId) -> Card {
             Card { tone: Some(Tone::Follow), icon: Icon::Document, status: t!("old").to_owned(), ..card }
         }
     };
-    if world.config.nodes <= RING_MAX { disc(card) } else { card }
+    if world.config.nodes <= RING_MAX { disc(card, world.config.nodes) } else { card }
 }
 
 /// Discs are small enough to form a ring even on a phone.
-fn disc(card: Card) -> Card {
+fn disc(card: Card, nodes: u64) -> Card {
     let (hue, remark) = match card.tone {
         None => (None, ""),
         Some(Tone::Lead) => (Some(2), ""),
-        Some(Tone::Good) => (Some(4), t!("done")),
+        Some(Tone::Good) => (Some(4), t!("removed")),
         Some(Tone::Bad) => (Some(5), t!("deleted")),
         Some(_) => (Some(1), t!("old")),
     };
-    Card { form: CardForm::Disc, status: format!("{} · {remark}", card.title), hue, ..card }
+    let width = if nodes <= NAMED_MAX { card.width } else { 30 };
+    Card { form: CardForm::Disc, status: format!("{} · {remark}", card.title), hue, width, ..card }
 }
 
 fn plot(world: &World) -> Plot {

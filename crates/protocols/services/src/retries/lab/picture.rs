@@ -51,7 +51,7 @@ fn arrange_services(world: &World, picture: &mut Picture) {
     let tall = Block::column(chain(Block::row(crowds)));
     if services.len() > 1 {
         picture.has_curved_links = true;
-        picture.arrangements = vec![wide, tall];
+        picture.arrangements = vec![wide, tall.clone(), tall.tight()];
         return;
     }
     let plot = Block::Figure(picture.add_figure(Figure::Plot(plot(world))));

@@ -1,6 +1,7 @@
 //! The picture of clock synchronisation: a clock face for each node, and each computer's error over time.
 
-use crate::clock_sync::{FALSETICKER_OFFSET, Kind, MASTER, Method, Node};
+use super::messages::clock;
+use crate::clock_sync::{FALSETICKER_OFFSET, Kind, LogEntry, MASTER, Method, Node};
 use netsplit_sim::{
     Block, Card, ClockDial, Figure, Icon, MS, Micros, NodeId, Note, Part, Picture, PictureContext, Plot,
     PlotAxis, PlotCurve, Tone,
@@ -68,15 +69,34 @@ fn card(world: &World, me: NodeId) -> Card {
         let is_master = world.config.method == Method::Berkeley && me == MASTER;
         let activity = match node.state {
             Some(Node::Computer(computer)) if computer.clock.slewing.is_some() => t!("slewing"),
-            Some(Node::Computer(computer)) if computer.lease.is_some() => t!("running a job"),
             _ if is_master => t!("master"),
             _ => "",
         };
-        card.parts.push(Part::Note(Note::new(activity)));
+        let mut notes = log_entries(node.state);
+        if notes.is_empty() {
+            notes.push(Note::new(activity));
+        }
+        // It takes two entries to show them out of order. A phone has room for both only with few computers.
+        let lines = if world.config.computers <= 2 { 2 } else { 1 };
+        notes.drain(..notes.len().saturating_sub(lines));
+        notes.resize(lines, Note::default());
+        card.parts.extend(notes.into_iter().map(Part::Note));
         card.tone = Some(tone(world, me));
         card.icon = if is_master { Icon::Crown } else { Icon::Server };
     }
     card
+}
+
+/// Returns the log of a running job. An entry is red if it seems older than the one before it.
+fn log_entries(node: Option<&Node>) -> Vec<Note> {
+    let Some(Node::Computer(computer)) = node else { return Vec::new() };
+    let mut previous = i64::MIN;
+    let note = |entry: &LogEntry| {
+        let is_out_of_order = entry.timestamp < std::mem::replace(&mut previous, entry.timestamp);
+        let text = t!("log {number}: {time}", number = entry.number, time = clock(entry.timestamp));
+        Note { tone: is_out_of_order.then_some(Tone::Bad), ..Note::new(text) }
+    };
+    computer.log.iter().filter(|_| computer.lease.is_some()).map(note).collect()
 }
 
 fn plot(world: &World) -> Plot {

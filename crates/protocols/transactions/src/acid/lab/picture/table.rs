@@ -102,7 +102,9 @@ pub fn log_card(world: &World) -> Card {
     let (disk, is_up) = (node.disk, node.state.is_some());
     let forced = disk.log.forced();
     let end = if is_up { disk.log.len() } else { forced };
-    let first = end.saturating_sub(RECORDS);
+    // Recovery ends with a checkpoint, which mustn't push out the records that show what was undone.
+    let is_checkpoint = matches!(disk.log.from(end.saturating_sub(1)).next(), Some(Record::Checkpoint));
+    let first = end.saturating_sub(RECORDS + u64::from(is_checkpoint));
     let cell = |(record, index): (&Record, u64)| {
         let text = match *record {
             Record::Update { tx, row, .. } => format!("{tx} write {row}"),

@@ -25,7 +25,8 @@ pub fn card(world: &World, node: NodeId) -> Card {
     let card = Card {
         icon: Icon::Flag,
         status: phase(active, decision, config),
-        width: WIDTH,
+        // A single coordinator has a row to itself, and three-phase commit needs the room.
+        width: if config.coordinators == 1 && config.is_three_phase() { WIDTH + 36 } else { WIDTH },
         timeout: timers.into_iter().flatten().find_map(|timer| world.countdown(node, timer)),
         parts,
         ..world.card(node)
