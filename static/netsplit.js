@@ -1,7 +1,7 @@
 // The <netsplit-lab> element, which embeds a lab in any page. See docs/embedding.md for usage and netsplit.d.ts for the types.
 //
 //   <script type="module" src="https://…/netsplit.js"></script>
-//   <netsplit-lab lab="raft" seed="7" scenario="leader-dies" height="420"></netsplit-lab>
+//   <netsplit-lab lab="raft" seed="7" scenario="leader-dies"></netsplit-lab>
 //
 // All labs on a page share one WebAssembly module, which loads when the first lab starts. A lab starts when it scrolls into view or, on
 // touch devices and in data-saver mode, when the reader asks. It is suspended while out of view and frees its resources when removed.
@@ -116,6 +116,8 @@ const FRAME = sheet(`
 // The default heights in pixels. A lesson is taller because its text goes below the stage.
 const HEIGHT = "420";
 const LESSON_HEIGHT = "560";
+// On a phone, a picture is arranged from top to bottom and needs this much more. tests/native/labs/stage.rs checks that it fits.
+const PHONE_EXTRA = 220;
 // Attributes that aren't lab parameters. `OURS` belong to this element, and `HTML` to HTML or a framework.
 const OURS = new Set(["lab", "protocol", "lesson", "step", "moment", "theme", "controls", "autoplay", "loop", "height"]);
 const HTML = new Set([
@@ -278,7 +280,8 @@ class NetsplitLab extends HTMLElement {
     const height = this.getAttribute("height") ?? usual;
     const length = /^\d+(\.\d+)?$/.test(height) ? `${height}px` : height;
     const fits = CSS.supports("height", length);
-    this.#size.replaceSync(`:host { height: ${fits ? length : `${usual}px`}; }`);
+    const onPhone = this.hasAttribute("height") ? "" : `@media (max-width: 600px) { :host { height: ${Number(usual) + PHONE_EXTRA}px; } }`;
+    this.#size.replaceSync(`:host { height: ${fits ? length : `${usual}px`}; } ${onPhone}`);
     if (!fits) this.#fail(`\`height\` is \`${height}\`, but should be a length, like 420 or 60vh`);
     if (!["auto", "light", "dark"].includes(wanted)) this.#fail(`\`theme\` is \`${wanted}\`, but should be auto, light or dark`);
     this.#draw();

@@ -1,5 +1,8 @@
 //! The HTML snippet that an author copies to embed a lab in their own page (see `docs/embedding.md`).
 
+/// The default height, in CSS pixels. An element that doesn't state its height grows taller on a phone.
+pub const HEIGHT: u32 = 420;
+
 /// The way a lab is embedded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
@@ -40,7 +43,7 @@ pub fn snippet(form: Form, address: &str, look: &Look, home: &str) -> String {
                 escaped(&format!("{home}netsplit.js"))
             );
             let mut written: Vec<(&str, String)> = attributes(address);
-            written.push(("height", look.height.to_string()));
+            written.extend((look.height != HEIGHT).then(|| ("height", look.height.to_string())));
             written.extend(wishes.map(|(name, wish, _)| (name, wish.to_owned())));
             let all = written
                 .iter()
@@ -134,7 +137,7 @@ mod tests {
             let link = address.replace('&', "&amp;");
             let wanted = format!(
                 r#"<script type="module" src="https://example.org/netsplit/netsplit.js"></script>
-<netsplit-lab {attributes} height="420">
+<netsplit-lab {attributes}>
   <figure>
     <img src="https://example.org/netsplit/figures/beacon-light.svg" alt="" width="100%">
     <figcaption><a href="https://example.org/netsplit/{link}">A &quot;quoted&quot; title</a></figcaption>

@@ -2,7 +2,7 @@
 
 use crate::platform;
 use netsplit_core::controls::PlayerHandle;
-use netsplit_draw::snippet::{Form, Look, snippet};
+use netsplit_draw::snippet::{Form, HEIGHT, Look, snippet};
 use netsplit_text::{msg, spoken, t, tr};
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -17,7 +17,6 @@ pub struct Props {
 
 /// The allowed heights of an embed, in CSS pixels.
 const HEIGHTS: std::ops::RangeInclusive<u32> = 240..=2_000;
-const HEIGHT: u32 = 420;
 
 const FORMS: [(Form, &str); 2] =
     [(Form::Element, msg!("HTML element with a script")), (Form::Frame, msg!("iframe, without a script"))];

@@ -213,7 +213,7 @@ fn end(lesson: &LessonCardProps) -> Html {
     html! {
         <div class="end">
             if let Some(rule) = rule {
-                <p class="rule"><strong>{ tr(rule.label) }</strong>{ ". " }{ tr(rule.about) }</p>
+                <p class="rule"><strong>{ tr(rule.label) }</strong><span>{ ". " }{ tr(rule.about) }</span></p>
             }
             <p class="buttons">
                 if let Some(rule) = rule {

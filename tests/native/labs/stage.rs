@@ -3,6 +3,7 @@
 use super::support::chosen_labs;
 use crate::effort::effort;
 use netsplit_core::labs::{self, Lab};
+use netsplit_core::lesson;
 use netsplit_core::player::{Player, Setup};
 use netsplit_core::scenario::route;
 use netsplit_draw::stage::cuts::{Cuts, CutsRequest};
@@ -19,6 +20,10 @@ use std::collections::BTreeSet;
 
 /// The stage's size in a laptop's window, on a projector and on a phone.
 const SIZES: [(f64, f64); 3] = [(1108.0, 592.0), (980.0, 476.0), (390.0, 500.0)];
+/// The size of an embed's stage on a phone, in a page with margins of 16 px.
+const PHONE_EMBED: (f64, f64) = (356.0, 508.0);
+/// The size of a lesson's stage on a phone.
+const PHONE_LESSON: (f64, f64) = (390.0, 496.0);
 
 fn request(player: &Player, size: (f64, f64), light: &Highlights) -> LayoutRequest {
     LayoutRequest::new(&staged(player, light), Viewport { size, insets: (8.0, 8.0), big: false }, &light.hidden)
@@ -112,6 +117,37 @@ fn every_lab_opens_in_full_detail_at_every_size() {
             assert_eq!(layout(&player, size).detail, Detail::Full, "{} on {size:?}", lab.about.id);
         }
     }
+}
+
+#[test]
+fn every_lab_keeps_its_figures_and_the_contents_of_its_cards_in_a_phones_embed() {
+    let mut wrong = Vec::new();
+    for lab in chosen_labs() {
+        let (player, _) = Player::from_scenario(&route::from_opening(lab).expect("it has one")).expect("valid");
+        let detail = layout(&player, PHONE_EMBED).detail;
+        wrong.extend((detail > Detail::Compact).then_some((lab.about.id, detail)));
+    }
+    assert!(wrong.is_empty(), "{wrong:?}");
+}
+
+#[test]
+fn every_lesson_keeps_its_figures_and_the_contents_of_its_cards_on_a_phone() {
+    let mut wrong = Vec::new();
+    // Skip `rumours`, which has ten thousand nodes and takes long to play.
+    for id in lesson::ids().filter(|id| *id != "rumours") {
+        let lesson = lesson::find(id).expect("it was compiled");
+        if chosen_labs().iter().all(|lab| lab.about.id != lesson.lab) {
+            continue;
+        }
+        let mut player = lesson::player(&lesson).expect("it can be played");
+        let sheets = lesson::handout::sheets(lesson, &mut player, |guide, player| {
+            let light = Highlights { hidden: guide.hidden().to_vec(), ..Highlights::default() };
+            (guide.step() + 1, request(player, PHONE_LESSON, &light).arrange().detail)
+        });
+        let steps = sheets.iter().map(|sheet| sheet.figure).filter(|(_, detail)| *detail > Detail::Compact);
+        wrong.extend(steps.map(|(step, detail)| format!("{id}, step {step}: {detail:?}")));
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
 #[test]

@@ -9,6 +9,9 @@ use netsplit_sim::{Axis, Block, Spacing};
 
 /// The margin on the left and the right of a phone's stage and of a wide one, in CSS pixels.
 const MARGIN: (f64, f64) = (8.0, 20.0);
+/// The width that pictures for a phone are designed for. A narrower stage, such as an embed between the margins
+/// of its page, gives up its own margin and then narrows the cards further.
+const PHONE_ROOM: f64 = 374.0;
 /// The largest scale on a screen and on a projector.
 const SCALE_MAX: (f64, f64) = (1.4, 2.2);
 /// The scale at which the smallest text is 20 px high, as a projector needs.
@@ -19,7 +22,7 @@ const AIR: f64 = 1.16;
 const WRAPS: [(usize, f64); 7] =
     [(usize::MAX, 1.0), (10, 0.8), (6, 0.79), (4, 0.78), (3, 0.77), (2, 0.76), (1, 0.6)];
 /// The factors by which cards can be narrowed or widened.
-const NARROW: f64 = 0.85;
+const NARROW: [f64; 3] = [1.0, 0.85, 0.79];
 const WIDE: [f64; 3] = [1.3, 1.2, 1.1];
 const DETAILS: [Detail; 5] = [Detail::Full, Detail::Compact, Detail::Header, Detail::Dot, Detail::Speck];
 
@@ -69,7 +72,7 @@ impl LayoutRequest {
     /// Returns the part of the stage that the picture can use, in CSS pixels.
     fn room(&self) -> Rect {
         let ((width, height), (top, bottom)) = (self.viewport.size, self.viewport.insets);
-        let margin = if width < 700.0 { MARGIN.0 } else { MARGIN.1 };
+        let margin = if width < 700.0 { within((width - PHONE_ROOM) / 2.0, 2.0, MARGIN.0) } else { MARGIN.1 };
         Rect::new(margin, top, width - 2.0 * margin, height - top - bottom)
     }
 
@@ -95,6 +98,7 @@ impl LayoutRequest {
 
     fn candidates(&self, detail: Detail) -> Vec<Candidate> {
         let mut all = Vec::new();
+        let widths = if self.room().width < PHONE_ROOM { &NARROW[..] } else { &NARROW[..2] };
         for (nth, arrangement) in self.arrangements.iter().enumerate() {
             let mut previous = None;
             for (wrap, liking) in WRAPS {
@@ -104,7 +108,7 @@ impl LayoutRequest {
                 }
                 let shapes = if has_ring(&block) { &RingShape::ALL[..] } else { &RingShape::ALL[..1] };
                 for (ring, ring_liking) in shapes.iter().copied() {
-                    for widen in [1.0, NARROW] {
+                    for &widen in widths {
                         let options = Options { detail, ring, widen };
                         let order = 1.0 / (1.0 + 0.16 * nth as f64);
                         let liking = liking * ring_liking * order * widen * widen;
