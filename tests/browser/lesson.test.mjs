@@ -200,7 +200,7 @@ async function skipTo(page, ...wanted) {
 
 const PHONE = { size: "phone", touch: true };
 
-pageTest("on a phone the feedback on a wrong answer and the conclusion scroll into view", { ...PHONE, route: "#/lesson/before?step=21" }, async ({ page }) => {
+pageTest("on a phone the feedback on a wrong answer and the conclusion scroll into view", { ...PHONE, route: "#/lesson/before?step=22" }, async ({ page }) => {
   await skipTo(page, "asking");
   await card(page).locator("[data-letter=a]").tap();
   assert.ok(await inSight(card(page).locator(".feedback").first()));
@@ -217,7 +217,7 @@ pageTest("on a phone text typed offline in the CRDT lesson reaches the other dev
   await eventually("the other device has it", async () => (await other.inputValue()) === "We bring cake");
 });
 
-pageTest("clicking the card at the head of a lane answers a question with that node", { route: "#/lesson/before?step=16" }, async ({ page }) => {
+pageTest("clicking the card at the head of a lane answers a question with that node", { route: "#/lesson/before?step=17" }, async ({ page }) => {
   await skipTo(page, "asking");
   const friend = await boxOf(page.locator('[data-node="B"]'));
   const [x, y] = [friend.x + friend.width / 2, friend.y + friend.height / 2];
