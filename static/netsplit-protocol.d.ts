@@ -132,7 +132,7 @@ export type Cell = string | number | {
   text?: string | number;
   /** Shown above the text in a log. It also selects the colour. */
   term?: number;
-  /** A whole number that selects one of six colours; 0 is white. */
+  /** A whole number that selects one of eight colours; 0 is white. */
   colour?: number;
   pending?: boolean;
   lost?: boolean;

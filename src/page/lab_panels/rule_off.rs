@@ -20,13 +20,15 @@ pub fn rule(player: &Player) -> Option<&'static Param> {
     off.filter_map(|(key, _)| setup.lab.param(key).ok()).find(|param| param.rule && param.default != 0)
 }
 
-/// Renders the name of the disabled rule and a button that searches for a violation.
+/// Renders the name of the disabled rule and, unless the run already has a violation, a button that searches for one.
 pub fn line(player: &Player, dispatch: &Callback<Msg>) -> Html {
     let Some(rule) = rule(player) else { return Html::default() };
     html! {
         <div class="goal-place rule-off" data-rule-off={rule.key}>
             <p>{ t!("The rule “{rule}” is switched off.", rule = tr(rule.label)) }</p>
-            { search_button(dispatch) }
+            if player.current_branch().violations.is_empty() {
+                { search_button(dispatch) }
+            }
         </div>
     }
 }

@@ -71,13 +71,13 @@ impl Notice {
 
     /// Explains the vector clocks on the cards, unless the lab shows clocks of its own.
     pub fn for_vector_clocks(player: &Player) -> Option<Notice> {
-        let (names, own) = (player.node_titles(), player.world().clock_display());
-        let (first, last) = (names.first().filter(|_| own.is_none())?, names.last()?);
-        Some(Notice::Explanation(t!(
-            "Each node counts the events that it knows of, with one number per node, from {first} to {last}.",
-            first,
-            last
-        )))
+        // The cards of more than seven nodes might be too small for their clocks.
+        let words = if player.node_titles().len() <= 7 {
+            t!("Each node counts the events that it knows of, with one number per node.")
+        } else {
+            t!("Each node counts the events that it knows of. Select a node to see its clock.")
+        };
+        player.world().clock_display().is_none().then(|| Notice::Explanation(words.to_owned()))
     }
 
     /// Returns a notice if the run is stuck at the instant shown.

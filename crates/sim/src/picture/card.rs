@@ -44,6 +44,8 @@ pub struct Card {
     pub queue: Option<Queue>,
     /// What a person is waiting for, or was last told.
     pub bubble: Option<Bubble>,
+    /// Whether a person never has a bubble, and so needs no room for one.
+    pub is_silent: bool,
     /// The body, from top to bottom. If room is short, only the first part is shown. The outline ends above
     /// any [blank](Part::is_blank) parts at the end, so a card can grow without moving anything.
     pub parts: Vec<Part>,

@@ -82,7 +82,7 @@ pub struct Cell {
     pub text: String,
     /// A smaller line above the text, such as the entry's term. A loose cell in a card doesn't show it.
     pub above: String,
-    /// Selects one of six colours, counting from 1. `None` is white.
+    /// Selects one of eight colours, counting from 1. `None` is white.
     pub hue: Option<u64>,
     pub state: CellState,
     /// The position in a log, counting from 1.

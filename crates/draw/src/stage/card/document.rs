@@ -8,7 +8,7 @@ use netsplit_sim::{Cell, CellState};
 /// The height of a line, in px.
 pub const LINE: f64 = 25.0;
 /// How much higher a line with labels is, in px.
-const LABEL: f64 = 12.5;
+const LABEL: f64 = 16.5;
 /// The width of the ellipsis that ends a text which doesn't fit, in px.
 const ELLIPSIS: f64 = 14.0;
 
@@ -63,7 +63,7 @@ fn lines(stretches: &[Cell], setting: Setting, room: f64) -> Vec<Vec<Piece<'_>>>
                     font.width(&text) + font.width(" ")
                 }
                 "" => font.width(&text),
-                _ => font.width(&text).max(Font::Small.width(label)) + 13.0,
+                _ => font.width(&text).max(Font::Small.width(label)) + 15.0,
             };
             if used > 0.0 && used + width > room + 0.5 {
                 lines.push(std::mem::take(&mut line));
@@ -109,9 +109,9 @@ fn highlighted(out: &mut Shapes, piece: &Piece, font: Font, corner: Point) {
     let (colour, is_lost) = (piece.stretch.hue.map(hue), piece.stretch.state == CellState::Lost);
     let mut start = corner - Point::new(0.0, LINE / 2.0);
     if !piece.label.is_empty() {
-        let plate = Rect::new(corner.x, corner.y - LINE - LABEL, piece.width - 3.0, LINE + LABEL - 2.0);
+        let plate = Rect::new(corner.x, corner.y - LINE - LABEL + 3.0, piece.width - 5.0, LINE + LABEL - 4.0);
         out.rect(plate, 4.0, (if is_lost { "cell lost" } else { "cell" }, colour.unwrap_or_default()));
-        let above = Point::new(plate.middle().x, plate.at.y + 7.8);
+        let above = Point::new(plate.middle().x, plate.at.y + 8.5);
         out.text(piece.label, (above, Align::Middle), Font::Small, ("faint", ""));
         start.x = above.x - font.width(&piece.text) / 2.0;
     } else if let Some(colour) = colour.filter(|_| !is_lost) {
@@ -121,8 +121,8 @@ fn highlighted(out: &mut Shapes, piece: &Piece, font: Font, corner: Point) {
             ("entry", colour),
         );
     }
-    let width =
-        out.text(&piece.text, (start, Align::Start), font, (if is_lost { "muted faint" } else { "" }, ""));
+    let (width, style) = (font.width(&piece.text), (if is_lost { "muted faint" } else { "" }, ""));
+    out.text(&piece.text, (start + Point::new(width / 2.0, 0.0), Align::Middle), font, style);
     if is_lost {
         out.line(start, start + Point::new(width, 0.0), ("strike", ""));
     }

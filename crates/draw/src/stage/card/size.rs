@@ -116,6 +116,7 @@ pub struct CardSize {
     /// The height of the parts that are shown in full, compactly and with only a header.
     parts: [f64; 3],
     has_queue: bool,
+    is_silent: bool,
     /// The height of the footer in full and compactly.
     footer: [f64; 2],
 }
@@ -135,6 +136,7 @@ impl CardSize {
             name_width: if card.form == CardForm::Sheet { width } else { name_width.max(PERSON.0) },
             parts: [Detail::Full, Detail::Compact, Detail::Header].map(height),
             has_queue: card.queue.is_some(),
+            is_silent: card.is_silent,
             footer: [Detail::Full, Detail::Compact].map(|detail| footer_height(card, detail)),
         }
     }
@@ -164,7 +166,7 @@ impl CardSize {
         let width = libm::round(width).max(libm::ceil(self.name_width));
         let footer = self.footer.get(detail as usize).copied().unwrap_or_default();
         if matches!(self.form, CardForm::Person | CardForm::Crowd) {
-            let bubble = if detail < Detail::Header { BUBBLE } else { 0.0 };
+            let bubble = if detail < Detail::Header && !self.is_silent { BUBBLE } else { 0.0 };
             let room = Rect::around(middle, width, bubble + PERSON.1 + parts + footer);
             let body = Rect::around(
                 Point::new(middle.x, room.at.y + bubble + PERSON.1 / 2.0),

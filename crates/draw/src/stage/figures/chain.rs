@@ -10,11 +10,26 @@ use netsplit_sim::{Cell, Note};
 
 /// The height of a caption and of a cell, in px.
 const HEIGHTS: (f64, f64) = (17.0, 36.0);
+/// The greatest width of the panel behind the captions and the cells, in px.
+const PANEL_WIDTH: f64 = 460.0;
 
 pub fn draw(out: &mut Shapes, captions: &[Note; 2], cells: &[Cell], rect: Rect) {
-    let top = rect.bottom() - HEIGHTS.1;
+    // Spare height goes above the panel, into its padding, and between its lines.
+    let air = (rect.height - 2.0 * HEIGHTS.0 - HEIGHTS.1) / 5.5;
+    let (top, line) = (rect.bottom() - air - HEIGHTS.1, HEIGHTS.0 + air / 2.0);
+    if !cells.is_empty() {
+        let lines = captions.iter().filter(|caption| !caption.text.is_empty()).count() as f64;
+        let height = lines * line + HEIGHTS.1 + 2.5 * air;
+        let panel = Rect::around(
+            Point::new(rect.middle().x, rect.bottom() - height / 2.0),
+            rect.width.min(PANEL_WIDTH),
+            height,
+        );
+        out.rect(panel, 12.0, ("region", ""));
+    }
+    let rect = Rect::around(rect.middle(), rect.width.min(PANEL_WIDTH) - 12.0, rect.height);
     for (caption, above) in captions.iter().zip([1.5, 0.5]) {
-        let at = Point::new(rect.middle().x, top - 3.0 - above * HEIGHTS.0);
+        let at = Point::new(rect.middle().x, top - air / 2.0 - above * line);
         out.text(&caption.text, (at, Align::Middle), Font::Bold, ink(caption.tone, ""));
     }
     let (count, gap) = (cells.len() as f64, if rect.width < 420.0 { 14.0 } else { 28.0 });

@@ -15,8 +15,8 @@ const BAR_ACROSS: (f64, f64) = (116.0, 54.0);
 const BAR_DOWN: (f64, f64) = (38.0, 112.0);
 /// The most room that a pause and a wait take, in round trips.
 const LONGEST: (f64, f64) = (0.3, 2.0);
-/// The room at the end of a lane, for its arrowhead and its name, in px.
-const TIP: f64 = 22.0;
+/// The room at the end of a lane, for its arrowhead and its name, in px, if time runs across and if it runs down.
+const TIP: (f64, f64) = (34.0, 22.0);
 
 /// The lanes' extent and direction.
 #[derive(Clone, Copy)]
@@ -63,7 +63,7 @@ pub fn draw(out: &mut Shapes, bars: &[OperationBar], rect: Rect, cx: FigureConte
     let network = cx.player.world().network_config();
     let round_trip = (network.delay_min + network.delay_max).max(1) as f64;
     let (places, now) = places(bars, cx.player.playhead_time_us(), round_trip, lanes);
-    let start = (span.0 + 4.0).min(span.1 - TIP - now * bar.0);
+    let start = (span.0 + 4.0).min(span.1 - if is_tall { TIP.1 } else { TIP.0 } - now * bar.0);
     for (operation, (from, to)) in bars.iter().zip(places) {
         if let Some(spot) = cx.layout.spot(operation.client) {
             draw_bar(

@@ -18,7 +18,8 @@ pub fn draw(out: &mut Shapes, tree: &StateTree, rect: Rect, layout: &Layout) {
     let is_tall = root.bottom() <= rect.at.y;
     let way = if is_tall { Point::new(0.0, 1.0) } else { Point::new(1.0, 0.0) };
     let width = if is_tall { STATE.0.min(rect.width / 3.0 - 4.0) } else { STATE.0 };
-    let start = root.exit(root.middle(), way);
+    let start =
+        if is_tall { root.exit(root.middle(), way) } else { Point::new(root.right(), rect.middle().y) };
     for (nth, branch) in tree.branches.iter().enumerate() {
         let Some(branch) = branch else { continue };
         let share = (nth as f64 + 0.5) / 3.0;
@@ -57,7 +58,8 @@ fn state(out: &mut Shapes, branch: &Branch, place: Rect) {
         (if branch.is_taken { "state-taken" } else { "outlined" }, tone_or_grey(branch.title.tone)),
     );
     let (middle, half) = (place.middle(), Point::new(0.0, if branch.caption.is_empty() { 0.0 } else { 8.5 }));
-    out.text(&branch.title.text, (middle - half, Align::Middle), Font::Bold, ink(branch.title.tone, ""));
+    let title = Font::Bold.fitted(&branch.title.text, place.width - 4.0);
+    out.text(&title, (middle - half, Align::Middle), Font::Bold, ink(branch.title.tone, ""));
     let caption = Font::Small.fitted(&branch.caption, place.width - 4.0);
     out.text(&caption, (middle + half, Align::Middle), Font::Small, ("", ""));
 }

@@ -15,7 +15,7 @@ pub use ring::RingScale;
 use super::card::{self, CardSize};
 use super::figures;
 use super::geometry::{Point, Rect};
-use netsplit_sim::{Axis, Block, CardId, Figure, NodeId, Part, Picture, SortedMap};
+use netsplit_sim::{Axis, Block, CardForm, CardId, Figure, NodeId, Part, Picture, SortedMap};
 
 /// How much of each card is shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -66,8 +66,8 @@ pub struct LayoutRequest {
     has_curved_links: bool,
     /// The nodes that a lesson hides. They take no room.
     hidden: Vec<NodeId>,
-    /// The cards whose vector clocks can't be read anywhere else in the picture.
-    with_clocks: Vec<CardId>,
+    /// The persons and the other cards whose vector clocks can't be read anywhere else in the picture.
+    with_clocks: (Vec<CardId>, Vec<CardId>),
 }
 
 impl LayoutRequest {
@@ -85,13 +85,13 @@ impl LayoutRequest {
     }
 }
 
-fn cards_with_clocks(picture: &Picture) -> Vec<CardId> {
+fn cards_with_clocks(picture: &Picture) -> (Vec<CardId>, Vec<CardId>) {
     if picture.figures.iter().any(|figure| matches!(figure, Figure::SpaceTime)) {
-        return Vec::new();
+        return (Vec::new(), Vec::new());
     }
     let cards = (0..).map(CardId).zip(&picture.cards);
     let with_clocks = cards.filter(|(_, card)| matches!(card.parts.first(), Some(Part::VectorClock { .. })));
-    with_clocks.map(|(id, _)| id).collect()
+    with_clocks.map(|(id, _)| id).partition(|id| picture.cards[id.index()].form == CardForm::Person)
 }
 
 /// Where one card is.

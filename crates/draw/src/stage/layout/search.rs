@@ -90,8 +90,10 @@ impl LayoutRequest {
             let mut candidates = self.candidates(&self.arrangements, detail);
             // A card with only a header has no vector clock, so give up the arrangement first.
             if detail == Detail::Compact && !candidates.iter().any(fits) {
-                let plain = Block::row(self.with_clocks.iter().copied());
-                candidates = self.candidates(&[plain.clone(), plain.tight()], detail);
+                let (persons, others) = &self.with_clocks;
+                let rows = [persons, others].map(|cards| Block::row(cards.iter().copied()));
+                let tight = Block::column(rows.clone().map(Block::tight)).tight();
+                candidates = self.candidates(&[Block::column(rows), tight], detail);
             }
             let (fitting, others): (Vec<_>, Vec<_>) = candidates.into_iter().partition(fits);
             if !fitting.is_empty() {

@@ -21,7 +21,7 @@ impl netsplit_sim::Message for Message {
         match (self.is_first(), self.vote) {
             (true, vote) => t!("report {value}", value = digit(vote.unwrap_or_default())),
             (false, Some(value)) => t!("proposal {value}", value = digit(value)),
-            (false, None) => t!("no majority").to_owned(),
+            (false, None) => t!("no proposal").to_owned(),
         }
     }
 

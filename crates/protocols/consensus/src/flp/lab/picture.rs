@@ -41,8 +41,15 @@ pub fn picture(world: &World) -> Picture {
     let branches = [[true, false], BIVALENT, [false, true]].map(branch);
     let tree = Block::Figure(picture.add_figure(Figure::StateTree(StateTree { root, branches })));
     let cards = world.ids().map(CardId::from).collect();
-    let both = [Block::Ring { cards, places: RingPlaces::Free, figure }.in_group(root), tree];
-    picture.arrangements = vec![Block::row(both.clone()).tight(), Block::column(both).tight()];
+    let now = Block::Ring { cards, places: RingPlaces::Free, figure }.in_group(root);
+    let futures = picture.add_group(Group { is_heading: true, ..Group::new(t!("Possible futures")) });
+    let point = world.config.adversary.then(|| {
+        let point = Note::toned(t!("One delayed message can put off the decision"), Tone::Bad);
+        Block::Figure(picture.add_figure(Figure::Note(point)))
+    });
+    let wide = Block::row([now.clone(), Block::column([tree.clone().in_group(futures)])]).tight();
+    let with_point = |block| Block::column(point.clone().into_iter().chain([block])).tight();
+    picture.arrangements = vec![with_point(wide), with_point(Block::column([now, tree]).tight())];
     picture
 }
 
@@ -132,10 +139,10 @@ fn heading(world: &World, outcomes: Outcomes) -> String {
 fn branch(world: &World, (now, next): (Outcomes, Outcomes), choices: &[Delivery]) -> Branch {
     let (title, caption) = match only_value(next).map(digit) {
         Some(value) => (
-            Note::toned(t!("{value}-valent", value), if value == 1 { Tone::Lead } else { Tone::Follow }),
-            t!("must decide {value}", value),
+            Note::toned(t!("must decide {value}", value), if value == 1 { Tone::Lead } else { Tone::Follow }),
+            t!("{value}-valent", value),
         ),
-        None => (Note::toned(t!("bivalent"), Tone::Client), t!("still 0 or 1").to_owned()),
+        None => (Note::toned(t!("still undecided"), Tone::Client), t!("bivalent").to_owned()),
     };
     let leads_there = |delivery: &&Delivery| {
         delivery.after.outcomes == next && delivery.after.is_endless == (next == BIVALENT)
@@ -147,8 +154,7 @@ fn branch(world: &World, (now, next): (Outcomes, Outcomes), choices: &[Delivery]
             t!("if {process} gets “{message}”", process = world.title(*to), message = message.label()),
             if is_blocked { Tone::Bad } else { message.style().tone },
         ),
-        None if choices.is_empty() => Note::default(),
-        None => Note::new(t!("after other messages")),
+        None => Note::default(),
     };
     let is_taken = now == next && (now != BIVALENT || !choices.is_empty());
     Branch { title, caption, cause, is_taken, is_blocked }

@@ -43,10 +43,7 @@ fn point(world: &World, phases: &[PhaseBand]) -> Note {
     let mut honest =
         commits.flat_map(|phase| &phase.inboxes).filter(|inbox| world.node(inbox.node).fault.is_none());
     if honest.clone().any(|inbox| inbox.ignores_marked) && honest.all(|inbox| inbox.is_complete) {
-        let words = t!(
-            "Each honest replica has {votes} matching votes, its own included, so the lie is outvoted",
-            votes
-        );
+        let words = t!("{votes} matching votes outweigh the lie", votes);
         return Note::toned(words, Tone::Good);
     }
     Note::new(t!("Every replica needs {votes} matching votes, its own included", votes))
@@ -73,11 +70,8 @@ fn count(mut inbox: Inbox, phase: Phase, disk: &Disk, config: &Config) -> Inbox 
         let count = entry.voters(phase, digest).count() + u64::from(!is_committing);
         let all = needed(config, is_committing);
         inbox.is_complete = count >= all;
-        inbox.tally = Some(if inbox.is_complete {
-            Note::toned(t!("{count} match", count), Tone::Good)
-        } else {
-            Note::toned(t!("{count} of {all}", count, all), Tone::Follow)
-        });
+        let tone = if inbox.is_complete { Tone::Good } else { Tone::Follow };
+        inbox.tally = Some(Note::toned(t!("{count} of {all}", count = count.min(all), all), tone));
     }
     inbox
 }

@@ -7,7 +7,7 @@ use crate::consistency::properties::{Flaw, RECENT_OPERATIONS};
 use crate::consistency::{Config, Kind, Message, Promise, SharedMemory, Update};
 use netsplit_kit::store_picture::{pair, person, request};
 use netsplit_sim::{
-    Block, Bubble, Card, Cell, Figure, Icon, NodeId, Note, Operation, OperationBar, Outcome, Part, Payload,
+    Block, Card, Cell, Figure, Icon, NodeId, Note, Operation, OperationBar, Outcome, Part, Payload,
     PayloadContent, Picture, PictureContext, Tone,
 };
 use netsplit_text::t;
@@ -49,7 +49,11 @@ pub fn picture(world: &World) -> Picture {
     // A line of bare cards could wrap, and two clients would then share a lane.
     let servers = || world.ids().take(count).map(|server| Block::row([server]));
     let people = || world.ids().skip(count).map(|client| Block::row([client]));
-    let lanes_across = Block::row([Block::column(people()).tight(), history.clone()]).tight();
+    let heads = if world.nodes.len() == 2 * count {
+        Block::column(servers().zip(people()).map(|(server, client)| Block::row([server, client]).tight()))
+    } else {
+        Block::row([Block::column(servers()).tight(), Block::column(people()).tight()])
+    };
     // Messages between servers curve through this margin.
     let margin = Block::Figure(picture.add_figure(Figure::Note(Note::default())));
     // Only the models with a single order have a verdict. The others are just named.
@@ -60,9 +64,13 @@ pub fn picture(world: &World) -> Picture {
     };
     let with_words =
         |block| Block::column([heading.clone(), Some(block), verdict.clone()].into_iter().flatten()).tight();
-    let wide = Block::row([margin, Block::column(servers()).tight(), with_words(lanes_across)]).tight();
-    let tall = Block::column([Block::row(servers()).tight(), Block::row(people()).tight(), history]).tight();
-    picture.arrangements = vec![wide, with_words(tall)];
+    let wide = Block::row([margin, heads.tight(), history.clone()]).tight();
+    let tall = Block::column([
+        Block::column([Block::row(servers()).tight(), Block::row(people()).tight()]),
+        history,
+    ])
+    .tight();
+    picture.arrangements = vec![with_words(wide), with_words(tall)];
     picture
 }
 
@@ -139,14 +147,11 @@ fn is_forbidden(world: &World, operation: &Operation) -> bool {
     flaw.is_some_and(|flaw| flaw != Flaw::Stale || world.config.promise == Promise::Linearizable)
 }
 
-/// A client speaks only to complain about a stale read that the model forbids.
+/// The history says all that a speech bubble could.
 fn client_card(world: &World, node: NodeId) -> Card {
-    let forbidden = world.latest_operation(node).filter(|operation| is_forbidden(world, operation));
-    let flaw = forbidden.and_then(|operation| world.monitors.flaw(operation));
-    let bubble = matches!(flaw, Some(Flaw::Stale)).then(|| Bubble::bad(t!("I got an old value!")));
     // A few clients are as wide as the servers, so that each stands straight below its own.
     let clients = world.nodes.len() - world.config.servers as usize;
-    Card { width: if clients <= 3 { SERVER_WIDTH } else { 84 }, bubble, ..world.card(node) }
+    Card { width: if clients <= 3 { SERVER_WIDTH } else { 84 }, is_silent: true, ..world.card(node) }
 }
 
 fn model(promise: Promise) -> Note {

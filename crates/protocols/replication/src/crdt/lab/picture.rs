@@ -4,7 +4,7 @@ use crate::crdt::operation::brief;
 use crate::crdt::text::{Run, Stamp};
 use crate::crdt::{Disk, Message, Note, Operation, Replica, Text, Update};
 use netsplit_sim::{
-    Block, Card, Cell, CellState, Figure, Icon, NodeId, Part, Payload, PayloadContent, Picture,
+    Block, Card, Cell, CellState, Group, Icon, NodeId, Part, Payload, PayloadContent, Picture,
     PictureContext, Row, Tone,
 };
 use netsplit_text::{msg, t, tn, tr};
@@ -37,17 +37,16 @@ pub fn picture(world: &World) -> Picture {
     }
     let caption = match original(world) {
         _ if world.config.sends_state() => t!("State-based CRDT"),
-        Some(_) => t!("CRDT: every insertion has an ID"),
+        Some(_) => t!("CRDT: IDs order concurrent edits"),
         None => t!("Operation-based CRDT"),
     };
-    let heading =
-        Block::Figure(picture.add_figure(Figure::Note(netsplit_sim::Note::toned(caption, Tone::Follow))));
+    let heading = picture.add_group(Group { is_heading: true, ..Group::new(caption) });
     let two_rows = |is_above: fn(&NodeId) -> bool| {
         let below = world.ids().filter(|device| !is_above(device));
         Block::column([Block::row(world.ids().filter(is_above)), Block::row(below)])
     };
     let layouts = match world.config.devices {
-        2 => vec![Block::row(world.ids()), Block::column(world.ids())],
+        2 => vec![Block::row(world.ids()), Block::column(world.ids()), Block::column(world.ids()).tight()],
         // The scenarios take the phone offline, so it gets a side of the stage to itself.
         3 => vec![
             Block::row([Block::column([NodeId(0), NodeId(2)]), NodeId(1).into()]),
@@ -55,8 +54,7 @@ pub fn picture(world: &World) -> Picture {
         ],
         _ => vec![two_rows(|device| device.0 < 2)],
     };
-    picture.arrangements =
-        layouts.into_iter().map(|devices| Block::column([heading.clone(), devices]).tight()).collect();
+    picture.arrangements = layouts.into_iter().map(|devices| devices.in_group(heading)).collect();
     picture
 }
 
@@ -67,7 +65,7 @@ fn card(world: &World, device: NodeId) -> Card {
     let has_text = text.letters().next().is_some();
     let stretches =
         if has_text { stretches(text, original(world)) } else { inner_workings(world, node.disk) };
-    let mut parts = vec![Part::Document { stretches, lines: 4 }];
+    let mut parts = vec![Part::Document { stretches, lines: if world.config.devices == 2 { 5 } else { 4 } }];
     let held_back = node.state.and_then(|replica| replica.held_back.first()).map(|operation| Row {
         cells: vec![Cell { state: CellState::Pending, ..edit(operation) }],
         ..Row::new(t!("held back"), "")
@@ -135,10 +133,6 @@ fn stretches(text: &Text, original: Option<Run>) -> Vec<Cell> {
             None => cells.push(Cell { hue, state, ..labelled(letter.letter, id(count, node), node) }),
         }
         next = Some(Stamp { count: count + 1, node });
-    }
-    // A first line of the original text is a heading, and the lines below it need the room.
-    if let Some(heading) = cells.first_mut().filter(|cell| cell.hue.is_none() && cell.text.ends_with('\n')) {
-        heading.above.clear();
     }
     cells
 }
@@ -220,18 +214,19 @@ fn edit(operation: &Operation) -> Cell {
     Cell::new(text, colour(operation.dot.node))
 }
 
-/// Returns the word that ends with a letter, not counting spaces.
-fn word_up_to(text: &Text, last: Stamp) -> Option<String> {
+/// Returns the line that ends with a letter, or only its last word if the line is long.
+fn words_up_to(text: &Text, last: Stamp) -> Option<String> {
     let length = text.letters().position(|letter| letter.stamp == last)? + 1;
     let start: String = text.letters().take(length).map(|letter| letter.letter).collect();
-    start.split_whitespace().next_back().map(brief)
+    let line = start.trim_end().lines().next_back()?;
+    if line.len() <= 12 { Some(line.to_owned()) } else { line.split_whitespace().next_back().map(brief) }
 }
 
 /// Shows an operation on its way. An insertion has its ID, and says which word of the sender's text it follows.
 fn travelling(operation: &Operation, known: &Text) -> Cell {
     let Update::Insert { after, text } = &operation.update else { return edit(operation) };
     let Stamp { count, node } = operation.stamp;
-    let place = match after.map(|after| word_up_to(known, after)) {
+    let place = match after.map(|after| words_up_to(known, after)) {
         None => Some(t!("insert at the start").to_owned()),
         Some(word) => word.map(|word| t!("insert after “{word}”", word)),
     };

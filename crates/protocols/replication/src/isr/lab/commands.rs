@@ -12,7 +12,7 @@ pub const COMMANDS: &[(CommandSpec, CommandParser<Isr>)] = &[
     (
         CommandSpec {
             name: "produce",
-            label: msg!("Produce a record"),
+            label: msg!("Produce"),
             about: "The producer sends a record to the leader. Unless acks is 0, it retries until the record \
                 is acknowledged.",
             at: &["producer"],

@@ -7,7 +7,7 @@ const MAX_TEXT: usize = 2_000;
 pub const COMMANDS: &[(CommandSpec, CommandParser<MapReduce>)] = &[(
     CommandSpec {
         name: "count",
-        label: msg!("Count the words of a text"),
+        label: msg!("Count words"),
         about: "The master starts a new job with this text.",
         at: &["master"],
         issuer: CommandIssuer::User,

@@ -131,14 +131,16 @@ fn bands(out: &mut Shapes, words: &mut Words, steps: &Steps) {
         let area = Rect::new(corner.x, corner.y, size.x, size.y);
         out.rect(area, 7.0, ("region", ""));
         let name = steps.phase(first).map_or(first.style.kind.id(), |phase| &phase.name);
-        let fits = |line: &String| Font::SmallBold.width(line) <= area.width + 1.0;
+        // On narrow bands, bold names would run into each other.
+        let font = if step.span.1 - step.span.0 < 64.0 { Font::Small } else { Font::SmallBold };
+        let fits = |line: &String| font.width(line) <= area.width + 1.0;
         let mut lines = vec![name.to_owned()];
         if !fits(&lines[0]) {
             lines = name.split_inclusive('-').map(str::to_owned).collect();
         }
         let room = Rect { height: top - 2.0 - area.at.y, ..area };
         if lines.iter().all(fits) && Font::SmallBold.height() * lines.len() as f64 <= room.height {
-            out.lines(&lines, room.middle(), Font::SmallBold, ("", ""));
+            out.lines(&lines, room.middle(), font, ("", ""));
             words.taken.push(room);
         }
         let caption = steps.inbox(first).map_or("", |inbox| &inbox.caption);
@@ -148,12 +150,10 @@ fn bands(out: &mut Shapes, words: &mut Words, steps: &Steps) {
         }
     }
     for (caption, area) in captions.into_iter().rev().filter(|(caption, _)| !caption.is_empty()) {
-        let lines = Font::SmallBold.two_lines(caption, (area.width - 10.0).max(112.0));
-        let place = plate_area(&lines, Point::new(area.middle().x, bottom + 22.0));
+        let lines = Font::Small.two_lines(caption, area.width.max(200.0));
+        let place = plate_area(&lines, Point::new(area.middle().x, bottom + 24.0));
         if let Some(place) = words.take(&[place.pushed_inside(words.layout.size, 0.0)]) {
-            let width = place.width.max(area.width);
-            out.rect(Rect::around(place.middle(), width, place.height), 7.0, ("soft", "tone-follow"));
-            out.lines(&lines, place.middle(), Font::SmallBold, ("toned", "tone-follow"));
+            out.lines(&lines, place.middle(), Font::Small, ("toned", "tone-follow"));
         }
     }
 }
