@@ -57,7 +57,7 @@ pub fn actions_view(props: &ActionsProps) -> Html {
             <button class="btn danger" aria-label={t!("Kill nodes")} aria-pressed={is_killing.to_string()} onclick={ask(kill)}
                 title={t!("Kill the selected node, or the next node that you click")}>{ icon(icons::KILL) }{ t!("Kill") }</button>
             if is_killing && props.is_tool_used {
-                <span class="armed">{ t!("Kill is still on.") }</span>
+                <span class="armed">{ t!("Kill is still on. Press it again to stop.") }</span>
             }
             <button class="btn danger" aria-label={t!("Split the network")} onclick={ask(Msg::Dialog(Some(Dialog::Split)))}
                 title={t!("You can also drag a line across the picture.")}>{ icon(icons::CUT) }{ t!("Split") }</button>

@@ -29,7 +29,7 @@ pageTest("the kill tool kills and restarts with a click each", { route: "#/raft?
     await node(page, name).click();
     await status(page, name, "crashed");
   }
-  await page.getByText("Kill is still on.").waitFor({ state: "attached" });
+  await page.getByText("Kill is still on. Press it again to stop.").waitFor({ state: "attached" });
   await node(page, "n2").click();
   await status(page, "n2", "up");
   assert.equal(await node(page, "n5").getAttribute("data-status"), "crashed");

@@ -16,7 +16,7 @@ use netsplit_draw::diagram::piece;
 use netsplit_draw::diagram::scale::{BOTTOM, LABEL, Lanes, TOP, View, Window, first_scale, gutter};
 use netsplit_draw::numbers::{px, within};
 use netsplit_sim::{EventKind, SWARM_THRESHOLD, SortedSet};
-use netsplit_text::{counted, t, tn};
+use netsplit_text::{clock, counted, t, tn};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -104,7 +104,11 @@ impl DiagramProps {
         let mut recent = recent.filter_map(|n| player.trace().event(n)).peekable();
         let newest = recent.peek().copied();
         let latest = recent.find(|event| matches!(event.kind, EventKind::Deliver(_))).or(newest);
-        latest.map_or(self.time, |event| self.time.min(event.at as f64 + RUN_OUT * span))
+        // A fault or its repair ends a silence too, or its line would be drawn beyond the playhead.
+        let inputs = &player.current_branch().inputs;
+        let past = &inputs[..inputs.partition_point(|input| input.when.at as f64 <= self.time)];
+        let latest = latest.map(|event| event.at).max(past.last().map(|input| input.when.at));
+        latest.map_or(self.time, |at| self.time.min(at as f64 + RUN_OUT * span))
     }
 }
 
@@ -461,6 +465,7 @@ impl Picture<'_> {
 fn over(picture: &Picture, player: &Player, now: f64) -> Html {
     let (window, lanes) = (picture.pointer.window, &picture.pointer.lanes);
     let picked = |pick, class| overlay::selection_overlay(player, window, lanes, pick, class);
+    let is_waiting = now < window.x(picture.props.time);
     html! {
         <>
             { picked(picture.hover, "hover") }
@@ -469,6 +474,12 @@ fn over(picture: &Picture, player: &Player, now: f64) -> Html {
             <g class="st-newest">{ piece::newest(player, window, lanes) }</g>
             // The playhead starts below the labels of the faults.
             <g class="st-playhead"><path d={format!("M{} {}V{}", px(now), px(TOP - 2.0), px(lanes.height() - BOTTOM + 4.0))} /></g>
+            // The playhead stands still in a silence, so only these words show that time passes.
+            if is_waiting {
+                <text class="st-later" x={px(now - 6.0)} y={px(TOP + 12.0)}>
+                    { t!("{time} later", time = clock(picture.props.time - window.time(now))) }
+                </text>
+            }
             { overlay::message_drag_overlay(player, now, lanes, *picture.pointer.sending) }
         </>
     }

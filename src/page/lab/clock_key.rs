@@ -17,6 +17,9 @@ pub fn clock_key_view(playback: &Playback) -> Html {
     {
         return Html::default();
     }
+    // The key names a node as its card does, which can differ from its name in a sentence.
+    let cards = player.picture().unwrap_or_default();
+    let titles = cards.cards.iter().take(titles.len()).map(|card| &card.title);
     let entry = |(number, title): (u64, &String)| html! { <b class={class!(hue(number))}>{ title }</b> };
     html! { <p class="clock-key"><span>{ t!("Clock entries:") }</span>{ for (1..).zip(titles).map(entry) }</p> }
 }

@@ -268,6 +268,8 @@ impl LoadedLabPanels {
         } else {
             failure_branch_name(&found.failure)
         };
+        // On a phone's cards, vector clocks take the place of the state that the replay is about.
+        playback.shows_vector_clocks &= !platform::media("(max-width: 600px)");
         if let Err(why) = playback.play_scenario_as_new_branch(&scenario, name, from) {
             playback.notice = Some(Notice::Error(format!("{why}.")));
         }

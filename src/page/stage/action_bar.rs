@@ -138,8 +138,9 @@ pub fn NodeActionBar(props: &NodeActionBarProps) -> Html {
     html! {
         <div class="bar" ref={bar} role="toolbar" aria-label={name[0].clone()}>
             <b>{ &name[1] }</b>
-            { act(kill.0, kill.1) }
-            if !down { { act(pause.0, pause.1) } }
+            // These two keep their keys when their labels change, so that they keep the keyboard's focus.
+            { button("kill", tr(kill.0), &props.dispatch, Msg::Act(kill.1)) }
+            if !down { { button("pause", tr(pause.0), &props.dispatch, Msg::Act(pause.1)) } }
             { for (1_u8..).zip(lies).filter(|(_, way)| *lying && way.at.contains(&kind)).map(|(place, way)| html! {
                 <span key={way.id} title={tr(way.about)}>{ act(way.label, Input::Byzantine(node, place)) }</span>
             }) }

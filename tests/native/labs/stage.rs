@@ -125,7 +125,7 @@ fn every_small_lab_shows_vector_clocks_on_its_cards_even_on_a_phone() {
     let hides_them = |lab: &&'static Lab| {
         let (player, _) = Player::from_scenario(&route::from_opening(lab).expect("it has one")).expect("valid");
         // The key to the colours and a warning take some of the stage's height.
-        player.node_names().len() <= 7 && request(&player, (390.0, 445.0), &light).arrange().detail > Detail::Compact
+        player.node_names().len() <= 7 && request(&player, (390.0, 445.0), &light).arrange().detail > Detail::Clock
     };
     let wrong: Vec<_> = chosen_labs().into_iter().filter(hides_them).map(|lab| lab.about.id).collect();
     assert!(wrong.is_empty(), "{wrong:?}");

@@ -563,6 +563,12 @@ impl Playback {
         earliest: When,
     ) -> Result<(), ScenarioError> {
         self.clear_selection();
-        self.player_mut().play_scenario_as_new_branch(run, name, earliest)
+        let before = self.player().node_names().len();
+        self.player_mut().play_scenario_as_new_branch(run, name, earliest)?;
+        if self.player().node_names().len() < before {
+            let why = t!("This replay has fewer nodes, because the problem is easier to see that way.");
+            self.notice = Some(Notice::Explanation(why.to_owned()));
+        }
+        Ok(())
     }
 }

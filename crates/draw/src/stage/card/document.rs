@@ -108,18 +108,22 @@ fn write(out: &mut Shapes, lines: &[Vec<Piece>], font: Font, rect: Rect) -> bool
 fn highlighted(out: &mut Shapes, piece: &Piece, font: Font, corner: Point) {
     let (colour, is_lost) = (piece.stretch.hue.map(hue), piece.stretch.state == CellState::Lost);
     let mut start = corner - Point::new(0.0, LINE / 2.0);
+    let plate = if piece.label.is_empty() {
+        Rect::new(corner.x - 2.0, corner.y - LINE + 2.0, piece.width + 4.0, LINE - 4.0)
+    } else {
+        Rect::new(corner.x, corner.y - LINE - LABEL + 3.0, piece.width - 5.0, LINE + LABEL - 4.0)
+    };
+    // Text that is still to come leaves a gap of its own size.
+    if piece.stretch.state == CellState::Pending {
+        return out.rect(plate, 4.0, ("cell open", colour.unwrap_or_default()));
+    }
     if !piece.label.is_empty() {
-        let plate = Rect::new(corner.x, corner.y - LINE - LABEL + 3.0, piece.width - 5.0, LINE + LABEL - 4.0);
         out.rect(plate, 4.0, (if is_lost { "cell lost" } else { "cell" }, colour.unwrap_or_default()));
         let above = Point::new(plate.middle().x, plate.at.y + 8.5);
         out.text(piece.label, (above, Align::Middle), Font::Small, ("faint", ""));
         start.x = above.x - font.width(&piece.text) / 2.0;
     } else if let Some(colour) = colour.filter(|_| !is_lost) {
-        out.rect(
-            Rect::new(corner.x - 2.0, corner.y - LINE + 2.0, piece.width + 4.0, LINE - 4.0),
-            3.0,
-            ("entry", colour),
-        );
+        out.rect(plate, 3.0, ("entry", colour));
     }
     let (width, style) = (font.width(&piece.text), (if is_lost { "muted faint" } else { "" }, ""));
     out.text(&piece.text, (start + Point::new(width / 2.0, 0.0), Align::Middle), font, style);

@@ -150,7 +150,7 @@ impl CardDrawing {
         let top = if has_header { HEADER } else { 0.0 } + PADDING.1;
         let inside = Rect::new(PADDING.0, top, outline.width - 2.0 * PADDING.0, 0.0);
         self.parts(card, size::shown_parts(card, detail), inside, detail, cx);
-        if let Some(waiting) = card.queue.as_ref().filter(|_| detail < Detail::Header) {
+        if let Some(waiting) = card.queue.as_ref().filter(|_| detail <= Detail::Compact) {
             queue::draw(
                 &mut self.contents,
                 waiting,

@@ -42,7 +42,7 @@ pub fn draw(out: &mut CardDrawing, card: &Card, room: Rect, detail: Detail, cx: 
     out.parts(card, shown_parts(card, detail), below, detail, cx);
     out.footer(card, room, detail, cx);
     if let Some(words) =
-        card.bubble.as_ref().filter(|words| detail < Detail::Header && !words.text.is_empty())
+        card.bubble.as_ref().filter(|words| detail <= Detail::Compact && !words.text.is_empty())
     {
         bubble(out, words, Rect { height: BUBBLE, ..room });
     }

@@ -86,7 +86,8 @@ pub fn fitted(card: &Card, spot: Spot, detail: Detail) -> Spot {
         }
         CardForm::Person | CardForm::Crowd => {
             let is_speaking = card.bubble.as_ref().is_some_and(|bubble| !bubble.text.is_empty());
-            let top = Point::new(0.0, if is_speaking { -SHORT_BUBBLE } else { 0.0 });
+            let top =
+                Point::new(0.0, if is_speaking && detail <= Detail::Compact { -SHORT_BUBBLE } else { 0.0 });
             let bottom = Point::new(0.0, height(&card.parts[..shown]));
             // A person has no outline for messages to vanish behind, so they stop short.
             Spot { port: spot.port.moved(bottom).union(spot.port.moved(top)).inflated(5.0), ..spot }
@@ -151,7 +152,7 @@ impl CardSize {
     pub fn spot(&self, middle: Point, detail: Detail, widen: f64) -> Spot {
         let (width, parts) = match detail {
             Detail::Full => (self.width * widen, self.parts[0]),
-            Detail::Compact => (self.width.min(COMPACT_WIDTH_MAX) * widen, self.parts[1]),
+            Detail::Compact | Detail::Clock => (self.width.min(COMPACT_WIDTH_MAX) * widen, self.parts[1]),
             Detail::Header => (self.name_width * widen.max(1.0), self.parts[2]),
             Detail::Dot | Detail::Speck => {
                 let side = if detail == Detail::Dot { 29.0 } else { 11.0 };
@@ -166,7 +167,7 @@ impl CardSize {
         let width = libm::round(width).max(libm::ceil(self.name_width));
         let footer = self.footer.get(detail as usize).copied().unwrap_or_default();
         if matches!(self.form, CardForm::Person | CardForm::Crowd) {
-            let bubble = if detail < Detail::Header && !self.is_silent { BUBBLE } else { 0.0 };
+            let bubble = if detail <= Detail::Compact && !self.is_silent { BUBBLE } else { 0.0 };
             let room = Rect::around(middle, width, bubble + PERSON.1 + parts + footer);
             let body = Rect::around(
                 Point::new(middle.x, room.at.y + bubble + PERSON.1 / 2.0),
@@ -178,7 +179,7 @@ impl CardSize {
         let header = if self.form == CardForm::Box { HEADER } else { 0.0 };
         let height = header + if parts > 0.0 { parts - PART_GAP + 2.0 * PADDING.1 } else { 0.0 };
         // On a narrow stage, the lane gives up more room than the card.
-        let lane = if self.has_queue && detail < Detail::Header {
+        let lane = if self.has_queue && detail <= Detail::Compact {
             libm::round(LANE * widen * widen.min(1.0))
         } else {
             0.0

@@ -17,7 +17,7 @@ pub fn draw(out: &mut Shapes, tree: &StateTree, rect: Rect, layout: &Layout) {
     let Some(root) = layout.groups[usize::from(tree.root)] else { return };
     let is_tall = root.bottom() <= rect.at.y;
     let way = if is_tall { Point::new(0.0, 1.0) } else { Point::new(1.0, 0.0) };
-    let width = if is_tall { STATE.0.min(rect.width / 3.0 - 4.0) } else { STATE.0 };
+    let width = if is_tall { STATE.0.min(rect.width / 3.0 - 10.0) } else { STATE.0 };
     let start =
         if is_tall { root.exit(root.middle(), way) } else { Point::new(root.right(), rect.middle().y) };
     for (nth, branch) in tree.branches.iter().enumerate() {

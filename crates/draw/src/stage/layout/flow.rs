@@ -35,10 +35,10 @@ impl Flow<'_> {
     /// Returns the smallest and the largest gap between the blocks of a line.
     fn gap(&self, axis: Axis, spacing: Spacing) -> (f64, f64) {
         match (spacing, axis) {
-            (Spacing::Tight, _) if self.options.detail >= Detail::Header => (5.0, 16.0),
+            (Spacing::Tight, _) if self.options.detail > Detail::Compact => (5.0, 16.0),
             (Spacing::Tight, Axis::Row) => (8.0, 22.0),
             (Spacing::Tight, Axis::Column) => (8.0, 18.0),
-            (Spacing::Open, _) if self.options.detail >= Detail::Header => (12.0, 120.0),
+            (Spacing::Open, _) if self.options.detail > Detail::Compact => (12.0, 120.0),
             (Spacing::Open, Axis::Row) => (26.0, 170.0),
             (Spacing::Open, Axis::Column) => (30.0, 84.0),
         }

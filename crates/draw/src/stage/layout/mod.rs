@@ -15,7 +15,7 @@ pub use ring::RingScale;
 use super::card::{self, CardSize};
 use super::figures;
 use super::geometry::{Point, Rect};
-use netsplit_sim::{Axis, Block, CardForm, CardId, Figure, NodeId, Part, Picture, SortedMap};
+use netsplit_sim::{Axis, Block, Card, CardForm, CardId, Figure, NodeId, Part, Picture, SortedMap};
 
 /// How much of each card is shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -24,6 +24,8 @@ pub enum Detail {
     Full,
     /// The header and the first part.
     Compact,
+    /// Like `Compact`, but without queues and speech bubbles, to leave room for vector clocks.
+    Clock,
     Header,
     /// A circle with the node's short name.
     Dot,
@@ -66,8 +68,8 @@ pub struct LayoutRequest {
     has_curved_links: bool,
     /// The nodes that a lesson hides. They take no room.
     hidden: Vec<NodeId>,
-    /// The persons and the other cards whose vector clocks can't be read anywhere else in the picture.
-    with_clocks: (Vec<CardId>, Vec<CardId>),
+    /// The persons and the other cards, if they have vector clocks that can't be read anywhere else in the picture.
+    with_clocks: Option<[Vec<CardId>; 2]>,
 }
 
 impl LayoutRequest {
@@ -85,13 +87,14 @@ impl LayoutRequest {
     }
 }
 
-fn cards_with_clocks(picture: &Picture) -> (Vec<CardId>, Vec<CardId>) {
-    if picture.figures.iter().any(|figure| matches!(figure, Figure::SpaceTime)) {
-        return (Vec::new(), Vec::new());
-    }
-    let cards = (0..).map(CardId).zip(&picture.cards);
-    let with_clocks = cards.filter(|(_, card)| matches!(card.parts.first(), Some(Part::VectorClock { .. })));
-    with_clocks.map(|(id, _)| id).partition(|id| picture.cards[id.index()].form == CardForm::Person)
+fn cards_with_clocks(picture: &Picture) -> Option<[Vec<CardId>; 2]> {
+    let has_clock = |card: &Card| matches!(card.parts.first(), Some(Part::VectorClock { .. }));
+    let has_diagram = picture.figures.iter().any(|figure| matches!(figure, Figure::SpaceTime));
+    (picture.cards.iter().any(has_clock) && !has_diagram).then(|| {
+        let form = |id: &CardId| picture.cards[id.index()].form;
+        let cards = (0..).map(CardId).take(picture.cards.len()).filter(|id| form(id) != CardForm::Sheet);
+        cards.partition(|id| matches!(form(id), CardForm::Person | CardForm::Crowd)).into()
+    })
 }
 
 /// Where one card is.

@@ -24,7 +24,8 @@ const WRAPS: [(usize, f64); 7] =
 /// The factors by which cards can be narrowed or widened.
 const NARROW: [f64; 3] = [1.0, 0.85, 0.79];
 const WIDE: [f64; 3] = [1.3, 1.2, 1.1];
-const DETAILS: [Detail; 5] = [Detail::Full, Detail::Compact, Detail::Header, Detail::Dot, Detail::Speck];
+const DETAILS: [Detail; 6] =
+    [Detail::Full, Detail::Compact, Detail::Clock, Detail::Header, Detail::Dot, Detail::Speck];
 
 /// One way to lay out the picture.
 struct Candidate {
@@ -85,13 +86,17 @@ impl LayoutRequest {
     fn best(&self) -> Option<Candidate> {
         let score = |candidate: &Candidate| candidate.fit.min(self.scale_max() * AIR) * candidate.liking;
         let mut closest = None;
-        for detail in DETAILS {
+        for detail in
+            DETAILS.into_iter().filter(|detail| *detail != Detail::Clock || self.with_clocks.is_some())
+        {
             let fits = |candidate: &Candidate| candidate.fit >= 1.0;
             let mut candidates = self.candidates(&self.arrangements, detail);
             // A card with only a header has no vector clock, so give up the arrangement first.
-            if detail == Detail::Compact && !candidates.iter().any(fits) {
-                let (persons, others) = &self.with_clocks;
-                let rows = [persons, others].map(|cards| Block::row(cards.iter().copied()));
+            if let Some(cards) = &self.with_clocks
+                && detail == Detail::Clock
+                && !candidates.iter().any(fits)
+            {
+                let rows = cards.clone().map(Block::row);
                 let tight = Block::column(rows.clone().map(Block::tight)).tight();
                 candidates = self.candidates(&[Block::column(rows), tight], detail);
             }

@@ -12,7 +12,7 @@ impl netsplit_sim::Message for Message {
         let tone = match (self.is_first(), self.vote) {
             (_, Some(false)) => Tone::Follow,
             (_, Some(true)) => Tone::Lead,
-            _ => Tone::Client,
+            _ => Tone::Candidate,
         };
         MessageStyle { kind, form, tone, routine: self.again }
     }
@@ -21,7 +21,7 @@ impl netsplit_sim::Message for Message {
         match (self.is_first(), self.vote) {
             (true, vote) => t!("report {value}", value = digit(vote.unwrap_or_default())),
             (false, Some(value)) => t!("proposal {value}", value = digit(value)),
-            (false, None) => t!("no proposal").to_owned(),
+            (false, None) => t!("not sure").to_owned(),
         }
     }
 

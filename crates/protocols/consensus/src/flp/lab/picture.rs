@@ -35,8 +35,7 @@ pub fn picture(world: &World) -> Picture {
     // Once agreement is lost, valence means nothing.
     let is_over = world.nodes.iter().any(|slot| slot.disk.decided.is_some()) && outcomes == BIVALENT;
     let branch = |next: Outcomes| {
-        (!is_over && (outcomes == BIVALENT || outcomes == next))
-            .then(|| branch(world, (outcomes, next), &choices))
+        (!is_over && (outcomes == BIVALENT || outcomes == next)).then(|| branch((outcomes, next), &choices))
     };
     let branches = [[true, false], BIVALENT, [false, true]].map(branch);
     let tree = Block::Figure(picture.add_figure(Figure::StateTree(StateTree { root, branches })));
@@ -44,7 +43,7 @@ pub fn picture(world: &World) -> Picture {
     let now = Block::Ring { cards, places: RingPlaces::Free, figure }.in_group(root);
     let futures = picture.add_group(Group { is_heading: true, ..Group::new(t!("Possible futures")) });
     let point = world.config.adversary.then(|| {
-        let point = Note::toned(t!("One delayed message can put off the decision"), Tone::Bad);
+        let point = Note::toned(t!("One late message keeps consensus undecided"), Tone::Candidate);
         Block::Figure(picture.add_figure(Figure::Note(point)))
     });
     let wide = Block::row([now.clone(), Block::column([tree.clone().in_group(futures)])]).tight();
@@ -122,7 +121,7 @@ fn heading(world: &World, outcomes: Outcomes) -> String {
             t!("Consensus: all have decided {value}", value = digit(value))
         }
         Some(value) => {
-            t!("Now: round {round}, no consensus yet ({value}-valent)", round, value = digit(value))
+            t!("Round {round}: {value}-valent", round, value = digit(value))
         }
         None if [false, true]
             .iter()
@@ -130,19 +129,19 @@ fn heading(world: &World, outcomes: Outcomes) -> String {
         {
             t!("No consensus: both values were decided").to_owned()
         }
-        None if outcomes == BIVALENT => t!("Now: round {round}, no consensus yet (bivalent)", round),
+        None if outcomes == BIVALENT => t!("Round {round}: 0 or 1 can still win", round),
         None => t!("No value can be decided").to_owned(),
     }
 }
 
 /// Describes the branch from a configuration with the outcomes `now` to one with the outcomes `next`.
-fn branch(world: &World, (now, next): (Outcomes, Outcomes), choices: &[Delivery]) -> Branch {
+fn branch((now, next): (Outcomes, Outcomes), choices: &[Delivery]) -> Branch {
     let (title, caption) = match only_value(next).map(digit) {
         Some(value) => (
             Note::toned(t!("must decide {value}", value), if value == 1 { Tone::Lead } else { Tone::Follow }),
             t!("{value}-valent", value),
         ),
-        None => (Note::toned(t!("still undecided"), Tone::Client), t!("bivalent").to_owned()),
+        None => (Note::toned(t!("still undecided"), Tone::Candidate), t!("bivalent").to_owned()),
     };
     let leads_there = |delivery: &&Delivery| {
         delivery.after.outcomes == next && delivery.after.is_endless == (next == BIVALENT)
@@ -150,10 +149,11 @@ fn branch(world: &World, (now, next): (Outcomes, Outcomes), choices: &[Delivery]
     let delivery = choices.iter().find(leads_there);
     let is_blocked = delivery.is_some() && next != BIVALENT;
     let cause = match delivery {
-        Some(Delivery { to, message, .. }) => Note::toned(
-            t!("if {process} gets “{message}”", process = world.title(*to), message = message.label()),
+        Some(Delivery { message, .. }) => Note::toned(
+            t!("“{message}” arrives first", message = message.label()),
             if is_blocked { Tone::Bad } else { message.style().tone },
         ),
+        None if next != BIVALENT && !choices.is_empty() => Note::new(t!("another order")),
         None => Note::default(),
     };
     let is_taken = now == next && (now != BIVALENT || !choices.is_empty());

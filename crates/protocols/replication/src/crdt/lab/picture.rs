@@ -37,7 +37,7 @@ pub fn picture(world: &World) -> Picture {
     }
     let caption = match original(world) {
         _ if world.config.sends_state() => t!("State-based CRDT"),
-        Some(_) => t!("CRDT: IDs order concurrent edits"),
+        Some(_) => t!("CRDT: concurrent edits merge"),
         None => t!("Operation-based CRDT"),
     };
     let heading = picture.add_group(Group { is_heading: true, ..Group::new(caption) });
@@ -63,9 +63,12 @@ fn card(world: &World, device: NodeId) -> Card {
     let (note, text) = (&node.disk.note, &node.disk.note.text);
     // Until somebody types, the other data types have the room to show how they work.
     let has_text = text.letters().next().is_some();
-    let stretches =
-        if has_text { stretches(text, original(world)) } else { inner_workings(world, node.disk) };
-    let mut parts = vec![Part::Document { stretches, lines: if world.config.devices == 2 { 5 } else { 4 } }];
+    let stretches = if has_text {
+        stretches(text, text_ahead(world, device), original(world))
+    } else {
+        inner_workings(world, node.disk)
+    };
+    let mut parts = vec![Part::Document { stretches, lines: 4 }];
     let held_back = node.state.and_then(|replica| replica.held_back.first()).map(|operation| Row {
         cells: vec![Cell { state: CellState::Pending, ..edit(operation) }],
         ..Row::new(t!("held back"), "")
@@ -111,26 +114,46 @@ fn status(world: &World, device: NodeId) -> (String, Tone) {
         0 if made > 0 && others().all(|other| other.known == own.known) => {
             (t!("converged").to_owned(), Tone::Good)
         }
+        0 if own.made > 0 && received > own.made => (t!("merged").to_owned(), Tone::Good),
         0 => (String::new(), Tone::Follow),
         missing => (tn!(u64::from(missing), "{n} edit to merge", "{n} edits to merge"), Tone::Follow),
     }
 }
 
-/// Splits the text into stretches of letters with consecutive IDs, each labelled with the first. The original text
-/// stays white.
-fn stretches(text: &Text, original: Option<Run>) -> Vec<Cell> {
+/// Returns the text of a device that already has all of this one's letters, in the same order, and more. It
+/// shows where the missing letters will land. If there is no such device, returns this one's own text.
+fn text_ahead<'a>(world: &World<'a>, device: NodeId) -> &'a Text {
+    let own = world.node(device).disk;
+    let keeps_order = |other: &&Disk| {
+        let mut theirs = other.note.text.letters();
+        own.note.text.letters().all(|letter| theirs.any(|their| their.stamp == letter.stamp))
+    };
+    let disks = world.ids().map(|other| world.node(other).disk);
+    let mut ahead = disks.filter(|other| other.known != own.known && other.known.covers(&own.known));
+    &ahead.find(keeps_order).unwrap_or(own).note.text
+}
+
+/// Splits the text into stretches of letters with consecutive IDs. Each insertion into the original text has its
+/// author's colour and its first ID. The letters that only `ahead` has are gaps.
+fn stretches(text: &Text, ahead: &Text, original: Option<Run>) -> Vec<Cell> {
     let shows_tombstones = text.letters().filter(|letter| !text.shows(letter)).nth(TOMBSTONES_MAX).is_none();
+    let mut own = text.letters().peekable();
+    let letters = ahead.letters().filter_map(|letter| match own.next_if(|own| own.stamp == letter.stamp) {
+        Some(own) if text.shows(own) => Some((letter, CellState::Solid)),
+        Some(_) => shows_tombstones.then_some((letter, CellState::Lost)),
+        None => ahead.shows(letter).then_some((letter, CellState::Pending)),
+    });
     let (mut cells, mut next): (Vec<Cell>, _) = (Vec::new(), None);
-    for letter in text.letters().filter(|letter| shows_tombstones || text.shows(letter)).take(LETTERS_MAX) {
+    for (letter, state) in letters.take(LETTERS_MAX) {
         let Stamp { count, node } = letter.stamp;
-        let state = if text.shows(letter) { CellState::Solid } else { CellState::Lost };
         let hue = original.is_none_or(|run| !run.contains(letter.stamp)).then(|| colour(node));
         let continues = |cell: &&mut Cell| {
             next == Some(letter.stamp) && (cell.hue, cell.state) == (hue, state) && !cell.text.ends_with('\n')
         };
         match cells.last_mut().filter(continues) {
             Some(cell) => cell.text.push(letter.letter),
-            None => cells.push(Cell { hue, state, ..labelled(letter.letter, id(count, node), node) }),
+            None if hue.is_none() => cells.push(Cell { state, ..plain(letter.letter) }),
+            None => cells.push(Cell { state, ..labelled(letter.letter, id(count, node), node) }),
         }
         next = Some(Stamp { count: count + 1, node });
     }
@@ -219,7 +242,7 @@ fn words_up_to(text: &Text, last: Stamp) -> Option<String> {
     let length = text.letters().position(|letter| letter.stamp == last)? + 1;
     let start: String = text.letters().take(length).map(|letter| letter.letter).collect();
     let line = start.trim_end().lines().next_back()?;
-    if line.len() <= 12 { Some(line.to_owned()) } else { line.split_whitespace().next_back().map(brief) }
+    if line.len() <= 10 { Some(line.to_owned()) } else { line.split_whitespace().next_back().map(brief) }
 }
 
 /// Shows an operation on its way. An insertion has its ID, and says which word of the sender's text it follows.

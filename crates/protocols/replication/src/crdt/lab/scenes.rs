@@ -98,7 +98,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "two-edits",
         title: "Two edits, one text",
-        about: "The laptop and the phone are disconnected, and each adds to the same list. Once they're connected \
+        about: "The laptop and the phone are disconnected, and each adds to the same note. Once they're connected \
             again, each merges in the other's edit, and both show the same text.",
         // The lab opens on this scene, so devices keep making random edits afterwards. At this rate, the
         // first random edit comes no earlier than 333 ms.
@@ -106,10 +106,10 @@ pub static SCENES: &[Scene] = &[
         seed: 1,
         script: || {
             vec![
-                (10 * MS, types(LAPTOP, 0, "Party list\ncake\n")),
+                (10 * MS, types(LAPTOP, 0, "Please bring cake ")),
                 (90 * MS, cut(&[&[PHONE], &[LAPTOP]])),
-                (95 * MS, types(LAPTOP, 11, "lemon ")),
-                (95 * MS, types(PHONE, 16, "green tea")),
+                (95 * MS, types(LAPTOP, 13, "lemon ")),
+                (95 * MS, types(PHONE, 18, "and tea")),
                 (125 * MS, heal()),
                 // The two edits then travel one after the other, instead of hiding each other.
                 (155 * MS, delay(PHONE, LAPTOP, 3, 22 * MS)),

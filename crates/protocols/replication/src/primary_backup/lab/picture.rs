@@ -85,9 +85,9 @@ fn condition(world: &World, node: NodeId, server: &Server) -> (String, Option<To
 
 fn mode(config: &Config) -> &'static str {
     match config.copies {
-        _ if !config.copies_first => t!("replicates asynchronously"),
-        Synchrony::OneBackup => t!("replicates semi-synchronously"),
-        Synchrony::AllBackups => t!("replicates synchronously"),
+        _ if !config.copies_first => t!("asynchronous"),
+        Synchrony::OneBackup => t!("semi-synchronous"),
+        Synchrony::AllBackups => t!("synchronous"),
     }
 }
 
