@@ -292,7 +292,7 @@ export interface Figures {
   /** Up to three states that the run can reach next. */
   states?: {
     now?: string;
-    next: List<string | { text: string; tone?: Tone | Blank; note?: string; cause?: Words | Blank; taken?: boolean; blocked?: boolean }>;
+    next: List<string | { text: string; tone?: Tone | Blank; note?: string; cause?: Words | Blank; taken?: boolean; blocked?: boolean; back?: boolean }>;
   } | Blank;
 }
 

@@ -23,4 +23,6 @@ pub struct Branch {
     pub is_taken: bool,
     /// Whether a barrier stands across the arrow.
     pub is_blocked: bool,
+    /// Whether this is no state, but an arrow from the middle state back to the root. Only its cause is shown.
+    pub is_way_back: bool,
 }

@@ -6,7 +6,7 @@ use crate::stage::layout::Layout;
 use crate::stage::route::Route;
 use crate::stage::shape::{Align, Shapes, ink, tone_or_grey};
 use crate::stage::text::Font;
-use netsplit_sim::{Branch, StateTree};
+use netsplit_sim::{Branch, Note, StateTree};
 
 /// The greatest width of a state, and its height, in px.
 const STATE: (f64, f64) = (124.0, 44.0);
@@ -20,15 +20,22 @@ pub fn draw(out: &mut Shapes, tree: &StateTree, rect: Rect, layout: &Layout) {
     let width = if is_tall { STATE.0.min(rect.width / 3.0 - 10.0) } else { STATE.0 };
     let start =
         if is_tall { root.exit(root.middle(), way) } else { Point::new(root.right(), rect.middle().y) };
-    for (nth, branch) in tree.branches.iter().enumerate() {
-        let Some(branch) = branch else { continue };
+    let place_of = |nth: usize| {
         let share = (nth as f64 + 0.5) / 3.0;
         let middle = if is_tall {
             Point::new(rect.at.x + rect.width * share, rect.bottom() - STATE.1 / 2.0)
         } else {
             Point::new(rect.right() - width / 2.0, rect.at.y + rect.height * share)
         };
-        let place = Rect::around(middle, width, STATE.1);
+        Rect::around(middle, width, STATE.1)
+    };
+    for (nth, branch) in tree.branches.iter().enumerate() {
+        let Some(branch) = branch else { continue };
+        let (place, middle) = (place_of(nth), place_of(nth).middle());
+        if branch.is_way_back {
+            way_back(out, &branch.cause, place_of(1), middle, middle - way * (middle - start).dot(way));
+            continue;
+        }
         let tip = place.exit(middle, way * -1.0);
         // The arrows fan out first, and then run side by side, so that each has room for its words.
         let length = if is_tall { 36.0 } else { width };
@@ -48,6 +55,16 @@ pub fn draw(out: &mut Shapes, tree: &StateTree, rect: Rect, layout: &Layout) {
             plate(out, &lines, plate_area(&lines, bend + way * (length / 2.0)), branch.cause.tone, false);
         }
         state(out, branch, place);
+    }
+}
+
+/// Draws an arrow that leaves the side of the state `from`, turns at `corner` and ends at the root.
+fn way_back(out: &mut Shapes, words: &Note, from: Rect, corner: Point, end: Point) {
+    let route = Route::Curve([from.exit(from.middle(), corner - from.middle()), corner, corner, end]);
+    arrow(out, &route, words.tone, true);
+    if !words.text.is_empty() {
+        let lines = Font::SmallBold.two_lines(&words.text, STATE.0 - 20.0);
+        plate(out, &lines, plate_area(&lines, route.at(0.8)), words.tone, false);
     }
 }
 

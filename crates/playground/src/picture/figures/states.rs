@@ -19,13 +19,15 @@ pub fn tree(field: &Field) -> Result<StateTree, Mistake> {
     };
     let mut tree = StateTree::default();
     for (state, place) in states.iter().zip(places).filter(|(state, _)| !state.is_absent()) {
-        let text = state.shorthand("text", &["text", "tone", "note", "cause", "taken", "blocked"])?.text(13);
+        let text =
+            state.shorthand("text", &["text", "tone", "note", "cause", "taken", "blocked", "back"])?.text(13);
         tree.branches[*place] = Some(Branch {
             title: Note { tone: parts::tone(state)?, ..Note::new(text) },
             caption: state.get("note").text(NAME_CHARS_MAX),
             cause: parts::words(&state.get("cause"), NAME_CHARS_MAX)?,
             is_taken: state.has("taken"),
             is_blocked: state.has("blocked"),
+            is_way_back: state.has("back"),
         });
     }
     Ok(tree)

@@ -37,7 +37,15 @@ pub fn picture(world: &World) -> Picture {
     let branch = |next: Outcomes| {
         (!is_over && (outcomes == BIVALENT || outcomes == next)).then(|| branch((outcomes, next), &choices))
     };
-    let branches = [[true, false], BIVALENT, [false, true]].map(branch);
+    let mut branches = [[true, false], BIVALENT, [false, true]].map(branch);
+    // While the adversary blocks one decision, the other makes way for the point of the proof.
+    if let Some(blocked) = branches.iter().position(|one| one.as_ref().is_some_and(|one| one.is_blocked)) {
+        let cause = Note::toned(t!("can repeat for ever"), Tone::Candidate);
+        let other = branches[2 - blocked].as_mut().filter(|other| !other.is_blocked);
+        if let Some(other) = other {
+            *other = Branch { cause, is_way_back: true, ..Branch::default() };
+        }
+    }
     let tree = Block::Figure(picture.add_figure(Figure::StateTree(StateTree { root, branches })));
     let cards = world.ids().map(CardId::from).collect();
     let now = Block::Ring { cards, places: RingPlaces::Free, figure }.in_group(root);
@@ -153,9 +161,8 @@ fn branch((now, next): (Outcomes, Outcomes), choices: &[Delivery]) -> Branch {
             t!("“{message}” arrives first", message = message.label()),
             if is_blocked { Tone::Bad } else { message.style().tone },
         ),
-        None if next != BIVALENT && !choices.is_empty() => Note::new(t!("another order")),
         None => Note::default(),
     };
     let is_taken = now == next && (now != BIVALENT || !choices.is_empty());
-    Branch { title, caption, cause, is_taken, is_blocked }
+    Branch { title, caption, cause, is_taken, is_blocked, is_way_back: false }
 }
