@@ -1,6 +1,6 @@
 //! A tree of global states, which grows out of the group that shows the current one.
 
-use super::arrows::{arrow, barrier, plate, plate_area};
+use super::arrows::{arrow, barrier, plate_area};
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::layout::Layout;
 use crate::stage::route::Route;
@@ -50,10 +50,7 @@ pub fn draw(out: &mut Shapes, tree: &StateTree, rect: Rect, layout: &Layout) {
         } else {
             arrow(out, &Route::Straight(bend, tip), tone, true);
         }
-        if !branch.cause.text.is_empty() {
-            let lines = Font::SmallBold.two_lines(&branch.cause.text, width - 4.0);
-            plate(out, &lines, plate_area(&lines, bend + way * (length / 2.0)), branch.cause.tone, false);
-        }
+        label(out, &branch.cause, bend + way * (length / 2.0), width - 4.0);
         state(out, branch, place);
     }
 }
@@ -62,9 +59,15 @@ pub fn draw(out: &mut Shapes, tree: &StateTree, rect: Rect, layout: &Layout) {
 fn way_back(out: &mut Shapes, words: &Note, from: Rect, corner: Point, end: Point) {
     let route = Route::Curve([from.exit(from.middle(), corner - from.middle()), corner, corner, end]);
     arrow(out, &route, words.tone, true);
+    label(out, words, route.at(0.8), STATE.0 - 40.0);
+}
+
+/// Writes on an arrow. The words have no outline, which would make them look like a state.
+fn label(out: &mut Shapes, words: &Note, at: Point, width: f64) {
     if !words.text.is_empty() {
-        let lines = Font::SmallBold.two_lines(&words.text, STATE.0 - 20.0);
-        plate(out, &lines, plate_area(&lines, route.at(0.8)), words.tone, false);
+        let lines = Font::SmallBold.two_lines(&words.text, width);
+        out.rect(plate_area(&lines, at), 0.0, ("gap", ""));
+        out.lines(&lines, at, Font::SmallBold, ink(words.tone, ""));
     }
 }
 
