@@ -47,7 +47,7 @@ pub fn extent(figure: &Figure, stage_width: f64) -> Extent {
             let least = if diagram.phases.is_empty() { 330.0 } else { 210.0 };
             Extent::new((history(least), 150.0), (1_200.0, 620.0))
         }
-        Figure::StateTree(_) => Extent::new((330.0, 156.0), (380.0, 190.0)),
+        Figure::StateTree(_) => Extent::new((330.0, 176.0), (380.0, 220.0)),
         Figure::Waterfall(_) => Extent::new((330.0, 130.0), (620.0, 240.0)),
     }
 }

@@ -7,6 +7,7 @@ use crate::stage::route::Route;
 use crate::stage::shape::{Align, Shapes, ink, tone_or_grey};
 use crate::stage::text::Font;
 use netsplit_sim::{Branch, Note, StateTree};
+use netsplit_text::t;
 
 /// The greatest width of a state, and its height, in px.
 const STATE: (f64, f64) = (124.0, 44.0);
@@ -18,8 +19,12 @@ pub fn draw(out: &mut Shapes, tree: &StateTree, rect: Rect, layout: &Layout) {
     let is_tall = root.bottom() <= rect.at.y;
     let way = if is_tall { Point::new(0.0, 1.0) } else { Point::new(1.0, 0.0) };
     let width = if is_tall { STATE.0.min(rect.width / 3.0 - 10.0) } else { STATE.0 };
-    let start =
-        if is_tall { root.exit(root.middle(), way) } else { Point::new(root.right(), rect.middle().y) };
+    // Below the cards, an arrow at the group's edge would look like a message, so the tree has a root of its own.
+    let own_root = is_tall.then(|| Rect::around(Point::new(rect.middle().x, rect.at.y + 14.0), 64.0, 24.0));
+    if let Some(place) = own_root {
+        state(out, &Branch { title: Note::new(t!("now")), ..Branch::default() }, place);
+    }
+    let start = own_root.map_or(Point::new(root.right(), rect.middle().y), |own| own.exit(own.middle(), way));
     let place_of = |nth: usize| {
         let share = (nth as f64 + 0.5) / 3.0;
         let middle = if is_tall {
@@ -33,7 +38,15 @@ pub fn draw(out: &mut Shapes, tree: &StateTree, rect: Rect, layout: &Layout) {
         let Some(branch) = branch else { continue };
         let (place, middle) = (place_of(nth), place_of(nth).middle());
         if branch.is_way_back {
-            way_back(out, &branch.cause, place_of(1), middle, middle - way * (middle - start).dot(way));
+            let from = place_of(1).exit(place_of(1).middle(), middle - place_of(1).middle());
+            let level = own_root.map_or(start, |own| own.middle());
+            let turn = middle - way * (middle - level).dot(way);
+            let (route, share) = match own_root {
+                Some(own) => (Route::Curve([from, middle, turn, own.exit(level, turn - level)]), 0.5),
+                None => (Route::Curve([from, middle, middle, turn]), 0.8),
+            };
+            arrow(out, &route, branch.cause.tone, true);
+            label(out, &branch.cause, route.at(share), STATE.0 - 40.0);
             continue;
         }
         let tip = place.exit(middle, way * -1.0);
@@ -55,19 +68,12 @@ pub fn draw(out: &mut Shapes, tree: &StateTree, rect: Rect, layout: &Layout) {
     }
 }
 
-/// Draws an arrow that leaves the side of the state `from`, turns at `corner` and ends at the root.
-fn way_back(out: &mut Shapes, words: &Note, from: Rect, corner: Point, end: Point) {
-    let route = Route::Curve([from.exit(from.middle(), corner - from.middle()), corner, corner, end]);
-    arrow(out, &route, words.tone, true);
-    label(out, words, route.at(0.8), STATE.0 - 40.0);
-}
-
 /// Writes on an arrow. The words have no outline, which would make them look like a state.
 fn label(out: &mut Shapes, words: &Note, at: Point, width: f64) {
     if !words.text.is_empty() {
-        let lines = Font::SmallBold.two_lines(&words.text, width);
+        let lines = Font::Small.two_lines(&words.text, width);
         out.rect(plate_area(&lines, at), 0.0, ("gap", ""));
-        out.lines(&lines, at, Font::SmallBold, ink(words.tone, ""));
+        out.lines(&lines, at, Font::Small, ink(words.tone, ""));
     }
 }
 
