@@ -1,6 +1,7 @@
 //! The labelled buttons that act on a run (*Kill*, *Split*, *Heal* and the lab's main command), and the hint
 //! that explains an armed tool.
 
+use crate::platform;
 use netsplit_core::controls::{
     Dialog, Msg, Playback, PlayerHandle, Selection, Tool, primary_protocol_command,
 };
@@ -48,13 +49,21 @@ pub fn actions_view(props: &ActionsProps) -> Html {
         Some(node) => Msg::Act(Input::Crash(node)),
         None => Msg::Tool(Tool::Kill),
     };
+    let arms_tool = matches!(kill, Msg::Tool(Tool::Kill));
+    let kill = props.dispatch.reform(move |event: MouseEvent| {
+        // A click without a count comes from the keyboard, whose next step is to choose a node.
+        if arms_tool && event.detail() == 0 {
+            platform::focus_first(&[".node[tabindex='0']"]);
+        }
+        kill.clone()
+    });
     let repairs = player.inputs_that_heal();
     // A disabled button would lose the keyboard's focus as soon as it has been pressed.
     let is_whole = repairs.is_empty();
     let heal = (!is_whole).then(|| ask(Msg::ActAll(repairs)));
     html! {
         <div class="tools" role="group" aria-label={t!("Tools")}>
-            <button class="btn danger" aria-label={t!("Kill nodes")} aria-pressed={is_killing.to_string()} onclick={ask(kill)}
+            <button class="btn danger" aria-label={t!("Kill nodes")} aria-pressed={is_killing.to_string()} onclick={kill}
                 title={t!("Kill the selected node, or the next node that you click")}>{ icon(icons::KILL) }{ t!("Kill") }</button>
             if is_killing && props.is_tool_used {
                 <span class="armed">{ t!("Kill is still on. Press it again to stop.") }</span>
@@ -71,7 +80,8 @@ pub fn actions_view(props: &ActionsProps) -> Html {
 
 /// If the reader has armed a tool, renders a hint on how to use it and a button that puts it away.
 pub fn tool_hint_view(playback: &Playback, dispatch: &Callback<Msg>) -> Option<Html> {
-    let (hint, leave) = match playback.tool_to_explain()? {
+    let tool = playback.tool_to_explain()?;
+    let (hint, leave) = match tool {
         Tool::Select => return None,
         Tool::Kill => (t!("Click or tap a node to kill it."), t!("Cancel")),
         Tool::Cut => (t!("Drag a line across the picture to split the network."), t!("Cancel")),
@@ -80,6 +90,9 @@ pub fn tool_hint_view(playback: &Playback, dispatch: &Callback<Msg>) -> Option<H
     let default_tool = playback.default_tool;
     let onclick = dispatch.reform(move |_: MouseEvent| Msg::Tool(default_tool));
     Some(html! {
-        <div class="banner tool-hint" role="status"><p>{ hint }</p><button class="btn small" {onclick}>{ leave }</button></div>
+        <div class="banner tool-hint" role="status">
+            <p>{ hint }if tool == Tool::Kill { <span class="by-keys">{ " " }{ t!("Or use the arrow keys and Enter.") }</span> }</p>
+            <button class="btn small" {onclick}>{ leave }</button>
+        </div>
     })
 }

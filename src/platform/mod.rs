@@ -252,6 +252,11 @@ pub fn focus(id: &str) -> bool {
     element.is_some_and(|element| element.focus().is_ok())
 }
 
+/// Returns whether an element matches `selector`.
+pub fn exists(selector: &str) -> bool {
+    window().document().and_then(|document| document.query_selector(selector).ok()?).is_some()
+}
+
 /// Focuses the element that matches the first of `selectors` to have a match.
 pub fn focus_first(selectors: &[&str]) {
     let find = |selector: &&str| window().document()?.query_selector(selector).ok()?;

@@ -58,6 +58,17 @@ pageTest("the skip link leads to the first node", { route: "#/raft", fresh: true
   assert.equal(await page.evaluate(() => document.activeElement.dataset.node), "n1");
 });
 
+pageTest("the keyboard's focus moves on from Kill to a node, and stays on a node's own Kill", { route: "#/raft?seed=42" }, async ({ page }) => {
+  const focused = () => page.evaluate(() => document.activeElement.dataset.node ?? document.activeElement.textContent);
+  await seek(page, 400);
+  await button(page, "Kill nodes").press("Enter");
+  assert.equal(await focused(), "n1");
+  await page.keyboard.press("Escape");
+  const bar = await select(page, "n2");
+  await bar.getByRole("button", { name: "Kill", exact: true }).press("Enter");
+  await eventually("the same button now restarts", async () => (await focused()) === "Restart");
+});
+
 pageTest("Kill acts on the selected node, or else shows a hint until Escape is pressed", { route: "#/raft", quick: true }, async ({ page }) => {
   await seek(page, 400);
   await tool(page, "Kill");

@@ -125,6 +125,13 @@ pageTest("with a rule off the search finds a violation, which plays and can be s
   assert.equal((await search(page)).phase, "found", "what was found stays");
 });
 
+pageTest("the keyboard's focus moves from the search button to the result", { route: "#/raft?seed=42&vote_once=0" }, async ({ page }) => {
+  await page.keyboard.press("Tab");
+  await page.locator(".rule-off").getByRole("button", { name: "Try to break it" }).press("Enter");
+  await phase(page, "found");
+  await eventually("Play it has the focus", () => page.evaluate(() => document.activeElement.textContent === "Play it"));
+});
+
 pageTest("with all rules on the search finds no violation and reports the number of schedules", { route: "#/raft?seed=42" }, async ({ page }) => {
   await tryIt(page);
   await searchFor(page, { schedules: 300 });

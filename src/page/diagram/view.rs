@@ -15,7 +15,7 @@ use netsplit_draw::diagram::hit::Pick;
 use netsplit_draw::diagram::piece;
 use netsplit_draw::diagram::scale::{BOTTOM, LABEL, Lanes, TOP, View, Window, first_scale, gutter};
 use netsplit_draw::numbers::{px, within};
-use netsplit_sim::{EventKind, SWARM_THRESHOLD, SortedSet};
+use netsplit_sim::{EventKind, MS, SWARM_THRESHOLD, SortedSet};
 use netsplit_text::{clock, counted, t, tn};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -465,7 +465,7 @@ impl Picture<'_> {
 fn over(picture: &Picture, player: &Player, now: f64) -> Html {
     let (window, lanes) = (picture.pointer.window, &picture.pointer.lanes);
     let picked = |pick, class| overlay::selection_overlay(player, window, lanes, pick, class);
-    let is_waiting = now < window.x(picture.props.time);
+    let silence = picture.props.time - window.time(now);
     html! {
         <>
             { picked(picture.hover, "hover") }
@@ -475,9 +475,9 @@ fn over(picture: &Picture, player: &Player, now: f64) -> Html {
             // The playhead starts below the labels of the faults.
             <g class="st-playhead"><path d={format!("M{} {}V{}", px(now), px(TOP - 2.0), px(lanes.height() - BOTTOM + 4.0))} /></g>
             // The playhead stands still in a silence, so only these words show that time passes.
-            if is_waiting {
+            if silence >= MS as f64 {
                 <text class="st-later" x={px(now - 6.0)} y={px(TOP + 12.0)}>
-                    { t!("{time} later", time = clock(picture.props.time - window.time(now))) }
+                    { t!("{time} later", time = clock(silence)) }
                 </text>
             }
             { overlay::message_drag_overlay(player, now, lanes, *picture.pointer.sending) }

@@ -32,8 +32,8 @@ pub struct SearchRunner {
     since_drawn: f64,
     /// The last status announced to screen readers.
     said: String,
-    /// Whether to focus the search card once it is rendered.
-    wants_focus: bool,
+    /// The id of the card's button to focus once it is rendered.
+    wants_focus: Option<&'static str>,
     /// Whether to scroll the top of the card into view. The result could otherwise be below the end of
     /// the panel.
     wants_scroll: bool,
@@ -48,7 +48,7 @@ impl SearchRunner {
             began: 0.0,
             since_drawn: 0.0,
             said: String::new(),
-            wants_focus: false,
+            wants_focus: None,
             wants_scroll: false,
         }
     }
@@ -59,7 +59,7 @@ impl SearchRunner {
 
     /// Carries out any pending request to focus the card or scroll to it, once the card has been rendered.
     pub fn focus_card_if_requested(&mut self) {
-        self.wants_focus = self.wants_focus && !platform::focus("hunt-go");
+        self.wants_focus.take_if(|id| platform::focus(id));
         self.wants_scroll = self.wants_scroll && !platform::scroll_to(".hunt");
     }
 
@@ -149,7 +149,7 @@ impl LoadedLabPanels {
             self.tab = Some(BREAK_IT);
             // Switching tabs can remove the focused element, except in the playground, where the search
             // button stays in place.
-            self.search.wants_focus = !is_program(playback);
+            self.search.wants_focus = (!is_program(playback)).then_some("hunt-go");
         }
         self.are_panels_open = true;
         if is_program(playback) && self.search.state.form == SearchRequest::default() {
@@ -244,6 +244,11 @@ impl LoadedLabPanels {
             && self.search.state.has_passed()
         {
             mark_solved(lab.card().id, exercise.id);
+        }
+        // The button that started the search can vanish during the replay, and would take the keyboard's focus along.
+        let is_found = matches!(self.search.state.phase, SearchPhase::Found(..));
+        if is_found && platform::exists(":is(.hunt-start, #hunt-go):focus-visible") {
+            self.search.wants_focus = Some("hunt-play");
         }
         self.search.wants_scroll = true;
         self.announce_search(playback);

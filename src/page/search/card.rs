@@ -18,7 +18,7 @@ use yew::prelude::*;
 /// Renders the button that starts a search.
 pub fn search_button(dispatch: &Callback<Msg>) -> Html {
     html! {
-        <button type="button" class="btn primary" onclick={ask(dispatch, SearchCardAction::OpenAndStart)}
+        <button type="button" class="btn primary hunt-start" onclick={ask(dispatch, SearchCardAction::OpenAndStart)}
             title={t!("Tries thousands of fault schedules to find a violation.")}>{ t!("Try to break it") }</button>
     }
 }
@@ -159,7 +159,7 @@ fn found(search: &SearchState, it: &FoundFailure, whole: bool, dispatch: &Callba
                 <p>{ t!("The replay starts by itself, and you can play it again.") }</p>
             }
             <p class="row">
-                <button type="button" class="btn primary" onclick={ask(dispatch, SearchCardAction::PlayAndCloseDrawer)}>{ t!("Play it") }</button>
+                <button type="button" id="hunt-play" class="btn primary" onclick={ask(dispatch, SearchCardAction::PlayAndCloseDrawer)}>{ t!("Play it") }</button>
                 <button type="button" class="btn" onclick={ask(dispatch, SearchCardAction::CopyLink)}>{ t!("Copy link") }</button>
                 <button type="button" class="btn" onclick={ask(dispatch, SearchCardAction::SaveScenario)}>{ t!("Save scenario") }</button>
             </p>

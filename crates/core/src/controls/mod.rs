@@ -566,7 +566,7 @@ impl Playback {
         let before = self.player().node_names().len();
         self.player_mut().play_scenario_as_new_branch(run, name, earliest)?;
         if self.player().node_names().len() < before {
-            let why = t!("This replay has fewer nodes, because the problem is easier to see that way.");
+            let why = t!("This replay leaves out the nodes that play no part in the problem.");
             self.notice = Some(Notice::Explanation(why.to_owned()));
         }
         Ok(())

@@ -170,7 +170,7 @@ pub fn describe_discovery_and_shrinking(found: &FoundFailure, whole: bool) -> St
     let variants = tn!(found.tried, "{n} variant of that schedule", "{n} variants of that schedule");
     if whole {
         t!(
-            "Found in schedule {run}, which had {inputs}. The search then tried {variants} and found that \
+            "Found in schedule {run}, which had {inputs} at first. The search then tried {variants} and found that \
              nothing more can be left out.",
             run,
             inputs,
@@ -178,7 +178,7 @@ pub fn describe_discovery_and_shrinking(found: &FoundFailure, whole: bool) -> St
         )
     } else {
         t!(
-            "Found in schedule {run}, which had {inputs}. The search then tried {variants} until you stopped \
+            "Found in schedule {run}, which had {inputs} at first. The search then tried {variants} until you stopped \
              it. An even shorter schedule might exist.",
             run,
             inputs,
