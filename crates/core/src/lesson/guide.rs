@@ -294,7 +294,7 @@ impl Guide {
             State::Resting => {
                 let current = &mut self.current;
                 (current.step, current.made) = (current.step + 1, 0);
-                current.earlier = current.said.pop().or(current.earlier.take());
+                current.earlier = current.said.pop();
                 (current.said, current.question, current.answer) = (Vec::new(), None, None);
                 (current.outcome, current.preview, current.paced) = (None, None, None);
                 self.begun.push((self.current.clone(), player.checkpoint()));

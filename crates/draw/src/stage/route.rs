@@ -158,7 +158,8 @@ fn detours(a: Rect, b: Rect) -> impl Iterator<Item = Route> {
     let forks = fork(a, b).into_iter().chain(fork(b, a).map(Route::reversed));
     let bows = [40.0, -40.0].into_iter().map(bow).chain(forks).chain([80.0, -80.0].into_iter().map(bow));
     let wide_bows = [130.0, -130.0, 190.0, -190.0].into_iter().map(bow);
-    let is_in_line = way.x.abs().min(way.y.abs()) < 12.0;
+    // Cards in a row share their top edge, even if their heights differ.
+    let is_in_line = way.x.abs().min(way.y.abs()) < 12.0 || (a.at.y - b.at.y).abs() < 1.0;
     let sides = [(1.0, 52.0), (-1.0, 52.0), (1.0, 24.0), (-1.0, 24.0)].into_iter().map(beside);
     bows.chain(sides.filter(move |_| is_in_line)).chain(wide_bows)
 }

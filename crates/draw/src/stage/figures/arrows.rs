@@ -73,7 +73,8 @@ fn stuck(out: &mut Shapes, route: &Route, label: &Note, words: &str, layout: &La
     let is_free = |area: &Rect| {
         area.inside(layout.size) && !layout.shown().any(|(_, spot)| area.inflated(-4.0).overlaps(&spot.body))
     };
-    if let Some(area) = [area.moved(aside), area.moved(aside * -1.0)].into_iter().find(is_free) {
+    let places = [aside, aside - Point::new(0.0, 18.0), aside * -1.0].map(|by| area.moved(by));
+    if let Some(area) = places.into_iter().find(is_free) {
         out.lines(&lines, area.middle(), Font::SmallBold, ink(label.tone, ""));
     }
 }

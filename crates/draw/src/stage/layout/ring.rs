@@ -12,6 +12,9 @@ const GAP_MIN: f64 = 0.085;
 /// Cards up to this width, in px, stand close together, so that they still form a ring on a phone.
 const SMALL_CARD: f64 = 56.0;
 
+/// The width below which a card is narrow, in px.
+const NARROW_CARD: f64 = 120.0;
+
 /// The outline along which a ring's cards are spread.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum RingShape {
@@ -92,7 +95,10 @@ impl Ring {
                 (on_ellipse(&unit, turns.iter().map(|turn| scale.share(*turn))), true)
             }
         };
+        // Three narrow cards are narrow so that labelled messages fit between them.
+        let is_airy = count == 3 && card.x < NARROW_CARD && options.detail == Detail::Full && !is_circle;
         let gap = match options.detail {
+            _ if is_airy => Point::new(96.0, 50.0),
             Detail::Full | Detail::Compact if !is_circle && card.x > SMALL_CARD => Point::new(26.0, 6.0),
             Detail::Speck => Point::new(1.0, 1.0),
             _ => Point::new(5.0, 4.0),
@@ -106,6 +112,7 @@ impl Ring {
         };
         // A circle has something drawn inside it.
         let least = match options.detail {
+            _ if is_airy => 80.0,
             _ if !is_circle => 0.0,
             Detail::Full => 150.0,
             _ => 100.0,

@@ -37,8 +37,8 @@ netsplit_sim::config! {
              clock errors stay within ε. With this rule off, a worker only needs the replicas that it can \
              reach, so each side of a network partition can have a leader.";
         fencing: bool = true, rule, "Fencing tokens",
-            "The storage rejects requests with an old token. With this rule off, only STONITH can stop a \
-             former leader from writing.";
+            "The storage rejects requests with an old token. With this rule off, a former leader \
+             can overwrite newer data unless something else stops it, such as STONITH.";
         stonith: bool = true, rule, "STONITH",
             "Before a new leader starts work, it powers off the previous leader, unless the lease was \
              released cleanly. With this rule off, only fencing tokens can stop a former leader from \

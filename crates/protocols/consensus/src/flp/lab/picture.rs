@@ -30,6 +30,7 @@ pub fn picture(world: &World) -> Picture {
         barrier: Some(t!("the adversary delays it").to_owned()),
         ..LabelledArrow::new(held.from, held.to, Note::toned(held.message.label(), Tone::Bad))
     });
+    let is_delaying = held.is_some();
     let figure = Some(picture.add_figure(Figure::Arrows(Vec::from_iter(held))));
     let root = picture.add_group(Group::new(heading(world, outcomes)));
     // Once agreement is lost, valence means nothing.
@@ -51,8 +52,8 @@ pub fn picture(world: &World) -> Picture {
     let now = Block::Ring { cards, places: RingPlaces::Free, figure }.in_group(root);
     let futures = picture.add_group(Group { is_heading: true, ..Group::new(t!("Possible futures")) });
     let point = world.config.adversary.then(|| {
-        let point = Note::toned(t!("One late message keeps consensus undecided"), Tone::Candidate);
-        Block::Figure(picture.add_figure(Figure::Note(point)))
+        let point = if is_delaying { t!("One late message keeps consensus undecided") } else { "" };
+        Block::Figure(picture.add_figure(Figure::Note(Note::toned(point, Tone::Candidate))))
     });
     let wide = Block::row([now.clone(), Block::column([tree.clone().in_group(futures)])]).tight();
     let with_point = |block| Block::column(point.clone().into_iter().chain([block])).tight();

@@ -38,7 +38,7 @@ impl netsplit_sim::Message for Message {
             Message::Prepare { n, slot } => t!("Prepare #{n}, slots {slot}+", n, slot),
             Message::Promise(Promise { n, accepted, .. }) => match accepted.len() {
                 0 => format!("Promise #{n}"),
-                count => format!("Promise #{n} +{count}"),
+                count => t!("Promise #{n}, {count} accepted", n, count),
             },
             Message::Accept { slot, entry } => format!("{slot}: {}", entry.command),
             Message::Accepted { slot, .. } => t!("{slot}: accepted", slot),

@@ -166,7 +166,7 @@ fn remarks(tree: &BlockTree, blocks: &[&pow::Block], is_attackers: impl Fn(u32) 
         BlockBranchStatus::Main if side.or(secret).or(refused).is_none() => {
             let parent = blocks[nth as usize].prev.short();
             Note::new(if node.level == 1 {
-                t!("first block").to_owned()
+                t!("after genesis").to_owned()
             } else {
                 t!("contains {parent}", parent)
             })

@@ -66,7 +66,10 @@ fn server_card(world: &World, node: NodeId) -> Card {
     let (status, note) = match me.state {
         Some(ChainReplication::Server(server)) => {
             let is_alone = server.is_head() && server.is_tail();
-            (if is_alone { t!("head and tail").to_owned() } else { card.status.clone() }, duty(world, server))
+            (
+                if is_alone { t!("head and tail").to_owned() } else { card.status.clone() },
+                duty(world, node, server),
+            )
         }
         _ => (String::new(), Note::default()),
     };
@@ -80,7 +83,8 @@ fn server_card(world: &World, node: NodeId) -> Card {
 }
 
 /// Says what a server does in its place in the chain, or what keeps it from doing that.
-fn duty(world: &World, server: &Server) -> Note {
+fn duty(world: &World, node: NodeId, server: &Server) -> Note {
+    let members = &world.node(master(world.config)).disk.chain.members;
     if server.link == 0 {
         Note::new(t!("not in the chain"))
     } else if let Some(waiting) = server.work.len().checked_sub(1) {
@@ -90,6 +94,8 @@ fn duty(world: &World, server: &Server) -> Note {
         && server.repeats * world.config.heartbeat >= world.config.patience
     {
         Note::toned(t!("its successor is silent"), Tone::Bad)
+    } else if server.is_tail() && members.iter().all(|member| member.node != node) {
+        Note::toned(t!("thinks it's still the tail"), Tone::Bad)
     } else if server.is_tail() {
         Note::toned(t!("Tail: answers all reads"), Tone::Good)
     } else if server.is_head() {

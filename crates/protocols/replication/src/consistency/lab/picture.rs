@@ -57,19 +57,18 @@ pub fn picture(world: &World) -> Picture {
     // Messages between servers curve through this margin.
     let margin = Block::Figure(picture.add_figure(Figure::Note(Note::default())));
     // Only the models with a single order have a verdict. The others are just named.
-    let (heading, verdict) = if world.config.promise.is_ordered() {
-        (None, Some(Block::Figure(picture.add_figure(verdict(world)))))
-    } else {
-        (Some(Block::Figure(picture.add_figure(Figure::Note(model(world.config.promise))))), None)
-    };
-    let with_words =
-        |block| Block::column([heading.clone(), Some(block), verdict.clone()].into_iter().flatten()).tight();
-    let wide = Block::row([margin, heads.tight(), history.clone()]).tight();
+    let is_ordered = world.config.promise.is_ordered();
+    let words = if is_ordered { verdict(world) } else { Figure::Note(model(world.config.promise)) };
+    let words = Block::Figure(picture.add_figure(words));
+    let with_words = |block| Block::column([block, words.clone()]).tight();
+    let wide = Block::row([margin.clone(), heads.tight(), history.clone()]).tight();
     let tall = Block::column([
         Block::column([Block::row(servers()).tight(), Block::row(people()).tight()]),
         history,
     ])
     .tight();
+    // A verdict leaves no room for the margin.
+    let tall = if is_ordered { tall } else { Block::column([margin, tall]).tight() };
     picture.arrangements = vec![with_words(wide), with_words(tall)];
     picture
 }

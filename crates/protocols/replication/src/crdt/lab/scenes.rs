@@ -109,7 +109,7 @@ pub static SCENES: &[Scene] = &[
                 (10 * MS, types(LAPTOP, 0, "Please bring cake ")),
                 (90 * MS, cut(&[&[PHONE], &[LAPTOP]])),
                 (95 * MS, types(LAPTOP, 13, "lemon ")),
-                (95 * MS, types(PHONE, 18, "and tea")),
+                (95 * MS, types(PHONE, 18, "plus tea")),
                 (125 * MS, heal()),
                 // The two edits then travel one after the other, instead of hiding each other.
                 (155 * MS, delay(PHONE, LAPTOP, 3, 22 * MS)),

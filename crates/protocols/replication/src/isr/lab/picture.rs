@@ -88,9 +88,9 @@ fn arrange(picture: &mut Picture, world: &World) {
     let others = all(&[Kind::Producer, Kind::Controller, Kind::Consumer]);
     picture.arrangements = vec![
         Block::row([left, numbered(&logs), right]),
+        Block::row([Block::column(others.clone()).tight(), numbered(&logs)]).tight(),
         Block::column([Block::row(others.clone()).tight(), logs.clone()]),
         Block::column([Block::row(others.clone()).tight(), logs.clone()]).tight(),
-        Block::row([Block::column(others.clone()).tight(), numbered(&logs)]).tight(),
         Block::row([Block::column(others).tight(), numbered(&dense)]).tight(),
     ];
 }

@@ -182,6 +182,9 @@ fn master_note(world: &World, master: &Master) -> Note {
             t!("Waiting for the lease of {servers} to expire", servers = listed(&[*primary])),
             Tone::Lead,
         ),
+        _ if known.members.iter().all(|member| !master.alive.contains(member)) => {
+            Note::toned(t!("Chunk {chunk} has no replica left", chunk), Tone::Bad)
+        }
         _ => restored(world, master)
             .unwrap_or_else(|| Note::new(t!("Chunk {chunk} is on {servers}", chunk, servers))),
     }

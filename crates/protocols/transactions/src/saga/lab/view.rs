@@ -86,10 +86,10 @@ fn newest(disk: &Disk, count: usize) -> impl Iterator<Item = Saga> {
     disk.sagas.iter().map(|(_, history)| history.saga).skip(disk.sagas.len().saturating_sub(count))
 }
 
-/// Formats an account's balance, as in `till €40`.
+/// Formats an account's balance, as in `Till €40`.
 pub fn amount(account: Account, amount: i64) -> String {
     match account {
-        Account::Till => t!("till €{amount}", amount),
+        Account::Till => t!("Till €{amount}", amount),
         Account::Customer(customer) => {
             format!("{} €{amount}", capital(customer_name(customer, FIRST_CUSTOMER)))
         }

@@ -219,7 +219,7 @@ fn remark(words: &mut Words, steps: &Steps, step: &Step) {
     let (node, note) = match step.content {
         Content::Messages(..) => return,
         Content::Remark(node, note) => (node, note.clone()),
-        Content::Crash(node) => (node, Note::toned(t!("crashes"), Tone::Bad)),
+        Content::Crash(node) => (node, Note::toned(t!(verb: "crashes"), Tone::Bad)),
         Content::Restart(node) => (node, Note::new(t!("restarts"))),
     };
     let along = f64::midpoint(step.span.0, step.span.1);
