@@ -3,7 +3,7 @@ import { assert, axe, pageTest } from "./support/lib.mjs";
 import { seek, tab } from "./support/lab.mjs";
 
 for (const [route, name, fact] of [
-  ["saga", "Books", /till €\d+/],
+  ["saga", "Books", /Till €\d+/],
   ["tracing", "Waterfall", /\d ms/],
   ["deployment?scenario=canary", "Canary analysis", /control group/],
   ["chord", "Ring", /Predecessor/],

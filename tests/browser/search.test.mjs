@@ -127,7 +127,7 @@ pageTest("with a rule off the search finds a violation, which plays and can be s
 
 pageTest("the keyboard's focus moves from the search button to the result", { route: "#/raft?seed=42&vote_once=0" }, async ({ page }) => {
   await page.keyboard.press("Tab");
-  await page.locator(".rule-off").getByRole("button", { name: "Try to break it" }).press("Enter");
+  await region(page).getByRole("button", { name: "Try to break it" }).press("Enter");
   await phase(page, "found");
   await eventually("Play it has the focus", () => page.evaluate(() => document.activeElement.textContent === "Play it"));
 });

@@ -141,21 +141,24 @@ pub fn NodeActionBar(props: &NodeActionBarProps) -> Html {
             // These two keep their keys when their labels change, so that they keep the keyboard's focus.
             { button("kill", tr(kill.0), &props.dispatch, Msg::Act(kill.1)) }
             if !down { { button("pause", tr(pause.0), &props.dispatch, Msg::Act(pause.1)) } }
-            { for (1_u8..).zip(lies).filter(|(_, way)| *lying && way.at.contains(&kind)).map(|(place, way)| html! {
-                <span key={way.id} title={tr(way.about)}>{ act(way.label, Input::Byzantine(node, place)) }</span>
-            }) }
-            if lie.is_some() { { act(msg!("Make it honest"), Input::Byzantine(node, 0)) } }
-            if !*lying && lies.iter().any(|way| way.at.contains(&kind)) {
-                <button key="lie" class="btn" type="button" aria-expanded="false"
-                    onclick={Callback::from(move |_: MouseEvent| lying.set(true))}>{ t!("Make it lie…") }</button>
-            }
-            { for isolate_node_input(node, count).map(|cut| act(msg!("Isolate"), cut)) }
-            { button("clock", t!("Set clock…"), &props.dispatch, clock) }
-            { for offered[..shown].iter().map(command) }
-            if shown < offered.len() {
-                <button key="more" class="btn" type="button" aria-expanded="false"
-                    onclick={Callback::from(move |_: MouseEvent| more.set(true))}>{ t!("More…") }</button>
-            }
+            // The number of the other buttons varies, and the fragment keeps that from shifting these two.
+            <>
+                { for (1_u8..).zip(lies).filter(|(_, way)| *lying && way.at.contains(&kind)).map(|(place, way)| html! {
+                    <span key={way.id} title={tr(way.about)}>{ act(way.label, Input::Byzantine(node, place)) }</span>
+                }) }
+                if lie.is_some() { { act(msg!("Make it honest"), Input::Byzantine(node, 0)) } }
+                if !*lying && lies.iter().any(|way| way.at.contains(&kind)) {
+                    <button key="lie" class="btn" type="button" aria-expanded="false"
+                        onclick={Callback::from(move |_: MouseEvent| lying.set(true))}>{ t!("Make it lie…") }</button>
+                }
+                { for isolate_node_input(node, count).map(|cut| act(msg!("Isolate"), cut)) }
+                { button("clock", t!("Set clock…"), &props.dispatch, clock) }
+                { for offered[..shown].iter().map(command) }
+                if shown < offered.len() {
+                    <button key="more" class="btn" type="button" aria-expanded="false"
+                        onclick={Callback::from(move |_: MouseEvent| more.set(true))}>{ t!("More…") }</button>
+                }
+            </>
             { close(&props.dispatch) }
         </div>
     }

@@ -46,7 +46,7 @@ pub enum Figure {
     SpaceTime,
     /// The latest messages as a sequence diagram. Its lanes are headed like those of a space-time diagram.
     Sequence(SequenceDiagram),
-    StateTree(StateTree),
+    StateTree(Box<StateTree>),
     /// Arrows between the cards of a ring. The first ones get the first choice of room for their words.
     Arrows(Vec<LabelledArrow>),
     Waterfall(SpanWaterfall),

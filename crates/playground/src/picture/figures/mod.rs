@@ -41,7 +41,7 @@ impl Replies {
             for node in world.ids().map(|node| world.node(node)) {
                 if let Some(state) = node.state {
                     states.list(|own| {
-                        _ = own.number(node.me.0.into()).json(&node.disk.json).json(&state.memory)
+                        _ = own.number(node.me.0.into()).json(&node.disk.json).json(&state.memory);
                     });
                 }
             }
@@ -168,7 +168,7 @@ impl<'a> Figures<'a> {
                 blocks::tree(field, &rivals, nodes)?
             }
             "fingerTable" => Figure::FingerTable(ring::finger_table(field)?),
-            "states" => Figure::StateTree(states::tree(field)?),
+            "states" => Figure::StateTree(Box::new(states::tree(field)?)),
             "chain" => states::chain(field)?,
             "spans" => Figure::Waterfall(timelines::spans(field, nodes)?),
             "arrows" => lines::arrows(field, cards)?,

@@ -47,7 +47,7 @@ pub fn picture(world: &World) -> Picture {
             *other = Branch { cause, is_way_back: true, ..Branch::default() };
         }
     }
-    let tree = Block::Figure(picture.add_figure(Figure::StateTree(StateTree { root, branches })));
+    let tree = Block::Figure(picture.add_figure(Figure::StateTree(Box::new(StateTree { root, branches }))));
     let cards = world.ids().map(CardId::from).collect();
     let now = Block::Ring { cards, places: RingPlaces::Free, figure }.in_group(root);
     let futures = picture.add_group(Group { is_heading: true, ..Group::new(t!("Possible futures")) });
