@@ -366,6 +366,34 @@ proptest! {
         let expected = sequentially_consistent(&growing.history);
         prop_assert_eq!(matches!(judged, Judged::Linearizable(_)), expected);
     }
+
+    /// The monitor sets abandoned writes aside, so these histories have many of them, and slow reads. A wrong
+    /// reply ends a history, so each is checked on a copy and then replaced by another.
+    #[test]
+    fn the_monitor_matches_the_search_on_long_histories_with_abandoned_writes(
+        values in 2_i64..40,
+        moves in prop::collection::vec((0_usize..4, 0_i64..1_000), 0..60),
+    ) {
+        let mut growing = Growing::new(Model::Register);
+        for (process, choice) in moves {
+            let Some(number) = growing.open.get(process).copied().flatten() else {
+                let written = int(i64::from(growing.made) % values);
+                growing.invoke(process, &if choice % 2 == 0 { Call::Read } else { Call::Write(written) });
+                continue;
+            };
+            if growing.history.operations[number as usize].call != Call::Read {
+                growing.end(process, &if choice % 3 == 0 { End::Answer(Answer::Done) } else { End::Unknown });
+                continue;
+            }
+            let mut next = growing.clone();
+            next.end(process, &End::Answer(value(int(choice % i64::from(growing.made) % values))));
+            let judged = linearizability::judge(&next.history, LIMIT).remove(0);
+            prop_assert_eq!(next.caught.is_none(), matches!(judged, Judged::Linearizable(_)), "{:#?}", next.history);
+            if next.caught.is_none() {
+                growing = next;
+            }
+        }
+    }
 }
 
 /// Runs the Raft lab with faults that also affect clients, optionally with one rule switched off.

@@ -2,7 +2,9 @@
 
 use netsplit_core::controls::{AdvanceOutcome, Msg, Notice, Playback};
 use netsplit_core::labs;
-use netsplit_core::player::{ActOutcome, Player, Setup, Side, SpeedMode, StepSize, StopReason};
+use netsplit_core::player::{
+    ActOutcome, Player, Setup, Side, SpeedMode, StepSize, StopReason, start_slice, stop_slicing,
+};
 use netsplit_core::scenario::link::{decode, encode};
 use netsplit_core::scenario::route::{self, Route};
 use netsplit_core::scenario::{EVENTS_MAX, Scenario};
@@ -283,4 +285,29 @@ fn replaying_a_long_recording_reaches_its_target_in_5_to_11_seconds() {
         frames += 1;
     }
     assert!((250..550).contains(&frames), "{frames} frames of 20 ms");
+}
+
+#[test]
+fn a_late_link_to_a_built_in_lab_opens_in_slices_with_the_same_result() {
+    /// A clock on which every slice is over as soon as it has begun.
+    fn hasty() -> f64 {
+        thread_local!(static NOW: std::cell::Cell<f64> = const { std::cell::Cell::new(0.0) });
+        NOW.replace(NOW.get() + 1_000.0)
+    }
+    let raft = labs::find("raft").expect("a lab");
+    let mut player = Player::new(Setup::new(raft, Vec::new(), 3)).expect("valid");
+    player.seek_time(20 * SECOND);
+    player.act(&Input::Crash(NodeId(0))).expect("it is up");
+    player.seek_time(60 * SECOND);
+
+    start_slice(hasty);
+    let mut playback = Playback::open(&player.to_scenario()).expect("valid");
+    let mut slices = 1;
+    while playback.is_catching_up() {
+        playback.catch_up(0.0);
+        slices += 1;
+    }
+    stop_slicing();
+    assert!(slices > 3, "{slices}");
+    assert_eq!((playback.player().digest(), &playback.notice), (player.digest(), &None));
 }

@@ -9,7 +9,7 @@ use super::presentation::{ConnectToNotesWindow, NotesEvent, Presentation};
 use crate::platform::{self, FrameLoop, Listener, SizeObserver};
 use netsplit_core::controls::{AdvanceOutcome, Dialog, Msg, Notice, Playback};
 use netsplit_core::lazy::LoadError;
-use netsplit_core::player::{PlayerPair, Side, start_slice};
+use netsplit_core::player::{PlayerPair, Side, in_slices, start_slice};
 use netsplit_core::scenario::Scenario;
 use netsplit_core::scenario::route::{self, Route};
 use std::rc::Rc;
@@ -77,7 +77,7 @@ impl Component for ComparePage {
         let fresh = runs.iter().all(|run| run.digest.is_none());
         start_slice(platform::now);
         let (pair, faithful) =
-            PlayerPair::from_scenarios(runs).expect("the route was checked when it was parsed");
+            in_slices(|| PlayerPair::from_scenarios(runs)).expect("the route was checked when it was parsed");
         let titles = Side::BOTH.map(|side| pair.player(side).lab().about.title);
         platform::set_title(&format!("{} · Netsplit", view::comparison_title(titles)));
         let mut playback = Playback::new(Box::new(pair));

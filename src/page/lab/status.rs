@@ -1,4 +1,5 @@
-//! Reminders that the run isn't in its usual state: the network is degraded, or the playhead is in the past.
+//! Reminders that the run isn't in its usual state: the network is degraded, a seek is under way, or the
+//! playhead is in the past.
 
 use crate::page::playback_bar::rewound_notice_view;
 use netsplit_core::controls::{Msg, PlayerHandle};
@@ -20,12 +21,18 @@ pub fn run_status_view((handle, dispatch): &(PlayerHandle, Callback<Msg>)) -> Ht
     };
     let (least, most) = (value("delay_min"), value("delay_max"));
     let delay = if least == most { format!("{most} ms") } else { format!("{least}–{most} ms") };
+    let here = player.current_instant();
     html! {
         <>
             <div class="chips">
                 { chip("delay_max", t!(noun: "Delay"), delay) }
                 { chip("loss", t!("Loss"), value("loss") + "%") }
                 { chip("duplicate", t!("Duplication"), value("duplicate") + "%") }
+                // The playground says this beside its editor.
+                if player.is_catching_up() && player.lab().program().is_none() {
+                    <span class="chip" role="status">{ t!("Computing the run…") }</span>
+                    <button class="btn small" onclick={dispatch.reform(move |_| Msg::Seek(here))}>{ t!("Stop here") }</button>
+                }
             </div>
             { rewound_notice_view(handle, dispatch) }
         </>

@@ -76,6 +76,9 @@ impl LabPage {
             AdvanceOutcome::PanelsDue => self.report_status(),
             AdvanceOutcome::Jumped | AdvanceOutcome::Stopped(_) => self.refresh_after_change(),
         }
+        if self.active_lesson.as_ref().is_some_and(|lesson| lesson.is_skipping()) {
+            self.refresh_after_change();
+        }
         if self.playback.take_url_update_due() {
             self.write_address();
         }

@@ -9,7 +9,7 @@ use netsplit_core::controls::{LessonAction, Msg, PlayerHandle, Selection};
 use netsplit_core::lazy::{Lazy, lazy};
 use netsplit_core::lesson::progress::Progress;
 use netsplit_core::lesson::{self, Answer, Guide, State};
-use netsplit_core::player::Player;
+use netsplit_core::player::{Player, is_slice_over};
 use netsplit_core::scenario::route::{self, LessonSource};
 use netsplit_draw::stage::look::Highlights;
 use netsplit_lesson_format::Answers;
@@ -34,6 +34,8 @@ pub trait ActiveLesson {
     /// Answers an open question that asks for a node, using the node that was clicked or the node where the
     /// clicked event happened. Returns whether the click was used.
     fn try_answer_question_with_node(&mut self, clicked: Selection, player: &mut Player) -> bool;
+    /// Returns whether the lesson is still skipping to the step in its link. [`ActiveLesson::sync_with_run`] continues.
+    fn is_skipping(&self) -> bool;
     /// Updates the lesson after the run has changed.
     fn sync_with_run(&mut self, player: &mut Player);
     /// Returns the lesson's status for the presenter's notes window.
@@ -58,6 +60,8 @@ struct GuidedLesson {
     /// Whether the reader has chosen to see all controls (`true`) or only those that the lesson needs
     /// (`false`). `None` leaves the choice to the lesson.
     controls: Option<bool>,
+    /// The step that the link asked for, while the lesson is still on its way there.
+    skips_to: Option<usize>,
     /// Incremented whenever the card's content might have changed.
     version: u64,
 }
@@ -65,17 +69,9 @@ struct GuidedLesson {
 fn open(which: &LessonSource, step: usize) -> Result<(Box<dyn ActiveLesson>, Player), String> {
     let lesson = lesson::of(which).ok_or(t!("the lesson hasn't loaded. Reload the page"))?;
     let mut player = lesson::player(&lesson).map_err(|why| why.to_string())?;
-    let last = lesson.steps.len() - 1;
     let mut guide = Guide::begin(Rc::new(lesson), &mut player);
-    while guide.step() < step.min(last) && !matches!(guide.state(), State::Stuck(_)) {
-        guide.press(&mut player);
-    }
-    // A step index past the last step opens the summary.
-    if step > last && guide.next_section().is_some() {
-        while guide.summary().is_empty() && !matches!(guide.state(), State::Stuck(_)) {
-            guide.press(&mut player);
-        }
-    }
+    // Our own lessons are known to be quick.
+    let has_arrived = skip(&mut guide, &mut player, step, !matches!(which, LessonSource::Ours(_)));
     guide.fit_pace(&mut player);
     let mut active_lesson = GuidedLesson {
         guide: Rc::new(guide),
@@ -83,10 +79,26 @@ fn open(which: &LessonSource, step: usize) -> Result<(Box<dyn ActiveLesson>, Pla
         refused: None,
         light: Rc::default(),
         controls: None,
+        skips_to: (!has_arrived).then_some(step),
         version: 0,
     };
     active_lesson.look();
     Ok((Box::new(active_lesson), player))
+}
+
+/// Skips ahead to `step`, or to the summary if `step` is past the last one. Returns `false` if the time slice
+/// ends first. The run is then playing, so another frame will follow.
+fn skip(guide: &mut Guide, player: &mut Player, step: usize, is_sliced: bool) -> bool {
+    let last = guide.lesson().steps.len() - 1;
+    let wants_summary = step > last && guide.lesson().summary.is_some();
+    while if wants_summary { guide.summary().is_empty() } else { guide.step() < step.min(last) } {
+        match guide.state() {
+            State::Stuck(_) => break,
+            State::Moving(_) if is_sliced && is_slice_over() => return false,
+            _ => guide.press(player),
+        }
+    }
+    true
 }
 
 /// Returns the stage highlights for the guide's current step.
@@ -162,7 +174,8 @@ impl ActiveLesson for GuidedLesson {
     }
 
     fn current_step_url(&self) -> String {
-        route::lesson_source_address(&self.which, self.guide.step() + usize::from(self.is_summing_up()))
+        let step = self.guide.step() + usize::from(self.is_summing_up());
+        route::lesson_source_address(&self.which, self.skips_to.unwrap_or(step))
     }
 
     fn stage_highlights(&self) -> Rc<Highlights> {
@@ -187,7 +200,7 @@ impl ActiveLesson for GuidedLesson {
     }
 
     fn handle_msg(&mut self, turn: LessonAction, player: &mut Player) {
-        self.refused = None;
+        (self.refused, self.skips_to) = (None, None);
         match turn {
             LessonAction::ContinueByClicker if self.guide.off_script(player).is_some() => {
                 self.guide().return_to_lesson(player);
@@ -217,8 +230,15 @@ impl ActiveLesson for GuidedLesson {
         true
     }
 
+    fn is_skipping(&self) -> bool {
+        self.skips_to.is_some()
+    }
+
     fn sync_with_run(&mut self, player: &mut Player) {
         self.guide().follow(player);
+        if let Some(step) = self.skips_to {
+            self.skips_to = (!skip(self.guide(), player, step, true)).then_some(step);
+        }
         // With all controls shown, the reader sets the speed.
         if self.has_tools() {
             player.set_haste(1.0);

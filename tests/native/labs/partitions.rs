@@ -3,7 +3,7 @@
 use crate::labs::support::{Played, lab, measured, played, run, scripted, told_in_file, world};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{cut, heal, kill, run_command};
-use netsplit_sim::{MS, NodeId, Trace};
+use netsplit_sim::{MS, NodeId, PropertyStatus, Trace};
 
 fn scene(id: &str) -> Played {
     played(lab("partitions"), id)
@@ -101,4 +101,17 @@ fn no_value_is_reported_lost_to_an_equal_one() {
     let file = include_str!("../../cases/partitions-same-value.json");
     assert_eq!(told_in_file(file, 200, "partitions.alone").1.len(), 2);
     assert_eq!(told_in_file(file, 200, "conflicts.latest-wins").1, []);
+}
+
+#[test]
+fn abandoned_writes_leave_linearizability_decided() {
+    let cases = [
+        (include_str!("../../cases/cap-checker-stalls.json"), 8_000),
+        (include_str!("../../cases/cap-verdict-unknown.json"), 75_000),
+    ];
+    for (file, until_ms) in cases {
+        let verdicts = told_in_file(file, until_ms, "").0.verdicts();
+        let verdict = verdicts.iter().find(|verdict| verdict.property.label.id() == "Linearizability");
+        assert_eq!(verdict.map(|verdict| verdict.standing), Some(PropertyStatus::Holds));
+    }
 }

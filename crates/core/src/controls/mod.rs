@@ -31,7 +31,7 @@ pub use requesting_client::requesting_client;
 pub use runs::{RunController, SingleRun};
 pub use screen_reader::{describe_current_moment, describe_events_since, describe_pruned_history};
 
-use crate::player::{Cues, Player, Setup, Side, StopReason};
+use crate::player::{Cues, Player, Setup, Side, StopReason, in_slices};
 use crate::scenario::{Scenario, ScenarioError};
 use cause_replay::CauseReplay;
 use netsplit_sim::{Input, Micros, SortedSet, When};
@@ -166,7 +166,7 @@ impl Playback {
             scenario.shown =
                 Setup::from_scenario(scenario.check()?, &scenario).opening_for_reader(&scenario.inputs);
         }
-        let (mut player, faithful) = Player::from_scenario(&scenario)?;
+        let (mut player, faithful) = in_slices(|| Player::from_scenario(&scenario))?;
         let fell_short = Notice::fell_short(&player, scenario.shown.at);
         // A link doesn't record who changed the network. In the playground, a link with network changes
         // usually comes from a student reloading a failing schedule.

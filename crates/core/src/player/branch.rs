@@ -1,12 +1,15 @@
 //! A branch: one possible timeline of a run, with its inputs, its trace and snapshots for rewinding.
 
 use super::retention::{DETAILED_EVENTS_MAX, RerecordedTraceSection};
-use super::slices::is_slice_over;
+use super::slices::{is_slice_over, slices_all_labs};
 use crate::labs::{Lab, Settings};
 use crate::scenario::{DryRun, Goal, Scenario, has_reached};
 use netsplit_sim::{RunOutcome, SettingError, Sim, TimedInput, Trace, When};
 use netsplit_text::{t, tr};
 use std::rc::Rc;
+
+/// How many events of a built-in lab run between two looks at the clock. Most links have fewer in all.
+const FAST_EVENTS_BETWEEN_CHECKS: u64 = 1_000;
 
 /// The initial number of events between snapshots. The spacing doubles whenever there are too many snapshots.
 const SNAPSHOT_EVENTS: u64 = 1_000;
@@ -234,23 +237,26 @@ impl Branch {
         self.inputs.extend(inputs.filter(possible));
     }
 
-    /// Runs the head until `until`, recording the trace and applying inputs as they fall due. A run with slow
-    /// events stops early when the time slice ends, but only after processing at least one event.
+    /// Runs the head until `until`, recording the trace and applying inputs as they fall due. A sliced run
+    /// stops early when the time slice ends, but only after processing at least one event.
     pub(super) fn simulate_until(&mut self, until: When) {
-        let (is_slow, mut events) = (self.has_slow_events(), self.head.when().events);
+        let (is_slow, mut events) = (self.is_sliced(), self.head.when().events);
+        let between_checks = if self.has_slow_events() { 1 } else { FAST_EVENTS_BETWEEN_CHECKS };
         self.is_interrupted = false;
         loop {
             let mut pause = self.prune_old_details().min(self.next_snapshot());
             if is_slow {
-                if self.head.when().events > events {
-                    self.snapshot_if_slow_to_replay();
+                if self.head.when().events >= events + between_checks {
+                    if self.has_slow_events() {
+                        self.snapshot_if_slow_to_replay();
+                    }
                     events = self.head.when().events;
                     self.is_interrupted = !self.head.is_stuck() && is_slice_over();
                     if self.is_interrupted {
                         return;
                     }
                 }
-                pause = pause.min(events + 1);
+                pause = pause.min(events + between_checks);
             }
             let next = self.inputs.get(self.head_inputs).map(|stamped| stamped.when);
             let goal = next.map_or(until, |next| next.min(until));
@@ -277,6 +283,11 @@ impl Branch {
             let Some(next) = next.filter(|next| has_reached(&mut *self.head, *next)) else { return };
             self.apply_next(next);
         }
+    }
+
+    /// Returns whether simulating stops at the end of a time slice.
+    pub(super) fn is_sliced(&self) -> bool {
+        self.has_slow_events() || slices_all_labs()
     }
 
     /// Applies the input that is due at the head.

@@ -32,7 +32,7 @@ pub use navigate::{StepSize, StopReason};
 pub use pace::SpeedMode;
 pub use pair::{InputOutcome, PlayerPair, Side};
 pub use pictures::CutStroke;
-pub use slices::{Arrival, start_slice, stop_slicing};
+pub use slices::{Arrival, in_slices, is_slice_over, start_slice, stop_slicing};
 pub use stats::RunStats;
 pub use wait::WaitCondition;
 

@@ -316,7 +316,7 @@ impl Player {
             branch.simulate_until(when);
         }
         // Avoid running slow events twice where possible.
-        if !branch.has_slow_events() {
+        if !branch.is_sliced() {
             self.replay(when);
         } else if goes_to_head {
             (self.world_at_playhead, self.inputs_at_playhead) = (branch.head.fork(), branch.head_inputs);

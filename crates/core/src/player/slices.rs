@@ -1,4 +1,5 @@
-//! Keeps the page responsive while it runs a user's program, which can take many seconds to simulate.
+//! Keeps the page responsive while it runs a user's program or opens a link to a late instant. Either can take
+//! many seconds to simulate.
 //!
 //! The page starts a time slice for each frame and each action. When the slice is over, the player stops
 //! recording, shows how far it has got, and catches up in the following frames. Without slices, as on the
@@ -19,6 +20,9 @@ thread_local! {
     /// The deadline of the current slice, and the clock that measures it. All players share the page's single
     /// thread, so they share one slice.
     static SLICE: Cell<Option<(f64, Clock)>> = const { Cell::new(None) };
+    /// Whether the built-in labs keep to the slice too. Usually they don't, because lessons rely on their seeks
+    /// being complete.
+    static SLICES_ALL: Cell<bool> = const { Cell::new(false) };
 }
 
 /// Gives the players on this thread a new time slice.
@@ -31,8 +35,21 @@ pub fn stop_slicing() {
     SLICE.set(None);
 }
 
-pub(super) fn is_slice_over() -> bool {
+/// Returns whether the current slice has been used up.
+pub fn is_slice_over() -> bool {
     SLICE.get().is_some_and(|(end, clock)| clock() >= end)
+}
+
+/// Does `work`, in which a seek in any lab stops at the end of the slice. The caller must then catch up.
+pub fn in_slices<T>(work: impl FnOnce() -> T) -> T {
+    let before = SLICES_ALL.replace(true);
+    let result = work();
+    SLICES_ALL.set(before);
+    result
+}
+
+pub(super) fn slices_all_labs() -> bool {
+    SLICES_ALL.get() && SLICE.get().is_some()
 }
 
 /// A callback that runs once the playhead reaches its target.
@@ -80,9 +97,12 @@ impl Player {
         let mut catch_up = self.catch_up.take()?;
         // Back-to-back commands can take the head past the target.
         catch_up.target = catch_up.target.max(self.current_branch().head.when());
-        self.branches[self.active].simulate_until(catch_up.target);
-        let is_interrupted = self.current_branch().is_interrupted;
-        self.run_to(self.current_branch().head.when());
+        let is_interrupted = in_slices(|| {
+            self.branches[self.active].simulate_until(catch_up.target);
+            let is_interrupted = self.current_branch().is_interrupted;
+            self.run_to(self.current_branch().head.when());
+            is_interrupted
+        });
         self.revision += 1;
         if is_interrupted {
             self.catch_up = Some(catch_up);

@@ -71,7 +71,9 @@ fn stuck(out: &mut Shapes, route: &Route, label: &Note, words: &str, layout: &La
         Point::new(f64::midpoint(parked.width, area.width).copysign(outwards.x), -6.0)
     };
     let is_free = |area: &Rect| {
-        area.inside(layout.size) && !layout.shown().any(|(_, spot)| area.inflated(-4.0).overlaps(&spot.body))
+        let other_figures = layout.figures.iter().flatten().filter(|figure| figure.distance_to(at) > 0.0);
+        let mut taken = layout.shown().map(|(_, spot)| &spot.body).chain(other_figures);
+        area.inside(layout.size) && !taken.any(|other| area.inflated(-4.0).overlaps(other))
     };
     let places = [aside, aside - Point::new(0.0, 18.0), aside * -1.0].map(|by| area.moved(by));
     if let Some(area) = places.into_iter().find(is_free) {

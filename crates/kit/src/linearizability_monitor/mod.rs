@@ -7,21 +7,17 @@
 //! configuration that is consistent with the replies so far. A configuration is a state, plus the pending
 //! operations that have already taken effect and the replies they must get. An operation takes effect only
 //! when some reply requires it. If a reply rules out every configuration, the history isn't linearizable.
-//!
-//! An operation whose client has given up may take effect at any time, or never, and no reply will settle the
-//! question. If two configurations differ only in such operations, the configuration that has applied fewer
-//! of them subsumes the other, which is dropped. (Lowe has no abandoned operations. Without this pruning,
-//! each would double the number of configurations.)
+
+mod key;
+mod object;
 
 use super::kv::Op;
-use super::model::{Answer, Call, Model, State};
+use super::model::{Answer, Call, Model};
+use key::{Key, Step};
 use netsplit_sim::{NodeId, Operation, OperationUpdates, Outcome, PropertyReport, SortedMap};
 use netsplit_text::{msg, t};
+use object::Open;
 use std::rc::Rc;
-
-/// The checker gives up on a key that has more configurations than this. A key with eight concurrent
-/// operations stays below the limit.
-const CONFIGURATIONS_MAX: usize = 4_000;
 
 const NO_CLIENT: NodeId = NodeId(u16::MAX);
 
@@ -38,7 +34,7 @@ pub const ABOUT: &str = msg!(
 /// Checks a history for linearizability incrementally, as the run proceeds. Cheap to clone.
 #[derive(Clone, Debug, Default)]
 pub struct LinearizabilityMonitor {
-    objects: Rc<SortedMap<Rc<str>, Rc<Object>>>,
+    objects: Rc<SortedMap<Rc<str>, Rc<Key>>>,
     /// The number of writes that no client requested.
     without_client: u32,
 }
@@ -52,32 +48,6 @@ pub enum Finding {
     Impossible(Vec<Answer>),
     /// There are too many configurations to explore, so the key is no longer checked.
     Unsure,
-}
-
-/// The checker's state for one key.
-#[derive(Clone, Debug)]
-struct Object {
-    open: Vec<Open>,
-    configurations: Vec<Configuration>,
-}
-
-/// An operation that has been invoked but has had no reply.
-#[derive(Clone, Debug)]
-struct Open {
-    number: u32,
-    client: NodeId,
-    call: Call,
-    /// Whether the client has stopped waiting for the reply.
-    given_up: bool,
-}
-
-/// One possible linearization of the replies so far.
-#[derive(Clone, Debug, PartialEq, Eq)]
-struct Configuration {
-    state: State,
-    /// The pending operations that have taken effect, each paired with the reply it must get. Sorted by
-    /// operation number.
-    done: Vec<(u32, Answer)>,
 }
 
 impl LinearizabilityMonitor {
@@ -150,12 +120,9 @@ impl LinearizabilityMonitor {
     pub fn invoke(&mut self, model: Model, key: &str, number: u32, client: NodeId, call: Call) {
         let objects = Rc::make_mut(&mut self.objects);
         if !objects.contains(key) {
-            let start = Configuration { state: model.initial(), done: Vec::new() };
-            objects.insert(key.into(), Rc::new(Object { open: Vec::new(), configurations: vec![start] }));
+            objects.insert(key.into(), Rc::new(Key::new(model.initial())));
         }
-        if let Some(object) = objects.get_mut(key).filter(|object| object.judged()) {
-            Rc::make_mut(object).open.push(Open { number, client, call, given_up: false });
-        }
+        self.change(key, Step::Invoke(Open { number, client, call, given_up: false, is_observed: false }));
     }
 
     /// Records a key–value write that no client requested and that takes effect immediately. Reads are
@@ -185,16 +152,12 @@ impl LinearizabilityMonitor {
 
     /// Records the reply to an operation on `key`, and checks that the reply is possible.
     pub fn answer(&mut self, key: &str, number: u32, answer: &Answer) -> Finding {
-        self.change(key, |object| object.answer(number, answer))
+        self.change(key, Step::Answer(number, answer.clone()))
     }
 
     /// Records that an operation on `key` had no effect.
     pub fn on_no_effect(&mut self, key: &str, number: u32) -> Finding {
-        self.change(key, |object| {
-            object.open.retain(|open| open.number != number);
-            object.configurations.retain(|configuration| configuration.answer_of(number).is_none());
-            if object.judged() { Finding::Explained } else { Finding::Impossible(Vec::new()) }
-        })
+        self.change(key, Step::NoEffect(number))
     }
 
     /// Records that `client` has stopped waiting for operation `number`, or for all its operations if
@@ -202,149 +165,20 @@ impl LinearizabilityMonitor {
     pub fn give_up(&mut self, client: NodeId, number: Option<u32>) -> Finding {
         let waits =
             |open: &Open| open.client == client && !open.given_up && number.is_none_or(|n| n == open.number);
-        for object in Rc::make_mut(&mut self.objects).values_mut() {
-            if object.open.iter().any(waits) {
-                let object = Rc::make_mut(object);
-                object.open.iter_mut().filter(|open| waits(open)).for_each(|open| open.given_up = true);
-                object.forget_what_is_no_better();
+        for key in Rc::make_mut(&mut self.objects).values_mut() {
+            while let Some(number) = key.find_open(waits) {
+                Rc::make_mut(key).take(Step::GiveUp(number));
             }
         }
         Finding::Explained
     }
 
-    fn change(&mut self, key: &str, change: impl FnOnce(&mut Object) -> Finding) -> Finding {
-        let objects = Rc::make_mut(&mut self.objects);
-        match objects.get_mut(key).filter(|object| object.judged()) {
-            Some(object) => change(Rc::make_mut(object)),
+    fn change(&mut self, key: &str, step: Step) -> Finding {
+        match Rc::make_mut(&mut self.objects).get_mut(key) {
+            Some(key) => Rc::make_mut(key).take(step),
             None => Finding::Explained,
         }
     }
-}
-
-impl Object {
-    /// Returns whether the key is still being checked. Checking stops after a violation, or when there are
-    /// too many configurations.
-    fn judged(&self) -> bool {
-        !self.configurations.is_empty()
-    }
-
-    fn answer(&mut self, number: u32, answer: &Answer) -> Finding {
-        let Some(place) = self.open.iter().position(|open| open.number == number) else {
-            return Finding::Explained;
-        };
-        let call = self.open[place].call.clone();
-        let Some(reached) = self.reach(number) else {
-            self.configurations.clear();
-            return Finding::Unsure;
-        };
-        let (mut kept, mut could) = (Vec::new(), Vec::new());
-        for configuration in &reached {
-            let (state, given) = match configuration.answer_of(number) {
-                Some(given) => (configuration.state.clone(), given.clone()),
-                None => match configuration.state.step(&call) {
-                    Some(stepped) => stepped,
-                    None => continue,
-                },
-            };
-            if given == *answer {
-                let done = configuration.done.iter().filter(|(other, _)| *other != number).cloned().collect();
-                kept.push(Configuration { state, done });
-            } else if !could.contains(&given) {
-                could.push(given);
-            }
-        }
-        self.open.remove(place);
-        self.configurations = kept;
-        self.forget_what_is_no_better();
-        if self.judged() { Finding::Explained } else { Finding::Impossible(could) }
-    }
-
-    /// Returns every configuration that is reachable by applying pending operations before operation
-    /// `number`, or `None` if there are too many.
-    fn reach(&self, number: u32) -> Option<Vec<Configuration>> {
-        let mut reached = self.configurations.clone();
-        // Group by state: a configuration can only subsume another with the same state, and comparing all
-        // pairs is slow.
-        let mut groups = Vec::new();
-        for (place, known) in reached.iter().enumerate() {
-            group_of(&known.state, &mut groups).push(place);
-        }
-        let mut next = 0;
-        while next < reached.len() {
-            let from = reached[next].clone();
-            next += 1;
-            if from.answer_of(number).is_some() {
-                continue;
-            }
-            for open in &self.open {
-                let Some(to) = from.after(open).filter(|_| open.number != number) else { continue };
-                let group = group_of(&to.state, &mut groups);
-                if !group.iter().any(|known| self.no_better(&to, &reached[*known])) {
-                    group.push(reached.len());
-                    reached.push(to);
-                }
-            }
-            if reached.len() > CONFIGURATIONS_MAX {
-                return None;
-            }
-        }
-        Some(reached)
-    }
-
-    /// Returns whether `other` subsumes `one`: they are the same, except that `one` may have applied more
-    /// abandoned operations.
-    fn no_better(&self, one: &Configuration, other: &Configuration) -> bool {
-        let given_up = |number: u32| self.open.iter().any(|open| open.number == number && open.given_up);
-        one.state == other.state
-            && other.done.iter().all(|done| match one.answer_of(done.0) {
-                Some(answer) => *answer == done.1 || given_up(done.0),
-                None => false,
-            })
-            && one.done.iter().all(|done| given_up(done.0) || other.answer_of(done.0).is_some())
-    }
-
-    fn forget_what_is_no_better(&mut self) {
-        let mut kept: Vec<Configuration> = Vec::new();
-        for one in std::mem::take(&mut self.configurations) {
-            if !kept.iter().any(|other| self.no_better(&one, other)) {
-                kept.retain(|other| !self.no_better(other, &one));
-                kept.push(one);
-            }
-        }
-        self.configurations = kept;
-    }
-}
-
-impl Configuration {
-    /// Returns the reply that operation `number` must get, or `None` if it hasn't taken effect.
-    fn answer_of(&self, number: u32) -> Option<&Answer> {
-        self.done.iter().find(|(other, _)| *other == number).map(|(_, answer)| answer)
-    }
-
-    /// Returns the configuration after applying a pending operation, or `None` if the operation can't be
-    /// applied or has already been applied.
-    fn after(&self, open: &Open) -> Option<Configuration> {
-        if self.answer_of(open.number).is_some() {
-            return None;
-        }
-        let (state, answer) = self.state.step(&open.call)?;
-        // An abandoned operation matters only if it changes the state.
-        if open.given_up && state == self.state {
-            return None;
-        }
-        let mut done = self.done.clone();
-        done.insert(done.partition_point(|(other, _)| *other < open.number), (open.number, answer));
-        Some(Configuration { state, done })
-    }
-}
-
-/// Returns the indices of the configurations with `state`, adding an empty group if there are none.
-fn group_of<'a>(state: &State, groups: &'a mut Vec<(State, Vec<usize>)>) -> &'a mut Vec<usize> {
-    let place = groups.iter().position(|(known, _)| known == state).unwrap_or_else(|| {
-        groups.push((state.clone(), Vec::new()));
-        groups.len() - 1
-    });
-    &mut groups[place].1
 }
 
 /// An operation's outcome, as the checker interprets it.
@@ -458,6 +292,32 @@ mod tests {
             assert_eq!(history.read(1_000 + number, Some(number.into())), Finding::Explained);
         }
         assert_ne!(history.read(5_000, Some(7)), Finding::Explained);
+    }
+
+    #[test]
+    fn a_slow_read_can_return_an_abandoned_write_that_has_since_been_overwritten() {
+        let mut history = Register::new();
+        history.write(1, 1);
+        history.0.give_up(NodeId(1), None);
+        history.0.invoke(Model::Register, "x", 2, NodeId(2), Call::Read);
+        history.write(3, 3);
+        assert_eq!(history.wrote(3), Finding::Explained);
+        assert_eq!(history.0.answer("x", 2, &Answer::Value(Datum::Int(1))), Finding::Explained);
+        assert_eq!(history.read(4, Some(3)), Finding::Explained);
+        assert_ne!(history.read(5, Some(1)), Finding::Explained);
+    }
+
+    #[test]
+    fn thousands_of_abandoned_writes_that_are_never_read_leave_the_verdict_known() {
+        let mut history = Register::new();
+        for number in 0..5_000 {
+            history.write(number, number.into());
+            history.0.give_up(NodeId(number as u16), None);
+        }
+        history.0.invoke(Model::Register, "x", 6_000, NodeId(0), Call::Read);
+        assert_eq!(history.read(6_001, None), Finding::Explained);
+        assert_eq!(history.read(6_002, Some(17)), Finding::Explained);
+        assert!(matches!(history.read(6_003, None), Finding::Impossible(_)));
     }
 
     #[test]

@@ -1,0 +1,197 @@
+//! The configurations of one object.
+//!
+//! An operation whose client has given up may take effect at any time, or never, and no reply will settle the
+//! question. If two configurations differ only in such operations, the configuration that has applied fewer
+//! of them subsumes the other, which is dropped. (Lowe has no abandoned operations. Without this pruning,
+//! each would double the number of configurations.)
+
+use super::Finding;
+use crate::model::{Answer, Call, State};
+use netsplit_sim::NodeId;
+
+/// The checker gives up on a key that has more configurations than this. A key with eight concurrent
+/// operations stays below the limit.
+const CONFIGURATIONS_MAX: usize = 4_000;
+
+/// An object's pending operations, and every way in which they might have taken effect so far.
+#[derive(Clone, Debug)]
+pub struct Object {
+    pub open: Vec<Open>,
+    configurations: Vec<Configuration>,
+}
+
+/// An operation that has been invoked but has had no reply.
+#[derive(Clone, Debug)]
+pub struct Open {
+    pub number: u32,
+    pub client: NodeId,
+    pub call: Call,
+    /// Whether the client has stopped waiting for the reply.
+    pub given_up: bool,
+    /// Whether this is a write whose value has been returned to a reader.
+    pub is_observed: bool,
+}
+
+/// One possible linearization of the replies so far.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Configuration {
+    state: State,
+    /// The pending operations that have taken effect, each paired with the reply it must get. Sorted by
+    /// operation number.
+    done: Vec<(u32, Answer)>,
+}
+
+impl Object {
+    pub fn new(state: State) -> Self {
+        Object { open: Vec::new(), configurations: vec![Configuration { state, done: Vec::new() }] }
+    }
+
+    /// Forgets an operation, and the configurations in which it has taken effect.
+    pub fn leave_out(&mut self, number: u32) {
+        self.open.retain(|open| open.number != number);
+        self.configurations.retain(|configuration| configuration.answer_of(number).is_none());
+    }
+
+    /// Returns whether the key is still being checked. Checking stops after a violation, or when there are
+    /// too many configurations.
+    pub fn judged(&self) -> bool {
+        !self.configurations.is_empty()
+    }
+
+    pub fn answer(&mut self, number: u32, answer: &Answer) -> Finding {
+        let Some(place) = self.open.iter().position(|open| open.number == number) else {
+            return Finding::Explained;
+        };
+        let call = self.open[place].call.clone();
+        let Some(reached) = self.reach(number) else {
+            self.configurations.clear();
+            return Finding::Unsure;
+        };
+        let (mut kept, mut could) = (Vec::new(), Vec::new());
+        for configuration in &reached {
+            let (state, given) = match configuration.answer_of(number) {
+                Some(given) => (configuration.state.clone(), given.clone()),
+                None => match configuration.state.step(&call) {
+                    Some(stepped) => stepped,
+                    None => continue,
+                },
+            };
+            if given == *answer {
+                let done = configuration.done.iter().filter(|(other, _)| *other != number).cloned().collect();
+                kept.push(Configuration { state, done });
+            } else if !could.contains(&given) {
+                could.push(given);
+            }
+        }
+        self.open.remove(place);
+        for open in &mut self.open {
+            open.is_observed |= open.writes(answer);
+        }
+        self.configurations = kept;
+        self.forget_what_is_no_better();
+        if self.judged() { Finding::Explained } else { Finding::Impossible(could) }
+    }
+
+    /// Returns every configuration that is reachable by applying pending operations before operation
+    /// `number`, or `None` if there are too many.
+    fn reach(&self, number: u32) -> Option<Vec<Configuration>> {
+        let mut reached = self.configurations.clone();
+        // Group by state: a configuration can only subsume another with the same state, and comparing all
+        // pairs is slow.
+        let mut groups = Vec::new();
+        for (place, known) in reached.iter().enumerate() {
+            group_of(&known.state, &mut groups).push(place);
+        }
+        let mut next = 0;
+        while next < reached.len() {
+            let from = reached[next].clone();
+            next += 1;
+            if from.answer_of(number).is_some() {
+                continue;
+            }
+            for open in &self.open {
+                let Some(to) = from.after(open).filter(|_| open.number != number) else { continue };
+                let group = group_of(&to.state, &mut groups);
+                if !group.iter().any(|known| self.no_better(&to, &reached[*known])) {
+                    group.push(reached.len());
+                    reached.push(to);
+                }
+            }
+            if reached.len() > CONFIGURATIONS_MAX {
+                return None;
+            }
+        }
+        Some(reached)
+    }
+
+    /// Returns whether `other` subsumes `one`: they are the same, except that `one` may have applied more
+    /// abandoned operations.
+    fn no_better(&self, one: &Configuration, other: &Configuration) -> bool {
+        let given_up = |number: u32| self.open.iter().any(|open| open.number == number && open.given_up);
+        one.state == other.state
+            && other.done.iter().all(|done| match one.answer_of(done.0) {
+                Some(answer) => *answer == done.1 || given_up(done.0),
+                None => false,
+            })
+            && one.done.iter().all(|done| given_up(done.0) || other.answer_of(done.0).is_some())
+    }
+
+    /// Drops the configurations that others subsume, and the abandoned operations that have taken effect in all
+    /// the rest.
+    pub fn forget_what_is_no_better(&mut self) {
+        let mut kept: Vec<Configuration> = Vec::new();
+        for one in std::mem::take(&mut self.configurations) {
+            if !kept.iter().any(|other| self.no_better(&one, other)) {
+                kept.retain(|other| !self.no_better(other, &one));
+                kept.push(one);
+            }
+        }
+        self.open.retain(|open| {
+            let is_over = open.given_up && kept.iter().all(|one| one.answer_of(open.number).is_some());
+            for one in kept.iter_mut().filter(|_| is_over) {
+                one.done.retain(|done| done.0 != open.number);
+            }
+            !is_over
+        });
+        self.configurations = kept;
+    }
+}
+
+impl Open {
+    /// Returns whether this operation writes the value that a reply returns.
+    pub fn writes(&self, answer: &Answer) -> bool {
+        matches!((&self.call, answer), (Call::Write(written), Answer::Value(read)) if written == read)
+    }
+}
+
+impl Configuration {
+    /// Returns the reply that operation `number` must get, or `None` if it hasn't taken effect.
+    fn answer_of(&self, number: u32) -> Option<&Answer> {
+        self.done.iter().find(|(other, _)| *other == number).map(|(_, answer)| answer)
+    }
+
+    /// Returns the configuration after applying a pending operation, or `None` if the operation can't be
+    /// applied or has already been applied.
+    fn after(&self, open: &Open) -> Option<Configuration> {
+        if self.answer_of(open.number).is_some() {
+            return None;
+        }
+        let (state, answer) = self.state.step(&open.call)?;
+        // An abandoned operation matters only if it changes the state.
+        if open.given_up && state == self.state {
+            return None;
+        }
+        let mut done = self.done.clone();
+        done.insert(done.partition_point(|(other, _)| *other < open.number), (open.number, answer));
+        Some(Configuration { state, done })
+    }
+}
+
+/// Returns the indices of the configurations with `state`, adding an empty group if there are none.
+fn group_of<'a>(state: &State, groups: &'a mut Vec<(State, Vec<usize>)>) -> &'a mut Vec<usize> {
+    let place = groups.iter().position(|(known, _)| known == state).unwrap_or_else(|| {
+        groups.push((state.clone(), Vec::new()));
+        groups.len() - 1
+    });
+    &mut groups[place].1
+}
