@@ -28,13 +28,16 @@ pub fn run_status_view((handle, dispatch): &(PlayerHandle, Callback<Msg>)) -> Ht
                 { chip("delay_max", t!(noun: "Delay"), delay) }
                 { chip("loss", t!("Loss"), value("loss") + "%") }
                 { chip("duplicate", t!("Duplication"), value("duplicate") + "%") }
-                // The playground says this beside its editor.
-                if player.is_catching_up() && player.lab().program().is_none() {
-                    <span class="chip" role="status">{ t!("Computing the run…") }</span>
-                    <button class="btn small" onclick={dispatch.reform(move |_| Msg::Seek(here))}>{ t!("Stop here") }</button>
-                }
             </div>
-            { rewound_notice_view(handle, dispatch) }
+            // The playground says this beside its editor.
+            if player.is_catching_up() && player.lab().program().is_none() {
+                <span class="then">
+                    <span class="chip past" role="status">{ t!("Computing the run…") }</span>
+                    <button class="btn small" onclick={dispatch.reform(move |_| Msg::Seek(here))}>{ t!("Stop here") }</button>
+                </span>
+            } else {
+                { rewound_notice_view(handle, dispatch) }
+            }
         </>
     }
 }
