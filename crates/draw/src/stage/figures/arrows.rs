@@ -71,7 +71,8 @@ fn stuck(out: &mut Shapes, route: &Route, label: &Note, words: &str, layout: &La
         Point::new(f64::midpoint(parked.width, area.width).copysign(outwards.x), -6.0)
     };
     let is_free = |area: &Rect| {
-        let other_figures = layout.figures.iter().flatten().filter(|figure| figure.distance_to(at) > 0.0);
+        let other_figures =
+            layout.figures.iter().flatten().filter(|figure| !figure.overlaps(&layout.ellipse));
         let mut taken = layout.shown().map(|(_, spot)| &spot.body).chain(other_figures);
         area.inside(layout.size) && !taken.any(|other| area.inflated(-4.0).overlaps(other))
     };
