@@ -112,3 +112,14 @@ pageTest("a log of 200,000 lines scrolls to its end with fewer than 3,000 elemen
   await selected(page, 200_000);
   assert.ok((await page.locator("main *").count()) < 3_000);
 });
+
+const testFile = (name) => readFileSync(new URL(`../native/own_runs/files/${name}`, import.meta.url), "utf8");
+
+pageTest("a counter that converges passes, and its stale read is only a remark", { route: "#/open", fresh: true }, async ({ page }) => {
+  await choose(page, "history.txt", testFile("counter-eventual.txt"));
+  await findings(page).locator("[data-status=holds]").getByText("The final reads are right").waitFor();
+  assert.equal(await findings(page).locator("[data-finding], [data-status=violated]").count(), 0);
+  await findings(page).locator("[data-remark]").getByRole("button", { name: "line 4" }).click();
+  await selected(page, 4);
+  assert.deepEqual(await axe(page, { bothThemes: true }), []);
+});

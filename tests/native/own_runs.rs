@@ -6,6 +6,7 @@ mod course;
 mod histories;
 mod hostile;
 mod traces;
+mod workloads;
 
 use netsplit_own_runs::{Log, Run};
 

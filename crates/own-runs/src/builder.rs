@@ -108,6 +108,13 @@ impl Builder {
         }
     }
 
+    /// Records a remark, unless the limit for its kind has been reached.
+    pub fn remark(&mut self, remark: Finding) {
+        if self.run.remarks.iter().filter(|known| known.kind == remark.kind).count() < FINDINGS_MAX {
+            self.run.remarks.push(remark);
+        }
+    }
+
     /// Finishes the run, sorting its lanes by name.
     pub fn finish(self) -> Run {
         let names = self.run.lanes.clone();

@@ -10,6 +10,7 @@ use super::pattern::{self, Pattern};
 use super::{Arrow, Axis, Check, Finding, Format, ImportError, Log, Run, head, numbered};
 use netsplit_sim::PropertyStatus;
 use netsplit_text::t;
+use std::collections::BTreeSet;
 
 /// A log must have its first clock within this many lines.
 const FIRST_CLOCK_WITHIN: usize = 500;
@@ -298,13 +299,91 @@ impl Execution<'_> {
                 hint,
             ));
         }
+        // A clock that goes back makes many others look impossible.
+        if links.contradictions.is_empty() {
+            report_impossible(&mut builder, &events, &indices);
+        }
         let status =
-            if links.contradictions.is_empty() { PropertyStatus::Holds } else { PropertyStatus::Violated };
+            if builder.run.findings.is_empty() { PropertyStatus::Holds } else { PropertyStatus::Violated };
         let detail =
-            t!("Each node's vector clock must strictly increase from one event to the next.").to_owned();
+            t!("An event's vector clock must be greater than the clock of every event that it has heard \
+            of, including its own node's earlier events.")
+            .to_owned();
         builder.run.checks.push(Check { name: t!("Consistent clocks").to_owned(), status, detail });
         Some(builder.finish())
     }
+}
+
+/// Reports events whose clocks include another node's event without being greater than that event's clock.
+/// `indices` maps each of `events` to its index in the run.
+fn report_impossible(builder: &mut Builder, events: &[Stamped], indices: &[u32]) {
+    let mut by_lane = vec![Vec::new(); builder.run.lanes.len()];
+    for (place, event) in events.iter().enumerate() {
+        by_lane[usize::from(event.lane)].push(place);
+    }
+    let mut latest: Vec<Option<&Stamped>> = vec![None; by_lane.len()];
+    let mut cycles = BTreeSet::new();
+    for (place, event) in events.iter().enumerate() {
+        let previous = latest[usize::from(event.lane)].replace(event);
+        let sources = sources(events, &by_lane, event, previous);
+        let own = event.count(event.lane);
+        let cycle =
+            sources.iter().copied().find(|source| own > 0 && events[*source].count(event.lane) >= own);
+        let forgotten = |source: usize| {
+            let (lane, _) = events[source].clock.iter().find(|(lane, count)| *count > event.count(*lane))?;
+            Some((source, *lane))
+        };
+        let node = builder.run.lane(event.lane);
+        let finding = if let Some(source) = cycle {
+            if !cycles.insert((source.min(place), source.max(place))) {
+                continue;
+            }
+            let message = t!(
+                "These events on {node} and {other} form a cycle: according to their vector clocks, each \
+                    happened before the other.",
+                node,
+                other = builder.run.lane(events[source].lane)
+            );
+            let hint =
+                t!("Check whether a message's clock changes after it is sent, and whether the file mixes \
+                several executions.");
+            Finding::new("clock-cycle", vec![indices[source], indices[place]], message, hint)
+        } else if let Some((source, lane)) = direct_causes(events, sources).into_iter().find_map(forgotten) {
+            let message = t!(
+                "The vector clock of {node} includes an event on {other}, but has a smaller entry for {third} \
+                    than that event.",
+                node,
+                other = builder.run.lane(events[source].lane),
+                third = builder.run.lane(lane)
+            );
+            let hint = t!(
+                "A node that receives a message must take the maximum of every entry, not only the sender's."
+            );
+            Finding::new("clock-not-merged", vec![indices[source], indices[place]], message, hint)
+        } else {
+            continue;
+        };
+        builder.report(finding);
+    }
+}
+
+/// Returns, for each other node, the latest event in `by_lane` that `event` has heard of and the `previous`
+/// event on its node hadn't. If the exact event is missing from the log, the last one before it is still a
+/// cause.
+fn sources(
+    events: &[Stamped],
+    by_lane: &[Vec<usize>],
+    event: &Stamped,
+    previous: Option<&Stamped>,
+) -> Vec<usize> {
+    let known = |lane| previous.map_or(0, |previous| previous.count(lane));
+    let learned = event.clock.iter().filter(|(lane, count)| *lane != event.lane && *count > known(*lane));
+    let source = |&(lane, count): &(u16, u32)| {
+        let own = &by_lane[usize::from(lane)];
+        let sender = *own[..own.partition_point(|other| events[*other].count(lane) <= count)].last()?;
+        (events[sender].count(lane) > known(lane)).then_some(sender)
+    };
+    learned.filter_map(source).collect()
 }
 
 /// The dependencies between events, which are identified by their index in causal order.
@@ -324,16 +403,8 @@ impl Links {
         for (place, event) in events.iter().enumerate() {
             let previous = by_lane[usize::from(event.lane)].last().copied();
             let known = |lane| previous.map_or(0, |previous| events[previous].count(lane));
-            let learned =
-                event.clock.iter().filter(|(lane, count)| *lane != event.lane && *count > known(*lane));
-            // If the exact event is missing from the log, the last event before it is still a cause.
-            let candidates = learned.filter_map(|&(lane, count)| {
-                let earlier = &by_lane[usize::from(lane)];
-                let sender = *earlier[..earlier.partition_point(|other| events[*other].count(lane) <= count)]
-                    .last()?;
-                (events[sender].count(lane) > known(lane)).then_some(sender)
-            });
-            let senders = direct_causes(events, candidates.collect());
+            let candidates = sources(events, &by_lane, event, previous.map(|previous| &events[previous]));
+            let senders = direct_causes(events, candidates);
             links.steps.push(
                 senders.iter().chain(&previous).map(|cause| links.steps[*cause]).max().unwrap_or(0) + 1,
             );

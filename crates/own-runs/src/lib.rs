@@ -1,4 +1,4 @@
-//! Imports runs recorded by other programs: course logs, vector-clock logs, OpenTelemetry traces, client
+//! Imports runs recorded by other programs: course logs, vector-clock logs, distributed traces, client
 //! histories, and our own exports (`docs/own-runs.md`).
 //!
 //! [`read`] detects the format and converts the file into [`Run`]s, a representation common to all formats.
@@ -10,11 +10,11 @@ mod course;
 mod error;
 mod history;
 mod json;
-mod otlp;
 mod pattern;
 mod query;
 mod run;
 mod trace;
+mod traces;
 
 pub use causality::Cone;
 pub use course::{Counterpart, counterpart};
@@ -73,7 +73,7 @@ pub fn read(text: &str, pattern: Option<&Pattern>) -> Result<Log, ImportError> {
 /// Tries each format in turn, starting with the most distinctive. Each reader returns
 /// [`ImportError::Unrecognised`] for a file in another format.
 fn recognise(text: &str) -> Result<Log, ImportError> {
-    let readers = [history::read_porcupine, otlp::read, trace::read, history::read_jepsen, read_text_log];
+    let readers = [history::read_porcupine, traces::read, trace::read, history::read_jepsen, read_text_log];
     let mut results = readers.into_iter().map(|read| read(text));
     results
         .find(|result| !matches!(result, Err(ImportError::Unrecognised)))

@@ -14,6 +14,10 @@ pub enum Format {
     VectorClocks,
     /// OpenTelemetry spans in OTLP's JSON encoding.
     Otlp,
+    /// Spans in the JSON of Jaeger's query API.
+    Jaeger,
+    /// Spans in Zipkin's JSON.
+    Zipkin,
     /// A client history from Jepsen or Maelstrom.
     Jepsen,
     /// Porcupine's HTML visualisation of a client history.
@@ -29,6 +33,8 @@ impl Format {
             Format::Course => "course-log",
             Format::VectorClocks => "vector-clock-log",
             Format::Otlp => "otlp",
+            Format::Jaeger => "jaeger",
+            Format::Zipkin => "zipkin",
             Format::Jepsen => "jepsen",
             Format::Porcupine => "porcupine",
             Format::Netsplit => "netsplit",
@@ -41,6 +47,8 @@ impl Format {
             Format::Course => t!("Course log"),
             Format::VectorClocks => t!("Vector-clock log (ShiViz, GoVector)"),
             Format::Otlp => t!("OpenTelemetry traces (OTLP as JSON)"),
+            Format::Jaeger => t!("Jaeger traces"),
+            Format::Zipkin => t!("Zipkin traces"),
             Format::Jepsen => t!("Client history (Jepsen, Maelstrom)"),
             Format::Porcupine => t!("Client history (Porcupine)"),
             Format::Netsplit => t!("Netsplit trace"),
@@ -51,6 +59,11 @@ impl Format {
     /// to be concurrent.
     pub fn has_exact_causality(self) -> bool {
         matches!(self, Format::VectorClocks | Format::Netsplit)
+    }
+
+    /// Returns whether the format holds the spans of distributed traces.
+    pub fn has_traces(self) -> bool {
+        matches!(self, Format::Otlp | Format::Jaeger | Format::Zipkin)
     }
 
     /// Returns whether the format is a client history.
@@ -139,6 +152,8 @@ pub struct Run {
     pub checks: Vec<Check>,
     /// The problems found, in time order.
     pub findings: Vec<Finding>,
+    /// Behaviour that is worth knowing about, but that the test isn't known to forbid.
+    pub remarks: Vec<Finding>,
     /// A link to this history on the consistency board, if the board can show it.
     pub board: Option<String>,
 }
@@ -257,6 +272,8 @@ pub enum Outcome {
     Failed,
     /// A client's operation might have taken effect, or might still do so.
     Unknown,
+    /// The bar is a note about the test, not an operation.
+    Note,
 }
 
 /// The known state of a node at one point in a run.

@@ -2,7 +2,7 @@
 
 use crate::common::parse_time;
 use crate::judge::count;
-use netsplit_own_runs::{ImportError, Log, Pattern, Query, Run, TextFilter, shortened};
+use netsplit_own_runs::{ImportError, Log, Outcome, Pattern, Query, Run, TextFilter, shortened};
 use serde_json::{Value, json};
 use std::fmt::Write;
 use std::io::Read;
@@ -225,7 +225,9 @@ fn to_text(path: &Path, log: &Log, runs: &[(usize, &Run)]) -> String {
         counts.extend((!run.arrows.is_empty()).then(|| count(run.arrows.len(), "message", "messages")));
         let [one, many] =
             if log.format.is_history() { ["operation", "operations"] } else { ["span", "spans"] };
-        counts.extend((!run.spans.is_empty()).then(|| count(run.spans.len(), one, many)));
+        let notes = run.spans.iter().filter(|span| span.outcome == Outcome::Note).count();
+        counts.extend((run.spans.len() > notes).then(|| count(run.spans.len() - notes, one, many)));
+        counts.extend((notes > 0).then(|| count(notes, "note", "notes")));
         let (from, until) = run.extent();
         let _ = writeln!(
             out,
@@ -249,6 +251,10 @@ fn to_text(path: &Path, log: &Log, runs: &[(usize, &Run)]) -> String {
                 let _ = writeln!(out, "    {}", finding.hint);
             }
         }
+        for remark in &run.remarks {
+            let _ = writeln!(out, "\n  Also worth knowing: {}", remark.message);
+            out.extend(remark.events.iter().map(|event| line(run, *event, 140)));
+        }
         out.extend(run.board.as_ref().map(|board| format!("board     {board}\n")));
     }
     out
@@ -270,7 +276,11 @@ fn to_json(log: &Log, runs: &[(usize, &Run)]) -> String {
             let cause = finding.cause.as_ref().map(|cause| json!({ "message": cause.message, "line": run.event(cause.event).line }));
             json!({ "kind": finding.kind, "message": finding.message, "hint": finding.hint, "cause": cause, "lines": run.lines_of(&finding.events) })
         });
+        let remarks = run.remarks.iter().map(
+            |remark| json!({ "kind": remark.kind, "message": remark.message, "lines": run.lines_of(&remark.events) }),
+        );
         json!({
+            "remarks": remarks.collect::<Value>(),
             "run": index + 1, "title": run.title, "nodes": run.nodes(), "topics": run.topics, "events": run.events.len(),
             "messages": run.arrows.len(), "spans": run.spans.len(), "checks": checks.collect::<Value>(),
             "findings": findings.collect::<Value>(), "board": run.board,

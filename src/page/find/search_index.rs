@@ -100,7 +100,7 @@ fn entries() -> Vec<(SearchEntry, SearchResult)> {
 fn tools() -> [(&'static str, &'static str, &'static str, &'static str); 4] {
     let (exercises, logs) = (
         t!("exercises exam quiz worksheet"),
-        "ShiViz GoVector Jepsen Maelstrom Porcupine OpenTelemetry OTLP 6.824 6.5840",
+        "ShiViz GoVector Jepsen Maelstrom Porcupine OpenTelemetry OTLP Jaeger Zipkin 6.824 6.5840",
     );
     [
         (t!("Practice"), exercises, t!("Exercises"), "#/practice"),

@@ -23,6 +23,10 @@ pub fn findings_view(part: &PartProps) -> Html {
             if !run.findings.is_empty() { <h2>{ t!("Findings") }{ " " }<b>{ run.findings.len() }</b></h2> }
             <ol>{ for run.findings.iter().enumerate().map(|(index, finding)| finding_view(part, index, finding)) }</ol>
             <ul class="own-checks" aria-label={t!("Checks")}>{ for checks.into_iter().map(check_view) }</ul>
+            if !run.remarks.is_empty() {
+                <h2>{ t!("Also worth knowing") }</h2>
+                <ul class="own-remarks">{ for run.remarks.iter().map(|remark| remark_view(part, remark)) }</ul>
+            }
         </section>
     }
 }
@@ -81,6 +85,19 @@ fn finding_view(part: &PartProps, index: usize, finding: &Finding) -> Html {
             } else if is_shown && !finding.hint.is_empty() {
                 <p class="hint">{ &finding.hint }</p>
             }
+        </li>
+    }
+}
+
+fn remark_view(part: &PartProps, remark: &Finding) -> Html {
+    let line = |event: &u32| {
+        let (event, number) = (*event, part.opened.run().event(*event).line);
+        html! { <button class="own-line-link" onclick={part.act.reform(move |_| Action::Reveal(event))}>{ t!("line {number}", number) }</button> }
+    };
+    html! {
+        <li data-remark={remark.kind}>
+            <p>{ &remark.message }{ " " }<span class="hint">{ &remark.hint }</span></p>
+            <p class="own-row">{ for remark.events[remark.events.len().saturating_sub(LINES_MAX)..].iter().map(line) }</p>
         </li>
     }
 }

@@ -6,7 +6,7 @@ use crate::page::panels::waterfall::waterfall_view;
 use netsplit_draw::numbers::px;
 use netsplit_draw::own_runs::stage;
 use netsplit_draw::own_runs::waterfall::waterfall;
-use netsplit_own_runs::{Format, shortened};
+use netsplit_own_runs::shortened;
 use netsplit_sim::NodeId;
 use netsplit_text::t;
 use yew::prelude::*;
@@ -20,7 +20,7 @@ pub fn ScenePanel(part: &PartProps) -> Html {
     let (run, selected) = (part.opened.run(), part.opened.view.borrow().selected);
     let scene = if width < 1.0 {
         Html::default()
-    } else if part.opened.log.format == Format::Otlp {
+    } else if part.opened.log.format.has_traces() {
         trace_view(part, width)
     } else if stage::has_stage(run) {
         let event = run.event(selected);

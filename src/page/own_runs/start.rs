@@ -78,9 +78,15 @@ fn format_card((format, lines, file): (Format, &'static str, &'static str)) -> H
                 and safety violations.")
         }
         Format::VectorClocks => t!("See every message, and exactly which events happened before which."),
-        Format::Otlp => t!("See each service's spans and a waterfall for each trace, and spot clock skew."),
+        Format::Otlp | Format::Jaeger | Format::Zipkin => {
+            t!("See each service's spans and a waterfall for each trace, and spot clock skew. JSON from \
+                Jaeger and Zipkin works too.")
+        }
         Format::Jepsen => {
-            t!("Check whether a history is linearizable. If it isn't, see a few operations that prove it.")
+            t!(
+                "Check whether a history is linearizable, or does what its Maelstrom workload requires. If not, \
+                see a few operations that prove it."
+            )
         }
         Format::Porcupine => {
             t!("Open the HTML file that a failing test wrote, and see which operations conflict.")

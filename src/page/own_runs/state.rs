@@ -1,7 +1,7 @@
 //! The view state of an open file: the reader's selection and filters, and the data derived from them.
 
 use netsplit_draw::own_runs::diagram::{Stretch, Visibility};
-use netsplit_own_runs::{Cone, Finding, Format, Log, Query, Run, TextFilter};
+use netsplit_own_runs::{Cone, Finding, Log, Query, Run, TextFilter};
 use std::cell::RefCell;
 
 /// The number of events initially shown before and after a moment of interest.
@@ -74,7 +74,7 @@ impl View {
     fn new(log: &Log, index: usize) -> Self {
         let run = &log.runs[index];
         let stretch = match log.format {
-            Format::Otlp => whole_trace(run, 0),
+            format if format.has_traces() => whole_trace(run, 0),
             _ => Stretch::around(run, &[0], if run.spans.is_empty() { 4 * CONTEXT } else { CONTEXT / 2 }),
         };
         let (search, query, listed, visibility) = Default::default();
@@ -169,7 +169,7 @@ impl View {
         let near: Vec<u32> =
             finding.events.iter().copied().filter(|event| event.abs_diff(finding.at) < 5 * CONTEXT).collect();
         self.stretch = match log.format {
-            Format::Otlp => whole_trace(run, finding.at),
+            format if format.has_traces() => whole_trace(run, finding.at),
             _ => Stretch::around(run, &near, if run.spans.is_empty() { CONTEXT / 3 } else { 2 }),
         };
     }

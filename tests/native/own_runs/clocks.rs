@@ -4,7 +4,7 @@ use super::{file, findings, read, run};
 use netsplit_core::scenario::Scenario;
 use netsplit_draw::text_export;
 use netsplit_own_runs::{Cone, Format, Pattern, Run};
-use netsplit_sim::When;
+use netsplit_sim::{PropertyStatus, When};
 
 fn texts(run: &Run) -> Vec<(&str, &str)> {
     run.events.iter().map(|event| (run.lane(event.lane), event.text.split(" · ").next().unwrap())).collect()
@@ -71,6 +71,7 @@ fn imported_happens_before_matches_the_original_vector_clocks() {
         })
         .unwrap();
         let run = run(&text_export::shiviz(&player).unwrap());
+        assert_eq!(findings(&run), [], "{lab}");
         let clock =
             |event: u32| &player.trace().event(u64::from(run.event(event).line.div_ceil(2))).unwrap().clock;
         for one in 0..run.events.len() as u32 {
@@ -84,4 +85,23 @@ fn imported_happens_before_matches_the_original_vector_clocks() {
             }
         }
     }
+}
+
+#[test]
+fn impossible_clocks_are_found_but_gaps_in_the_log_are_not() {
+    let judged = |text: &str| {
+        let run = run(&text.replace('\'', "\""));
+        assert_eq!(run.checks[0].status == PropertyStatus::Holds, run.findings.is_empty());
+        findings(&run)
+    };
+    assert_eq!(
+        judged("a {'a':1,'b':1} x\nb {'a':1,'b':1} y\na {'a':2,'b':4294967295} z"),
+        [("clock-cycle", vec![1, 2])]
+    );
+    assert_eq!(judged("a {'a':1,'b':1} x\nb {'b':1,'c':1} y\nc {'c':1,'a':1} z").len(), 3);
+    assert_eq!(
+        judged("a {'a':1} x\nb {'a':1,'b':1} y\nc {'b':1,'c':1} z"),
+        [("clock-not-merged", vec![2, 3])]
+    );
+    assert_eq!(judged("a {'a':1} x\nb {'a':5,'b':3} y\na {'a':9,'b':7,'c':2} z"), []);
 }

@@ -3,6 +3,7 @@
 use super::{file, findings, read, run};
 use crate::effort::effort;
 use netsplit_checkers::consistency_board::{self, Consistency, Judged};
+use netsplit_own_runs::Outcome;
 use netsplit_sim::{NodeId, PropertyStatus, RandomStream};
 
 fn verdict(text: &str) -> PropertyStatus {
@@ -102,7 +103,7 @@ fn other_models_and_transactions_are_recognised() {
         history(&[("enqueue", "1", "1"), ("enqueue", "2", "2"), ("dequeue", "nil", "2")]),
         history(&[("txn", "[[:append 1 5]]", "[[:append 1 5]]"), ("txn", "[[:r 1 nil]]", "[[:r 1 [5]]]")]),
         history(&[("txn", "[[:append 1 5]]", "[[:append 1 5]]"), ("txn", "[[:r 1 nil]]", "[[:r 1 [5 5]]]")]),
-        history(&[("echo", "1", "1")]),
+        history(&[("transfer", "1", "1")]),
     ];
     assert_eq!(
         verdicts.map(|text| verdict(&text).as_str()),
@@ -177,7 +178,7 @@ fn correct_histories_in_other_conventions_are_linearizable() {
     for text in [
         "0 :invoke :get nil\n0 :ok :get \"\"\n",
         "0 :invoke :read nil\n0 :ok :read 0\n0 :invoke :cas [0 1]\n0 :ok :cas [0 1]\n",
-        "{:process 0 :type :invoke :f :read}\n; {:process 0 :type :ok :f :read :value 1}\n#_{:process 0 :type :ok :f :read :value 2}\n",
+        "{:process 0 :type :invoke :f :read}\n; {:process 0 :type :ok :f :read :value 1}\n#_{:process 0 :type :ok :f :read :value 2}\n{:process 0 :type :ok :f :read}\n",
         &format!("const data = [{{\"History\":[{}]}}]", touching.join(",")),
     ] {
         assert_eq!(verdict(text), PropertyStatus::Holds, "{text}");
@@ -186,4 +187,55 @@ fn correct_histories_in_other_conventions_are_linearizable() {
         verdict("0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :read nil\n0 :ok :read 0\n"),
         PropertyStatus::Violated
     );
+}
+
+#[test]
+fn a_page_with_only_notes_has_a_lane_for_each_tag() {
+    let run = run(&file("notes-only.html"));
+    assert_eq!(run.lanes, ["Checks", "Faults", "Server 0"]);
+    let bars: Vec<_> =
+        run.spans.iter().map(|span| (run.event(span.event).at, span.until, span.outcome)).collect();
+    assert_eq!(bars, [(0, 0, Outcome::Note), (1_000, 8_000, Outcome::Note), (2_000, 8_000, Outcome::Note)]);
+    assert_eq!((run.checks[0].status, findings(&run)), (PropertyStatus::Unknown, vec![]));
+}
+
+#[test]
+fn the_course_testers_notes_give_the_title_and_the_failure() {
+    let page = |colour: &str, end: &str| {
+        let note = |tag, ms: i64, text: &str, colour: &str| {
+            let at = if ms == 0 { 0 } else { 1_740_000_000_000_000_000 + ms * 1_000_000 };
+            serde_json::json!({ "Tag": tag, "Start": at, "End": at, "Description": text, "Details": text, "BackgroundColor": colour })
+        };
+        let notes = [
+            note("$ Test Info", 1, "TestElection (3 servers)", "#FAFAFA"),
+            note("$ Failure", 0, "", ""),
+            note("$ Checker", 5, "leader count", colour),
+            note("$ Test Info", 9, end, "#FAFAFA"),
+        ];
+        run(&format!("const data = {{\"Partitions\":[],\"Annotations\":{}}}", serde_json::json!(notes)))
+    };
+    let failed = page("#FFCDD2", "test failed");
+    assert_eq!((&*failed.title, failed.extent()), ("TestElection (3 servers)", (0, 8_000)));
+    assert!(matches!(&failed.findings[..], [only] if only.message.ends_with("failed: leader count")));
+    assert_eq!(page("#C8E6C9", "test failed").findings[0].events, [2]);
+    assert_eq!(page("#C8E6C9", "test passed").findings, []);
+}
+
+#[test]
+fn versioned_operations_and_ranked_notes_share_a_page() {
+    let page = |steps: &str| {
+        run(&format!(
+            r#"const data = {{"Partitions":[{{"History":[
+            {{"Start":0,"End":100,"OriginalStart":"5000000","OriginalEnd":"6000000","Description":"put('k', 'a', '0') -\u003e ('OK')"}},
+            {{"Start":300,"End":500,"OriginalStart":"8000000","OriginalEnd":"9000000","Description":"get('k') -\u003e ('', '0', 'ErrNoKey')"}}],
+            "PartialLinearizations":[[{steps}]]}}],
+            "Annotations":[{{"Tag":"$ Failure","Start":200,"End":400,"Description":"partition = [0] [1 2]"}}]}}"#
+        ))
+    };
+    let stale = page(r#"{"Index":0}"#);
+    let note = &stale.spans[1];
+    assert_eq!((stale.lane(stale.event(note.event).lane), note.event), ("Failure", 2));
+    assert!(note.until > stale.event(3).at);
+    assert_eq!((stale.checks[0].status, &*stale.findings[0].events), (PropertyStatus::Violated, &[3, 4][..]));
+    assert_eq!(page(r#"{"Index":1},{"Index":0}"#).checks[0].status, PropertyStatus::Holds);
 }

@@ -59,7 +59,9 @@ fn randomly_damaged_files_cause_no_panic() {
         " S99 -> S1 ",
         "null",
     ];
-    for (_, _, name) in EXAMPLES {
+    let others =
+        ["jaeger.json", "notes-only.html", "counter-eventual.txt", "broadcast-lost.txt", "kafka.txt"];
+    for name in EXAMPLES.map(|(_, _, name)| name).into_iter().chain(others) {
         let whole = file(name).into_bytes();
         for seed in 0..effort(60, 3_000) {
             let (mut random, mut bytes) = (RandomStream::new(seed, NodeId(0)), whole.clone());

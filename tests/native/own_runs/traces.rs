@@ -4,7 +4,7 @@ use super::{file, read, run};
 use netsplit_core::scenario::route::{self, Route};
 use netsplit_draw::own_runs::waterfall::waterfall;
 use netsplit_own_runs::{Format, Outcome};
-use netsplit_sim::Health;
+use netsplit_sim::{Health, PropertyStatus};
 use serde_json::json;
 
 #[test]
@@ -80,4 +80,62 @@ fn an_imported_netsplit_trace_keeps_its_nodes_messages_crash_and_link() {
     assert!(run.states.iter().flatten().any(|(_, state)| state.health == Health::Crashed));
     assert!(matches!(route::parse(&log.address.unwrap()), Ok(Route::Lab(_))));
     assert_eq!(read(&text.replace("\"#/m/", "\"javascript:")).address, None);
+}
+
+#[test]
+fn jaegers_json_is_read_with_or_without_its_wrapper() {
+    let text = file("jaeger.json");
+    let trace = serde_json::from_str::<serde_json::Value>(&text).unwrap()["data"][0].clone();
+    for text in [format!("{trace:#}"), format!("[{trace}]"), text] {
+        let log = read(&text);
+        let run = &log.runs[0];
+        assert_eq!(
+            (log.format, run.nodes().join(" "), log.unread_lines()),
+            (Format::Jaeger, "stock till".into(), 0)
+        );
+        assert!(run.findings[0].message.contains("stock's clock is at least 30 ms behind"));
+    }
+}
+
+#[test]
+fn a_span_that_follows_from_its_parent_can_end_later() {
+    let late = file("jaeger.json")
+        .replace("1020000", "1080000")
+        .replace(r#""references":[],"#, r#""tags":[{"key":"span.kind","value":"client"}],"#);
+    assert_eq!(
+        [&late, &late.replace("CHILD_OF", "FOLLOWS_FROM")].map(|text| run(text).findings.len()),
+        [1, 0]
+    );
+}
+
+#[test]
+fn both_versions_of_zipkins_json_split_a_shared_span_into_client_and_server() {
+    let (till, stock) = (json!({ "serviceName": "till" }), json!({ "serviceName": "stock" }));
+    let second = json!([
+        { "traceId": "a", "id": "1", "kind": "CLIENT", "timestamp": 50_000, "duration": 40_000, "localEndpoint": till },
+        { "traceId": "a", "id": "1", "kind": "SERVER", "timestamp": 20_000, "duration": 20_000, "localEndpoint": stock },
+        { "traceId": "a", "id": "2", "parentId": "1", "timestamp": 21_000, "localEndpoint": stock, "tags": { "error": "" } },
+    ]);
+    let first = json!([
+        { "traceId": "a", "id": "1", "annotations": [
+            { "value": "cs", "timestamp": 50_000, "endpoint": till }, { "value": "cr", "timestamp": 90_000, "endpoint": till },
+            { "value": "sr", "timestamp": 20_000, "endpoint": stock }, { "value": "ss", "timestamp": 40_000, "endpoint": stock },
+        ] },
+        { "traceId": "a", "id": "2", "parentId": "1", "timestamp": 21_000,
+          "binaryAnnotations": [{ "key": "error", "value": "", "endpoint": stock }] },
+    ]);
+    for text in [first.to_string(), format!("{second:#}"), format!("[{second}]")] {
+        let log = read(&text);
+        let run = &log.runs[0];
+        let spans: Vec<_> = run.spans.iter().map(|span| (span.parent, span.outcome)).collect();
+        assert_eq!(spans, [(Some(2), Outcome::Ok), (Some(0), Outcome::Error), (None, Outcome::Ok)], "{text}");
+        assert!(log.format == Format::Zipkin && run.findings[0].message.contains("30 ms behind"));
+    }
+    let text = second.to_string();
+    assert!(read(&text[..text.len() - 20]).is_truncated);
+}
+
+#[test]
+fn a_single_service_gets_no_verdict_on_its_clock() {
+    assert_eq!(run(&file("jaeger.json").replace("stock", "till")).checks[0].status, PropertyStatus::Unknown);
 }

@@ -35,9 +35,17 @@ fn emphasis(diagram: &Diagram, event: u32) -> Emphasis {
 
 pub fn dots(diagram: &Diagram) -> Html {
     let Diagram { run, geometry, .. } = diagram;
-    // In a run with spans, events on the nodes' lanes are drawn as bars instead of dots.
+    // In a run with spans, events on the nodes' lanes are drawn as bars instead of dots, unless they are
+    // notes about a single moment.
+    let is_moment = |event: u32| {
+        let span = run.spans.get(run.spans.partition_point(|span| span.event < event));
+        span.is_some_and(|span| {
+            span.event == event && span.outcome == Outcome::Note && span.until == run.event(event).at
+        })
+    };
     let has_dot = |event: &u32| {
-        diagram.is_drawn(*event) && (run.spans.is_empty() || Some(run.event(*event).lane) == run.outside_lane)
+        diagram.is_drawn(*event)
+            && (run.spans.is_empty() || Some(run.event(*event).lane) == run.outside_lane || is_moment(*event))
     };
     let events = geometry.events(run, -5.0, geometry.window.width + 5.0).filter(has_dot);
     let is_dense = events.clone().nth(DOTS_MAX).is_some();
@@ -205,7 +213,7 @@ pub fn bars(diagram: &Diagram) -> Html {
 
 fn outcome_class(outcome: Outcome) -> &'static str {
     match outcome {
-        Outcome::Ok => "",
+        Outcome::Ok | Outcome::Note => "",
         Outcome::Error => "error",
         Outcome::Failed => "failed",
         Outcome::Unknown => "unknown",

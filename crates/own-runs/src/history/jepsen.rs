@@ -1,7 +1,7 @@
 //! Parses Jepsen and Maelstrom histories. A history is either a series of EDN or JSON maps (one per event,
 //! optionally wrapped in a vector) or the lines that Jepsen prints during a test.
 
-use super::{Record, add, judge};
+use super::{Record, add, is_transaction, isolation, judge, plain};
 use crate::builder::Builder;
 use crate::json::{self, LineNumbers};
 use crate::{Format, ImportError, Log, head, numbered};
@@ -12,7 +12,7 @@ use serde_json::Value;
 /// The maximum nesting depth. Deeper values are dropped to avoid overflowing the stack.
 const DEPTH_MAX: usize = 60;
 /// The fields of an event that the importer uses.
-const FIELDS: [&str; 6] = ["process", "type", "f", "value", "key", "time"];
+const FIELDS: [&str; 7] = ["process", "type", "f", "value", "key", "time", "final?"];
 const TYPES: [(&str, EventType); 4] = [
     ("invoke", EventType::Invoke),
     ("ok", EventType::Ok),
@@ -26,7 +26,9 @@ pub fn read(text: &str) -> Result<Log, ImportError> {
         return Err(ImportError::Unrecognised);
     }
     let (mut records, mut unread) = (Vec::new(), Vec::new());
-    if start.lines().any(|line| printed(0, line).is_some_and(|record| record.kind == EventType::Invoke)) {
+    let is_printed =
+        start.lines().any(|line| printed(0, line).is_some_and(|record| record.kind == EventType::Invoke));
+    if is_printed {
         for (line, raw) in numbered(text).filter(|(_, raw)| !raw.trim().is_empty()) {
             printed(line, raw).map_or_else(|| unread.push((line, raw)), |record| records.push(record));
         }
@@ -43,10 +45,15 @@ pub fn read(text: &str) -> Result<Log, ImportError> {
     split_keys(&mut records);
     let mut builder = Builder::default();
     let operations = add(&mut builder, &records, &unread)?;
-    let is_damaged = unread
-        .iter()
-        .any(|(_, raw)| raw.contains(":process") || raw.contains("\"process\"") || raw.contains('{'));
-    judge::judge(&mut builder, &operations, is_damaged);
+    // Jepsen's log has many other lines, including its settings and results as maps.
+    let is_damaged = unread.iter().any(|(_, raw)| {
+        if is_printed {
+            split_printed(raw).is_some()
+        } else {
+            raw.contains(":process") || raw.contains("\"process\"") || raw.contains('{')
+        }
+    });
+    judge::judge(&mut builder, &operations, is_damaged, isolation::required_level(start));
     Ok(Log::new(Format::Jepsen, vec![builder.finish()]))
 }
 
@@ -92,30 +99,47 @@ fn is_json(text: &str) -> bool {
 }
 
 /// Parses a map and returns the values of [`FIELDS`].
-fn fields(text: &str) -> Option<[Option<Value>; 6]> {
+fn fields(text: &str) -> Option<[Option<Value>; 7]> {
     if is_json(text) {
         let mut map: serde_json::Map<_, _> = serde_json::from_str(text).ok()?;
         return Some(FIELDS.map(|name| map.remove(name)));
     }
-    let Edn::Map(entries) = &edn::read_string(text).ok()? else { return None };
-    let mut fields = [const { None }; 6];
-    for (key, value) in entries {
-        if let Edn::Key(key) | Edn::Symbol(key) | Edn::Str(key) = key
-            && let Some(place) = FIELDS.iter().position(|name| *name == key.trim_start_matches(':'))
-        {
-            fields[place] = Some(to_json(value, 1));
+    with_edn(text, |edn| {
+        let Edn::Map(entries) = edn else { return None };
+        let mut fields = [const { None }; 7];
+        for (key, value) in entries {
+            if let Edn::Key(key) | Edn::Symbol(key) | Edn::Str(key) = key
+                && let Some(place) = FIELDS.iter().position(|name| *name == key.trim_start_matches(':'))
+            {
+                fields[place] = Some(to_json(value, 1));
+            }
         }
-    }
-    Some(fields)
+        Some(fields)
+    })?
 }
 
 /// Parses a single JSON or EDN value.
 fn parse(text: &str) -> Option<Value> {
-    if is_json(text) {
-        serde_json::from_str(text).ok()
-    } else {
-        Some(to_json(&edn::read_string(text).ok()?, 0))
+    if is_json(text) { serde_json::from_str(text).ok() } else { with_edn(text, |edn| to_json(edn, 0)) }
+}
+
+/// Parses EDN and converts the result. The parser rejects integers that don't fit into an `i64`, as random
+/// IDs often don't, so those are read as strings.
+fn with_edn<T>(text: &str, convert: impl Fn(&Edn) -> T) -> Option<T> {
+    if let Ok(edn) = edn::read_string(text) {
+        return Some(convert(&edn));
     }
+    let is_delimiter = |letter: char| letter.is_whitespace() || ",[](){}".contains(letter);
+    let mut quoted = String::new();
+    for piece in text.split_inclusive(is_delimiter) {
+        let token = piece.trim_end_matches(is_delimiter);
+        let number = token.trim_end_matches('N');
+        let digits = number.trim_start_matches('-');
+        let is_integer = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
+        let quote = if is_integer && number.parse::<i64>().is_err() { "\"" } else { "" };
+        quoted.extend([quote, if is_integer { number } else { token }, quote, &piece[token.len()..]]);
+    }
+    edn::read_string(&quoted).ok().map(|edn| convert(&edn))
 }
 
 /// Converts EDN to JSON. Keywords and symbols become strings, sets become arrays, and tags are dropped.
@@ -136,19 +160,18 @@ fn to_json(edn: &Edn, depth: usize) -> Value {
     }
 }
 
-/// Returns a string's contents without any leading colon. Other values are formatted as JSON.
-fn plain(value: Value) -> String {
-    match value {
-        Value::String(text) if text.starts_with(':') => text[1..].to_owned(),
-        Value::String(text) => text,
-        other => other.to_string(),
-    }
-}
-
-fn record(line: u32, [process, kind, f, value, key, time]: [Option<Value>; 6], raw: &str) -> Option<Record> {
+fn record(
+    line: u32,
+    [process, kind, f, value, key, time, is_final]: [Option<Value>; 7],
+    raw: &str,
+) -> Option<Record> {
     let kind = plain(kind?);
     let (_, kind) = TYPES.into_iter().find(|(name, _)| *name == kind)?;
-    let (f, value) = (plain(f?), value.unwrap_or_default());
+    let value = value.unwrap_or_default();
+    // Elle's own examples leave out the function.
+    let f = f
+        .map(plain)
+        .or_else(|| (kind != EventType::Invoke || is_transaction(&value)).then(|| "txn".to_owned()))?;
     // In Porcupine's key–value tests, an unwritten key reads as the empty string.
     let value = if value == "" && (f == "get" || f == "put") { Value::Null } else { value };
     Some(Record {
@@ -166,12 +189,13 @@ fn record(line: u32, [process, kind, f, value, key, time]: [Option<Value>; 6], r
         },
         label: None,
         operation: None,
+        is_final: is_final.is_some_and(|flag| flag == true),
+        tag: None,
     })
 }
 
-/// Parses a log line that ends in a process, a type, a function and a value, such as
-/// `INFO jepsen.util - 3 :ok :read 1`.
-fn printed(line: u32, raw: &str) -> Option<Record> {
+/// Splits a printed event into its process, its type and the rest.
+fn split_printed(raw: &str) -> Option<[&str; 3]> {
     let (at, kind) = raw.match_indices(':').take(8).find_map(|(at, _)| {
         let word = raw[at + 1..].split([' ', '\t']).next()?;
         Some((at, TYPES.iter().find(|(name, _)| *name == word)?.0))
@@ -180,12 +204,22 @@ fn printed(line: u32, raw: &str) -> Option<Record> {
         .split_whitespace()
         .next_back()
         .filter(|word| *word == ":nemesis" || word.parse::<u64>().is_ok())?;
-    let rest = raw[at + 1 + kind.len()..].trim_start();
+    Some([process, kind, raw[at + 1 + kind.len()..].trim_start()])
+}
+
+/// Parses a log line that ends in a process, a type, a function and a value, such as
+/// `INFO jepsen.util - 3 :ok :read 1`.
+fn printed(line: u32, raw: &str) -> Option<Record> {
+    let [process, kind, rest] = split_printed(raw)?;
     let (f, rest) = rest.split_once([' ', '\t']).unwrap_or((rest, "nil"));
     // An error can follow the value.
     let value =
         parse(rest.trim_start().split('\t').next()?).or((process == ":nemesis").then_some(Value::Null))?;
-    record(line, [Some(process.into()), Some(kind.into()), Some(f.into()), Some(value), None, None], raw)
+    record(
+        line,
+        [Some(process.into()), Some(kind.into()), Some(f.into()), Some(value), None, None, None],
+        raw,
+    )
 }
 
 /// Splits keys from values if the test uses Jepsen's independent keys, where every value is a key–value pair,

@@ -1,10 +1,14 @@
 //! Imports client histories. Both parsers produce [`Record`]s, which are turned into one bar per operation
 //! and a verdict.
 
+mod isolation;
 mod jepsen;
 mod judge;
+mod linearizable;
+mod notes;
 mod part;
 mod porcupine;
+mod workloads;
 
 pub use jepsen::read as read_jepsen;
 pub use porcupine::read as read_porcupine;
@@ -41,6 +45,27 @@ struct Record {
     /// The operation that the record belongs to, if the file identifies it. Otherwise each process runs one
     /// operation at a time.
     operation: Option<usize>,
+    /// Whether the file marks this as one of the reads that end the test.
+    is_final: bool,
+    /// For a note, the name of its lane.
+    tag: Option<String>,
+}
+
+/// Returns a string's contents without any leading colon. Other values are formatted as JSON.
+fn plain(value: Value) -> String {
+    match value {
+        Value::String(text) if text.starts_with(':') => text[1..].to_owned(),
+        Value::String(text) => text,
+        other => other.to_string(),
+    }
+}
+
+/// Returns whether a value lists the reads and writes of a transaction, such as `[[:r 1 nil] [:w 2 6]]`.
+fn is_transaction(value: &Value) -> bool {
+    let is_step = |step: &Value| {
+        matches!(step[0].as_str().map(|f| f.trim_start_matches(':')), Some("r" | "w" | "append"))
+    };
+    value.as_array().is_some_and(|steps| steps.iter().all(is_step))
 }
 
 /// An operation, identified by the indices of its events.
@@ -53,7 +78,26 @@ struct Operation<'a> {
     end: Option<(u32, &'a Record)>,
 }
 
-impl Operation<'_> {
+impl<'a> Operation<'a> {
+    /// Returns the value of the response, if the operation succeeded.
+    fn result(&self) -> Option<&'a Value> {
+        self.end.filter(|(_, end)| end.kind == EventType::Ok).map(|(_, end)| &end.value)
+    }
+
+    /// Returns whether the file has both the invocation and the end.
+    fn is_whole(&self) -> bool {
+        self.call.kind == EventType::Invoke && self.end.is_some()
+    }
+
+    fn client(&self, builder: &Builder) -> String {
+        builder.run.lane(builder.run.event(self.event).lane).to_owned()
+    }
+
+    /// Explains that there is no verdict because of this operation's value.
+    fn unusable(&self) -> String {
+        t!("The operation on line {line} has a value that the checker can't use.", line = self.call.line)
+    }
+
     fn kind(&self) -> EventType {
         self.end.map_or(EventType::Info, |(_, record)| record.kind)
     }
@@ -65,9 +109,8 @@ impl Operation<'_> {
     /// Returns a label such as `write x 3` or `read x → 3`.
     fn label(&self) -> String {
         let Record { f, key, value, label, .. } = self.call;
-        let result = self.end.filter(|(_, end)| end.kind == EventType::Ok).map(|(_, end)| &end.value);
-        let value = match result {
-            Some(result) if f == "txn" => format!(" {result}"),
+        let value = match self.result() {
+            Some(result) if is_transaction(value) || f == "send" || f == "poll" => format!(" {result}"),
             Some(result) if value.is_null() && (!result.is_null() || f == "read" || f == "get") => {
                 format!(" → {result}")
             }
@@ -123,7 +166,10 @@ fn add<'a>(
             }
             *seen = event + 1;
         } else {
-            let lane = builder.outside_lane(t!("faults"));
+            let lane = match &record.tag {
+                Some(tag) => builder.lane(tag)?,
+                None => builder.outside_lane(t!("faults")),
+            };
             builder.event(record.line, at, lane, "", &record.text);
         }
         let next = records.get(step as usize + 1).map_or(u32::MAX, |next| next.line);

@@ -2,10 +2,12 @@
 //! operation described in the model author's own wording. If the descriptions are the usual ones for a
 //! key–value store, our own checker is run; otherwise the page's verdict is reported.
 
+use super::linearizable::NOT_LINEARIZABLE;
+use super::notes::{self, Note};
 use super::{Record, add, judge};
-use crate::builder::Builder;
+use crate::builder::{Builder, TIME_MAX};
 use crate::json::{self, LineNumbers};
-use crate::{Check, Finding, Format, ImportError, Log};
+use crate::{Axis, Check, Finding, Format, ImportError, Log};
 use netsplit_checkers::lines::EventType;
 use netsplit_sim::PropertyStatus;
 use netsplit_text::t;
@@ -47,6 +49,9 @@ struct Element {
     original_start: String,
     original_end: String,
     description: String,
+    tag: String,
+    details: String,
+    background_color: String,
 }
 
 impl Element {
@@ -54,6 +59,23 @@ impl Element {
     fn times(&self) -> (i64, i64) {
         let start = self.original_start.parse().unwrap_or(self.start);
         (start, self.original_end.parse().unwrap_or(self.end).max(start))
+    }
+
+    /// Returns the name of a note's lane. The course's tester starts its tags with `$` to sort them first.
+    fn lane(&self) -> String {
+        match self.tag.trim_start_matches(['$', ' ']) {
+            "" => t!("client {number}", number = self.client_id),
+            tag => tag.to_owned(),
+        }
+    }
+
+    /// Returns a note's description and details, without repeating either.
+    fn note_text(&self) -> String {
+        match &*self.details {
+            "" => self.description.clone(),
+            details if details.contains(&self.description) => details.to_owned(),
+            details => format!("{} · {details}", self.description),
+        }
     }
 }
 
@@ -66,15 +88,23 @@ pub fn read(text: &str) -> Result<Log, ImportError> {
     let json = json.ok_or(ImportError::Unrecognised)?;
     let (line, repaired) = (LineNumbers::new(text).of(json), json::repaired(json));
     let data = parse(repaired.as_deref().unwrap_or(json)).unwrap_or_default();
-    let (partitions, mut notes) = (data.partitions.unwrap_or_default(), data.annotations.unwrap_or_default());
+    let (mut partitions, mut notes) =
+        (data.partitions.unwrap_or_default(), data.annotations.unwrap_or_default());
+    // When the course's tester ends a fault that never began, it leaves an empty note dated 1970.
+    notes.retain(|note| !note.note_text().is_empty());
+    use_one_scale(
+        partitions
+            .iter_mut()
+            .flat_map(|partition| partition.history.iter_mut().flatten())
+            .chain(&mut notes)
+            .collect(),
+    );
     let elements: Vec<&Element> =
         partitions.iter().flat_map(|partition| partition.history.iter().flatten()).collect();
-    if elements.is_empty() {
+    if elements.is_empty() && notes.is_empty() {
         return Err(ImportError::Damaged(Format::Porcupine, line));
     }
-    // Drop notes that can't be placed because they use ranks while the operations use times, or vice versa.
-    notes.retain(|note| note.original_start.is_empty() == elements[0].original_start.is_empty());
-    let (records, events) = records(line, &elements, &notes);
+    let (records, events, notes) = records(line, &elements, &notes);
     let mut builder = Builder::default();
     let operations = add(&mut builder, &records, &[])?;
     if repaired.is_some() {
@@ -82,12 +112,26 @@ pub fn read(text: &str) -> Result<Log, ImportError> {
             &mut builder,
             t!("The Porcupine file is truncated, so some operations are missing.").to_owned(),
         );
+    } else if elements.is_empty() {
+        let why = t!("This page has notes but no client operations, so there is no history to check.");
+        judge::unknown(&mut builder, why.to_owned());
     } else if elements.iter().all(|element| key_value_operation(&element.description).is_some()) {
-        judge::judge(&mut builder, &operations, false);
+        judge::judge(&mut builder, &operations, false, None);
     } else {
         report_own_result(&mut builder, &partitions, &events);
     }
+    notes::add(&mut builder, &notes);
     Ok(Log { is_truncated: repaired.is_some(), ..Log::new(Format::Porcupine, vec![builder.finish()]) })
+}
+
+/// Falls back to ranks if only some elements have real times, so that all of them can be placed.
+fn use_one_scale(elements: Vec<&mut Element>) {
+    if elements.iter().any(|element| element.original_start.is_empty()) {
+        for element in elements {
+            element.original_start.clear();
+            element.original_end.clear();
+        }
+    }
 }
 
 /// Parses the page's data. In older versions of Porcupine, this is just the list of partitions.
@@ -101,8 +145,13 @@ fn parse(json: &str) -> Option<Data> {
     serde_json::from_str(json).ok()
 }
 
-/// Returns the records in time order, and for each element the indices of its call and return records.
-fn records(line: u32, elements: &[&Element], notes: &[Element]) -> (Vec<Record>, Vec<[u32; 2]>) {
+/// Returns the records in time order, for each element the indices of its call and return records, and the
+/// notes with their places.
+fn records<'a>(
+    line: u32,
+    elements: &[&Element],
+    notes: &'a [Element],
+) -> (Vec<Record>, Vec<[u32; 2]>, Vec<Note<'a>>) {
     // Porcupine treats operations that touch as concurrent, so at equal times calls come first.
     let ends = elements
         .iter()
@@ -113,7 +162,19 @@ fn records(line: u32, elements: &[&Element], notes: &[Element]) -> (Vec<Record>,
     order.sort_unstable();
     // Hand-written histories use times like 0, 1, 2 rather than nanoseconds.
     let origin = order[0].0;
-    let has_times = order[order.len() - 1].0.abs_diff(origin) > 10_000 * order.len() as u64;
+    let last = notes.iter().map(|note| note.times().1).fold(order[order.len() - 1].0, i64::max);
+    let has_times = last.abs_diff(origin) > 10_000 * order.len() as u64;
+    let note = |(event, (_, _, place)): (u32, &(i64, usize, usize))| {
+        let note = &notes[*place];
+        let end = note.times().1;
+        let until = if has_times {
+            (end.abs_diff(origin) / 1_000).min(TIME_MAX)
+        } else {
+            (order.partition_point(|(at, ..)| *at < end) as u64).max(event.into()) * Axis::STEP
+        };
+        Note { event, until, tag: &note.tag, description: &note.description, colour: &note.background_color }
+    };
+    let placed = (0..).zip(&order).filter(|(_, (_, side, _))| *side == 2).map(note).collect();
     let mut events = vec![[0; 2]; elements.len()];
     let record = |(event, (at, side, place)): (u32, (i64, usize, usize))| {
         let element = if side == 2 { &notes[place] } else { elements[place] };
@@ -135,16 +196,18 @@ fn records(line: u32, elements: &[&Element], notes: &[Element]) -> (Vec<Record>,
             } else {
                 value.into()
             },
-            text: if side == 0 {
-                described.split(" -> ").next().unwrap_or_default().to_owned() + " …"
-            } else {
-                described.clone()
+            text: match side {
+                0 => described.split(" -> ").next().unwrap_or_default().to_owned() + " …",
+                1 => described.clone(),
+                _ => element.note_text(),
             },
             label: Some(described.clone()),
             operation: Some(place),
+            is_final: false,
+            tag: (side == 2).then(|| element.lane()),
         }
     };
-    ((0..).zip(order).map(record).collect(), events)
+    ((0..).zip(order).map(record).collect(), events, placed)
 }
 
 /// Extracts the key and value from `get('k') -> 'v'`, `put('k', 'v')` or `append('k', 'v')`.
@@ -174,7 +237,7 @@ fn report_own_result(builder: &mut Builder, partitions: &[Partition], mut events
                 {operation}",
                 operation
             );
-            builder.report(Finding::new(judge::NOT_LINEARIZABLE, first.to_vec(), message, ""));
+            builder.report(Finding::new(NOT_LINEARIZABLE, first.to_vec(), message, ""));
         }
     }
     let status =

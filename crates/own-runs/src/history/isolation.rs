@@ -1,0 +1,121 @@
+//! Checks the isolation of transactions, in the same way as `netsplit judge --model transactions`.
+
+use super::Operation;
+use super::judge::{LIMIT, verdict};
+use crate::builder::{Builder, printable};
+use crate::{Check, Finding};
+use netsplit_checkers::lines::EventType;
+use netsplit_checkers::transactions::{self, History, Objects, Verdict};
+use netsplit_kit::transactions::{Anomaly, Level};
+use netsplit_sim::PropertyStatus;
+use netsplit_text::{capital, t, tr};
+use serde_json::json;
+
+/// Returns the isolation level that the test asked for, if the text is a log that repeats Maelstrom's command
+/// line or settings.
+pub fn required_level(text: &str) -> Option<Level> {
+    let rest =
+        text.split_once("consistency-models")?.1.trim_start_matches(|letter: char| !letter.is_alphabetic());
+    Level::ALL.into_iter().find(|level| rest.starts_with(&level.name().replace(' ', "-")))
+}
+
+/// Reports the anomalies that the required level forbids as findings, and all others as remarks.
+///
+/// # Errors
+/// Explains why there is no verdict.
+pub fn judge(builder: &mut Builder, operations: &[Operation], stated: Option<Level>) -> Result<(), String> {
+    let history = history(operations)?;
+    let judged = transactions::judge(&history);
+    // Maelstrom's register workload is meant for totally available stores, which can't be serializable.
+    let required = stated.unwrap_or(match history.objects {
+        Objects::Registers => Level::ReadCommitted,
+        Objects::Lists => Level::Serializable,
+    });
+    for anomaly in &judged.anomalies {
+        let finding = finding(operations, anomaly);
+        if required.forbids(anomaly.phenomenon) { builder.report(finding) } else { builder.remark(finding) }
+    }
+    let mut verdicts = [const { None }; Level::ALL.len()];
+    let mut status = |level: Level| {
+        *verdicts[level as usize].get_or_insert_with(|| match judged.verdict(level, 20 * LIMIT) {
+            Verdict::Holds(_) => PropertyStatus::Holds,
+            Verdict::Violated => PropertyStatus::Violated,
+            Verdict::Unknown => PropertyStatus::Unknown,
+        })
+    };
+    let strongest = Level::ALL.into_iter().rfind(|level| status(*level) == PropertyStatus::Holds);
+    let (serializable, status, level) = (status(Level::Serializable), status(required), tr(required.name()));
+    let name = match (status, serializable) {
+        (PropertyStatus::Holds, PropertyStatus::Holds) if required < Level::StrictSerializable => {
+            t!("Serializable").to_owned()
+        }
+        (PropertyStatus::Holds, PropertyStatus::Violated) => {
+            capital(&t!("{level}, but not serializable", level))
+        }
+        (PropertyStatus::Holds, _) => capital(level),
+        (PropertyStatus::Violated, _) if required == Level::Serializable => t!("Not serializable").to_owned(),
+        (PropertyStatus::Violated, _) => t!("The level “{level}” is violated", level),
+        _ => verdict(status).to_owned(),
+    };
+    let verified = match strongest {
+        Some(level) => {
+            t!("The strongest level that Netsplit could verify is {level}.", level = tr(level.name()))
+        }
+        None => t!("The history satisfies none of the isolation levels that Netsplit checks.").to_owned(),
+    };
+    let asked = if stated.is_some() {
+        t!("According to the log, the test requires the level “{level}”.", level)
+    } else {
+        t!("The history doesn't say which level your test requires, so Netsplit assumes “{level}”.", level)
+    };
+    let detail =
+        if strongest == Some(Level::StrictSerializable) { verified } else { format!("{verified} {asked}") };
+    builder.run.checks.push(Check { name, status, detail });
+    Ok(())
+}
+
+fn history(operations: &[Operation]) -> Result<History, String> {
+    let mut records: Vec<_> =
+        operations.iter().map(|operation| (operation.after, "invoke", operation.call)).collect();
+    let kind = |operation: &Operation| {
+        if operation.kind() == EventType::Ok {
+            "ok"
+        } else if operation.kind() == EventType::Fail {
+            "fail"
+        } else {
+            "info"
+        }
+    };
+    records.extend(
+        operations
+            .iter()
+            .filter_map(|operation| operation.end.map(|(event, end)| (event, kind(operation), end))),
+    );
+    records.sort_by_key(|(event, ..)| *event);
+    let line = |(_, kind, record): &(u32, &str, &super::Record)| {
+        format!("{}\n", json!({ "process": record.process, "type": kind, "f": "txn", "value": record.value }))
+    };
+    let file =
+        transactions::file::read(records.iter().map(line).collect::<String>().as_bytes()).map_err(|why| {
+            t!(
+                "The operation on line {line} has a value that the checker can't use.",
+                line = records[why.line as usize - 1].2.line
+            )
+        })?;
+    Ok(file.history)
+}
+
+fn finding(operations: &[Operation], anomaly: &Anomaly) -> Finding {
+    let operation = |number: u32| &operations[number as usize - 1];
+    let events = anomaly
+        .cycle
+        .iter()
+        .flat_map(|edge| [edge.from, edge.to])
+        .flat_map(|number| operation(number).events());
+    let why = printable(&anomaly.explain(|number| format!("T{}", operation(number).call.line)), 600);
+    let (title, name) = (capital(tr(anomaly.phenomenon.title())), anomaly.phenomenon.name());
+    let message =
+        if name.starts_with('G') { format!("{title} ({name}): {why}") } else { format!("{title}: {why}") };
+    let hint = t!("Transactions are named after their lines: T12 is the one invoked on line 12.");
+    Finding::new("anomaly", events.collect(), message, hint)
+}

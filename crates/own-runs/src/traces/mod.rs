@@ -1,0 +1,130 @@
+//! Imports distributed traces. The parsers for OTLP, Jaeger and Zipkin all produce [`ReadSpan`]s, which become
+//! bars on one lane per service.
+
+mod jaeger;
+mod otlp;
+mod skew;
+mod zipkin;
+
+use super::builder::{Builder, TIME_MAX, printable};
+use super::json::{self, LineNumbers};
+use super::{Arrow, Axis, Format, ImportError, Log, Outcome, Span};
+use netsplit_sim::Micros;
+use serde_json::value::RawValue;
+use std::collections::BTreeMap;
+
+/// OpenTelemetry's name for a service that doesn't give its own.
+const UNKNOWN_SERVICE: &str = "unknown_service";
+
+pub fn read(text: &str) -> Result<Log, ImportError> {
+    let mut results = [otlp::read, jaeger::read, zipkin::read].into_iter().map(|read| read(text));
+    results
+        .find(|result| !matches!(result, Err(ImportError::Unrecognised)))
+        .unwrap_or(Err(ImportError::Unrecognised))
+}
+
+struct ReadSpan {
+    trace: String,
+    id: String,
+    /// The parent's ID, or an empty string for a root span.
+    parent: String,
+    service: String,
+    name: String,
+    /// The start time, in µs since the Unix epoch.
+    from: Micros,
+    until: Micros,
+    /// Whether the service waits for a response during this span.
+    is_client: bool,
+    /// Whether the parent is known not to wait for this span.
+    is_detached: bool,
+    has_failed: bool,
+    /// The message that accompanies the span's status. Can be empty.
+    status: String,
+}
+
+/// What a parser has found in a file so far.
+struct Found<'a> {
+    text: &'a str,
+    /// Each span with its source in `text`.
+    spans: Vec<(&'a str, ReadSpan)>,
+    /// The parts of `text` that couldn't be parsed.
+    unread: Vec<&'a str>,
+}
+
+impl<'a> Found<'a> {
+    fn new(text: &'a str) -> Self {
+        Found { text, spans: Vec::new(), unread: Vec::new() }
+    }
+
+    /// Returns the top-level values of the text, looking inside lists and lists of lists.
+    fn objects(&mut self) -> Vec<&'a RawValue> {
+        let mut stream = serde_json::Deserializer::from_str(self.text).into_iter();
+        let values: Vec<&RawValue> = stream.by_ref().map_while(Result::ok).collect();
+        self.unread
+            .extend(self.text.get(stream.byte_offset()..).map(str::trim).filter(|rest| !rest.is_empty()));
+        let elements = |raw: &'a RawValue| json::element(raw).unwrap_or_else(|| vec![raw]);
+        values.into_iter().flat_map(elements).flat_map(elements).collect()
+    }
+
+    fn add(&mut self, raw: &'a RawValue, span: Option<ReadSpan>) {
+        match span {
+            Some(span) => self.spans.push((raw.get(), ReadSpan { until: span.until.max(span.from), ..span })),
+            None => self.unread.push(raw.get()),
+        }
+    }
+
+    fn into_log(mut self, format: Format, is_truncated: bool) -> Result<Log, ImportError> {
+        if self.spans.is_empty() {
+            return Err(ImportError::Damaged(format, self.text.lines().count() as u32));
+        }
+        self.spans.sort_by_key(|(_, span)| (span.from, std::cmp::Reverse(span.until)));
+        let (numbers, mut builder) = (LineNumbers::new(self.text), Builder::default());
+        let (lines, spans): (Vec<_>, Vec<_>) =
+            self.spans.into_iter().map(|(raw, span)| (numbers.of(raw), span)).unzip();
+        add_spans(&mut builder, &spans, &lines)?;
+        skew::report(&mut builder, &spans);
+        for part in self.unread {
+            builder.unread(numbers.of(part), None, part);
+        }
+        // Lanes were added in the order in which the services are first called, as in a waterfall view.
+        Ok(Log { is_truncated, ..Log::new(format, vec![builder.finish_by(|lane| lane)]) })
+    }
+}
+
+/// Returns the index of each span's parent. In Zipkin, the client and the server of a call can share one ID.
+/// The server's half is then the child of the client's half, and the parent of what the server does.
+fn parents(spans: &[ReadSpan]) -> Vec<Option<u32>> {
+    let mut halves: BTreeMap<(&str, &str), [Option<u32>; 2]> = BTreeMap::new();
+    for (place, span) in (0..).zip(spans).filter(|(_, span)| !span.id.is_empty()) {
+        halves.entry((&span.id, &span.trace)).or_default()[usize::from(span.is_client)] = Some(place);
+    }
+    let parent = |span: &ReadSpan| {
+        let halves = |id: &str| halves.get(&(id, &*span.trace)).copied().unwrap_or_default();
+        let [server, client] = halves(&span.parent);
+        let is_local = |place: &u32| spans[*place as usize].service == span.service;
+        let own_client = halves(&span.id)[1].filter(|_| !span.is_client);
+        own_client.or(server.filter(is_local)).or(client.filter(is_local)).or(server).or(client)
+    };
+    spans.iter().map(parent).collect()
+}
+
+/// Adds `spans`, which must be sorted by start time so that each span has the same index as its event.
+fn add_spans(builder: &mut Builder, spans: &[ReadSpan], lines: &[u32]) -> Result<(), ImportError> {
+    let origin = spans[0].from;
+    let lanes = spans.iter().map(|span| builder.lane(&span.service)).collect::<Result<Vec<_>, _>>()?;
+    let mut traces: BTreeMap<&str, u32> = BTreeMap::new();
+    for (place, (span, parent)) in spans.iter().zip(parents(spans)).enumerate() {
+        let (name, took) = (&span.name, Axis::Time.label((span.until - span.from).min(TIME_MAX)));
+        let (topic, outcome) = if span.has_failed { ("error", Outcome::Error) } else { ("ok", Outcome::Ok) };
+        let status = [topic, &span.status].join(": ");
+        let text = format!("{name} · {took} · {} · {}", status.trim_end_matches([':', ' ']), span.trace);
+        let to = lanes[place];
+        let event = builder.event(lines[place], span.from - origin, to, topic, &text);
+        let trace = *traces.entry(&span.trace).or_insert(event);
+        let (until, label) = ((span.until - origin).min(TIME_MAX), printable(name, 80).into());
+        builder.run.spans.push(Span { event, until, label, row: 0, outcome, parent, trace });
+        let caller = parent.map(|parent| lanes[parent as usize]).filter(|lane| *lane != to);
+        builder.run.arrows.extend(caller.map(|from| Arrow { from, to, sent: None, received: Some(event) }));
+    }
+    Ok(())
+}

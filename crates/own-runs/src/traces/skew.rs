@@ -1,0 +1,68 @@
+//! Finds clock skew between services from spans that fall outside their parents.
+
+use super::ReadSpan;
+use crate::builder::{Builder, TIME_MAX};
+use crate::{Axis, Check, Finding};
+use netsplit_sim::{MS, Micros, PropertyStatus};
+use netsplit_text::t;
+use std::collections::BTreeMap;
+
+/// The smallest clock offset worth reporting, in µs. Some SDKs round start times, and a server can close its
+/// span just after replying.
+const OFFSET_MIN: Micros = MS;
+
+/// Reports the largest observable clock offset between each pair of services.
+pub fn report(builder: &mut Builder, spans: &[ReadSpan]) {
+    if builder.run.arrows.is_empty() {
+        let detail =
+            t!("No span has a parent in another service, so there are no clocks to compare.").to_owned();
+        let name = t!("Clocks agree").to_owned();
+        return builder.run.checks.push(Check { name, status: PropertyStatus::Unknown, detail });
+    }
+    let mut largest: BTreeMap<(u16, u16, bool), (Micros, u32, u32)> = BTreeMap::new();
+    for (bar, child) in builder.run.spans.iter().zip(spans) {
+        let Some((place, parent)) = bar.parent.map(|place| (place, &spans[place as usize])) else { continue };
+        let [caller, callee] = [place, bar.event].map(|event| builder.run.event(event).lane);
+        // A client that has timed out doesn't wait for the child span to end.
+        let has_waited = parent.is_client
+            && !child.is_detached
+            && !parent.has_failed
+            && child.until - child.from <= parent.until - parent.from;
+        let (is_behind, offset) =
+            match (parent.from.saturating_sub(child.from), child.until.saturating_sub(parent.until)) {
+                _ if caller == callee => continue,
+                (early @ OFFSET_MIN.., _) => (true, early),
+                (_, late @ OFFSET_MIN..) if has_waited => (false, late),
+                _ => continue,
+            };
+        let known = largest.entry((caller, callee, is_behind)).or_default();
+        *known = (*known).max((offset, place, bar.event));
+    }
+    let status = if largest.is_empty() { PropertyStatus::Holds } else { PropertyStatus::Violated };
+    let detail = t!("Netsplit detects clock skew when a child span falls outside its parent, so a small \
+        skew can go unnoticed.")
+    .to_owned();
+    builder.run.checks.push(Check { name: t!("Clocks agree").to_owned(), status, detail });
+    for ((caller, callee, is_behind), (offset, parent, child)) in largest {
+        let (caller, callee, offset) =
+            (builder.run.lane(caller), builder.run.lane(callee), Axis::Time.label(offset.min(TIME_MAX)));
+        let message = if is_behind {
+            t!(
+                "Clock skew: a span in {callee} starts before its parent in {caller}, so {callee}'s clock \
+                    is at least {offset} behind.",
+                callee,
+                caller,
+                offset
+            )
+        } else {
+            t!(
+                "Clock skew: a span in {callee} ends after {caller} has received the response, so \
+                    {callee}'s clock is probably at least {offset} ahead.",
+                callee,
+                caller,
+                offset
+            )
+        };
+        builder.report(Finding { at: child, ..Finding::new("clock-skew", vec![parent, child], message, "") });
+    }
+}
