@@ -69,10 +69,7 @@ fn finding_view(part: &PartProps, index: usize, finding: &Finding) -> Html {
     let (run, is_shown) = (part.opened.run(), part.opened.view.borrow().finding == Some(index));
     let mut events = finding.events.clone();
     events.dedup_by_key(|event| run.event(*event).line);
-    let line = |event: &u32| {
-        let (event, number) = (*event, run.event(*event).line);
-        html! { <button class="own-line-link" onclick={part.act.reform(move |_| Action::Reveal(event))}>{ t!("line {number}", number) }</button> }
-    };
+    let line = |event: &u32| line_button(part, *event);
     html! {
         <li class={class!(is_shown.then_some("shown"))} data-finding={finding.kind}>
             <button class="own-finding-title" aria-current={is_shown.to_string()} onclick={part.act.reform(move |_| Action::ShowFinding(index))}>
@@ -89,14 +86,17 @@ fn finding_view(part: &PartProps, index: usize, finding: &Finding) -> Html {
     }
 }
 
+fn line_button(part: &PartProps, event: u32) -> Html {
+    let number = part.opened.run().event(event).line;
+    html! { <button class="own-line-link" onclick={part.act.reform(move |_| Action::Reveal(event))}>{ t!("line {number}", number) }</button> }
+}
+
 fn remark_view(part: &PartProps, remark: &Finding) -> Html {
-    let line = |event: &u32| {
-        let (event, number) = (*event, part.opened.run().event(*event).line);
-        html! { <button class="own-line-link" onclick={part.act.reform(move |_| Action::Reveal(event))}>{ t!("line {number}", number) }</button> }
-    };
+    let line = |event: &u32| line_button(part, *event);
     html! {
         <li data-remark={remark.kind}>
-            <p>{ &remark.message }{ " " }<span class="hint">{ &remark.hint }</span></p>
+            <p>{ &remark.message }</p>
+            if !remark.hint.is_empty() { <p class="hint">{ &remark.hint }</p> }
             <p class="own-row">{ for remark.events[remark.events.len().saturating_sub(LINES_MAX)..].iter().map(line) }</p>
         </li>
     }
