@@ -23,6 +23,10 @@ pub fn findings_view(part: &PartProps) -> Html {
             if !run.findings.is_empty() { <h2>{ t!("Findings") }{ " " }<b>{ run.findings.len() }</b></h2> }
             <ol>{ for run.findings.iter().enumerate().map(|(index, finding)| finding_view(part, index, finding)) }</ol>
             <ul class="own-checks" aria-label={t!("Checks")}>{ for checks.into_iter().map(check_view) }</ul>
+            if !run.remarks.is_empty() {
+                <h2>{ t!("Also worth knowing") }</h2>
+                <ul class="own-remarks">{ for run.remarks.iter().map(|remark| remark_view(part, remark)) }</ul>
+            }
         </section>
     }
 }
@@ -65,10 +69,7 @@ fn finding_view(part: &PartProps, index: usize, finding: &Finding) -> Html {
     let (run, is_shown) = (part.opened.run(), part.opened.view.borrow().finding == Some(index));
     let mut events = finding.events.clone();
     events.dedup_by_key(|event| run.event(*event).line);
-    let line = |event: &u32| {
-        let (event, number) = (*event, run.event(*event).line);
-        html! { <button class="own-line-link" onclick={part.act.reform(move |_| Action::Reveal(event))}>{ t!("line {number}", number) }</button> }
-    };
+    let line = |event: &u32| line_button(part, *event);
     html! {
         <li class={class!(is_shown.then_some("shown"))} data-finding={finding.kind}>
             <button class="own-finding-title" aria-current={is_shown.to_string()} onclick={part.act.reform(move |_| Action::ShowFinding(index))}>
@@ -81,6 +82,22 @@ fn finding_view(part: &PartProps, index: usize, finding: &Finding) -> Html {
             } else if is_shown && !finding.hint.is_empty() {
                 <p class="hint">{ &finding.hint }</p>
             }
+        </li>
+    }
+}
+
+fn line_button(part: &PartProps, event: u32) -> Html {
+    let number = part.opened.run().event(event).line;
+    html! { <button class="own-line-link" onclick={part.act.reform(move |_| Action::Reveal(event))}>{ t!("line {number}", number) }</button> }
+}
+
+fn remark_view(part: &PartProps, remark: &Finding) -> Html {
+    let line = |event: &u32| line_button(part, *event);
+    html! {
+        <li data-remark={remark.kind}>
+            <p>{ &remark.message }</p>
+            if !remark.hint.is_empty() { <p class="hint">{ &remark.hint }</p> }
+            <p class="own-row">{ for remark.events[remark.events.len().saturating_sub(LINES_MAX)..].iter().map(line) }</p>
         </li>
     }
 }
