@@ -104,6 +104,21 @@ pageTest("an unknown log format shows an error, and a custom regular expression 
   await page.locator('[data-lane="beta"]').waitFor({ state: "attached" });
 });
 
+pageTest("a click on a node's name in one line opens a log, and corrects the nodes that were inferred", { route: "#/open", fresh: true }, async ({ page }) => {
+  const pick = (name) => page.getByRole("list", { name: "Typical lines" }).getByRole("button", { name, exact: true }).first().click();
+  const lane = (name) => page.locator(`[data-lane="${name}"]`).waitFor({ state: "attached" });
+  await choose(page, "names.log", "alpha says hello\nbeta says hello\n");
+  await pick("alpha");
+  await lane("beta");
+  await choose(page, "disks.log", "east says disk 1 is full\nwest says disk 2 is full\neast says disk 1 is full\n");
+  await button(page, "Correct the nodes").click();
+  await button(page, "Let Netsplit find the nodes").click();
+  await page.getByText("nodes read from: disk 1").waitFor();
+  await button(page, "Correct the nodes").click();
+  await pick("east");
+  await lane("west");
+});
+
 pageTest("a log of 200,000 lines scrolls to its end with fewer than 3,000 elements", { route: "#/open", fresh: true }, async ({ page }) => {
   await choose(page, "long.log", LONG.course(200_000));
   await findings(page).getByText("No findings").waitFor({ timeout: 60_000 });

@@ -3,8 +3,10 @@
 mod clocks;
 mod command_line;
 mod course;
+mod evidence;
 mod histories;
 mod hostile;
+mod layouts;
 mod traces;
 
 use netsplit_own_runs::{Log, Run};

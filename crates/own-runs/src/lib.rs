@@ -10,6 +10,7 @@ mod course;
 mod error;
 mod history;
 mod json;
+mod labels;
 mod otlp;
 mod pattern;
 mod query;
@@ -17,7 +18,7 @@ mod run;
 mod trace;
 
 pub use causality::Cone;
-pub use course::{Counterpart, counterpart};
+pub use course::{Counterpart, ExampleLine, counterpart, example_lines, expression_for};
 pub use error::{EXAMPLES, ImportError};
 pub use pattern::{Fields, Pattern, PatternError};
 pub use query::{Query, TextFilter};

@@ -73,11 +73,13 @@ pub struct Log {
     pub is_truncated: bool,
     /// For a Netsplit trace, the URL that replays the run in its lab (`#/m/…`).
     pub address: Option<String>,
+    /// For a text log whose nodes were inferred, how it writes their names, such as `Server 2`.
+    pub node_examples: Vec<String>,
 }
 
 impl Log {
     pub(super) fn new(format: Format, runs: Vec<Run>) -> Self {
-        Log { format, runs, lines: 0, is_truncated: false, address: None }
+        Log { format, runs, lines: 0, is_truncated: false, address: None, node_examples: Vec::new() }
     }
 
     /// Returns the number of lines that couldn't be parsed and were kept as plain text.
@@ -137,7 +139,7 @@ pub struct Run {
     pub states: Vec<Vec<(u32, NodeState)>>,
     /// The properties that were checked, including those that couldn't be decided.
     pub checks: Vec<Check>,
-    /// The problems found, in time order.
+    /// The problems found, in time order, except that a test runner's own failure comes first.
     pub findings: Vec<Finding>,
     /// A link to this history on the consistency board, if the board can show it.
     pub board: Option<String>,

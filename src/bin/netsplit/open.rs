@@ -212,6 +212,13 @@ fn to_text(path: &Path, log: &Log, runs: &[(usize, &Run)]) -> String {
         "read      {lines} ({unread} not understood), {}",
         count(log.runs.len(), "run", "runs")
     );
+    if !log.node_examples.is_empty() {
+        let _ = writeln!(
+            out,
+            "inferred  nodes from: {} (use --regex to correct this)",
+            log.node_examples.join(", ")
+        );
+    }
     if log.is_truncated {
         out += "warning   the file is damaged or cut off: only the part before that was read\n";
     }
@@ -278,7 +285,7 @@ fn to_json(log: &Log, runs: &[(usize, &Run)]) -> String {
     };
     let out = json!({
         "format": log.format.id(), "lines": log.lines, "lines_not_understood": log.unread_lines(), "truncated": log.is_truncated,
-        "link": log.address, "runs": runs.iter().map(run).collect::<Value>(),
+        "node_examples": log.node_examples, "link": log.address, "runs": runs.iter().map(run).collect::<Value>(),
     });
     format!("{out:#}\n")
 }

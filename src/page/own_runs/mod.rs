@@ -4,6 +4,7 @@
 mod diagram;
 mod findings;
 mod lines;
+mod node_picker;
 mod page;
 mod pattern_form;
 mod scene;

@@ -1,5 +1,6 @@
 //! Loads and parses a file, then shows either the run or an error.
 
+use super::node_picker::NodePicker;
 use super::pattern_form::PatternForm;
 use super::start::start_view;
 use super::state::Opened;
@@ -57,6 +58,13 @@ pub struct Props {
     query: String,
 }
 
+/// A way to tell Netsplit how to read the open file.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Form {
+    Nodes,
+    Pattern,
+}
+
 pub enum Event {
     /// A file was chosen or dropped.
     Chosen(File),
@@ -64,7 +72,7 @@ pub enum Event {
     Loaded(Result<Source, String>),
     /// Parses the file with this regular expression, or without one if the string is empty.
     Pattern(String),
-    TogglePatternForm,
+    Toggle(Form),
     Close,
 }
 
@@ -74,7 +82,7 @@ pub struct OwnRunsPage {
     /// The error from loading the last file, if any.
     error: Option<String>,
     is_loading: bool,
-    shows_pattern_form: bool,
+    form: Option<Form>,
     /// Incremented on every parse, so that each result gets a new viewer.
     version: u32,
 }
@@ -92,14 +100,8 @@ impl Component for OwnRunsPage {
         };
         let (pattern, from) = (parameter("regex").unwrap_or_default(), parameter("from"));
         let kept = KEPT.with_borrow(Clone::clone).filter(|kept| kept.source.from == from);
-        let mut page = OwnRunsPage {
-            pattern,
-            reading: None,
-            error: None,
-            is_loading: false,
-            shows_pattern_form: false,
-            version: 0,
-        };
+        let mut page =
+            OwnRunsPage { pattern, reading: None, error: None, is_loading: false, form: None, version: 0 };
         match (DROPPED.take(), kept, from) {
             (Some(file), ..) => ctx.link().send_message(Event::Chosen(file)),
             (_, Some(kept), _) if kept.pattern == page.pattern => page.reading = Some(kept),
@@ -128,7 +130,7 @@ impl Component for OwnRunsPage {
                     self.read(reading.source.clone());
                 }
             }
-            Event::TogglePatternForm => self.shows_pattern_form ^= true,
+            Event::Toggle(form) => self.form = (self.form != Some(form)).then_some(form),
             Event::Close => {
                 self.reading = None;
                 KEPT.set(None);
@@ -149,7 +151,10 @@ impl Component for OwnRunsPage {
         let opened = reading.and_then(|reading| reading.result.as_ref().ok());
         let error = self.error.as_ref().or(reading.and_then(|reading| reading.result.as_ref().err()));
         let text = reading.map(|reading| reading.source.text.clone());
-        let form = html! { <PatternForm key={self.version} pattern={self.pattern.clone()} {text} apply={link.callback(Event::Pattern)} /> };
+        let picker = html! {
+            if let Some(text) = text.clone() { <NodePicker {text} has_pattern={!self.pattern.is_empty()} apply={link.callback(Event::Pattern)} /> }
+        };
+        let form = html! { <div><PatternForm key={self.version} pattern={self.pattern.clone()} {text} apply={link.callback(Event::Pattern)} /></div> };
         let status = html! {
             <div class="own-status">
                 if let Some(why) = error { <p class="own-error" role="alert">{ why }</p> }
@@ -161,9 +166,9 @@ impl Component for OwnRunsPage {
                 { page_header() }
                 if let Some(opened) = opened {
                     { status }
-                    <Viewer key={self.version} opened={opened.clone()} send={link.callback(|event| event)} form={self.shows_pattern_form.then_some(form)} />
+                    <Viewer key={self.version} opened={opened.clone()} send={link.callback(|event| event)} form={self.form.map(|shown| (shown, if shown == Form::Nodes { picker } else { form }))} />
                 } else {
-                    { start_view(&link.callback(|event| event), status, &form, reading.is_some() || !self.pattern.is_empty()) }
+                    { start_view(&link.callback(|event| event), status, &html! { <>{ picker }{ form }</> }, reading.is_some() || !self.pattern.is_empty()) }
                 }
             </div>
         }
@@ -183,7 +188,7 @@ impl OwnRunsPage {
             .map(|log| Rc::new(Opened::new(source.name.clone(), log)))
             .map_err(|why| format!("{}: {why}", source.name));
         self.reading = Some(Rc::new(Reading { source, pattern: self.pattern.clone(), result }));
-        self.shows_pattern_form = false;
+        self.form = None;
         self.version += 1;
         KEPT.set(self.reading.clone());
     }

@@ -1,7 +1,7 @@
 //! The controls for an open run: the file bar, the node and topic filters, the search field and the step
 //! buttons.
 
-use super::page::Event;
+use super::page::{Event, Form};
 use super::start::file_button;
 use super::state::Action;
 use super::viewer::{PartProps, on_key};
@@ -21,7 +21,7 @@ const PLAY_STEP: u32 = 250;
 /// node by name.
 const LANE_SWITCHES_MAX: usize = 24;
 
-pub fn file_bar((part, send, shows_form): &(PartProps, Callback<Event>, bool)) -> Html {
+pub fn file_bar((part, send, shown_form): &(PartProps, Callback<Event>, Option<Form>)) -> Html {
     let (opened, log) = (&part.opened, &part.opened.log);
     let shown = opened.view.borrow().run;
     let choose = part.act.reform(|event: web_sys::Event| {
@@ -32,6 +32,10 @@ pub fn file_bar((part, send, shows_form): &(PartProps, Callback<Event>, bool)) -
             if run.title.is_empty() { t!("Run {number}", number = index + 1) } else { run.title.clone() };
         html! { <option selected={index == shown}>{ if run.findings.is_empty() { "" } else { "✗ " } }{ title }</option> }
     };
+    let form_button = |form: Form, label: &'static str| {
+        let onclick = send.reform(move |_| Event::Toggle(form));
+        html! { <button class="btn" aria-expanded={(*shown_form == Some(form)).to_string()} {onclick}>{ label }</button> }
+    };
     let (lines, unread) = (u64::from(log.lines), opened.unread_lines);
     html! {
         <div class="own-file">
@@ -39,6 +43,7 @@ pub fn file_bar((part, send, shows_form): &(PartProps, Callback<Event>, bool)) -
             <p>
                 { log.format.name() }{ " · " }{ tn!(lines, "{count} line", "{count} lines", count = thousands(lines)) }
                 if unread > 0 { { " · " }{ tn!(unread, "{count} not understood", "{count} not understood", count = thousands(unread)) } }
+                if !log.node_examples.is_empty() { { " · " }{ t!("nodes read from: {examples}", examples = log.node_examples.join(", ")) } }
             </p>
             if log.runs.len() > 1 {
                 <select class="field" aria-label={t!(noun: "Run")} onchange={choose}>{ for log.runs.iter().enumerate().map(option) }</select>
@@ -46,10 +51,9 @@ pub fn file_bar((part, send, shows_form): &(PartProps, Callback<Event>, bool)) -
                 <p>{ &log.runs[0].title }</p>
             }
             <span class="grow"></span>
+            if log.format == Format::Course { { form_button(Form::Nodes, t!("Correct the nodes")) } }
             if matches!(log.format, Format::Course | Format::VectorClocks) {
-                <button class="btn" aria-expanded={shows_form.to_string()} onclick={send.reform(|_| Event::TogglePatternForm)}>
-                    { t!("Regular expression") }
-                </button>
+                { form_button(Form::Pattern, t!("Regular expression")) }
             }
             { file_button(send, t!("Choose a file"), "btn") }
             <button class="btn" onclick={send.reform(|_| Event::Close)}>{ t!("Close") }</button>

@@ -4,7 +4,7 @@
 use super::diagram::DiagramPanel;
 use super::findings::{findings_view, links_view};
 use super::lines::LineList;
-use super::page::Event;
+use super::page::{Event, Form};
 use super::scene::ScenePanel;
 use super::state::{Action, Opened};
 use super::toolbar::{LineControls, file_bar, switches};
@@ -17,8 +17,8 @@ use yew::prelude::*;
 pub struct Props {
     pub opened: Rc<Opened>,
     pub send: Callback<Event>,
-    /// The regular expression form, if it is open.
-    pub form: Option<Html>,
+    /// The form that is open, if any.
+    pub form: Option<(Form, Html)>,
 }
 
 /// The properties shared by every part of the viewer.
@@ -41,8 +41,8 @@ pub fn Viewer(props: &Props) -> Html {
     let part = PartProps { opened: props.opened.clone(), version: view.version, act };
     html! {
         <main data-format={props.opened.log.format.id()} data-selected-line={props.opened.run().event(view.selected).line.to_string()}>
-            { memo_view((part.clone(), props.send.clone(), props.form.is_some()), file_bar) }
-            <div>{ props.form.clone() }</div>
+            { memo_view((part.clone(), props.send.clone(), props.form.as_ref().map(|(form, _)| *form)), file_bar) }
+            <div>{ props.form.clone().map(|(_, view)| view) }</div>
             <div class="own-body">
                 <div class="own-side">
                     { memo_view(part.clone(), findings_view) }

@@ -62,11 +62,11 @@ fn columns_can_come_in_any_order() {
 fn the_planted_bugs_are_found_in_the_lines_that_their_generator_names() {
     let kinds = |name| findings(&run(&file(name)));
     assert!(kinds("course.log").contains(&("two-leaders", vec![282, 296])));
-    assert_eq!(kinds("course.log")[0], ("two-votes", vec![56, 74]));
+    assert_eq!(kinds("course.log")[1], ("two-votes", vec![56, 74]));
     assert_eq!(kinds("raft-commit-back.log"), [("commit-goes-back", vec![234, 242])]);
     assert_eq!(
         kinds("raft-figure8.log"),
-        [("different-commands", vec![131, 279]), ("test-failed", vec![280])]
+        [("test-failed", vec![280]), ("different-commands", vec![131, 279])]
     );
     let correct = read(&file("raft-ok.log"));
     assert_eq!((correct.format, correct.unread_lines()), (Format::Course, 0));
@@ -130,7 +130,7 @@ fn each_test_is_a_run_with_its_own_terms() {
 #[test]
 fn unparsed_lines_keep_their_lane_and_an_outlier_timestamp_is_ignored() {
     let log = read(
-        "000010 INFO S0 hello\n000020 INFO S1 hello\n  more of the same\n#%& S0 garbled\n99999999 INFO S0 late\n000030 INFO S0 bye\n",
+        "000010 INFO S0 hello\n000020 INFO S1 hello\n  more of the same\n#%& garbled, to S0\n99999999 INFO S0 late\n000030 INFO S0 bye\n",
     );
     let run = &log.runs[0];
     let unread: Vec<_> = run
@@ -244,7 +244,7 @@ fn violations_are_found_under_other_prefixes_and_wordings() {
         ),
         ("two-leaders", "{Node 0} became leader T1", "[Leader] S1 became leader T1"),
         ("two-leaders", "000100 dLeader S0 became leader T1", "000100 ELECTION S1 wins the election T1"),
-        ("commit-goes-back", "S0 commitIndex: 5", "S0 commitIndex: 3"),
+        ("commit-goes-back", "S0 restarted, sets commitIndex: 5", "S0 sets commitIndex: 3"),
         (
             "different-commands",
             "S0 apply {CommandValid:true Command:101 CommandIndex:1 SnapshotValid:false SnapshotIndex:0}",
@@ -305,7 +305,7 @@ fn a_log_that_shrinks_without_a_conflict_explains_different_commands() {
 #[test]
 fn the_planted_bug_of_figure_8_is_traced_to_its_commit() {
     let run = run(&file("raft-figure8.log"));
-    let cause = run.findings[0].cause.as_ref().expect("the log prints new commands");
+    let cause = run.findings[1].cause.as_ref().expect("the log prints new commands");
     assert!(run.event(cause.event).text.contains("(entry of term"), "{cause:?}");
 }
 

@@ -7,7 +7,7 @@ use crate::diagram::backdrop::{patterns, playhead, tinted_stretch};
 use crate::diagram::lanes::{Tint, tint};
 use crate::diagram::scale::{BOTTOM, Lanes, TOP, Window, gutter, tick_step};
 use crate::numbers::{px, within};
-use netsplit_own_runs::{Axis, Cone, NodeState, Run, shortened};
+use netsplit_own_runs::{Axis, Cone, NodeState, Run};
 use netsplit_sim::{Micros, NodeId, SortedSet, format_decimal};
 use netsplit_text::marked;
 use std::ops::Range;
@@ -150,13 +150,14 @@ impl Diagram<'_> {
     pub fn drawing(&self) -> Html {
         let Geometry { window, lanes, gutter } = self.geometry;
         let chosen = self.selected.map(|event| self.geometry.x(self.run.event(event).at));
+        let labels = self.run.lane_labels(NAME_MAX);
         html! {
             <>
                 <defs>
                     { patterns("own") }
                     <clipPath id="own-plot"><rect width={px(window.width)} height={px(lanes.height())} /></clipPath>
                 </defs>
-                <g>{ for lanes.iter().map(|(node, y)| self.lane(node.0, y)) }</g>
+                <g>{ for lanes.iter().map(|(node, y)| self.lane(node.0, y, &labels)) }</g>
                 <g transform={format!("translate({} 0)", px(*gutter))} clip-path="url(#own-plot)">
                     <g>{ for self.ticks() }</g>
                     <g>{ for lanes.iter().map(|(node, y)| self.bands(node.0, y)) }</g>
@@ -189,19 +190,12 @@ impl Diagram<'_> {
         self.visibility[event as usize] != Visibility::Hidden
     }
 
-    fn lane(&self, lane: u16, y: f64) -> Html {
+    fn lane(&self, lane: u16, y: f64, labels: &[String]) -> Html {
         let (name, Geometry { window, gutter, .. }) = (self.run.lane(lane), self.geometry);
-        // Keep the end of a long name, because that is where names such as `kv-node-10` differ.
-        let end: String = name.chars().skip(name.chars().count().saturating_sub(4)).collect();
-        let shown = if name.chars().count() > NAME_MAX {
-            shortened(name, NAME_MAX - 4).into_owned() + &end
-        } else {
-            name.to_owned()
-        };
         html! {
             <g data-lane={name.to_owned()}>
                 <path class="st-lane" d={format!("M{} {}h{}", px(*gutter), px(y), px(window.width))} />
-                <text class="own-name" x="12" y={px(y + 4.0)}>{ shown }</text>
+                <text class="own-name" x="12" y={px(y + 4.0)}>{ &labels[usize::from(lane)] }</text>
                 <title>{ name }</title>
             </g>
         }

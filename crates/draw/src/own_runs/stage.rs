@@ -71,7 +71,7 @@ pub fn about(run: &Run, event: u32) -> String {
 /// Renders the contents of an `<svg class="drawing">` of the given size.
 pub fn drawing(run: &Run, event: u32, size: (f64, f64)) -> Html {
     let frame = frame(run, event);
-    let names: Vec<String> = run.nodes().iter().map(|name| shortened(name, 11).into_owned()).collect();
+    let names: Vec<String> = run.lane_labels(11).into_iter().take(run.nodes().len()).collect();
     let node_card = |(node, name): (&NodeFrame, &String)| {
         card_with_remark(Card::from_glyph(name.clone(), node.glyph), remark(run, node.id, event))
     };

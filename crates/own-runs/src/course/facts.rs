@@ -5,7 +5,7 @@ use super::words::Word::{
     self, Append, Apply, Arrow, Ask, Back, BackArrow, Become, Campaign, Change, Command, Commit, Compared,
     Connect, Crash, Deny, Disconnect, Down, Elected, Election, Entry, For, Foreign, From, Grant, Index, Is,
     No, Node, Not, Now, Number, Ordinal, Other, Previous, Read, Reply, Restart, Snapshot, Start, Started,
-    State, Term, Timer, To, Up, Update, Vote,
+    State, Term, Timer, To, Transfer, True, Up, Update, Vote,
 };
 use super::words::Words;
 
@@ -69,6 +69,12 @@ pub struct Facts<'a> {
     pub label: Option<(Role, Option<u64>)>,
     /// The node's term after this line, if the line reports it.
     pub term: Option<u64>,
+    /// A term that the line mentions in passing, and that seems to be the node's own.
+    pub mentioned_term: Option<u64>,
+    /// Whether the line is about the node's election or its election timer.
+    pub is_about_election: bool,
+    /// A hash of the line's wording, which distinguishes different print statements.
+    pub wording: u64,
     pub fault: Option<Fault>,
     pub votes_for: Option<u16>,
     /// If the node receives a vote, the term in which that vote was cast.
@@ -80,6 +86,8 @@ pub struct Facts<'a> {
     pub new_command_index: Option<u64>,
     /// The index and command that the node applies.
     pub applies: Option<(u64, &'a str)>,
+    /// An entry that the node applies, printed as a struct without field names: `{1 5 101}`.
+    pub applies_struct: Option<&'a str>,
     pub message: Option<Message>,
 }
 
@@ -99,11 +107,19 @@ impl<'a> Facts<'a> {
             .is_some_and(|message| !message.is_outgoing && message.rpc == Some(Rpc::RequestVote))
             && line.has(Grant)
             && ![Not, No, Deny].into_iter().any(|word| line.has(word));
+        let is_about_itself = message
+            .map_or(line.first_peer().is_none(), |message| message.is_outgoing && !message.is_reply)
+            && ![Entry, Command, Apply, Snapshot, Reply, Compared, Deny, From]
+                .into_iter()
+                .any(|word| line.has(word));
         Facts {
             peer: line.first_peer().map(|(_, lane)| lane),
             becomes,
             label,
             term: is_about_term.then(|| line.term()).flatten(),
+            mentioned_term: is_about_itself.then(|| line.term()).flatten(),
+            is_about_election: is_about_itself && line.has(Election) && !line.has(Not),
+            wording: line.wording(),
             fault,
             votes_for,
             vote_from_term: is_vote_received.then(|| line.term()).flatten(),
@@ -111,6 +127,7 @@ impl<'a> Facts<'a> {
             last_index: last_index(words),
             new_command_index: new_command_index(words),
             applies: applies(words),
+            applies_struct: applies_struct(words),
             message,
         }
     }
@@ -165,7 +182,8 @@ impl Line<'_> {
 
     /// Returns whether the verb at `place` has this node as its subject and isn't negated.
     fn is_own_action(&self, place: usize) -> bool {
-        let subject = self.words[..place].iter().rposition(|word| !matches!(word, Is | Other));
+        let subject =
+            self.words[..place].iter().rposition(|word| !matches!(word, Is | Other | Transfer | True));
         let is_peers = subject.is_some_and(|subject| {
             let is_object =
                 subject > 0 && matches!(self.words[subject - 1], From | To | For | Arrow | BackArrow);
@@ -252,6 +270,7 @@ impl Line<'_> {
         let is_vote = match self.words[..place] {
             [Vote, For] | [.., Grant | Now | Word::Follower | Number(_), Vote, For] => true,
             [.., To | Arrow] => self.has(Vote) && self.has(Grant) && !self.has(No),
+            [.., Ask, From] => self.follows(Vote, True) && !self.has(Reply),
             _ => false,
         };
         (is_vote && !self.has(Not) && !self.has(Deny)).then_some(peer)
@@ -303,7 +322,8 @@ impl Line<'_> {
         let (place, peer) = self.first_peer()?;
         let is_outgoing = match (&self.words[..place], &self.words[place + 1..]) {
             ([.., Arrow | To | Ask | Deny], _) => true,
-            ([.., For], _) if is_vote || self.follows(Deny, Vote) || self.follows(No, Vote) => true,
+            ([.., For | From], _) if is_vote => true,
+            ([.., For], _) if self.follows(Deny, Vote) || self.follows(No, Vote) => true,
             ([.., From], _) | (_, [Arrow, Node(_), ..]) => false,
             (before, _) if before.contains(&BackArrow) => false,
             _ => return None,
@@ -412,6 +432,13 @@ fn applied_command<'a>(words: &Words<'a>, verb: usize) -> Option<(usize, &'a str
             after(verb).filter(|(_, command)| words.text_after(verb).contains(&format!("{command} at index")))
         }
     }
+}
+
+fn applies_struct<'a>(words: &Words<'a>) -> Option<&'a str> {
+    let verb =
+        words.all.iter().position(|word| *word == Apply).filter(|verb| !words.all[..*verb].contains(&Not))?;
+    let last = verb + usize::from(matches!(words.all.get(verb + 1), Some(Entry | Foreign)));
+    command(words.text_after(last)).filter(|entry| entry.starts_with('{') && !entry.contains(':'))
 }
 
 const BEFORE_COMMAND: [char; 4] = [' ', ':', '=', '-'];

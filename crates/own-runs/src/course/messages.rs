@@ -15,6 +15,8 @@ const IN_ORDER_WITHIN: Micros = 30 * MS;
 const LATE_AFTER: Micros = 300 * MS;
 /// Messages older than this, in µs, are assumed to be lost. The tester's longest reordering delay is shorter.
 const LOST_AFTER: Micros = 2_500 * MS;
+/// A call without delays returns within this time, in µs.
+const RETURNS_WITHIN: Micros = 10 * MS;
 /// How many messages on one link are remembered.
 const IN_FLIGHT_MAX: usize = 16;
 
@@ -26,6 +28,10 @@ struct Link {
     /// The event at which the sender last received a request. If the reply isn't logged, it is attributed to
     /// this event.
     handled: Option<u32>,
+    /// The latest event at which a request arrived although no line had sent it.
+    unannounced: Option<u32>,
+    /// Whether a message has ever arrived soon after the line that sent it.
+    prints_before_sending: bool,
 }
 
 #[derive(Default)]
@@ -39,6 +45,20 @@ impl Messages {
     pub fn observe(&mut self, builder: &mut Builder, event: u32, message: Message, words: &[Word]) {
         let (own, peer) = (builder.run.event(event).lane, message.peer);
         if message.is_outgoing {
+            // Some students print a call only when it has returned, so this line is the arrival of the reply.
+            let link = self.link(own, peer);
+            let arrival =
+                link.unannounced.take().filter(|_| !link.prints_before_sending && !message.is_reply);
+            if let Some(sent) = arrival.filter(|arrival| age(builder, *arrival) < RETURNS_WITHIN) {
+                self.link(peer, own).handled = None;
+                builder.run.arrows.push(Arrow {
+                    from: peer,
+                    to: own,
+                    sent: Some(sent),
+                    received: Some(event),
+                });
+                return;
+            }
             // Many students print a single line for both the request's arrival and the reply.
             if message.is_reply && self.link(own, peer).handled.is_none() {
                 self.deliver(builder, (peer, own), event, message, words);
@@ -53,6 +73,7 @@ impl Messages {
         if !self.deliver(builder, (peer, own), event, message, words) {
             let sent = self.link(peer, own).handled.take().filter(|sent| age(builder, *sent) < LOST_AFTER);
             builder.run.arrows.push(Arrow { from: peer, to: own, sent, received: Some(event) });
+            self.link(peer, own).unannounced = (sent.is_none() && !message.is_reply).then_some(event);
         }
         if !message.is_reply && builder.state(own).glyph.tone == Tone::Follow {
             self.link(own, peer).handled = Some(event);
@@ -72,7 +93,7 @@ impl Messages {
         line: Message,
         words: &[Word],
     ) -> bool {
-        let Link { in_flight, handled } = self.link(from, to);
+        let Link { in_flight, handled, prints_before_sending, .. } = self.link(from, to);
         let sent_by = |place: &usize| builder.run.arrows[in_flight[*place].0].first_event();
         let age = |place: &usize| age(builder, sent_by(place));
         // A line that repeats a request's `prevLogIndex` very likely refers to that request.
@@ -105,6 +126,7 @@ impl Messages {
         else {
             return false;
         };
+        *prints_before_sending |= age(&place) < IN_ORDER_WITHIN;
         builder.run.arrows[in_flight.remove(place).0].received = Some(event);
         true
     }

@@ -1,94 +1,152 @@
 //! Imports the debug logs that students of MIT's 6.5840 (formerly 6.824) and similar courses print from their
 //! Raft implementations.
 //!
-//! No two students use the same format, so each line is parsed in stages: `columns` finds its time, topic and
-//! node, `words` reduces the rest to keywords, and `facts` matches common phrasings. `messages`, `monitor`
-//! and `causes` then combine the facts. Anything doubtful is ignored, because a false alarm costs a student
-//! more time than a missed one.
+//! No two students use the same format, so a log is parsed in stages: `head` lists the values in each line that
+//! might name its node, `layout` infers which of them do, `words` reduces the rest to keywords, and `facts`
+//! matches common phrasings. `messages`, `monitor` and `causes` then combine the facts. `evidence` holds back
+//! anything doubtful, because a false alarm costs a student more time than a missed one.
 
 mod causes;
 mod columns;
 mod counterpart;
+mod evidence;
 mod facts;
+mod head;
+mod layout;
+mod libraries;
 mod messages;
 mod monitor;
+mod names;
+mod picking;
 mod runner;
+mod time;
 mod words;
 
 pub use counterpart::{Counterpart, counterpart};
+pub use picking::{ExampleLine, example_lines, expression_for};
 
 use super::builder::Builder;
 use super::{Axis, Finding, Format, ImportError, Log, Pattern, Run, numbered};
-use columns::{Columns, Node, Time};
+use columns::{Columns, Node};
+use evidence::Verdict;
 use facts::Facts;
+use layout::Layout;
 use messages::Messages;
 use monitor::Monitor;
+use names::Names;
 use netsplit_sim::{MS, Micros};
 use netsplit_text::t;
 use runner::RunnerLine;
+use time::Time;
 use words::Words;
-
-/// A line's number, its text, and its columns if it has any.
-type Line<'a> = (u32, &'a str, Option<Columns<'a>>);
 
 /// The maximum amount by which lines from different threads can be out of order, in µs. A larger step back in
 /// time means that the program has restarted.
 const DISORDER_MAX: Micros = 1_000 * MS;
+const TEST_FAILED: &str = "test-failed";
+
+/// A line of the file. It has columns, or it is the test runner's, or it wasn't understood.
+struct Line<'a> {
+    number: u32,
+    text: &'a str,
+    columns: Option<Columns<'a>>,
+    runner: Option<RunnerLine<'a>>,
+}
+
+impl<'a> Line<'a> {
+    fn new(number: u32, text: &'a str, columns: Option<Columns<'a>>) -> Self {
+        let has_node = columns.is_some_and(|columns| columns.node.is_some() && !columns.is_guess);
+        let runner = runner::read(text, has_node);
+        Line { number, text, columns: columns.filter(|_| runner.is_none()), runner }
+    }
+
+    fn time(&self) -> Option<Time> {
+        self.columns.as_ref()?.time
+    }
+
+    fn node(&self) -> Option<Node<'a>> {
+        self.columns.as_ref()?.node
+    }
+}
 
 pub fn read(text: &str) -> Result<Log, ImportError> {
     let text = columns::without_colours(text);
-    let lines: Vec<Line> = numbered(&text).map(|(number, raw)| (number, raw, columns::read(raw))).collect();
-    let with_node =
-        lines.iter().filter_map(|(.., columns)| columns.as_ref()).filter(|columns| columns.node.is_some());
-    let is_typical = |columns: &Columns| columns.time.is_some() && !columns.topic.is_empty();
-    if !with_node.clone().any(is_typical) && 4 * with_node.count() < lines.len() {
+    if let Some(lines) = libraries::read(&text) {
+        let example = lines.iter().find_map(Line::node).map(Node::name);
+        return read_lines(&lines, &Names::of(&lines, &[]), example.as_deref().as_slice());
+    }
+    let printed: Vec<&str> = text.lines().filter(|line| runner::read(line, true).is_none()).collect();
+    let layout = Layout::infer(&printed);
+    let mut lines: Vec<Line> =
+        numbered(&text).map(|(number, text)| Line::new(number, text, layout.columns(text))).collect();
+    let with_node = lines.iter().filter(|line| line.node().is_some());
+    let is_log = lines.iter().any(|line| line.runner.is_some_and(RunnerLine::is_boundary))
+        || with_node.clone().any(|line| line.time().is_some())
+        || with_node.count() >= (lines.len() / 4).max(lines.len().min(2));
+    if !is_log {
         return Err(ImportError::Unrecognised);
     }
-    read_lines(&lines)
+    layout::follow_indentation(&mut lines);
+    keep_one_kind_of_time(&mut lines);
+    read_lines(&lines, &Names::of(&lines, &layout.main), &layout.examples)
 }
 
 /// Parses a log whose columns are described by a regular expression.
 pub fn read_with(text: &str, pattern: &Pattern) -> Result<Log, ImportError> {
     let text = columns::without_colours(text);
     let entries = pattern.entries(&text);
-    let lines: Vec<Line> = entries
-        .map(|(number, raw, fields)| (number, raw, fields.map(|found| columns::of(found, raw))))
+    let mut lines: Vec<Line> = entries
+        .map(|(number, text, fields)| Line::new(number, text, fields.map(|found| columns::of(found, text))))
         .collect();
-    if lines.iter().all(|(.., columns)| columns.is_none()) {
+    if lines.iter().all(|line| line.columns.is_none()) {
         return Err(ImportError::NoMatch);
     }
-    read_lines(&lines)
+    keep_one_kind_of_time(&mut lines);
+    read_lines(&lines, &Names::of(&lines, &[]), &[])
 }
 
-fn read_lines(lines: &[Line]) -> Result<Log, ImportError> {
+/// Times of day can't be compared with times since the start, so this drops whichever kind is rarer.
+fn keep_one_kind_of_time(lines: &mut [Line]) {
+    let times = lines.iter().filter_map(Line::time);
+    let is_absolute = 2 * times.clone().filter(|time| time.is_absolute()).count() > times.count();
+    for columns in lines.iter_mut().filter_map(|line| line.columns.as_mut()) {
+        columns.time = columns.time.filter(|time| time.is_absolute() == is_absolute);
+    }
+}
+
+fn read_lines<'a>(lines: &[Line<'a>], names: &Names<'a>, examples: &[&str]) -> Result<Log, ImportError> {
     let (mut runs, mut words) = (Vec::new(), Words::default());
-    let first_time = lines.iter().find_map(time_of);
+    let first_time = lines.iter().find_map(Line::time);
     let origin = first_time.map_or(0, Time::origin);
+    let mut has_any_failed = false;
     for lines in split_into_tests(lines).into_iter().take(super::RUNS_MAX + 2) {
         let mut reader = Reader::new(if first_time.is_some() { Axis::Time } else { Axis::Order });
         // The runner's initial output has no timestamp, so place it at the start of its test.
-        let mut at = lines.iter().find_map(time_of).map_or(0, |time| time.micros().saturating_sub(origin));
-        for (place, line) in lines.iter().enumerate().filter(|(_, (_, raw, _))| !raw.trim().is_empty()) {
-            at = match time_of(line) {
+        let mut at = lines.iter().find_map(Line::time).map_or(0, |time| time.micros().saturating_sub(origin));
+        for (place, line) in lines.iter().enumerate().filter(|(_, line)| !line.text.trim().is_empty()) {
+            at = match line.time() {
                 None if first_time.is_none() => at + Axis::STEP,
                 Some(time) if !is_outlier(lines, place) => time.micros().saturating_sub(origin),
                 _ => at,
             };
-            reader.line(line, at, &mut words)?;
+            words.read(line.columns.map_or(line.text, |columns| columns.words), names);
+            reader.line(line, at, &words)?;
         }
+        reader.apply_summary(has_any_failed);
+        has_any_failed |= reader.has_failed();
         runs.extend(reader.finish());
     }
-    Ok(Log::new(Format::Course, runs))
-}
-
-fn time_of(line: &Line) -> Option<Time> {
-    line.2.as_ref()?.time
+    if runs.is_empty() {
+        return Err(ImportError::Empty);
+    }
+    let node_examples = examples.iter().map(|example| super::builder::printable(example, 40)).collect();
+    Ok(Log { node_examples, ..Log::new(Format::Course, runs) })
 }
 
 /// Returns whether a line's timestamp is far from those of both its neighbours, which are close to each
 /// other. This happens when two threads print at the same time.
 fn is_outlier(lines: &[Line], place: usize) -> bool {
-    let time = |place: usize| Some(time_of(lines.get(place)?)?.micros());
+    let time = |place: usize| Some(lines.get(place)?.time()?.micros());
     let (Some(before), Some(own), Some(after)) = (time(place.wrapping_sub(1)), time(place), time(place + 1))
     else {
         return false;
@@ -100,29 +158,29 @@ fn is_outlier(lines: &[Line], place: usize) -> bool {
 /// title, but only after its servers have started, so a new test is taken to begin where the previous one
 /// ended. Failing both, a jump back in time marks a new test.
 fn split_into_tests<'l, 'a>(lines: &'l [Line<'a>]) -> Vec<&'l [Line<'a>]> {
-    let kinds: Vec<_> = lines
-        .iter()
-        .map(|(_, raw, columns)| columns.is_none().then(|| runner::read(raw)).flatten())
-        .collect();
-    let is_verbose = kinds.iter().any(|kind| matches!(kind, Some(RunnerLine::Run(_))));
-    let last_title = kinds.iter().rposition(|kind| matches!(kind, Some(RunnerLine::Title(_)))).unwrap_or(0);
+    let is_verbose = lines.iter().any(|line| matches!(line.runner, Some(RunnerLine::Run(_))));
+    // Servers go on printing for a moment after the last test.
+    let last_boundary =
+        lines.iter().rposition(|line| line.runner.is_some_and(RunnerLine::is_boundary)).unwrap_or(0);
     let (mut tests, mut start) = (Vec::new(), 0);
     let (mut has_name, mut has_ended, mut latest) = (false, false, 0);
-    for (place, (line, kind)) in lines.iter().zip(&kinds).enumerate() {
-        let time = time_of(line).filter(|_| !is_outlier(lines, place)).map(Time::micros);
-        let begins = match kind {
+    for (place, line) in lines.iter().enumerate() {
+        let time = line.time().filter(|_| !is_outlier(lines, place)).map(Time::micros);
+        let begins = match line.runner {
             Some(RunnerLine::Run(_)) => has_name || latest > 0,
-            Some(RunnerLine::Title(_)) => !is_verbose && has_name,
-            _ => time.is_some_and(|time| {
-                time + DISORDER_MAX < latest || !is_verbose && has_ended && place < last_title
-            }),
+            Some(RunnerLine::Title(_)) => !is_verbose && (has_name || has_ended),
+            _ => {
+                time.is_some_and(|time| time + DISORDER_MAX < latest)
+                    || line.columns.is_some() && !is_verbose && has_ended && place < last_boundary
+            }
         };
         if begins {
             tests.push(&lines[start..place]);
             (start, has_name, has_ended, latest) = (place, false, false, 0);
         }
-        has_name |= matches!(kind, Some(RunnerLine::Run(_) | RunnerLine::Title(_)));
-        has_ended |= matches!(kind, Some(RunnerLine::End | RunnerLine::Failed));
+        has_name |= matches!(line.runner, Some(RunnerLine::Run(_) | RunnerLine::Title(_)));
+        has_ended |=
+            matches!(line.runner, Some(RunnerLine::End | RunnerLine::Failed | RunnerLine::FailedSummary));
         latest = latest.max(time.unwrap_or(0));
     }
     tests.push(&lines[start..]);
@@ -137,9 +195,9 @@ struct Reader {
     monitor: Monitor,
     /// The runner's line that best explains why the test failed.
     reason: Option<u32>,
-    has_failed: bool,
-    /// Whether any node is called something other than `S0`, `S1` and so on.
-    has_named_nodes: bool,
+    /// The line with which `go test` says that some test has failed.
+    failed_summary: Option<u32>,
+    verdict: Verdict,
 }
 
 impl Reader {
@@ -149,25 +207,19 @@ impl Reader {
         reader
     }
 
-    fn line<'a>(
-        &mut self,
-        (number, raw, columns): &Line<'a>,
-        at: Micros,
-        words: &mut Words<'a>,
-    ) -> Result<(), ImportError> {
-        let Some(columns) = columns else {
-            self.line_without_columns(*number, raw, at, words);
+    fn line(&mut self, line: &Line, at: Micros, words: &Words) -> Result<(), ImportError> {
+        let Some(columns) = &line.columns else {
+            self.line_without_columns(line, at, words);
             return Ok(());
         };
-        self.has_named_nodes |= matches!(columns.node, Some(Node::Named(_)));
-        words.read(columns.words, |name| self.is_named_node(name));
         let lane = match columns.node {
             Some(node) => self.builder.lane(&node.name())?,
             None => self.builder.outside_lane(t!(lane: "test")),
         };
-        let event = self.builder.event(*number, at, lane, columns.topic, raw);
+        let event = self.builder.event(line.number, at, lane, columns.topic, line.text);
         let peers = words.nodes().map(|node| node.lane(&mut self.builder)).collect::<Result<Vec<_>, _>>()?;
-        let facts = Facts::of(words, columns.node.map(|_| lane), &peers);
+        let mut facts = Facts::of(words, columns.node.map(|_| lane), &peers);
+        facts.label = facts.label.or(columns.role.map(|role| (role, None)));
         if columns.node.is_none() {
             self.monitor.observe_fault(&mut self.builder, event, &facts);
             return Ok(());
@@ -175,20 +227,19 @@ impl Reader {
         if let Some(message) = facts.message {
             self.messages.observe(&mut self.builder, event, message, &words.all);
         }
-        if !matches!(columns.node, Some(Node::Client(_))) {
+        if !columns.is_guess && !matches!(columns.node, Some(Node::Client(_))) {
             self.monitor.observe(&mut self.builder, event, columns.term, &facts);
         }
         Ok(())
     }
 
-    fn line_without_columns<'a>(&mut self, number: u32, raw: &'a str, at: Micros, words: &mut Words<'a>) {
-        let Some(kind) = runner::read(raw) else {
-            words.read(raw, |name| self.is_named_node(name));
+    fn line_without_columns(&mut self, line: &Line, at: Micros, words: &Words) {
+        let Some(kind) = line.runner else {
             let lane = words.nodes().find_map(|node| node.known_lane(&self.builder));
-            return self.builder.unread(number, lane, raw);
+            return self.builder.unread(line.number, lane, line.text);
         };
         let lane = self.builder.outside_lane(t!(lane: "test"));
-        let event = self.builder.event(number, at, lane, "", raw);
+        let event = self.builder.event(line.number, at, lane, "", line.text);
         match kind {
             RunnerLine::Run(name) | RunnerLine::Title(name) => {
                 let title = &mut self.builder.run.title;
@@ -196,28 +247,41 @@ impl Reader {
                 *title = if title.is_empty() { name.to_owned() } else { format!("{title}: {description}") };
             }
             RunnerLine::Message => self.reason = Some(event),
-            RunnerLine::Fatal => (self.reason, self.has_failed) = (Some(event), true),
-            RunnerLine::Failed => (self.reason, self.has_failed) = (self.reason.or(Some(event)), true),
+            RunnerLine::Fatal => (self.reason, self.verdict) = (Some(event), Verdict::Failed),
+            RunnerLine::Failed => {
+                (self.reason, self.verdict) = (self.reason.or(Some(event)), Verdict::Failed)
+            }
+            RunnerLine::FailedSummary => self.failed_summary = self.failed_summary.or(Some(event)),
+            RunnerLine::End if !self.has_failed() => self.verdict = Verdict::Passed,
             RunnerLine::End | RunnerLine::Other => {}
         }
     }
 
-    fn is_named_node(&self, name: &str) -> bool {
-        self.has_named_nodes && self.builder.known_lane(name).is_some()
+    fn has_failed(&self) -> bool {
+        self.verdict == Verdict::Failed
+    }
+
+    /// The closing `FAIL` is about this test unless the test passed and an earlier one failed.
+    fn apply_summary(&mut self, has_earlier_failed: bool) {
+        if self.failed_summary.is_some() && !(self.verdict == Verdict::Passed && has_earlier_failed) {
+            (self.reason, self.verdict) = (self.reason.or(self.failed_summary), Verdict::Failed);
+        }
     }
 
     fn finish(mut self) -> Option<Run> {
         self.builder.run.events.first()?;
-        if let Some(event) = self.reason.filter(|_| self.has_failed) {
+        if let Some(event) = self.reason.filter(|_| self.has_failed()) {
             let said = super::shortened(self.builder.run.event(event).text.trim(), 200);
-            self.builder.report(Finding::new(
-                "test-failed",
-                vec![event],
-                t!("The test failed: {said}", said),
-                "",
-            ));
+            if runner::reports_different_commands(&said) {
+                self.verdict = Verdict::Diverged;
+            }
+            let message = t!("The test failed: {said}", said);
+            self.builder.report(Finding::new(TEST_FAILED, vec![event], message, ""));
         }
-        self.monitor.finish(&mut self.builder);
-        Some(self.builder.finish())
+        self.monitor.finish(&mut self.builder, self.verdict);
+        let mut run = self.builder.finish();
+        // The tester's verdict is certain and ours are inferred, so the tester's comes first.
+        run.findings.sort_by_key(|finding| finding.kind != TEST_FAILED);
+        Some(run)
     }
 }

@@ -2,6 +2,7 @@
 //! (Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm*, 2014, Figures 2 and 3).
 
 use super::causes::Causes;
+use super::evidence::{Claim, Evidence, Suspicion, Verdict};
 use super::facts::{CommitIndex, Facts, Fault, Role};
 use crate::builder::{Builder, printable};
 use crate::{Check, Finding, NodeState};
@@ -17,12 +18,25 @@ pub const DIFFERENT_COMMANDS: &str = "different-commands";
 /// Words in the names of the tests that restart servers.
 const RESTARTING_TESTS: [&str; 6] = ["persist", "figure", "churn", "crash", "restart", "snapshot"];
 
+/// Where the term of a new leader is known from.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum TermSource {
+    /// The line that announces the leader.
+    Announcement,
+    /// An earlier line with this wording. It might print the term before increasing it.
+    Election(u64),
+    /// A line that only calls the server a leader, which it might no longer be.
+    Label,
+}
+
 /// The state tracked for a server in addition to its [`NodeState`].
 #[derive(Default)]
 struct Server {
     role: Option<Role>,
-    /// The term in which the server became a candidate, if the line gave one.
-    election_term: Option<u64>,
+    /// The term of the server's latest election, and the wording of the line that gave it.
+    election: Option<(u64, u64)>,
+    /// How many entries the server has applied without saying which field is the index.
+    structs_applied: u64,
     /// The server's latest commit index since it started, with the event that reported it.
     commit: Option<(CommitIndex, u32)>,
     /// Whether the server has ever logged a start or a crash.
@@ -33,7 +47,7 @@ struct Server {
 pub struct Monitor {
     servers: BTreeMap<u16, Server>,
     /// For each term, the event at which its leader was elected.
-    leaders: BTreeMap<u64, u32>,
+    leaders: BTreeMap<u64, (u32, TermSource)>,
     /// The votes cast, keyed by voter and term. Each value holds the candidate and the event.
     votes: BTreeMap<(u16, u64), (u16, u32)>,
     /// The first command applied at each index, with the event that applied it, keyed by topic and index. The
@@ -46,15 +60,16 @@ pub struct Monitor {
     causes: Causes,
     commit_lines: u64,
     apply_lines: u64,
-    /// The first line on which a commit index drops in a way that an unlogged restart might explain.
-    doubtful_line: Option<u32>,
+    /// A bit for each field of the applied structs that has failed to count them, and so isn't the index.
+    other_fields: u8,
+    evidence: Evidence,
 }
 
 impl Monitor {
     /// Processes a line that the tester printed about a server.
     pub fn observe_fault(&mut self, builder: &mut Builder, event: u32, facts: &Facts) {
         if let Some((lane, fault)) = facts.peer.zip(facts.fault) {
-            let state = self.after_fault(lane, builder.state(lane), fault);
+            let state = self.after_fault(lane, event, builder.state(lane), fault);
             builder.set_state(lane, event, state);
         }
     }
@@ -67,7 +82,7 @@ impl Monitor {
         let (before, stated) = (state.glyph.epoch.map(|epoch| epoch.number), column.max(facts.term));
         let term = stated.or(before);
         if let Some(fault) = facts.fault {
-            state = self.after_fault(lane, state, fault);
+            state = self.after_fault(lane, event, state, fault);
         }
         let server = self.servers.entry(lane).or_default();
         let was = server.role;
@@ -76,13 +91,22 @@ impl Monitor {
         let is_deposed = vote.is_some() || was == Some(Role::Leader) && before.is_some() && term > before;
         let label = facts.label.map(|(role, _)| role).filter(|_| facts.fault.is_none());
         server.role = facts.becomes.or(is_deposed.then_some(Role::Follower)).or(label).or(was);
+        let mentioned = stated.max(facts.mentioned_term);
+        let election = mentioned.map(|term| (term, facts.wording));
         match (facts.becomes, server.role) {
-            (Some(Role::Candidate), _) => server.election_term = stated,
-            (_, Some(Role::Follower)) => server.election_term = None,
+            (Some(Role::Candidate), _) => server.election = election,
+            (Some(Role::Leader), _) => {}
+            _ if facts.is_about_election && election.is_some() => server.election = election,
+            (_, Some(Role::Follower)) => server.election = None,
+            _ if mentioned > server.election.map(|(term, _)| term) => {
+                server.election = server.election.and(election)
+            }
             _ => {}
         }
+        if let Some(term) = mentioned {
+            self.evidence.note_term(Claim { lane, event, term }, facts.becomes.is_some());
+        }
         let role = server.role;
-        state.glyph = glyph(role, term);
         if facts.becomes.is_some() {
             state.health = Health::Up;
         }
@@ -92,8 +116,16 @@ impl Monitor {
                 // A label can be stale, so it counts only after an election.
                 None => matches!(was, None | Some(Role::Candidate)),
             };
-        if let Some(term) = column.or(facts.term.max(server.election_term)).filter(|_| is_elected) {
-            self.elected(builder, event, term);
+        let announced = column.or(facts.term).map(|term| (term, TermSource::Announcement));
+        let earlier = server.election.map(|(term, wording)| (term, TermSource::Election(wording)));
+        // A line without a term column can mention the terms of entries, which are lower than the election's.
+        let is_earlier_better = column.is_none() && earlier.map(|(term, _)| term) > facts.term;
+        let won = if is_earlier_better { earlier } else { announced }.filter(|_| is_elected);
+        let term = won.map(|(term, _)| term).or(term);
+        state.glyph = glyph(role, term);
+        if let Some((term, source)) = won {
+            server.election = None;
+            self.elected(builder, event, term, facts.becomes.map_or(TermSource::Label, |_| source));
         }
         if let Some(term) = term {
             self.causes.observe(lane, event, role, term, facts);
@@ -107,11 +139,16 @@ impl Monitor {
         }
         if let Some((index, command)) = facts.applies {
             self.applied(builder, event, index, command);
+        } else if let Some(entry) = facts.applies_struct {
+            self.applied_struct(builder, event, entry);
         }
         builder.set_state(lane, event, state);
     }
 
-    fn after_fault(&mut self, lane: u16, state: NodeState, fault: Fault) -> NodeState {
+    fn after_fault(&mut self, lane: u16, event: u32, state: NodeState, fault: Fault) -> NodeState {
+        if fault == Fault::Restart {
+            self.evidence.note_start(lane, event);
+        }
         match fault {
             Fault::Crash | Fault::Restart => {
                 self.servers.insert(
@@ -128,8 +165,9 @@ impl Monitor {
         }
     }
 
-    fn elected(&mut self, builder: &mut Builder, event: u32, term: u64) {
-        let earlier = *self.leaders.entry(term).or_insert(event);
+    fn elected(&mut self, builder: &Builder, event: u32, term: u64, source: TermSource) {
+        self.evidence.note_election(event, term);
+        let (earlier, earlier_source) = *self.leaders.entry(term).or_insert((event, source));
         let [first, second] = [earlier, event].map(|event| node(builder, event));
         if first != second {
             let message = t!("Two leaders in term {term}: {first} and {second}.", term, first, second);
@@ -141,12 +179,19 @@ impl Monitor {
             let cause = [event, earlier]
                 .into_iter()
                 .find_map(|won| self.causes.of_election(builder, builder.run.event(won).lane, term));
-            builder
-                .report(Finding { cause, ..Finding::new(TWO_LEADERS, vec![earlier, event], message, hint) });
+            let doubt = (source != earlier_source || source == TermSource::Label)
+                .then(|| t!("They don't both say in which term the server won its election.").to_owned());
+            self.evidence.suspect(Suspicion {
+                finding: Finding { cause, ..Finding::new(TWO_LEADERS, vec![earlier, event], message, hint) },
+                claims: [earlier, event]
+                    .map(|event| Claim { lane: builder.run.event(event).lane, event, term })
+                    .into(),
+                doubt,
+            });
         }
     }
 
-    fn voted(&mut self, builder: &mut Builder, event: u32, candidate: u16, term: u64) {
+    fn voted(&mut self, builder: &Builder, event: u32, candidate: u16, term: u64) {
         let (other, earlier) =
             *self.votes.entry((builder.run.event(event).lane, term)).or_insert((candidate, event));
         if other != candidate {
@@ -160,14 +205,21 @@ impl Monitor {
                 second
             );
             let hint = t!(
-                "The server lost votedFor between these two lines. It must persist votedFor, and reset it \
+                "Did the server lose votedFor between these two lines? It must persist votedFor, and reset it \
                     only when it sees a higher term (Raft paper, Figure 2)."
             );
-            builder.report(Finding::new(TWO_VOTES, vec![earlier, event], message, hint));
+            // If a candidate was already in a later term, the voter probably printed its own old term.
+            let voter = builder.run.event(event).lane;
+            let claims = [(voter, earlier), (voter, event), (other, earlier), (candidate, event)];
+            self.evidence.suspect(Suspicion {
+                finding: Finding::new(TWO_VOTES, vec![earlier, event], message, hint),
+                claims: claims.map(|(lane, event)| Claim { lane, event, term }).into(),
+                doubt: None,
+            });
         }
     }
 
-    fn committed(&mut self, builder: &mut Builder, event: u32, commit: CommitIndex) {
+    fn committed(&mut self, builder: &Builder, event: u32, commit: CommitIndex) {
         self.commit_lines += 1;
         let server = self.servers.entry(builder.run.event(event).lane).or_default();
         // Lines that merely mention a commit index can mean other things, so they are only compared with
@@ -184,13 +236,18 @@ impl Monitor {
             return;
         };
         let title = builder.run.title.to_lowercase();
-        if commit.before.is_none()
-            && !server.prints_restarts
-            && RESTARTING_TESTS.iter().any(|word| title.contains(word))
-        {
-            self.doubtful_line.get_or_insert(builder.run.event(event).line);
-            return;
-        }
+        let might_restart = title.is_empty() || RESTARTING_TESTS.iter().any(|word| title.contains(word));
+        let doubt = if commit.before.is_some() {
+            None
+        } else if might_restart && !server.prints_restarts {
+            Some(t!(
+                "A commit index can decrease when a server restarts. Print a line like “S0 restarted” whenever a server starts."
+            ))
+        } else {
+            (!commit.is_update).then(|| {
+                t!("They mention a commit index, but they don't say that the server changed its own.")
+            })
+        };
         let (node, now) = (node(builder, event), commit.now);
         let message = t!("The commit index of {node} goes back from {before} to {now}.", node, before, now);
         let hint =
@@ -198,10 +255,32 @@ impl Monitor {
                 AppendEntries probably lowered commitIndex, which must only ever increase (Raft paper, \
                 Figure 2).");
         let events = last.map(|(_, earlier)| earlier).into_iter().chain([event]).collect();
-        builder.report(Finding::new(COMMIT_GOES_BACK, events, message, hint));
+        let finding = Finding::new(COMMIT_GOES_BACK, events, message, hint);
+        self.evidence.suspect(Suspicion { finding, claims: Vec::new(), doubt: doubt.map(str::to_owned) });
     }
 
-    fn applied(&mut self, builder: &mut Builder, event: u32, index: u64, command: &str) {
+    /// Processes an entry such as `{1 5 101}`. Its index is the field that counts each server's entries from
+    /// 1. If no field does, the entries can't be compared.
+    fn applied_struct(&mut self, builder: &Builder, event: u32, entry: &str) {
+        if self.other_fields == u8::MAX {
+            return;
+        }
+        let server = self.servers.entry(builder.run.event(event).lane).or_default();
+        server.structs_applied += 1;
+        let index = server.structs_applied;
+        let fields = (0..u8::BITS).zip(entry.trim_matches(['{', '}']).split(' '));
+        let counting: u8 =
+            fields.filter(|(_, field)| field.parse() == Ok(index)).map(|(place, _)| 1 << place).sum();
+        self.other_fields |= !counting;
+        if self.other_fields == u8::MAX {
+            self.evidence.suspicions.retain(|suspicion| suspicion.finding.kind != DIFFERENT_COMMANDS);
+            (self.apply_lines, self.applied) = (0, BTreeMap::new());
+        } else {
+            self.applied(builder, event, index, entry);
+        }
+    }
+
+    fn applied(&mut self, builder: &Builder, event: u32, index: u64, command: &str) {
         self.apply_lines += 1;
         let key = (builder.run.event(event).topic, index);
         let (known, earlier) = self.applied.entry(key).or_insert_with(|| (command.to_owned(), event));
@@ -227,14 +306,35 @@ impl Monitor {
              the leader had sent?"
         );
         let cause = self.causes.of_lost_entry(builder, index);
-        builder.report(Finding {
-            cause,
-            ..Finding::new(DIFFERENT_COMMANDS, vec![*earlier, event], message, hint)
-        });
+        let finding =
+            Finding { cause, ..Finding::new(DIFFERENT_COMMANDS, vec![*earlier, event], message, hint) };
+        let doubt = (pair.0 == pair.1)
+            .then(|| t!("They might belong to different tests or different Raft groups.").to_owned());
+        self.evidence.suspect(Suspicion { finding, claims: Vec::new(), doubt });
     }
 
-    /// Records the result of each check, or notes that the log lacks the lines that the check needs.
-    pub fn finish(self, builder: &mut Builder) {
+    /// Reports the violations that the log proves, and records the result of each check.
+    pub fn finish(mut self, builder: &mut Builder, verdict: Verdict) {
+        // A winner's lines about votes are about the votes that it received.
+        self.evidence.suspicions.retain(|Suspicion { finding, claims, .. }| {
+            let has_won = |claim: &Claim| {
+                self.leaders
+                    .get(&claim.term)
+                    .is_some_and(|(won, _)| builder.run.event(*won).lane == claim.lane)
+            };
+            finding.kind != TWO_VOTES || !has_won(&claims[0])
+        });
+        let mut questions = BTreeMap::new();
+        for (finding, doubt) in self.evidence.weigh(&builder.run, verdict) {
+            match doubt {
+                Some(doubt) => {
+                    drop(questions.entry(finding.kind).or_insert_with(|| question(builder, &finding, &doubt)))
+                }
+                None => builder.report(finding),
+            }
+        }
+        let is_reported =
+            |builder: &Builder, kind| builder.run.findings.iter().any(|finding| finding.kind == kind);
         let terms = self.leaders.len() as u64;
         let checks = [
             (
@@ -265,25 +365,29 @@ impl Monitor {
                     PropertyStatus::Unknown,
                     t!("Your log doesn't say enough for this check. Print lines like “{example}”.", example),
                 ),
-                _ if builder.run.findings.iter().any(|finding| finding.kind == kind) => {
-                    (PropertyStatus::Violated, basis)
-                }
-                _ => match self.doubtful_line.filter(|_| kind == COMMIT_GOES_BACK) {
-                    Some(line) => (
-                        PropertyStatus::Unknown,
-                        t!(
-                            "A commit index decreases on line {line}. That's fine after a restart, but Netsplit can't \
-                tell whether the server restarted. Print a line like “S0 restarted” whenever a server \
-                starts.",
-                            line
-                        ),
-                    ),
-                    None => (PropertyStatus::Holds, basis),
-                },
+                _ if is_reported(builder, kind) => (PropertyStatus::Violated, basis),
+                _ => questions
+                    .remove(kind)
+                    .map_or((PropertyStatus::Holds, basis), |question| (PropertyStatus::Unknown, question)),
             };
             builder.run.checks.push(Check { name: name.to_owned(), status, detail });
         }
+        if let Some(detail) = questions.remove(TWO_VOTES).filter(|_| !is_reported(builder, TWO_VOTES)) {
+            let name = t!("One vote per term").to_owned();
+            builder.run.checks.push(Check { name, status: PropertyStatus::Unknown, detail });
+        }
     }
+}
+
+/// Asks the reader to look at an apparent violation that the log doesn't prove.
+fn question(builder: &Builder, finding: &Finding, doubt: &str) -> String {
+    let [first, last] = [finding.events[0], finding.at].map(|event| builder.run.event(event).line);
+    let question = if first == last {
+        t!("Does line {line} show a violation?", line = last)
+    } else {
+        t!("Do lines {first} and {last} show a violation?", first, last)
+    };
+    format!("{question} {doubt}")
 }
 
 fn lines(count: u64) -> String {

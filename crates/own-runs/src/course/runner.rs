@@ -11,6 +11,8 @@ pub enum RunnerLine<'a> {
     End,
     /// The test has failed.
     Failed,
+    /// The closing `FAIL`, which says that at least one test has failed.
+    FailedSummary,
     /// A message from the test, which gives the reason if the test fails.
     Message,
     /// An error that ends the test, with its reason.
@@ -19,9 +21,24 @@ pub enum RunnerLine<'a> {
     Other,
 }
 
-pub fn read(line: &str) -> Option<RunnerLine<'_>> {
+impl RunnerLine<'_> {
+    /// Returns whether the line begins or ends a test.
+    pub fn is_boundary(self) -> bool {
+        matches!(self, RunnerLine::Run(_) | RunnerLine::Title(_) | RunnerLine::End | RunnerLine::Failed)
+    }
+}
+
+/// Returns whether the tester's message says that servers applied different commands.
+pub fn reports_different_commands(message: &str) -> bool {
+    message.contains("apply error") || message.contains("committed values do not match")
+}
+
+/// Parses a line. If it seems to name the node that printed it (`has_node`), only wordings that students
+/// don't use count as the runner's.
+pub fn read(line: &str, has_node: bool) -> Option<RunnerLine<'_>> {
     let line = line.trim();
     let starts = |prefixes: &[&str]| prefixes.iter().any(|prefix| line.starts_with(prefix));
+    let is_testers = |file: &str| file.starts_with("config.go") || file.contains("test.go");
     let first_word = line.split_whitespace().next()?;
     Some(if let Some(name) = line.strip_prefix("=== RUN") {
         RunnerLine::Run(name.trim())
@@ -31,15 +48,22 @@ pub fn read(line: &str) -> Option<RunnerLine<'_>> {
         RunnerLine::End
     } else if starts(&["--- FAIL"]) {
         RunnerLine::Failed
-    } else if starts(&["panic:", "fatal error:", "Fatal:", "WARNING: DATA RACE"])
-        || line.contains("apply error:")
+    } else if starts(&["panic:", "fatal error:", "Fatal:", "WARNING: DATA RACE", "signal: "])
+        || line.contains("apply error: commit index")
+        || line.contains("apply error: server")
+        || !has_node && line.contains("apply error:")
     {
         RunnerLine::Fatal
-    } else if first_word.contains(".go:") && first_word.ends_with(':') {
-        RunnerLine::Message
-    } else if ["PASS", "FAIL", "ok", "===", "labgob", "warning:"].contains(&first_word)
-        || starts(&["exit status"])
+    } else if first_word.contains(".go:")
+        && first_word.ends_with(':')
+        && (!has_node || is_testers(first_word))
     {
+        RunnerLine::Message
+    } else if has_node && !starts(&["FAIL\t", "ok  \t", "exit status"]) {
+        return None;
+    } else if first_word == "FAIL" {
+        RunnerLine::FailedSummary
+    } else if ["PASS", "ok", "===", "labgob", "warning:"].contains(&first_word) || starts(&["exit status"]) {
         RunnerLine::Other
     } else {
         return None;

@@ -1,6 +1,8 @@
 //! Reduces the words of a line to a few keywords, so that `commitIndex=5` and `Commit idx: 5` look the same.
 
-use super::columns::{Node, SERVER_WORDS};
+use super::columns::Node;
+use super::head::packed;
+use super::names::Names;
 use netsplit_sim::SortedMap;
 
 /// The normalised meaning of a word.
@@ -67,11 +69,14 @@ pub enum Word {
     Reply,
     Append,
     Snapshot,
+    /// A verb for sending or receiving.
+    Transfer,
+    True,
     Other,
 }
 
 /// Filler words, which are ignored.
-const FILLERS: &str = "a an the as at in i m my rf cur current new its id";
+const FILLERS: &str = "a an the as at in i m my rf cur current new its id msg";
 
 /// The lower-case words for each meaning. Unlisted words map to [`Word::Other`].
 const MEANINGS: &[(Word, &str)] = &[
@@ -88,7 +93,7 @@ const MEANINGS: &[(Word, &str)] = &[
     (Word::Leader, "leader"),
     (Word::Candidate, "candidate candidator"),
     (Word::Follower, "follower"),
-    (Word::Become, "become becomes became becoming be am"),
+    (Word::Become, "become becomes became becoming be am entering"),
     (
         Word::Change,
         "convert converts converted converting turn turns turned turning switch switches switched \
@@ -97,7 +102,7 @@ const MEANINGS: &[(Word, &str)] = &[
     ),
     (Word::Back, "back return returns"),
     (Word::Elected, "elected win wins won"),
-    (Word::Election, "election"),
+    (Word::Election, "election elect"),
     (Word::Campaign, "campaign campaigning"),
     (Word::Down, "down following"),
     (Word::Up, "up"),
@@ -130,16 +135,20 @@ const MEANINGS: &[(Word, &str)] = &[
     (Word::Apply, "apply applies applied applying"),
     (Word::Command, "command cmd op value"),
     (Word::Vote, "vote votes voted voting rv"),
-    (Word::Grant, "grant grants granted granting give gives given giving gave"),
-    (Word::Deny, "deny denies denied denying reject rejects rejected rejecting refuse refused refusing"),
+    (Word::Grant, "grant grants granted granting give gives given giving gave cast"),
+    (
+        Word::Deny,
+        "deny denies denied denying reject rejects rejected rejecting rejection refuse refused refusing",
+    ),
     (Word::Ask, "ask asks asking request requests requesting"),
-    (Word::Reply, "reply replies response ack"),
+    (Word::Reply, "reply replies response resp ack"),
     (Word::Append, "append ae heartbeat hb entries"),
     (Word::Snapshot, "snapshot"),
+    (Word::Transfer, "send sends sent sending receive receives received recv rpc"),
+    (Word::True, "true"),
 ];
 
-/// Maps words to meanings. Words are packed into integers, which are several times faster to look up than
-/// strings.
+/// Maps packed words to their meanings.
 struct Dictionary(SortedMap<u128, Option<Word>>);
 
 impl Default for Dictionary {
@@ -161,15 +170,8 @@ impl Dictionary {
     }
 }
 
-/// Packs the last 16 bytes of a word into an integer.
-fn packed(word: &str) -> u128 {
-    word.bytes().fold(0, |packed, byte| packed << 8 | u128::from(byte))
-}
-
 /// How many bytes of a line are examined. Anything further is usually a dump of a whole log.
 const LENGTH_MAX: usize = 300;
-/// The largest number after `S` that is still treated as a server.
-const SERVER_MAX: u64 = 99;
 
 /// The keywords of one line.
 #[derive(Default)]
@@ -185,9 +187,8 @@ pub struct Words<'a> {
 }
 
 impl<'a> Words<'a> {
-    /// Parses a line, replacing the previous one. `is_node` recognises nodes that aren't named `S0`, `S1` and
-    /// so on.
-    pub fn read(&mut self, text: &'a str, is_node: impl Fn(&str) -> bool) {
+    /// Parses a line, replacing the previous one.
+    pub fn read(&mut self, text: &'a str, names: &Names<'a>) {
         self.text = text;
         self.all.clear();
         self.ends.clear();
@@ -198,14 +199,44 @@ impl<'a> Words<'a> {
         self.lower.make_ascii_lowercase();
         let mut at = 0;
         while at < text.len() {
-            let (word, end) = self.word_at(text, at, &is_node);
+            let (word, end) = self.word_at(text, at, names);
             self.all.extend(word);
             self.ends.resize(self.all.len(), end);
             at = end;
         }
+        self.find_bare_servers(names);
     }
 
-    /// The nodes that the line names, in order.
+    /// Turns numbers into servers where the wording leaves no other meaning, as in `sends a heartbeat to 1`,
+    /// `votes for candidate 1` or `disconnect(1)`.
+    fn find_bare_servers(&mut self, names: &Names) {
+        use Word::{
+            Append, Arrow, Ask, BackArrow, Connect, Crash, Deny, Disconnect, For, From, Grant, Reply,
+            Restart, Snapshot, To, Transfer, Vote,
+        };
+        for place in 0..self.all.len() {
+            let Word::Number(number) = self.all[place] else { continue };
+            let has_role = matches!(self.all[..place], [.., Word::Leader | Word::Candidate | Word::Follower]);
+            let start = place - usize::from(has_role);
+            let is_server = match self.all[..start] {
+                // `votedFor` is a field in a dump of the state, which can be half updated.
+                [.., Vote, For] => self.word_ends_with(start - 1, " for"),
+                [.., To | From | Arrow | BackArrow] if has_role => true,
+                [.., Vote | Append | Ask | Reply | Snapshot | Grant | Deny | Transfer, To | From]
+                | [To | From | Arrow | BackArrow | Connect | Disconnect | Crash | Restart] => {
+                    !matches!(self.all[place + 1..], [To | Arrow, Word::Number(_), ..])
+                }
+                _ => false,
+            };
+            if is_server && names.is_bare_server(number) {
+                self.nodes.push(Node::Server(number));
+                self.all[place] = Word::Node(self.nodes.len() - 1);
+                self.all[start] = self.all[place];
+            }
+        }
+    }
+
+    /// The nodes that the line names.
     pub fn nodes(&self) -> impl Iterator<Item = Node<'a>> {
         self.nodes.iter().copied()
     }
@@ -220,7 +251,7 @@ impl<'a> Words<'a> {
         self.lower.as_bytes()[..self.ends[place]].ends_with(word.as_bytes())
     }
 
-    fn word_at(&mut self, text: &'a str, at: usize, is_node: impl Fn(&str) -> bool) -> (Option<Word>, usize) {
+    fn word_at(&mut self, text: &'a str, at: usize, names: &Names<'a>) -> (Option<Word>, usize) {
         let bytes = text.as_bytes();
         let until = |from: usize, goes_on: fn(&u8) -> bool| {
             from + bytes[from..].iter().take_while(|byte| goes_on(byte)).count()
@@ -231,32 +262,23 @@ impl<'a> Words<'a> {
             [b'<' | b'>', ..] => (Some(Word::Compared), at + 1),
             // Don't mistake the `t` of `can't` for a term.
             [b'\'', b't', ..] => (Some(Word::Not), at + 2),
-            [b'0'..=b'9', ..] => {
-                let end = until(at, u8::is_ascii_digit);
-                (Some(text[at..end].parse().map_or(Word::Other, Word::Number)), end)
-            }
-            [first, ..] if first.is_ascii_alphabetic() => {
-                let whole = until(at, |byte| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-'));
-                let name = text[at..whole].trim_end_matches('-');
+            [first, ..] if first.is_ascii_alphanumeric() => {
                 let end = camel_case_end(bytes, at);
+                if let Some((node, end)) = names.node_at(text, at, end) {
+                    self.nodes.push(node);
+                    return (Some(Word::Node(self.nodes.len() - 1)), end);
+                }
                 let word = &self.lower[at..end];
-                let digits = end + usize::from(word.len() > 1 && matches!(bytes.get(end), Some(b' ' | b'[')));
-                let number_end = until(digits, u8::is_ascii_digit);
-                let server = || text[digits..number_end].parse().ok().filter(|number| *number <= SERVER_MAX);
-                let (node, end) = if is_node(name) {
-                    (Node::Named(name), at + name.len())
-                } else if let Some(number) = server().filter(|_| word != "n" && SERVER_WORDS.contains(&word))
-                {
-                    (Node::Server(number), number_end)
+                if word.is_empty() {
+                    let end = until(at, u8::is_ascii_digit);
+                    (Some(text[at..end].parse().map_or(Word::Other, Word::Number)), end)
                 } else if word == "leader" && self.lower[end..].trim_start_matches('_').starts_with("commit")
                 {
                     // A field of AppendEntries, not this node's own commit index.
-                    return (Some(Word::Other), whole);
+                    (Some(Word::Other), until(at, |byte| byte.is_ascii_alphabetic() || *byte == b'_'))
                 } else {
-                    return (self.dictionary.meaning(word), end);
-                };
-                self.nodes.push(node);
-                (Some(Word::Node(self.nodes.len() - 1)), end)
+                    (self.dictionary.meaning(word), end)
+                }
             }
             _ => (None, at + 1),
         }

@@ -1,0 +1,152 @@
+//! Decides whether the log proves an apparent violation.
+//!
+//! Print statements can be wrong, we can misread them, and a file can hold several tests without saying so.
+//! A suspicion becomes a finding only if nothing else in the log speaks against it.
+
+use super::monitor::{DIFFERENT_COMMANDS, TWO_LEADERS, TWO_VOTES};
+use crate::{Axis, Finding, Run};
+use netsplit_sim::{MS, Micros};
+use netsplit_text::t;
+use std::collections::BTreeMap;
+
+/// How many suspicions of one kind are examined.
+const SUSPICIONS_MAX: usize = 20;
+/// Two leaders or votes that are further apart than this probably belong to different tests.
+const ELECTION_MAX: Micros = 2_000 * MS;
+/// The same limit for a log without times, in lines.
+const ELECTION_LINES_MAX: Micros = 100;
+
+/// What the tester said about a test.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Verdict {
+    #[default]
+    Unknown,
+    Passed,
+    Failed,
+    /// The test failed because servers applied different commands.
+    Diverged,
+}
+
+/// A line's statement that a server is in a term.
+#[derive(Clone, Copy)]
+pub struct Claim {
+    pub lane: u16,
+    pub event: u32,
+    pub term: u64,
+}
+
+/// An apparent violation.
+pub struct Suspicion {
+    pub finding: Finding,
+    /// The terms on which the violation depends.
+    pub claims: Vec<Claim>,
+    /// A reason for doubt that was clear from the start.
+    pub doubt: Option<String>,
+}
+
+#[derive(Default)]
+pub struct Evidence {
+    pub suspicions: Vec<Suspicion>,
+    /// For each server, the events at which it mentions a different term as its own.
+    terms: BTreeMap<u16, Vec<(u32, u64)>>,
+    /// The events at which a server changes its role in a lower term than at its previous change.
+    falls: Vec<u32>,
+    /// The events at which a server becomes the leader, with its term.
+    elections: Vec<(u32, u64)>,
+    role_terms: BTreeMap<u16, u64>,
+    /// For each server, the events at which it starts.
+    starts: BTreeMap<u16, Vec<u32>>,
+}
+
+impl Evidence {
+    pub fn suspect(&mut self, suspicion: Suspicion) {
+        let alike = self.suspicions.iter().filter(|known| known.finding.kind == suspicion.finding.kind);
+        if alike.count() < SUSPICIONS_MAX {
+            self.suspicions.push(suspicion);
+        }
+    }
+
+    pub fn note_term(&mut self, Claim { lane, event, term }: Claim, changes_role: bool) {
+        let terms = self.terms.entry(lane).or_default();
+        if terms.last().is_none_or(|(_, last)| *last != term) {
+            terms.push((event, term));
+        }
+        if changes_role && self.role_terms.insert(lane, term).is_some_and(|last| term < last) {
+            self.falls.push(event);
+        }
+    }
+
+    pub fn note_election(&mut self, event: u32, term: u64) {
+        self.elections.push((event, term));
+    }
+
+    pub fn note_start(&mut self, lane: u16, event: u32) {
+        self.starts.entry(lane).or_default().push(event);
+    }
+
+    /// Returns each suspected violation with the reason for doubting it, if there is one.
+    pub fn weigh(mut self, run: &Run, verdict: Verdict) -> Vec<(Finding, Option<String>)> {
+        let mut suspicions = std::mem::take(&mut self.suspicions);
+        for suspicion in &mut suspicions {
+            let contradiction = suspicion.claims.iter().find_map(|claim| self.contradiction(run, *claim));
+            let doubt = contradiction.or_else(|| self.other_test(run, suspicion, verdict));
+            suspicion.doubt = doubt.or(suspicion.doubt.take());
+        }
+        let terms = |kind| -> Vec<u64> {
+            let firm = suspicions.iter().filter(|known| known.finding.kind == kind && known.doubt.is_none());
+            firm.filter_map(|known| Some(known.claims.first()?.term)).collect()
+        };
+        let (two_leaders, two_votes) = (terms(TWO_LEADERS), terms(TWO_VOTES));
+        let weighed = |Suspicion { finding, claims, doubt }| {
+            // The tester looks for leaders only now and then, so it can miss what both votes and leaders show.
+            let is_confirmed = claims
+                .first()
+                .is_some_and(|claim| two_leaders.contains(&claim.term) && two_votes.contains(&claim.term));
+            let objection = match verdict {
+                Verdict::Passed if !is_confirmed => Some(t!("The test passed.")),
+                Verdict::Failed if finding.kind == DIFFERENT_COMMANDS => {
+                    Some(t!("The tester compares the applied commands too, and it reports no difference."))
+                }
+                _ => None,
+            };
+            (finding, doubt.or(objection.map(str::to_owned)))
+        };
+        suspicions.into_iter().map(weighed).collect()
+    }
+
+    /// Looks for a line according to which the server was in another term. A term never decreases.
+    fn contradiction(&self, run: &Run, claim: Claim) -> Option<String> {
+        let terms = self.terms.get(&claim.lane)?;
+        let (before, after) = terms.split_at(terms.partition_point(|(event, _)| *event <= claim.event));
+        let higher = before.iter().rfind(|(_, term)| *term > claim.term);
+        let &(event, term) = higher.or(after.first().filter(|(_, term)| *term < claim.term))?;
+        Some(t!(
+            "Line {line} puts {node} in term {term}, and a server's term never decreases.",
+            line = run.event(event).line,
+            node = run.lane(claim.lane),
+            term
+        ))
+    }
+
+    /// Looks for signs that a new test began between the lines.
+    fn other_test(&self, run: &Run, suspicion: &Suspicion, verdict: Verdict) -> Option<String> {
+        let (first, last) = (*suspicion.finding.events.first()?, suspicion.finding.at);
+        let any_between = |events: &Vec<u32>| events.iter().any(|event| (first + 1..=last).contains(event));
+        let restarted = self.starts.values().filter(|starts| any_between(starts)).count();
+        let limit = if run.axis == Axis::Time { ELECTION_MAX } else { ELECTION_LINES_MAX * Axis::STEP };
+        let is_far = !suspicion.claims.is_empty() && run.event(last).at - run.event(first).at > limit;
+        let is_new_cluster = restarted >= self.starts.len().max(3) && run.title.is_empty();
+        // After a later term has had a leader, going back to an earlier one usually means starting afresh.
+        let term = suspicion.claims.first().map(|claim| claim.term);
+        let elections = self.elections.iter().filter(|(event, _)| (first..=last).contains(event));
+        let (highest, latest) =
+            (elections.clone().map(|(_, term)| *term).max(), elections.map(|(_, term)| *term).next_back());
+        let is_overtaken = highest > term.or(latest);
+        let is_possible = any_between(&self.falls)
+            || is_overtaken && verdict == Verdict::Unknown
+            || is_new_cluster
+            || is_far && verdict == Verdict::Unknown;
+        (is_possible && verdict != Verdict::Diverged)
+            .then(|| t!("They might belong to different tests or different Raft groups.").to_owned())
+    }
+}

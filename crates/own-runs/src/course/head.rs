@@ -1,0 +1,306 @@
+//! Reads the start of a line: its time and topic, and every value that might be the name of its node.
+
+use super::columns::{Node, is_capitals};
+use super::facts::Role;
+use super::time::{self, Time};
+use std::ops::Range;
+
+/// How many bytes of a line are examined.
+const LENGTH_MAX: usize = 200;
+/// How many values of a line are considered.
+const SLOTS_MAX: usize = 4;
+
+/// Words that name a server even in a log that is too short to show any structure.
+const SERVER_WORDS: [&str; 4] = ["server", "node", "peer", "raft"];
+/// The endings of words that introduce a quantity, which never names a node.
+const QUANTITIES: [&str; 24] = [
+    "term",
+    "index",
+    "idx",
+    "commit",
+    "committed",
+    "applied",
+    "len",
+    "length",
+    "size",
+    "count",
+    "cmd",
+    "command",
+    "log",
+    "entry",
+    "vote",
+    "votes",
+    "state",
+    "status",
+    "time",
+    "timeout",
+    "value",
+    "key",
+    "seq",
+    "for",
+];
+/// Words after which a number counts something.
+const COUNTING: [&str; 9] = ["has", "have", "got", "is", "are", "of", "at", "in", "and"];
+/// Words after which a node is the object of the sentence, and so isn't the node that prints it.
+const PREPOSITIONS: [&str; 5] = ["to", "from", "for", "by", "with"];
+/// The beginnings of words for what a tester does to a server.
+const FAULTS: [&str; 7] = ["crash", "kill", "shutdown", "restart", "connect", "disconnect", "reconnect"];
+
+/// What stands before a value. Values with the same label are assumed to mean the same thing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Label {
+    /// `S`, `Server` or one of the other usual words, or their counterparts for a client.
+    Usual,
+    /// `Leader`, `Candidate` or `Follower`.
+    Role,
+    /// An opening bracket, as in `[0]`.
+    Bracket,
+    /// Nothing but the time or the topic.
+    Bare,
+    /// The value is an address or a hexadecimal ID, which needs no label.
+    Address,
+    /// Any other word, [packed](packed).
+    Word(u128),
+}
+
+/// A value that might be the name of the line's node.
+#[derive(Clone, Debug)]
+pub struct Slot<'a> {
+    pub label: Label,
+    pub node: Node<'a>,
+    /// The bytes that the label and the value cover.
+    pub range: Range<usize>,
+    pub role: Option<Role>,
+    /// The term, if the line gives it before this value.
+    pub term: Option<u64>,
+    /// How many words of a sentence come before the label. The more there are, the less likely it is that the
+    /// value is the sentence's subject.
+    pub words_before: usize,
+    /// The word before the label, which serves as the topic of a line that has no other.
+    pub tag: &'a str,
+}
+
+#[derive(Default)]
+pub struct Head<'a> {
+    pub time: Option<Time>,
+    /// A short word in capitals that comes before the sentence, or else an empty string.
+    pub topic: &'a str,
+    pub slots: Vec<Slot<'a>>,
+    /// The line without its time and topic.
+    pub body: &'a str,
+    /// Whether the line starts with something that the tester does to a server.
+    pub is_fault: bool,
+}
+
+/// Packs the last 16 bytes of a word into an integer, ignoring case. Integers are several times faster to
+/// look up than strings.
+pub fn packed(word: &str) -> u128 {
+    word.bytes().fold(0, |packed, byte| packed << 8 | u128::from(byte.to_ascii_lowercase()))
+}
+
+fn is_any(word: &str, words: &[&str]) -> bool {
+    words.iter().any(|known| word.eq_ignore_ascii_case(known))
+}
+
+pub fn is_server_word(word: &str) -> bool {
+    is_any(word, &SERVER_WORDS)
+}
+
+fn ends_with(word: &str, ending: &str) -> bool {
+    let start = word.len().checked_sub(ending.len());
+    start.is_some_and(|start| word.as_bytes()[start..].eq_ignore_ascii_case(ending.as_bytes()))
+}
+
+fn role(word: &str) -> Option<Role> {
+    let roles = [("leader", Role::Leader), ("candidate", Role::Candidate), ("follower", Role::Follower)];
+    roles.into_iter().find(|(name, _)| word.eq_ignore_ascii_case(name)).map(|(_, role)| role)
+}
+
+/// Returns the IP address or long hexadecimal ID at the start of `text`.
+pub fn address(text: &str) -> Option<&str> {
+    let length = text.bytes().take_while(|byte| byte.is_ascii_hexdigit() || b".:-".contains(byte)).count();
+    let name = text[..length].trim_end_matches(['.', ':', '-']);
+    if name.len() < 7 || text[name.len()..].starts_with(char::is_alphanumeric) {
+        return None;
+    }
+    let has = |wanted: fn(&u8) -> bool| name.as_bytes().iter().any(wanted);
+    let is_id = has(u8::is_ascii_digit) && has(u8::is_ascii_alphabetic) && !name.contains(['.', ':']);
+    (is_id || name.matches('.').count() == 3).then_some(name)
+}
+
+impl<'a> Head<'a> {
+    pub fn of(line: &'a str) -> Self {
+        let clock = time::clock(line);
+        let head = Head { time: clock.as_ref().map(|clock| clock.time), body: line, ..Head::default() };
+        let text = crate::head(line, LENGTH_MAX);
+        let mut scanner = Scanner { line, text, head, ..Scanner::default() };
+        let clock = clock.map_or(0..0, |clock| clock.range);
+        let mut at = 0;
+        while at < text.len() && scanner.head.slots.len() < SLOTS_MAX {
+            at = if clock.contains(&at) { scanner.skip_column(clock.end) } else { scanner.step(at) };
+        }
+        scanner.head
+    }
+}
+
+#[derive(Default)]
+struct Scanner<'a> {
+    line: &'a str,
+    /// The part of the line that is examined.
+    text: &'a str,
+    head: Head<'a>,
+    /// The latest word, while it can still become the label of a value.
+    label: Option<Range<usize>>,
+    /// The word before that one.
+    tag: &'a str,
+    term: Option<u64>,
+    /// The words since the last column ended, including `label`.
+    words: usize,
+    /// How many of the next words and values are the object of a preposition or an arrow.
+    object: usize,
+}
+
+impl<'a> Scanner<'a> {
+    fn until(&self, from: usize, goes_on: impl Fn(&u8) -> bool) -> usize {
+        from + self.text.as_bytes()[from..].iter().take_while(|byte| goes_on(byte)).count()
+    }
+
+    fn skip_column(&mut self, end: usize) -> usize {
+        (self.label, self.tag, self.words, self.head.body) = (None, "", 0, &self.line[end..]);
+        end
+    }
+
+    /// Reads the word, number or sign at `at`, and returns where it ends.
+    fn step(&mut self, at: usize) -> usize {
+        let bytes = self.text.as_bytes();
+        let first = bytes[at];
+        if !first.is_ascii_alphanumeric() && first.is_ascii() {
+            match bytes[at..] {
+                [b'-' | b'=', b'>', ..] | [b'<', b'-', ..] => (self.label, self.object) = (None, 2),
+                [b']' | b')' | b'}' | b'|', ..] => {
+                    self.end_label();
+                    (self.words, self.head.is_fault) = (0, self.head.is_fault && first == b')');
+                }
+                [b',' | b';' | b'.', ..] => self.end_label(),
+                _ => {}
+            }
+            return at + 1;
+        }
+        if at == 0 || !bytes[at - 1].is_ascii_alphanumeric() {
+            if let Some(name) = address(&self.text[at..]) {
+                self.slot(Label::Address, Node::Named(name), at..at + name.len());
+                return at + name.len();
+            }
+            let end = self.until(at, |byte| byte.is_ascii_alphanumeric() || b"/._-".contains(byte));
+            let is_source = [".go", ".rs", ".py", ".cc", ".cpp", ".java"]
+                .iter()
+                .any(|ending| self.text[at..end].ends_with(ending));
+            if is_source && bytes.get(end) == Some(&b':') {
+                return self.skip_column(self.until(end + 1, u8::is_ascii_digit));
+            }
+        }
+        if first.is_ascii_digit() { self.number(at) } else { self.word(at) }
+    }
+
+    fn end_label(&mut self) {
+        self.tag = self.label.take().map_or(self.tag, |label| &self.text[label]);
+        self.object = 0;
+    }
+
+    fn word(&mut self, at: usize) -> usize {
+        let end = if self.text.as_bytes()[at].is_ascii() {
+            self.until(at, u8::is_ascii_alphabetic)
+        } else {
+            self.until(at, |byte| !byte.is_ascii())
+        };
+        let (word, whole) = (&self.text[at..end], self.until(end, u8::is_ascii_digit));
+        // Chinese text has a colon of its own.
+        if word == "：" {
+            return end;
+        }
+        let is_first = self.words == 0 && self.head.slots.is_empty();
+        let has_number = self.text[end..].trim_start_matches([' ', ':', '=']).starts_with(char::is_numeric);
+        let is_label = has_number && (is_server_word(word) || role(word).is_some() || word == "TERM");
+        if is_first
+            && self.head.topic.is_empty()
+            && (3..=6).contains(&(whole - at))
+            && is_capitals(&self.text[at..whole])
+            && !is_label
+        {
+            self.head.topic = &self.text[at..whole];
+            return self.skip_column(whole);
+        }
+        self.head.is_fault |=
+            is_first && FAULTS.iter().any(|fault| is_any(crate::head(word, fault.len()), &[fault]));
+        let object = if is_any(word, &PREPOSITIONS) { 2 } else { self.object.saturating_sub(1) };
+        self.end_label();
+        (self.label, self.words, self.object) = (Some(at..end), self.words + 1, object);
+        end
+    }
+
+    fn number(&mut self, at: usize) -> usize {
+        let digits = self.until(at, u8::is_ascii_digit);
+        let whole = self.until(at, |byte| byte.is_ascii_digit() || b".:ms".contains(byte));
+        let word = self.text[at..whole].trim_end_matches(['.', ':']);
+        if self.words == 0
+            && self.head.slots.is_empty()
+            && word.len() >= 3
+            && let Some(time) = time::parse(word)
+        {
+            // Go's log package can put its own time, in whole seconds, before the student's time and topic.
+            let next = self.text[whole..].split_whitespace().next().unwrap_or_default();
+            if self.head.time.is_none() || next.len() == 4 && is_capitals(next) {
+                self.head.time = Some(time);
+            }
+            return self.skip_column(whole);
+        }
+        let is_whole = word.len() == digits - at
+            && !self.text[digits..].starts_with(|letter: char| letter.is_ascii_lowercase());
+        if let Some(number) = self.text[at..digits].parse().ok().filter(|_| is_whole) {
+            self.value(number, at..digits);
+        }
+        (self.label, self.object) = (None, 0);
+        if is_whole { digits } else { at + word.len() }
+    }
+
+    fn value(&mut self, number: u64, digits: Range<usize>) {
+        let Some(range) = self.label.clone() else {
+            let before = self.text[..digits.start].trim_end_matches(['#', ' ']);
+            let start = before.strip_suffix(['[', '(', '{', '<']).map(str::len);
+            if self.words == 0 {
+                let label = if start.is_some() { Label::Bracket } else { Label::Bare };
+                self.slot(label, Node::Server(number), start.unwrap_or(digits.start)..digits.end);
+            }
+            return;
+        };
+        let (word, is_joined) = (&self.text[range.clone()], range.end == digits.start);
+        let is_client = is_any(word, &["client"]) || is_joined && is_any(word, &["c"]);
+        let label = if is_any(word, &["t"]) || ends_with(word, "term") {
+            if is_any(word, &["t", "term", "currentterm"]) && self.words == 1 {
+                self.term = self.term.or(Some(number));
+            }
+            (self.words, self.tag) = (self.words - 1, "");
+            return;
+        } else if is_any(word, &COUNTING) || QUANTITIES.iter().any(|ending| ends_with(word, ending)) {
+            return;
+        } else if is_client || is_server_word(word) || is_joined && is_any(word, &["s", "n"]) {
+            Label::Usual
+        } else if role(word).is_some() {
+            Label::Role
+        } else {
+            Label::Word(packed(word))
+        };
+        let node = if is_client { Node::Client(number) } else { Node::Server(number) };
+        self.slot(label, node, range.start..digits.end);
+    }
+
+    fn slot(&mut self, label: Label, node: Node<'a>, range: Range<usize>) {
+        let word = self.label.take().map(|word| &self.text[word]);
+        if self.object == 0 && !self.head.is_fault {
+            let words_before = self.words - usize::from(word.is_some());
+            let (role, term, tag) = (word.and_then(role), self.term, self.tag);
+            self.head.slots.push(Slot { label, node, range, role, term, words_before, tag });
+        }
+        self.object = 0;
+    }
+}

@@ -1,0 +1,157 @@
+//! Infers from a log's repeating structure which value in each line is the name of its node.
+//!
+//! A node's name comes early in most lines, has only a few different values, and keeps returning to each of
+//! them, because the nodes take turns to print. Counters, times and commands don't behave like that.
+
+use super::Line;
+use super::columns::{Columns, Node};
+use super::head::{Head, Label, Slot};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// About how many lines are studied. They are taken in blocks from all over the log.
+const SAMPLE: usize = 4_000;
+const BLOCK: usize = 200;
+/// A label with more values than this is assumed not to name nodes.
+const NODES_MAX: usize = 16;
+/// On fewer lines than this, the nodes might not have taken turns yet.
+const FEW_LINES: usize = 12;
+/// How many of the log's ways to name a node are shown to the reader.
+const EXAMPLES_MAX: usize = 3;
+
+/// The values that one label has in the sample.
+#[derive(Default)]
+struct Tally<'a> {
+    values: BTreeSet<Node<'a>>,
+    last: Option<Node<'a>>,
+    lines: usize,
+    /// How often an earlier value came back after a different one.
+    returns: usize,
+    example: &'a str,
+}
+
+impl<'a> Tally<'a> {
+    fn add(&mut self, slot: &Slot<'a>, line: &'a str) {
+        let is_known = !self.values.insert(slot.node);
+        self.returns += usize::from(is_known && self.last != Some(slot.node));
+        if self.lines == 0 {
+            let is_open = line[slot.range.clone()].contains(['[', '(', '{', '<']);
+            let is_closed = is_open && line[slot.range.end..].starts_with([']', ')', '}', '>']);
+            self.example = &line[slot.range.start..slot.range.end + usize::from(is_closed)];
+        }
+        (self.last, self.lines) = (Some(slot.node), self.lines + 1);
+    }
+
+    fn can_name_nodes(&self, label: Label) -> bool {
+        let takes_turns = self.returns > 0 && self.values.len() <= NODES_MAX;
+        // Sometimes only the leader prints.
+        let is_steady = self.values.len() == 1 && self.lines > 2;
+        match label {
+            Label::Usual => true,
+            Label::Role => self.values.len() <= NODES_MAX,
+            Label::Bracket | Label::Address => takes_turns || is_steady || self.lines < FEW_LINES,
+            Label::Bare => takes_turns || is_steady,
+            Label::Word(_) => takes_turns,
+        }
+    }
+}
+
+/// How a log names the node that printed a line.
+pub struct Layout<'a> {
+    /// The labels that name the node in a large share of the lines, or that do so in most logs.
+    pub main: Vec<Label>,
+    /// Rarer labels that have only the same values as the main ones.
+    others: Vec<Label>,
+    /// How the log writes its main labels, most frequent first.
+    pub examples: Vec<&'a str>,
+}
+
+impl<'a> Layout<'a> {
+    pub fn infer(lines: &[&'a str]) -> Self {
+        let stride = lines.len().div_ceil(SAMPLE).max(1);
+        let sample = lines.chunks(BLOCK).step_by(stride).flatten();
+        let heads: Vec<(&str, Head)> = sample.map(|line| (*line, Head::of(line))).collect();
+        let tally = |taken: usize, is_wanted: &dyn Fn(&Slot) -> bool| {
+            let mut tallies = BTreeMap::<Label, Tally>::new();
+            for (line, head) in &heads {
+                for slot in head.slots.iter().filter(|slot| is_wanted(slot)).take(taken) {
+                    tallies.entry(slot.label).or_default().add(slot, line);
+                }
+            }
+            tallies.retain(|label, tally| tally.can_name_nodes(*label));
+            tallies
+        };
+        let possible = tally(usize::MAX, &|_| true);
+        let firsts = tally(1, &|slot| possible.contains_key(&slot.label));
+        let total: usize = firsts.values().map(|tally| tally.lines).sum();
+        let mut ranked: Vec<(&Label, &Tally)> = firsts.iter().collect();
+        ranked.sort_by_key(|(_, tally)| std::cmp::Reverse(tally.lines));
+        let mut nodes: BTreeSet<Node> = BTreeSet::new();
+        let mut layout = Layout { main: Vec::new(), others: Vec::new(), examples: Vec::new() };
+        for (label, tally) in &ranked {
+            let is_usual = matches!(label, Label::Usual | Label::Role);
+            // A second way to name the nodes must name some of the same ones.
+            let agrees = nodes.is_empty()
+                || 2 * tally.values.intersection(&nodes).count() >= tally.values.len().min(nodes.len());
+            if is_usual || agrees && 6 * tally.lines >= total && 20 * tally.lines >= heads.len() {
+                nodes.extend(&tally.values);
+                layout.main.push(**label);
+                layout.examples.push(tally.example);
+            }
+        }
+        layout.examples.truncate(EXAMPLES_MAX);
+        layout.others.extend(
+            ranked.iter().filter(|(_, tally)| tally.values.is_subset(&nodes)).map(|(label, _)| **label),
+        );
+        layout
+    }
+
+    /// Splits a line into columns. Returns `None` unless it has a node or is one of the tester's.
+    pub fn columns(&self, line: &'a str) -> Option<Columns<'a>> {
+        let Head { time, topic, slots, body, is_fault } = Head::of(line);
+        let mut columns = Columns { time, topic, words: body, ..Columns::default() };
+        let find = |labels: &[Label]| slots.iter().position(|slot| labels.contains(&slot.label));
+        let Some(place) = find(&self.main).or_else(|| find(&self.others)) else {
+            return (is_fault || time.is_some() && !topic.is_empty()).then_some(columns);
+        };
+        let slot = &slots[place];
+        // In `1 follows Server 2`, the first value is probably the node, even though its label is rare.
+        let has_rival =
+            slots[..place].iter().any(|earlier| earlier.label == Label::Bare && slot.words_before > 0);
+        columns.is_guess = !self.main.contains(&slot.label) || slot.words_before > 1 || has_rival;
+        if topic.is_empty() && slot.words_before <= 1 && !columns.is_guess {
+            columns.topic = slot.tag;
+        }
+        (columns.node, columns.role, columns.term) = (Some(slot.node), slot.role, slot.term);
+        columns.words = &line[slot.range.end..];
+        columns.take_trailing();
+        Some(columns)
+    }
+}
+
+/// Handles a log that a script has laid out with one column of text for each node. Long lines wrap within
+/// their column, so the indentation says more about the node than the first word does.
+pub fn follow_indentation(lines: &mut [Line]) {
+    let indentation = |line: &Line| line.text.bytes().take_while(|byte| *byte == b' ').count();
+    let mut counts = BTreeMap::<(usize, Node), usize>::new();
+    for line in lines.iter() {
+        if let Some(node) = line.node().filter(|_| line.time().is_none()) {
+            *counts.entry((indentation(line), node)).or_default() += 1;
+        }
+    }
+    let mut owners = BTreeMap::<usize, (usize, Node)>::new();
+    for (&(indentation, node), &count) in &counts {
+        let owner = owners.entry(indentation).or_insert((count, node));
+        *owner = (count, node).max(*owner);
+    }
+    let nodes: BTreeSet<Node> = owners.values().map(|(_, node)| *node).collect();
+    let agreeing: usize = owners.values().map(|(count, _)| count).sum();
+    if nodes.len() < owners.len().max(3) || 3 * agreeing < 2 * counts.values().sum::<usize>() {
+        return;
+    }
+    for line in lines.iter_mut().filter(|line| line.runner.is_none()) {
+        if let Some((_, node)) = owners.get(&indentation(line)).filter(|(_, node)| line.node() != Some(*node))
+        {
+            line.columns = Some(Columns { node: Some(*node), is_guess: true, ..Columns::default() });
+        }
+    }
+}

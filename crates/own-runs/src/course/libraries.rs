@@ -1,0 +1,113 @@
+//! Reads the logs of the Raft libraries of etcd and HashiCorp (which Consul, Nomad and Vault use).
+//!
+//! Only a few of their lines say which server printed them. Every other line is given to the server that was
+//! last named by the same source.
+
+use super::columns::{Columns, Node};
+use super::time::{self, Time};
+use super::{DISORDER_MAX, Line};
+use netsplit_sim::Micros;
+use std::collections::BTreeMap;
+
+/// How many bytes of a line are examined.
+const LENGTH_MAX: usize = 400;
+const LEVELS: [&str; 5] = ["DEBUG", "INFO", "WARN", "ERROR", "FATAL"];
+
+/// Returns the member ID at the start of `text`. etcd prints 64 bits in hexadecimal, without leading zeros.
+pub fn member_id(text: &str) -> Option<&str> {
+    let (id, rest) = text.split_at(text.bytes().take_while(u8::is_ascii_hexdigit).count());
+    // A Unix time can have the same length, but it has no letters.
+    ((13..=16).contains(&id.len()) && id.contains(char::is_alphabetic) && rest.starts_with([' ', '"']))
+        .then_some(id)
+}
+
+/// Returns the server that a line names as its author, and the words that report what the server did.
+fn author(line: &str) -> Option<(&str, &str)> {
+    if let Some((_, rest)) = line.split_once("Node at ") {
+        let (name, role) = rest.split_once(" [")?;
+        let has_role = ["Follower]", "Candidate]", "Leader]"].iter().any(|known| role.starts_with(known));
+        return Some((name, &line[line.find("entering ")?..])).filter(|_| has_role);
+    }
+    let after = |marker: &str| Some(&line[line.find(marker)? + marker.len()..]);
+    let message = ["raft: ", "INFO: ", "\"msg\":\"", "\t"].iter().find_map(|marker| {
+        line.match_indices(marker)
+            .map(|(at, _)| &line[at + marker.len()..])
+            .find(|rest| member_id(rest).is_some())
+    });
+    if let Some(message) = message.filter(|_| line.contains("raft")) {
+        let id = member_id(message)?;
+        return Some((id, &message[id.len()..]));
+    }
+    ["newRaft ", "raft.node: ", "local-member-id\":\""]
+        .into_iter()
+        .find_map(|marker| Some((member_id(after(marker)?)?, "")))
+}
+
+/// Returns what distinguishes the processes that share a file: a container's name before the time, or a
+/// logger's name after the level.
+fn source(line: &str, clock: Option<usize>) -> &str {
+    let before = &line[..clock.unwrap_or(0)];
+    if let Some(container) = before.strip_suffix(' ').map(str::trim).filter(|name| !name.is_empty()) {
+        return container;
+    }
+    let logger = line.split_once("] ").and_then(|(_, rest)| rest.trim_start().split_once(": "));
+    logger
+        .map(|(name, _)| name)
+        .filter(|name| name.contains(char::is_numeric) && !name.contains(' '))
+        .unwrap_or_default()
+}
+
+/// The lines that one process has printed so far.
+#[derive(Default)]
+struct Stream<'a> {
+    author: Option<&'a str>,
+    /// The lines that came before the first one that names its author.
+    waiting: Vec<usize>,
+    latest: Micros,
+}
+
+/// Returns the lines in order of time, or `None` if the log comes from neither library. People often join
+/// their servers' files end to end, so a step back in time starts another server's lines.
+pub fn read(text: &str) -> Option<Vec<Line<'_>>> {
+    let is_typical = |line: &str| {
+        author(line).is_some_and(|(_, words)| words.starts_with("entering ") || words.contains(" at term "))
+    };
+    let is_possible = text.contains("Node at ") || text.contains(" at term ");
+    (is_possible && text.lines().any(|line| is_typical(crate::head(line, LENGTH_MAX)))).then_some(())?;
+    let (mut lines, mut streams) = (Vec::<Line>::new(), BTreeMap::<&str, Stream>::new());
+    let mut latest = None;
+    for (number, text) in crate::numbered(text) {
+        let line = crate::head(text, LENGTH_MAX);
+        let clock = time::clock(line);
+        let stream = streams.entry(source(line, clock.as_ref().map(|clock| clock.range.start))).or_default();
+        if let Some(at) = clock.map(|clock| clock.day + clock.time.micros()) {
+            if at + DISORDER_MAX < stream.latest {
+                *stream = Stream::default();
+            }
+            stream.latest = stream.latest.max(at);
+            latest = Some(Time::Absolute(stream.latest));
+        }
+        let named = author(line);
+        if let Some((name, _)) = named {
+            stream.author = Some(name);
+            for place in stream.waiting.drain(..) {
+                lines[place].columns.iter_mut().for_each(|columns| columns.node = Some(Node::Named(name)));
+            }
+        }
+        stream.waiting.extend(stream.author.is_none().then_some(lines.len()));
+        let columns = Columns {
+            time: latest,
+            topic: LEVELS.into_iter().find(|level| line.contains(level)).unwrap_or_default(),
+            node: stream.author.map(Node::Named),
+            is_guess: named.is_none(),
+            words: named.map_or("", |(_, words)| words),
+            ..Columns::default()
+        };
+        lines.push(Line { number, text, columns: Some(columns), runner: None });
+    }
+    lines.sort_by_key(|line| line.time().map(Time::micros));
+    for line in lines.iter_mut().filter(|line| line.node().is_none()) {
+        line.columns = None;
+    }
+    Some(lines)
+}

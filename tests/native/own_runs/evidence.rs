@@ -1,0 +1,124 @@
+//! Tests that a text log is accused only of what it proves, and that the tester's own failure is reported.
+
+use super::{file, findings, read, run};
+use netsplit_own_runs::{Query, Run};
+use netsplit_sim::PropertyStatus;
+
+fn case(name: &str) -> Run {
+    run(&file(&format!("cases/{name}.log")))
+}
+
+/// Asserts that a run has no finding of ours, but asks a question that gives `reason`.
+fn assert_asks(run: &Run, reason: &str) {
+    assert!(run.findings.iter().all(|finding| finding.kind == "test-failed"), "{:?}", run.findings);
+    let mut open = run.checks.iter().filter(|check| check.status == PropertyStatus::Unknown);
+    assert!(
+        open.any(|check| check.detail.contains("violation?") && check.detail.contains(reason)),
+        "{reason}: {:?}",
+        run.checks
+    );
+}
+
+#[test]
+fn a_test_ends_where_it_has_passed() {
+    let log = read(&file("cases/tests-run-together.log"));
+    let runs: Vec<_> = log.runs.iter().map(|run| (run.events[0].line, run.findings.len())).collect();
+    assert_eq!(runs, [(1, 0), (5, 0)]);
+}
+
+#[test]
+fn a_term_that_another_line_contradicts_is_only_a_question() {
+    assert_eq!(findings(&case("term-contradicted")), []);
+    assert_asks(
+        &run("S0 T1 became leader\nS1 T2 starts an election\nS1 T1 became leader\n"),
+        "Line 2 puts S1 in term 2",
+    );
+    assert_asks(&run("S0 became leader T2\nS1 became leader T2\nS1 -> S0 heartbeat T1\n"), "Line 3 puts S1");
+    let old_term = "S1 T1 voted for S0\nS2 became candidate T2\nS1 T1 voted for S2\n";
+    assert_asks(&run(old_term), "Line 2 puts S2 in term 2");
+}
+
+#[test]
+fn lines_that_might_belong_to_different_tests_are_only_a_question() {
+    for between in [
+        "000200 S2 became follower T4\n000300 S2 became follower T1\n000400",
+        "000200 S0 started\n000200 S1 started\n000200 S2 started\n000400",
+        "000200 S2 became leader T2\n000400",
+        "090000",
+    ] {
+        let text = format!("000100 S0 became leader T1\n{between} S1 became leader T1\n");
+        assert_asks(&run(&text), "different tests");
+    }
+}
+
+#[test]
+fn the_testers_verdict_outweighs_a_single_sign() {
+    let (leaders, passed) = ("S0 became leader T1\nS1 became leader T1\n", "  ... Passed\n");
+    assert_asks(&run(&format!("{leaders}{passed}")), "The test passed");
+    let votes = "S2 voted for S0 in T1\nS2 voted for S1 in T1\n";
+    assert_eq!(
+        findings(&run(&format!("{votes}{leaders}{passed}"))),
+        [("two-votes", vec![1, 2]), ("two-leaders", vec![3, 4])]
+    );
+    let applied = "S0 applied index=1 command=7\nS1 applied index=1 command=8\n--- FAIL: TestAgree\n";
+    assert_asks(&run(&format!("{applied}  config.go:1: no leader\n")), "reports no difference");
+}
+
+#[test]
+fn weak_wordings_are_only_a_question() {
+    assert_asks(&run("S0 commitIndex: 5\nS0 commitIndex: 3\n"), "restarts");
+    assert_asks(&run("S0 restarted\nS0 commitIndex: 5\nS0 commitIndex: 3\n"), "changed its own");
+    assert_asks(&run("S0 became leader T2\nLeader 1 (term 2) handles a late reply\n"), "don't both say");
+    assert_asks(
+        &run("S0 became leader T1\nS1 election timeout in term 1\nS1 became leader\n"),
+        "don't both say",
+    );
+}
+
+#[test]
+fn lookalikes_are_not_accused() {
+    for text in [
+        "S0 became leader T1\nS1 became follower T1\nchecking whether the test thinks S1 is leader T1\n",
+        "S0 -> S1 vote granted T1\nS0 -> S2 vote granted T1\nS0 became leader T1\n",
+        "Node 0 term 2 votedFor 1\nNode 0 term 2 votedFor 2\nNode 1 waits\nNode 2 waits\n",
+        "S0 apply {1 10 700}\nS1 apply {1 12 800}\nS0 apply {1 11 750}\n",
+    ] {
+        assert_eq!(findings(&run(text)), [], "{text}");
+    }
+}
+
+#[test]
+fn a_failure_without_a_reason_is_reported_for_the_test_that_failed() {
+    assert_eq!(findings(&case("failed-without-reason")), [("test-failed", vec![5])]);
+    let log = read("Test (3A): a ...\n--- FAIL: TestA\nTest (3A): b ...\n  ... Passed\nFAIL\n");
+    assert_eq!(log.runs.iter().map(findings).collect::<Vec<_>>(), [vec![("test-failed", vec![2])], vec![]]);
+}
+
+#[test]
+fn the_testers_failure_comes_first() {
+    let run = case("role-before-number");
+    assert_eq!(run.nodes(), ["S0", "S1", "S2"]);
+    assert_eq!(findings(&run), [("test-failed", vec![8]), ("two-leaders", vec![4, 6])]);
+}
+
+#[test]
+fn a_term_on_an_earlier_line_and_an_unnamed_index_are_evidence() {
+    let wanted = [("two-leaders", vec![2, 5]), ("different-commands", vec![3, 6])];
+    assert_eq!(findings(&case("term-on-earlier-line")), wanted);
+}
+
+#[test]
+fn bare_numbers_name_the_other_end_of_a_message() {
+    let run = case("bare-numbers");
+    let arrows: Vec<_> = run.arrows.iter().map(|arrow| (run.lane(arrow.from), run.lane(arrow.to))).collect();
+    assert!(arrows.contains(&("S0", "S1")) && arrows.contains(&("S1", "S0")), "{arrows:?}");
+    assert_eq!(findings(&run), [("two-votes", vec![4, 5])]);
+}
+
+#[test]
+fn a_call_that_is_printed_when_it_returns_belongs_to_the_line_before() {
+    let run = case("send-printed-after-reply");
+    let whole: Vec<_> = run.arrows.iter().filter_map(|arrow| arrow.sent.zip(arrow.received)).collect();
+    assert_eq!(whole, [(1, 2), (3, 4), (5, 6)]);
+    assert!(!Query { causes_of: Some(3), ..Query::default() }.matches(&run).contains(&2));
+}

@@ -1,0 +1,150 @@
+//! Tests for finding the nodes of a text log, by inference or from a name that the reader points at.
+
+use super::{file, findings, read, run};
+use netsplit_own_runs::{Pattern, Run, example_lines, expression_for};
+
+/// The order in which three nodes print their lines.
+const TURNS: [usize; 14] = [0, 1, 2, 0, 0, 2, 1, 0, 2, 2, 1, 0, 1, 2];
+
+/// Repeats `layout`, replacing `@` with the node's name and `%` with the line's number.
+fn log(layout: &str, names: [&str; 3]) -> String {
+    let line = |(line, node): (usize, &usize)| {
+        layout.replace('@', names[*node]).replace('%', &line.to_string()) + "\n"
+    };
+    TURNS.iter().enumerate().map(line).collect()
+}
+
+fn lanes(run: &Run) -> Vec<usize> {
+    run.events.iter().map(|event| usize::from(event.lane)).collect()
+}
+
+/// Returns each node's role and term at the end of a run.
+fn roles(run: &Run) -> Vec<(&str, Option<u64>)> {
+    let glyph = |lane| run.state(lane, run.events.len() as u32 - 1).glyph;
+    (0..run.nodes().len() as u16)
+        .map(glyph)
+        .map(|glyph| (glyph.role.id(), glyph.epoch.map(|epoch| epoch.number)))
+        .collect()
+}
+
+#[test]
+fn the_node_is_inferred_from_the_values_that_take_turns() {
+    for (layout, example) in [
+        ("Follower: @ waits", "Follower: 0"),
+        ("2025/03/04 10:00:01 ServerID:@ waits", "ServerID:0"),
+        ("Svr @ waits for entry %", "Svr 0"),
+        ("step %, id = @, waits", "id = 0"),
+        ("2025/03/04 10:00:01 @ 等待 %", "0"),
+        ("[%] wombat @ waits", "wombat 0"),
+        ("[/home/me/raft.go:1%][term 1][me=@] waits", "me=0"),
+        ("I0304 10:00:01.000100 [tick] (@) waits", "(0)"),
+        ("节点@ 等待", "节点0"),
+        ("10.0.0.1:800@ waits", "10.0.0.1:8000"),
+        (r#"{"time":"2025-03-04T10:00:01Z","replica":@,"msg":"waits"}"#, "replica\":0"),
+    ] {
+        let log = read(&log(layout, ["0", "1", "2"]));
+        assert_eq!((lanes(&log.runs[0]), log.unread_lines()), (TURNS.to_vec(), 0), "{layout}");
+        assert_eq!(log.node_examples, [example]);
+    }
+}
+
+#[test]
+fn a_counter_is_no_node_and_the_testers_lines_open_alone() {
+    let run = run(&format!("Test (3C): churn ...\n{}--- FAIL: TestChurn\n", log("round %", [""; 3])));
+    assert_eq!((run.nodes().len(), findings(&run)), (0, vec![("test-failed", vec![16])]));
+}
+
+#[test]
+fn a_name_inside_a_command_is_no_node() {
+    assert_eq!(run(&file("cases/node-inside-command.log")).nodes(), ["S0", "S1"]);
+}
+
+#[test]
+fn the_students_own_time_is_preferred_to_gos() {
+    let run = run(&file("cases/two-times.log"));
+    assert_eq!(
+        (roles(&run), run.extent()),
+        (vec![("leader", Some(1)), ("follower", Some(1))], (120_000, 910_000))
+    );
+}
+
+#[test]
+fn wrapped_lines_stay_in_their_nodes_column() {
+    let pad = |node: usize, text: &str| format!("{}{text}\n", " ".repeat(20 * node));
+    let text: String = TURNS.iter().map(|node| pad(*node, &format!("S{node} waits for"))).collect();
+    let run = run(&(text + &pad(2, "S0, the leader")));
+    assert_eq!(lanes(&run).last(), Some(&2));
+}
+
+#[test]
+fn etcds_members_are_read_from_text_and_json() {
+    let text = run(&file("cases/etcd-style.log"));
+    assert_eq!(roles(&text), [("leader", Some(2)), ("follower", Some(2))]);
+    let (one, two) = ("1a00000000000001", "2b00000000000002");
+    let lines = [
+        ("03-01T00:00:00.001", format!("{one} became candidate at term 2")),
+        (
+            "03-01T00:00:00.002",
+            format!("{one} [logterm: 1, index: 3] sent MsgVote request to {two} at term 2"),
+        ),
+        ("03-01T00:00:00.004", format!("{one} became leader at term 2")),
+        ("02-28T23:59:59", "starting up".to_owned()),
+        (
+            "03-01T00:00:00.003",
+            format!("{two} [logterm: 1, vote: 0] cast MsgVote for {one} [logterm: 1] at term 2"),
+        ),
+        ("03-01T00:00:00.005", format!("raft.node: {two} elected leader {one} at term 2")),
+    ];
+    let json = run(&lines
+        .map(|(time, said)| format!(r#"{{"ts":"2025-{time}Z","caller":"raft/raft.go:1","msg":"{said}"}}"#))
+        .join("\n"));
+    assert_eq!((lanes(&json), json.extent()), (vec![1, 0, 0, 1, 0, 1], (0, 1_005_000)));
+    assert_eq!((roles(&json), findings(&json)), (roles(&text), vec![]));
+    assert!(json.arrows.iter().any(|arrow| (arrow.sent, arrow.received) == (Some(2), Some(3))));
+}
+
+#[test]
+fn hashicorps_lines_follow_their_container_and_guesses_are_no_evidence() {
+    let lines = [
+        ("a", r#"entering candidate state: node="Node at alpha:1 [Candidate]" term=2"#),
+        ("b", r#"entering candidate state: node="Node at beta:1 [Candidate]" term=2"#),
+        ("a", "election won: term=2 tally=2"),
+        ("a", r#"entering leader state: leader="Node at alpha:1 [Leader]""#),
+    ];
+    let log = |has_containers: bool| {
+        let prefix = |container| if has_containers { format!("{container} | ") } else { String::new() };
+        run(&lines
+            .map(|(container, said)| {
+                format!("{}2025-03-04T10:00:01.100Z [INFO]  raft: {said}\n", prefix(container))
+            })
+            .concat())
+    };
+    assert_eq!(lanes(&log(true)), [0, 1, 0, 0]);
+    for run in [log(true), log(false)] {
+        assert_eq!(roles(&run), [("leader", Some(2)), ("candidate", Some(2))]);
+    }
+}
+
+#[test]
+fn a_click_on_one_name_finds_the_node_of_every_line() {
+    for (layout, names) in [
+        ("@ says hello", ["ann", "bob", "cy"]),
+        ("10:00:01.5 step % <@> waits (a+b)", ["kv-a", "kv-b", "kv-c"]),
+        ("S% is seen by host=@", ["east", "north", "west"]),
+        ("[%|@] waits", ["w7", "w8", "w9"]),
+        ("é % @ waits", ["10.0.0.1:80", "10.0.0.2:80", "10.0.0.3:80"]),
+    ] {
+        let text = log(layout, names);
+        let line = &example_lines(&text)[0];
+        let word = line.words.iter().position(|word| line.text[word.clone()] == *names[0]).unwrap();
+        let source = expression_for(&text, line, word);
+        let log = netsplit_own_runs::read(&text, Some(&Pattern::new(&source).unwrap())).unwrap();
+        assert_eq!((lanes(&log.runs[0]), log.unread_lines()), (TURNS.to_vec(), 0), "{source}");
+    }
+}
+
+#[test]
+fn labels_keep_the_part_in_which_long_names_differ() {
+    let labels = run(&file("cases/similar-lane-names.log")).lane_labels(12);
+    assert_eq!(labels, ["…ad[reader-1", "…ad[reader-2", "…ad[writer-1"]);
+}
