@@ -81,6 +81,8 @@ fn lookalikes_are_not_accused() {
         "S0 became leader T1\nS1 became follower T1\nchecking whether the test thinks S1 is leader T1\n",
         "S0 -> S1 vote granted T1\nS0 -> S2 vote granted T1\nS0 became leader T1\n",
         "Node 0 term 2 votedFor 1\nNode 0 term 2 votedFor 2\nNode 1 waits\nNode 2 waits\n",
+        "peer 0 commit from -1 to 0\npeer 1 commit from -1 to 0\n",
+        "Test (3B): b ...\nS0 sets commitIndex to 5\nS1 became leader T1\nS0 sets commitIndex to 1\n",
         "S0 apply {1 10 700}\nS1 apply {1 12 800}\nS0 apply {1 11 750}\n",
     ] {
         assert_eq!(findings(&run(text)), [], "{text}");

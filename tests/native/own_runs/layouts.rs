@@ -32,6 +32,7 @@ fn the_node_is_inferred_from_the_values_that_take_turns() {
     for (layout, example) in [
         ("Follower: @ waits", "Follower: 0"),
         ("2025/03/04 10:00:01 ServerID:@ waits", "ServerID:0"),
+        ("Index:@, role:1 waits", "Index:0"),
         ("Svr @ waits for entry %", "Svr 0"),
         ("step %, id = @, waits", "id = 0"),
         ("2025/03/04 10:00:01 @ 等待 %", "0"),

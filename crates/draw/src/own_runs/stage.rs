@@ -7,7 +7,7 @@ use crate::stage::layout::{LayoutRequest, Viewport};
 use crate::stage::look::spoken;
 use crate::stage::route::Route;
 use crate::stage::shape::{Shapes, hatch};
-use netsplit_own_runs::{NodeState, Run, shortened};
+use netsplit_own_runs::{NodeState, Run};
 use netsplit_sim::{
     Bubble, Card, CardForm, CardId, Frame, NodeFrame, NodeId, NodeView, Note, Part, Picture, StagePosition,
 };

@@ -3,7 +3,7 @@
 //! Print statements can be wrong, we can misread them, and a file can hold several tests without saying so.
 //! A suspicion becomes a finding only if nothing else in the log speaks against it.
 
-use super::monitor::{DIFFERENT_COMMANDS, TWO_LEADERS, TWO_VOTES};
+use super::monitor::{COMMIT_GOES_BACK, DIFFERENT_COMMANDS, TWO_LEADERS, TWO_VOTES};
 use crate::{Axis, Finding, Run};
 use netsplit_sim::{MS, Micros};
 use netsplit_text::t;
@@ -102,8 +102,11 @@ impl Evidence {
             let is_confirmed = claims
                 .first()
                 .is_some_and(|claim| two_leaders.contains(&claim.term) && two_votes.contains(&claim.term));
+            // The tester never looks at a commit index, so passing says nothing about two lines that set it.
+            let is_untested =
+                finding.kind == COMMIT_GOES_BACK && finding.events.len() > 1 && !self.elections.is_empty();
             let objection = match verdict {
-                Verdict::Passed if !is_confirmed => Some(t!("The test passed.")),
+                Verdict::Passed if !is_confirmed && !is_untested => Some(t!("The test passed.")),
                 Verdict::Failed if finding.kind == DIFFERENT_COMMANDS => {
                     Some(t!("The tester compares the applied commands too, and it reports no difference."))
                 }
@@ -142,11 +145,14 @@ impl Evidence {
         let (highest, latest) =
             (elections.clone().map(|(_, term)| *term).max(), elections.map(|(_, term)| *term).next_back());
         let is_overtaken = highest > term.or(latest);
+        // Nothing is committed before the first election, so such a line is left over from the test before.
+        let is_left_over = term.is_none()
+            && self.elections.first().is_some_and(|(event, term)| *term == 1 && first < *event);
         let is_possible = any_between(&self.falls)
             || is_overtaken && verdict == Verdict::Unknown
             || is_new_cluster
             || is_far && verdict == Verdict::Unknown;
-        (is_possible && verdict != Verdict::Diverged)
+        (is_left_over || is_possible && verdict != Verdict::Diverged)
             .then(|| t!("They might belong to different tests or different Raft groups.").to_owned())
     }
 }

@@ -12,8 +12,8 @@ const SLOTS_MAX: usize = 4;
 
 /// Words that name a server even in a log that is too short to show any structure.
 const SERVER_WORDS: [&str; 4] = ["server", "node", "peer", "raft"];
-/// The endings of words that introduce a quantity, which never names a node.
-const QUANTITIES: [&str; 24] = [
+/// The endings of words that introduce a quantity, which rarely names a node.
+const QUANTITIES: [&str; 25] = [
     "term",
     "index",
     "idx",
@@ -32,6 +32,7 @@ const QUANTITIES: [&str; 24] = [
     "votes",
     "state",
     "status",
+    "role",
     "time",
     "timeout",
     "value",
@@ -59,6 +60,8 @@ pub enum Label {
     Bare,
     /// The value is an address or a hexadecimal ID, which needs no label.
     Address,
+    /// A word such as `Index` that usually introduces a quantity, but here starts the line.
+    Quantity(u128),
     /// Any other word, [packed](packed).
     Word(u128),
 }
@@ -256,7 +259,9 @@ impl<'a> Scanner<'a> {
         }
         let is_whole = word.len() == digits - at
             && !self.text[digits..].starts_with(|letter: char| letter.is_ascii_lowercase());
-        if let Some(number) = self.text[at..digits].parse().ok().filter(|_| is_whole) {
+        let is_negative =
+            self.text[..at].strip_suffix('-').is_some_and(|before| before.ends_with([' ', ':', '=', '[']));
+        if !is_negative && let Some(number) = self.text[at..digits].parse().ok().filter(|_| is_whole) {
             self.value(number, at..digits);
         }
         (self.label, self.object) = (None, 0);
@@ -281,8 +286,13 @@ impl<'a> Scanner<'a> {
             }
             (self.words, self.tag) = (self.words - 1, "");
             return;
-        } else if is_any(word, &COUNTING) || QUANTITIES.iter().any(|ending| ends_with(word, ending)) {
+        } else if is_any(word, &COUNTING) {
             return;
+        } else if QUANTITIES.iter().any(|ending| ends_with(word, ending)) {
+            if self.words > 1 || !self.head.slots.is_empty() {
+                return;
+            }
+            Label::Quantity(packed(word))
         } else if is_client || is_server_word(word) || is_joined && is_any(word, &["s", "n"]) {
             Label::Usual
         } else if role(word).is_some() {

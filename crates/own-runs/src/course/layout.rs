@@ -41,7 +41,7 @@ impl<'a> Tally<'a> {
         (self.last, self.lines) = (Some(slot.node), self.lines + 1);
     }
 
-    fn can_name_nodes(&self, label: Label) -> bool {
+    fn can_name_nodes(&self, label: Label, all_lines: usize) -> bool {
         let takes_turns = self.returns > 0 && self.values.len() <= NODES_MAX;
         // Sometimes only the leader prints.
         let is_steady = self.values.len() == 1 && self.lines > 2;
@@ -51,6 +51,7 @@ impl<'a> Tally<'a> {
             Label::Bracket | Label::Address => takes_turns || is_steady || self.lines < FEW_LINES,
             Label::Bare => takes_turns || is_steady,
             Label::Word(_) => takes_turns,
+            Label::Quantity(_) => takes_turns && 4 * self.lines >= 3 * all_lines,
         }
     }
 }
@@ -69,7 +70,12 @@ impl<'a> Layout<'a> {
     pub fn infer(lines: &[&'a str]) -> Self {
         let stride = lines.len().div_ceil(SAMPLE).max(1);
         let sample = lines.chunks(BLOCK).step_by(stride).flatten();
-        let heads: Vec<(&str, Head)> = sample.map(|line| (*line, Head::of(line))).collect();
+        let mut heads: Vec<(&str, Head)> = sample.map(|line| (*line, Head::of(line))).collect();
+        let has_times = 3 * heads.iter().filter(|(_, head)| head.time.is_some()).count() > heads.len();
+        // Among lines with times, a line without one usually continues the line before it.
+        for (_, head) in heads.iter_mut().filter(|(_, head)| has_times && head.time.is_none()) {
+            head.slots.retain(|slot| slot.label == Label::Usual);
+        }
         let tally = |taken: usize, is_wanted: &dyn Fn(&Slot) -> bool| {
             let mut tallies = BTreeMap::<Label, Tally>::new();
             for (line, head) in &heads {
@@ -77,7 +83,7 @@ impl<'a> Layout<'a> {
                     tallies.entry(slot.label).or_default().add(slot, line);
                 }
             }
-            tallies.retain(|label, tally| tally.can_name_nodes(*label));
+            tallies.retain(|label, tally| tally.can_name_nodes(*label, heads.len()));
             tallies
         };
         let possible = tally(usize::MAX, &|_| true);

@@ -236,6 +236,8 @@ impl Reader {
     fn line_without_columns(&mut self, line: &Line, at: Micros, words: &Words) {
         let Some(kind) = line.runner else {
             let lane = words.nodes().find_map(|node| node.known_lane(&self.builder));
+            let is_first = self.builder.run.events.is_empty();
+            let lane = lane.or_else(|| is_first.then(|| self.builder.outside_lane(t!(lane: "test"))));
             return self.builder.unread(line.number, lane, line.text);
         };
         let lane = self.builder.outside_lane(t!(lane: "test"));

@@ -328,7 +328,7 @@ impl Monitor {
         for (finding, doubt) in self.evidence.weigh(&builder.run, verdict) {
             match doubt {
                 Some(doubt) => {
-                    drop(questions.entry(finding.kind).or_insert_with(|| question(builder, &finding, &doubt)))
+                    questions.entry(finding.kind).or_insert_with(|| question(builder, &finding, &doubt));
                 }
                 None => builder.report(finding),
             }

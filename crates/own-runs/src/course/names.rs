@@ -67,6 +67,9 @@ impl<'a> Names<'a> {
             if word.len() > 1 { until(word_end, |byte| b" [(#=:-_".contains(byte)) } else { word_end };
         let end = until(digits, u8::is_ascii_digit);
         let number = text[digits..end].parse().ok().filter(|_| digits <= word_end + 3)?;
+        if text[word_end..digits].ends_with('-') && digits > word_end + 1 {
+            return None;
+        }
         let is_usual = word.eq_ignore_ascii_case("s") || is_server_word(word);
         let is_node = if self.servers.contains(&number) {
             is_usual || self.labels.contains(&Label::Word(packed(word)))

@@ -30,7 +30,7 @@ impl RunnerLine<'_> {
 
 /// Returns whether the tester's message says that servers applied different commands.
 pub fn reports_different_commands(message: &str) -> bool {
-    message.contains("apply error") || message.contains("committed values do not match")
+    message.contains("apply error: commit index") || message.contains("committed values do not match")
 }
 
 /// Parses a line. If it seems to name the node that printed it (`has_node`), only wordings that students

@@ -98,7 +98,7 @@ const MEANINGS: &[(Word, &str)] = &[
         Word::Change,
         "convert converts converted converting turn turns turned turning switch switches switched \
          switching change changes changed changing transition transitions transitioned transitioning \
-         promoted revert reverting",
+         promote promoted promoting revert reverting",
     ),
     (Word::Back, "back return returns"),
     (Word::Elected, "elected win wins won"),
@@ -260,6 +260,10 @@ impl<'a> Words<'a> {
             [b'-' | b'=', b'>', ..] => (Some(Word::Arrow), at + 2),
             [b'<', b'-', ..] => (Some(Word::BackArrow), at + 2),
             [b'<' | b'>', ..] => (Some(Word::Compared), at + 1),
+            // -1 stands for “none”, and must not be read as 1.
+            [b'-', b'0'..=b'9', ..] if at == 0 || !bytes[at - 1].is_ascii_alphanumeric() => {
+                (Some(Word::Other), until(at + 1, u8::is_ascii_digit))
+            }
             // Don't mistake the `t` of `can't` for a term.
             [b'\'', b't', ..] => (Some(Word::Not), at + 2),
             [first, ..] if first.is_ascii_alphanumeric() => {
