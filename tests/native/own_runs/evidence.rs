@@ -52,6 +52,14 @@ fn lines_that_might_belong_to_different_tests_are_only_a_question() {
 }
 
 #[test]
+fn a_log_that_prints_its_first_line_again_might_hold_two_tests() {
+    assert_asks(
+        &run("[0] hello\n[2] became leader T1\n[0] hello\n[0] became leader T1\n"),
+        "different tests",
+    );
+}
+
+#[test]
 fn the_testers_verdict_outweighs_a_single_sign() {
     let (leaders, passed) = ("S0 became leader T1\nS1 became leader T1\n", "  ... Passed\n");
     assert_asks(&run(&format!("{leaders}{passed}")), "The test passed");

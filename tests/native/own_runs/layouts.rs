@@ -33,6 +33,9 @@ fn the_node_is_inferred_from_the_values_that_take_turns() {
         ("Follower: @ waits", "Follower: 0"),
         ("2025/03/04 10:00:01 ServerID:@ waits", "ServerID:0"),
         ("Index:@, role:1 waits", "Index:0"),
+        ("[1] @ waits", "0"),
+        ("[@] % waits", "[0]"),
+        ("@:sends entry %", "0"),
         ("Svr @ waits for entry %", "Svr 0"),
         ("step %, id = @, waits", "id = 0"),
         ("2025/03/04 10:00:01 @ 等待 %", "0"),
@@ -53,6 +56,15 @@ fn the_node_is_inferred_from_the_values_that_take_turns() {
 fn a_counter_is_no_node_and_the_testers_lines_open_alone() {
     let run = run(&format!("Test (3C): churn ...\n{}--- FAIL: TestChurn\n", log("round %", [""; 3])));
     assert_eq!((run.nodes().len(), findings(&run)), (0, vec![("test-failed", vec![16])]));
+}
+
+#[test]
+fn the_goroutines_of_a_stack_trace_are_no_nodes() {
+    let trace = log(
+        "goroutine 2@ [select]:\nraft.(*Raft).tick(0xc00016c460)\n\t/src/raft.go:9 +0x77",
+        ["0", "1", "2"],
+    );
+    assert_eq!(run(&format!("node 0 starts\npanic: test timed out\n{trace}")).nodes(), ["S0"]);
 }
 
 #[test]

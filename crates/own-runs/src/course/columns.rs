@@ -81,7 +81,7 @@ impl<'a> Columns<'a> {
             self.time = Some(time);
         } else if self.topic.is_empty() && word.len() == 4 && is_capitals(word) {
             self.topic = word;
-        } else {
+        } else if !word.contains(".go:") {
             return None;
         }
         Some(rest)

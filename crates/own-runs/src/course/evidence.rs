@@ -54,6 +54,9 @@ pub struct Evidence {
     /// The events at which a server becomes the leader, with its term.
     elections: Vec<(u32, u64)>,
     role_terms: BTreeMap<u16, u64>,
+    /// The run's first line from a server, and the events at which that server prints the same words again.
+    opening: Option<(u16, String)>,
+    reopenings: Vec<u32>,
     /// For each server, the events at which it starts.
     starts: BTreeMap<u16, Vec<u32>>,
 }
@@ -78,6 +81,15 @@ impl Evidence {
 
     pub fn note_election(&mut self, event: u32, term: u64) {
         self.elections.push((event, term));
+    }
+
+    pub fn note_words(&mut self, lane: u16, event: u32, words: &str) {
+        match &self.opening {
+            None => self.opening = Some((lane, words.to_owned())),
+            Some((first, opening)) => {
+                self.reopenings.extend((*first == lane && opening == words).then_some(event))
+            }
+        }
     }
 
     pub fn note_start(&mut self, lane: u16, event: u32) {
@@ -138,7 +150,8 @@ impl Evidence {
         let restarted = self.starts.values().filter(|starts| any_between(starts)).count();
         let limit = if run.axis == Axis::Time { ELECTION_MAX } else { ELECTION_LINES_MAX * Axis::STEP };
         let is_far = !suspicion.claims.is_empty() && run.event(last).at - run.event(first).at > limit;
-        let is_new_cluster = restarted >= self.starts.len().max(3) && run.title.is_empty();
+        let has_reopened = any_between(&self.reopenings) && verdict == Verdict::Unknown;
+        let is_new_cluster = (restarted >= self.starts.len().max(3) || has_reopened) && run.title.is_empty();
         // After a later term has had a leader, going back to an earlier one usually means starting afresh.
         let term = suspicion.claims.first().map(|claim| claim.term);
         let elections = self.elections.iter().filter(|(event, _)| (first..=last).contains(event));

@@ -132,6 +132,24 @@ pub fn address(text: &str) -> Option<&str> {
 }
 
 impl<'a> Head<'a> {
+    /// Returns the two numbers of a line that starts like `[3] 1`. One is often the term, the other the node.
+    pub fn pair(&self) -> Option<(Label, u64, u64)> {
+        let [first, second, ..] = &self.slots[..] else { return None };
+        let number = |slot: &Slot| match (slot.label, slot.node) {
+            (Label::Bare | Label::Bracket, Node::Server(number)) if slot.tag.is_empty() => Some(number),
+            _ => None,
+        };
+        Some((first.label, number(first)?, number(second)?))
+    }
+
+    /// Keeps only the node of a [pair](Self::pair). `term_labels` are the labels that put the term first.
+    pub fn resolve_pair(&mut self, term_labels: &[Label]) {
+        let Some((label, first, _)) = self.pair() else { return };
+        let is_term_first = term_labels.contains(&label);
+        self.slots.remove(usize::from(!is_term_first));
+        self.slots[0].term = is_term_first.then_some(first).or(self.slots[0].term);
+    }
+
     pub fn of(line: &'a str) -> Self {
         let clock = time::clock(line);
         let head = Head { time: clock.as_ref().map(|clock| clock.time), body: line, ..Head::default() };
@@ -243,7 +261,14 @@ impl<'a> Scanner<'a> {
 
     fn number(&mut self, at: usize) -> usize {
         let digits = self.until(at, u8::is_ascii_digit);
-        let whole = self.until(at, |byte| byte.is_ascii_digit() || b".:ms".contains(byte));
+        if self.text[at..].starts_with("0x") {
+            return self.until(at, u8::is_ascii_alphanumeric);
+        }
+        let mut whole = self.until(at, |byte| byte.is_ascii_digit() || b".:".contains(byte));
+        let unit = self.until(whole, u8::is_ascii_alphabetic);
+        if matches!(&self.text[whole..unit], "s" | "ms") {
+            whole = unit;
+        }
         let word = self.text[at..whole].trim_end_matches(['.', ':']);
         if self.words == 0
             && self.head.slots.is_empty()

@@ -6,6 +6,7 @@
 use super::Line;
 use super::columns::{Columns, Node};
 use super::head::{Head, Label, Slot};
+use std::cmp::{Ordering, Reverse};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// About how many lines are studied. They are taken in blocks from all over the log.
@@ -62,6 +63,8 @@ pub struct Layout<'a> {
     pub main: Vec<Label>,
     /// Rarer labels that have only the same values as the main ones.
     others: Vec<Label>,
+    /// The labels that introduce the term when two numbers start a line.
+    term_labels: Vec<Label>,
     /// How the log writes its main labels, most frequent first.
     pub examples: Vec<&'a str>,
 }
@@ -71,6 +74,11 @@ impl<'a> Layout<'a> {
         let stride = lines.len().div_ceil(SAMPLE).max(1);
         let sample = lines.chunks(BLOCK).step_by(stride).flatten();
         let mut heads: Vec<(&str, Head)> = sample.map(|line| (*line, Head::of(line))).collect();
+        let term_labels: Vec<Label> =
+            [Label::Bare, Label::Bracket].into_iter().filter(|label| is_term_first(&heads, *label)).collect();
+        for (_, head) in &mut heads {
+            head.resolve_pair(&term_labels);
+        }
         let has_times = 3 * heads.iter().filter(|(_, head)| head.time.is_some()).count() > heads.len();
         // Among lines with times, a line without one usually continues the line before it.
         for (_, head) in heads.iter_mut().filter(|(_, head)| has_times && head.time.is_none()) {
@@ -90,18 +98,20 @@ impl<'a> Layout<'a> {
         let firsts = tally(1, &|slot| possible.contains_key(&slot.label));
         let total: usize = firsts.values().map(|tally| tally.lines).sum();
         let mut ranked: Vec<(&Label, &Tally)> = firsts.iter().collect();
-        ranked.sort_by_key(|(_, tally)| std::cmp::Reverse(tally.lines));
+        ranked.sort_by_key(|(_, tally)| Reverse(tally.lines));
         let mut nodes: BTreeSet<Node> = BTreeSet::new();
-        let mut layout = Layout { main: Vec::new(), others: Vec::new(), examples: Vec::new() };
+        let mut layout = Layout { main: Vec::new(), others: Vec::new(), term_labels, examples: Vec::new() };
         for (label, tally) in &ranked {
             let is_usual = matches!(label, Label::Usual | Label::Role);
-            // A second way to name the nodes must name some of the same ones.
-            let agrees = nodes.is_empty()
+            // A second way to name the nodes must name some of the same ones, or fill the gaps between them.
+            let is_numbered =
+                (0..).zip(nodes.union(&tally.values)).all(|(number, node)| *node == Node::Server(number));
+            let agrees = is_numbered
                 || 2 * tally.values.intersection(&nodes).count() >= tally.values.len().min(nodes.len());
             if is_usual || agrees && 6 * tally.lines >= total && 20 * tally.lines >= heads.len() {
                 nodes.extend(&tally.values);
                 layout.main.push(**label);
-                layout.examples.push(tally.example);
+                layout.examples.extend((10 * tally.lines >= total).then_some(tally.example));
             }
         }
         layout.examples.truncate(EXAMPLES_MAX);
@@ -113,7 +123,9 @@ impl<'a> Layout<'a> {
 
     /// Splits a line into columns. Returns `None` unless it has a node or is one of the tester's.
     pub fn columns(&self, line: &'a str) -> Option<Columns<'a>> {
-        let Head { time, topic, slots, body, is_fault } = Head::of(line);
+        let mut head = Head::of(line);
+        head.resolve_pair(&self.term_labels);
+        let Head { time, topic, slots, body, is_fault } = head;
         let mut columns = Columns { time, topic, words: body, ..Columns::default() };
         let find = |labels: &[Label]| slots.iter().position(|slot| labels.contains(&slot.label));
         let Some(place) = find(&self.main).or_else(|| find(&self.others)) else {
@@ -132,6 +144,22 @@ impl<'a> Layout<'a> {
         columns.take_trailing();
         Some(columns)
     }
+}
+
+/// Returns whether, in lines that start with two numbers, the first is the term. It then changes less often
+/// than the second, and rarely falls for any one node.
+fn is_term_first(heads: &[(&str, Head)], label: Label) -> bool {
+    let pairs = heads.iter().filter_map(|(_, head)| head.pair()).filter(|(own, ..)| *own == label);
+    let changes = pairs.clone().zip(pairs.clone().skip(1));
+    let of_first = changes.clone().filter(|(one, next)| one.1 != next.1).count();
+    let of_second = changes.filter(|(one, next)| one.2 != next.2).count();
+    let mut latest = BTreeMap::new();
+    let steps: Vec<_> =
+        pairs.filter_map(|(_, first, second)| Some(first.cmp(&latest.insert(second, first)?))).collect();
+    let count = |wanted| steps.iter().filter(|step| **step == wanted).count();
+    of_first < of_second
+        && steps.len() >= latest.len()
+        && 3 * count(Ordering::Less) <= count(Ordering::Greater)
 }
 
 /// Handles a log that a script has laid out with one column of text for each node. Long lines wrap within

@@ -80,7 +80,8 @@ pub fn read(text: &str) -> Result<Log, ImportError> {
     let mut lines: Vec<Line> =
         numbered(&text).map(|(number, text)| Line::new(number, text, layout.columns(text))).collect();
     let with_node = lines.iter().filter(|line| line.node().is_some());
-    let is_log = lines.iter().any(|line| line.runner.is_some_and(RunnerLine::is_boundary))
+    let is_from_test = |kind: RunnerLine| !matches!(kind, RunnerLine::Message | RunnerLine::Other);
+    let is_log = lines.iter().any(|line| line.runner.is_some_and(is_from_test))
         || with_node.clone().any(|line| line.time().is_some())
         || with_node.count() >= (lines.len() / 4).max(lines.len().min(2));
     if !is_log {
@@ -228,6 +229,7 @@ impl Reader {
             self.messages.observe(&mut self.builder, event, message, &words.all);
         }
         if !columns.is_guess && !matches!(columns.node, Some(Node::Client(_))) {
+            self.monitor.evidence.note_words(lane, event, columns.words);
             self.monitor.observe(&mut self.builder, event, columns.term, &facts);
         }
         Ok(())

@@ -62,7 +62,7 @@ pub struct Monitor {
     apply_lines: u64,
     /// A bit for each field of the applied structs that has failed to count them, and so isn't the index.
     other_fields: u8,
-    evidence: Evidence,
+    pub evidence: Evidence,
 }
 
 impl Monitor {

@@ -33,6 +33,19 @@ pub fn reports_different_commands(message: &str) -> bool {
     message.contains("apply error: commit index") || message.contains("committed values do not match")
 }
 
+/// Returns whether a line is part of a Go stack trace, whose numbered goroutines would look like nodes.
+fn is_stack_trace(line: &str) -> bool {
+    line.starts_with("goroutine ") && line.ends_with("]:")
+        || line.starts_with("Goroutine ") && line.ends_with("created at:")
+        || line.starts_with("created by ")
+        || line.ends_with(':') && line.contains(" by goroutine ")
+        || line.starts_with('/')
+            && line.contains(".go:")
+            && line.split(' ').nth(1).is_none_or(|word| word.starts_with("+0x"))
+        || line.ends_with(')')
+            && line.split_once('(').is_some_and(|(name, _)| name.contains('.') && !name.contains([' ', ':']))
+}
+
 /// Parses a line. If it seems to name the node that printed it (`has_node`), only wordings that students
 /// don't use count as the runner's.
 pub fn read(line: &str, has_node: bool) -> Option<RunnerLine<'_>> {
@@ -54,6 +67,8 @@ pub fn read(line: &str, has_node: bool) -> Option<RunnerLine<'_>> {
         || !has_node && line.contains("apply error:")
     {
         RunnerLine::Fatal
+    } else if is_stack_trace(line) {
+        RunnerLine::Other
     } else if first_word.contains(".go:")
         && first_word.ends_with(':')
         && (!has_node || is_testers(first_word))
