@@ -113,7 +113,7 @@ pageTest("a click on a node's name in one line opens a log, and corrects the nod
   await choose(page, "disks.log", "east says disk 1 is full\nwest says disk 2 is full\neast says disk 1 is full\n");
   await button(page, "Correct the nodes").click();
   await button(page, "Let Netsplit find the nodes").click();
-  await page.getByText("nodes read from: disk 1").waitFor();
+  await page.getByText("nodes read from: “disk 1”").waitFor();
   await button(page, "Correct the nodes").click();
   await pick("east");
   await lane("west");

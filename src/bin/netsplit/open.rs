@@ -215,8 +215,8 @@ fn to_text(path: &Path, log: &Log, runs: &[(usize, &Run)]) -> String {
     if !log.node_examples.is_empty() {
         let _ = writeln!(
             out,
-            "inferred  nodes from: {} (use --regex to correct this)",
-            log.node_examples.join(", ")
+            "inferred  nodes from “{}” (use --regex to correct this)",
+            log.node_examples.join("”, “")
         );
     }
     if log.is_truncated {

@@ -36,6 +36,7 @@ pub fn file_bar((part, send, shown_form): &(PartProps, Callback<Event>, Option<F
         let onclick = send.reform(move |_| Event::Toggle(form));
         html! { <button class="btn" aria-expanded={(*shown_form == Some(form)).to_string()} {onclick}>{ label }</button> }
     };
+    let examples: Vec<String> = log.node_examples.iter().map(|name| t!("“{name}”", name)).collect();
     let (lines, unread) = (u64::from(log.lines), opened.unread_lines);
     html! {
         <div class="own-file">
@@ -43,7 +44,7 @@ pub fn file_bar((part, send, shown_form): &(PartProps, Callback<Event>, Option<F
             <p>
                 { log.format.name() }{ " · " }{ tn!(lines, "{count} line", "{count} lines", count = thousands(lines)) }
                 if unread > 0 { { " · " }{ tn!(unread, "{count} not understood", "{count} not understood", count = thousands(unread)) } }
-                if !log.node_examples.is_empty() { { " · " }{ t!("nodes read from: {examples}", examples = log.node_examples.join(", ")) } }
+                if !log.node_examples.is_empty() { { " · " }{ t!("nodes read from: {examples}", examples = examples.join(", ")) } }
             </p>
             if log.runs.len() > 1 {
                 <select class="field" aria-label={t!(noun: "Run")} onchange={choose}>{ for log.runs.iter().enumerate().map(option) }</select>

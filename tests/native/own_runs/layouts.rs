@@ -36,6 +36,7 @@ fn the_node_is_inferred_from_the_values_that_take_turns() {
         ("[1] @ waits", "0"),
         ("[@] % waits", "[0]"),
         ("@:sends entry %", "0"),
+        ("[1]peer @ waits", "peer 0"),
         ("Svr @ waits for entry %", "Svr 0"),
         ("step %, id = @, waits", "id = 0"),
         ("2025/03/04 10:00:01 @ 等待 %", "0"),

@@ -54,7 +54,7 @@ impl<'a> Node<'a> {
 
 /// Returns whether a character can separate two columns.
 fn is_separator(letter: char) -> bool {
-    matches!(letter, ' ' | '\t' | '[' | ']' | '(' | ')' | '{' | '}' | '|' | ',')
+    matches!(letter, ' ' | '\t' | '[' | ']' | '(' | ')' | '{' | '}' | '|' | ',' | '@')
 }
 
 impl<'a> Columns<'a> {
@@ -94,11 +94,11 @@ pub fn is_capitals(word: &str) -> bool {
         && word.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit())
 }
 
-/// Builds the columns from the fields that a regular expression captured in `line`. A time, topic or term
-/// for which the expression has no group is looked for in the usual places.
+/// Builds the columns from the fields that a regular expression captured in `line`. If the expression has
+/// no group for the time, the time and the topic are looked for in the usual places.
 pub fn of<'a>(fields: Fields<'a>, line: &'a str) -> Columns<'a> {
     let server = fields.node.strip_prefix('S').unwrap_or(fields.node).parse().ok().map(Node::Server);
-    let head = Head::of(line);
+    let head = if fields.time.is_empty() { Head::of(line) } else { Head::default() };
     let time = time::clock(fields.time)
         .map(|clock| clock.time)
         .or_else(|| fields.time.rsplit(' ').find_map(|word| time::parse(&word.replace(',', "."))));

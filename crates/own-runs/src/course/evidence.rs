@@ -87,7 +87,7 @@ impl Evidence {
         match &self.opening {
             None => self.opening = Some((lane, words.to_owned())),
             Some((first, opening)) => {
-                self.reopenings.extend((*first == lane && opening == words).then_some(event))
+                self.reopenings.extend((*first == lane && opening == words).then_some(event));
             }
         }
     }

@@ -132,14 +132,18 @@ pub fn address(text: &str) -> Option<&str> {
 }
 
 impl<'a> Head<'a> {
-    /// Returns the two numbers of a line that starts like `[3] 1`. One is often the term, the other the node.
+    /// Returns the two numbers of a line that starts like `[3] 1` or `[3] peer 1`. One is often the term, the other the node.
     pub fn pair(&self) -> Option<(Label, u64, u64)> {
         let [first, second, ..] = &self.slots[..] else { return None };
         let number = |slot: &Slot| match (slot.label, slot.node) {
-            (Label::Bare | Label::Bracket, Node::Server(number)) if slot.tag.is_empty() => Some(number),
+            (Label::Bare | Label::Bracket | Label::Usual, Node::Server(number))
+                if slot.tag.is_empty() && slot.words_before == 0 =>
+            {
+                Some(number)
+            }
             _ => None,
         };
-        Some((first.label, number(first)?, number(second)?))
+        Some((first.label, number(first)?, number(second)?)).filter(|_| first.label != Label::Usual)
     }
 
     /// Keeps only the node of a [pair](Self::pair). `term_labels` are the labels that put the term first.

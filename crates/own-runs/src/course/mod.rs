@@ -253,7 +253,7 @@ impl Reader {
             RunnerLine::Message => self.reason = Some(event),
             RunnerLine::Fatal => (self.reason, self.verdict) = (Some(event), Verdict::Failed),
             RunnerLine::Failed => {
-                (self.reason, self.verdict) = (self.reason.or(Some(event)), Verdict::Failed)
+                (self.reason, self.verdict) = (self.reason.or(Some(event)), Verdict::Failed);
             }
             RunnerLine::FailedSummary => self.failed_summary = self.failed_summary.or(Some(event)),
             RunnerLine::End if !self.has_failed() => self.verdict = Verdict::Passed,

@@ -99,7 +99,7 @@ impl Monitor {
             _ if facts.is_about_election && election.is_some() => server.election = election,
             (_, Some(Role::Follower)) => server.election = None,
             _ if mentioned > server.election.map(|(term, _)| term) => {
-                server.election = server.election.and(election)
+                server.election = server.election.and(election);
             }
             _ => {}
         }
