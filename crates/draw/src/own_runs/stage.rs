@@ -7,7 +7,7 @@ use crate::stage::layout::{LayoutRequest, Viewport};
 use crate::stage::look::spoken;
 use crate::stage::route::Route;
 use crate::stage::shape::{Shapes, hatch};
-use netsplit_own_runs::{NodeState, Run, shortened};
+use netsplit_own_runs::{NodeState, Run};
 use netsplit_sim::{
     Bubble, Card, CardForm, CardId, Frame, NodeFrame, NodeId, NodeView, Note, Part, Picture, StagePosition,
 };
@@ -71,7 +71,7 @@ pub fn about(run: &Run, event: u32) -> String {
 /// Renders the contents of an `<svg class="drawing">` of the given size.
 pub fn drawing(run: &Run, event: u32, size: (f64, f64)) -> Html {
     let frame = frame(run, event);
-    let names: Vec<String> = run.nodes().iter().map(|name| shortened(name, 11).into_owned()).collect();
+    let names: Vec<String> = run.lane_labels(11).into_iter().take(run.nodes().len()).collect();
     let node_card = |(node, name): (&NodeFrame, &String)| {
         card_with_remark(Card::from_glyph(name.clone(), node.glyph), remark(run, node.id, event))
     };
