@@ -80,6 +80,11 @@ impl Plan {
         (0..self.faults.liars).filter_map(|_| Wrong::take(rng, &mut able)).collect()
     }
 
+    /// Returns the nodes whose clocks can go wrong. A program's clients count too, because they hold leases.
+    fn clocks(&self) -> Vec<NodeId> {
+        if self.is_harsh { self.cast.all().collect() } else { self.struck.to_vec() }
+    }
+
     /// Returns the number of Byzantine faults available to `node`.
     fn lies(&self, node: NodeId) -> usize {
         self.cast.byzantine_faults(node).count()
@@ -314,7 +319,7 @@ impl Wrong<'_> {
     }
 
     fn skew(&mut self, offset: i64, drift: i64) -> Option<Input> {
-        let node = self.any_struck()?;
+        let node = Wrong::take(self.rng, &mut self.plan.clocks())?;
         let mut within = |most: i64| self.rng.random_in_range(0, 2 * most as u64) as i64 - most;
         // Use whole milliseconds for the offset and multiples of 1,000 ppm for the drift.
         let offset = within(offset / MS as i64) * MS as i64;
@@ -344,7 +349,7 @@ impl Wrong<'_> {
             None => [-drift, 0, drift][self.rng.random_in_range(0, 2) as usize],
         };
         let skew = |node: &NodeId| (0, Input::Skew { node: *node, offset: 0, drift: of(*node) });
-        self.plan.struck.iter().map(skew).collect()
+        self.plan.clocks().iter().map(skew).collect()
     }
 
     /// Returns the inputs that heal the active faults.
