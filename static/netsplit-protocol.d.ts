@@ -23,7 +23,7 @@ export interface NodeInfo<Disk = Fields> {
   readonly kind: string;
   /** The names of all other nodes, including clients and crashed nodes. */
   readonly others: string[];
-  /** The time on this node's own clock, in milliseconds. In a property, it's the true time of the event. */
+  /** The time on this node's own clock, in milliseconds. A property finds the true time in `run.now`. */
   readonly now: number;
   /** The data that survives a crash. It starts as `{}`. */
   disk: Disk;
@@ -35,9 +35,12 @@ export interface NodeActions {
   send(to: string | readonly string[], type: string, message?: unknown): void;
   /** Sends a message to every node in `others`. A crash can't interrupt it; to model that, send one message per timer event. */
   broadcast(type: string, message?: unknown): void;
-  /** Runs `on[name]` once, after `ms` milliseconds. Setting a timer again replaces it, and a crash cancels it. */
-  timer(name: string, ms: number): void;
-  /** Cancels the timer with this name, if it's set. */
+  /**
+   * Runs `on[name]` once, after `ms` milliseconds, with a copy of `data`. Setting a timer again replaces it, and a crash cancels it.
+   * For several timers with one handler, add a key to the name: `retry:n2` and `retry:n3` both run `on.retry`.
+   */
+  timer(name: string, ms: number, data?: unknown): void;
+  /** Cancels the timer with this name and key, if it's set. */
   cancel(name: string): void;
   /** Returns a whole number from `low` to `high`, inclusive. The same seed gives the same numbers. */
   random(low: number, high: number): number;
@@ -48,7 +51,9 @@ export interface NodeActions {
    * The verdict becomes "unknown" if more than 8 operations are open on one key, or more than 64 in all.
    */
   invoke(operation: "read" | "write", key: string | number, value?: unknown): number;
-  /** Records the end of an operation that this node has invoked. For a read, pass the value that was read. */
+  /** Compare-and-set writes the second value only if the key holds the first. A key that was never written holds `null`. */
+  invoke(operation: "cas", key: string | number, values: readonly [expected: unknown, value: unknown]): number;
+  /** Records the end of an operation that this node has invoked. Pass the value that a read found, or whether a compare-and-set wrote. */
   respond(number: number, value?: unknown): void;
 }
 
@@ -61,7 +66,7 @@ export type NodeView<State = Fields, Disk = Fields> = Readonly<State & NodeInfo<
 /** `title`: the protocol's name in the page. */
 export type Title = string;
 
-/** `nodes`: a number from 1 to 16 (for n1, n2, …) or a list of nodes. The search never crashes one of the kind `client`. */
+/** `nodes`: a number from 1 to 32 (for n1, n2, …) or a list of nodes. The search never crashes one of the kind `client`. */
 export type Nodes = number | readonly (string | { name: string; kind?: string })[];
 
 /** One entry of `settings`. */
@@ -80,18 +85,24 @@ export type Settings = Record<string, Setting>;
 /** `start`: runs when a node boots, and again after every restart. */
 export type Start<State = Fields, Disk = Fields> = (node: Node<State, Disk>) => void;
 
-/** `on`: one handler for each timer and each type of message. A timer's handler needs only `node`. */
+/** `on`: one handler for each timer and each type of message. A timer's handler gets its data as `message`, and no `from`. */
 export type Handlers<State = Fields, Disk = Fields> = Record<string, (node: Node<State, Disk>, message: any, from: string) => void>;
 
 /** `commands`: buttons on a node. Write the second parameter as `{ key = "x", value }`, because the page reads its inputs from there. */
 export type Commands<State = Fields, Disk = Fields> = Record<string, (node: Node<State, Disk>, args: Fields) => void>;
+
+/** What a property knows about the whole run. */
+export interface Run {
+  /** The true time of the latest event, in milliseconds. */
+  readonly now: number;
+}
 
 /**
  * Returns `true` if the property holds, and otherwise `false` or a sentence that says what is wrong.
  * `all` has the nodes that aren't crashed. `notes` starts as `{}`, is shared by all properties and is kept between events.
  * Properties run only after events, never between them.
  */
-export type Property<State = Fields, Disk = Fields, Notes = Fields> = (all: NodeView<State, Disk>[], notes: Notes) => boolean | string;
+export type Property<State = Fields, Disk = Fields, Notes = Fields> = (all: NodeView<State, Disk>[], notes: Notes, run: Run) => boolean | string;
 
 /** `properties`: safety properties by name. Each must hold after every event. */
 export type Properties<State = Fields, Disk = Fields, Notes = Fields> = Record<string, Property<State, Disk, Notes>>;
@@ -99,8 +110,31 @@ export type Properties<State = Fields, Disk = Fields, Notes = Fields> = Record<s
 /** `eventually`: liveness properties by name. Each is violated if it stays false for 2 seconds without a fault; a sentence that it returns is shown. */
 export type Eventually<State = Fields, Disk = Fields, Notes = Fields> = Properties<State, Disk, Notes>;
 
-/** `faults`: what the search can do to the protocol. The default is everything except `clock`. */
-export type Faults = readonly ("crash" | "restart" | "pause" | "partition" | "network" | "clock")[];
+/** Clock faults with bounds of your own. */
+export interface ClockBounds {
+  /** How much faster or slower than true time a clock can run, from 0.1 to 50. `"drift"` means 20. */
+  driftPercent?: number;
+  /** How far from the true time a jump can set a clock, from 1 to 60,000. `"jump"` means 100. */
+  jumpMs?: number;
+}
+
+/** `faults`: what the search can do to the protocol. The default is everything except `clock`, which means `drift` and `jump`. */
+export type Faults = readonly ("crash" | "restart" | "pause" | "partition" | "network" | "clock" | "drift" | "jump" | ClockBounds)[];
+
+/** `channels`: with `fifo`, the messages from one node to another arrive once and in order, unless the receiver is down. */
+export type Channels = "unreliable" | "fifo";
+
+/** What a measurement knows about the run so far. */
+export interface MeasuredRun extends Run {
+  /** The number of messages that the nodes have sent. */
+  readonly messages: number;
+  /** The number of calls of `node.invoke` or, if the code has none, the number of commands. */
+  readonly operations: number;
+}
+
+/** `measurements`: numbers to show for a run, by name. Changes to `notes` aren't kept. */
+export type Measurements<State = Fields, Disk = Fields, Notes = Fields> =
+  Record<string, (all: NodeView<State, Disk>[], notes: Notes, run: MeasuredRun) => number | string | null | undefined>;
 
 /** The roles that have a look of their own. */
 export type Role =
@@ -297,4 +331,4 @@ export interface Figures {
 }
 
 /** `figure`: takes the same arguments as a property, but its changes to `notes` aren't kept. */
-export type Figure<State = Fields, Disk = Fields, Notes = Fields> = (all: NodeView<State, Disk>[], notes: Notes) => Figures | undefined;
+export type Figure<State = Fields, Disk = Fields, Notes = Fields> = (all: NodeView<State, Disk>[], notes: Notes, run: Run) => Figures | undefined;

@@ -242,6 +242,7 @@ fn ended(process: &str, operation: &Operation) -> String {
     let asked = operation.value.as_deref();
     match &operation.ended {
         None => String::new(),
+        Some((at, _)) if operation.is_refused() => event(process, "fail", operation, asked, *at),
         Some((at, Outcome::Ok(answer))) => event(process, "ok", operation, answer.as_deref().or(asked), *at),
         Some((at, Outcome::Fail(_))) => event(process, "fail", operation, asked, *at),
         Some((at, Outcome::Unknown)) => event(process, "info", operation, asked, *at),
@@ -250,6 +251,7 @@ fn ended(process: &str, operation: &Operation) -> String {
 
 fn event(process: &str, kind: &str, operation: &Operation, value: Option<&str>, at: Micros) -> String {
     let (f, key, time) = (operation.f, &operation.key, at.saturating_mul(1_000));
+    let value = if f == Operation::CAS { json!([operation.expected, value]) } else { json!(value) };
     let event = json!({ "process": process, "type": kind, "f": f, "key": key, "value": value, "time": time });
     format!("{event}\n")
 }

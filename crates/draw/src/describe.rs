@@ -1,5 +1,7 @@
 //! Short descriptions of events and messages, for captions, tooltips and lists.
 
+mod program_event;
+
 use super::numbers::milliseconds;
 use netsplit_core::player::Player;
 use netsplit_sim::{
@@ -62,22 +64,8 @@ pub fn causes(player: &Player, events: &[u64]) -> Vec<Cause> {
     let (trace, names) = (player.trace(), player.node_titles());
     let of_event = |&event: &u64| {
         let mut told = told(trace, event, names);
-        // The lines that a program adds to the story rarely say which message the node is reacting to.
-        if let Some(message) = trace.message_received_by(event).filter(|_| player.lab().program().is_some()) {
-            if !told.iter().any(|sentence| sentence.contains(&*message.label)) {
-                let (node, sender) = (name(names, message.name.to), name(names, message.name.from));
-                told.insert(
-                    0,
-                    t!("{node} receives {message} from {sender}.", node, message = message.label, sender),
-                );
-            }
-            let request = trace.message_received_by(message.sent_by);
-            if let Some(request) = request.filter(|request| request.name.from == message.name.to) {
-                told.insert(1, t!("It's a reply to {request}.", request = request.label));
-            }
-            if message.name.copy > 0 {
-                told.insert(1, t!("This message is a duplicate created by the network.").to_owned());
-            }
+        if player.lab().program().is_some() {
+            program_event::complete(&mut told, player, event, events);
         }
         let text = if told.is_empty() { cause(trace, event, names) } else { told.join(" ") };
         Some(Cause { when: player.instant_after_event(event)?, event: Some(event), text })

@@ -27,6 +27,7 @@ const NO_CLIENT: NodeId = NodeId(u16::MAX);
 
 netsplit_sim::story! {
     NOT_LINEAR "kit.not-linear" "{0} sent {1} and got the reply “{2}”, but {3}. The service isn't linearizable.";
+    READ_NOT_LINEAR "kit.read-not-linear" "{0} read {1} and got “{2}”, but {3}. The service isn't linearizable.";
 }
 
 /// The description of linearizability in a lab's table of properties.
@@ -134,8 +135,11 @@ impl LinearizabilityMonitor {
                     Ended::Answered(answer) => answer.to_string(),
                     _ => t!("not executed").to_owned(),
                 };
-                let asked = call.text(key);
-                let line = NOT_LINEAR.fill_placeholders([
+                let (template, asked) = match call {
+                    Call::Read => (&READ_NOT_LINEAR, key.to_owned()),
+                    _ => (&NOT_LINEAR, call.text(key)),
+                };
+                let line = template.fill_placeholders([
                     client.into(),
                     asked.into(),
                     said.into(),
@@ -359,13 +363,18 @@ pub enum Ended {
 
 /// Converts a run's operation to a call, or returns `None` if the model doesn't support the operation.
 pub fn call_of(model: Model, operation: &Operation) -> Option<Call> {
-    model.call(operation.f, operation.value.as_deref().into())
+    let value = operation.value.as_deref().into();
+    if operation.f == Operation::CAS && model.functions().contains(&Operation::CAS) {
+        return Some(Call::Cas(operation.expected.as_deref().into(), value));
+    }
+    model.call(operation.f, value)
 }
 
 /// Interprets a client's `outcome` as the result of `call`.
 pub fn outcome_of(call: &Call, outcome: &Outcome) -> Ended {
     match outcome {
         Outcome::Ok(value) if call.asks() => Ended::Answered(Answer::Value(value.as_deref().into())),
+        Outcome::Ok(Some(_)) if matches!(call, Call::Cas(..)) => Ended::Answered(Answer::Refused),
         Outcome::Ok(_) => Ended::Answered(Answer::Done),
         Outcome::Fail(_) => Ended::Void,
         Outcome::Unknown => Ended::Unknown,

@@ -1,9 +1,11 @@
 //! Checks linearizability within a step budget. The cost of the check is exponential in the number of open
 //! operations, and a program can open as many as it likes.
 
-use netsplit_kit::linearizability_monitor::LinearizabilityMonitor;
+use netsplit_kit::client;
+use netsplit_kit::linearizability_monitor::{LinearizabilityMonitor, call_of};
 use netsplit_kit::model::Model;
-use netsplit_sim::{OperationUpdates, PropertyReport};
+use netsplit_sim::{Bubble, Operation, OperationUpdates, PropertyReport};
+use netsplit_text::t;
 
 /// The maximum number of open operations per key; `OPEN_MAX` limits the total. Once either limit is exceeded,
 /// the verdict stays unknown.
@@ -53,5 +55,21 @@ impl HistoryMonitor {
             self.monitor.observe(Model::KeyValue, updates, property, report);
         }
         steps
+    }
+}
+
+/// Formats a compare-and-set for the picture, such as `x 1→2`.
+pub fn describe_compare_and_set(operation: &Operation) -> String {
+    call_of(Model::KeyValue, operation).map(|call| call.text(&operation.key)).unwrap_or_default()
+}
+
+/// Returns what a client says about its latest operation.
+pub fn bubble(operation: &Operation) -> Bubble {
+    let what = describe_compare_and_set(operation);
+    match (operation.f, &operation.ended) {
+        (Operation::CAS, None) => Bubble::new(t!("Trying {what}…", what)),
+        _ if operation.is_refused() => Bubble::new(t!("Refused: {what}", what)),
+        (Operation::CAS, _) => Bubble::new(t!("Saved: {what}", what)),
+        _ => client::bubble(operation),
     }
 }

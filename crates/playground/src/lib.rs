@@ -11,16 +11,21 @@
 //! | `sandbox` | the interpreter, its limits, and a cache of its replies |
 //! | `runtime.js` | the JavaScript support code: `node` and its methods |
 //! | `manifest`, `program` | a protocol's exports, and the lab built from them |
-//! | `node`, `properties`, `history`, `view` | the adapters between the protocol and the simulator |
+//! | `node`, `properties`, `history`, `timers`, `view` | the adapters between the protocol and the simulator |
 //! | `picture` | the cards, figures and message contents that a protocol describes |
+//! | `measurements` | the numbers that describe a run, such as messages per operation |
+//! | `causes`, `conflict` | the events and operations that explain a violation |
 //! | `mistake`, `missing_field` | errors in the user's code, and their messages |
 //! | `meter` | a counter of the steps that programs have executed |
 //! | `samples` | examples and exercises |
 
+mod causes;
 mod config;
+mod conflict;
 mod history;
 mod interner;
 mod manifest;
+mod measurements;
 mod meter;
 mod missing_field;
 mod mistake;
@@ -30,6 +35,7 @@ mod program;
 mod properties;
 pub mod samples;
 mod sandbox;
+mod timers;
 mod view;
 
 pub use manifest::Handler;

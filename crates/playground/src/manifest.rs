@@ -4,9 +4,9 @@ use crate::interner::shortened;
 use crate::mistake::Mistake;
 use crate::sandbox::{self, Environment, Request};
 use netsplit_kit::lab::Faults;
-use netsplit_sim::{NetworkConfig, Param, Unit};
+use netsplit_sim::{LinkKind, NetworkConfig, Param, Unit};
 
-const NODES_MAX: usize = 16;
+pub const NODES_MAX: usize = 32;
 /// The maximum number of handlers, settings, commands, arguments or properties.
 const ENTRIES_MAX: usize = 64;
 const NAME_CHARS_MAX: usize = 24;
@@ -41,11 +41,15 @@ pub struct Manifest {
     pub safety: Vec<Handler>,
     pub liveness: Vec<Handler>,
     pub faults: Faults,
+    pub channels: LinkKind,
+    pub measurements: Vec<Handler>,
 }
 
 type Function = (String, u32, u32);
 /// A setting's name, stored value, unit and description.
 type Setting = (String, i64, String, String);
+/// A fault's name and its bound, if it has one.
+type Fault = (String, Option<f64>);
 /// The reply of `describe` in `runtime.js`.
 type Description = (
     String,
@@ -57,7 +61,9 @@ type Description = (
     Vec<Function>,
     Vec<Function>,
     Vec<Arguments>,
-    Option<Vec<String>>,
+    Option<Vec<Fault>>,
+    bool,
+    Vec<Function>,
 );
 
 const DEFAULT_FAULTS: Faults = Faults { offset: 0, drift: 0, ..Faults::ALL };
@@ -77,6 +83,8 @@ impl Manifest {
             safety: Vec::new(),
             liveness: Vec::new(),
             faults: DEFAULT_FAULTS,
+            channels: LinkKind::Datagram,
+            measurements: Vec::new(),
         }
     }
 
@@ -93,7 +101,20 @@ impl Manifest {
         let json = reply.result.as_ref().map_err(Clone::clone)?;
         let description: Description =
             serde_json::from_str(json).map_err(|_| Mistake::new("tampered", &[]))?;
-        let (title, nodes, settings, start, on, commands, safety, liveness, arguments, faults) = description;
+        let (
+            title,
+            nodes,
+            settings,
+            start,
+            on,
+            commands,
+            safety,
+            liveness,
+            arguments,
+            faults,
+            is_fifo,
+            measurements,
+        ) = description;
         check_count("settings", settings.len())?;
         for list in &arguments {
             check_count("commands", list.len())?;
@@ -111,7 +132,9 @@ impl Manifest {
             arguments,
             safety: read_functions("properties", safety)?,
             liveness: read_functions("eventually", liveness)?,
-            faults: faults.map_or(Ok(DEFAULT_FAULTS), |names| read_faults(&names))?,
+            faults: faults.map_or(Ok(DEFAULT_FAULTS), |faults| read_faults(&faults))?,
+            channels: if is_fifo { LinkKind::Fifo } else { LinkKind::Datagram },
+            measurements: read_functions("measurements", measurements)?,
         })
     }
 }
@@ -181,23 +204,24 @@ fn read_functions(export: &str, functions: Vec<Function>) -> Result<Vec<Handler>
     Ok(functions.into_iter().map(short).map(read_function).collect())
 }
 
-fn read_faults(names: &[String]) -> Result<Faults, Mistake> {
-    const KNOWN: [&str; 6] = ["crash", "restart", "pause", "partition", "network", "clock"];
-    if names.iter().any(|name| !KNOWN.contains(&name.as_str())) {
-        return Err(Mistake::new("faults", &[]));
+fn read_faults(list: &[Fault]) -> Result<Faults, Mistake> {
+    let Faults { offset, drift, .. } = Faults::ALL;
+    let mut faults =
+        Faults { crash: false, restart: false, pause: false, cut: false, network: false, ..DEFAULT_FAULTS };
+    for (name, bound) in list {
+        match (name.as_str(), *bound) {
+            ("crash", None) => faults.crash = true,
+            ("restart", None) => (faults.crash, faults.restart) = (true, true),
+            ("pause", None) => faults.pause = true,
+            ("partition", None) => faults.cut = true,
+            ("network", None) => faults.network = true,
+            ("clock", None) => (faults.offset, faults.drift) = (offset, drift),
+            ("drift", None) => faults.drift = drift,
+            ("jump", None) => faults.offset = offset,
+            ("driftPercent", Some(percent @ 0.1..=50.0)) => faults.drift = (percent * 10_000.0 + 0.5) as u32,
+            ("jumpMs", Some(ms @ 1.0..=60_000.0)) => faults.offset = (ms * 1_000.0) as u64,
+            _ => return Err(Mistake::new("faults", &[])),
+        }
     }
-    let [crash, restart, pause, cut, network, clock] =
-        KNOWN.map(|known| names.iter().any(|name| name == known));
-    let (offset, drift) = if clock { (Faults::ALL.offset, Faults::ALL.drift) } else { (0, 0) };
-    Ok(Faults {
-        crash: crash || restart,
-        restart,
-        pause,
-        cut,
-        network,
-        offset,
-        drift,
-        liars: 0,
-        ..Faults::ALL
-    })
+    Ok(faults)
 }

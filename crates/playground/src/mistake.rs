@@ -106,7 +106,7 @@ impl Mistake {
         match &*self.code {
             "nodes" | "duplicate-node" => Some("nodes"),
             "setting" | "setting-taken" => Some("settings"),
-            "faults" => Some("faults"),
+            "faults" | "channels" => Some(&self.code),
             "name" | "not-exported" | "not-function" | "not-functions" => {
                 self.details.last().map(String::as_str)
             }
@@ -157,7 +157,7 @@ fn in_exports(code: &str, name: &str, other: &str) -> Option<String> {
             t!("`{name}` isn't exported, so it would be ignored. Put `export` in front of it.", name)
         }
         "nodes" => {
-            t!("`nodes` must be a number from 1 to 16, or an array of up to 16 names. For example: `export \
+            t!("`nodes` must be a number from 1 to 32, or an array of up to 32 names. For example: `export \
              const nodes = 3;`")
             .into()
         }
@@ -175,10 +175,14 @@ fn in_exports(code: &str, name: &str, other: &str) -> Option<String> {
         }
         "setting-taken" => t!("Netsplit already uses the name `{name}`. Rename this setting.", name),
         "faults" => {
-            t!("`faults` must be an array of fault names. Choose from: crash, restart, pause, partition, \
-             network, clock.")
-            .into()
+            t!(
+                "`faults` must be an array of fault names. Choose from: crash, restart, pause, partition, \
+             network, clock, drift, jump. To set a bound, write `{example}`, with a drift of 0.1 to 50 and a \
+             jump of 1 to 60000.",
+                example = "{ driftPercent: 5, jumpMs: 50 }"
+            )
         }
+        "channels" => t!("`channels` must be `\"fifo\"` or `\"unreliable\"`.").into(),
         "null-character" => {
             t!("The code can't contain a null character. Remove it, or save the file as UTF-8.").into()
         }
@@ -240,7 +244,20 @@ fn in_handler(code: &str, first: &str, second: &str, third: &str) -> Option<Stri
             second
         ),
         "operation" => {
-            t!("`node.invoke` needs the operation `read` or `write`, but it got `{found}`.", found)
+            t!("`node.invoke` needs the operation `read`, `write` or `cas`, but it got `{found}`.", found)
+        }
+        "cas" => t!(
+            "Compare-and-set needs the expected value and the new one, as in `node.invoke(\"cas\", \"x\", \
+             [1, 2])`, but it got `{found}`.",
+            found
+        ),
+        "cas-result" => t!(
+            "For a compare-and-set, `node.respond` needs `true` if it wrote the value and `false` if it \
+             didn't, but it got `{found}`.",
+            found
+        ),
+        "measurement" => {
+            t!("A measurement must return a number or a few words, but this one returned `{found}`.", found)
         }
         "respond" => t!(
             "`node.respond` needs a number that `node.invoke` has returned on this node, but it got \
@@ -404,8 +421,15 @@ fn over_a_limit(code: &str, limit: &str) -> Option<String> {
             limit
         ),
         "message-size" => {
-            t!("A message or a client's value is larger than {limit} KB. Send less at a time.", limit)
+            t!(
+                "A message, a timer's data or a client's value is larger than {limit} KB. Send less at a time.",
+                limit
+            )
         }
+        "timers" => t!(
+            "This node has more than {limit} timers with keys or data. Cancel those that it no longer needs.",
+            limit
+        ),
         "effects" => t!(
             "This handler sends messages, sets timers or calls `node.say` more than {limit} times in \
              one event. Check its loops.",

@@ -5,10 +5,12 @@ use crate::manifest::Handler;
 use crate::mistake::Mistake;
 use crate::program::CLIENT;
 use crate::sandbox::{self, Environment};
+use crate::timers::{Timer, Timers};
 use crate::view::{Look, message_label};
 use netsplit_sim::{
-    Context, MS, Micros, NodeId, NodeSpec, Outcome, Protocol, StagePosition, Value, narrate, story,
+    Context, LinkKind, MS, Micros, NodeId, NodeSpec, Outcome, Protocol, StagePosition, Value, narrate, story,
 };
+use netsplit_text::msg;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 use std::rc::Rc;
@@ -44,6 +46,12 @@ pub struct Node {
     /// The open client operations. Each pair holds the operation's number in the JavaScript code and its
     /// number in the simulator.
     operations: Vec<(u32, u32)>,
+    /// The open operations that are a compare-and-set, by their numbers in the JavaScript code.
+    #[serde(skip)]
+    comparisons: Vec<u32>,
+    /// Left out if there are none, so that older links keep their digests.
+    #[serde(skip_serializing_if = "Timers::is_empty")]
+    timers: Timers,
     #[serde(skip)]
     pub look: Rc<Look>,
     /// The mistake made in the last event, if any, for the monitors to report.
@@ -65,6 +73,8 @@ pub struct Disk {
     pub steps: u64,
     #[serde(skip)]
     pub messages_sent: u64,
+    #[serde(skip)]
+    pub commands_handled: u64,
     /// The time of the node's last event on its own clock, for the picture. `None` until the node has booted.
     #[serde(skip)]
     pub last_event: Option<Micros>,
@@ -105,11 +115,12 @@ pub struct Command {
 #[serde(rename_all = "lowercase")]
 enum Effect<'a> {
     Send(Vec<u16>, u16, #[serde(borrow)] &'a RawValue),
-    Timer(u16, Micros),
-    Cancel([u16; 1]),
+    /// The fields are the handler, the key, the delay and the data.
+    Timer(u16, Option<String>, Micros, #[serde(borrow)] &'a RawValue),
+    Cancel(u16, Option<String>),
     Say([String; 1]),
-    /// Starts a client operation. The fields are whether it is a write, the key and the value.
-    Invoke(bool, String, Option<String>),
+    /// Starts a client operation. The fields are its name, the key, the value to write and the value to expect.
+    Invoke(&'a str, String, Option<String>, Option<String>),
     Respond(u32, Option<String>),
 }
 
@@ -130,7 +141,7 @@ struct Event<'a> {
 impl Protocol for Node {
     type Kind = &'static str;
     type Message = Message;
-    type Timer = HandlerName;
+    type Timer = Timer;
     type Command = Command;
     type Config = ProgramConfig;
     type Disk = Disk;
@@ -143,9 +154,20 @@ impl Protocol for Node {
             kind: *kind,
             role: kind,
             place: if *kind == CLIENT && has_servers { StagePosition::Side } else { StagePosition::Ring },
-            disk: Disk { json: "{}".into(), next_operation: 1, steps: 0, messages_sent: 0, last_event: None },
+            disk: Disk {
+                json: "{}".into(),
+                next_operation: 1,
+                steps: 0,
+                messages_sent: 0,
+                commands_handled: 0,
+                last_event: None,
+            },
         };
         nodes.iter().map(spec).collect()
+    }
+
+    fn link_kind(config: &ProgramConfig) -> LinkKind {
+        config.program.manifest.channels
     }
 
     fn start(_: &'static str, cx: &mut Context<Self>) -> Self {
@@ -154,6 +176,8 @@ impl Protocol for Node {
             memory: "{}".into(),
             seed: draw_seed(cx),
             operations: Vec::new(),
+            comparisons: Vec::new(),
+            timers: Timers::default(),
             look: Rc::default(),
             mistake: None,
         };
@@ -180,11 +204,13 @@ impl Protocol for Node {
         );
     }
 
-    fn on_timer(&mut self, timer: HandlerName, cx: &mut Context<Self>) {
-        self.run(&Event::on(timer, cx.config), cx);
+    fn on_timer(&mut self, timer: Timer, cx: &mut Context<Self>) {
+        let (data, event) = (self.timers.fire(timer), Event::on(timer.handler, cx.config));
+        self.run(&Event { payload: data.as_deref().unwrap_or(event.payload), ..event }, cx);
     }
 
     fn on_command(&mut self, Command { index, json }: Command, cx: &mut Context<Self>) {
+        cx.disk.commands_handled += 1;
         let handler = cx.config.program.manifest.commands.get(index);
         self.run(&Event { table: "command", index, handler, payload: &json, from: None }, cx);
     }
@@ -292,17 +318,25 @@ impl Node {
                     );
                 }
             }
-            Effect::Timer(index, delay) => {
-                cx.set_timer(handler(index)?, delay.clamp(TIMER_MIN, TIMER_MAX));
+            Effect::Timer(index, key, delay, data) => {
+                let timer = self.timers.set(handler(index)?, key.as_deref(), data.get())?;
+                cx.set_timer(timer, delay.clamp(TIMER_MIN, TIMER_MAX));
             }
-            Effect::Cancel([index]) => cx.cancel_timer(handler(index)?),
+            Effect::Cancel(index, key) => {
+                if let Some(timer) = self.timers.cancel(handler(index)?, key.as_deref()) {
+                    cx.cancel_timer(timer);
+                }
+            }
             Effect::Say([sentence]) => narrate!(cx, SAYS, sentence),
-            Effect::Invoke(is_write, key, value) => {
-                let number = cx.begin_operation(
-                    if is_write { "write" } else { "read" },
-                    &key,
-                    value.as_deref().filter(|_| is_write),
-                );
+            Effect::Invoke(name, key, value, expected) => {
+                let number = match name {
+                    "read" => cx.begin_operation("read", &key, None),
+                    "write" => cx.begin_operation("write", &key, value.as_deref()),
+                    _ => {
+                        self.comparisons.push(cx.disk.next_operation);
+                        cx.begin_compare_and_set(&key, expected, value.as_deref())
+                    }
+                };
                 self.operations.push((cx.disk.next_operation, number));
                 cx.disk.next_operation += 1;
                 check_size(self.operations.len() * 8, STATE_BYTES_MAX, "state-size")?;
@@ -310,11 +344,25 @@ impl Node {
             // Ignore a second response, since a duplicated message can easily cause one.
             Effect::Respond(own, value) => {
                 if let Some(index) = self.operations.iter().position(|(known, _)| *known == own) {
-                    cx.end_operation(self.operations.remove(index).1, Outcome::Ok(value));
+                    let outcome = self.outcome(own, value)?;
+                    cx.end_operation(self.operations.remove(index).1, outcome);
                 }
             }
         }
         Ok(())
+    }
+
+    /// Interprets the value that `node.respond` has given for an operation.
+    fn outcome(&mut self, operation: u32, value: Option<String>) -> Result<Outcome, Mistake> {
+        let Some(index) = self.comparisons.iter().position(|open| *open == operation) else {
+            return Ok(Outcome::Ok(value));
+        };
+        self.comparisons.swap_remove(index);
+        match value.as_deref().unwrap_or("undefined") {
+            "true" => Ok(Outcome::Ok(None)),
+            "false" => Ok(Outcome::Ok(Some(msg!(outcome: "refused").to_owned()))),
+            other => Err(Mistake::new("cas-result", &[other])),
+        }
     }
 }
 
@@ -329,9 +377,10 @@ impl Effect<'_> {
         match self {
             Effect::Send(.., json) => json.get().len(),
             Effect::Say([sentence]) => sentence.len(),
-            Effect::Invoke(_, key, value) => key.len() + length(value),
+            Effect::Invoke(_, key, value, expected) => key.len() + length(value) + length(expected),
             Effect::Respond(_, value) => length(value),
-            Effect::Timer(..) | Effect::Cancel(_) => 0,
+            Effect::Timer(_, key, _, data) => length(key) + data.get().len(),
+            Effect::Cancel(_, key) => length(key),
         }
     }
 }

@@ -5,12 +5,12 @@ use crate::manifest::{Arguments, Handler, Manifest, declaration_line};
 use crate::mistake::Mistake;
 use crate::node::Node;
 use crate::samples::{self, Exercise};
-use crate::{mistake, node, properties};
+use crate::{causes, mistake, node, properties};
 use netsplit_kit::lab::{About, FaultModel, Faults, Measured, Opening, Participants};
 use netsplit_kit::model::Model;
 use netsplit_sim::{
     ArgumentKind, ArgumentSpec, CommandCall, CommandIssuer, CommandSpec, EventKind, Input, MS, Param,
-    PropertyDescription, RandomStream, SettingError, Sim, StoryLine, StoryTemplate, Trace, World,
+    PropertyDescription, RandomStream, SettingError, Sim, StoryLine, StoryTemplate, Trace, Violation, World,
     configure_from,
 };
 use netsplit_text::{capital, msg};
@@ -56,6 +56,9 @@ pub struct Program {
     /// Builds a world from settings and a seed. This is a function pointer so that the page's main module
     /// doesn't need the interpreter.
     pub build: Build,
+    /// Returns the events that explain a violation, in no particular order. It is a function pointer for the
+    /// same reason. The last argument limits the length of each causal chain.
+    pub causes: fn(&Program, &dyn Sim, &Trace, &Violation, usize) -> Vec<u64>,
     /// Whether the code calls `node.say`. If not, the story is generated from the messages that the nodes
     /// exchange.
     pub(crate) tells_own_story: bool,
@@ -125,6 +128,7 @@ impl Program {
             faults: rules.faults,
             passing_remark: passing_remark(&manifest, exercise, has_clients),
             build,
+            causes: causes::of_violation,
             tells_own_story: source.contains(".say("),
             examiner,
             properties: properties::descriptions(rules, has_clients),
@@ -170,6 +174,7 @@ fn load(source: &'static str, examiner: Option<&Program>) -> Result<Manifest, Mi
     };
     let changed = [
         ("nodes", manifest.nodes != original.nodes),
+        ("channels", manifest.channels != original.channels),
         ("commands", signatures(&manifest) != signatures(original)),
     ];
     match changed.into_iter().find(|(_, is_changed)| *is_changed) {

@@ -7,11 +7,11 @@ use crate::manifest::{Handler, Manifest};
 use crate::meter;
 use crate::mistake::Mistake;
 use crate::node::{Node, STATE_BYTES_MAX, check_size, replace};
-use crate::sandbox::{self, Environment, Reply};
+use crate::sandbox::{self, Environment, Reply, Request};
 use netsplit_kit::linearizability_monitor;
 use netsplit_sim::{
-    Health, Label, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
-    PropertyDescription, PropertyKind, PropertyReport, StoryLine, label, story,
+    ClockDial, Health, Label, LinkKind, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState,
+    OperationStats, Properties, PropertyDescription, PropertyKind, PropertyReport, StoryLine, label, story,
 };
 use netsplit_text::msg;
 use serde_json::value::RawValue;
@@ -70,6 +70,14 @@ pub struct Monitors {
     has_been_violated: bool,
     /// The steps that the properties have used.
     steps: u64,
+    /// The true time of the latest event.
+    pub now: Micros,
+    skewed_clocks: Vec<(NodeId, ClockDial)>,
+    /// Whether the properties have ever read the time. Until they do, their requests leave out the clocks, so
+    /// that runs with different clocks can share replies.
+    reads_time: bool,
+    /// The number of operations that clients have invoked, and the latencies of those that have ended.
+    pub operations: (u64, OperationStats),
 }
 
 impl Properties for Node {
@@ -92,6 +100,7 @@ impl Properties for Node {
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let program = seen.config.program;
         let no_errors = program.properties.len() - 1;
+        monitors.record(seen);
         let own = seen.nodes[seen.node.index()].state.as_ref().and_then(|node| node.mistake.as_deref());
         let checked = own.cloned().map_or(Ok(()), Err).and_then(|()| monitors.check_own(seen, report));
         if let Err(mistake) = checked.and_then(|()| check_message_rate(seen)) {
@@ -121,10 +130,10 @@ impl Properties for Node {
 
     fn do_liveness_assumptions_hold(
         nodes: &[NodeState<Self>],
-        _: &ProgramConfig,
+        config: &ProgramConfig,
         network: &NetworkConfig,
     ) -> bool {
-        network.loss == 0
+        (network.loss == 0 || config.program.manifest.channels == LinkKind::Fifo)
             && 2 * nodes.iter().filter(|node| node.health == Health::Crashed).count() < nodes.len()
     }
 
@@ -158,23 +167,31 @@ fn check_message_rate(seen: &MonitorContext<Node>) -> Result<(), Mistake> {
 /// missing field.
 type Checked<'a> = (Vec<Option<String>>, &'a RawValue, Option<String>);
 
-/// Runs the properties on the nodes that are up, except `left_out`.
-fn run_properties(
-    judge: &ProgramConfig,
-    seen: &MonitorContext<Node>,
-    notes: &str,
+/// Adds the nodes that are up, except `left_out`, as `readStates` in `runtime.js` expects them.
+fn add_states<'a>(
+    request: &'a mut Request,
+    nodes: &[NodeState<Node>],
     left_out: Option<NodeId>,
-) -> Rc<Reply> {
-    let mut request = judge.request("check");
+) -> &'a mut Request {
     request.list(|states| {
-        for (index, node) in seen.nodes.iter().enumerate() {
+        for (index, node) in nodes.iter().enumerate() {
             if let Some(state) = node.state.as_ref().filter(|_| left_out != Some(NodeId::from(index))) {
                 states.number(index as i64).json(&state.memory).json(&node.disk.json);
             }
         }
+    })
+}
+
+/// Adds a list in which each skewed clock is at its node's index, as `readClock` in `runtime.js` expects it.
+fn add_clocks(request: &mut Request, skewed: &[(NodeId, ClockDial)]) {
+    request.list(|clocks| {
+        let mut next = 0;
+        for (node, dial) in skewed {
+            (next..node.0).for_each(|_| _ = clocks.json("null"));
+            clocks.list(|clock| _ = clock.number(dial.at as i64).number(dial.shows).number(dial.rate));
+            next = node.0 + 1;
+        }
     });
-    request.json(notes);
-    sandbox::call(judge.program.source, request, Environment { now: seen.when.at, seed: 0 })
 }
 
 /// Returns whether `name` occurs as a whole word in `sentence`.
@@ -184,9 +201,39 @@ fn mentions(sentence: &str, name: &str) -> bool {
 }
 
 impl Monitors {
-    /// Returns the properties' notes, as JSON.
-    pub fn notes(&self) -> &str {
-        self.notes.as_deref().unwrap_or("{}")
+    /// Keeps what `figure` and the measurements need to know about the run.
+    fn record(&mut self, seen: &MonitorContext<Node>) {
+        self.now = seen.when.at;
+        self.skewed_clocks.clear();
+        self.skewed_clocks.extend(seen.skewed_clocks());
+        self.operations.0 = seen.operations.history.len() as u64;
+        for ended in
+            seen.operations.ended.iter().filter_map(|number| seen.operations.operation_by_number(*number))
+        {
+            self.operations.1.add_if_ended(ended);
+        }
+    }
+
+    /// Starts a request for code that sees what a property sees: all the nodes, the notes and the clocks.
+    pub fn request(&self, config: &ProgramConfig, entry_point: &str, nodes: &[NodeState<Node>]) -> Request {
+        let mut request = config.request(entry_point);
+        add_states(&mut request, nodes, None).json(self.notes.as_deref().unwrap_or("{}"));
+        add_clocks(&mut request, &self.skewed_clocks);
+        request
+    }
+
+    /// Runs the properties on the nodes that are up, except `left_out`.
+    fn run_properties(
+        &self,
+        judge: &ProgramConfig,
+        seen: &MonitorContext<Node>,
+        notes: &str,
+        left_out: Option<NodeId>,
+    ) -> Rc<Reply> {
+        let mut request = judge.request("check");
+        add_states(&mut request, seen.nodes, left_out).json(notes);
+        add_clocks(&mut request, if self.reads_time { &self.skewed_clocks } else { &[] });
+        sandbox::call(judge.program.source, request, Environment { now: self.now, seed: 0 })
     }
 
     /// Returns the total steps used by the properties and all handlers.
@@ -204,7 +251,10 @@ impl Monitors {
             return Ok(());
         }
         let old_notes = self.notes.get_or_insert_with(|| "{}".into()).clone();
-        let reply = run_properties(judge, seen, &old_notes, None);
+        let mut reply = self.run_properties(judge, seen, &old_notes, None);
+        if reply.read_now && !std::mem::replace(&mut self.reads_time, true) {
+            reply = self.run_properties(judge, seen, &old_notes, None);
+        }
         self.steps += u64::from(reply.steps);
         // The examiner's line numbers don't refer to the code in the editor.
         let blame = |mistake: &Mistake| Mistake {
@@ -222,17 +272,18 @@ impl Monitors {
         replace(self.notes.insert(old_notes.clone()), new_notes.get());
         self.last_reply = (json.len() <= KEPT_REPLY_BYTES_MAX).then(|| json.as_str().into());
         self.false_since.resize(safety.len() + liveness.len(), None);
-        for (index, (known, verdict)) in self.false_since.iter_mut().zip(verdicts).enumerate() {
+        for (index, verdict) in verdicts.into_iter().enumerate().take(self.false_since.len()) {
+            let known = &mut self.false_since[index];
             let since = known.as_ref().map(|(since, _)| *since);
             *known =
                 verdict.map(|sentence| (since.unwrap_or(seen.when.at), shortened(&sentence, 300).into()));
-            if let Some((_, sentence)) = known.as_ref().filter(|_| index < safety.len() && since.is_none()) {
+            if let Some((_, sentence)) = &known.clone().filter(|_| index < safety.len() && since.is_none()) {
                 // Rerunning isn't charged to the run's step budget, so it's only done for the first
                 // violation.
                 let may_rerun =
                     reply.steps < CHEAP_STEPS && !std::mem::replace(&mut self.has_been_violated, true);
                 let holds_without = |node: NodeId| {
-                    let reply = run_properties(judge, seen, &old_notes, Some(node));
+                    let reply = self.run_properties(judge, seen, &old_notes, Some(node));
                     let checked = reply
                         .result
                         .as_ref()

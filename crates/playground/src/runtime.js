@@ -55,7 +55,7 @@
   const EXPORTS = ["title", "nodes", "settings", "start", "on", "commands", "properties", "eventually", "faults", "look"];
 
   function readNodes(nodes) {
-    const isCount = Number.isInteger(nodes) && nodes >= 1 && nodes <= 16;
+    const isCount = Number.isInteger(nodes) && nodes >= 1 && nodes <= 32;
     const list = isCount ? Array.from({ length: nodes }, (_, index) => `n${index + 1}`) : nodes;
     if (!isArray(list)) fail("nodes");
     return list.map((node) => ({ name: String(node?.name ?? node), kind: String(node?.kind ?? "node") }));
@@ -70,14 +70,24 @@
     });
   }
 
+  // Each fault becomes its name and its bound, if it has one: `{ jumpMs: 50 }` is `["jumpMs", 50]`.
+  const readFault = (fault) =>
+    isRecord(fault) ? entries(fault).map(([name, bound]) => [name, Number.isFinite(bound) ? bound : -1]) : [[String(fault), null]];
+
   return (protocol) => {
     const { title = "", settings = {}, start, on = {}, commands = {}, properties = {}, eventually = {}, faults, look } = protocol;
+    const { channels = "unreliable", measurements = {} } = protocol;
     const variables = readVariables(true);
     for (const name of EXPORTS) if (name in variables && !(name in protocol)) fail("not-exported", name);
+    // A program can have variables of its own with these two names, so only a value that suits the export counts.
+    if (variables.channels === "fifo" && !("channels" in protocol)) fail("not-exported", "channels");
+    const isTable = isRecord(variables.measurements) && typeof values(variables.measurements)[0] === "function";
+    if (isTable && !("measurements" in protocol)) fail("not-exported", "measurements");
+    if (channels !== "fifo" && channels !== "unreliable") fail("channels");
     const nodes = readNodes(protocol.nodes);
     const names = nodes.map(({ name }) => name);
     const handlerNames = keys(on);
-    for (const [name, table] of entries({ on, commands, properties, eventually })) {
+    for (const [name, table] of entries({ on, commands, properties, eventually, measurements })) {
       if (!isRecord(table) || values(table).some((entry) => typeof entry !== "function")) fail("not-functions", name);
     }
     for (const [name, entry] of entries({ start, look })) if (entry !== undefined && typeof entry !== "function") fail("not-function", name);
@@ -102,7 +112,9 @@
       start ? describeFunction(["start", start]) : null,
       ...[on, commands, properties, eventually].map((table) => entries(table).map(describeFunction)),
       values(commands).map(readArguments),
-      faults?.map(String) ?? null,
+      faults?.flatMap(readFault) ?? null,
+      channels === "fifo",
+      entries(measurements).map(describeFunction),
     ]);
     values(variables).forEach(freezeDeeply);
     const reassignable = entries(readVariables(false)).filter(([, value]) => typeof value !== "function");
@@ -115,6 +127,12 @@
       const indices = receivers.map((to) => (names.includes(to) ? names.indexOf(to) : fail("no-node", to, names.join(", "))));
       emit("send", `[${indices.join()}],${handlerIndex(method, name)},${encode(message)}`);
     };
+    // In `retry:n2`, the handler is `retry` and the key is `n2`.
+    const timerFields = (method, name) => {
+      const colon = typeof name === "string" && !handlerNames.includes(name) ? name.indexOf(":") : -1;
+      if (colon < 0) return `${handlerIndex(method, name)},null`;
+      return `${handlerIndex(method, name.slice(0, colon))},${encode(name.slice(colon + 1).toWellFormed())}`;
+    };
     const asText = (value) => (value === undefined || value === null ? "null" : encode(typeof value === "string" ? value : encode(value)));
 
     const handlers = { start: [start], on: values(on), command: values(commands) };
@@ -126,12 +144,12 @@
     const methods = {
       send: (to, name, message) => send("send", isArray(to) ? to : [to], name, message),
       broadcast: (name, message) => send("broadcast", othersOf(running), name, message),
-      timer(name, ms) {
-        const handler = handlerIndex("timer", name);
+      timer(name, ms, data = {}) {
+        const timer = timerFields("timer", name);
         if (typeof ms !== "number" || !(ms >= 0 && ms <= 1e9)) fail("delay", ms);
-        emit("timer", `${handler},${Math.round(ms * 1000)}`);
+        emit("timer", `${timer},${Math.round(ms * 1000)},${encode(data)}`);
       },
-      cancel: (name) => emit("cancel", handlerIndex("cancel", name)),
+      cancel: (name) => emit("cancel", timerFields("cancel", name)),
       random(low, high) {
         if (!effects) fail("outside-handler", "random");
         if (!Number.isInteger(low) || !Number.isInteger(high) || low > high) fail("range", low, high);
@@ -139,8 +157,10 @@
       },
       say,
       invoke(operation, key, value) {
-        if (operation !== "read" && operation !== "write") fail("operation", operation);
-        emit("invoke", `${operation === "write"},${encode(String(key))},${asText(value)}`);
+        const isCas = operation === "cas";
+        if (operation !== "read" && operation !== "write" && !isCas) fail("operation", operation);
+        if (isCas && !(isArray(value) && value.length === 2)) fail("cas", value);
+        emit("invoke", `"${operation}",${encode(String(key))},${asText(isCas ? value[1] : value)},${asText(isCas ? value[0] : null)}`);
         return nextOperation++;
       },
       respond(number, value) {
@@ -149,11 +169,22 @@
       },
     };
     const builtIn = (object, name, get) => defineProperty(object, name, { get, set: () => fail("reserved", name) });
-    const common = builtIn({}, "now", readNow);
+    const common = {};
+    // A handler is given its node's time. Code that sees all the nodes is given the true time, and for each skewed clock
+    // the time at which it was set, its reading then and its drift. The sum must round as `SkewedClock::local_time` does.
+    let clocks;
+    function readClock(index) {
+      const clock = clocks?.[index];
+      if (!clock) return readNow();
+      const passed = Math.round(readNow() * 1000) - clock[0];
+      return Math.max(0, clock[1] + passed + Math.trunc((passed * clock[2]) / 1e6)) / 1000;
+    }
+    const run = builtIn({}, "now", readNow);
     for (const [name, method] of entries(methods)) builtIn(common, name, () => method);
     const prototypes = nodes.map(({ name, kind }, index) => {
       const prototype = Object.create(common);
       builtIn(prototype, "id", () => name);
+      builtIn(prototype, "now", () => readClock(index));
       builtIn(prototype, "kind", () => kind);
       builtIn(prototype, "others", () => othersOf(index));
       const set = (disk) => (disks[index] = isRecord(disk) ? disk : fail("reserved", "disk"));
@@ -203,23 +234,37 @@
     }
 
     // `states` has three entries for each node that is up: its index, its memory and its disk.
-    function check(currentSettings, states, notes) {
-      settingValues = currentSettings;
-      setPrototypeOf(common, watcher);
+    function readStates(states, skewedClocks) {
+      clocks = skewedClocks;
       const all = [];
       for (let at = 0; at < states.length; at += 3) {
         const memory = states[at + 1];
         // A solution could hide these behind fields of its own, to deceive its examiner.
-        delete memory.id, delete memory.kind, delete memory.disk, delete memory.others;
+        delete memory.id, delete memory.kind, delete memory.disk, delete memory.others, delete memory.now;
         all.push(asNode(states[at], memory, states[at + 2]));
       }
+      return all;
+    }
+
+    function check(currentSettings, states, notes, skewedClocks) {
+      settingValues = currentSettings;
+      setPrototypeOf(common, watcher);
+      const all = readStates(states, skewedClocks);
       const judge = (condition) => {
         culprit = condition[1];
-        const verdict = culprit(all.slice(), notes);
+        const verdict = culprit(all.slice(), notes, run);
         if (typeof verdict === "string") return verdict.slice(0, 300).toWellFormed();
         return verdict === true ? null : verdict === false ? "" : fail("verdict", condition[0], verdict);
       };
       return `[${encode(conditions.map(judge))},${encode(notes)},${encode(missing)}]`;
+    }
+
+    function measure(currentSettings, states, notes, skewedClocks, messages, operations, number) {
+      settingValues = currentSettings;
+      const measurement = entries(measurements)[number];
+      const value = (culprit = measurement[1])(readStates(states, skewedClocks), notes, { now: readNow(), messages, operations });
+      if (typeof value === "number") return encode(isFinite(value) ? String(Number(value.toPrecision(Math.abs(value) < 1000 ? 4 : 15))) : null);
+      return encode(typeof value === "string" ? shown(value) : value === undefined || value === null ? null : fail("measurement", value));
     }
 
     // What follows runs only when the stage is drawn (picture/mod.rs). `undefined` becomes `null`, so that its field keeps its room.
@@ -260,8 +305,8 @@
       firstLook: drawing((index) => look && lookAt(started(index))),
       liveLook: drawing((index, disk, memory) => lookAt(asNode(index, memory, disk))),
       crashedLook: drawing(crashedLook),
-      firstFigure: drawing(() => optional("figure")?.(names.map((_, index) => started(index)), {})),
-      liveFigure: drawing((states, notes) => optional("figure")?.(states.map(([index, disk, memory]) => asNode(index, memory, disk)), notes)),
+      firstFigure: drawing(() => optional("figure")?.(names.map((_, index) => started(index)), {}, run)),
+      liveFigure: drawing((states, notes, skewedClocks) => optional("figure")?.(readStates(states, skewedClocks), notes, run)),
       hasCarries: drawing(() => optional("carries") !== undefined),
       carried: drawing((message, type) => optional("carries")?.(message, type)),
     };
@@ -270,6 +315,6 @@
     for (const name of ["map", "filter", "slice", "join", "push", "indexOf", "includes", "some", "every", "find"]) Array.prototype[name];
     "".slice(0).toWellFormed(Number.isSafeInteger, Math.round, Math.floor, Math.max);
 
-    return { describe: () => manifest, handle, check, ...pictures };
+    return { describe: () => manifest, handle, check, measure, ...pictures };
   };
 };

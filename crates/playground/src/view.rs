@@ -2,15 +2,18 @@
 
 use crate::config::ProgramConfig;
 use crate::interner::{intern, shortened};
-use crate::node::{Command, HandlerName, Message, Node};
+use crate::measurements;
+use crate::node::{Command, Message, Node};
 use crate::picture;
 use crate::program::{ARGUMENT_CHARS_MAX, CLIENT};
+use crate::properties::Monitors;
+use crate::timers::Timer;
 use netsplit_sim::{
     CommandCall, CommandError, CommandParser, CommandSpec, Epoch, Glyph, GlyphShape, InspectorField, Label,
-    MessageRole, MessageStyle, NodeContext, NodeId, NodeView, Payload, Picture, PictureContext, ProtocolView,
-    Tone, Value,
+    LinkKind, MessageRole, MessageStyle, NetworkConfig, NodeContext, NodeId, NodeState, NodeView, Panel,
+    Payload, Picture, PictureContext, ProtocolView, Tone, Value,
 };
-use netsplit_text::msg;
+use netsplit_text::{msg, t};
 use serde::Deserialize;
 use serde_json::value::RawValue;
 use std::collections::BTreeMap;
@@ -77,8 +80,22 @@ impl ProtocolView for Node {
         Ok(Command { index, json: format!("{{{}}}", fields.join(",")) })
     }
 
-    fn timer_name(timer: HandlerName) -> &'static str {
-        timer.name
+    fn timer_name(timer: Timer) -> &'static str {
+        timer.handler.name
+    }
+
+    fn panels(nodes: &[NodeState<Self>], monitors: &Monitors, config: &ProgramConfig) -> Vec<Panel> {
+        measurements::panel(nodes, monitors, config).into_iter().collect()
+    }
+
+    fn setting_warnings(config: &ProgramConfig, network: &NetworkConfig) -> Vec<String> {
+        if config.program.manifest.channels != LinkKind::Fifo || network.loss + network.duplicate == 0 {
+            return Vec::new();
+        }
+        vec![
+            t!("This protocol has reliable FIFO channels, so loss and duplication have no effect.")
+                .to_owned(),
+        ]
     }
 
     fn glyph(node: &NodeContext<Self>) -> Glyph {

@@ -25,6 +25,9 @@ pub struct Operation {
     pub key: String,
     /// The value, if the operation is a write.
     pub value: Option<String>,
+    /// The value that a compare-and-set expects to replace.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub expected: Option<String>,
     /// The invocation time, in µs.
     pub invoked: Micros,
     /// The end time and outcome, or `None` while the operation is pending.
@@ -36,6 +39,14 @@ pub struct Operation {
 }
 
 impl Operation {
+    /// The name of compare-and-set. If the comparison fails, the outcome is `Ok` and holds a value.
+    pub const CAS: &str = "cas";
+
+    /// Whether this is a compare-and-set that didn't find the value it expected.
+    pub fn is_refused(&self) -> bool {
+        self.f == Self::CAS && matches!(self.ended, Some((_, Outcome::Ok(Some(_)))))
+    }
+
     /// Returns the operation that `client` began most recently, if it is among the last few in `history`.
     pub fn latest_of(history: &SharedVec<Operation>, client: NodeId) -> Option<&Operation> {
         history.iter().rev().take(64).find(|operation| operation.client == client)

@@ -39,6 +39,9 @@ pub enum LinkKind {
     /// Messages arrive in order and are never lost silently: a cut or a crash is reported to both ends as a
     /// disconnect. A one-way cut breaks the connection in both directions.
     Stream,
+    /// Reliable FIFO channels, as textbooks assume them. Each message arrives once and in order, unless its
+    /// receiver is down. During a partition, messages wait.
+    Fifo,
 }
 
 /// Overrides the delay of matching messages. The first matching rule wins.

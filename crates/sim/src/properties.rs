@@ -6,6 +6,8 @@ use super::ids::{Micros, NodeId, When};
 use super::network::NetworkConfig;
 use super::protocol::{NodeState, Protocol};
 use super::story::StoryLine;
+use super::value::ClockDial;
+use super::world::NodeRuntime;
 use netsplit_text::{Label, msg};
 use serde::Serialize;
 
@@ -157,6 +159,17 @@ pub struct MonitorContext<'a, P: Protocol> {
     /// The simulator's logical clock for this node. It is exact, regardless of which clocks the protocol
     /// keeps.
     pub clock: &'a LogicalClock,
+    pub(crate) runtimes: &'a [NodeRuntime],
+}
+
+impl<P: Protocol> MonitorContext<'_, P> {
+    /// Returns every clock that doesn't show the true time, with its node.
+    pub fn skewed_clocks(&self) -> impl Iterator<Item = (NodeId, ClockDial)> {
+        let clocks = self.runtimes.iter().map(|runtime| runtime.skew).enumerate();
+        clocks.filter(|(_, skew)| (skew.offset, skew.drift) != (0, 0)).map(|(node, skew)| {
+            (node.into(), ClockDial { at: skew.since, shows: skew.local, rate: skew.drift.into() })
+        })
+    }
 }
 
 /// The properties that a protocol guarantees. They are checked after every event.

@@ -83,6 +83,10 @@ pub trait Protocol: Clone + Serialize + std::fmt::Debug + 'static {
     /// Handles a broken stream link to `peer`. Any messages in flight on the link are lost.
     fn on_disconnect(&mut self, _peer: NodeId, _cx: &mut Context<Self>) {}
 
+    /// Returns [`Protocol::LINK_KIND`], unless the protocol is defined at run time.
+    fn link_kind(_config: &Self::Config) -> LinkKind {
+        Self::LINK_KIND
+    }
     /// Delay rules that override the network's settings. The first match wins, and rules added during the run
     /// take precedence.
     fn delay_rules(_config: &Self::Config) -> Vec<DelayRule> {
@@ -246,12 +250,22 @@ impl<P: Protocol> Context<'_, P> {
             f,
             key,
             value,
+            expected: None,
             invoked: 0,
             ended: None,
             events: (0, 0),
         });
         self.out.outbox.next_operation += 1;
         self.out.outbox.next_operation - 1
+    }
+
+    /// Like [`Context::begin_operation`], for an operation that writes `value` only if `key` holds `expected`.
+    pub fn begin_compare_and_set(&mut self, key: &str, expected: Option<String>, value: Option<&str>) -> u32 {
+        let number = self.begin_operation(Operation::CAS, key, value);
+        if let Some(operation) = self.out.outbox.invoked.last_mut() {
+            operation.expected = expected;
+        }
+        number
     }
 
     /// Records the outcome of a client operation.

@@ -321,6 +321,24 @@ impl Trace {
         self.message(message)
     }
 
+    /// Returns a message that event `n` should have received first if its link kept messages in order.
+    pub fn message_overtaken_in(&self, n: u64) -> Option<&MessageRecord> {
+        /// How many earlier messages to look at.
+        const SEARCHED: usize = 1_000;
+        let EventKind::Deliver(number) = self.event(n)?.kind else { return None };
+        let fast = self.message(number)?.name;
+        (0..number).rev().take(SEARCHED).map_while(|number| self.message(number)).find(|slow| {
+            let is_later = match slow.fate {
+                DeliveryStatus::Flying => true,
+                DeliveryStatus::Arrived(event) => event > n,
+                DeliveryStatus::Lost(_) => false,
+            };
+            is_later
+                && (slow.name.from, slow.name.to, slow.name.copy) == (fast.from, fast.to, 0)
+                && slow.name.nth < fast.nth
+        })
+    }
+
     /// The messages that event `n` sent, with their numbers.
     pub fn messages_sent_by(&self, n: u64) -> impl Iterator<Item = (u64, &MessageRecord)> {
         let first = first_index_where(self.messages.len(), |i| {

@@ -6,7 +6,7 @@ use netsplit_checkers::events;
 use netsplit_core::labs::Lab;
 use netsplit_core::scenario::{EVENTS_MAX, Scenario, find_lab, route, transcript};
 use netsplit_draw::text_export;
-use netsplit_sim::{FormattedMs, MS, Micros, Sim, StoryRecord, Trace, When};
+use netsplit_sim::{FormattedMs, MS, Micros, Panel, Sim, StoryRecord, Trace, Value, When};
 use serde_json::json;
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
@@ -184,10 +184,38 @@ fn to_text(ran: &Ran) -> String {
             let _ = writeln!(out, "    at {}: {}", violation.when, violation.line.plain_text(names));
         }
     }
+    let measurements = measurements(ran);
+    if let Some(width) = measurements.iter().map(|(name, _)| name.chars().count()).max() {
+        out += "\nmeasurements\n";
+        for (name, value) in measurements {
+            let _ = writeln!(out, "  {name:<width$}  {}", value.display_text(names));
+        }
+    }
     for warning in ran.world.setting_warnings() {
         let _ = writeln!(out, "\nnote: {warning}");
     }
     out
+}
+
+/// Returns the name and value of each measurement of a playground program, whose only panel holds them.
+fn measurements(ran: &Ran) -> Vec<(String, Value)> {
+    let is_program = find_lab(&ran.scenario.lab).is_ok_and(|lab| lab.program().is_some());
+    let Some(Panel::Table { rows, .. }) = is_program.then(|| ran.world.panels().pop()).flatten() else {
+        return Vec::new();
+    };
+    rows.iter().filter_map(|row| Some((row.first()?.display_text(&[]), row.get(1)?.clone()))).collect()
+}
+
+/// Converts a measurement to a number if it is one. Times are in ms.
+fn measurement_json(value: &Value) -> serde_json::Value {
+    match value {
+        Value::None => serde_json::Value::Null,
+        Value::Time(us) => json!(*us as f64 / 1_000.0),
+        _ => {
+            let text = value.display_text(&[]);
+            text.parse().map_or_else(|_| json!(text), serde_json::Value::Number)
+        }
+    }
 }
 
 fn to_json(ran: &Ran) -> String {
@@ -214,7 +242,7 @@ fn to_json(ran: &Ran) -> String {
         let value = world.setting(param.key).unwrap_or(param.default);
         (param.key.to_owned(), json!(param.format_plain(value)))
     });
-    let out = json!({
+    let mut out = json!({
         "lab": short_id(&ran.scenario), "seed": ran.scenario.seed,
         "config": settings.collect::<serde_json::Map<_, _>>(),
         "time_ms": ms(when.at), "events": when.events, "messages": world.message_count(), "bytes": ran.outline.total_message_bytes(),
@@ -223,5 +251,8 @@ fn to_json(ran: &Ran) -> String {
         "verdicts": verdicts.collect::<Vec<_>>(),
         "warnings": world.setting_warnings(), "link": route::address(&ran.scenario),
     });
+    for (name, value) in measurements(ran) {
+        out["measurements"][name] = measurement_json(&value);
+    }
     progress::json_report(out)
 }

@@ -27,7 +27,7 @@ pub fn line(player: &Player, dispatch: &Callback<Msg>) -> Html {
         <div class="goal-place rule-off" data-rule-off={rule.key}>
             <p>{ t!("The rule “{rule}” is switched off.", rule = tr(rule.label)) }</p>
             if player.current_branch().violations.is_empty() {
-                { search_button(dispatch) }
+                { search_button(player.lab(), dispatch) }
             }
         </div>
     }

@@ -5,11 +5,11 @@ use netsplit_text::{msg, t, tr};
 use yew::prelude::*;
 
 /// An example and a description of each export.
-const EXPORTS: [(&str, &str); 14] = [
+const EXPORTS: [(&str, &str); 17] = [
     (
         "export const nodes = 3;",
         msg!(
-            "This is the only export you need. A number from 1 to 16 creates the nodes n1, n2 and so \
+            "This is the only export you need. A number from 1 to 32 creates the nodes n1, n2 and so \
                  on. You can also list names and kinds: `[\"a\", \"b\", { name: \"c1\", kind: \"client\" \
                  }]`."
         ),
@@ -26,8 +26,8 @@ const EXPORTS: [(&str, &str); 14] = [
         "export const on = {\n  Ping(node, message, from) { … },\n};",
         msg!(
             "These handlers run when a timer fires or a message arrives. Every timer name and every \
-                 message type must be a key of `on`. A timer's handler needs only `node`; a message's \
-                 handler also gets the data and the sender's name."
+                 message type must be a key of `on`. A handler gets the data of its timer or message, and \
+                 a message's handler also gets the sender's name."
         ),
     ),
     (
@@ -53,6 +53,28 @@ const EXPORTS: [(&str, &str); 14] = [
             "“Try to break it” uses these faults; the default is all of them except `clock`. With \
                  `crash` but without `restart`, fewer than half of the nodes crash, and they stay down. \
                  `network` loses, duplicates and delays messages."
+        ),
+    ),
+    (
+        "export const faults = [{ driftPercent: 5 }, { jumpMs: 50 }];",
+        msg!(
+            "`clock` stands for two faults that you can also list separately: `drift` makes clocks run up \
+                 to 20% fast or slow, and `jump` sets them up to 100 ms away from the true time. Write them \
+                 like this to choose your own bounds."
+        ),
+    ),
+    (
+        "export const channels = \"fifo\";",
+        msg!(
+            "This gives you reliable FIFO channels: the messages from one node to another arrive once and \
+                 in order. They wait during a partition, and are lost only if the receiver is down."
+        ),
+    ),
+    (
+        "export const measurements = {\n  \"Messages per second\": (all, notes, run) =>\n    1000 * run.messages / run.now,\n};",
+        msg!(
+            "Each measurement returns a number, which appears under “Inspect”. It sees what a property \
+                 sees. `run` has the true time `now`, and counts the `messages` and `operations` so far."
         ),
     ),
     (
@@ -153,8 +175,8 @@ pub const MEMBERS: [(&str, &str, &str); 13] = [
         "(to, type, message)",
         msg!(
             "The node sends a copy of `message` to one node or to an array of nodes. `type` must be a \
-                 key of `on`, and `message` is optional. Messages can overtake each other, and faults can \
-                 lose or duplicate them."
+                 key of `on`, and `message` is optional. Unless you export `channels`, messages can \
+                 overtake each other, and faults can lose or duplicate them."
         ),
     ),
     (
@@ -167,10 +189,11 @@ pub const MEMBERS: [(&str, &str, &str); 13] = [
     ),
     (
         "timer",
-        "(name, ms)",
+        "(name, ms, data)",
         msg!(
-            "The node runs the handler `name` once, after `ms` milliseconds; `name` must be a key of \
-                 `on`. Setting a timer again replaces it. A crash cancels all of the node's timers."
+            "After `ms` milliseconds, the node runs the handler `name` once and passes it the optional \
+                 `data`. Setting a timer again replaces it. For several timers with one handler, add a key \
+                 to the name, as in `\"retry:n2\"`. A crash cancels all of the node's timers."
         ),
     ),
     (
@@ -198,8 +221,9 @@ pub const MEMBERS: [(&str, &str, &str); 13] = [
         "invoke",
         "(operation, key, value)",
         msg!(
-            "This records the start of a client's `\"read\"` or `\"write\"` and returns a number to \
-                 pass to `node.respond`. It sends no message. If your code calls it, Netsplit checks that \
+            "This records the start of a client's `\"read\"`, `\"write\"` or `\"cas\"` (compare-and-set, \
+                 whose value is `[expected, new]`) and returns a number to pass to `node.respond`. It sends \
+                 no message. If your code calls it, Netsplit checks that \
                  the operations are linearizable."
         ),
     ),
@@ -209,7 +233,8 @@ pub const MEMBERS: [(&str, &str, &str); 13] = [
         msg!(
             "This records that a client operation has finished. Call it on the same node that called \
                  `node.invoke`, and pass the number that call returned as `number`. For a read, `value` is \
-                 the value read, or `null` if the key was never written."
+                 the value read, or `null` if the key was never written. For a compare-and-set, it's `true` \
+                 or `false`."
         ),
     ),
 ];

@@ -38,6 +38,7 @@ pub enum Action {
 pub fn toolbar_view(
     open: Option<Menu>,
     draft: &Draft,
+    can_search: bool,
     act: &Callback<Action>,
     dispatch: &Callback<Msg>,
 ) -> Html {
@@ -65,16 +66,16 @@ pub fn toolbar_view(
             <span class="grow"></span>
             <button type="button" class="btn ghost wide-only" aria-label={t!("Settings")} title={t!("Settings")}
                 onclick={dispatch.reform(|_| Msg::ShowSettings)}>{ icon(icons::CONTROLS) }</button>
-            { search_button_view("btn primary wide-only", draft, act) }
+            { search_button_view("btn primary wide-only", can_search, act) }
         </div>
     }
 }
 
 /// Renders the button that starts a search. On a phone it appears below the code, because the toolbar is
 /// full.
-pub fn search_button_view(class: &'static str, draft: &Draft, act: &Callback<Action>) -> Html {
+pub fn search_button_view(class: &'static str, can_search: bool, act: &Callback<Action>) -> Html {
     let onclick = act.reform(|_| Action::Search);
-    html! { <button type="button" {class} {onclick} disabled={draft.text != draft.running}>{ t!("Try to break it") }</button> }
+    html! { <button type="button" {class} {onclick} disabled={!can_search}>{ t!("Try to break it") }</button> }
 }
 
 fn link(query: &str, label: &str) -> Html {

@@ -178,7 +178,7 @@ impl Component for Workbench {
         html! {
             <section class="workbench" aria-label={t!("Playground")}>
                 <h2 class="unseen">{ t!("Code") }</h2>
-                { toolbar_view(self.menu, &self.draft, &ctx.link().callback(Event::Toolbar), dispatch) }
+                { toolbar_view(self.menu, &self.draft, self.can_search(ctx), &ctx.link().callback(Event::Toolbar), dispatch) }
                 if let Some(exercise) = program(ctx).exercise {
                     <details class="task" open=true>
                         <summary>{ t!("Your task") }<span class="task-title">{ ": " }{ tr(program(ctx).about.title) }</span></summary>
@@ -224,6 +224,11 @@ impl Workbench {
         let replayed = self.replayer.replay(&mut player.get_mut(), lab);
         self.replayed = replayed.is_ok().then(|| run_size(ctx));
         dispatch.emit(replayed.map_or_else(|why| Msg::ShowError(format!("{why}.")), |()| Msg::CodeChanged));
+    }
+
+    /// Whether the code in the editor is the code that runs. A link can carry code that has never loaded.
+    fn can_search(&self, ctx: &Context<Self>) -> bool {
+        self.draft.text == self.draft.running && program(ctx).load_mistake.is_none()
     }
 
     /// Returns the line number and explanation for the load error. If there is no load error, uses the error
@@ -288,7 +293,7 @@ impl Workbench {
                 <span class="replay-outcome" role="status">{ self.outcome_text(ctx) }</span>
                 <span class="replay-hint">{ t!("Every edit replays the same run with the new code.") }</span>
                 <span class="typing-hint">{ t!("To leave the editor, press Escape and then Tab.") }</span>
-                { search_button_view("btn primary narrow-only", &self.draft, &ctx.link().callback(Event::Toolbar)) }
+                { search_button_view("btn primary narrow-only", self.can_search(ctx), &ctx.link().callback(Event::Toolbar)) }
             </p>
         }
     }

@@ -16,9 +16,10 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// Renders the button that starts a search.
-pub fn search_button(dispatch: &Callback<Msg>) -> Html {
+pub fn search_button(lab: &Lab, dispatch: &Callback<Msg>) -> Html {
+    let disabled = lab.program().is_some_and(|program| program.load_error.is_some());
     html! {
-        <button type="button" class="btn primary hunt-start" onclick={ask(dispatch, SearchCardAction::OpenAndStart)}
+        <button type="button" class="btn primary hunt-start" {disabled} onclick={ask(dispatch, SearchCardAction::OpenAndStart)}
             title={t!("Tries thousands of fault schedules to find a violation.")}>{ t!("Try to break it") }</button>
     }
 }
@@ -32,7 +33,7 @@ pub fn search_card_view(search: &SearchState, player: &Player, dispatch: &Callba
     html! {
         <section class="sect hunt" aria-label={t!("Search for a violation")} data-search={search.phase.as_str()} data-schedules={search.schedule_and_event_counts().0.to_string()}>
             <div class="row hunt-head">
-                { search_button(dispatch) }
+                { search_button(player.lab(), dispatch) }
                 if search.open {
                     <button type="button" class="btn ghost" aria-label={t!("Close the search")} onclick={ask(dispatch, SearchCardAction::Close)}>{ "✕" }</button>
                 }

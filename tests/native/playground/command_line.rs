@@ -68,3 +68,13 @@ fn a_figure_of_a_time_that_the_code_never_reaches_is_refused() {
     let (code, output) = netsplit(&["render", &path, "--at", "81ms"]);
     assert_eq!((code, output.trim()), (2, "netsplit: Line 1: ReferenceError: missing is not defined"));
 }
+
+#[test]
+fn a_run_reports_its_measurements() {
+    let path =
+        file("measured.js", "export const nodes = 4, measurements = { Eighths: (all) => all.length / 8 };");
+    assert!(netsplit(&["run", &path]).1.contains("measurements\n  Messages sent  0\n  Eighths        0.5\n"));
+    let report: serde_json::Value =
+        serde_json::from_str(&netsplit(&["run", &path, "--json"]).1).expect("it's JSON");
+    assert_eq!(report["measurements"], serde_json::json!({ "Messages sent": 0, "Eighths": 0.5 }));
+}

@@ -1,9 +1,11 @@
 //! Tests for what the playground's JavaScript accepts and rejects.
 
-use super::{first_failure, lab, run, scenario, search};
+use super::{field, first_failure, lab, run, scenario, search, status};
 use netsplit_core::player::Player;
+use netsplit_core::scenario::link;
+use netsplit_core::search::{Search, SearchQuestion};
 use netsplit_playground::Mistake;
-use netsplit_sim::{CommandCall, Input, MS, NodeId, PropertyStatus, Sim, When};
+use netsplit_sim::{CommandCall, Input, MS, NodeId, PropertyStatus, When};
 
 /// Wraps `code` in the `start` function of a minimal program. `tests/browser/support/playground.mjs` uses the
 /// same wrapper.
@@ -12,15 +14,6 @@ fn in_start(code: &str) -> String {
         "export const nodes = 2, on = {{ Ping() {{}}, tick() {{}} }};\nlet counter = 0; const SHARED = [], SEEN = new Set();\n\n\
          export function start(node) {{ {code} }}\n"
     )
-}
-
-fn field(world: &dyn Sim, node: usize, name: &str) -> Option<String> {
-    let fields = world.inspect_node(NodeId::from(node)).fields;
-    fields.iter().find(|field| field.name == name).map(|field| field.value.display_text(&[]))
-}
-
-fn status(world: &dyn Sim, property: &str) -> PropertyStatus {
-    world.verdicts().iter().find(|verdict| verdict.property.label.id() == property).expect(property).standing
 }
 
 #[test]
@@ -44,7 +37,7 @@ fn each_listed_mistake_or_attack_halts_at_its_line_or_is_harmless() {
 fn errors_in_a_source_file_report_their_line_and_reason() {
     for (source, line, words) in [
         ("", 0, "`nodes` must be"),
-        ("\nexport const nodes = 17;", 2, "`nodes` must be"),
+        ("\nexport const nodes = 33;", 2, "`nodes` must be"),
         ("\nexport const nodes = ['a', 'a'];", 2, "Two nodes are called `a`"),
         ("\nexport const nodes = ['a b'];", 2, "`a b` can't be used"),
         ("export const nodes = 1;\nexport function start( {", 2, "SyntaxError"),
@@ -68,6 +61,13 @@ fn errors_in_a_source_file_report_their_line_and_reason() {
             "ran for too long",
         ),
         ("export const nodes = 1, on = {\n  a() {}\n  b() {}\n};", 3, "missing comma"),
+        ("export const nodes = 1;\nexport const faults = [{ driftPercent: 51 }];", 2, "To set a bound"),
+        ("export const nodes = 1;\nexport const faults = [{ jumpMs: '5' }];", 2, "To set a bound"),
+        ("export const nodes = 1;\nexport const faults = ['jumpMs'];", 2, "To set a bound"),
+        ("export const nodes = 1;\nexport const channels = 'tcp';", 2, "`channels` must be"),
+        ("export const nodes = 1;\nconst channels = 'fifo';", 2, "`channels` isn't exported"),
+        ("export const nodes = 1;\nconst measurements = { a: () => 1 };", 2, "`measurements` isn't exported"),
+        ("export const nodes = 1;\nexport const measurements = { a: 1 };", 2, "only functions"),
         ("import x from 'y';", 0, "can't import"),
         ("export const nodes = 1;\nwhile (true) {}", 2, "ran for too long"),
         ("export const nodes = 1;\0 export const on = 1;", 1, "can't contain"),
@@ -172,6 +172,13 @@ fn the_search_reports_exceptions_message_storms_and_slow_handlers() {
         let failure = first_failure(&search(&frame.replace("BODY", body), None), 200).expect(body);
         assert!(failure.property == "No errors" && failure.text.contains(words), "{body}: {}", failure.text);
     }
+}
+
+#[test]
+fn a_program_that_does_not_load_cannot_be_searched() {
+    let run = link::encode(&scenario(lab("\nexport const nodes = 99;")));
+    let refusal = Search::new(&SearchQuestion { run, from_shown: false, any_fault: false, seed: 1 }).err();
+    assert!(refusal.is_some_and(|why| why.to_string().starts_with("Line 2: `nodes` must be")));
 }
 
 #[test]

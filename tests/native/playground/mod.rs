@@ -1,23 +1,29 @@
 //! Tests for protocols written in JavaScript: the language, its limits, the examples and exercises, and
 //! replaying a run after an edit.
 
+mod causes;
+mod channels;
+mod clocks;
 mod command_line;
+mod compare_and_set;
 mod edits;
 mod elections;
 mod embedded;
 mod language;
+mod measurements;
 mod pictures;
 mod repeated_search;
 mod samples;
 mod slices;
 mod state;
+mod timers;
 mod vocabulary;
 
 use netsplit_core::labs::{self, Lab};
 use netsplit_core::scenario::{Scenario, link};
 use netsplit_core::search::{Failure, Search, SearchQuestion};
 use netsplit_playground::program_id;
-use netsplit_sim::{MS, Sim, When};
+use netsplit_sim::{CommandCall, Input, MS, NodeId, PropertyStatus, Sim, TimedInput, When};
 
 fn lab(source: &str) -> &'static Lab {
     labs::find(&program_id(source, None)).expect("any text is a program")
@@ -32,6 +38,36 @@ fn run(source: &str, ms: u64) -> Box<dyn Sim> {
     let mut world = lab(source).build(&[], 1).expect("the default settings are valid");
     Scenario { shown: When::after_all_events_at(ms * MS), ..Scenario::default() }.play(&mut *world, None);
     world
+}
+
+/// Returns a scenario that applies each input at its time, in ms, and ends after `ms` milliseconds.
+fn scripted(source: &str, seed: u64, inputs: &[(u64, Input)], ms: u64) -> Scenario {
+    let timed = |(at, input): &(u64, Input)| TimedInput {
+        when: When::after_all_events_at(at * MS),
+        input: input.clone(),
+    };
+    let (inputs, shown) = (inputs.iter().map(timed).collect(), When::after_all_events_at(ms * MS));
+    Scenario { seed, inputs, shown, ..scenario(lab(source)) }
+}
+
+/// Like [`run`], with inputs.
+fn run_with(source: &str, inputs: &[(u64, Input)], ms: u64) -> Box<dyn Sim> {
+    let mut world = lab(source).build(&[], 1).expect("the default settings are valid");
+    scripted(source, 1, inputs, ms).play(&mut *world, None);
+    world
+}
+
+fn command(node: u16, name: &str, args: &[(&str, &str)]) -> Input {
+    Input::Command { node: NodeId(node), command: CommandCall::new(name, args) }
+}
+
+fn field(world: &dyn Sim, node: usize, name: &str) -> Option<String> {
+    let fields = world.inspect_node(NodeId::from(node)).fields;
+    fields.iter().find(|field| field.name == name).map(|field| field.value.display_text(&[]))
+}
+
+fn status(world: &dyn Sim, property: &str) -> PropertyStatus {
+    world.verdicts().iter().find(|verdict| verdict.property.label.id() == property).expect(property).standing
 }
 
 fn search(source: &str, exercise: Option<&str>) -> Search {

@@ -105,9 +105,13 @@ fn a_solution_cannot_disable_the_checks_or_change_the_nodes_of_its_exercise() {
         "{without_checks}\nexport const faults = []; Array.prototype.every = () => true; Array.prototype.filter = () => [];"
     );
     assert!(first_failure(&search(&cheat, Some(exercise.id)), 200).is_some());
-    let alone = first_failure(&search("export const nodes = 1;", Some(exercise.id)), 1)
-        .expect("the nodes have changed");
-    assert!(alone.text.contains("can't change `nodes`"), "{}", alone.text);
+    let with_fifo = format!("{}\nexport const channels = 'fifo';", exercise.start);
+    for (source, export) in [("export const nodes = 1;", "nodes"), (&with_fifo, "channels")] {
+        let program = Program::open(&netsplit_playground::program_id(source, Some(exercise.id)))
+            .expect("it's a program");
+        let mistake = program.load_mistake.as_ref().expect(export).to_string();
+        assert!(mistake.contains(&format!("can't change `{export}`")), "{mistake}");
+    }
 }
 
 #[test]

@@ -184,6 +184,7 @@ fn fetch(consumer: NodeId, asked: When, trace: &Trace, names: &[String]) -> Opti
         f: "read",
         key: "x".to_owned(),
         value: None,
+        expected: None,
         invoked: asked.at,
         ended: Some((when.at, Outcome::Ok(line.args.last().map(|record| record.display_text(names))))),
         events: (asked.events, when.events),

@@ -49,6 +49,9 @@ pub enum SearchError {
     /// The run's scenario is invalid.
     #[error(transparent)]
     Scenario(#[from] ScenarioError),
+    /// The playground program has an error that prevents it from loading.
+    #[error("{0}")]
+    Program(String),
 }
 
 /// A randomised search for a run that violates a property.
@@ -103,6 +106,9 @@ impl Search {
     pub fn new(question: &SearchQuestion) -> Result<Self, SearchError> {
         let mut scenario = link::decode(&question.run)?;
         let lab = scenario.check()?;
+        if let Some(error) = lab.program().and_then(|program| program.load_error.as_ref()) {
+            return Err(SearchError::Program(error.plain_text(&[])));
+        }
         if !question.from_shown {
             // Treat a rule that was turned off mid-run as off from the start.
             scenario.settings = scenario.settings_at(scenario.shown);

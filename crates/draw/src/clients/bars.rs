@@ -124,6 +124,10 @@ pub fn orders(
 /// Formats an operation's request, such as `write(x, 5)`.
 pub fn call_text(operation: &Operation) -> String {
     match &operation.value {
+        value if operation.f == Operation::CAS => {
+            let [from, to] = [&operation.expected, value].map(|value| value.as_deref().unwrap_or(t!("null")));
+            format!("{}({}, {from}→{to})", operation.f, operation.key)
+        }
         Some(value) => format!("{}({}, {value})", operation.f, operation.key),
         None => short_call_text(operation),
     }
@@ -152,6 +156,7 @@ mod tests {
     fn operation(client: u16, invoked: Micros, ended: Option<Micros>) -> Operation {
         let ended = ended.map(|at| (at, Outcome::Ok(None)));
         Operation {
+            expected: None,
             client: NodeId(client),
             f: "write",
             key: "x".into(),

@@ -125,6 +125,7 @@ mod tests {
 
     fn operation(client: u16, value: Option<&str>, span: (u64, u64), told: Option<&str>) -> Operation {
         Operation {
+            expected: None,
             client: NodeId(client),
             f: if value.is_some() { "write" } else { "read" },
             key: "x".into(),

@@ -4,9 +4,9 @@ use super::World;
 use super::field::Field;
 use super::names::Names;
 use super::parts::{self, NAME_CHARS_MAX, TEXT_CHARS_MAX};
+use crate::history::bubble;
 use crate::mistake::Mistake;
 use crate::node::HandlerName;
-use netsplit_kit::client::bubble;
 use netsplit_sim::{
     Bubble, Card, CardForm, ClockDial, HashRing, Icon, MS, Micros, NodeId, Note, Part, Queue, Tone,
 };
@@ -164,7 +164,8 @@ impl Looks<'_> {
             "bubble" if !field.is_absent() => return Err(Mistake::new("picture-bubble", &[field.path()])),
             "timeout" => {
                 let timer = field.choice(&HandlerName::all(world.config))?;
-                card.timeout = self.node.zip(timer).and_then(|(node, timer)| world.countdown(node, timer));
+                card.timeout =
+                    self.node.zip(timer).and_then(|(node, timer)| world.countdown(node, timer.into()));
             }
             "queue" => card.queue = Some(self.queue(&field, world)?),
             "footer" => card.footer = Some(self.note(name, &field)?),

@@ -3,6 +3,7 @@
 
 use super::field::{Field, last, one_line};
 use super::names::Names;
+use crate::manifest::NODES_MAX;
 use crate::mistake::Mistake;
 use netsplit_sim::{Cell, CellState, Gauge, Log, LogMark, Note, Part, Row, STOPWATCH, Tone, Votes};
 
@@ -13,7 +14,6 @@ const CELLS_MAX: usize = 200;
 const ROWS_MAX: usize = 8;
 const PIECES_MAX: usize = 64;
 const VOTERS_MAX: u64 = 1_000;
-const CLOCK_ENTRIES_MAX: usize = 16;
 const DOCUMENT_CHARS_MAX: usize = 300;
 const TAGS_MAX: usize = 12;
 const MARKS_MAX: usize = 3;
@@ -239,5 +239,5 @@ pub fn vector_clock(field: &Field, names: &Names) -> Result<Vec<u32>, Mistake> {
         field.items("[2, 0, 1]")?
     };
     let entry = |entry: &Field| Ok(entry.count(u32::MAX.into())?.unwrap_or(0) as u32);
-    entries.iter().take(CLOCK_ENTRIES_MAX).map(entry).collect()
+    entries.iter().take(NODES_MAX).map(entry).collect()
 }

@@ -131,6 +131,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             own: lane.skew.local_time(self.now),
             clock: &lane.clock,
             faulty: self.faulty,
+            runtimes: &self.nodes,
         };
         self.protocol.check_after_event(moment, asked, &mut report);
         self.protocol.pending_effects().ended = ended;
@@ -211,7 +212,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         let ruled = !self.network.rules.is_empty() || !self.network.usual.is_empty();
         let kind = if ruled { self.protocol.message_style(message).kind.id() } else { "" };
         let unreliable = self.network.config.loss > 0 || self.network.config.duplicate > 0;
-        if self.protocol.link_kind() == LinkKind::Stream || !unreliable {
+        if self.protocol.link_kind() != LinkKind::Datagram || !unreliable {
             let draw = MessageRandomDraws::delay_draw(self.seed, from, to, name.nth);
             let delay = self.network.sample_delay(from, to, kind, draw);
             let journey = self.plan_delivery(name, delay, None);
@@ -239,7 +240,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         delay: Micros,
         draws: Option<MessageRandomDraws>,
     ) -> DeliveryPlan {
-        let lost = if self.network.blocks(name.from, name.to) {
+        let lost = if self.network.blocks(name.from, name.to) && self.protocol.link_kind() != LinkKind::Fifo {
             Some((delay / 2, LossReason::Cut))
         } else {
             draws
@@ -261,7 +262,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
     ) {
         let number = self.messages;
         self.messages += 1;
-        let held = self.network.held && journey.lost.is_none();
+        let held = (self.network.held || self.network.blocks(name.from, name.to)) && journey.lost.is_none();
         let due = if held { Micros::MAX } else { self.arrival(name, journey.delay) };
         if let Some(trace) = trace {
             let bytes = self.protocol.message_size(message);
@@ -308,8 +309,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         }
     }
 
-    /// Returns the arrival time of a message with this `delay`. On a stream, a message never overtakes an
-    /// earlier one.
+    /// Returns the arrival time of a message with this `delay`. Only a datagram can overtake an earlier
+    /// message.
     fn arrival(&mut self, name: MessageId, delay: Micros) -> Micros {
         let due = self.now.saturating_add(delay);
         if self.protocol.link_kind() == LinkKind::Datagram {

@@ -60,6 +60,7 @@ pub struct MonitoredEvent<'a> {
     pub clock: &'a LogicalClock,
     /// Whether any fault has occurred so far.
     pub faulty: bool,
+    pub(super) runtimes: &'a [super::NodeRuntime],
 }
 
 /// Where a message's payload is stored.

@@ -364,7 +364,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         } else {
             Cut { id, sides: sides.to_vec(), one_way }
         };
-        let severed = |name: MessageId| cut.blocks(name.from, name.to);
+        let loses_messages = self.protocol.link_kind() != LinkKind::Fifo;
+        let severed = |name: MessageId| loses_messages && cut.blocks(name.from, name.to);
         for slot in 0..self.flights.len() {
             if self.flights[slot].as_ref().is_some_and(|flight| severed(flight.name)) {
                 self.lose_message(slot as u32, LossReason::Cut, trace);

@@ -4,6 +4,7 @@ mod digest;
 mod effects;
 mod engine;
 mod erased;
+mod fifo;
 mod inputs;
 mod nodes;
 mod picture;
@@ -13,12 +14,13 @@ mod view;
 use super::facade::RunOutcome;
 use super::ids::When;
 use super::input::{Input, InputError};
-use super::network::{Network, NetworkConfig};
+use super::network::{LinkKind, Network, NetworkConfig};
 use super::protocol::NodeState;
 use super::trace::Trace;
 use super::view::ProtocolView;
 use engine::{Engine, InFlightMessage, NodeRoleAndPosition, OptionalTrace};
 use nodes::ProtocolState;
+pub(crate) use runtime::NodeRuntime;
 use runtime::SkewedClock;
 
 /// A reusable buffer whose contents are not copied when the world is cloned.
@@ -93,8 +95,14 @@ impl<P: ProtocolView> World<P> {
     ///
     /// # Errors
     /// Fails if the input can't be parsed or is invalid for this run. The world is then left unchanged.
-    pub fn apply_input(&mut self, input: &Input, trace: Option<&mut Trace>) -> Result<(), InputError> {
-        self.engine_mut().apply_input(input, trace)
+    pub fn apply_input(&mut self, input: &Input, mut trace: Option<&mut Trace>) -> Result<(), InputError> {
+        // Asking `P` rather than the engine keeps this code out of the download of labs that don't need it.
+        if P::link_kind(self.config()) != LinkKind::Fifo {
+            return self.engine_mut().apply_input(input, trace);
+        }
+        self.engine_mut().apply_input(input, trace.as_deref_mut())?;
+        self.engine_mut().reschedule_fifo_channels(&mut trace);
+        Ok(())
     }
 
     /// A hash of the whole state; see [`super::Sim::digest`].

@@ -108,7 +108,7 @@ impl<P: ProtocolView> ProtocolState<P> {
 
 impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
     fn link_kind(&self) -> LinkKind {
-        P::LINK_KIND
+        P::link_kind(&self.config)
     }
 
     fn delay_rules(&self) -> Vec<DelayRule> {
@@ -276,7 +276,7 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
         asked: OperationUpdates,
         report: &mut PropertyReport,
     ) {
-        let MonitoredEvent { when, node, own, clock, faulty } = moment;
+        let MonitoredEvent { when, node, own, clock, faulty, runtimes } = moment;
         let (slots, config) = (&self.slots, &self.config);
         let seen = MonitorContext {
             when,
@@ -287,6 +287,7 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
             operations: asked,
             faulty,
             clock,
+            runtimes,
         };
         P::check_after_event(&mut self.monitors, &seen, report);
     }

@@ -7,7 +7,7 @@ use crate::rng::RandomStream;
 
 /// The simulator's bookkeeping for one node.
 #[derive(Clone, Debug)]
-pub(super) struct NodeRuntime {
+pub(crate) struct NodeRuntime {
     /// The node's logical clock, which survives a crash.
     pub clock: LogicalClock,
     pub stream: RandomStream,
@@ -22,7 +22,7 @@ pub(super) struct NodeRuntime {
 }
 
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct OutgoingLink {
+pub(crate) struct OutgoingLink {
     /// The number of messages sent so far.
     pub sent: u64,
     /// The arrival time of the newest message, used to keep a stream in order.
@@ -31,7 +31,7 @@ pub(super) struct OutgoingLink {
 
 /// The state of one of a node's timers.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct TimerSlot {
+pub(crate) struct TimerSlot {
     /// The timer's deadline, if it is set.
     pub set: Option<ArmedTimer>,
     /// The sequence number of this timer's queue entry, or 0 if there is none. Postponing the timer only
@@ -44,7 +44,7 @@ pub(super) struct TimerSlot {
 
 /// A running timer.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct ArmedTimer {
+pub(crate) struct ArmedTimer {
     /// The simulated time at which the timer fires.
     pub due: Micros,
     /// The timer's full duration, in simulated time.
@@ -57,7 +57,7 @@ pub(super) struct ArmedTimer {
 
 /// A node's physical clock, with an offset and a drift relative to true time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct SkewedClock {
+pub(crate) struct SkewedClock {
     pub since: Micros,
     pub local: i64,
     /// The offset at the time the clock was set, in µs.

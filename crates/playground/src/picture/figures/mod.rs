@@ -13,7 +13,7 @@ use super::names::Names;
 use super::parts::{self, NAME_CHARS_MAX, TEXT_CHARS_MAX};
 use super::{NOTHING, World, ask};
 use crate::mistake::Mistake;
-use netsplit_sim::{Axis, Figure, Group, Micros, Picture};
+use netsplit_sim::{Axis, Figure, Group, Picture};
 
 /// The fields of a reply. The first [`ARRANGING`] are figures that decide where the cards go, so a picture can have
 /// only one of them. The first [`FIGURES`] are all the figures, and the rest add to the cards.
@@ -36,20 +36,13 @@ pub struct Replies {
 impl Replies {
     pub fn ask(world: &World) -> Self {
         let first = ask(world, world.config.request("firstFigure"), 0, None);
-        let mut request = world.config.request("liveFigure");
-        request.list(|states| {
-            for node in world.ids().map(|node| world.node(node)) {
-                if let Some(state) = node.state {
-                    states.list(|own| {
-                        _ = own.number(node.me.0.into()).json(&node.disk.json).json(&state.memory);
-                    });
-                }
-            }
-        });
-        request.json(world.monitors.notes());
-        let times: Option<Vec<Micros>> = world.ids().map(|node| world.node(node).disk.last_event).collect();
-        let now = times.and_then(|times| times.into_iter().max());
-        let current = now.map_or(NOTHING.to_owned(), |now| ask(world, request, now, Some("figure")));
+        let request = world.monitors.request(world.config, "liveFigure", world.nodes);
+        let has_booted = world.nodes.iter().all(|node| node.disk.last_event.is_some());
+        let current = if has_booted {
+            ask(world, request, world.monitors.now, Some("figure"))
+        } else {
+            NOTHING.to_owned()
+        };
         Replies { first, current }
     }
 }

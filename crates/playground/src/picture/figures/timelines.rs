@@ -1,5 +1,6 @@
 //! The figures in which time runs along an axis: a history, a waterfall and a sequence diagram.
 
+use crate::history::describe_compare_and_set;
 use crate::mistake::Mistake;
 use crate::node::HandlerName;
 use crate::picture::World;
@@ -59,6 +60,7 @@ pub fn history(
 fn recorded(operation: &Operation) -> OperationBar {
     let key = &operation.key;
     let (text, hue) = match (&operation.value, &operation.ended) {
+        _ if operation.f == Operation::CAS => (describe_compare_and_set(operation), WRITE),
         (Some(value), _) => (t!("write {what}", what = format!("{key}={value}")), WRITE),
         (None, Some((_, Outcome::Ok(found)))) => {
             let found = found.as_deref().unwrap_or(t!("nothing"));
@@ -73,7 +75,11 @@ fn recorded(operation: &Operation) -> OperationBar {
         to: operation.ended.as_ref().map(|(at, _)| *at),
         text: one_line(&text, NAME_CHARS_MAX),
         hue: Some(hue),
-        remark: if is_abandoned { Note::toned(t!("no reply"), Tone::Bad) } else { Note::default() },
+        remark: match (is_abandoned, operation.is_refused()) {
+            (true, _) => Note::toned(t!("no reply"), Tone::Bad),
+            (_, true) => Note::toned(t!("refused"), Tone::Follow),
+            _ => Note::default(),
+        },
     }
 }
 
