@@ -141,7 +141,7 @@ pub fn message_caption(message: &MessageRecord, names: &[String]) -> [String; 2]
 /// Describes a message's delivery status.
 pub fn fate(message: &MessageRecord) -> String {
     match message.fate {
-        DeliveryStatus::Flying if message.ends == u64::MAX => t!("held until you deliver it").to_owned(),
+        DeliveryStatus::Flying if message.ends == u64::MAX => t!("waiting to be delivered").to_owned(),
         DeliveryStatus::Flying | DeliveryStatus::Arrived(_) => {
             t!("arrives at {time}", time = milliseconds(message.ends))
         }

@@ -138,6 +138,7 @@ impl Mistake {
         let [a, b, c] = [&*details[0], &*details[1], &*details[2]];
         let explained = in_exports(&self.code, a, b).or_else(|| in_handler(&self.code, a, b, c));
         explained
+            .or_else(|| in_operation(&self.code, a))
             .or_else(|| in_language(&self.code, a))
             .or_else(|| in_picture(&self.code, a, b, c))
             .or_else(|| over_a_limit(&self.code, a))
@@ -243,27 +244,9 @@ fn in_handler(code: &str, first: &str, second: &str, third: &str) -> Option<Stri
             first,
             second
         ),
-        "operation" => {
-            t!("`node.invoke` needs the operation `read`, `write` or `cas`, but it got `{found}`.", found)
-        }
-        "cas" => t!(
-            "Compare-and-set needs the expected value and the new one, as in `node.invoke(\"cas\", \"x\", \
-             [1, 2])`, but it got `{found}`.",
-            found
-        ),
-        "cas-result" => t!(
-            "For a compare-and-set, `node.respond` needs `true` if it wrote the value and `false` if it \
-             didn't, but it got `{found}`.",
-            found
-        ),
         "measurement" => {
             t!("A measurement must return a number or a few words, but this one returned `{found}`.", found)
         }
-        "respond" => t!(
-            "`node.respond` needs a number that `node.invoke` has returned on this node, but it got \
-             `{found}`.",
-            found
-        ),
         "reserved" => t!(
             "`node.{name}` is built in, so you can't replace it. Use another name for your own data.",
             name
@@ -279,6 +262,31 @@ fn in_handler(code: &str, first: &str, second: &str, third: &str) -> Option<Stri
                  `false` or a sentence that says what is wrong.",
             name,
             found = second
+        ),
+        _ => return None,
+    })
+}
+
+/// Explains mistakes in recording a client's operation.
+fn in_operation(code: &str, found: &str) -> Option<String> {
+    Some(match code {
+        "operation" => {
+            t!("`node.invoke` needs the operation `read`, `write` or `cas`, but it got `{found}`.", found)
+        }
+        "cas" => t!(
+            "Compare-and-set needs the expected value and the new one, as in `node.invoke(\"cas\", \"x\", \
+             [1, 2])`, but it got `{found}`.",
+            found
+        ),
+        "cas-result" => t!(
+            "For a compare-and-set, `node.respond` needs `true` if it wrote the value and `false` if it \
+             didn't, but it got `{found}`.",
+            found
+        ),
+        "respond" => t!(
+            "`node.respond` needs a number that `node.invoke` has returned on this node, but it got \
+             `{found}`.",
+            found
         ),
         _ => return None,
     })

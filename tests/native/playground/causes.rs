@@ -95,7 +95,7 @@ fn a_duplicate_is_marked_at_its_second_arrival_whichever_copy_is_faster() {
         export function start(node) { node.paid = 0; if (node.id === 'n1') node.timer('pay', 5); }";
     for seed in 1..8 {
         let duplicate = Input::Set { key: "duplicate".to_owned(), value: 10_000 };
-        let (_, causes) = explained(&scripted(&source, seed, &[(0, duplicate)], 50));
+        let (_, causes) = explained(&scripted(source, seed, &[(0, duplicate)], 50));
         let receipts = causes.iter().filter(|cause| cause.starts_with("n2 receives Pay"));
         assert_eq!(receipts.map(|cause| cause.contains("twice")).collect::<Vec<_>>(), [false, true]);
     }

@@ -319,7 +319,7 @@ impl Wrong<'_> {
     }
 
     fn skew(&mut self, offset: i64, drift: i64) -> Option<Input> {
-        let node = Wrong::take(self.rng, &mut self.plan.clocks())?;
+        let node = Self::take(self.rng, &mut self.plan.clocks())?;
         let mut within = |most: i64| self.rng.random_in_range(0, 2 * most as u64) as i64 - most;
         // Use whole milliseconds for the offset and multiples of 1,000 ppm for the drift.
         let offset = within(offset / MS as i64) * MS as i64;
