@@ -21,7 +21,7 @@ netsplit_sim::story! {
     SYNCED "zab.synced" "{0} has delivered everything that the leader had proposed before the sync, so it answers {1}." => "in sync";
     PROPOSES "zab.proposes" "{0} proposes {1} to its followers as transaction {2}." => "proposed";
     COMMITS "zab.commits" "{0} commits {1}: enough servers have accepted it." => "committed";
-    PAST "zab.past" "{0} sent {1} and got a stale reply: {2}." => "read the past" => "stale read";
+    PAST "zab.past" "{0} read {1} and got a stale reply: {2}." => "read the past" => "stale read";
 }
 
 // Descriptions of property violations.
