@@ -79,11 +79,11 @@ fn each_solution_reaches_the_goal_and_needs_all_its_actions() {
 }
 
 /// The search only finds property violations, so this test covers only challenges whose goal is a violation.
-/// Each listed run is the first that shrinks to par.
+/// Each listed run is the first blind schedule that shrinks to par.
 #[test]
 #[ignore = "slow: `cargo xtask test --full` runs it"]
 fn the_shrinker_matches_but_does_not_beat_par_in_three_raft_challenges() {
-    for (id, run) in [("same-term", 2422), ("lost-write", 920), ("commit-rule", 36_411)] {
+    for (id, run) in [("same-term", 4_844), ("lost-write", 1_840), ("commit-rule", 72_822)] {
         let challenge = raft().challenge(id).expect("the challenge exists");
         let scenario = route::from_challenge(raft(), id).expect("the challenge exists");
         let begun = Scenario {

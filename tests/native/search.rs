@@ -3,7 +3,7 @@
 
 use netsplit_core::player::Player;
 use netsplit_core::scenario::{Scenario, link};
-use netsplit_core::search::{Failure, Search, SearchQuestion, Shrinker};
+use netsplit_core::search::{Failure, Search, SearchQuestion, Shard, Shrinker};
 use netsplit_sim::{Input, MS, NodeId, TimedInput, When};
 
 fn scenario(settings: &[(&str, i64)]) -> Scenario {
@@ -137,4 +137,39 @@ fn shrinking_keeps_the_settings_that_were_given() {
     let found = find(&search, 1_000).expect("after a rollback, the old version meets new records");
     let short = link::decode(&shortest(&search, &found).link).expect("a link of ours");
     assert!(run.settings.iter().all(|setting| short.settings.contains(setting)), "{:?}", short.settings);
+}
+
+/// Blind faults alone need thousands of schedules for this.
+#[test]
+fn aimed_faults_find_figure_8_within_300_schedules_and_its_link_replays() {
+    for seed in 1..=5 {
+        let asked = SearchQuestion { seed, ..question(&scenario(&[("commit_own_term", 0)])) };
+        let found = find(&Search::new(&asked).expect("a question"), 300).expect("Figure 8 is found");
+        let run = link::decode(&found.link).expect("a link of ours");
+        let (player, faithful) = Player::from_scenario(&run).expect("a run of ours");
+        assert!(faithful && player.world().violation_count() > 0, "seed {seed}");
+    }
+}
+
+/// Schedules build on earlier ones, yet workers must agree. The range spans the point where new families begin.
+#[test]
+fn a_schedule_does_not_depend_on_what_was_played_before_it() {
+    let search = || Search::new(&question(&scenario(&[("vote_once", 0)]))).expect("a question");
+    let result = |search: &Search, run: u64| {
+        let attempt = search.attempt(run);
+        (run, attempt.events, attempt.failure)
+    };
+    let (runs, whole) = (1_010..1_080, search());
+    let in_order: Vec<_> = runs.clone().map(|run| result(&whole, run)).collect();
+    let mut sharded = Vec::new();
+    for index in 0..3 {
+        let part = search();
+        sharded.extend(Shard { index, of: 3 }.schedules(runs.clone()).map(|run| result(&part, run)));
+    }
+    sharded.sort_by_key(|(run, ..)| *run);
+    assert_eq!(sharded, in_order);
+    for expected in in_order[14..].iter().rev() {
+        assert_eq!(result(&whole, expected.0), *expected);
+        assert_eq!(result(&search(), expected.0), *expected);
+    }
 }

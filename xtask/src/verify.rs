@@ -76,7 +76,11 @@ fn slow_tier() -> Outcome<String> {
 fn thorough() -> Outcome {
     let mut again = cargo(&["xtask", "test", "--full"]);
     again.env(THOROUGH, "1");
-    step("all tests, thoroughly", again)
+    step("all tests, thoroughly", again)?;
+    // This comes last, because it replaces the command-line tool that the browser tests use.
+    let mut jit = cargo(&["test", "--locked", "--features", "jit"]);
+    jit.args(["--test", "all", "playground"]);
+    step("the playground with `jit`", jit)
 }
 
 /// `cargo xtask check`
@@ -91,17 +95,20 @@ fn format() -> Outcome {
     step("format", cargo(&["fmt", "--all", "--check"]))
 }
 
-/// Runs Clippy. The page also compiles natively, so one run with all features covers both programs.
+/// Every feature but `jit`, whose dependencies take minutes to build.
+const FEATURES: &str = "netsplit/web,netsplit/code-splitting,netsplit-second-opinion/second-opinion";
+
+/// Runs Clippy. The page also compiles natively, so one run with [`FEATURES`] covers both programs.
 fn lints() -> Outcome {
     tools::clippy()?;
-    let mut lints = cargo(&["clippy", "--locked", "--workspace", "--all-targets", "--all-features"]);
+    let mut lints = cargo(&["clippy", "--locked", "--workspace", "--all-targets", "--features", FEATURES]);
     lints.args(["--", "-D", "warnings"]);
     step("lints", lints)
 }
 
 /// Fails on broken links in the documentation.
 fn docs() -> Outcome {
-    let mut docs = cargo(&["doc", "--locked", "--workspace", "--no-deps", "--lib", "--all-features"]);
+    let mut docs = cargo(&["doc", "--locked", "--workspace", "--no-deps", "--lib", "--features", FEATURES]);
     docs.env("RUSTDOCFLAGS", "-D warnings");
     step("docs", docs)
 }

@@ -141,6 +141,8 @@ pub trait Sim {
 
     /// Returns a snapshot of the world for the stage to draw.
     fn frame(&self) -> Frame;
+    /// Returns the role and epoch of one node, far more cheaply than [`Sim::frame`].
+    fn glyph(&self, node: NodeId) -> Glyph;
     /// Returns the picture on the stage. Only a swarm can lack one.
     fn picture(&self) -> Option<Picture>;
     /// Returns the vector clock that the simulator keeps for a node. It is empty in a swarm.

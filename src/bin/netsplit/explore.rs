@@ -2,9 +2,10 @@
 
 use crate::common::Source;
 use crate::progress;
+use netsplit_core::controls::search::{PROGRAM_RUNS, SCHEDULES_TO_PASS, SearchRequest};
 use netsplit_core::scenario::text::InputFormat;
 use netsplit_core::scenario::{self, Scenario, find_lab, link, route};
-use netsplit_core::search::{Failure, Search, SearchQuestion, Shrinker};
+use netsplit_core::search::{Failure, Search, SearchQuestion, Shard, Shrinker};
 use netsplit_sim::{FormattedMs, Input, When};
 use serde_json::json;
 use std::fmt::Write;
@@ -32,7 +33,7 @@ Examples:
 pub struct Args {
     #[command(flatten)]
     source: Source,
-    /// Maximum number of random schedules to try [default: 100000, or 1000 for a JavaScript protocol]
+    /// Maximum number of schedules to try [default: 100000; 10000 for a JavaScript protocol; 1000 for an exercise]
     #[arg(long, value_name = "N")]
     runs: Option<u64>,
     /// Random seed for the search; the same seed gives the same schedules.
@@ -53,7 +54,8 @@ pub struct Args {
     /// same. The limit set by --runs applies to all the shards combined.
     #[arg(long, value_name = "I/N", value_parser = parse_shard, default_value = "1/1")]
     shard: (u64, u64),
-    /// Stop searching after this many seconds of real time [default: no limit]
+    /// Stop searching after this many seconds of real time [default: 60 for a JavaScript protocol without --runs or
+    /// --exercise; otherwise no limit]
     ///
     /// If a violation is found, shrinking the failing schedule has a separate time limit of the same length.
     #[arg(long, value_name = "SECONDS")]
@@ -107,8 +109,8 @@ pub fn explore(args: &Args) -> Result<(String, ExitCode), String> {
         seed: args.seed,
     };
     let search = Search::new(&question).map_err(|why| why.to_string())?;
-    let runs = args.runs.unwrap_or(if search.lab().program().is_some() { 1_000 } else { 100_000 });
-    let mut tried = tried(&question, runs, args);
+    let (runs, seconds) = limits(&search, args);
+    let mut tried = tried(&question, runs, seconds, args);
     if let Some(found) = tried.found.as_mut().filter(|_| !args.no_shrink) {
         let mut shrinker = Shrinker::new(&search, found);
         let start = Watch::now();
@@ -126,6 +128,19 @@ pub fn explore(args: &Args) -> Result<(String, ExitCode), String> {
     let code = if tried.found.is_some() { ExitCode::from(1) } else { ExitCode::SUCCESS };
     let output = if args.json { to_json(&search, &tried, args)? } else { to_text(&search, &tried)? };
     Ok((output, code))
+}
+
+/// Returns the maximum number of schedules and of seconds. A program gets the page's limits, but an exercise has
+/// no time limit, because its mark must not depend on the machine.
+fn limits(search: &Search, args: &Args) -> (u64, Option<f64>) {
+    let page = SearchRequest::default();
+    let (runs, seconds) = match (args.runs, search.lab().program()) {
+        (Some(runs), _) => (runs, None),
+        (None, None) => (page.runs, None),
+        (None, Some(program)) if program.exercise.is_some() => (SCHEDULES_TO_PASS, None),
+        (None, Some(_)) => (PROGRAM_RUNS, Some(page.seconds as f64)),
+    };
+    (runs, args.seconds.or(seconds))
 }
 
 /// The scenario to search, with the rules named by `--bug` switched off.
@@ -149,25 +164,25 @@ fn run_of(args: &Args) -> Result<Scenario, String> {
 }
 
 /// Tries this shard's schedules on several threads and keeps the failing schedule with the lowest number.
-fn tried(question: &SearchQuestion, runs_max: u64, args: &Args) -> Tried {
+fn tried(question: &SearchQuestion, runs_max: u64, seconds: Option<f64>, args: &Args) -> Tried {
     let cores = std::thread::available_parallelism().map_or(1, usize::from) as u64;
     let jobs = args.jobs.unwrap_or(cores).max(1);
-    let (first, step) = args.shard;
-    let (next, runs, events) = (AtomicU64::new(first), AtomicU64::new(0), AtomicU64::new(0));
-    let stuck = AtomicU64::new(0);
+    let (index, of) = args.shard;
+    let (runs, events, stuck) = (AtomicU64::new(0), AtomicU64::new(0), AtomicU64::new(0));
     let (lowest, late) = (AtomicU64::new(u64::MAX), AtomicBool::new(false));
-    progress::begin_counted("searching", "schedules", Some(runs_max.saturating_sub(first).div_ceil(step)));
+    progress::begin_counted("searching", "schedules", Some(runs_max.div_ceil(of)));
     let start = Watch::now();
-    let limit = args.seconds.map(Duration::from_secs_f64);
+    let limit = seconds.map(Duration::from_secs_f64);
     let language = netsplit_text::spoken();
-    let work = || {
+    let work = |job: u64| {
         netsplit_text::speak(language);
         let search = Search::new(question).expect("the question was tried before");
         let mut mine: Option<Failure> = None;
-        loop {
-            let run = next.fetch_add(step, Ordering::Relaxed);
-            if run >= runs_max.min(lowest.load(Ordering::Relaxed)) || late.load(Ordering::Relaxed) {
-                return mine;
+        let shard =
+            Shard { index: index.saturating_add(job.saturating_mul(of)), of: of.saturating_mul(jobs) };
+        for run in shard.schedules(0..runs_max) {
+            if run >= lowest.load(Ordering::Relaxed) || late.load(Ordering::Relaxed) {
+                break;
             }
             let attempt = search.attempt(run);
             runs.fetch_add(1, Ordering::Relaxed);
@@ -182,9 +197,10 @@ fn tried(question: &SearchQuestion, runs_max: u64, args: &Args) -> Tried {
                 late.store(true, Ordering::Relaxed);
             }
         }
+        mine
     };
     let found = std::thread::scope(|scope| {
-        let threads: Vec<_> = (0..jobs).map(|_| scope.spawn(work)).collect();
+        let threads: Vec<_> = (0..jobs).map(|job| scope.spawn(move || work(job))).collect();
         let found = threads.into_iter().filter_map(|thread| thread.join().expect("a search does not panic"));
         found.min_by_key(|failure| failure.run)
     });
@@ -242,7 +258,7 @@ fn to_text(search: &Search, tried: &Tried) -> Result<String, String> {
         let why = if progress::is_interrupted() { "the search was interrupted" } else { "the time ran out" };
         let _ = writeln!(out, "  {why} before all schedules were tried");
     }
-    let Some(found) = &tried.found else { return Ok(out + "nothing is violated\n") };
+    let Some(found) = &tried.found else { return Ok(out + &nothing_found(search, tried)) };
     let scenario = scenario_of(found)?;
     let verdicts =
         lab.build(&scenario.settings, scenario.seed).map(|world| world.verdicts()).unwrap_or_default();
@@ -267,6 +283,20 @@ fn to_text(search: &Search, tried: &Tried) -> Result<String, String> {
     Ok(out)
 }
 
+/// Says how much a search tried without finding a violation, and how to try more.
+fn nothing_found(search: &Search, tried: &Tried) -> String {
+    let schedules = if tried.runs == 1 { "schedule" } else { "schedules" };
+    let mut out = format!(
+        "nothing is violated in {} {schedules}. That's a test, not a proof: to try more, raise --runs or change \
+         --seed.\n",
+        tried.runs
+    );
+    if tried.is_cut_short && search.lab().program().is_some() && !cfg!(feature = "jit") {
+        out += "JavaScript runs several times faster if you install netsplit with `--features jit`.\n";
+    }
+    out
+}
+
 fn to_json(search: &Search, tried: &Tried, args: &Args) -> Result<String, String> {
     let violation = match &tried.found {
         None => json!(null),
@@ -282,6 +312,7 @@ fn to_json(search: &Search, tried: &Tried, args: &Args) -> Result<String, String
     };
     let assumed = search.assumed().iter().map(|(key, value)| (key.clone(), json!(value)));
     let out = json!({
+        "cut_short": tried.is_cut_short,
         "runs": tried.runs, "stuck": tried.stuck, "events": tried.events, "seconds": tried.seconds, "seed": args.seed,
         "faults": search.faults().describe(), "assumed": assumed.collect::<serde_json::Map<_, _>>(),
         "violation": violation,

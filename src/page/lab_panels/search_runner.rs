@@ -7,7 +7,7 @@ use crate::page::solved_challenges::mark_solved;
 use crate::platform;
 use netsplit_core::controls::search::describe::{failure_branch_name, screen_reader_text};
 use netsplit_core::controls::search::{
-    SearchCardAction, SearchPhase, SearchRequest, SearchState, WorkerInstruction,
+    PROGRAM_RUNS, SearchCardAction, SearchPhase, SearchRequest, SearchState, WorkerInstruction,
 };
 use netsplit_core::controls::{Msg, Notice, Playback};
 use netsplit_core::scenario::{link, print, route};
@@ -18,10 +18,6 @@ use yew::Callback;
 
 /// The time between redraws of the search's progress, in seconds.
 const DRAWN: f64 = 0.2;
-
-/// The default number of schedules to try in the playground, where JavaScript runs far more slowly than the
-/// built-in protocols.
-const PROGRAM_RUNS: u64 = 5_000;
 
 /// The state of the page's violation search, and the workers that run it.
 pub struct SearchRunner {

@@ -7,7 +7,7 @@
 
 use super::support::{chosen_labs, on_all_cores, schedules};
 use crate::golden_files;
-use netsplit_core::search::{Failure, Search, SearchQuestion, Shrinker};
+use netsplit_core::search::{Failure, Search, SearchQuestion, Shard, Shrinker};
 use netsplit_core::labs::{self, Lab};
 use netsplit_core::player::Player;
 use netsplit_core::scenario::{Scenario, link};
@@ -98,15 +98,15 @@ fn every_rule_has_a_recorded_run_that_violates_a_property_without_it() {
     golden_files::assert_unchanged(&Vec::from_iter(differ), "labs::rules");
 }
 
-/// The number of schedules that a core processes in one batch.
-const ROW: u64 = 50;
+/// The number of parts that the cores share out.
+const SHARDS: u64 = 4;
 
 #[test]
 fn the_search_finds_no_violation_in_any_lab_with_all_rules_on() {
     for lab in chosen_labs() {
-        on_all_cores(schedules().div_ceil(ROW), |row| {
+        on_all_cores(SHARDS, |index| {
             let search = search(lab, None);
-            let mut attempts = (row * ROW..(row + 1) * ROW).map(|run| search.attempt(run));
+            let mut attempts = Shard { index, of: SHARDS }.schedules(0..schedules()).map(|run| search.attempt(run));
             let wrong = attempts.find(|attempt| attempt.failure.is_some() || attempt.stuck);
             assert!(wrong.is_none(), "{}: {wrong:?}", lab.about.id);
         });

@@ -1,6 +1,7 @@
 //! Tests for protocols written in JavaScript: the language, its limits, the examples and exercises, and
 //! replaying a run after an edit.
 
+mod classic_bugs;
 mod command_line;
 mod edits;
 mod elections;

@@ -41,6 +41,50 @@ pub struct Candidate {
     pub seed: u64,
     /// The inputs to apply, each with its time in µs since the start of the trial.
     pub inputs: Vec<(Micros, Input)>,
+    /// How long faults last, in µs. The calm period follows.
+    pub length: Micros,
+}
+
+/// A trial in progress.
+pub struct Trial {
+    pub world: Box<dyn Sim>,
+    /// The simulated time at which the trial began, in µs.
+    begin: Micros,
+    /// The number of violations from before the trial.
+    known: usize,
+    /// The number of events that don't count as this trial's work.
+    events_before: u64,
+    applied: Vec<When>,
+}
+
+impl Clone for Trial {
+    fn clone(&self) -> Self {
+        Trial { world: self.world.fork(), applied: self.applied.clone(), ..*self }
+    }
+}
+
+impl Trial {
+    /// Runs until `at` µs after the trial's start. Returns `false` if a property is violated or the run is stuck.
+    pub fn run_until(&mut self, at: Micros) -> bool {
+        if self.world.violation_count() > self.known {
+            return false;
+        }
+        let stop = self.world.run(When::after_all_events_at(self.begin + at), None);
+        stop != RunOutcome::Stuck && self.world.violation_count() == self.known
+    }
+
+    /// Applies an input now, and returns whether it was valid.
+    pub fn apply(&mut self, input: &Input) -> bool {
+        let when = self.world.when();
+        let is_valid = self.world.apply_input(input, None).is_ok();
+        self.applied.extend(is_valid.then_some(when));
+        is_valid
+    }
+
+    /// Leaves the events so far out of the outcome's count, because another trial has counted them.
+    pub fn restart_event_count(&mut self) {
+        self.events_before = self.world.when().events;
+    }
 }
 
 /// The result of a trial.
@@ -86,7 +130,7 @@ impl SearchBase {
     }
 
     /// Returns a trial's initial world, or `None` if its settings are invalid.
-    pub fn world(&self, trial: &Candidate) -> Option<Box<dyn Sim>> {
+    fn world(&self, trial: &Candidate) -> Option<Box<dyn Sim>> {
         let Some(moment) = &self.moment else {
             return self.lab.build(&trial.settings, trial.seed).ok();
         };
@@ -95,27 +139,36 @@ impl SearchBase {
         Some(world)
     }
 
-    /// Runs a trial for `length` µs plus the calm period, stopping at the first violation. Returns `None` if
+    /// Starts a trial without applying its inputs. Returns `None` if its settings are invalid.
+    pub fn begin(&self, candidate: &Candidate) -> Option<Trial> {
+        let world = self.world(candidate)?;
+        let (begin, known, events_before) = (self.start_time(), world.violation_count(), world.when().events);
+        Some(Trial { world, begin, known, events_before, applied: Vec::new() })
+    }
+
+    /// Runs a trial for its length plus the calm period, stopping at the first violation. Returns `None` if
     /// the trial's settings or inputs are invalid.
-    pub fn play(&self, trial: &Candidate, length: Micros) -> Option<Outcome> {
-        let mut world = self.world(trial)?;
-        let (begin, known, before) = (self.start_time(), world.violation_count(), world.when().events);
-        let mut applied = Vec::new();
-        for (at, input) in trial.inputs.iter().take_while(|(at, _)| *at <= length) {
-            let stop = world.run(When::after_all_events_at(begin + at), None);
-            if stop == RunOutcome::Stuck || world.violation_count() > known {
+    pub fn play(&self, candidate: &Candidate) -> Option<Outcome> {
+        let mut trial = self.begin(candidate)?;
+        for (at, input) in candidate.inputs.iter().take_while(|(at, _)| *at <= candidate.length) {
+            if !trial.run_until(*at) {
                 break;
             }
-            applied.push(world.when());
-            world.apply_input(input, None).ok()?;
+            if !trial.apply(input) {
+                return None;
+            }
         }
-        if world.violation_count() == known {
-            world.run(When::after_all_events_at(begin + length + self.calm), None);
-        }
-        let events = world.when().events - before;
+        Some(self.finish(trial, candidate.length))
+    }
+
+    /// Runs a trial to the end of the calm period that follows `length`, and judges it.
+    pub fn finish(&self, mut trial: Trial, length: Micros) -> Outcome {
+        trial.run_until(length + self.calm);
+        let Trial { world, known, events_before, applied, .. } = trial;
+        let events = world.when().events - events_before;
         let stuck = world.is_stuck() && world.violation_count() == known;
         let broken = if stuck { None } else { self.broken(&*world, known) };
-        Some(Outcome { world, broken, events, applied, stuck })
+        Outcome { world, broken, events, applied, stuck }
     }
 
     /// Returns the newest safety violation if there are more than `known`, or else any overdue liveness
@@ -150,6 +203,19 @@ impl SearchBase {
             ),
         };
         Some(Broken { property: property.label.id(), text, is_safety: false })
+    }
+
+    /// Recovers a trial from its [link](Self::link).
+    pub fn candidate(&self, link: &str, length: Micros) -> Option<Candidate> {
+        let Scenario { settings, mut seed, inputs, .. } = link::decode(link).ok()?;
+        let mut inputs = inputs.into_iter();
+        if let Some(moment) = &self.moment {
+            let Input::Reseed(own) = inputs.nth(moment.inputs.len())?.input else { return None };
+            seed = own;
+        }
+        let begin = self.start_time();
+        let inputs = inputs.map(|timed| (timed.when.at.saturating_sub(begin), timed.input)).collect();
+        Some(Candidate { settings, seed, inputs, length })
     }
 
     /// Returns the link payload for a scenario that replays a trial and opens at its end.

@@ -1,18 +1,20 @@
-//! Searches for a property violation by playing random schedules, each in a fresh run.
+//! Searches for a property violation by playing blind and aimed schedules in turn.
 //!
 //! Each run is a pure function of the query and the run number, so a search can be spread over any number of
 //! workers. The result is the failing run with the lowest number. If that run merely stalls, the
 //! [shrinker](super::shrink) searches a little further.
 
 use super::candidate::{Candidate, Moment, Outcome, SearchBase};
+use super::family::{FAMILIES, Family, family_of, is_blind};
 use super::schedule::Plan;
 use crate::labs::{Lab, Settings};
 use crate::scenario::link::{self, LinkError};
 use crate::scenario::route;
 use crate::scenario::{Scenario, ScenarioError};
 use netsplit_kit::lab::{Faults, Prologue};
-use netsplit_sim::{Micros, NodeId, Probability, RandomStream, Sim};
+use netsplit_sim::{Input, Micros, NodeId, Probability, RandomStream, Sim};
 use serde::{Deserialize, Serialize};
+use std::cell::RefCell;
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -63,6 +65,8 @@ pub struct Search {
     openings: Vec<Prologue>,
     lacks_a_rule: bool,
     seed: u64,
+    /// The families in progress. They only save replaying earlier schedules, and never change a result.
+    families: Rc<RefCell<[Family; FAMILIES as usize]>>,
 }
 
 /// The result of a single run.
@@ -130,6 +134,7 @@ impl Search {
                 openings: Vec::new(),
                 lacks_a_rule,
                 seed: question.seed,
+                families: Rc::default(),
             });
         }
         let assumed = assumed(&scenario, lab);
@@ -159,6 +164,7 @@ impl Search {
             openings,
             lacks_a_rule,
             seed: question.seed,
+            families: Rc::default(),
         })
     }
 
@@ -181,14 +187,49 @@ impl Search {
         self.casts[0].0.faults
     }
 
-    /// Plays the run with the given number.
+    /// Plays the run with the given number. This is fastest if the runs of a [`Shard`](super::Shard) are played
+    /// in order, because a run can build on earlier ones.
     pub fn attempt(&self, run: u64) -> Attempt {
-        let trial = self.trial(run);
-        let Some(outcome) = self.ground.play(&trial, self.casts[0].0.length) else {
+        let Some((trial, outcome)) = self.play(run) else {
             return Attempt { events: 0, failure: None, stuck: false };
         };
         let failure = failure(&self.ground, run, &trial, &outcome);
         Attempt { events: outcome.events, failure, stuck: outcome.stuck }
+    }
+
+    fn play(&self, run: u64) -> Option<(Candidate, Outcome)> {
+        if is_blind(run) {
+            let trial = self.blind_schedule(run / 2);
+            return self.ground.play(&trial).map(|outcome| (trial, outcome));
+        }
+        let number = family_of(run);
+        let family = &mut self.families.borrow_mut()[(number % FAMILIES) as usize];
+        family.rewind_for(run);
+        let (plan, settings) = &self.casts[(number % self.casts.len() as u64) as usize];
+        loop {
+            let member = family.next;
+            let mut rng = RandomStream::new(self.schedule_seed(member), NodeId(u16::MAX - 1));
+            let choice = rng.random_in_range(0, u32::MAX.into());
+            let inputs = self.with_opening(Vec::new(), plan, choice, &mut rng);
+            let (seed, length) = (self.run_seed(member), self.length(member));
+            let opening = Candidate { settings: settings.clone(), seed, inputs, length };
+            let played = family.play_next(&self.ground, plan, opening, &mut rng);
+            if member == run {
+                return played;
+            }
+        }
+    }
+
+    /// Returns how long the faults of a run last. A program's blind runs are kept short because JavaScript is
+    /// slow, but an adversary needs time for several elections.
+    fn length(&self, run: u64) -> Micros {
+        let plan = &self.casts[0].0;
+        if plan.is_harsh && !is_blind(run) { 2 * plan.length } else { plan.length }
+    }
+
+    /// Returns the schedule that caused a failure of this search.
+    pub(super) fn schedule_of(&self, found: &Failure) -> Candidate {
+        self.ground.candidate(&found.link, self.length(found.run)).expect("the search wrote this link")
     }
 
     /// Returns the range of further runs to search for a safety violation. A protocol with a rule disabled
@@ -199,13 +240,12 @@ impl Search {
         found.run + 1..found.run + 1 + count
     }
 
-    /// Generates the candidate for the given run number. Each run uses a random subset of the fault kinds and
+    /// Generates the blind schedule with the given number. Each uses a random subset of the fault kinds and
     /// its own fault rate, because a little of everything rarely breaks a protocol (Groce et al., *Swarm
     /// Testing*, 2012).
-    pub(super) fn trial(&self, run: u64) -> Candidate {
-        let (plan, settings) = &self.casts[run as usize % self.casts.len()];
-        let seed = self.seed.wrapping_mul(SEARCHES_APART).wrapping_add(run);
-        let mut rng = RandomStream::new(seed, NodeId(u16::MAX));
+    fn blind_schedule(&self, number: u64) -> Candidate {
+        let (plan, settings) = &self.casts[(number % self.casts.len() as u64) as usize];
+        let mut rng = RandomStream::new(self.schedule_seed(number), NodeId(u16::MAX));
         let all = plan.faults;
         let mut some = || rng.random_in_range(0, 2) > 0;
         let faults = Faults {
@@ -222,26 +262,47 @@ impl Search {
         };
         let gap = (plan.gap / 2) << rng.random_in_range(0, 3);
         let chatter = Probability(rng.random_in_range(100_000, 700_000) as u32);
-        let mut inputs = if plan.is_harsh && run % 4 == 3 {
+        let inputs = if plan.is_harsh && number % 4 == 3 {
             Plan { chatter, gap, ..plan.clone() }.draw_lasting_fault(&mut rng)
         } else {
             Plan { faults, chatter, gap, ..plan.clone() }.draw(&mut rng)
         };
-        if let Some(opening) = self.openings.get(run as usize % (2 * self.openings.len()).max(1)) {
-            inputs.extend(opening(&plan.cast, all));
-            inputs.sort_by_key(|(at, _)| *at);
-        }
-        if let Some(drift) = plan.slight_drift(&mut rng) {
-            inputs.insert(0, (0, drift));
-        }
-        // Students see the seed of the failing run above the stage, where ten digits would look like an error.
-        let short = self.seed.saturating_sub(1).wrapping_mul(PROGRAM_SEARCHES_APART).wrapping_add(run);
-        Candidate { settings: settings.clone(), seed: if plan.is_harsh { short } else { seed }, inputs }
+        let inputs = self.with_opening(inputs, plan, number, &mut rng);
+        Candidate { settings: settings.clone(), seed: self.run_seed(number), inputs, length: plan.length }
     }
 
-    /// Returns the base shared by all trials, and the length of a trial.
-    pub(super) fn ground(&self) -> (&SearchBase, Micros) {
-        (&self.ground, self.casts[0].0.length)
+    /// Adds a slight drift to some schedules, and a prologue for half of the values of `choice`.
+    fn with_opening(
+        &self,
+        mut inputs: Vec<(Micros, Input)>,
+        plan: &Plan,
+        choice: u64,
+        rng: &mut RandomStream,
+    ) -> Vec<(Micros, Input)> {
+        if let Some(opening) = self.openings.get((choice % (2 * self.openings.len() as u64).max(1)) as usize)
+        {
+            inputs.extend(opening(&plan.cast, plan.faults));
+            inputs.sort_by_key(|(at, _)| *at);
+        }
+        if let Some(drift) = plan.slight_drift(rng) {
+            inputs.insert(0, (0, drift));
+        }
+        inputs
+    }
+
+    fn schedule_seed(&self, number: u64) -> u64 {
+        self.seed.wrapping_mul(SEARCHES_APART).wrapping_add(number)
+    }
+
+    fn run_seed(&self, number: u64) -> u64 {
+        // Students see the seed of the failing run above the stage, where ten digits would look like an error.
+        let short = self.seed.saturating_sub(1).wrapping_mul(PROGRAM_SEARCHES_APART).wrapping_add(number);
+        if self.casts[0].0.is_harsh { short } else { self.schedule_seed(number) }
+    }
+
+    /// Returns the base shared by all trials.
+    pub(super) fn ground(&self) -> &SearchBase {
+        &self.ground
     }
 }
 

@@ -3,6 +3,7 @@
 //! for workers.
 
 use super::explorer::{Failure, Search, SearchError, SearchQuestion};
+use super::family::Shard;
 use super::shrink::Shrinker;
 use crate::lazy::{Lazy, lazy};
 use crate::scenario::link;
@@ -11,8 +12,7 @@ use serde::{Deserialize, Serialize};
 /// A search or shrinking task that can be sent to a worker.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Job {
-    /// Tries the schedules `shard`, `shard + of`, `shard + 2 * of`, … below `runs`, until one violates a
-    /// property.
+    /// Tries the schedules of one [`Shard`] that are below `runs`, until one violates a property.
     Search {
         /// The run to search and the search's parameters.
         question: SearchQuestion,
@@ -65,7 +65,7 @@ pub struct SearchProgress {
     pub runs: u64,
     /// The total number of events in the schedules tried.
     pub events: u64,
-    /// The number of the next schedule to try. All lower-numbered schedules in this shard have been tried.
+    /// All of this shard's schedules with a lower number than this have been tried.
     pub next: u64,
     /// The first schedule that violated a property.
     pub failure: Option<Failure>,
@@ -119,12 +119,8 @@ fn begin(job: Job) -> Result<Box<dyn Task>, SearchError> {
     Ok(match job {
         Job::Search { question, shard, of, runs } => {
             let search = Search::new(&question)?;
-            let tried = SearchProgress {
-                next: shard,
-                assumed: search.assumed().clone(),
-                ..SearchProgress::default()
-            };
-            Box::new(Part { search, of: of.max(1), runs, tried })
+            let tried = SearchProgress { assumed: search.assumed().clone(), ..SearchProgress::default() };
+            Box::new(Part { search, shard: Shard { index: shard, of: of.max(1) }, runs, tried })
         }
         Job::Shrink { question, failure } => Box::new(Shrinker::new(&Search::new(&question)?, &failure)),
     })
@@ -133,7 +129,7 @@ fn begin(job: Job) -> Result<Box<dyn Task>, SearchError> {
 /// One shard of a search.
 struct Part {
     search: Search,
-    of: u64,
+    shard: Shard,
     runs: u64,
     tried: SearchProgress,
 }
@@ -141,14 +137,13 @@ struct Part {
 impl Task for Part {
     fn step(&mut self) -> bool {
         let tried = &mut self.tried;
-        if tried.failure.is_some() || tried.next >= self.runs {
-            return false;
-        }
-        let attempt = self.search.attempt(tried.next);
+        let next = self.shard.schedules(tried.next..self.runs).next();
+        let (Some(run), None) = (next, &tried.failure) else { return false };
+        let attempt = self.search.attempt(run);
         tried.runs += 1;
         tried.events += attempt.events;
         tried.failure = attempt.failure;
-        tried.next = tried.next.saturating_add(self.of);
+        tried.next = run + 1;
         tried.failure.is_none() && tried.next < self.runs
     }
 

@@ -42,10 +42,16 @@ pub struct Plan {
     pub is_harsh: bool,
 }
 
+/// Generates faults and recoveries that the plan allows.
+pub(super) struct Injector<'a> {
+    pub plan: &'a Plan,
+    pub rng: &'a mut RandomStream,
+    pub active: &'a mut ActiveFaults,
+}
+
 /// Tracks the currently active faults, so that most generated inputs have an effect.
-struct Wrong<'a> {
-    plan: &'a Plan,
-    rng: &'a mut RandomStream,
+#[derive(Clone, Default)]
+pub(super) struct ActiveFaults {
     crashed: Vec<NodeId>,
     paused: Vec<NodeId>,
     skewed: Vec<NodeId>,
@@ -53,6 +59,22 @@ struct Wrong<'a> {
     /// The nodes that may turn Byzantine. The set never changes, because a node that has lied once counts as
     /// faulty for the whole run.
     liars: Vec<NodeId>,
+}
+
+impl ActiveFaults {
+    /// Starts without faults, but picks the nodes that may turn Byzantine.
+    pub fn new(plan: &Plan, rng: &mut RandomStream) -> Self {
+        ActiveFaults { liars: plan.draw_liars(rng), ..ActiveFaults::default() }
+    }
+
+    /// Returns whether any node is cut off, crashed or paused.
+    pub fn has_victim(&self) -> bool {
+        self.cut || !self.crashed.is_empty() || !self.paused.is_empty()
+    }
+
+    pub fn is_down(&self, node: NodeId) -> bool {
+        self.crashed.contains(&node) || self.paused.contains(&node)
+    }
 }
 
 impl Plan {
@@ -77,7 +99,7 @@ impl Plan {
     /// Randomly picks the nodes that will be Byzantine.
     fn draw_liars(&self, rng: &mut RandomStream) -> Vec<NodeId> {
         let mut able: Vec<NodeId> = self.struck.iter().copied().filter(|node| self.lies(*node) > 0).collect();
-        (0..self.faults.liars).filter_map(|_| Wrong::take(rng, &mut able)).collect()
+        (0..self.faults.liars).filter_map(|_| Injector::take(rng, &mut able)).collect()
     }
 
     /// Returns the number of Byzantine faults available to `node`.
@@ -91,38 +113,36 @@ impl Plan {
         if self.faults.drift > 0 || !self.faults.slight_drift || rng.random_in_range(0, 1) == 0 {
             return None;
         }
-        let node = Wrong::take(rng, &mut self.exact_clocks.to_vec())?;
+        let node = Injector::take(rng, &mut self.exact_clocks.to_vec())?;
         let drift = rng.random_in_range(0, 2 * SLIGHT_DRIFT) as i32 - SLIGHT_DRIFT as i32;
         Some(Input::Skew { node, offset: 0, drift })
     }
 
     /// Generates a random schedule that ends by healing its faults.
     pub fn draw(&self, rng: &mut RandomStream) -> Vec<(Micros, Input)> {
-        let none = Vec::new;
-        let liars = self.draw_liars(rng);
-        let mut wrong =
-            Wrong { plan: self, rng, crashed: none(), paused: none(), skewed: none(), cut: false, liars };
-        let (mut at, mut inputs) = (0, wrong.drifts());
-        if self.is_harsh && self.faults.network && wrong.rng.random_in_range(0, 1) == 0 {
-            inputs.push((0, wrong.slow_down()));
+        let active = &mut ActiveFaults::new(self, rng);
+        let mut injector = Injector { plan: self, rng, active };
+        let (mut at, mut inputs) = (0, injector.drifts());
+        if self.is_harsh && self.faults.network && injector.rng.random_in_range(0, 1) == 0 {
+            inputs.push((0, injector.slow_down()));
         }
         loop {
-            at += wrong.rng.random_in_range(0, 2 * self.gap);
+            at += injector.rng.random_in_range(0, 2 * self.gap);
             if at >= self.length {
                 break;
             }
-            let commanded = if wrong.rng.random_bool(self.chatter) {
-                (self.command)(&self.cast, wrong.rng)
+            let commanded = if injector.rng.random_bool(self.chatter) {
+                (self.command)(&self.cast, injector.rng)
             } else {
                 None
             };
-            if let Some(input) = commanded.or_else(|| wrong.next()) {
-                let restart = wrong.immediate_restart(&input);
+            if let Some(input) = commanded.or_else(|| injector.next()) {
+                let restart = injector.immediate_restart(&input);
                 inputs.push((at, input));
                 inputs.extend(restart.map(|restart| (at, restart)));
             }
         }
-        inputs.extend(wrong.mend().into_iter().map(|input| (self.length, input)));
+        inputs.extend(injector.mend().into_iter().map(|input| (self.length, input)));
         inputs
     }
 }
@@ -143,46 +163,38 @@ impl Plan {
         };
         let mut inputs = Plan { faults: quiet, ..self.clone() }.draw(rng);
         inputs.retain(|(at, _)| *at < self.length);
-        let none = Vec::new;
-        let mut wrong = Wrong {
-            plan: self,
-            rng,
-            crashed: none(),
-            paused: none(),
-            skewed: none(),
-            cut: false,
-            liars: none(),
-        };
-        if self.faults.network && wrong.rng.random_in_range(0, 1) == 0 {
+        let mut injector = Injector { plan: self, rng, active: &mut ActiveFaults::default() };
+        if self.faults.network && injector.rng.random_in_range(0, 1) == 0 {
             inputs.push((0, Input::Set { key: "duplicate".to_owned(), value: LASTING_DUPLICATION }));
         }
-        if self.faults.network && wrong.rng.random_in_range(0, 3) == 0 {
-            inputs.push((0, wrong.slow_down()));
+        if self.faults.network && injector.rng.random_in_range(0, 3) == 0 {
+            inputs.push((0, injector.slow_down()));
         }
         // A third of these faults start at time 0, so that each side holds its own first election.
-        let at = wrong.rng.random_in_range(0, 3 * self.length / 4).saturating_sub(self.length / 4);
-        inputs.extend(wrong.separate_and_reboot(at > 0).into_iter().map(|input| (at, input)));
-        inputs.extend(wrong.mend().into_iter().map(|input| (self.length, input)));
+        let at = injector.rng.random_in_range(0, 3 * self.length / 4).saturating_sub(self.length / 4);
+        inputs.extend(injector.separate_and_reboot(at > 0).into_iter().map(|input| (at, input)));
+        inputs.extend(injector.mend().into_iter().map(|input| (self.length, input)));
         inputs.sort_by_key(|(at, _)| *at);
         inputs
     }
 }
 
-impl Wrong<'_> {
+impl Injector<'_> {
     /// Cuts off or pauses a minority of the nodes. If `may_reboot` is set, the other nodes usually lose their
     /// memory at the same time.
     fn separate_and_reboot(&mut self, may_reboot: bool) -> Vec<Input> {
         let Faults { crash, restart, pause, cut, .. } = self.plan.faults;
         let mut majority = self.plan.struck.to_vec();
         let count = (majority.len().saturating_sub(1) / 2).max(1);
-        let minority: Vec<NodeId> = (0..count).filter_map(|_| Wrong::take(self.rng, &mut majority)).collect();
+        let minority: Vec<NodeId> =
+            (0..count).filter_map(|_| Injector::take(self.rng, &mut majority)).collect();
         let rest: NodeSet = self.plan.cast.all().filter(|node| !minority.contains(node)).collect();
         let mut inputs = Vec::new();
         if cut && !minority.is_empty() && !rest.is_empty() {
             inputs.push(Input::Cut { sides: vec![minority.into_iter().collect(), rest], one_way: false });
         } else if pause {
             inputs.extend(minority.iter().copied().map(Input::Pause));
-            self.paused = minority;
+            self.active.paused = minority;
         }
         if may_reboot && crash && restart && self.rng.random_in_range(0, 3) > 0 {
             inputs.extend(majority.into_iter().flat_map(|node| [Input::Crash(node), Input::Restart(node)]));
@@ -191,9 +203,9 @@ impl Wrong<'_> {
     }
 
     /// Randomly picks the next fault or recovery.
-    fn next(&mut self) -> Option<Input> {
+    pub fn next(&mut self) -> Option<Input> {
         let Faults { crash, pause, cut, network, offset, drift, .. } = self.plan.faults;
-        if !self.liars.is_empty() && self.rng.random_in_range(0, 2) == 0 {
+        if !self.active.liars.is_empty() && self.rng.random_in_range(0, 2) == 0 {
             return self.lie();
         }
         match self.rng.random_in_range(0, 11) {
@@ -219,46 +231,90 @@ impl Wrong<'_> {
 
     /// Switches a random Byzantine node to a random fault, or makes it honest for a while.
     fn lie(&mut self) -> Option<Input> {
-        let last = self.liars.len().checked_sub(1)?;
-        let liar = self.liars[self.rng.random_in_range(0, last as u64) as usize];
+        let last = self.active.liars.len().checked_sub(1)?;
+        let liar = self.active.liars[self.rng.random_in_range(0, last as u64) as usize];
         let ways: Vec<u8> = self.plan.cast.byzantine_faults(liar).collect();
         let way = self.rng.random_in_range(0, ways.len() as u64) as usize;
         Some(Input::Byzantine(liar, way.checked_sub(1).map_or(0, |way| ways[way])))
     }
 
     fn crash_or_restart(&mut self) -> Option<Input> {
-        if !self.plan.faults.restart {
-            let would_leave_no_majority = 2 * (self.crashed.len() + 1) >= self.plan.struck.len();
-            if would_leave_no_majority {
-                return None;
-            }
-        } else if self.rng.random_in_range(0, 1) == 0 {
-            return Wrong::take(self.rng, &mut self.crashed).map(Input::Restart);
+        if self.plan.faults.restart && self.rng.random_in_range(0, 1) == 0 {
+            return Injector::take(self.rng, &mut self.active.crashed).map(Input::Restart);
         }
-        let node = self.any_struck()?;
-        self.paused.retain(|paused| *paused != node);
-        if self.crashed.contains(&node) {
+        if !self.may_crash() {
             return None;
         }
-        self.crashed.push(node);
+        let node = self.any_struck()?;
+        self.crash(node)
+    }
+
+    /// Returns whether another node may crash. If crashes are permanent, a majority must survive.
+    fn may_crash(&self) -> bool {
+        self.plan.faults.restart || 2 * (self.active.crashed.len() + 1) < self.plan.struck.len()
+    }
+
+    pub fn crash(&mut self, node: NodeId) -> Option<Input> {
+        if !self.may_crash() || self.active.crashed.contains(&node) {
+            return None;
+        }
+        self.active.paused.retain(|paused| *paused != node);
+        self.active.crashed.push(node);
         Some(Input::Crash(node))
+    }
+
+    pub fn restart(&mut self, node: NodeId) -> Option<Input> {
+        self.plan.faults.restart.then(|| {
+            self.active.crashed.retain(|crashed| *crashed != node);
+            Input::Restart(node)
+        })
     }
 
     fn pause_or_resume(&mut self) -> Option<Input> {
         if self.rng.random_in_range(0, 1) == 0 {
-            return Wrong::take(self.rng, &mut self.paused).map(Input::Resume);
+            return Injector::take(self.rng, &mut self.active.paused).map(Input::Resume);
         }
         let node = self.any_struck()?;
-        if self.crashed.contains(&node) || self.paused.contains(&node) {
+        self.pause(node)
+    }
+
+    pub fn pause(&mut self, node: NodeId) -> Option<Input> {
+        if self.active.is_down(node) {
             return None;
         }
-        self.paused.push(node);
+        self.active.paused.push(node);
         Some(Input::Pause(node))
     }
 
+    /// Cuts `side` off from all other nodes, if there are any.
+    pub fn isolate(&mut self, side: NodeSet) -> Option<Input> {
+        let rest: NodeSet = self.plan.cast.all().filter(|node| !side.contains(*node)).collect();
+        if rest.is_empty() {
+            return None;
+        }
+        self.active.cut = true;
+        Some(Input::Cut { sides: vec![side, rest], one_way: false })
+    }
+
+    /// Returns the inputs that end the partitions, the pauses and the crashes that aren't permanent.
+    pub fn recover(&mut self) -> Vec<Input> {
+        let mut inputs = Vec::from_iter(std::mem::take(&mut self.active.cut).then_some(Input::HealAll));
+        inputs.extend(self.wake_nodes());
+        inputs
+    }
+
+    fn wake_nodes(&mut self) -> Vec<Input> {
+        let mut inputs = Vec::new();
+        if self.plan.faults.restart {
+            inputs.extend(self.active.crashed.drain(..).map(Input::Restart));
+        }
+        inputs.extend(self.active.paused.drain(..).map(Input::Resume));
+        inputs
+    }
+
     fn cut_or_heal(&mut self) -> Option<Input> {
-        if self.cut && self.rng.random_in_range(0, 1) == 0 {
-            self.cut = false;
+        if self.active.cut && self.rng.random_in_range(0, 1) == 0 {
+            self.active.cut = false;
             return Some(Input::HealAll);
         }
         let sides =
@@ -266,7 +322,7 @@ impl Wrong<'_> {
         if sides.iter().any(NodeSet::is_empty) {
             return None;
         }
-        self.cut = true;
+        self.active.cut = true;
         Some(Input::Cut { sides, one_way: self.rng.random_in_range(0, 3) == 0 })
     }
 
@@ -307,10 +363,9 @@ impl Wrong<'_> {
     /// while its messages are still in flight.
     fn immediate_restart(&mut self, input: &Input) -> Option<Input> {
         let Input::Crash(node) = *input else { return None };
-        (self.plan.is_harsh && self.plan.faults.restart && self.rng.random_in_range(0, 1) == 0).then(|| {
-            self.crashed.retain(|crashed| *crashed != node);
-            Input::Restart(node)
-        })
+        let is_immediate =
+            self.plan.is_harsh && self.plan.faults.restart && self.rng.random_in_range(0, 1) == 0;
+        if is_immediate { self.restart(node) } else { None }
     }
 
     fn skew(&mut self, offset: i64, drift: i64) -> Option<Input> {
@@ -319,13 +374,13 @@ impl Wrong<'_> {
         // Use whole milliseconds for the offset and multiples of 1,000 ppm for the drift.
         let offset = within(offset / MS as i64) * MS as i64;
         let drift = within(drift / 1_000) * 1_000;
-        self.skewed.push(node);
+        self.active.skewed.push(node);
         Some(Input::Skew { node, offset, drift: drift as i32 })
     }
 
     /// Returns the initial clock drifts for a plan that allows drift but no offset. Changing the skew mid-run
     /// would make a clock jump, so clocks drift from the start, permanently and at the maximum rate.
-    fn drifts(&mut self) -> Vec<(Micros, Input)> {
+    pub fn drifts(&mut self) -> Vec<(Micros, Input)> {
         let Faults { offset, drift, .. } = self.plan.faults;
         if offset > 0 || drift == 0 {
             return Vec::new();
@@ -348,19 +403,16 @@ impl Wrong<'_> {
     }
 
     /// Returns the inputs that heal the active faults.
-    fn mend(self) -> Vec<Input> {
+    pub fn mend(&mut self) -> Vec<Input> {
         let set = |(key, value): (&str, i64)| Input::Set { key: key.to_owned(), value };
         let mut inputs = vec![Input::HealAll];
         if self.plan.faults.network {
             inputs.extend(DIALS.into_iter().zip(self.plan.usual).map(set));
         }
-        if self.plan.faults.restart {
-            inputs.extend(self.crashed.into_iter().map(Input::Restart));
-        }
-        inputs.extend(self.paused.into_iter().map(Input::Resume));
+        inputs.extend(self.wake_nodes());
         let right = |node| Input::Skew { node, offset: 0, drift: 0 };
-        inputs.extend(self.skewed.into_iter().map(right));
-        inputs.extend(self.liars.into_iter().map(|liar| Input::Byzantine(liar, 0)));
+        inputs.extend(self.active.skewed.drain(..).map(right));
+        inputs.extend(self.active.liars.drain(..).map(|liar| Input::Byzantine(liar, 0)));
         inputs
     }
 }

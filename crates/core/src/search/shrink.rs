@@ -69,7 +69,6 @@ pub struct Shrinker {
     /// The number of inputs in the schedule before shrinking.
     first: u32,
     ground: SearchBase,
-    length: Micros,
     run: u64,
     property: String,
     best: Candidate,
@@ -91,16 +90,14 @@ pub struct Shrinker {
 impl Shrinker {
     /// Creates a shrinker for a failure found by `search`.
     pub fn new(search: &Search, found: &Failure) -> Self {
-        let (ground, length) = search.ground();
         let mut shrinker = Shrinker {
             search: search.clone(),
             runs_for_safety: search.runs_for_safety(found),
             first: found.inputs,
-            ground: ground.clone(),
-            length,
+            ground: search.ground().clone(),
             run: found.run,
             property: found.property.clone(),
-            best: search.trial(found.run),
+            best: search.schedule_of(found),
             size: (usize::MAX, 0, 0, 0, 0),
             names: Vec::new(),
             found: found.clone(),
@@ -167,7 +164,7 @@ impl Shrinker {
     /// Accepts a candidate if it violates the same property and is smaller than the best so far.
     fn consider(&mut self, mut candidate: Candidate) -> bool {
         self.tried += 1;
-        let Some(outcome) = self.ground.play(&candidate, self.length) else { return false };
+        let Some(outcome) = self.ground.play(&candidate) else { return false };
         self.events += outcome.events;
         let same = outcome.broken.as_ref().is_some_and(|broken| broken.property == self.property);
         candidate.inputs.truncate(outcome.applied.len());
@@ -191,7 +188,7 @@ impl Shrinker {
         let is_rule = |key: &str| self.ground.lab.param(key).is_ok_and(|param| param.rule);
         let mut trial = trial.clone();
         trial.settings.retain(|(key, _)| !is_rule(key));
-        let outcome = self.ground.play(&trial, self.length);
+        let outcome = self.ground.play(&trial);
         outcome.and_then(|outcome| outcome.broken).is_some_and(|broken| broken.property == self.property)
     }
 
@@ -335,7 +332,7 @@ impl Shrinker {
     fn moved(&self, place: usize, to: Micros) -> Option<Candidate> {
         let inputs = &self.best.inputs;
         let after = place.checked_sub(1).map_or(0, |before| inputs[before].0);
-        let until = inputs.get(place + 1).map_or(self.length, |(next, _)| *next);
+        let until = inputs.get(place + 1).map_or(self.best.length, |(next, _)| *next);
         if to == inputs[place].0 || to < after || to > until {
             return None;
         }

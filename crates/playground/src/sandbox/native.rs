@@ -1,17 +1,33 @@
-//! Runs the interpreter's WebAssembly module with `wasmi`.
+//! Runs the interpreter's WebAssembly module outside the browser.
+//!
+//! By default `wasmi` interprets the module, which is several times slower than a browser. With the feature
+//! `jit`, `wasmtime` compiles it to machine code instead, but `wasmtime` itself takes minutes to build. The
+//! module counts its own steps, so both give the same runs.
 
 use std::future::{Ready, ready};
 use std::sync::LazyLock;
-use wasmi::{Config, Engine, Linker, Memory, Module, Store, TypedFunc};
+#[cfg(not(feature = "jit"))]
+use wasmi as runtime;
+#[cfg(feature = "jit")]
+use wasmtime as runtime;
+
+use runtime::{Config, Engine, Memory, Module, Store, TypedFunc};
 
 static MODULE: LazyLock<Module> = LazyLock::new(|| {
-    let mut config = Config::default();
-    // Use generous limits, so that the interpreter hits its own recursion limit first, as it does in a
-    // browser.
-    config.set_max_recursion_depth(20_000).set_max_stack_height(64 << 20);
-    Module::new(&Engine::new(&config), super::MODULE)
-        .expect("crates/playground/vendor/build.mjs writes a valid module")
+    Module::new(&engine(), super::MODULE).expect("crates/playground/vendor/build.mjs writes a valid module")
 });
+
+/// The limits are generous, so that the interpreter hits its own recursion limit first, as it does in a browser.
+#[cfg(not(feature = "jit"))]
+fn engine() -> Engine {
+    Engine::new(Config::default().set_max_recursion_depth(20_000).set_max_stack_height(64 << 20))
+}
+
+/// Compiled code runs on the thread's own stack, so it gets half of the 2 MB that a Rust thread has.
+#[cfg(feature = "jit")]
+fn engine() -> Engine {
+    Engine::new(Config::default().max_wasm_stack(1 << 20)).expect("wasmtime supports this processor")
+}
 
 /// Initialises the interpreter and returns whether that succeeded. Outside the browser, this completes
 /// immediately.
@@ -32,14 +48,14 @@ pub struct Instance {
 impl Instance {
     pub fn new() -> Option<Self> {
         let mut store = Store::new(MODULE.engine(), ());
-        let instance = Linker::new(MODULE.engine()).instantiate_and_start(&mut store, &MODULE).ok()?;
-        let address = instance.get_typed_func::<(), u32>(&store, "exchange_address").ok()?;
+        let instance = runtime::Instance::new(&mut store, &MODULE, &[]).ok()?;
+        let address = instance.get_typed_func::<(), u32>(&mut store, "exchange_address").ok()?;
         Some(Instance {
-            memory: instance.get_memory(&store, "memory")?,
+            memory: instance.get_memory(&mut store, "memory")?,
             exchange: address.call(&mut store, ()).ok()?,
-            reset_stack: instance.get_typed_func(&store, "reset_stack").ok()?,
-            load: instance.get_typed_func(&store, "load").ok()?,
-            call: instance.get_typed_func(&store, "call").ok()?,
+            reset_stack: instance.get_typed_func(&mut store, "reset_stack").ok()?,
+            load: instance.get_typed_func(&mut store, "load").ok()?,
+            call: instance.get_typed_func(&mut store, "call").ok()?,
             store,
         })
     }

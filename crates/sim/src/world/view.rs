@@ -180,6 +180,10 @@ impl<P: ProtocolView> Sim for World<P> {
         self.engine().frame()
     }
 
+    fn glyph(&self, node: NodeId) -> crate::Glyph {
+        self.engine().protocol.glyph(node)
+    }
+
     fn picture(&self) -> Option<Picture> {
         World::picture(self)
     }

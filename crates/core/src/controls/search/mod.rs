@@ -4,4 +4,7 @@
 pub mod describe;
 mod state;
 
-pub use state::{FoundFailure, SearchCardAction, SearchPhase, SearchRequest, SearchState, WorkerInstruction};
+pub use state::{
+    FoundFailure, PROGRAM_RUNS, SCHEDULES_TO_PASS, SearchCardAction, SearchPhase, SearchRequest, SearchState,
+    WorkerInstruction,
+};

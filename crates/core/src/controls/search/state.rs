@@ -9,7 +9,11 @@ use netsplit_sim::{Micros, NetworkConfig, When};
 
 /// The number of schedules that a solution must pass. The command line uses the same number when marking
 /// solutions.
-const SCHEDULES_TO_PASS: u64 = 1_000;
+pub const SCHEDULES_TO_PASS: u64 = 1_000;
+
+/// The default number of schedules to try in the playground, where JavaScript runs far more slowly than the
+/// built-in protocols.
+pub const PROGRAM_RUNS: u64 = 10_000;
 
 /// An action that the reader can take on the search card.
 #[derive(Clone, Debug, PartialEq)]
