@@ -69,20 +69,20 @@ impl Tactics {
         if !one_in(4, rng) {
             strikes = pick(&strikes, rng).into_iter().collect();
         }
-        let lets_faults_last = one_in(2, rng);
+        let lets_faults_last = one_in(4, rng);
         Tactics {
             strikes,
             role_salt: one_in(4, rng).then(|| rng.random_in_range(0, u32::MAX.into())),
             reaction_max: (plan.gap / 2) << rng.random_in_range(0, 4),
-            patience: length >> rng.random_in_range(1, if lets_faults_last { 2 } else { 3 }),
+            patience: length >> rng.random_in_range(1, 2),
             lets_faults_last,
             companions: match rng.random_in_range(0, 4) {
                 0 => Companions::None,
-                1 | 2 if !lets_faults_last => Companions::All,
+                1..=3 if !lets_faults_last => Companions::All,
                 _ => Companions::Half,
             },
             has_one_victim: !one_in(4, rng),
-            command_gap: plan.gap << rng.random_in_range(0, 2),
+            command_gap: (plan.gap / 2) << rng.random_in_range(0, 3),
             has_specialists: one_in(2, rng),
             has_noise: faults.liars > 0 || one_in(4, rng),
         }

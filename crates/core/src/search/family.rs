@@ -15,6 +15,9 @@ use std::collections::BTreeSet;
 pub const FAMILIES: u64 = 8;
 /// The number of schedules in a family. After that, a new family takes its place.
 const MEMBERS: u64 = 64;
+/// The number of schedules that a family plays from the start before it continues any. At first every situation is
+/// new, and continuing from those found shallow bugs two to three times later.
+const WARM_UP: u64 = 12;
 /// The number of moments that a family keeps to continue from.
 const CHECKPOINTS_MAX: usize = 4;
 
@@ -74,10 +77,11 @@ impl Family {
         opening: Candidate,
         rng: &mut RandomStream,
     ) -> Option<(Candidate, Outcome)> {
+        let is_warm = self.next / MEMBERS_APART % MEMBERS >= WARM_UP;
         self.next += MEMBERS_APART;
         // A later checkpoint would leave too little time to make use of it.
-        let latest = opening.length / 4 * 3;
-        let adversary = if self.checkpoints.is_empty() || one_in(2, rng) {
+        let latest = opening.length / 3 * 2;
+        let adversary = if !is_warm || self.checkpoints.is_empty() || !one_in(3, rng) {
             Adversary::new(base, plan, opening, rng)?
         } else {
             let index = rng.random_in_range(0, self.checkpoints.len() as u64 - 1);
