@@ -69,12 +69,16 @@ impl Tactics {
         if !one_in(4, rng) {
             strikes = pick(&strikes, rng).into_iter().collect();
         }
-        let lets_faults_last = one_in(4, rng);
+        let lets_faults_last = one_in(3, rng);
+        let patience = length >> rng.random_in_range(1, 2);
+        // A victim that will stay away for long first gets time to do some work in its new role.
+        let reaction_max =
+            if lets_faults_last { patience / 2 } else { (plan.gap / 2) << rng.random_in_range(0, 4) };
         Tactics {
             strikes,
             role_salt: one_in(4, rng).then(|| rng.random_in_range(0, u32::MAX.into())),
-            reaction_max: (plan.gap / 2) << rng.random_in_range(0, 4),
-            patience: length >> rng.random_in_range(1, 2),
+            reaction_max,
+            patience,
             lets_faults_last,
             companions: match rng.random_in_range(0, 4) {
                 0 => Companions::None,
@@ -83,7 +87,7 @@ impl Tactics {
             },
             has_one_victim: !one_in(4, rng),
             command_gap: (plan.gap / 2) << rng.random_in_range(0, 3),
-            has_specialists: one_in(2, rng),
+            has_specialists: lets_faults_last || one_in(3, rng),
             has_noise: faults.liars > 0 || one_in(4, rng),
         }
     }
@@ -231,7 +235,11 @@ impl Adversary {
     }
 
     fn reaction(&self, rng: &mut RandomStream) -> Micros {
-        if one_in(3, rng) { 0 } else { rng.random_in_range(0, self.tactics.reaction_max) }
+        if !self.tactics.lets_faults_last && one_in(3, rng) {
+            0
+        } else {
+            rng.random_in_range(0, self.tactics.reaction_max)
+        }
     }
 
     /// Applies the inputs that are due.
