@@ -3,6 +3,7 @@
 
 mod causes;
 mod channels;
+mod classic_bugs;
 mod clocks;
 mod command_line;
 mod compare_and_set;
