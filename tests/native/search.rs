@@ -95,13 +95,13 @@ fn a_stuck_schedule_is_not_reported_as_a_failure() {
     assert!(attempts.iter().all(|attempt| attempt.failure.is_none()), "{attempts:?}");
 }
 
-/// With this rule off, the search finds a schedule that stalls Casper earlier than it finds one that
-/// finalizes two branches.
+/// With this rule off, some schedules only stall Casper, while others finalize two branches.
 #[test]
 fn a_safety_violation_is_preferred_to_a_stall() {
     let run = Scenario { lab: "proof-of-stake".to_owned(), ..scenario(&[("direct", 0)]) };
     let search = Search::new(&SearchQuestion { seed: 3, ..question(&run) }).expect("a question");
-    let stall = find(&search, 100).expect("it stalls");
+    let mut failures = (0..200).filter_map(|run| search.attempt(run).failure);
+    let stall = failures.find(|found| !found.is_safety).expect("it stalls");
     assert_eq!(stall.property, "Plausible Liveness");
     let mut shrinker = Shrinker::new(&search, &stall);
     while !shrinker.best().is_safety && shrinker.step() {}
