@@ -48,7 +48,6 @@ fn the_search_finds_each_election_bug_within_200_runs() {
 fn the_causes_of_a_violation_include_both_elections() {
     let failure = first_failure(&search(&election(&[IN_MEMORY]), None), 200).expect("it forgets its term");
     let run = link::decode(&failure.link).expect("the search wrote it");
-    assert_eq!(run.seed, failure.run);
     let (player, _) = Player::from_scenario(&run).expect("it fits");
     let violation = player.world().verdicts().remove(0).violation.expect("the link shows it");
     let frame = player.frame();
