@@ -4,3 +4,9 @@
 pub fn effort<T>(usual: T, thorough: T) -> T {
     if std::env::var_os("NETSPLIT_THOROUGH").is_some() { thorough } else { usual }
 }
+
+/// Returns the seed at which random searches begin. It is 1 unless `NETSPLIT_SEED` is set, which a thorough run
+/// does anew each time.
+pub fn first_seed() -> u64 {
+    std::env::var("NETSPLIT_SEED").map_or(1, |text| text.parse().expect("NETSPLIT_SEED is a number"))
+}

@@ -18,6 +18,7 @@ mod languages;
 mod lesson_guide;
 mod lessons;
 mod long_runs;
+mod outside;
 mod own_runs;
 mod partition_comparison;
 mod player;

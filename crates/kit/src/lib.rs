@@ -6,6 +6,7 @@ pub mod blockchain;
 pub mod client;
 pub mod conflicts;
 pub mod dotted_versions;
+pub mod durability;
 pub mod experiment;
 pub mod glossary;
 pub mod items;

@@ -4,8 +4,13 @@
 //! lasts.
 
 use super::quorum::Tally;
-use netsplit_sim::{MS, Micros, MonitorContext, NodeId, Protocol, SortedMap};
+use netsplit_sim::{MS, Micros, MonitorContext, NodeId, Protocol, SortedMap, StoryLine, Value};
 use netsplit_text::msg;
+
+netsplit_sim::story! {
+    NO_LEADER "kit.no-leader" "No server has been the leader since {0}.";
+    UNANSWERED "kit.unanswered" "{0} is still waiting for the reply to a request that it sent at {1}.";
+}
 
 /// Once the faults are over, how long the servers may go without a leader, or a client without its reply.
 pub const DEADLINE: Micros = 5_000 * MS;
@@ -54,5 +59,14 @@ impl LivenessMonitor {
     pub fn waiting_since(&self) -> Option<Micros> {
         let leaderless = (self.leaders.count() == 0).then_some(self.last_led);
         self.requests.iter().map(|(_, sent)| *sent).chain(leaderless).min()
+    }
+
+    /// Describes the longest current wait.
+    pub fn describe_wait(&self) -> Option<StoryLine> {
+        let since = self.waiting_since()?;
+        Some(match self.requests.iter().find(|(_, sent)| *sent == since) {
+            Some((client, _)) => UNANSWERED.fill_placeholders([(*client).into(), Value::Time(since)]),
+            None => NO_LEADER.fill_placeholders([Value::Time(since)]),
+        })
     }
 }

@@ -67,8 +67,6 @@ pub struct Frame {
     pub when: When,
     /// The nodes, indexed by id.
     pub nodes: Vec<NodeFrame>,
-    /// Whether any node has lost its disk so far.
-    pub was_disk_wiped: bool,
     /// The active network partitions.
     pub cuts: Vec<Cut>,
     /// Whether messages are held until delivered by hand.
@@ -166,7 +164,10 @@ pub trait Sim {
     fn message_fields(&self, name: MessageId) -> Option<Vec<InspectorField>>;
     /// Returns the current verdict on each property.
     fn verdicts(&self) -> Vec<Verdict>;
-    /// Returns the number of violated properties, apart from those that the settings give up.
+    /// Returns a sentence for each of the protocol's assumptions that this run has broken.
+    fn broken_assumptions(&self) -> Vec<StoryLine>;
+    /// Returns the number of violated properties, apart from the
+    /// [expected](crate::Properties::is_violation_expected) ones.
     fn violation_count(&self) -> usize;
     /// Returns the lab's extra panels.
     fn panels(&self) -> Vec<Panel>;

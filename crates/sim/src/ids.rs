@@ -39,6 +39,12 @@ impl NodeSet {
         self.0.binary_search(&node).is_ok()
     }
 
+    pub fn insert(&mut self, node: NodeId) {
+        if let Err(place) = self.0.binary_search(&node) {
+            self.0.insert(place, node);
+        }
+    }
+
     /// Iterates over the members in ascending order.
     pub fn iter(&self) -> impl Iterator<Item = NodeId> + '_ {
         self.0.iter().copied()

@@ -1,6 +1,8 @@
 //! The protocol-independent simulator: an event queue, a network with faults, clocks and a trace.
 
+mod assumptions;
 mod byzantine;
+mod cause;
 mod clock;
 mod command;
 mod facade;
@@ -27,7 +29,9 @@ mod value;
 mod view;
 mod world;
 
+pub use assumptions::{ALL_ROLES, Assumptions, FaultHistory, Roles};
 pub use byzantine::ByzantineFault;
+pub use cause::Cause;
 pub use clock::{Causality, LogicalClock, LogicalClockDisplay};
 pub use command::{ArgumentKind, ArgumentSpec, CommandError, CommandIssuer, CommandSpec};
 pub use facade::{Frame, NodeFrame, RunOutcome, SWARM_THRESHOLD, Sim};

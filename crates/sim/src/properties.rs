@@ -1,5 +1,7 @@
 //! The properties that a protocol guarantees, and how they are checked after every event.
 
+use super::assumptions::{ALL_ROLES, Assumptions, FaultHistory};
+use super::cause::Cause;
 use super::clock::LogicalClock;
 use super::history::OperationUpdates;
 use super::ids::{Micros, NodeId, When};
@@ -79,6 +81,12 @@ pub struct Verdict {
     /// The condition that an `eventually` property is still waiting for, if the protocol describes it.
     #[serde(skip)]
     pub awaited: Option<StoryLine>,
+    /// The time by which a violated `eventually` property should have been fulfilled.
+    pub missed_deadline: Option<Micros>,
+    /// If the property is violated, everything before the violation that had put it at risk. If there is
+    /// nothing, the protocol itself is wrong.
+    #[serde(skip)]
+    pub causes: Vec<Cause>,
 }
 
 /// Collects the monitors' findings after one event.
@@ -93,7 +101,10 @@ pub struct PropertyReport {
 impl PropertyReport {
     /// Reports a violation of the property at this index, with the nodes involved and an explanation.
     pub fn add_violation(&mut self, property: usize, nodes: &[NodeId], line: StoryLine) {
-        self.found.push((property, nodes.to_vec(), line));
+        let mut nodes = nodes.to_vec();
+        // After a wipe, a node can contradict its former self.
+        nodes.dedup();
+        self.found.push((property, nodes, line));
     }
 
     /// Reports that the property at this index can't be decided from now on.
@@ -156,6 +167,9 @@ pub struct MonitorContext<'a, P: Protocol> {
     pub operations: OperationUpdates<'a>,
     /// Whether any fault has affected a node, a clock or a message so far.
     pub faulty: bool,
+    pub faults: &'a FaultHistory,
+    /// Whether the node's disk has just been wiped.
+    pub is_wipe: bool,
     /// The simulator's logical clock for this node. It is exact, regardless of which clocks the protocol
     /// keeps.
     pub clock: &'a LogicalClock,
@@ -208,9 +222,20 @@ pub trait Properties: Protocol {
     fn is_property_enabled(_property: usize, _config: &Self::Config) -> bool {
         true
     }
-    /// Whether these settings give up the safety property at this index by design, in exchange for another one.
+    /// States what the properties rest on, and which settings give them up. With all rules on, every violation
+    /// must be explained by something that is reported here. This isn't called after each event, so a
+    /// condition that comes and goes has to be remembered by the monitors.
+    fn check_assumptions(
+        run: &mut Assumptions,
+        _monitors: &Self::Monitors,
+        _nodes: &[NodeState<Self>],
+        _config: &Self::Config,
+    ) {
+        run.assume_disks_survive(ALL_ROLES);
+    }
+    /// Whether these settings violate the safety property at this index in normal use, in exchange for another one.
     /// It is still checked and shown, but a violation neither pauses the run nor counts as a find of the search.
-    fn is_property_given_up(_property: usize, _config: &Self::Config) -> bool {
+    fn is_violation_expected(_property: usize, _config: &Self::Config) -> bool {
         false
     }
     /// Whether the assumptions behind the `eventually` properties hold. If they don't, a missed deadline is

@@ -34,10 +34,12 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         self.take_down(node, trace);
         self.nodes[node.index()].stall = None;
         self.protocol.wipe_disk(node);
-        self.was_disk_wiped = true;
+        self.faults.wiped.insert(node);
         self.record_appearance(node, trace);
         self.narrate_if_changed(true, &WIPED, vec![node.into()], trace);
+        self.is_wiping = true;
         self.show_to_monitors(node, trace);
+        self.is_wiping = false;
         true
     }
 
@@ -96,6 +98,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             return;
         }
         self.protocol.set_health(node, Health::Paused);
+        self.faults.paused.insert(node);
         let lane = &mut self.nodes[node.index()];
         lane.stall = Some(DiskStall { is_blocking: true, command: None });
         if self.protocol.clock_display().is_none() {

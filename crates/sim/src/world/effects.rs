@@ -138,6 +138,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             own: lane.skew.local_time(self.now),
             clock: &lane.clock,
             faulty: self.faulty,
+            faults: &self.faults,
+            is_wipe: self.is_wiping,
             runtimes: &self.nodes,
         };
         self.protocol.check_after_event(moment, asked, &mut report);
@@ -151,11 +153,12 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             }
         }
         for (property, nodes, line) in report.found {
-            let known = self.violations.iter().any(|known| known.property == property);
+            let known = self.violations.iter().any(|(known, _)| known.property == property);
             // Ignore violations of properties that are disabled by the settings.
             if !known && self.protocol.is_property_enabled(property) {
-                self.violations.push(Violation { property, when: self.when(), nodes, line });
-                self.unexpected_violations += usize::from(!self.protocol.is_property_given_up(property));
+                let violation = Violation { property, when: self.when(), nodes, line };
+                self.violations.push((violation, self.causes_for(property)));
+                self.unexpected_violations += usize::from(!self.protocol.is_violation_expected(property));
             }
         }
         report.story_lines
@@ -274,6 +277,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
     ) {
         let number = self.messages;
         self.messages += 1;
+        self.faults.was_message_lost |= matches!(journey.lost, Some((_, LossReason::Network)));
+        self.faults.was_message_duplicated |= name.copy > 0;
         let held = (self.network.held || self.network.blocks(name.from, name.to)) && journey.lost.is_none();
         let due = if held { Micros::MAX } else { self.arrival(name, journey.delay) };
         if let Some(trace) = trace {
@@ -309,7 +314,16 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             }
             return;
         }
-        let flight = InFlightMessage { name, number, seq: 0, due, sent_by, clock, holds_left: HOLDS_MAX };
+        let flight = InFlightMessage {
+            name,
+            number,
+            seq: 0,
+            due,
+            sent_at: self.now,
+            sent_by,
+            clock,
+            holds_left: HOLDS_MAX,
+        };
         let slot = self.free_flight_slots.pop().unwrap_or_else(|| {
             self.flights.push(None);
             self.flights.len() as u32 - 1

@@ -2,6 +2,8 @@
 
 use super::erased::{ErasedProtocol, HandlerCall, HandlerCallContext};
 use super::runtime::{NodeRuntime, TimerSlot};
+use crate::assumptions::{FaultHistory, Risk};
+use crate::cause::Cause;
 use crate::clock::{LogicalClock, LogicalClockDisplay};
 use crate::facade::{FLIGHTS_MAX, RunOutcome};
 use crate::history::{Operation, PrunedOperations};
@@ -29,6 +31,7 @@ pub(super) struct InFlightMessage {
     /// entry for the message is stale.
     pub seq: u64,
     pub due: Micros,
+    pub sent_at: Micros,
     pub sent_by: u64,
     /// The sender's clock. All messages of one event share it, as do all copies of the world.
     pub clock: Rc<LogicalClock>,
@@ -38,7 +41,7 @@ pub(super) struct InFlightMessage {
 
 /// A node's static display information.
 #[derive(Debug)]
-pub(super) struct NodeRoleAndPosition {
+pub(crate) struct NodeRoleAndPosition {
     pub role: &'static str,
     pub place: StagePosition,
 }
@@ -90,8 +93,8 @@ pub(super) struct Engine<T: ?Sized> {
     pub nodes: Vec<NodeRuntime>,
     pub infos: Rc<[NodeRoleAndPosition]>,
     pub names: Rc<[String]>,
-    pub violations: Vec<Violation>,
-    /// How many of the violations are of properties that the settings don't give up.
+    pub violations: Vec<(Violation, Vec<Cause>)>,
+    /// How many of the violations aren't expected under the settings.
     pub unexpected_violations: usize,
     /// The indices of the properties that can no longer be decided.
     pub undecided: Vec<usize>,
@@ -100,7 +103,13 @@ pub(super) struct Engine<T: ?Sized> {
     pub last_input_at: Micros,
     /// Whether any fault has occurred so far.
     pub faulty: bool,
-    pub was_disk_wiped: bool,
+    pub faults: FaultHistory,
+    /// The longest delay of the messages that are no longer in flight.
+    pub longest_delay: Micros,
+    /// The risks from before the latest change to a setting or a clock.
+    pub earlier_risks: Vec<Risk>,
+    /// Set while the monitors look at a wipe.
+    pub is_wiping: bool,
     pub history: SharedVec<Operation>,
     pub forgotten: PrunedOperations,
     pub checks_properties: bool,
@@ -143,7 +152,10 @@ impl<T> Engine<T> {
             undecided: Vec::new(),
             last_input_at: 0,
             faulty,
-            was_disk_wiped: false,
+            faults: FaultHistory::default(),
+            longest_delay: 0,
+            earlier_risks: Vec::new(),
+            is_wiping: false,
             history: SharedVec::new(),
             forgotten: PrunedOperations::default(),
             checks_properties: true,
@@ -401,7 +413,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
     /// Removes the in-flight message from `slot` and frees the slot.
     fn take_flight(&mut self, slot: u32) -> Option<InFlightMessage> {
         let flight = self.flights[slot as usize].take();
-        if flight.is_some() {
+        if let Some(flight) = &flight {
+            self.longest_delay = self.longest_delay.max(self.now - flight.sent_at);
             self.free_flight_slots.push(slot);
         }
         flight

@@ -1,6 +1,7 @@
 //! The type-erased interface through which a world calls its protocol. The rest of the world is
 //! protocol-independent, so size-optimised builds compile it only once, against `dyn ErasedProtocol`.
 
+use crate::assumptions::{Assumptions, FaultHistory};
 use crate::byzantine::ByzantineFault;
 use crate::clock::{LogicalClock, LogicalClockDisplay};
 use crate::command::CommandError;
@@ -60,6 +61,8 @@ pub struct MonitoredEvent<'a> {
     pub clock: &'a LogicalClock,
     /// Whether any fault has occurred so far.
     pub faulty: bool,
+    pub faults: &'a FaultHistory,
+    pub is_wipe: bool,
     pub(super) runtimes: &'a [super::NodeRuntime],
 }
 
@@ -161,7 +164,8 @@ pub trait ErasedProtocol {
     fn steps_taken(&self) -> Option<u64>;
     /// Whether the property at this index applies with the current settings.
     fn is_property_enabled(&self, property: usize) -> bool;
-    fn is_property_given_up(&self, property: usize) -> bool;
+    fn check_assumptions(&self, run: &mut Assumptions);
+    fn is_violation_expected(&self, property: usize) -> bool;
     /// Whether the assumptions behind the `eventually` properties hold.
     fn do_liveness_assumptions_hold(&self, network: &crate::NetworkConfig) -> bool;
     /// Whether the `eventually` property at this index is currently fulfilled.

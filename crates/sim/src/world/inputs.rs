@@ -222,6 +222,9 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             Input::Byzantine(node, lie) => {
                 let before = self.protocol.byzantine_fault(*node);
                 self.protocol.set_byzantine_fault(*node, *lie);
+                if *lie != 0 {
+                    self.faults.byzantine.insert(*node);
+                }
                 let now = self.protocol.byzantine_fault(*node);
                 let (changed, way) = (before != now, now.map(|lie| tr(lie.label).into()));
                 let said = if way.is_some() { &BYZANTINE } else { &HONEST };
@@ -304,6 +307,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             return false;
         }
         self.protocol.set_health(node, Health::Crashed);
+        self.faults.crashed.insert(node);
         let lane = &mut self.nodes[node.index()];
         if let Some(stall) = &mut lane.stall {
             *stall = DiskStall::default();
@@ -338,6 +342,10 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
     fn restart(&mut self, node: NodeId, trace: &mut OptionalTrace) -> bool {
         let crashed = self.protocol.health(node) == Health::Crashed;
         if crashed {
+            // A node that was down from the beginning is only joining.
+            if self.faults.crashed.contains(node) {
+                self.faults.restarted.insert(node);
+            }
             self.narrate_if_changed(true, &RESTARTED, vec![node.into()], trace);
             self.start_node(node, trace);
         }
@@ -349,6 +357,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             return false;
         }
         self.protocol.set_health(node, Health::Paused);
+        self.faults.paused.insert(node);
         self.record_appearance(node, trace);
         self.narrate_if_changed(true, &PAUSED, vec![node.into()], trace);
         if self.protocol.observes_pauses() {
@@ -393,6 +402,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
     }
 
     fn cut(&mut self, sides: &[NodeSet], one_way: bool, trace: &mut OptionalTrace) -> bool {
+        self.faults.was_partitioned = true;
         self.network.cuts_made += 1;
         let id = self.network.cuts_made;
         let rest: NodeSet = sides[1..].iter().flat_map(NodeSet::iter).collect();
@@ -431,6 +441,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
 
     /// Sets a node's clock. Running timers keep their remaining duration as measured by that clock.
     fn skew(&mut self, node: NodeId, offset: i64, drift: i32, trace: &mut OptionalTrace) -> bool {
+        self.remember_risks();
         let now = self.now;
         let lane = &mut self.nodes[node.index()];
         let old = lane.skew;
@@ -439,6 +450,9 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         }
         lane.skew = SkewedClock::new(now, offset, drift);
         let skew = lane.skew;
+        if now > 0 && skew.local_time(now) != old.local_time(now) {
+            self.faults.clock_jumped.insert(node);
+        }
         let running: Vec<_> = lane.timers.iter().enumerate().filter_map(|(i, a)| Some((i, a.set?))).collect();
         for (place, set) in running {
             let left = old.local_duration(set.due.saturating_sub(now));
@@ -455,6 +469,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
     }
 
     fn set(&mut self, key: &str, value: i64, trace: &mut OptionalTrace) -> bool {
+        self.remember_risks();
         let (before, held) = (self.setting(key), self.protocol.holds_messages());
         if self.protocol.set_setting(key, value) {
             self.network.usual = self.protocol.delay_rules();
@@ -475,6 +490,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         let mut args = vec![name.from.into(), name.to.into()];
         match input {
             Input::Drop(_) => {
+                self.faults.was_message_lost = true;
                 self.lose_message(slot, LossReason::Dropped, trace);
                 // A stream only loses messages by breaking, so the receiver sees a disconnect too.
                 if self.protocol.link_kind() == LinkKind::Stream {

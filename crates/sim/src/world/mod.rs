@@ -9,6 +9,7 @@ mod fifo;
 mod inputs;
 mod nodes;
 mod picture;
+mod risks;
 mod runtime;
 mod view;
 
@@ -19,7 +20,8 @@ use super::network::{LinkKind, Network, NetworkConfig};
 use super::protocol::NodeState;
 use super::trace::Trace;
 use super::view::ProtocolView;
-use engine::{Engine, InFlightMessage, NodeRoleAndPosition, OptionalTrace};
+pub(crate) use engine::NodeRoleAndPosition;
+use engine::{Engine, InFlightMessage, OptionalTrace};
 use nodes::ProtocolState;
 pub(crate) use runtime::NodeRuntime;
 use runtime::SkewedClock;
@@ -62,6 +64,9 @@ impl<P: ProtocolView> World<P> {
             Engine::new(seed, network, chairs, names, ProtocolState::new(config, kinds.into(), disks));
         for (lane, (offset, drift)) in engine.nodes.iter_mut().zip(clocks) {
             lane.skew = SkewedClock::new(0, offset, drift);
+        }
+        for (node, _) in engine.protocol.slots.iter().enumerate().filter(|(_, slot)| slot.fault != 0) {
+            engine.faults.byzantine.insert(node.into());
         }
         World(engine)
     }

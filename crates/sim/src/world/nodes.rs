@@ -4,6 +4,7 @@ use super::Scratch;
 use super::erased::{
     DigestPart, ErasedProtocol, HandlerCall, HandlerCallContext, MessageLocation, MonitoredEvent,
 };
+use crate::assumptions::Assumptions;
 use crate::byzantine::ByzantineFault;
 use crate::clock::{LogicalClock, LogicalClockDisplay};
 use crate::command::CommandError;
@@ -330,7 +331,7 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
         asked: OperationUpdates,
         report: &mut PropertyReport,
     ) {
-        let MonitoredEvent { when, node, own, clock, faulty, runtimes } = moment;
+        let MonitoredEvent { when, node, own, clock, faulty, faults, is_wipe, runtimes } = moment;
         let (slots, config) = (&self.slots, &self.config);
         let seen = MonitorContext {
             when,
@@ -340,6 +341,8 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
             config,
             operations: asked,
             faulty,
+            faults,
+            is_wipe,
             clock,
             runtimes,
         };
@@ -354,8 +357,12 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
         P::is_property_enabled(property, &self.config)
     }
 
-    fn is_property_given_up(&self, property: usize) -> bool {
-        P::is_property_given_up(property, &self.config)
+    fn check_assumptions(&self, run: &mut Assumptions) {
+        P::check_assumptions(run, &self.monitors, &self.slots, &self.config);
+    }
+
+    fn is_violation_expected(&self, property: usize) -> bool {
+        P::is_violation_expected(property, &self.config)
     }
 
     fn do_liveness_assumptions_hold(&self, network: &crate::NetworkConfig) -> bool {

@@ -54,7 +54,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
     }
 
     fn standing(&self, property: usize, kind: PropertyKind) -> PropertyStatus {
-        if self.violations.iter().any(|violation| violation.property == property) {
+        if self.violations.iter().any(|(violation, _)| violation.property == property) {
             return PropertyStatus::Violated;
         }
         if self.undecided.contains(&property) {
@@ -100,7 +100,6 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             nodes: (0..self.nodes.len()).map(|i| self.node_frame(i)).collect(),
             cuts: self.network.cuts.clone(),
             held: self.network.held,
-            was_disk_wiped: self.was_disk_wiped,
         }
     }
 
@@ -118,14 +117,24 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
 
     /// See [`Sim::verdicts`].
     fn verdicts(&self) -> Vec<Verdict> {
-        let verdict = |(i, property): (usize, &crate::PropertyDescription)| Verdict {
-            property: *property,
-            standing: self.standing(i, property.kind),
-            violation: self.violations.iter().find(|violation| violation.property == i).cloned(),
-            awaited: self.protocol.describe_wait(i),
+        let all = 0..self.protocol.properties().len();
+        all.filter(|i| self.protocol.is_property_enabled(*i)).map(|i| self.verdict(i)).collect()
+    }
+
+    fn verdict(&self, index: usize) -> Verdict {
+        let property = self.protocol.properties()[index];
+        let standing = self.standing(index, property.kind);
+        let recorded = self.violations.iter().find(|(violation, _)| violation.property == index);
+        let (violation, missed_deadline, causes) = match (recorded, property.kind) {
+            (Some((violation, causes)), _) => (Some(violation.clone()), None, causes.clone()),
+            (None, PropertyKind::Eventually(within)) if standing == PropertyStatus::Violated => {
+                let wait = self.protocol.waiting_since(index).filter(|since| since + within <= self.now);
+                (None, Some(self.last_input_at.max(wait.unwrap_or(0)) + within), self.causes_for(index))
+            }
+            (None, _) => (None, None, Vec::new()),
         };
-        let all = self.protocol.properties().iter().enumerate();
-        all.filter(|(i, _)| self.protocol.is_property_enabled(*i)).map(verdict).collect()
+        let awaited = self.protocol.describe_wait(index);
+        Verdict { property, standing, violation, awaited, missed_deadline, causes }
     }
 
     /// See [`Sim::setting`].
@@ -222,6 +231,10 @@ impl<P: ProtocolView> Sim for World<P> {
 
     fn verdicts(&self) -> Vec<Verdict> {
         self.engine().verdicts()
+    }
+
+    fn broken_assumptions(&self) -> Vec<StoryLine> {
+        self.engine().broken_assumptions()
     }
 
     fn violation_count(&self) -> usize {

@@ -91,7 +91,7 @@ impl Properties for Node {
         }
     }
 
-    fn is_property_given_up(property: usize, config: &Config) -> bool {
+    fn is_violation_expected(property: usize, config: &Config) -> bool {
         property == NO_HERD && config.recipe == Recipe::SimpleLock
     }
 

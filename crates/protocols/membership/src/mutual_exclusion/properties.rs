@@ -71,7 +71,7 @@ impl Properties for Process {
         true
     }
 
-    fn is_property_given_up(property: usize, config: &Config) -> bool {
+    fn is_violation_expected(property: usize, config: &Config) -> bool {
         property == ORDER && !config.keeps_order()
     }
 

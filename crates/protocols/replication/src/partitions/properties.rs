@@ -113,7 +113,7 @@ impl Properties for Register {
     }
 
     /// No store is both linearizable and available during a partition (Gilbert and Lynch 2002, theorem 1).
-    fn is_property_given_up(property: usize, config: &Config) -> bool {
+    fn is_violation_expected(property: usize, config: &Config) -> bool {
         property == if config.is_cp() { AVAILABILITY } else { ATOMIC }
     }
 

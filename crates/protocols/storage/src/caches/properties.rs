@@ -73,7 +73,7 @@ impl Properties for Node {
         property != NO_HERD || config.scheme == Scheme::LookAside
     }
 
-    fn is_property_given_up(property: usize, config: &Config) -> bool {
+    fn is_violation_expected(property: usize, config: &Config) -> bool {
         property == FRESH && matches!(config.scheme, Scheme::Expiry | Scheme::Callbacks)
     }
 

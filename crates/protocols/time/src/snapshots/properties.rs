@@ -57,7 +57,7 @@ impl Properties for Bank {
     }
 
     /// Without markers, nothing keeps a cut consistent.
-    fn is_property_given_up(_: usize, config: &Config) -> bool {
+    fn is_violation_expected(_: usize, config: &Config) -> bool {
         config.by_hand
     }
 

@@ -1,0 +1,75 @@
+//! Keeps track of what has put a run's guarantees at risk: broken assumptions, rules that are off, and settings.
+//!
+//! Risks are worked out on demand, so they cost nothing per event.
+
+use super::Engine;
+use super::erased::ErasedProtocol;
+use crate::assumptions::{Assumptions, Risk};
+use crate::cause::Cause;
+use crate::network::NetworkConfig;
+use crate::param::Config;
+use crate::story::StoryLine;
+
+impl<T: ErasedProtocol + ?Sized> Engine<T> {
+    /// Saves the current risks before a change to a setting or a clock removes the evidence.
+    pub(super) fn remember_risks(&mut self) {
+        self.earlier_risks = self.risks();
+        self.earlier_risks.retain(|risk| risk.is_lasting);
+    }
+
+    /// Returns everything in the run so far that can explain a violation of `property`.
+    pub(super) fn causes_for(&self, property: usize) -> Vec<Cause> {
+        self.distinct_causes(&|risk| risk.properties.is_none_or(|those| those.contains(&property)))
+    }
+
+    /// See [`crate::Sim::broken_assumptions`].
+    pub(super) fn broken_assumptions(&self) -> Vec<StoryLine> {
+        let is_checked = |property: &usize| self.protocol.is_property_enabled(*property);
+        let causes =
+            self.distinct_causes(&|risk| risk.properties.is_none_or(|those| those.iter().any(is_checked)));
+        let line = |cause| if let Cause::BrokenAssumption(line) = cause { Some(line) } else { None };
+        causes.into_iter().filter_map(line).collect()
+    }
+
+    fn distinct_causes(&self, is_wanted: &dyn Fn(&Risk) -> bool) -> Vec<Cause> {
+        let (mut ids, mut causes) = (Vec::new(), Vec::new());
+        for risk in self.risks() {
+            if is_wanted(&risk) && !ids.contains(&risk.id) {
+                ids.push(risk.id);
+                causes.push(risk.cause);
+            }
+        }
+        causes
+    }
+
+    fn risks(&self) -> Vec<Risk> {
+        let mut risks = self.current_risks();
+        for earlier in &self.earlier_risks {
+            if !risks.iter().any(|risk| (risk.id, risk.properties) == (earlier.id, earlier.properties)) {
+                risks.push(earlier.clone());
+            }
+        }
+        risks
+    }
+
+    fn current_risks(&self) -> Vec<Risk> {
+        let params = || self.protocol.params().iter().chain(NetworkConfig::params());
+        let under_way = self.flights.iter().flatten().map(|flight| self.now - flight.sent_at);
+        let mut run = Assumptions {
+            faults: &self.faults,
+            network: &self.network.config,
+            longest_delay: under_way.fold(self.longest_delay, u64::max),
+            now: self.now,
+            runtimes: &self.nodes,
+            infos: &self.infos,
+            setting: &|key| params().find(|param| param.key == key).zip(self.setting(key)),
+            properties: None,
+            risks: Vec::new(),
+        };
+        for rule in params().filter(|param| param.rule && self.setting(param.key) == Some(0)) {
+            run.add(rule.key, Cause::RuleOff(rule), true);
+        }
+        self.protocol.check_assumptions(&mut run);
+        run.risks
+    }
+}

@@ -1,0 +1,150 @@
+//! Tests the labs' checks from outside: do they fail on bad runs, and only on bad runs?
+//!
+//! `NETSPLIT_SCHEDULES=2000 LABS=raft cargo test --test all outside:: -- --nocapture` tries more runs, and
+//! `NETSPLIT_SEED` tries other ones. Each failure comes with a shrunk link for `netsplit run`.
+
+mod judge;
+mod schedule;
+
+mod consensus;
+mod membership;
+mod replication;
+mod services;
+mod storage;
+mod time;
+mod transactions;
+
+use crate::effort::first_seed;
+use crate::labs::support::{chosen_labs, on_all_cores, schedules};
+use judge::{Judge, Ruling};
+use netsplit_core::labs::Lab;
+use netsplit_sim::{Cause, PropertyStatus, Trace, Verdict};
+use schedule::{Run, Schedule};
+use std::collections::BTreeMap;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::Mutex;
+use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
+
+const JUDGES: [&[Judge]; 7] = [
+    consensus::JUDGES,
+    membership::JUDGES,
+    replication::JUDGES,
+    services::JUDGES,
+    storage::JUDGES,
+    time::JUDGES,
+    transactions::JUDGES,
+];
+
+fn judge_of(lab: &Lab) -> &'static Judge {
+    JUDGES.into_iter().flatten().find(|judge| judge.lab == lab.about.id).unwrap_or(&Judge::NONE)
+}
+
+/// What is wrong with a run's verdicts: the kind of fault, and the details.
+type Complaint = (String, String);
+
+#[test]
+fn on_hostile_runs_the_checks_agree_with_an_outside_judge_and_every_violation_has_a_cause() {
+    let mut report = String::new();
+    for lab in chosen_labs() {
+        let (id, judge, broken) = (lab.about.id, judge_of(lab), AtomicU64::new(0));
+        report += &try_schedules(lab, Schedule::hostile, |schedule| {
+            let run = schedule.play(judge.reads_trace.then(Trace::default));
+            let rulings = judge.rule.map(|rule| rule(&run)).unwrap_or_default();
+            broken
+                .fetch_add(rulings.iter().any(|ruling| matches!(ruling, Ruling::Broken(..))).into(), Relaxed);
+            let verdicts = run.world.verdicts();
+            let disagreements = rulings.iter().filter_map(|ruling| disagreement(ruling, &verdicts, &run));
+            disagreements
+                .chain(verdicts.iter().filter_map(|verdict| badly_explained(verdict, &run)))
+                .collect()
+        });
+        let broken = broken.into_inner();
+        println!("{id}: the judge found {broken} of {} runs broken", schedules());
+        if judge.rule.is_some() && broken == 0 {
+            report += &format!("\n{id}: the judge found nothing, so it proves nothing");
+        }
+    }
+    assert!(report.is_empty(), "{report}");
+}
+
+#[test]
+fn within_the_fault_model_no_lab_is_accused_although_clients_die() {
+    let accusations = |schedule: &Schedule| {
+        let run = schedule.play(None);
+        let is_given_up =
+            |verdict: &Verdict| verdict.causes.iter().any(|it| matches!(it, Cause::Settings(_)));
+        let verdicts = run.world.verdicts().into_iter();
+        let violated = verdicts.filter(|it| it.standing == PropertyStatus::Violated && !is_given_up(it));
+        let assumptions = run.world.broken_assumptions().into_iter();
+        violated
+            .map(|it| (format!("{} is violated", it.property.label.id()), explanation(&it, &run)))
+            .chain(assumptions.map(|line| (line.id.to_owned(), line.plain_text(run.world.node_names()))))
+            .collect()
+    };
+    let labs = chosen_labs().into_iter();
+    let report: String = labs.map(|lab| try_schedules(lab, Schedule::tolerated, accusations)).collect();
+    assert!(report.is_empty(), "{report}");
+}
+
+fn disagreement(ruling: &Ruling, verdicts: &[Verdict], run: &Run) -> Option<Complaint> {
+    let verdict = |id: &&str| verdicts.iter().find(|verdict| verdict.property.label.id() == *id);
+    match ruling {
+        Ruling::Broken(properties, why) => {
+            let mut shown = properties.iter().filter_map(verdict);
+            let is_missed =
+                shown.all(|it| matches!(it.standing, PropertyStatus::Holds | PropertyStatus::Pending));
+            is_missed.then(|| (format!("{properties:?} should be violated"), why.clone()))
+        }
+        Ruling::Kept(property) => verdict(property)
+            .filter(|verdict| verdict.standing == PropertyStatus::Violated)
+            .map(|verdict| (format!("{property} should hold"), explanation(verdict, run))),
+    }
+}
+
+fn badly_explained(verdict: &Verdict, run: &Run) -> Option<Complaint> {
+    let text = (verdict.standing == PropertyStatus::Violated).then(|| explanation(verdict, run))?;
+    let is_doubled = |name: &String| text.contains(&format!("{name} and {name} "));
+    let fault = if verdict.causes.is_empty() {
+        "has no cause"
+    } else if run.world.node_names().iter().any(is_doubled) {
+        "takes one node for two"
+    } else {
+        return None;
+    };
+    Some((format!("the violation of {} {fault}", verdict.property.label.id()), text))
+}
+
+fn explanation(verdict: &Verdict, run: &Run) -> String {
+    let line = verdict.violation.as_ref().map(|violation| &violation.line).or(verdict.awaited.as_ref());
+    line.map(|line| line.plain_text(run.world.node_names())).unwrap_or_default()
+}
+
+/// Examines random schedules, and returns a report with shrunk examples of each kind of complaint.
+fn try_schedules(
+    lab: &'static Lab,
+    draw: fn(&'static Lab, &Judge, u64) -> Schedule,
+    examine: impl Fn(&Schedule) -> Vec<Complaint> + Sync,
+) -> String {
+    let examine = |schedule: &Schedule| {
+        let panicked = |_| vec![("the run panics".to_owned(), String::new())];
+        BTreeMap::from_iter(catch_unwind(AssertUnwindSafe(|| examine(schedule))).unwrap_or_else(panicked))
+    };
+    let failures = Mutex::new(BTreeMap::<String, Vec<u64>>::new());
+    on_all_cores(schedules(), |number| {
+        let seed = first_seed() + number;
+        for kind in examine(&draw(lab, judge_of(lab), seed)).into_keys() {
+            failures.lock().expect("no thread panics").entry(kind).or_default().push(seed);
+        }
+    });
+    let mut report = String::new();
+    for (kind, mut seeds) in failures.into_inner().expect("no thread panics") {
+        report += &format!("\n{}: {kind}, in {} runs", lab.about.id, seeds.len());
+        seeds.sort_unstable();
+        for seed in seeds.into_iter().take(3) {
+            let short =
+                draw(lab, judge_of(lab), seed).shrink(|schedule| examine(schedule).contains_key(&kind));
+            report += &format!("\n  seed {seed}: {}\n{short}", examine(&short)[&kind]);
+        }
+    }
+    report
+}
