@@ -18,7 +18,7 @@ jobs:
     runs-on: ubuntu-latest
     # Debian has Firefox and WebKit for the tours; Ubuntu has Firefox as a snap only. The version must match rust-toolchain.toml.
     container: rust:1.95.0-trixie
-    timeout-minutes: 120
+    timeout-minutes: ${{ github.event_name == 'schedule' && 300 || 120 }}
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6

@@ -7,7 +7,7 @@ use std::process::{Command, Output, Stdio};
 
 const NETSPLIT: &str = env!("CARGO_BIN_EXE_netsplit");
 
-fn stdout(arguments: &[&str]) -> String {
+pub fn stdout(arguments: &[&str]) -> String {
     let output = Command::new(NETSPLIT).args(arguments).output().expect("the program was built");
     String::from_utf8(output.stdout).expect("it prints text")
 }

@@ -48,7 +48,7 @@ fn play(lab: &'static Lab, scene: &'static Scene) -> End {
             .filter(|told| told.event.is_some())
             .map(|told| told.line.plain_text(names))
             .collect(),
-        transcript: transcript::print(lab, &trace, names, &world.verdicts()),
+        transcript: transcript::print(lab, &trace, &*world),
         frame: world.frame(),
     }
 }

@@ -1,5 +1,6 @@
 //! The tests that don't need a browser. Each topic has its own file, and the lab tests have their own folder.
 
+mod causes;
 mod challenges;
 mod chapters;
 mod check_command;

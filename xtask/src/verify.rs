@@ -10,10 +10,12 @@ use crate::tools::{self, Browsers};
 use crate::{Failure, Outcome, web};
 use std::process::Command;
 use std::sync::mpsc;
-use std::time::Instant;
+use std::time::{Instant, UNIX_EPOCH};
 
 /// The environment variable that tells tests to try every case instead of a sample.
 const THOROUGH: &str = "NETSPLIT_THOROUGH";
+/// The environment variable that chooses the random schedules.
+const SEED: &str = "NETSPLIT_SEED";
 
 /// `cargo xtask test [OPTIONS]`
 pub fn test(options: &[&str]) -> Outcome {
@@ -75,7 +77,11 @@ fn slow_tier() -> Outcome<String> {
 /// Runs both tiers in a new process, so that every step inherits the `THOROUGH` environment variable.
 fn thorough() -> Outcome {
     let mut again = cargo(&["xtask", "test", "--full"]);
-    again.env(THOROUGH, "1");
+    // A new seed each time lets the weekly runs add up, instead of repeating the same schedules.
+    let now = || UNIX_EPOCH.elapsed().unwrap_or_default().as_secs().to_string();
+    let seed = std::env::var(SEED).unwrap_or_else(|_| now());
+    println!("to repeat this run's random schedules, set {SEED}={seed}");
+    again.env(THOROUGH, "1").env(SEED, seed);
     step("all tests, thoroughly", again)
 }
 

@@ -8,10 +8,12 @@ use crate::meter;
 use crate::mistake::Mistake;
 use crate::node::{Node, STATE_BYTES_MAX, check_size, replace};
 use crate::sandbox::{self, Environment, Reply, Request};
+use netsplit_kit::lab::SLIGHT_DRIFT;
 use netsplit_kit::linearizability_monitor;
 use netsplit_sim::{
-    ClockDial, Health, Label, LinkKind, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState,
-    OperationStats, Properties, PropertyDescription, PropertyKind, PropertyReport, StoryLine, label, story,
+    ALL_ROLES, Assumptions, ClockDial, Health, Label, LinkKind, MS, Micros, MonitorContext, NetworkConfig,
+    NodeId, NodeState, OperationStats, Properties, PropertyDescription, PropertyKind, PropertyReport,
+    StoryLine, label, story,
 };
 use netsplit_text::msg;
 use serde_json::value::RawValue;
@@ -126,6 +128,33 @@ impl Properties for Node {
             }
             report.halt(reason);
         }
+    }
+
+    /// A program assumes that only the faults in its `faults` happen.
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &ProgramConfig) {
+        let (faults, servers) = (config.program.faults, config.program.about.fault_model.targets);
+        if !faults.wipe {
+            run.assume_disks_survive(ALL_ROLES);
+        }
+        if !faults.crash {
+            run.assume_no_crashes(servers);
+        } else if !faults.restart {
+            run.assume_no_restarts(servers);
+        }
+        if !faults.pause && !faults.stall {
+            run.assume_no_pauses(servers);
+        }
+        if !faults.cut {
+            run.assume_no_partitions();
+        }
+        if !faults.network {
+            run.assume_no_message_loss();
+            run.assume_no_duplicates();
+        }
+        if faults.offset == 0 {
+            run.assume_no_clock_jumps(ALL_ROLES);
+        }
+        run.assume_drift_within(ALL_ROLES, faults.drift.max(SLIGHT_DRIFT as u32));
     }
 
     fn do_liveness_assumptions_hold(

@@ -4,6 +4,7 @@ use crate::common::Source;
 use crate::progress;
 use netsplit_core::controls::search::{PROGRAM_RUNS, SCHEDULES_TO_PASS, SearchRequest};
 use netsplit_core::scenario::text::InputFormat;
+use netsplit_core::scenario::verdict::describe_causes;
 use netsplit_core::scenario::{self, Scenario, find_lab, link, route};
 use netsplit_core::search::{Failure, Search, SearchQuestion, Shard, Shrinker};
 use netsplit_sim::{FormattedMs, Input, When};
@@ -260,9 +261,10 @@ fn to_text(search: &Search, tried: &Tried) -> Result<String, String> {
     }
     let Some(found) = &tried.found else { return Ok(out + &nothing_found(tried)) };
     let scenario = scenario_of(found)?;
-    let verdicts =
-        lab.build(&scenario.settings, scenario.seed).map(|world| world.verdicts()).unwrap_or_default();
-    let label = verdicts.iter().map(|it| it.property.label).find(|label| label.id() == found.property);
+    let mut world = lab.build(&scenario.settings, scenario.seed).map_err(|why| why.to_string())?;
+    scenario.play(&mut *world, None);
+    let verdict = world.verdicts().into_iter().find(|it| it.property.label.id() == found.property);
+    let label = verdict.as_ref().map(|it| it.property.label);
     let _ = writeln!(
         out,
         "\n{} is violated at {}, in schedule {}:",
@@ -270,7 +272,11 @@ fn to_text(search: &Search, tried: &Tried) -> Result<String, String> {
         FormattedMs(found.at),
         found.run
     );
-    let _ = writeln!(out, "  {}\n", found.text);
+    let _ = writeln!(out, "  {}", found.text);
+    if let Some(causes) = verdict.and_then(|it| describe_causes(lab, &it.causes, world.node_names())) {
+        let _ = writeln!(out, "  {causes}");
+    }
+    out.push('\n');
     for (key, value) in &scenario.settings {
         let _ = writeln!(out, "  set   {key} = {}", shown(key, *value));
     }

@@ -4,9 +4,10 @@ use crate::common::{Which, check_reached, short_id};
 use crate::progress;
 use netsplit_checkers::events;
 use netsplit_core::labs::Lab;
+use netsplit_core::scenario::verdict::{describe_causes, describe_missed_deadline};
 use netsplit_core::scenario::{EVENTS_MAX, Scenario, find_lab, route, transcript};
 use netsplit_draw::text_export;
-use netsplit_sim::{FormattedMs, MS, Micros, Panel, Sim, StoryRecord, Trace, Value, When};
+use netsplit_sim::{FormattedMs, MS, Micros, Panel, Sim, StoryRecord, Trace, Value, Verdict, When};
 use serde_json::json;
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
@@ -53,6 +54,7 @@ pub struct Args {
 
 /// A finished run.
 struct Ran {
+    lab: &'static Lab,
     scenario: Scenario,
     world: Box<dyn Sim>,
     outline: Trace,
@@ -106,12 +108,7 @@ fn recorded(scenario: &Scenario, args: &Args) -> Result<String, String> {
     }
     if args.transcript {
         write_history(player.world(), args)?;
-        return Ok(transcript::print(
-            player.lab(),
-            player.trace(),
-            player.node_names(),
-            &player.world().verdicts(),
-        ));
+        return Ok(transcript::print(player.lab(), player.trace(), player.world()));
     }
     finish(scenario.clone(), args)
 }
@@ -127,7 +124,7 @@ fn ran(mut scenario: Scenario) -> Result<Ran, String> {
     let faithful =
         progress::is_interrupted() || scenario.digest.is_none_or(|recorded| recorded == digest as u32);
     (scenario.shown, scenario.digest) = (world.when(), Some(digest as u32));
-    Ok(Ran { scenario, world, outline, faithful })
+    Ok(Ran { lab, scenario, world, outline, faithful })
 }
 
 /// Like [`Scenario::play`], but reports progress and stops early if the command is interrupted.
@@ -171,6 +168,11 @@ fn to_text(ran: &Ran) -> String {
         let _ =
             writeln!(out, "  {:>12}  {}", FormattedMs(line.when.at).to_string(), line.line.plain_text(names));
     }
+    let assumptions = broken_assumptions(&*ran.world);
+    if !assumptions.is_empty() {
+        let _ =
+            writeln!(out, "\n{}\n  {}", netsplit_text::t!("broken assumptions"), assumptions.join("\n  "));
+    }
     out += "\nproperties\n";
     let verdicts = ran.world.verdicts();
     if verdicts.is_empty() {
@@ -182,6 +184,10 @@ fn to_text(ran: &Ran) -> String {
         let _ = writeln!(out, "  {:<width$}  {}", verdict.property.label.text(), verdict.standing.as_str());
         if let Some(violation) = &verdict.violation {
             let _ = writeln!(out, "    at {}: {}", violation.when, violation.line.plain_text(names));
+        }
+        let causes = describe_causes(ran.lab, &verdict.causes, names);
+        for text in describe_missed_deadline(&verdict, names).into_iter().chain(causes) {
+            let _ = writeln!(out, "    {text}");
         }
     }
     let measurements = measurements(ran);
@@ -199,7 +205,7 @@ fn to_text(ran: &Ran) -> String {
 
 /// Returns the name and value of each measurement of a playground program, whose only panel holds them.
 fn measurements(ran: &Ran) -> Vec<(String, Value)> {
-    let is_program = find_lab(&ran.scenario.lab).is_ok_and(|lab| lab.program().is_some());
+    let is_program = ran.lab.program().is_some();
     let Some(Panel::Table { rows, .. }) = is_program.then(|| ran.world.panels().pop()).flatten() else {
         return Vec::new();
     };
@@ -210,7 +216,7 @@ fn measurements(ran: &Ran) -> Vec<(String, Value)> {
 fn measurement_json(value: &Value) -> serde_json::Value {
     match value {
         Value::None => serde_json::Value::Null,
-        Value::Time(us) => json!(*us as f64 / 1_000.0),
+        Value::Time(us) => json!(ms(*us)),
         _ => {
             let text = value.display_text(&[]);
             text.parse().map_or_else(|_| json!(text), serde_json::Value::Number)
@@ -218,27 +224,43 @@ fn measurement_json(value: &Value) -> serde_json::Value {
     }
 }
 
+fn ms(time: Micros) -> f64 {
+    time as f64 / 1_000.0
+}
+
+fn broken_assumptions(world: &dyn Sim) -> Vec<String> {
+    world.broken_assumptions().iter().map(|line| line.plain_text(world.node_names())).collect()
+}
+
+fn verdict_json(verdict: &Verdict, names: &[String]) -> serde_json::Value {
+    let by_event = verdict.violation.as_ref().map(|violation| {
+        json!({
+            "at_ms": ms(violation.when.at), "event": violation.when.events,
+            "nodes": violation.nodes.iter().map(|n| &names[n.index()]).collect::<Vec<_>>(),
+            "text": violation.line.plain_text(names),
+        })
+    });
+    let by_deadline = verdict.missed_deadline.map(|at| {
+        json!({ "at_ms": ms(at), "event": null, "nodes": [], "text": describe_missed_deadline(verdict, names) })
+    });
+    let causes =
+        verdict.causes.iter().map(|cause| json!({ "kind": cause.kind(), "text": cause.plain_text(names) }));
+    json!({
+        "property": verdict.property.label.id(), "verdict": verdict.standing.as_str(),
+        "violation": by_event.or(by_deadline), "causes": causes.collect::<Vec<_>>(),
+    })
+}
+
 fn to_json(ran: &Ran) -> String {
     let (when, names, world) = (ran.world.when(), ran.world.node_names(), &ran.world);
-    let ms = |at: Micros| at as f64 / 1_000.0;
     let milestone = |line: &StoryRecord| {
         json!({
             "at_ms": ms(line.when.at), "after": line.when.events, "name": line.line.milestone,
             "text": line.line.plain_text(names),
         })
     };
-    let verdicts = world.verdicts().into_iter().map(|verdict| {
-        let violation = verdict.violation.map(|violation| {
-            json!({
-                "at_ms": ms(violation.when.at), "event": violation.when.events,
-                "nodes": violation.nodes.iter().map(|n| &names[n.index()]).collect::<Vec<_>>(),
-                "text": violation.line.plain_text(names),
-            })
-        });
-        json!({ "property": verdict.property.label.id(), "verdict": verdict.standing.as_str(), "violation": violation })
-    });
-    let params = find_lab(&ran.scenario.lab).into_iter().flat_map(Lab::params);
-    let settings = params.map(|param| {
+    let verdicts = world.verdicts().into_iter().map(|verdict| verdict_json(&verdict, names));
+    let settings = ran.lab.params().map(|param| {
         let value = world.setting(param.key).unwrap_or(param.default);
         (param.key.to_owned(), json!(param.format_plain(value)))
     });
@@ -248,7 +270,7 @@ fn to_json(ran: &Ran) -> String {
         "time_ms": ms(when.at), "events": when.events, "messages": world.message_count(), "bytes": ran.outline.total_message_bytes(),
         "digest": format!("{:016x}", world.digest()), "faithful": ran.faithful,
         "milestones": ran.outline.story.iter().map(milestone).collect::<Vec<_>>(),
-        "verdicts": verdicts.collect::<Vec<_>>(),
+        "verdicts": verdicts.collect::<Vec<_>>(), "broken_assumptions": broken_assumptions(&**world),
         "warnings": world.setting_warnings(), "link": route::address(&ran.scenario),
     });
     for (name, value) in measurements(ran) {

@@ -11,10 +11,12 @@ pub fn notice_banner_view(notice: Option<&Notice>, dispatch: &Callback<Msg>, clo
     let close = close.reform(|_: MouseEvent| ());
     let body = match notice {
         None => return html! { <div class="banner-place"></div> },
-        Some(Notice::Violation { text, event, .. }) => html! {
+        Some(Notice::Violation { text, cause, event, .. }) => html! {
             <>
-                <p>{ text }</p>
-                <button class="btn small" onclick={ask(Msg::ReplayCauses(*event))}>{ t!("Replay what led to this") }</button>
+                <p>{ text }if let Some(cause) = cause { { " " }<span class="cause">{ cause }</span> }</p>
+                if let Some(event) = *event {
+                    <button class="btn small" onclick={ask(Msg::ReplayCauses(event))}>{ t!("Replay what led to this") }</button>
+                }
             </>
         },
         Some(notice @ Notice::Branched(first)) => html! {

@@ -4,11 +4,11 @@ use super::fold_view;
 use crate::page::prose::{sentence_view, text_with_glossary_tooltips_view};
 use netsplit_core::controls::{Msg, PlayerHandle};
 use netsplit_core::player::Player;
+use netsplit_core::scenario::verdict::{causes_heading, describe_missed_deadline};
 use netsplit_draw::class::class;
 use netsplit_draw::describe::name;
 use netsplit_draw::numbers::{seconds, thousands};
-use netsplit_draw::words::Glossary;
-use netsplit_sim::{PropertyKind, PropertyStatus, Verdict};
+use netsplit_sim::{Cause, PropertyKind, PropertyStatus, Verdict};
 use netsplit_text::{t, tn, tr};
 use yew::prelude::*;
 
@@ -45,13 +45,25 @@ pub fn guarantees_view((player, dispatch): &(PlayerHandle, Callback<Msg>)) -> Ht
         <section class="sect guarantees" aria-label={t!("Checks")}>
             <h3 title={t!("Checked after every event ({events} so far)", events = thousands(player.current_instant().events))}>{ t!("What it guarantees") }</h3>
             if verdicts.is_empty() { <p class="hint">{ t!("With these settings, the lab checks no properties.") }</p> }
-            if player.frame().was_disk_wiped && !player.lab().tolerated_faults(player.world()).wipe {
-                <p class="hint">{ t!("A disk has been wiped, but these guarantees assume that disks survive. Real \
-                systems often need an extra step to recognise a node that has lost its data.") }</p>
-            }
+            { broken_assumptions_view(&player) }
             { list(shown, false) }
             if !folded.is_empty() { { fold_view(more, false, list(folded, true)) } }
         </section>
+    }
+}
+
+/// Says how the run has left the protocol's fault model, if it has. From then on, a tick is no guarantee.
+pub fn broken_assumptions_view(player: &Player) -> Html {
+    let lines = player.world().broken_assumptions();
+    if lines.is_empty() {
+        return Html::default();
+    }
+    let heading = if lines.len() == 1 { t!("Broken assumption") } else { t!("Broken assumptions") };
+    html! {
+        <div class="assumptions" role="note" aria-label={heading}>
+            <b>{ heading }</b>
+            { for lines.iter().map(|line| html! { <p>{ line.plain_text(player.node_titles()) }</p> }) }
+        </div>
     }
 }
 
@@ -68,6 +80,14 @@ fn check(verdict: &Verdict, detailed: bool, player: &Player, dispatch: &Callback
     // so only then does `None` mean that the property currently holds.
     let is_true_now =
         player.lab().program().is_some() && !player.world().is_stuck() && verdict.awaited.is_none();
+    // A lab's clients are often waiting for a moment, so this line would flicker while all is well.
+    let is_wait_shown = match verdict.standing {
+        PropertyStatus::Holds | PropertyStatus::Pending => {
+            player.lab().program().is_some() || !player.is_playing()
+        }
+        PropertyStatus::Unknown => true,
+        PropertyStatus::Violated => false,
+    };
     let (mark, class) = status_symbol_and_css_class(verdict.standing);
     let property = verdict.property;
     let (statement, source) = statement_and_source(tr(property.about));
@@ -86,13 +106,13 @@ fn check(verdict: &Verdict, detailed: bool, player: &Player, dispatch: &Callback
                 <span class={if verdict.standing == PropertyStatus::Holds { "unseen" } else { class }}>{ " · " }{ tr(verdict.standing.as_str()) }</span>
             </p>
             { deadline(property.kind) }
-            if let (Some(awaited), None) = (&verdict.awaited, &verdict.violation) {
+            if let Some(awaited) = verdict.awaited.as_ref().filter(|_| is_wait_shown) {
                 <p class="hint">{ awaited.plain_text(names) }</p>
             }
             if is_true_now && verdict.standing == PropertyStatus::Pending {
                 <p class="hint">{ t!("The property holds for now, but the result isn't final until the deadline.") }</p>
             }
-            { violation(verdict, names, glossary, dispatch) }
+            { violation(verdict, player, dispatch) }
         </li>
     }
 }
@@ -108,26 +128,42 @@ fn deadline(kind: PropertyKind) -> Html {
     }
 }
 
-fn violation(verdict: &Verdict, names: &[String], glossary: Glossary, dispatch: &Callback<Msg>) -> Html {
+/// Renders what went wrong and why, if the property is violated.
+fn violation(verdict: &Verdict, player: &Player, dispatch: &Callback<Msg>) -> Html {
+    let names = player.node_titles();
+    let cause =
+        |cause: &Cause| html! { <span data-cause={cause.kind()}>{ " " }{ cause.plain_text(names) }</span> };
+    let causes = causes_heading(player.lab(), &verdict.causes).map(
+        |heading| html! { <p class="why"><b>{ heading }</b>{ for verdict.causes.iter().map(cause) }</p> },
+    );
+    if let Some(text) = describe_missed_deadline(verdict, names) {
+        return html! { <div class="violation"><p>{ text }</p>{ causes }</div> };
+    }
     let Some(violation) = &verdict.violation else { return Html::default() };
-    let when = violation.when;
+    let (when, event) = (violation.when, player.event_behind(violation));
     let onclick = {
         let dispatch = dispatch.clone();
         Callback::from(move |_: MouseEvent| {
             dispatch.emit(Msg::Seek(when));
-            dispatch.emit(Msg::ReplayCauses(when.events));
+            if let Some(event) = event {
+                dispatch.emit(Msg::ReplayCauses(event));
+            }
         })
     };
-    let at = t!("{time} s, event {number}", time = seconds(when.at), number = thousands(when.events));
+    let time = seconds(when.at);
+    let at = t!("{time} s, event {number}", time, number = thousands(when.events));
     let nodes: Vec<&str> = violation.nodes.iter().map(|node| name(names, *node)).collect();
     html! {
         <div class="violation">
-            <p>{ sentence_view(&violation.line.sentence_parts(names), glossary) }</p>
+            <p>{ sentence_view(&violation.line.sentence_parts(names), player.lab().words()) }</p>
+            { causes }
             <dl class="kv">
                 <dt>{ t!("at") }</dt><dd>{ at }</dd>
                 <dt>{ t!("nodes") }</dt><dd>{ nodes.join(" ") }</dd>
             </dl>
-            <button type="button" class="btn" {onclick}>{ t!("Replay what led to this") }</button>
+            <button type="button" class="btn" {onclick}>
+                if event.is_some() { { t!("Replay what led to this") } } else { { t!("Go to {time} s", time) } }
+            </button>
         </div>
     }
 }

@@ -6,7 +6,8 @@
 //! `UPDATE_GOLDEN=1 cargo test --test all labs::rules` searches again wherever one is missing or out of date.
 //! If the search finds nothing with a rule off, either the rule is unnecessary or a property is missing.
 
-use super::support::{chosen_labs, on_all_cores, schedules};
+use super::support::{chosen_labs, on_all_cores, schedules_or};
+use crate::effort::{effort, first_seed};
 use crate::golden_files;
 use netsplit_core::search::{Failure, Search, SearchQuestion, Shard, Shrinker};
 use netsplit_core::labs::{self, Lab};
@@ -22,11 +23,11 @@ const RUNS: u64 = 100_000;
 /// The golden file that stores the counterexamples.
 const FOUND: &str = "crates/practice/src/kinds/safety/counterexamples.txt";
 
-fn search(lab: &Lab, off: Option<&str>) -> Search {
+fn search(lab: &Lab, off: Option<&str>, seed: u64) -> Search {
     let settings = off.map(|rule| (rule.to_owned(), 0)).into_iter().collect();
     let scenario = Scenario { lab: lab.about.id.to_owned(), settings, seed: 1, ..Scenario::default() };
     let question =
-        SearchQuestion { run: link::encode(&scenario), from_shown: false, any_fault: false, seed: 1 };
+        SearchQuestion { run: link::encode(&scenario), from_shown: false, any_fault: false, seed };
     Search::new(&question).expect("a question that can be asked")
 }
 
@@ -44,7 +45,7 @@ fn a_vote_for_a_stale_log_is_shown_with_three_servers_and_no_membership_change()
 /// input count and a link.
 fn without(lab: &Lab, rule: &str) -> String {
     let what = format!("{} without {rule}", lab.about.id);
-    let search = search(lab, Some(rule));
+    let search = search(lab, Some(rule), 1);
     let found = (0..RUNS).find_map(|run| search.attempt(run).failure);
     let found = found.unwrap_or_else(|| panic!("{what}: nothing in {RUNS} schedules"));
     let mut shrinker = Shrinker::new(&search, &found);
@@ -106,8 +107,8 @@ const SHARDS: u64 = 4;
 fn the_search_finds_no_violation_in_any_lab_with_all_rules_on() {
     for lab in chosen_labs() {
         on_all_cores(SHARDS, |index| {
-            let search = search(lab, None);
-            let mut attempts = Shard { index, of: SHARDS }.schedules(0..schedules()).map(|run| search.attempt(run));
+            let search = search(lab, None, first_seed());
+            let mut attempts = Shard { index, of: SHARDS }.schedules(0..schedules_or(effort(150, 20_000))).map(|run| search.attempt(run));
             let wrong = attempts.find(|attempt| attempt.failure.is_some() || attempt.stuck);
             assert!(wrong.is_none(), "{}: {wrong:?}", lab.about.id);
         });

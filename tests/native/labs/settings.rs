@@ -1,5 +1,5 @@
 //! Checks the verdicts under non-default settings. With all rules on, no valid settings should cause a panic, a
-//! stuck run or a violation that the lab doesn't warn about. The search varies only faults, so it can't find
+//! stuck run or a violation whose cause the lab doesn't name. The search varies only faults, so it can't find
 //! a deadline that was computed without regard to a setting.
 //!
 //! `NETSPLIT_SETTINGS=2000 LABS=gossip cargo test --test all labs::settings` tries more runs. Each failure
@@ -16,7 +16,6 @@ use netsplit_checkers::sequential;
 use netsplit_kit::lab::Faults;
 use netsplit_kit::script::{cut, heal, set};
 use netsplit_core::labs::{Lab, Settings};
-use netsplit_transactions::acid::Level;
 use netsplit_core::scenario::{Scenario, link};
 use netsplit_sim::{Input, Micros, NodeId, Param, PropertyKind, PropertyStatus, RandomStream, RunOutcome, Sim, TimedInput, When};
 use std::collections::BTreeMap;
@@ -29,39 +28,6 @@ const LOOKS: u64 = 16;
 /// The maximum length of a history passed to the offline checkers. `STEPS_MAX` limits their search.
 const OPERATIONS_MAX: usize = 300;
 const STEPS_MAX: u64 = 5_000;
-
-/// Returns whether the lab documents, in a warning or in the property's description, that `property` isn't
-/// guaranteed under the world's settings.
-fn is_given_up(lab: &str, property: &str, world: &dyn Sim) -> bool {
-    let warns = |words: &str| world.setting_warnings().iter().any(|warning| warning.contains(words));
-    let is_set = |key| world.setting(key) > Some(0);
-    match (lab, property) {
-        ("acid", "Consistent") => world.setting("isolation") != Some(Level::Serializable as i64),
-        ("two-phase-commit" | "three-phase-commit", "AC3 Abort Justified") => {
-            warns("needlessly") || warns("break atomicity")
-        }
-        ("three-phase-commit", "AC1 Agreement" | "AC4 Stable" | "Money Conserved") => {
-            warns("break atomicity")
-        }
-        ("isr", "No Acknowledged Record Lost") => warns("can be lost") || is_set("flush_interval"),
-        ("primary-backup", "No Acknowledged Write Lost" | "No Dirty Read") => is_set("fallback"),
-        ("partitions", "Availability") => world.setting("strategy") <= Some(1),
-        ("partitions", "Linearizability") => world.setting("strategy") > Some(1),
-        ("elections", "Highest Number Wins") => warns("two leaders"),
-        ("mutual-exclusion", "Happened-Before Order") => !matches!(world.setting("algorithm"), Some(2 | 3)),
-        ("coordination", "No Herd Effect") => world.setting("recipe") == Some(1),
-        ("caches", "No Stale Read") => matches!(world.setting("scheme"), Some(0 | 2)),
-        ("gossip", "No Resurrection") => is_set("retention"),
-        ("deployment", "Nothing Is Broken Off") => warns("can lose requests"),
-        ("deployment", "A Bad Version Reaches Few") => is_set("bad"),
-        ("clock-sync", "Within Its Bound") => warns("bounds might be too small"),
-        ("clock-sync", "Time Goes Forward") => warns("Time Goes Forward"),
-        ("snapshots", "Consistent Cut") => is_set("by_hand"),
-        ("generals", "IC1" | "IC2") => warns("can't tolerate") || warns("counts as missing"),
-        ("proof-of-work", "Common Prefix") => warns("forks") || warns("half of the hash rate"),
-        _ => false,
-    }
-}
 
 /// Picks a random value for `param`: the minimum, the maximum, a value near the default, or a value of any
 /// magnitude.
@@ -215,8 +181,7 @@ impl Trial<'_> {
             return Some(("stuck".to_owned(), why));
         }
         let verdict = world.verdicts().into_iter().find(|verdict| {
-            verdict.standing == PropertyStatus::Violated
-                && !is_given_up(self.lab.about.id, verdict.property.label.id(), world)
+            verdict.standing == PropertyStatus::Violated && verdict.causes.is_empty()
         })?;
         let line = verdict.violation.map(|violation| violation.line).or(verdict.awaited);
         let text = line.map(|line| line.plain_text(world.node_names())).unwrap_or_default();

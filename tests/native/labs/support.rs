@@ -136,10 +136,12 @@ pub fn assert_says(text: &str, facts: &[&str]) {
 
 /// Returns the number of random schedules to run per lab. `NETSPLIT_SCHEDULES` overrides the default.
 pub fn schedules() -> u64 {
-    let set = std::env::var("NETSPLIT_SCHEDULES").ok();
-    set.map_or(crate::effort::effort(150, 1_000), |text| {
-        text.parse().expect("NETSPLIT_SCHEDULES is a number")
-    })
+    schedules_or(crate::effort::effort(150, 1_000))
+}
+
+/// Like [`schedules`], with another default.
+pub fn schedules_or(default: u64) -> u64 {
+    std::env::var("NETSPLIT_SCHEDULES").map_or(default, |text| text.parse().expect("NETSPLIT_SCHEDULES is a number"))
 }
 
 /// Calls `work` with every number below `count`, in parallel on all cores.

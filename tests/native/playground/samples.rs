@@ -138,7 +138,9 @@ fn a_liveness_violation_is_replayed_from_the_start_and_explained() {
     while playback.is_playing() && playback.player().current_instant().at <= failure.at {
         playback.advance_by_real_seconds(0.1, || 0.0);
     }
-    let Some(Notice::Violation { text, event, .. }) = &playback.notice else { panic!("it didn't pause") };
+    let Some(Notice::Violation { text, event: Some(event), .. }) = &playback.notice else {
+        panic!("it didn't pause")
+    };
     assert!(text.contains("hasn't delivered message"), "{text}");
     let player = playback.player();
     let causes = describe::causes(&player, &player.causes_to_replay(*event, 7));

@@ -87,7 +87,11 @@ fn playback_stays_within_its_time_slices_and_still_pauses_at_a_violation() {
     while playback.is_playing() {
         in_a_slice(|| playback.advance_by_real_seconds(0.1, || 0.0));
     }
-    assert!(matches!(playback.notice, Some(Notice::Violation { event: 26, .. })), "{:?}", playback.notice);
+    assert!(
+        matches!(playback.notice, Some(Notice::Violation { event: Some(26), .. })),
+        "{:?}",
+        playback.notice
+    );
     assert_eq!(playback.player().current_instant(), When { at: 25 * MS, events: 26 });
 }
 

@@ -2,7 +2,7 @@
 
 use super::notice::describe_violation;
 use crate::player::Player;
-use netsplit_sim::{StoryRecord, When};
+use netsplit_sim::{Label, StoryRecord, Violation, When};
 
 /// The maximum number of lines of the story to report in one batch. If there are more, the oldest are
 /// skipped.
@@ -28,10 +28,20 @@ pub struct EmbedHostReporter {
     /// How many lines of the story have been reported. `when` isn't enough, because an action can add a line
     /// at the same instant.
     lines: usize,
+    /// The ids of the properties that were violated at the last report.
+    violated: Vec<&'static str>,
     /// Whether the run was playing at the last report.
     running: bool,
     /// The last error reported.
     error: Option<String>,
+}
+
+/// Returns the violations up to the playhead at which playback pauses.
+fn violations(player: &Player) -> impl Iterator<Item = (Label, Violation)> {
+    let pauses = &player.current_branch().violations;
+    let verdicts = if pauses.is_empty() { Vec::new() } else { player.world().verdicts() };
+    let all = verdicts.into_iter().filter_map(|verdict| Some((verdict.property.label, verdict.violation?)));
+    all.filter(|(_, violation)| pauses.contains(&violation.when))
 }
 
 impl From<&Player> for EmbedHostReporter {
@@ -39,6 +49,7 @@ impl From<&Player> for EmbedHostReporter {
         EmbedHostReporter {
             when: player.current_instant(),
             lines: player.story_line_count_at_playhead(),
+            violated: violations(player).map(|(label, _)| label.id()).collect(),
             ..EmbedHostReporter::default()
         }
     }
@@ -63,16 +74,11 @@ impl EmbedHostReporter {
                 tell(EmbedHostEvent::Story(line, player));
             }
         }
-        let is_new = |when: When| self.when < when && when <= now;
-        if player.current_branch().violations.iter().any(|when| is_new(*when)) {
-            for verdict in player.world().verdicts() {
-                if let Some(how) = verdict.violation.as_ref().filter(|how| is_new(how.when)) {
-                    let label = verdict.property.label;
-                    tell(EmbedHostEvent::Violation(
-                        label.id(),
-                        &describe_violation(label.text(), how, player),
-                    ));
-                }
+        let known = std::mem::take(&mut self.violated);
+        for (label, how) in violations(player) {
+            self.violated.push(label.id());
+            if self.when < how.when || (self.when == how.when && !known.contains(&label.id())) {
+                tell(EmbedHostEvent::Violation(label.id(), &describe_violation(label.text(), &how, player)));
             }
         }
         if (now, running) != (self.when, self.running) {

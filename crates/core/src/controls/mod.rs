@@ -523,6 +523,7 @@ impl Playback {
         }
         // The highlighted events might no longer happen.
         self.highlight = Rc::default();
+        let before = self.violation_counts();
         for input in inputs {
             match self.runs.act(side, input) {
                 Ok(notice) => {
@@ -534,6 +535,12 @@ impl Playback {
                 }
             }
         }
+        // Playback pauses only at violations that lie ahead, so it would miss one that the action itself causes.
+        if let Some(side) = self.violation_counts().iter().zip(&before).position(|(now, before)| now > before)
+        {
+            self.set_playing(false);
+            self.report_stop(StopReason::Violation, Side::BOTH[side]);
+        }
         self.say_stuck();
         self.speech_age = f64::INFINITY;
         if !self.is_playing() && matches!(inputs, [Input::Deliver(_)]) {
@@ -541,6 +548,10 @@ impl Playback {
             let at = self.player().current_instant().at;
             self.runs.seek_time(at);
         }
+    }
+
+    fn violation_counts(&self) -> Vec<usize> {
+        self.current_players.iter().map(|player| player.get().world().violation_count()).collect()
     }
 
     /// Starts playing a new run, or shows why the run couldn't be created.

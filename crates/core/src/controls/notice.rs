@@ -2,8 +2,9 @@
 
 use super::achievement;
 use crate::player::Player;
+use crate::scenario::verdict::describe_causes;
 use netsplit_kit::lab::{Aim, Challenge};
-use netsplit_sim::{Micros, Violation};
+use netsplit_sim::{Cause, Micros, Violation};
 use netsplit_text::{clock, msg, t, tr};
 
 /// The notice for a run that has reached the maximum length.
@@ -15,19 +16,24 @@ pub const RECORDING_FULL: &str = msg!(
 pub const NO_NEXT_STEP: &str =
     msg!("Nothing is due to happen soon, so there's no next step. Press Play, or do something yourself.");
 
+/// How many causes of a violation fit in the banner. The list of checks has all of them.
+const CAUSES_MAX: usize = 2;
+
 /// A message for the banner over the stage.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Notice {
     /// An error message that explains what failed and how to fix it.
     Error(String),
-    /// A property was violated by this event.
+    /// A property was violated.
     Violation {
         /// The name of the violated property.
         property: &'static str,
         /// A sentence that names the property and explains the violation.
         text: String,
-        /// The number of the event that violated the property.
-        event: u64,
+        /// The broken assumption, rule or setting behind the violation, if there is one.
+        cause: Option<String>,
+        /// The number of the event that violated the property, or `None` if a fault did so directly.
+        event: Option<u64>,
     },
     /// An action taken after rewinding created a new branch. Holds the index of the original branch.
     Branched(usize),
@@ -133,13 +139,17 @@ impl Notice {
         if player.world().halt_reason().is_some() {
             return Notice::for_stuck_run(player);
         }
+        let describe = |causes: &[Cause]| {
+            describe_causes(player.lab(), &causes[..causes.len().min(CAUSES_MAX)], player.node_titles())
+        };
         if let Some(verdict) = player.missed_deadline() {
             let (label, event) = (verdict.property.label, player.current_instant().events);
             let missing =
                 verdict.awaited.map(|line| line.plain_text(player.node_titles())).unwrap_or_default();
             let text =
                 t!("“{property}” didn't become true in time. {missing}", property = label.text(), missing);
-            return Some(Notice::Violation { property: label.text(), text, event });
+            let cause = describe(&verdict.causes);
+            return Some(Notice::Violation { property: label.text(), text, cause, event: Some(event) });
         }
         let verdicts = player.world().verdicts();
         let all = verdicts.iter().filter_map(|verdict| Some((verdict, verdict.violation.as_ref()?)));
@@ -148,7 +158,8 @@ impl Notice {
         Some(Notice::Violation {
             property,
             text: describe_violation(property, newest, player),
-            event: newest.when.events,
+            cause: describe(&verdict.causes),
+            event: player.event_behind(newest),
         })
     }
 

@@ -1,7 +1,7 @@
 //! Finds the events that led to a given event.
 
 use super::Player;
-use netsplit_sim::{Operation, SharedVec};
+use netsplit_sim::{Input, Operation, SharedVec, Violation};
 
 impl Player {
     /// Returns the chain of causes that ends in `event`, oldest first. The chain reaches back to an input or
@@ -35,6 +35,15 @@ impl Player {
         chain.sort_unstable();
         chain.dedup();
         chain
+    }
+
+    /// Returns the event that violated a property, or `None` if a crash or a wipe did so directly. The event before
+    /// such a fault has nothing to do with the violation.
+    pub fn event_behind(&self, violation: &Violation) -> Option<u64> {
+        let mut at_that_instant =
+            self.current_branch().inputs.iter().filter(|timed| timed.when == violation.when);
+        let is_fault = at_that_instant.any(|timed| matches!(timed.input, Input::Crash(_) | Input::Wipe(_)));
+        (!is_fault).then_some(violation.when.events)
     }
 
     /// Returns the clients' operations up to the end of the recording, which can be later than the instant shown.

@@ -16,6 +16,7 @@ pub mod route;
 mod scenario;
 pub mod text;
 pub mod transcript;
+pub mod verdict;
 
 pub use dry_run::DryRun;
 pub use exercise_visit::{Evidence, ExerciseVisit};

@@ -1,16 +1,18 @@
 //! Formats a run as a readable transcript: each input, then a horizontal rule, then the events that followed.
 
 use super::text::InputFormat;
+use super::verdict::{describe_causes, describe_missed_deadline};
 use crate::labs::Lab;
 use netsplit_sim::{
     DeliveryStatus, EventKind, EventRecord, FormattedMs, LossReason, MessageRecord, Micros, PropertyStatus,
-    StoryRecord, Trace, Verdict,
+    Sim, StoryRecord, Trace, Verdict,
 };
 use netsplit_text::{decimal_mark, t, tn, tr};
 use std::fmt::Write;
 
 /// Returns the transcript of a run: its inputs, its non-routine events and the final status of each property.
-pub fn print(lab: &Lab, trace: &Trace, names: &[String], verdicts: &[Verdict]) -> String {
+pub fn print(lab: &Lab, trace: &Trace, world: &dyn Sim) -> String {
+    let names = world.node_names();
     let mut writer =
         Writer { inputs: InputFormat { lab, nodes: names }, trace, names, routine: 0, out: String::new() };
     writer.head(t!("boot"));
@@ -36,7 +38,14 @@ pub fn print(lab: &Lab, trace: &Trace, names: &[String], verdicts: &[Verdict]) -
         }
         writer.event(done + 1, event, trace.story.iter_from(first).take(line - first));
     }
-    writer.verdicts(verdicts);
+    let assumptions = world.broken_assumptions();
+    if !assumptions.is_empty() {
+        writer.head(t!("broken assumptions"));
+    }
+    for line in assumptions {
+        writer.say(&line.plain_text(names));
+    }
+    writer.verdicts(&world.verdicts());
     writer.out
 }
 
@@ -153,6 +162,10 @@ impl Writer<'_> {
                     self.say(&format!("{name}: {said}"));
                 }
                 (_, standing) => self.say(&format!("{name}: {}", tr(standing.as_str()))),
+            }
+            let causes = describe_causes(self.inputs.lab, &verdict.causes, self.names);
+            for text in describe_missed_deadline(verdict, self.names).into_iter().chain(causes) {
+                self.say(&format!("  {text}"));
             }
         }
     }

@@ -3,7 +3,7 @@
 //! A schedule is a list of timed inputs, so a run that violates a property can be replayed, shrunk and shared
 //! like any other run.
 
-use netsplit_kit::lab::{Faults, Participants};
+use netsplit_kit::lab::{Faults, Participants, SLIGHT_DRIFT};
 use netsplit_sim::{
     DelayDistribution, DelayRule, Input, MS, Micros, NodeId, NodeSet, Probability, RandomStream, Sim,
 };
@@ -20,9 +20,6 @@ const HARSH_DELAY_FACTOR: u64 = 30;
 
 /// How often the slow links can change in one schedule.
 const STRAGGLER_ROUNDS_MAX: u64 = 150;
-
-/// The maximum drift of a good clock, in ppm.
-pub const SLIGHT_DRIFT: u64 = 20;
 
 /// The parameters for generating random schedules.
 #[derive(Clone, Debug)]

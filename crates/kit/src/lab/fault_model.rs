@@ -6,6 +6,9 @@ use crate::script::run_command;
 use netsplit_sim::{ByzantineFault, CommandSpec, Input, MS, Micros, NodeId, RandomStream, Sim};
 use netsplit_text::t;
 
+/// The maximum drift of a good clock, in ppm.
+pub const SLIGHT_DRIFT: u64 = 20;
+
 /// A set of permitted faults. A lab's properties hold only under the faults that its protocol tolerates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "one switch a kind of fault")]

@@ -8,7 +8,7 @@ mod scene;
 
 pub use challenge::{Aim, Challenge, GOAL_TIMEOUT};
 pub use comparison::Comparison;
-pub use fault_model::{FaultModel, Faults, Participants, Prologue};
+pub use fault_model::{FaultModel, Faults, Participants, Prologue, SLIGHT_DRIFT};
 pub use scene::Scene;
 
 use crate::experiment::Experiment;

@@ -66,10 +66,10 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             properties: None,
             risks: Vec::new(),
         };
+        self.protocol.check_assumptions(&mut run);
         for rule in params().filter(|param| param.rule && self.setting(param.key) == Some(0)) {
             run.add(rule.key, Cause::RuleOff(rule), true);
         }
-        self.protocol.check_assumptions(&mut run);
         run.risks
     }
 }

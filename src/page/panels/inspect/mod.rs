@@ -8,7 +8,7 @@ mod node;
 mod tables;
 
 use super::PanelProps;
-use super::checks::status_symbol_and_css_class;
+use super::checks::{broken_assumptions_view, status_symbol_and_css_class};
 use super::story::story_line_views;
 use netsplit_core::controls::{Msg, Selection};
 use netsplit_core::player::Player;
@@ -84,6 +84,7 @@ fn summary(player: &Player) -> Html {
     html! {
         <section class="sect" aria-label={t!("Checks")}>
             <h3>{ head }</h3>
+            { broken_assumptions_view(player) }
             <ul class="sum">{ for verdicts.iter().map(|verdict| {
                 let (mark, class) = status_symbol_and_css_class(verdict.standing);
                 html! {

@@ -4,8 +4,7 @@
 use super::variant::Variant;
 use netsplit_core::scenario::Scenario;
 use netsplit_core::scenario::text::InputFormat;
-use netsplit_core::search::schedule::SLIGHT_DRIFT;
-use netsplit_kit::lab::{Faults, Participants};
+use netsplit_kit::lab::{Faults, Participants, SLIGHT_DRIFT};
 use netsplit_sim::{Input, NodeId, Param, TimedInput};
 use netsplit_text::{t, tr};
 use std::collections::BTreeSet;

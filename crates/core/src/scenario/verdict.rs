@@ -1,0 +1,35 @@
+//! The sentences that explain a violated property, on the page and on the command line.
+
+use crate::labs::Lab;
+use netsplit_sim::{Cause, FormattedMs, Verdict};
+use netsplit_text::{t, tr};
+
+/// Says when a liveness property should have been fulfilled and what is missing, if it has missed its deadline.
+pub fn describe_missed_deadline(verdict: &Verdict, names: &[String]) -> Option<String> {
+    let time = FormattedMs(verdict.missed_deadline?);
+    Some(match &verdict.awaited {
+        Some(line) => t!("The deadline passed at {time}. {missing}", time, missing = line.plain_text(names)),
+        None => t!(
+            "The deadline passed at {time}, and this still isn't true: {about}",
+            time,
+            about = tr(verdict.property.about)
+        ),
+    })
+}
+
+/// Returns the words that introduce `causes`. A lab's protocol is correct, so its only cause is the real one. A
+/// program might also have a bug.
+pub fn causes_heading(lab: &Lab, causes: &[Cause]) -> Option<&'static str> {
+    match causes {
+        [] => None,
+        [_] if lab.program().is_none() => Some(t!("Cause:")),
+        [_] => Some(t!("Possible cause:")),
+        _ => Some(t!("Possible causes:")),
+    }
+}
+
+/// Names the causes of a violation in one paragraph, if there are any.
+pub fn describe_causes(lab: &Lab, causes: &[Cause], names: &[String]) -> Option<String> {
+    let heading = causes_heading(lab, causes)?.to_owned();
+    Some(causes.iter().fold(heading, |text, cause| text + " " + &cause.plain_text(names)))
+}
