@@ -29,8 +29,8 @@ pub static KIND: Kind = Kind {
             "The coordinator reveals a commit only when TT.now().earliest has reached the commit timestamp."
         ),
         msg!(
-            "External consistency means that a transaction that starts after another has committed gets a \
-              higher timestamp."
+            "External consistency means that a transaction that starts after another has committed a write \
+              gets a higher timestamp."
         ),
     ],
     labs: &["spanner"],

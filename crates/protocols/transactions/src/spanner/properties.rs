@@ -11,8 +11,8 @@ use netsplit_sim::{
 
 netsplit_sim::properties! {
     EXTERNAL_CONSISTENCY "External Consistency":
-        "If a transaction starts after another one has committed, it gets a later timestamp and therefore \
-         sees that commit. (§4.1.2)";
+        "If a transaction starts after another one has committed a write, it gets a later timestamp and \
+         therefore sees that commit. (§4.1.2)";
     TIMESTAMP_ORDER "Serializable in Timestamp Order":
         "Every transaction reads the newest versions that are older than its timestamp. It therefore sees \
          either all of another transaction's writes or none of them. (§4.1.3)";

@@ -23,8 +23,8 @@ pub static GLOSSARY: &[Word] = &[
     ),
     (
         "reliable broadcast",
-        "A broadcast that is delivered either by all correct members or by none of them, even if the sender \
-         crashes.",
+        "All correct members deliver a correct sender's message. If the sender crashes, either all of them \
+         deliver the message or none does.",
     ),
     (
         "eager relaying",
