@@ -8,6 +8,7 @@ mod evidence;
 mod histories;
 mod hostile;
 mod layouts;
+mod tester;
 mod traces;
 mod workloads;
 

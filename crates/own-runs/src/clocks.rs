@@ -7,9 +7,10 @@
 
 use super::builder::Builder;
 use super::pattern::{self, Pattern};
-use super::{Arrow, Axis, Check, Finding, Format, ImportError, Log, Progress, Run, head, numbered};
+use super::{
+    Arrow, Axis, Check, CheckStatus, Finding, Format, ImportError, Log, Progress, Run, head, numbered,
+};
 use netsplit_checkers::slices::{pause, pause_sometimes};
-use netsplit_sim::PropertyStatus;
 use netsplit_text::t;
 use std::collections::BTreeSet;
 
@@ -318,8 +319,7 @@ impl Execution<'_> {
         if links.contradictions.is_empty() {
             report_impossible(&mut builder, &events, &indices).await;
         }
-        let status =
-            if builder.run.findings.is_empty() { PropertyStatus::Holds } else { PropertyStatus::Violated };
+        let status = if builder.run.findings.is_empty() { CheckStatus::Holds } else { CheckStatus::Violated };
         let detail =
             t!("An event's vector clock must be greater than the clock of every event that it has heard \
             of, including its own node's earlier events.")

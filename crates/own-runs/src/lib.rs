@@ -25,7 +25,9 @@ pub use netsplit_checkers::slices::advance;
 pub use pattern::{Fields, Pattern, PatternError};
 pub use progress::Progress;
 pub use query::{Query, TextFilter};
-pub use run::{Arrow, Axis, Cause, Check, Event, Finding, Format, Log, NodeState, Outcome, Run, Span};
+pub use run::{
+    Arrow, Axis, Cause, Check, CheckStatus, Event, Finding, Format, Log, NodeState, Outcome, Run, Span,
+};
 
 use netsplit_checkers::slices::{finish, pause};
 use std::borrow::Cow;

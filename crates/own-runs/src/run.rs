@@ -1,9 +1,7 @@
 //! The format-independent representation of an imported file.
 
-use netsplit_sim::{
-    Glyph, GlyphShape, Health, Label, MS, Micros, PropertyStatus, Tone, format_decimal, label,
-};
-use netsplit_text::{marked, t};
+use netsplit_sim::{Glyph, GlyphShape, Health, Label, MS, Micros, Tone, format_decimal, label};
+use netsplit_text::{marked, msg, t};
 
 /// A supported file format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -331,10 +329,35 @@ impl Default for NodeState {
 pub struct Check {
     /// The property's name or, for a client history, the verdict.
     pub name: String,
-    /// The result, which is [`PropertyStatus::Unknown`] if the file lacks the necessary information.
-    pub status: PropertyStatus,
+    /// The result, which is [`CheckStatus::Unknown`] if the file lacks the necessary information.
+    pub status: CheckStatus,
     /// The evidence for the verdict, or a description of what the file lacks.
     pub detail: String,
+}
+
+/// The result of a [`Check`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CheckStatus {
+    /// The file records everything that the property depends on, and shows no violation.
+    Holds,
+    /// The lines that were understood show no violation. A free-form log can't prove more than that.
+    Unproven,
+    /// The file shows a violation.
+    Violated,
+    /// The file doesn't say enough, or gives a reason for doubt.
+    Unknown,
+}
+
+impl CheckStatus {
+    /// Returns the English word, which is also the status's ID in JSON and on the page.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            CheckStatus::Holds => msg!("holds"),
+            CheckStatus::Unproven => msg!("unproven"),
+            CheckStatus::Violated => msg!("violated"),
+            CheckStatus::Unknown => msg!("unknown"),
+        }
+    }
 }
 
 /// A problem found in a run.

@@ -3,9 +3,8 @@
 use super::state::Action;
 use super::viewer::PartProps;
 use netsplit_draw::class::class;
-use netsplit_own_runs::{Check, Finding, Format, counterpart};
-use netsplit_sim::PropertyStatus;
-use netsplit_text::t;
+use netsplit_own_runs::{Check, CheckStatus, Finding, Format, counterpart};
+use netsplit_text::{t, tr};
 use yew::prelude::*;
 
 /// The maximum number of log lines that a finding shows buttons for.
@@ -14,7 +13,7 @@ const LINES_MAX: usize = 16;
 pub fn findings_view(part: &PartProps) -> Html {
     let (log, run) = (&part.opened.log, part.opened.run());
     let mut checks: Vec<&Check> = run.checks.iter().collect();
-    checks.sort_by_key(|check| check.status != PropertyStatus::Violated);
+    checks.sort_by_key(|check| check.status != CheckStatus::Violated);
     html! {
         <section class="own-findings" aria-label={t!("Findings")}>
             if log.is_truncated { <p class="own-error">{ t!("The JSON is truncated or corrupt partway \
@@ -103,11 +102,13 @@ fn remark_view(part: &PartProps, remark: &Finding) -> Html {
 }
 
 fn check_view(check: &Check) -> Html {
-    let (sign, spoken) = match check.status {
-        PropertyStatus::Holds => ("✓", t!("holds")),
-        PropertyStatus::Violated => ("✗", t!("violated")),
-        _ => ("?", t!("unknown")),
+    let sign = match check.status {
+        CheckStatus::Holds => "✓",
+        CheckStatus::Unproven => "–",
+        CheckStatus::Violated => "✗",
+        CheckStatus::Unknown => "?",
     };
+    let spoken = tr(check.status.as_str());
     html! {
         <li data-status={check.status.as_str()}>
             <span class="own-sign" role="img" aria-label={spoken}>{ sign }</span>

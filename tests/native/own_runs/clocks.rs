@@ -3,8 +3,8 @@
 use super::{file, findings, read, run};
 use netsplit_core::scenario::Scenario;
 use netsplit_draw::text_export;
-use netsplit_own_runs::{Cone, Format, Pattern, Run};
-use netsplit_sim::{PropertyStatus, When};
+use netsplit_own_runs::{CheckStatus, Cone, Format, Pattern, Run};
+use netsplit_sim::When;
 
 fn texts(run: &Run) -> Vec<(&str, &str)> {
     run.events.iter().map(|event| (run.lane(event.lane), event.text.split(" · ").next().unwrap())).collect()
@@ -91,7 +91,7 @@ fn imported_happens_before_matches_the_original_vector_clocks() {
 fn impossible_clocks_are_found_but_gaps_in_the_log_are_not() {
     let judged = |text: &str| {
         let run = run(&text.replace('\'', "\""));
-        assert_eq!(run.checks[0].status == PropertyStatus::Holds, run.findings.is_empty());
+        assert_eq!(run.checks[0].status == CheckStatus::Holds, run.findings.is_empty());
         findings(&run)
     };
     assert_eq!(

@@ -3,8 +3,8 @@
 use super::{file, findings, read, run};
 use netsplit_core::player::Player;
 use netsplit_core::scenario::route::{self, Route};
-use netsplit_own_runs::{Format, Pattern, Query, Run, TextFilter, counterpart};
-use netsplit_sim::{Health, PropertyStatus};
+use netsplit_own_runs::{CheckStatus, Format, Pattern, Query, Run, TextFilter, counterpart};
+use netsplit_sim::Health;
 
 /// Builds a log from `lines`, with timestamps 1 ms apart.
 fn log(lines: &[&str]) -> String {
@@ -21,7 +21,7 @@ pub fn understood(words: &str) -> String {
         role,
         state.glyph.epoch.map(|epoch| format!("T{}", epoch.number)),
         state.commit.map(|index| format!("commit {index}")),
-        (run.checks[2].status == PropertyStatus::Holds).then(|| "applies".to_owned()),
+        (run.checks[2].status == CheckStatus::Unproven).then(|| "applies".to_owned()),
         (state.health == Health::Crashed).then(|| "crashed".to_owned()),
         state.is_disconnected.then(|| "disconnected".to_owned()),
         arrow,
@@ -259,7 +259,7 @@ fn violations_are_found_under_other_prefixes_and_wordings() {
 fn a_lower_commit_index_is_inconclusive_in_a_test_that_restarts_servers() {
     let run =
         run("=== RUN TestPersist1\nS0 sets commitIndex to 5\nS0 sets commitIndex to 3\nS0 {\"S0\":1}\n");
-    assert_eq!((run.findings.len(), run.checks[1].status), (0, PropertyStatus::Unknown));
+    assert_eq!((run.findings.len(), run.checks[1].status), (0, CheckStatus::Unknown));
 }
 
 /// Returns the line number of the first finding's likely cause.

@@ -1,8 +1,7 @@
 //! Tests that a text log is accused only of what it proves, and that the tester's own failure is reported.
 
 use super::{file, findings, read, run};
-use netsplit_own_runs::{Query, Run};
-use netsplit_sim::PropertyStatus;
+use netsplit_own_runs::{CheckStatus, Query, Run};
 
 fn case(name: &str) -> Run {
     run(&file(&format!("cases/{name}.log")))
@@ -11,7 +10,7 @@ fn case(name: &str) -> Run {
 /// Asserts that a run has no finding of ours, but asks a question that gives `reason`.
 fn assert_asks(run: &Run, reason: &str) {
     assert!(run.findings.iter().all(|finding| finding.kind == "test-failed"), "{:?}", run.findings);
-    let mut open = run.checks.iter().filter(|check| check.status == PropertyStatus::Unknown);
+    let mut open = run.checks.iter().filter(|check| check.status == CheckStatus::Unknown);
     assert!(
         open.any(|check| check.detail.contains("violation?") && check.detail.contains(reason)),
         "{reason}: {:?}",

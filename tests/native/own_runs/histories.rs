@@ -3,20 +3,20 @@
 use super::{file, findings, read, run};
 use crate::effort::effort;
 use netsplit_checkers::consistency_board::{self, Consistency, Judged};
-use netsplit_own_runs::Outcome;
-use netsplit_sim::{NodeId, PropertyStatus, RandomStream};
+use netsplit_own_runs::{CheckStatus, Outcome};
+use netsplit_sim::{NodeId, RandomStream};
 
-fn verdict(text: &str) -> PropertyStatus {
+fn verdict(text: &str) -> CheckStatus {
     run(text).checks[0].status
 }
 
 #[test]
 fn the_sample_histories_get_their_expected_verdicts() {
     for name in ["maelstrom.edn", "porcupine-ok.html"] {
-        assert_eq!(verdict(&file(name)), PropertyStatus::Holds, "{name}");
+        assert_eq!(verdict(&file(name)), CheckStatus::Holds, "{name}");
     }
     for name in ["jepsen.edn", "porcupine.html", "porcupine-old-bad.html"] {
-        assert_eq!(verdict(&file(name)), PropertyStatus::Violated, "{name}");
+        assert_eq!(verdict(&file(name)), CheckStatus::Violated, "{name}");
     }
 }
 
@@ -65,7 +65,7 @@ fn five_notations_of_one_history_get_the_same_verdict() {
             let log = read(&text);
             assert_eq!(
                 (log.unread_lines(), log.runs[0].spans.len(), verdict(&text)),
-                (0, 2, PropertyStatus::Violated),
+                (0, 2, CheckStatus::Violated),
                 "{text}"
             );
         }
@@ -78,12 +78,9 @@ fn a_history_that_starts_in_the_middle_gets_no_verdict() {
     let late = &read(rest).runs[0];
     assert_eq!(
         (late.checks[0].status, late.findings.len(), late.remarks.len()),
-        (PropertyStatus::Unknown, 0, 1)
+        (CheckStatus::Unknown, 0, 1)
     );
-    assert_eq!(
-        read(&format!("0 :invoke :read nil\n{rest}")).runs[0].checks[0].status,
-        PropertyStatus::Violated
-    );
+    assert_eq!(read(&format!("0 :invoke :read nil\n{rest}")).runs[0].checks[0].status, CheckStatus::Violated);
 }
 
 #[test]
@@ -95,7 +92,7 @@ fn the_maelstrom_sample_stays_linearizable_whichever_line_is_truncated() {
         let log = read(&text.lines().enumerate().map(cut).collect::<String>());
         assert_eq!(
             (log.unread_lines(), log.runs[0].checks[0].status),
-            (1, PropertyStatus::Holds),
+            (1, CheckStatus::Holds),
             "line {}",
             damaged + 1
         );
@@ -128,7 +125,7 @@ fn other_models_and_transactions_are_recognised() {
 #[test]
 fn an_unknown_model_gets_porcupines_own_result() {
     for (name, status) in
-        [("porcupine-ok.html", PropertyStatus::Holds), ("porcupine.html", PropertyStatus::Violated)]
+        [("porcupine-ok.html", CheckStatus::Holds), ("porcupine.html", CheckStatus::Violated)]
     {
         assert_eq!(verdict(&file(name).replace("get(", "fetch(")), status);
     }
@@ -172,7 +169,7 @@ fn counterexamples_are_usually_small_and_are_not_linearizable_on_their_own() {
     for lines in (0..effort(300, 5_000)).map(random_history) {
         let Some((_, shown)) = findings(&run(&lines.join("\n"))).pop() else { continue };
         let part: Vec<&str> = shown.iter().map(|line| &*lines[*line as usize - 1]).collect();
-        assert_eq!(verdict(&part.join("\n")), PropertyStatus::Violated, "{part:#?}");
+        assert_eq!(verdict(&part.join("\n")), CheckStatus::Violated, "{part:#?}");
         sizes.push(part.iter().filter(|line| line.contains(":invoke")).count());
     }
     sizes.sort_unstable();
@@ -195,11 +192,11 @@ fn correct_histories_in_other_conventions_are_linearizable() {
         "{:process 0 :type :invoke :f :read}\n; {:process 0 :type :ok :f :read :value 1}\n#_{:process 0 :type :ok :f :read :value 2}\n{:process 0 :type :ok :f :read}\n",
         &format!("const data = [{{\"History\":[{}]}}]", touching.join(",")),
     ] {
-        assert_eq!(verdict(text), PropertyStatus::Holds, "{text}");
+        assert_eq!(verdict(text), CheckStatus::Holds, "{text}");
     }
     assert_eq!(
         verdict("0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :read nil\n0 :ok :read 0\n"),
-        PropertyStatus::Violated
+        CheckStatus::Violated
     );
 }
 
@@ -210,7 +207,7 @@ fn a_page_with_only_notes_has_a_lane_for_each_tag() {
     let bars: Vec<_> =
         run.spans.iter().map(|span| (run.event(span.event).at, span.until, span.outcome)).collect();
     assert_eq!(bars, [(0, 0, Outcome::Note), (1_000, 8_000, Outcome::Note), (2_000, 8_000, Outcome::Note)]);
-    assert_eq!((run.checks[0].status, findings(&run)), (PropertyStatus::Unknown, vec![]));
+    assert_eq!((run.checks[0].status, findings(&run)), (CheckStatus::Unknown, vec![]));
 }
 
 #[test]
@@ -250,6 +247,6 @@ fn versioned_operations_and_ranked_notes_share_a_page() {
     let note = &stale.spans[1];
     assert_eq!((stale.lane(stale.event(note.event).lane), note.event), ("Failure", 2));
     assert!(note.until > stale.event(3).at);
-    assert_eq!((stale.checks[0].status, &*stale.findings[0].events), (PropertyStatus::Violated, &[3, 4][..]));
-    assert_eq!(page(r#"{"Index":1},{"Index":0}"#).checks[0].status, PropertyStatus::Holds);
+    assert_eq!((stale.checks[0].status, &*stale.findings[0].events), (CheckStatus::Violated, &[3, 4][..]));
+    assert_eq!(page(r#"{"Index":1},{"Index":0}"#).checks[0].status, CheckStatus::Holds);
 }

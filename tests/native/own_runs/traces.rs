@@ -3,8 +3,8 @@
 use super::{file, read, run};
 use netsplit_core::scenario::route::{self, Route};
 use netsplit_draw::own_runs::waterfall::waterfall;
-use netsplit_own_runs::{Format, Outcome};
-use netsplit_sim::{Health, PropertyStatus};
+use netsplit_own_runs::{CheckStatus, Format, Outcome};
+use netsplit_sim::Health;
 use serde_json::json;
 
 #[test]
@@ -137,5 +137,5 @@ fn both_versions_of_zipkins_json_split_a_shared_span_into_client_and_server() {
 
 #[test]
 fn a_single_service_gets_no_verdict_on_its_clock() {
-    assert_eq!(run(&file("jaeger.json").replace("stock", "till")).checks[0].status, PropertyStatus::Unknown);
+    assert_eq!(run(&file("jaeger.json").replace("stock", "till")).checks[0].status, CheckStatus::Unknown);
 }

@@ -1,7 +1,7 @@
 //! Tests that each of Maelstrom's workloads is judged by what it requires.
 
 use super::{file, findings, run};
-use netsplit_sim::PropertyStatus::{self, Holds, Unknown, Violated};
+use netsplit_own_runs::CheckStatus::{self, Holds, Unknown, Violated};
 
 /// Builds a history of operations that don't overlap. Each is written as `process outcome f request|result`.
 fn history(operations: &[&str]) -> String {
@@ -17,7 +17,7 @@ fn history(operations: &[&str]) -> String {
 
 /// Asserts the verdict, and the distinct kinds of the findings followed by those of the remarks.
 #[track_caller]
-fn assert_judged(text: &str, status: PropertyStatus, kinds: &[&str]) {
+fn assert_judged(text: &str, status: CheckStatus, kinds: &[&str]) {
     let run = run(text);
     let mut found: Vec<_> = run.findings.iter().chain(&run.remarks).map(|finding| finding.kind).collect();
     found.dedup();

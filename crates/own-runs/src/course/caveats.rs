@@ -95,6 +95,12 @@ fn contains(tokens: &[String], phrase: &str) -> bool {
     tokens.windows(phrase.split(' ').count()).any(|window| window.iter().zip(phrase.split(' ')).all(fits))
 }
 
+/// Returns whether a line contains any of the phrases, ignoring case and punctuation.
+pub fn has_phrase(line: &str, phrases: &[&str]) -> bool {
+    let tokens = tokens(line);
+    phrases.iter().any(|phrase| contains(&tokens, phrase))
+}
+
 /// Returns whether a line is too unclear to support a finding of this kind.
 pub fn has_caveat(kind: &str, line: &str) -> bool {
     let tokens = tokens(line);

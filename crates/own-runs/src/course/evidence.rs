@@ -4,6 +4,7 @@
 //! A suspicion becomes a finding only if nothing else in the log speaks against it.
 
 use super::caveats::{has_caveat, have_different_tags};
+use super::facts::Role;
 use super::monitor::{COMMIT_GOES_BACK, DIFFERENT_COMMANDS, TWO_LEADERS, TWO_VOTES};
 use super::vocabulary::group_member;
 use crate::{Axis, Finding, Run};
@@ -22,6 +23,8 @@ const ELECTION_LINES_MAX: Micros = 100;
 const GROUP_WORDS: [&str; 7] = ["g", "group", "shard", "region", "range", "partition", "cluster"];
 /// Parts of the titles of tests that start several Raft groups.
 const SHARDED_TESTS: [&str; 3] = ["shard", "join then leave", "joinleave"];
+/// The parts of MIT's labs whose tests start a single Raft group, whichever year they are from.
+const SINGLE_GROUP_LABS: [&str; 8] = ["2A", "2B", "2C", "2D", "3A", "3B", "3C", "3D"];
 /// How many bytes of a line are searched for its group.
 const GROUP_SEARCHED: usize = 200;
 
@@ -68,6 +71,10 @@ pub struct Evidence {
     falls: Vec<u32>,
     /// The events at which a server becomes the leader, with its term.
     elections: Vec<(u32, u64)>,
+    /// For each server that is a candidate, the line on which it became one.
+    candidates: BTreeMap<u16, Claim>,
+    /// Maps the event at which a server wins an election to the event at which it started that election, if both give the term.
+    candidacies: BTreeMap<u32, u32>,
     role_terms: BTreeMap<u16, u64>,
     /// The run's first line from a server, and the events at which that server prints the same words again.
     opening: Option<(u16, String)>,
@@ -84,17 +91,25 @@ impl Evidence {
         }
     }
 
-    pub fn note_term(&mut self, Claim { lane, event, term }: Claim, changes_role: bool) {
+    pub fn note_term(&mut self, claim: Claim, becomes: Option<Role>) {
+        let Claim { lane, event, term } = claim;
+        if becomes == Some(Role::Candidate) {
+            self.candidates.insert(lane, claim);
+        } else if becomes == Some(Role::Follower) {
+            self.candidates.remove(&lane);
+        }
         let terms = self.terms.entry(lane).or_default();
         if terms.last().is_none_or(|(_, last)| *last != term) {
             terms.push((event, term));
         }
-        if changes_role && self.role_terms.insert(lane, term).is_some_and(|last| term < last) {
+        if becomes.is_some() && self.role_terms.insert(lane, term).is_some_and(|last| term < last) {
             self.falls.push(event);
         }
     }
 
-    pub fn note_election(&mut self, event: u32, term: u64) {
+    pub fn note_election(&mut self, Claim { lane, event, term }: Claim, is_term_stated: bool) {
+        let start = self.candidates.remove(&lane).filter(|start| is_term_stated && start.term == term);
+        self.candidacies.extend(start.map(|start| (event, start.event)));
         self.elections.push((event, term));
     }
 
@@ -127,10 +142,11 @@ impl Evidence {
         };
         let (two_leaders, two_votes) = (terms(TWO_LEADERS), terms(TWO_VOTES));
         let weighed = |Suspicion { finding, claims, doubt }| {
-            // The tester looks for leaders only now and then, so it can miss what both votes and leaders show.
+            // The tester looks for leaders only now and then, so it can miss two leaders that other lines confirm.
             let is_confirmed = claims
                 .first()
-                .is_some_and(|claim| two_leaders.contains(&claim.term) && two_votes.contains(&claim.term));
+                .is_some_and(|claim| two_leaders.contains(&claim.term) && two_votes.contains(&claim.term))
+                || finding.kind == TWO_LEADERS && self.were_rivals(run, &claims);
             // The tester never looks at a commit index, so passing says nothing about two lines that set it.
             let is_untested =
                 finding.kind == COMMIT_GOES_BACK && finding.events.len() > 1 && !self.elections.is_empty();
@@ -149,6 +165,17 @@ impl Evidence {
             (finding, doubt.or(objection.map(str::to_owned)))
         };
         suspicions.into_iter().map(weighed).collect()
+    }
+
+    /// Returns whether two leaders were both candidates in the same election.
+    fn were_rivals(&self, run: &Run, leaders: &[Claim]) -> bool {
+        let [first, second] = leaders else { return false };
+        let [Some(_), Some(start)] = [first, second].map(|won| self.candidacies.get(&won.event)) else {
+            return false;
+        };
+        // Several Raft groups would each have a leader in this term, but would rarely elect them at the same time.
+        let winners = self.elections.iter().filter(|(_, term)| *term == first.term).count();
+        SINGLE_GROUP_LABS.iter().any(|lab| run.title.contains(lab)) || *start < first.event && winners == 2
     }
 
     /// Looks for a line according to which the server was in another term. A term never decreases.

@@ -144,7 +144,7 @@ impl<'a> Facts<'a> {
             fault,
             votes_for,
             vote_from_term: is_vote_received.then(|| line.term()).flatten(),
-            commit: line.commit(),
+            commit: line.commit().filter(|commit| commit.before.is_some() || !commits_one_entry(words)),
             last_index: last_index(words),
             new_command_index: new_command_index(words),
             applies: applies(words),
@@ -340,6 +340,9 @@ impl Line<'_> {
                     .take_while(|word| matches!(word, Index | Up | Update | Change | Become | Now))
                     .count()..];
                 let (before, now) = number_or_change(rest)?;
+                // In `updateCommitIndex: committed 900`, the function's name says nothing about the number.
+                let is_bare = before.is_none() && matches!(words[place + 1], Number(_));
+                let is_update = is_update && !(is_bare && words[..place].contains(&Commit));
                 let is_index = is_update || words[place..].contains(&Index);
                 let is_update = is_update || before.is_some() || matches!(rest[0], To | Arrow | Up);
                 // `leader commit 3` can be a field of a request.
@@ -401,6 +404,20 @@ fn number_or_change(words: &[Word]) -> Option<(Option<u64>, u64)> {
         [Number(now), ..] => Some((None, now)),
         _ => None,
     }
+}
+
+/// Returns whether a line is about a single entry, as in `slot 1 committed: 900` or `commits 900 at index 1`.
+/// Neither number has to be the commit index, which can be past that entry already.
+fn commits_one_entry(words: &Words) -> bool {
+    let all = &words.all;
+    let Some(place) = all.iter().rposition(|word| *word == Commit) else { return false };
+    let names_entry = match (&all[..place], &all[place + 1..]) {
+        (_, [Index | Up | To | Arrow, ..]) => false,
+        ([.., Index | Entry | Foreign, Number(_)] | [.., Index | Entry | Foreign, Number(_), Is], _)
+        | (_, [Number(_), Index | Entry, Number(_), ..]) => true,
+        _ => false,
+    };
+    names_entry && ["committed", "commits", "committing"].iter().any(|verb| words.word_ends_with(place, verb))
 }
 
 /// Extracts the index from lines like `new command 7 at index 3`, `Start(7) index=3` or

@@ -21,6 +21,7 @@ mod messages;
 mod monitor;
 mod names;
 mod picking;
+mod reports;
 mod runner;
 mod scanner;
 mod strays;
@@ -40,11 +41,12 @@ use evidence::Verdict;
 use facts::Facts;
 use layout::Layout;
 use messages::Messages;
-use monitor::Monitor;
+use monitor::{DIFFERENT_COMMANDS, Monitor};
 use names::Names;
 use netsplit_checkers::slices::pause;
 use netsplit_sim::{MS, Micros};
 use netsplit_text::t;
+use reports::Report;
 use runner::RunnerLine;
 use time::Time;
 use words::Words;
@@ -262,6 +264,8 @@ struct Reader {
     monitor: Monitor,
     /// The runner's line that best explains why the test failed.
     reason: Option<u32>,
+    /// The failed properties that the tester has reported, each with its event.
+    reports: Vec<(Report, u32)>,
     /// The line with which `go test` says that some test has failed.
     failed_summary: Option<u32>,
     verdict: Verdict,
@@ -328,6 +332,9 @@ impl Reader {
         };
         let lane = self.builder.outside_lane(t!(lane: "test"));
         let event = self.builder.event(line.number, at, lane, "", line.text);
+        if matches!(kind, RunnerLine::Message | RunnerLine::Fatal) {
+            self.reports.extend(reports::read(line.text).map(|report| (report, event)));
+        }
         match kind {
             RunnerLine::Run(name) | RunnerLine::Title(name) => {
                 let title = &mut self.builder.run.title;
@@ -340,7 +347,11 @@ impl Reader {
                 (self.reason, self.verdict) = (self.reason.or(Some(event)), Verdict::Failed);
             }
             RunnerLine::FailedSummary => self.failed_summary = self.failed_summary.or(Some(event)),
-            RunnerLine::End if !self.has_failed() => self.verdict = Verdict::Passed,
+            RunnerLine::End if !self.has_failed() => {
+                // The tester wouldn't have let the test pass, so any reports came from the student's own code.
+                self.reports.clear();
+                self.verdict = Verdict::Passed;
+            }
             RunnerLine::End | RunnerLine::Other => {}
         }
     }
@@ -358,15 +369,21 @@ impl Reader {
 
     fn finish(mut self) -> Option<Run> {
         self.builder.run.events.first()?;
+        // A port of the tester has no `--- FAIL`, and a panic can follow the report that matters.
+        if let Some((_, event)) = self.reports.first() {
+            (self.reason, self.verdict) = (Some(*event), Verdict::Failed);
+        }
         if let Some(event) = self.reason.filter(|_| self.has_failed()) {
             let said = super::shortened(self.builder.run.event(event).text.trim(), 200);
-            if runner::reports_different_commands(&said) {
+            self.reports.extend(reports::read_reason(&said).map(|report| (report, event)));
+            if self.reports.iter().any(|(report, _)| report.kind == DIFFERENT_COMMANDS && report.is_violation)
+            {
                 self.verdict = Verdict::Diverged;
             }
             let message = t!("The test failed: {said}", said);
             self.builder.report(Finding::new(TEST_FAILED, vec![event], message, ""));
         }
-        self.monitor.finish(&mut self.builder, self.verdict);
+        self.monitor.finish(&mut self.builder, self.verdict, &self.reports);
         let mut run = self.builder.finish();
         // The tester's verdict is certain and ours are inferred, so the tester's comes first.
         run.findings.sort_by_key(|finding| finding.kind != TEST_FAILED);

@@ -2,11 +2,13 @@
 //! (Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm*, 2014, Figures 2 and 3).
 
 use super::causes::Causes;
+use super::caveats::has_phrase;
 use super::evidence::{Claim, Evidence, Suspicion, Verdict};
 use super::facts::{Applied, CommitIndex, Facts, Fault, Role};
+use super::reports::Report;
 use crate::builder::{Builder, printable};
-use crate::{Check, Finding, NodeState};
-use netsplit_sim::{Epoch, Glyph, GlyphShape, Health, PropertyStatus, Tone, label};
+use crate::{Check, CheckStatus, Finding, NodeState};
+use netsplit_sim::{Epoch, Glyph, GlyphShape, Health, Tone, label};
 use netsplit_text::{msg, t, tn};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,6 +19,11 @@ pub const DIFFERENT_COMMANDS: &str = "different-commands";
 
 /// Words in the names of the tests that restart servers.
 const RESTARTING_TESTS: [&str; 6] = ["persist", "figure", "churn", "crash", "restart", "snapshot"];
+
+/// How programming languages print a command that is missing.
+const NO_COMMAND: [&str; 4] = ["<nil>", "nil", "null", "None"];
+/// Signs that a line rightly has no command, because it is about a snapshot or about a command's result.
+const NO_COMMAND_EXPECTED: [&str; 5] = ["snapshot", "valid false", "value nil", "value null", "value none"];
 
 /// Where the term of a new leader is known from.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -106,7 +113,7 @@ impl Monitor {
             _ => {}
         }
         if let Some(term) = mentioned {
-            self.evidence.note_term(Claim { lane, event, term }, facts.becomes.is_some());
+            self.evidence.note_term(Claim { lane, event, term }, facts.becomes);
         }
         let role = server.role;
         if facts.becomes.is_some() {
@@ -170,7 +177,8 @@ impl Monitor {
     }
 
     fn elected(&mut self, builder: &Builder, event: u32, term: u64, source: TermSource) {
-        self.evidence.note_election(event, term);
+        let lane = builder.run.event(event).lane;
+        self.evidence.note_election(Claim { lane, event, term }, source == TermSource::Announcement);
         let (earlier, earlier_source) = *self.leaders.entry(term).or_insert((event, source));
         let [first, second] = [earlier, event].map(|event| node(builder, event));
         if first != second {
@@ -298,7 +306,14 @@ impl Monitor {
             (type_name, command.starts_with('{') && command.contains(':'), command.parse::<i64>().is_ok())
         };
         let pair = (builder.run.event(*earlier).lane, builder.run.event(event).lane);
-        if known == command || form(known) != form(command) || !self.diverged.insert(pair) {
+        let missing = [(known.as_str(), *earlier), (command, event)]
+            .map(|(command, event)| NO_COMMAND.contains(&command).then(|| builder.run.event(event)));
+        let is_different = match missing {
+            [None, None] => known != command && form(known) == form(command),
+            [Some(_), Some(_)] => false,
+            _ => true,
+        };
+        if !is_different || !self.diverged.insert(pair) {
             return;
         }
         let [first, second] = [*earlier, event].map(|event| node(builder, event));
@@ -320,13 +335,16 @@ impl Monitor {
         let cause = self.causes.of_lost_entry(builder, index);
         let finding =
             Finding { cause, ..Finding::new(DIFFERENT_COMMANDS, vec![*earlier, event], message, hint) };
+        let unclear =
+            missing.into_iter().flatten().find(|event| has_phrase(&event.text, &NO_COMMAND_EXPECTED));
         let doubt = (pair.0 == pair.1)
-            .then(|| t!("They might belong to different tests or different Raft groups.").to_owned());
+            .then(|| t!("They might belong to different tests or different Raft groups.").to_owned())
+            .or_else(|| unclear.map(|event| t!("Line {line} might mean something else.", line = event.line)));
         self.evidence.suspect(Suspicion { finding, claims: Vec::new(), doubt });
     }
 
     /// Reports the violations that the log proves, and records the result of each check.
-    pub fn finish(mut self, builder: &mut Builder, verdict: Verdict) {
+    pub fn finish(mut self, builder: &mut Builder, verdict: Verdict, reports: &[(Report, u32)]) {
         // A winner's lines about votes are about the votes that it received.
         self.evidence.suspicions.retain(|Suspicion { finding, claims, .. }| {
             let has_won = |claim: &Claim| {
@@ -372,23 +390,43 @@ impl Monitor {
             ),
         ];
         for (kind, name, seen, basis, example) in checks {
-            let (status, detail) = match seen {
-                0 => (
-                    PropertyStatus::Unknown,
+            let (status, detail) = match (testers_result(builder, reports, kind), questions.remove(kind)) {
+                (Some(result @ (CheckStatus::Violated, _)), _) => result,
+                _ if is_reported(builder, kind) => (CheckStatus::Violated, basis),
+                (Some(result), _) => result,
+                (None, Some(question)) => (CheckStatus::Unknown, question),
+                (None, None) if seen == 0 => (
+                    CheckStatus::Unknown,
                     t!("Your log doesn't say enough for this check. Print lines like “{example}”.", example),
                 ),
-                _ if is_reported(builder, kind) => (PropertyStatus::Violated, basis),
-                _ => questions
-                    .remove(kind)
-                    .map_or((PropertyStatus::Holds, basis), |question| (PropertyStatus::Unknown, question)),
+                (None, None) => (
+                    CheckStatus::Unproven,
+                    t!("No violation in the lines that were understood. {basis}", basis),
+                ),
             };
             builder.run.checks.push(Check { name: name.to_owned(), status, detail });
         }
         if let Some(detail) = questions.remove(TWO_VOTES).filter(|_| !is_reported(builder, TWO_VOTES)) {
             let name = t!("One vote per term").to_owned();
-            builder.run.checks.push(Check { name, status: PropertyStatus::Unknown, detail });
+            builder.run.checks.push(Check { name, status: CheckStatus::Unknown, detail });
         }
     }
+}
+
+/// Returns a check's status and detail according to the tester, if one of its failures concerns that check.
+fn testers_result(builder: &Builder, reports: &[(Report, u32)], kind: &str) -> Option<(CheckStatus, String)> {
+    let relevant = reports.iter().filter(|(report, _)| report.kind == kind);
+    let (report, event) = relevant.min_by_key(|(report, _)| !report.is_violation)?;
+    let event = builder.run.event(*event);
+    let (line, said) = (event.line, printable(event.text.trim(), 200));
+    Some(if report.is_violation {
+        (CheckStatus::Violated, t!("The tester reports a violation on line {line}: “{said}”.", line, said))
+    } else {
+        (
+            CheckStatus::Unknown,
+            t!("The tester reports a related failure on line {line}: “{said}”.", line, said),
+        )
+    })
 }
 
 /// Asks the reader to look at an apparent violation that the log doesn't prove.

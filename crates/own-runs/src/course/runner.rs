@@ -28,11 +28,6 @@ impl RunnerLine<'_> {
     }
 }
 
-/// Returns whether the tester's message says that servers applied different commands.
-pub fn reports_different_commands(message: &str) -> bool {
-    message.contains("apply error: commit index") || message.contains("committed values do not match")
-}
-
 /// Returns whether a line ends one run of the tests or starts another.
 pub fn is_between_runs(line: &str) -> bool {
     let line = line.trim_start_matches(['-', '=', '*', '#', ' ']);
@@ -80,6 +75,7 @@ pub fn read(line: &str, has_node: bool) -> Option<RunnerLine<'_>> {
     } else if first_word.contains(".go:")
         && first_word.ends_with(':')
         && (!has_node || is_testers(first_word))
+        || super::reports::read(line).is_some()
     {
         RunnerLine::Message
     } else if has_node && !starts(&["FAIL\t", "ok  \t", "exit status"]) {

@@ -3,12 +3,11 @@
 use super::Operation;
 use super::judge::{LIMIT, verdict};
 use crate::builder::{Builder, printable};
-use crate::{Check, Finding};
+use crate::{Check, CheckStatus, Finding};
 use netsplit_checkers::lines::EventType;
 use netsplit_checkers::slices::{drop_in_slices, pause, pause_sometimes};
 use netsplit_checkers::transactions::{self, History, Objects, Verdict};
 use netsplit_kit::transactions::{Anomaly, Level};
-use netsplit_sim::PropertyStatus;
 use netsplit_text::{capital, t, tr};
 use serde_json::json;
 
@@ -40,30 +39,28 @@ pub async fn judge(
         let finding = finding(operations, anomaly);
         if required.forbids(anomaly.phenomenon) { builder.report(finding) } else { builder.remark(finding) }
     }
-    let (mut verdicts, mut strongest) = ([PropertyStatus::Unknown; Level::ALL.len()], None);
+    let (mut verdicts, mut strongest) = ([CheckStatus::Unknown; Level::ALL.len()], None);
     for level in Level::ALL.into_iter().rev() {
         if strongest.is_none() || [Level::Serializable, required].contains(&level) {
             verdicts[level as usize] = match judged.verdict_in_slices(level, 20 * LIMIT).await {
-                Verdict::Holds(_) => PropertyStatus::Holds,
-                Verdict::Violated => PropertyStatus::Violated,
-                Verdict::Unknown => PropertyStatus::Unknown,
+                Verdict::Holds(_) => CheckStatus::Holds,
+                Verdict::Violated => CheckStatus::Violated,
+                Verdict::Unknown => CheckStatus::Unknown,
             };
-            strongest = strongest.or((verdicts[level as usize] == PropertyStatus::Holds).then_some(level));
+            strongest = strongest.or((verdicts[level as usize] == CheckStatus::Holds).then_some(level));
             pause().await;
         }
     }
     let [serializable, status] = [Level::Serializable, required].map(|level| verdicts[level as usize]);
     let level = tr(required.name());
     let name = match (status, serializable) {
-        (PropertyStatus::Holds, PropertyStatus::Holds) if required < Level::StrictSerializable => {
+        (CheckStatus::Holds, CheckStatus::Holds) if required < Level::StrictSerializable => {
             t!("Serializable").to_owned()
         }
-        (PropertyStatus::Holds, PropertyStatus::Violated) => {
-            capital(&t!("{level}, but not serializable", level))
-        }
-        (PropertyStatus::Holds, _) => capital(level),
-        (PropertyStatus::Violated, _) if required == Level::Serializable => t!("Not serializable").to_owned(),
-        (PropertyStatus::Violated, _) => t!("The level “{level}” is violated", level),
+        (CheckStatus::Holds, CheckStatus::Violated) => capital(&t!("{level}, but not serializable", level)),
+        (CheckStatus::Holds, _) => capital(level),
+        (CheckStatus::Violated, _) if required == Level::Serializable => t!("Not serializable").to_owned(),
+        (CheckStatus::Violated, _) => t!("The level “{level}” is violated", level),
         _ => verdict(status).to_owned(),
     };
     let verified = match strongest {

@@ -3,12 +3,11 @@
 use super::workloads::{convergence, kafka, replies};
 use super::{Operation, is_transaction, isolation, linearizable};
 use crate::builder::Builder;
-use crate::{Check, Finding};
+use crate::{Check, CheckStatus, Finding};
 use netsplit_checkers::lines::EventType;
 use netsplit_checkers::slices::pause;
 use netsplit_kit::model::Model;
 use netsplit_kit::transactions::Level;
-use netsplit_sim::PropertyStatus;
 use netsplit_text::t;
 
 /// The number of configurations that the search may examine, in addition to a few per operation. A file
@@ -30,7 +29,7 @@ pub async fn judge(
     let lacks_invocation = |operation: &Operation| operation.call.kind != EventType::Invoke;
     let starts_late = operations.iter().any(|operation| operation.after == 0 && lacks_invocation(operation))
         && !operations.iter().all(lacks_invocation);
-    if starts_late && builder.run.checks.iter().any(|check| check.status == PropertyStatus::Violated) {
+    if starts_late && builder.run.checks.iter().any(|check| check.status == CheckStatus::Violated) {
         builder.run.checks.clear();
         builder.run.remarks.append(&mut builder.run.findings);
         let why = t!(
@@ -116,15 +115,15 @@ fn add_detail(builder: &mut Builder, sentence: &str) {
     }
 }
 
-pub fn verdict(status: PropertyStatus) -> &'static str {
+pub fn verdict(status: CheckStatus) -> &'static str {
     match status {
-        PropertyStatus::Holds => t!("Linearizable"),
-        PropertyStatus::Violated => t!("Not linearizable"),
+        CheckStatus::Holds => t!("Linearizable"),
+        CheckStatus::Violated => t!("Not linearizable"),
         _ => t!("No verdict"),
     }
 }
 
 pub fn unknown(builder: &mut Builder, detail: String) {
-    let status = PropertyStatus::Unknown;
+    let status = CheckStatus::Unknown;
     builder.run.checks.push(Check { name: verdict(status).to_owned(), status, detail });
 }

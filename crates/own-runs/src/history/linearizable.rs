@@ -3,7 +3,7 @@
 use super::judge::{LIMIT, verdict};
 use super::{Operation, part};
 use crate::builder::{Builder, printable};
-use crate::{Check, Finding};
+use crate::{Check, CheckStatus, Finding};
 use netsplit_checkers::consistency_board::{self, of_history};
 use netsplit_checkers::events;
 use netsplit_checkers::history::{History, Op};
@@ -11,7 +11,6 @@ use netsplit_checkers::linearizability::{self, Judged};
 use netsplit_checkers::lines::EventType;
 use netsplit_checkers::slices::{pause, pause_sometimes};
 use netsplit_kit::model::{Answer, Call, Datum, Model};
-use netsplit_sim::PropertyStatus;
 use netsplit_text::{t, tn};
 
 pub const NOT_LINEARIZABLE: &str = "not-linearizable";
@@ -120,7 +119,7 @@ pub async fn judge(
     });
     let (status, finding) = match stuck.min_by_key(|place| history.operations[*place].completed) {
         Some(stuck) => {
-            (PropertyStatus::Violated, Some(counterexample(builder, operations, history, stuck).await))
+            (CheckStatus::Violated, Some(counterexample(builder, operations, history, stuck).await))
         }
         None if judged.iter().any(|judged| matches!(judged, Judged::Unknown(_))) => {
             let why =
@@ -133,7 +132,7 @@ pub async fn judge(
         }
         None => {
             builder.run.board = board(operations, history);
-            (PropertyStatus::Holds, None)
+            (CheckStatus::Holds, None)
         }
     };
     let count = operations.len() as u64;

@@ -7,10 +7,9 @@ use super::notes::{self, Note};
 use super::{Record, add, judge};
 use crate::builder::{Builder, TIME_MAX};
 use crate::json::{self, LineNumbers};
-use crate::{Axis, Check, Finding, Format, ImportError, Log};
+use crate::{Axis, Check, CheckStatus, Finding, Format, ImportError, Log};
 use netsplit_checkers::lines::EventType;
 use netsplit_checkers::slices::pause;
-use netsplit_sim::PropertyStatus;
 use netsplit_text::t;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
@@ -243,8 +242,7 @@ fn report_own_result(builder: &mut Builder, partitions: &[Partition], mut events
             builder.report(Finding::new(NOT_LINEARIZABLE, first.to_vec(), message, ""));
         }
     }
-    let status =
-        if builder.run.findings.is_empty() { PropertyStatus::Holds } else { PropertyStatus::Violated };
+    let status = if builder.run.findings.is_empty() { CheckStatus::Holds } else { CheckStatus::Violated };
     let detail =
         t!("This verdict comes from the Porcupine file. Netsplit doesn't know the data type, so it hasn't \
             checked the history itself.")

@@ -2,8 +2,8 @@
 
 use super::ReadSpan;
 use crate::builder::{Builder, TIME_MAX};
-use crate::{Axis, Check, Finding};
-use netsplit_sim::{MS, Micros, PropertyStatus};
+use crate::{Axis, Check, CheckStatus, Finding};
+use netsplit_sim::{MS, Micros};
 use netsplit_text::t;
 use std::collections::BTreeMap;
 
@@ -17,7 +17,7 @@ pub fn report(builder: &mut Builder, spans: &[ReadSpan]) {
         let detail =
             t!("No span has a parent in another service, so there are no clocks to compare.").to_owned();
         let name = t!("Clocks agree").to_owned();
-        return builder.run.checks.push(Check { name, status: PropertyStatus::Unknown, detail });
+        return builder.run.checks.push(Check { name, status: CheckStatus::Unknown, detail });
     }
     let mut largest: BTreeMap<(u16, u16, bool), (Micros, u32, u32)> = BTreeMap::new();
     for (bar, child) in builder.run.spans.iter().zip(spans) {
@@ -38,7 +38,7 @@ pub fn report(builder: &mut Builder, spans: &[ReadSpan]) {
         let known = largest.entry((caller, callee, is_behind)).or_default();
         *known = (*known).max((offset, place, bar.event));
     }
-    let status = if largest.is_empty() { PropertyStatus::Holds } else { PropertyStatus::Violated };
+    let status = if largest.is_empty() { CheckStatus::Holds } else { CheckStatus::Violated };
     let detail = t!("Netsplit detects clock skew when a child span falls outside its parent, so a small \
         skew can go unnoticed.")
     .to_owned();

@@ -6,18 +6,17 @@ pub mod kafka;
 pub mod replies;
 
 use super::Operation;
-use crate::Check;
 use crate::builder::{Builder, printable};
-use netsplit_sim::PropertyStatus;
+use crate::{Check, CheckStatus};
 use serde_json::Value;
 
 /// Adds a check that is violated if the run has any findings. `names` are its names when it holds and when it
 /// is violated.
 fn conclude(builder: &mut Builder, names: [&str; 2], detail: &str) {
     let (name, status) = if builder.run.findings.is_empty() {
-        (names[0], PropertyStatus::Holds)
+        (names[0], CheckStatus::Holds)
     } else {
-        (names[1], PropertyStatus::Violated)
+        (names[1], CheckStatus::Violated)
     };
     builder.run.checks.push(Check { name: name.to_owned(), status, detail: detail.to_owned() });
 }
