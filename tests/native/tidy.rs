@@ -230,6 +230,24 @@ fn crates_without_a_test_target_contain_no_tests() {
 }
 
 #[test]
+fn guides_use_no_page_relative_path_to_netsplit_and_no_unpublished_address() {
+    let root = netsplit_wording::root();
+    let files = ["docs", "xtask/npm"]
+        .into_iter()
+        .flat_map(|folder| root.join(folder).read_dir().expect("the folder exists"));
+    for path in
+        files.flatten().map(|file| file.path()).chain([root.join("README.md")]).filter(|path| path.is_file())
+    {
+        let text = std::fs::read_to_string(&path).expect("a guide is text");
+        for wrong in
+            ["=\"netsplit/", "`netsplit/", "github.com/netsplit", "github:netsplit", "from a release"]
+        {
+            assert!(!text.contains(wrong), "{}: {wrong}", path.display());
+        }
+    }
+}
+
+#[test]
 fn the_top_level_stays_small() {
     let entries = std::fs::read_dir(".").expect("tests run in the project's root").flatten();
     let names = entries.map(|entry| entry.file_name().to_string_lossy().into_owned());

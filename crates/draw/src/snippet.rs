@@ -42,7 +42,7 @@ pub fn snippet(form: Form, address: &str, look: &Look, home: &str) -> String {
                 "<script type=\"module\" src=\"{}\"></script>",
                 escaped(&format!("{home}netsplit.js"))
             );
-            let mut written: Vec<(&str, String)> = attributes(address);
+            let mut written: Vec<(&str, String)> = attributes(address, home);
             written.extend((look.height != HEIGHT).then(|| ("height", look.height.to_string())));
             written.extend(wishes.map(|(name, wish, _)| (name, wish.to_owned())));
             let all = written
@@ -83,7 +83,7 @@ fn still(address: &str, look: &Look, home: &str) -> String {
 }
 
 /// Converts an address to the equivalent `<netsplit-lab>` attributes.
-fn attributes(address: &str) -> Vec<(&str, String)> {
+fn attributes<'a>(address: &'a str, home: &str) -> Vec<(&'a str, String)> {
     let path = address.trim_start_matches("#/");
     let (path, query) = path.split_once('?').unwrap_or((path, ""));
     let pairs = query.split('&').filter_map(|pair| pair.split_once('='));
@@ -96,12 +96,21 @@ fn attributes(address: &str) -> Vec<(&str, String)> {
     for (key, value) in pairs {
         match key {
             // The lesson was written by the author of the embedding page.
-            "from" => all[0].1 = own(value),
+            "from" => all[0].1 = from_root(value, home),
             "watch" => {}
             _ => all.push((key, own(value))),
         }
     }
     all
+}
+
+/// Converts a path that is relative to Netsplit's folder into one that works on every page of the site.
+fn from_root(path: &str, home: &str) -> String {
+    if path.starts_with('/') {
+        return path.to_owned();
+    }
+    let folder = home.splitn(4, '/').nth(3).unwrap_or_default();
+    format!("/{folder}{path}")
 }
 
 /// Escapes text for use in a double-quoted attribute value.
@@ -132,7 +141,8 @@ mod tests {
             ("#/beacon?seed=7&servers=5", "lab=\"beacon\" seed=\"7\" servers=\"5\""),
             ("#/m/AbC_-9", "moment=\"AbC_-9\""),
             ("#/lesson/minority?step=3", "lesson=\"minority\" step=\"3\""),
-            ("#/lesson?from=mine.md&watch=on", "lesson=\"mine.md\""),
+            ("#/lesson?from=mine.md&watch=on", "lesson=\"/netsplit/mine.md\""),
+            ("#/lesson?from=/week-2/mine.md", "lesson=\"/week-2/mine.md\""),
         ] {
             let link = address.replace('&', "&amp;");
             let wanted = format!(
