@@ -130,6 +130,8 @@ fn parts_with<'a>(file: &'a str, protocols: &BTreeSet<String>) -> Vec<&'a str> {
         ["crates", "own-runs", ..]
         | ["crates", "draw", "src", "own_runs", ..]
         | ["src", "page", "own_runs", ..] => vec!["own_runs"],
+        // The page never downloads this part.
+        ["src", "bin", ..] => vec!["command_line"],
         _ => vec!["page"],
     }
 }

@@ -20,6 +20,71 @@ fn commands() -> Vec<String> {
     names.filter(|name| !["", "help"].contains(name)).map(str::to_owned).collect()
 }
 
+#[test]
+fn an_experiment_takes_the_language_in_any_position_and_uses_its_decimal_mark() {
+    let words = ["experiment", "split-vote", "--trials=20", "--latency=2.5,10"];
+    let german = stdout(&[&["--language", "de"], &words[..]].concat());
+    for place in 1..=words.len() {
+        for option in [&["--language", "de"][..], &["--language=de"]] {
+            assert_eq!(stdout(&[&words[..place], option, &words[place..]].concat()), german);
+        }
+    }
+    // The last line cites a section of a paper.
+    let (results, _) = german.trim_end().rsplit_once('\n').expect("there are several lines");
+    assert!(results.contains("2,5; 10%") && results.contains("Anteil") && !results.contains('.'), "{german}");
+}
+
+#[test]
+fn results_are_in_the_chosen_language() {
+    for (command, english) in [
+        ("list", "Consensus"),
+        ("list raft", "Simplifications"),
+        ("experiment split-vote --help", " the "),
+        ("run raft --until 1s", "milestones"),
+        ("explore raft --runs 2", "schedules"),
+        ("split", "afterwards"),
+        ("judge --model kv tests/cases/mp.jsonl", "verdict"),
+        ("judge --model transactions tests/cases/register-write-skew.jsonl", "at most"),
+        ("open static/own_runs/course.log", "understood"),
+        ("check #/raft", "good"),
+        ("exam", "For example"),
+        ("playground", "exercise"),
+    ] {
+        let words: Vec<&str> = command.split(' ').collect();
+        assert!(stdout(&words).contains(english), "{command}");
+        let german = stdout(&[&words[..], &["--language", "de"]].concat());
+        assert!(!german.is_empty() && !german.contains(english), "{command}: {german}");
+    }
+}
+
+/// Returns the reason why a scenario file with this one action is rejected, if it is.
+fn rejection(lab: &str, action: &str) -> Option<String> {
+    let file =
+        serde_json::json!({ "version": 1, "lab": lab, "seed": 1, "inputs": [{ "at_ms": 1, "do": action }] });
+    netsplit_core::scenario::file::read(&file.to_string()).err().map(|why| why.to_string())
+}
+
+#[test]
+fn every_lab_lists_its_commands_with_examples_that_it_accepts() {
+    let labs: Vec<serde_json::Value> =
+        serde_json::from_str(&stdout(&["list", "--json"])).expect("it prints JSON");
+    let mut rejected = Vec::new();
+    for lab in labs {
+        let id = lab["id"].as_str().expect("a lab has an ID");
+        let text = stdout(&["list", id]);
+        let commands = lab["commands"].as_array().expect("the commands are listed");
+        for example in commands.iter().filter_map(|command| command["example"].as_str()) {
+            rejected.extend(rejection(id, example).map(|why| format!("{id}: {example}: {why}")));
+            let (node, call) = example.split_once(' ').expect("a node comes first");
+            assert!(text.lines().any(|line| line.contains(node) && line.contains(call)), "{id}: {example}");
+            let unknown = rejection(id, &format!("{node} dance")).expect("no lab has this command");
+            assert!(unknown.contains(&format!("`{call}` ({node}")), "{id}: {unknown}");
+        }
+    }
+    assert!(rejected.is_empty(), "{rejected:#?}");
+    assert!(rejection("raft", "c1 dance").is_some_and(|why| why.contains("`read to=n5 key=x` (c1, c2)")));
+}
+
 /// The examples run in order and in one folder, because some read a file that an earlier one writes.
 #[cfg(unix)]
 #[test]

@@ -8,6 +8,7 @@ use netsplit_core::scenario::route::{self, Route};
 use netsplit_core::scenario::{Scenario, file};
 use netsplit_lesson_format::Lesson;
 use netsplit_sim::{FormattedMs, When};
+use netsplit_text::{counted, noun, t};
 use serde_json::{Value, json};
 use std::path::Path;
 use std::process::ExitCode;
@@ -76,7 +77,7 @@ pub fn check(args: &Args) -> Result<(String, ExitCode), String> {
     for Looked { file, place: SourcePos { line, column }, found } in &all {
         match found {
             Found::ProblemKind(why) => complain(format_args!("{file}:{line}:{column}: {why}")),
-            Found::Warning(why) => complain(format_args!("{file}:{line}:{column}: warning: {why}")),
+            Found::Warning(why) => complain(format_args!("{file}:{line}:{column}: {}: {why}", t!("warning"))),
             good => out += &format!("{file}:{line}: {}\n", words(good)),
         }
     }
@@ -164,23 +165,32 @@ fn words(found: &Found) -> String {
     match found {
         Found::ProblemKind(why) | Found::Warning(why) => why.clone(),
         Found::Lesson(lesson) => {
-            format!("good: lesson “{}” in {}, {} steps", lesson.title, lesson.lab, lesson.steps.len())
+            t!(
+                "good: lesson “{title}” in {lab}, {steps} steps",
+                title = lesson.title,
+                lab = lesson.lab,
+                steps = lesson.steps.len()
+            )
         }
         Found::Scenario { scenario, faithful } => {
             let Scenario { lab, seed, inputs, shown, .. } = &**scenario;
-            let count = inputs.len();
-            let plural = if count == 1 { "" } else { "s" };
-            let at = if *shown == When::default() {
-                "its start".to_owned()
+            let inputs = counted(inputs.len() as u64, noun!("input"));
+            let good = if *shown == When::default() {
+                t!("good: {lab}, seed {seed}, {inputs}, shown at its start", lab, seed, inputs)
             } else {
-                FormattedMs(shown.at).to_string()
+                t!(
+                    "good: {lab}, seed {seed}, {inputs}, shown at {at}",
+                    lab,
+                    seed,
+                    inputs,
+                    at = FormattedMs(shown.at)
+                )
             };
-            let note = if *faithful == Some(false) {
-                "; recorded by another version: it opens, but comes out differently"
+            if *faithful == Some(false) {
+                format!("{good}; {}", t!("recorded by another version: it opens, but comes out differently"))
             } else {
-                ""
-            };
-            format!("good: {lab}, seed {seed}, {count} input{plural}, shown at {at}{note}")
+                good
+            }
         }
     }
 }

@@ -4,7 +4,7 @@ use netsplit_core::scenario::route::DEFAULT_SEED;
 use netsplit_draw::practice::{Sheets, html, json, markdown, moodle};
 use netsplit_practice::plan::{self, POINTS, Plan, VARIANTS};
 use netsplit_practice::{Exam, Level, kinds};
-use netsplit_text::tr;
+use netsplit_text::{t, tr};
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 
@@ -185,14 +185,20 @@ fn write_all(folder: &Path, plan: &Plan, exam: &Exam, site: &str) -> Result<Stri
         std::fs::write(&path, text).map_err(|why| cannot(&path, why))?;
         let _ = writeln!(out, "{}", path.display());
     }
-    let _ = writeln!(out, "\nThis exam in the browser, with its solutions: {site}{}", plan.address());
-    let _ = writeln!(out, "Similar exercises for your class to practise: {site}{}", plan.mock_worksheet());
+    let _ =
+        writeln!(out, "\n{}: {site}{}", t!("This exam in the browser, with its solutions"), plan.address());
+    let _ = writeln!(
+        out,
+        "{}: {site}{}",
+        t!("Similar exercises for your class to practise"),
+        plan.mock_worksheet()
+    );
     Ok(out)
 }
 
 fn list() -> String {
     let mut out = String::new();
-    let safety = ("safety-LAB, for example safety-raft", &kinds::safety::KINDS[0]);
+    let safety = (t!("safety-LAB, for example safety-raft"), &kinds::safety::KINDS[0]);
     for (id, kind) in kinds::ALL.iter().map(|kind| (kind.id, *kind)).chain([safety]) {
         let _ = writeln!(out, "{id}: {}", tr(kind.title));
         for (level, about) in Level::ALL.into_iter().zip(kind.levels) {
@@ -201,7 +207,8 @@ fn list() -> String {
     }
     let example: Vec<&str> = kinds::ALL.iter().take(2).map(|kind| kind.id).collect();
     out + &format!(
-        "\nFor example: netsplit exam --kinds {} --variants 30 --seed 2027 --output exam\n",
+        "\n{}: netsplit exam --kinds {} --variants 30 --seed 2027 --output exam\n",
+        t!("For example"),
         example.join(",")
     )
 }

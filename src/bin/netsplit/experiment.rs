@@ -6,6 +6,7 @@ use netsplit_core::labs;
 use netsplit_kit::experiment::{
     Experiment, Kind, Measure, Plan, Possibility, PublishedFigure, Tally, wilson,
 };
+use netsplit_text::{decimal_mark, marked, t, tr};
 use serde_json::{Map, Value, json};
 use std::fmt::Write;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -31,8 +32,8 @@ pub struct Args {
     /// `netsplit experiment NAME --help` to see the parameters with their units and defaults.
     ///
     /// Every experiment also accepts `--trials N` (the number of runs per value), `--seed SEED` (default: 1),
-    /// `--jobs N` (the number of threads; default: one per CPU core) and `--json`. If you use `--language`,
-    /// put it before the experiment's name.
+    /// `--jobs N` (the number of threads; default: one per CPU core) and `--json`. In every language, write
+    /// decimals with a point.
     #[arg(value_name = "NAME [--KEY VALUE]…", trailing_var_arg = true, allow_hyphen_values = true)]
     words: Vec<String>,
 }
@@ -143,16 +144,25 @@ const QUANTILES: [u64; 6] = [5, 25, 75, 95, 99, 100];
 /// The number of steps in a distribution in the JSON output.
 const STEPS: usize = 40;
 
+/// Formats a parameter's values for display. Where decimals have a comma, semicolons separate the values.
+fn setting(plan: &Plan, param: &netsplit_sim::Param) -> String {
+    let values: Vec<String> = plan.show(param).split(", ").map(|value| marked(value.to_owned())).collect();
+    values.join(if decimal_mark() == ',' { "; " } else { ", " }) + param.unit.suffix()
+}
+
+fn percent(share: f64) -> String {
+    marked(format!("{:.2}%", 100.0 * share))
+}
+
 fn to_text(plan: &Plan, tallies: &[Vec<Tally>]) -> String {
     let about = plan.experiment.about;
     let own = plan.params().filter(|param| param.key != about.axis);
-    let own = own.map(|param| {
-        vec![format!("  {}", param.key), format!("{}{}", plan.show(param), param.unit.suffix())]
-    });
-    let mut out = format!("{} ({})\n{}", about.title, about.id, table(&own.collect::<Vec<_>>(), 0..0));
+    let own = own.map(|param| vec![format!("  {}", param.key), setting(plan, param)]);
+    let mut out = format!("{} ({})\n{}", tr(about.title), about.id, table(&own.collect::<Vec<_>>(), 0..0));
     for (place, measure) in plan.measures().iter().enumerate() {
         let unit = measure.kind.unit();
-        let unit = if unit.is_empty() { String::new() } else { format!(", in {unit}") };
+        let unit =
+            if unit.is_empty() { String::new() } else { format!(", {}", t!("in {unit}", unit = tr(unit))) };
         let point = |(point, tallies): (&i64, &Vec<Tally>)| {
             let published = plan.published(*point, place);
             let measured = row(measure.kind, &tallies[place], published);
@@ -165,14 +175,18 @@ fn to_text(plan: &Plan, tallies: &[Vec<Tally>]) -> String {
         let _ = write!(
             out,
             "\n{} ({}){unit}\n{}",
-            measure.label,
+            tr(measure.label),
             measure.key,
             table(&rows, 1..rows[0].len() - 1)
         );
     }
-    let _ = writeln!(out, "\npublished: {}", about.source);
+    let _ = writeln!(out, "\n{}: {}", t!("published"), about.source);
     if progress::is_interrupted() {
-        out += "\nThe experiment was interrupted, so these figures come from fewer trials than planned.\n";
+        let _ = writeln!(
+            out,
+            "\n{}",
+            t!("The experiment was interrupted, so these figures come from fewer trials than planned.")
+        );
     }
     out
 }
@@ -180,9 +194,11 @@ fn to_text(plan: &Plan, tallies: &[Vec<Tally>]) -> String {
 /// The column headings of a measure's table.
 fn head(kind: Kind) -> Vec<String> {
     let heads: &[&str] = match kind {
-        Kind::Times | Kind::Numbers(_) => &["", "n", "mean", "median", "95%", "99%", "never", "published"],
-        Kind::Shares => &["", "n", "share", "95% interval", "published"],
-        Kind::Ways(_) => &["", "n", "found", "agrees", "published"],
+        Kind::Times | Kind::Numbers(_) => {
+            &["", "n", t!("mean"), t!("median"), "95%", "99%", t!("never"), t!("published")]
+        }
+        Kind::Shares => &["", "n", t!("share"), t!("95% interval"), t!("published")],
+        Kind::Ways(_) => &["", "n", t!("found"), t!("agrees"), t!("published")],
     };
     heads.iter().map(|head| (*head).to_owned()).collect()
 }
@@ -193,18 +209,18 @@ fn row(kind: Kind, tally: &Tally, published: Option<PublishedFigure>) -> Vec<Str
     if let Kind::Ways(ways) = kind {
         let found = tally.possibility(ways);
         let agrees = found.and_then(|found| found.agrees(published));
-        let agrees = agrees.map_or("–", |agrees| if agrees { "yes" } else { "no" });
-        return vec![found.map(Possibility::word).unwrap_or_default().to_owned(), agrees.to_owned()];
+        let agrees = agrees.map_or("–", |agrees| if agrees { t!("yes") } else { t!("no") });
+        return vec![found.map(Possibility::word).map(tr).unwrap_or_default().to_owned(), agrees.to_owned()];
     }
     if kind == Kind::Shares {
-        let percent = |share: f64| format!("{:.2}%", 100.0 * share);
         let interval = wilson(tally.happened, tally.count);
         let interval = interval.map(|ci| format!("{} – {}", percent(ci.low), percent(ci.high)));
         return vec![tally.share().map(percent).unwrap_or_default(), interval.unwrap_or_default()];
     }
     let places = if kind == Kind::Times { 1 } else { 4 };
-    let value =
-        |value: Option<f64>| value.map_or_else(|| "–".to_owned(), |value| format!("{value:.places$}"));
+    let value = |value: Option<f64>| {
+        value.map_or_else(|| "–".to_owned(), |value| marked(format!("{value:.places$}")))
+    };
     // The mean leaves out trials that timed out, so it is only a lower bound.
     let over = if kind == Kind::Times && tally.never() > 0 && tally.happened > 0 { ">" } else { "" };
     let mean = format!("{over}{}", value(tally.mean()));
@@ -215,11 +231,15 @@ fn row(kind: Kind, tally: &Tally, published: Option<PublishedFigure>) -> Vec<Str
 /// A published figure in words.
 fn shown(figure: PublishedFigure, kind: Kind) -> String {
     match figure {
-        PublishedFigure::Mean(mean) => format!("mean {mean} {}", kind.unit()).trim_end().to_owned(),
-        PublishedFigure::Median(ms) => format!("median {ms} ms"),
-        PublishedFigure::MedianOver(ms) => format!("median over {ms} ms"),
-        PublishedFigure::Share(share) => format!("{:.2}%", 100.0 * share),
-        PublishedFigure::Can(possibility) => possibility.word().to_owned(),
+        PublishedFigure::Mean(mean) => {
+            t!("mean {mean} {unit}", mean = marked(mean.to_string()), unit = tr(kind.unit()))
+                .trim_end()
+                .to_owned()
+        }
+        PublishedFigure::Median(ms) => t!("median {ms} ms", ms = marked(ms.to_string())),
+        PublishedFigure::MedianOver(ms) => t!("median over {ms} ms", ms = marked(ms.to_string())),
+        PublishedFigure::Share(share) => percent(share),
+        PublishedFigure::Can(possibility) => tr(possibility.word()).to_owned(),
     }
 }
 
@@ -330,12 +350,12 @@ fn listed(settings: &[String]) -> Result<String, String> {
 fn details(experiment: &'static Experiment) -> String {
     let (about, plan) = (experiment.about, Plan::new(experiment));
     let option = |param: &'static netsplit_sim::Param| {
-        let default = format!("{}{}", plan.show(param), param.unit.suffix());
-        let about = format!("({}) {}", param.describe_range(), param.about);
+        let default = setting(&plan, param);
+        let about = format!("({}) {}", param.describe_range(), tr(param.about));
         vec![format!("  --{}", param.key.replace('_', "-")), default, about]
     };
     let options = table(&plan.params().map(option).collect::<Vec<_>>(), 0..0);
-    format!("{}: {}\n{}\n{}\n{options}\n", about.id, about.title, about.about, about.source)
+    format!("{}: {}\n{}\n{}\n{options}\n", about.id, tr(about.title), tr(about.about), about.source)
 }
 
 fn details_json(experiment: &'static Experiment) -> Value {

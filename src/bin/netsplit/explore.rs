@@ -7,6 +7,7 @@ use netsplit_core::scenario::text::InputFormat;
 use netsplit_core::scenario::{self, Scenario, find_lab, link, route};
 use netsplit_core::search::{Failure, Search, SearchQuestion, Shard, Shrinker};
 use netsplit_sim::{FormattedMs, Input, When};
+use netsplit_text::{counted, noun, t, tn};
 use serde_json::json;
 use std::fmt::Write;
 use std::process::ExitCode;
@@ -232,45 +233,52 @@ fn lines(scenario: &Scenario) -> Result<Vec<(When, String)>, String> {
 }
 
 fn to_text(search: &Search, tried: &Tried) -> Result<String, String> {
-    let mut out = String::new();
-    let rate = tried.runs as f64 / tried.seconds.max(1e-9);
-    let _ = writeln!(
-        out,
-        "{} schedules, {} events in {:.1} s ({rate:.0} schedules/s); faults: {}",
-        tried.runs,
-        tried.events,
-        tried.seconds,
-        search.faults().describe()
-    );
+    let mut out = t!(
+        "{runs} schedules, {events} events in {seconds} s ({rate} schedules/s); faults: {faults}",
+        runs = tried.runs,
+        events = tried.events,
+        seconds = netsplit_text::shown(tried.seconds, 1),
+        rate = netsplit_text::shown(tried.runs as f64 / tried.seconds.max(1e-9), 0),
+        faults = search.faults().describe()
+    ) + "\n";
     let lab = search.lab();
     let shown = |key: &str, value: i64| {
         lab.param(key).map_or_else(|_| value.to_string(), |param| param.format_with_unit(value))
     };
     for (key, value) in search.assumed() {
-        let _ =
-            writeln!(out, "  set   {key} = {}, or the rule's absence could hardly show", shown(key, *value));
+        let _ = writeln!(
+            out,
+            "  set   {key} = {}",
+            t!("{value}, or the rule's absence could hardly show", value = shown(key, *value))
+        );
     }
     if tried.stuck > 0 {
-        let _ =
-            writeln!(out, "  {} of them got stuck: time no longer passed, so they say little", tried.stuck);
+        let _ = writeln!(
+            out,
+            "  {}",
+            t!("{count} of them got stuck: time no longer passed, so they say little", count = tried.stuck)
+        );
     }
     if tried.is_cut_short && tried.found.is_none() {
-        let why = if progress::is_interrupted() { "the search was interrupted" } else { "the time ran out" };
-        let _ = writeln!(out, "  {why} before all schedules were tried");
+        let why = if progress::is_interrupted() {
+            t!("the search was interrupted before all schedules were tried")
+        } else {
+            t!("the time ran out before all schedules were tried")
+        };
+        let _ = writeln!(out, "  {why}");
     }
     let Some(found) = &tried.found else { return Ok(out + &nothing_found(tried)) };
     let scenario = scenario_of(found)?;
     let verdicts =
         lab.build(&scenario.settings, scenario.seed).map(|world| world.verdicts()).unwrap_or_default();
     let label = verdicts.iter().map(|it| it.property.label).find(|label| label.id() == found.property);
-    let _ = writeln!(
-        out,
-        "\n{} is violated at {}, in schedule {}:",
-        label.map_or(found.property.as_str(), |label| label.english()),
-        FormattedMs(found.at),
-        found.run
+    let heading = t!(
+        "{property} is violated at {time}, in schedule {number}:",
+        property = label.map_or(found.property.as_str(), |label| label.text()),
+        time = FormattedMs(found.at),
+        number = found.run
     );
-    let _ = writeln!(out, "  {}\n", found.text);
+    let _ = writeln!(out, "\n{heading}\n  {}\n", found.text);
     for (key, value) in &scenario.settings {
         let _ = writeln!(out, "  set   {key} = {}", shown(key, *value));
     }
@@ -278,19 +286,19 @@ fn to_text(search: &Search, tried: &Tried) -> Result<String, String> {
     for (when, line) in lines(&scenario)? {
         let _ = writeln!(out, "  {:>12}  {line}", FormattedMs(when.at).to_string());
     }
-    let inputs = if found.inputs == 1 { "1 input".to_owned() } else { format!("{} inputs", found.inputs) };
+    let inputs = counted(found.inputs.into(), noun!("input"));
     let _ = writeln!(out, "\n{inputs}\n{}", route::address(&scenario));
     Ok(out)
 }
 
 /// Says how much a search tried without finding a violation, and how to try more.
 fn nothing_found(tried: &Tried) -> String {
-    let schedules = if tried.runs == 1 { "schedule" } else { "schedules" };
-    format!(
-        "nothing is violated in {} {schedules}. That's a test, not a proof: to try more, raise --runs or change \
-         --seed.\n",
-        tried.runs
-    )
+    tn!(
+        tried.runs,
+        "nothing is violated in {runs} schedule. That's a test, not a proof: to try more, raise --runs or change --seed.",
+        "nothing is violated in {runs} schedules. That's a test, not a proof: to try more, raise --runs or change --seed.",
+        runs = tried.runs
+    ) + "\n"
 }
 
 fn to_json(search: &Search, tried: &Tried, args: &Args) -> Result<String, String> {

@@ -1,11 +1,12 @@
 //! `netsplit judge --model transactions`.
 
 use super::judge::{count, exit_code};
+use crate::table::field;
 use netsplit_checkers::transactions::file::{self, File};
-use netsplit_checkers::transactions::{End, Judged, Verdict, judge as judged};
+use netsplit_checkers::transactions::{End, Judged, Objects, Verdict, judge as judged};
 use netsplit_kit::transactions::{Anomaly, Dependency, Level};
 use netsplit_sim::PropertyStatus;
-use netsplit_text::tr;
+use netsplit_text::{noun, t, tr};
 use serde_json::{Value, json};
 use std::fmt::{Display, Write};
 use std::process::ExitCode;
@@ -45,11 +46,11 @@ pub fn judge(
     let (standing, order, why) = match judged.verdict(level, steps) {
         Verdict::Holds(order) => (PropertyStatus::Holds, order, None),
         Verdict::Violated => {
-            let why = "no single cycle shows it, but every order of the transactions has been ruled out";
+            let why = t!("no single cycle shows it, but every order of the transactions has been ruled out");
             (PropertyStatus::Violated, Vec::new(), (!judged.shows_anomaly(level)).then_some(why))
         }
         Verdict::Unknown => {
-            let why = "no order that explains every read has been found: a higher --limit may tell";
+            let why = t!("no order that explains every read has been found: a higher --limit may tell");
             (PropertyStatus::Unknown, Vec::new(), Some(why))
         }
     };
@@ -113,28 +114,32 @@ fn to_text(shown: &dyn Display, file: &File, report: &Report) -> String {
     let Report { judged, level, standing, why, strongest, .. } = report;
     let ended = |end| file.history.transactions.iter().filter(|transaction| transaction.end == end).count();
     let mut out = String::new();
-    let _ = writeln!(
-        out,
-        "history   {shown}: {} ({} aborted, {} of unknown outcome), {}, {}",
-        count(file.said.len(), "transaction", "transactions"),
-        ended(End::Aborted),
-        ended(End::Unknown),
-        count(file.processes.len(), "process", "processes"),
-        count(file.history.keys.len(), "key", "keys"),
+    let history = t!(
+        "{file}: {transactions} ({aborted} aborted, {unknown} of unknown outcome), {processes}, {keys}",
+        file = shown,
+        transactions = count(file.said.len(), noun!("transaction")),
+        aborted = ended(End::Aborted),
+        unknown = ended(End::Unknown),
+        processes = count(file.processes.len(), noun!("process")),
+        keys = count(file.history.keys.len(), noun!("key"))
     );
-    let _ = writeln!(out, "model     transactions on {}s", file.history.objects.one());
-    let before = match standing {
-        PropertyStatus::Holds => "",
-        PropertyStatus::Violated => "not ",
-        _ => "unknown whether ",
+    out += &field(t!("history"), history);
+    let model = match file.history.objects {
+        Objects::Lists => t!("transactions on lists"),
+        Objects::Registers => t!("transactions on registers"),
     };
-    let _ = writeln!(out, "verdict   {before}{}", tr(level.name()));
-    if let Some(why) = why {
-        let _ = writeln!(out, "          {why}");
-    }
+    out += &field(t!("model"), model);
+    let word = tr(level.name());
+    let verdict = match standing {
+        PropertyStatus::Holds => word.to_owned(),
+        PropertyStatus::Violated => t!("not {word}", word),
+        _ => t!("unknown whether {word}", word),
+    };
+    out += &field(t!("verdict"), verdict);
+    out.extend(why.map(|why| field("", why)));
     let strongest =
-        strongest.map_or("no level: even read uncommitted forbids this", |level| tr(level.name()));
-    let _ = writeln!(out, "at most   {strongest}");
+        strongest.map_or(t!("no level: even read uncommitted forbids this"), |level| tr(level.name()));
+    out += &field(t!("at most"), strongest);
     for anomaly in &judged.anomalies {
         let (name, title) = (anomaly.phenomenon.name(), tr(anomaly.phenomenon.title()));
         let name = if name == anomaly.phenomenon.title() { String::new() } else { format!(" ({name})") };
@@ -152,10 +157,14 @@ const SHOWN: usize = 100;
 /// Formats a transaction as one line: its number, position in the file, process and steps.
 fn transaction(file: &File, number: u32) -> String {
     let (value, line, answered) = &file.said[number as usize - 1];
-    let lines = format!("lines {line}–{}", answered.map_or_else(|| "…".to_owned(), |line| line.to_string()));
+    let lines = t!(
+        "lines {line}–{until}",
+        line,
+        until = answered.map_or_else(|| "…".to_owned(), |line| line.to_string())
+    );
     let process = &file.processes[file.history.transactions[number as usize - 1].process as usize];
     let value = value.to_string();
     let short: String = value.chars().take(SHOWN).collect();
     let more = if short.len() < value.len() { "…" } else { "" };
-    format!("  {:<4} {lines:<15} process {process:<6} {short}{more}\n", format!("T{number}"))
+    format!("  {:<4} {lines:<15} {} {process:<6} {short}{more}\n", format!("T{number}"), t!("process"))
 }

@@ -1,6 +1,7 @@
 //! `netsplit judge`.
 
 use super::isolation;
+use crate::table::field;
 use clap::ValueEnum;
 use netsplit_checkers::events::{self, FailedCas, File};
 use netsplit_checkers::history::Op;
@@ -10,6 +11,7 @@ use netsplit_checkers::sessions::{self, Guarantee, GuaranteeVerdict, UnknownReas
 use netsplit_kit::model::{Answer, Call, Datum, Model};
 use netsplit_kit::transactions::Level;
 use netsplit_sim::PropertyStatus;
+use netsplit_text::{counted, msg, noun, t, tr};
 use serde_json::{Value, json};
 use std::fmt::Write;
 use std::io::Read;
@@ -205,7 +207,7 @@ fn by_key(file: &File, limit: u64) -> Vec<Part> {
         keyed.map(|((key, places), judged)| part(key_of(key), places.len(), judged)).collect();
     if parts.iter().any(|part| part.standing == PropertyStatus::Violated) {
         for part in parts.iter_mut().filter(|part| part.standing == PropertyStatus::Unknown) {
-            part.why = Some("not searched to the end: another key has decided".to_owned());
+            part.why = Some(t!("not searched to the end: another key has decided").to_owned());
         }
     }
     parts
@@ -221,8 +223,10 @@ fn part(name: Option<Value>, operations: usize, judged: Judged) -> Part {
         Judged::Linearizable(order) => (PropertyStatus::Holds, order, Vec::new(), None),
         Judged::Not { prefix, unplaced } => (PropertyStatus::Violated, prefix, unplaced, None),
         Judged::Unknown(looked) => {
-            let why =
-                format!("the search was given up after {looked} configurations: a higher --limit may tell");
+            let why = t!(
+                "the search was given up after {looked} configurations: a higher --limit may tell",
+                looked
+            );
             (PropertyStatus::Unknown, Vec::new(), Vec::new(), Some(why))
         }
     };
@@ -249,15 +253,15 @@ fn weaker(file: &File, name: Option<Value>, kept: GuaranteeVerdict) -> Part {
 impl Consistency {
     fn word(self) -> &'static str {
         match self {
-            Consistency::Linearizable => "linearizable",
-            Consistency::Sequential => "sequentially consistent",
-            Consistency::Causal => "causally consistent",
+            Consistency::Linearizable => msg!("linearizable"),
+            Consistency::Sequential => msg!("sequentially consistent"),
+            Consistency::Causal => msg!("causally consistent"),
             Consistency::Sessions => "the session guarantees",
             Consistency::ReadYourWrites => Guarantee::ReadYourWrites.name(),
             Consistency::MonotonicReads => Guarantee::MonotonicReads.name(),
             Consistency::MonotonicWrites => Guarantee::MonotonicWrites.name(),
             Consistency::WritesFollowReads => Guarantee::WritesFollowReads.name(),
-            Consistency::Eventual => "eventually consistent",
+            Consistency::Eventual => msg!("eventually consistent"),
         }
     }
 
@@ -273,15 +277,17 @@ impl Consistency {
 
     /// The verdict in words.
     fn verdict(self, standing: PropertyStatus) -> String {
-        let word = self.word();
+        let word = tr(self.word());
         match (self, standing) {
-            (Consistency::Sessions, PropertyStatus::Holds) => format!("{word} hold"),
-            (Consistency::Sessions, PropertyStatus::Violated) => "a session guarantee is violated".to_owned(),
-            (Consistency::Sessions, _) => format!("unknown whether {word} hold"),
-            _ if self.is_guarantee() => format!("{word}: {}", standing.as_str()),
+            (Consistency::Sessions, PropertyStatus::Holds) => t!("the session guarantees hold").to_owned(),
+            (Consistency::Sessions, PropertyStatus::Violated) => {
+                t!("a session guarantee is violated").to_owned()
+            }
+            (Consistency::Sessions, _) => t!("unknown whether the session guarantees hold").to_owned(),
+            _ if self.is_guarantee() => format!("{word}: {}", tr(standing.as_str())),
             (_, PropertyStatus::Holds) => word.to_owned(),
-            (_, PropertyStatus::Violated) => format!("not {word}"),
-            _ => format!("unknown whether {word}"),
+            (_, PropertyStatus::Violated) => t!("not {word}", word),
+            _ => t!("unknown whether {word}", word),
         }
     }
 }
@@ -346,7 +352,7 @@ fn text(file: &File, op: &Op) -> String {
         _ => name.to_owned(),
     };
     let answer = match &op.answer {
-        None => ", outcome unknown".to_owned(),
+        None => format!(", {}", t!("outcome unknown")),
         Some(Answer::Value(value)) => format!(" = {}", quoted(value)),
         Some(Answer::Members(all)) => {
             format!(
@@ -390,24 +396,25 @@ fn to_text(
     let ops = &file.history.operations;
     let mut out = String::new();
     let unknown = ops.iter().filter(|op| op.answer.is_none()).count();
-    let _ = writeln!(
-        out,
-        "history   {}: {} ({unknown} of unknown outcome), {}, {}",
-        args.file.display(),
-        count(ops.len(), "operation", "operations"),
-        count(file.processes.len(), "process", "processes"),
-        count(file.history.keys.len(), "key", "keys"),
+    let history = t!(
+        "{file}: {operations} ({unknown} of unknown outcome), {processes}, {keys}",
+        file = args.file.display(),
+        operations = count(ops.len(), noun!("operation")),
+        unknown,
+        processes = count(file.processes.len(), noun!("process")),
+        keys = count(file.history.keys.len(), noun!("key"))
     );
-    let _ = writeln!(out, "model     {}", file.history.model.name());
-    let _ = writeln!(out, "verdict   {}", consistency.verdict(standing));
+    out += &field(t!("history"), history);
+    out += &field(t!("model"), file.history.model.name());
+    out += &field(t!("verdict"), consistency.verdict(standing));
     for part in parts.iter().filter(|part| part.standing != PropertyStatus::Holds || part.name.is_some()) {
         let name = match (&part.name, consistency) {
-            (None, _) => "all".to_owned(),
-            (Some(key), Consistency::Linearizable) => format!("key {key}"),
-            (Some(name), _) => name.as_str().unwrap_or_default().to_owned(),
+            (None, _) => t!(operations: "all").to_owned(),
+            (Some(key), Consistency::Linearizable) => t!("key {key}", key),
+            (Some(name), _) => tr(name.as_str().unwrap_or_default()).to_owned(),
         };
-        let operations = count(part.operations, "operation", "operations");
-        let _ = writeln!(out, "\n{name}: {} ({operations})", part.standing.as_str());
+        let operations = count(part.operations, noun!("operation"));
+        let _ = writeln!(out, "\n{name}: {} ({operations})", tr(part.standing.as_str()));
         if let Some(why) = &part.why {
             let _ = writeln!(out, "  {why}");
         }
@@ -417,33 +424,42 @@ fn to_text(
         for place in part.wrong.iter().take(LISTED) {
             let op = &ops[*place];
             let until = last_line(op).map_or_else(|| "…".to_owned(), |line| line.to_string());
-            let lines = format!("lines {}–{until}", line(op));
+            let lines = t!("lines {line}–{until}", line = line(op), until);
             let process = &file.processes[op.process as usize];
-            let _ = writeln!(out, "  {lines:<18} process {process:<6} {}", text(file, op));
+            let _ = writeln!(out, "  {lines:<18} {} {process:<6} {}", t!("process"), text(file, op));
         }
         if part.wrong.len() > LISTED {
-            let _ = writeln!(out, "  … and {} more (--json lists all)", part.wrong.len() - LISTED);
+            let _ = writeln!(
+                out,
+                "  {}",
+                t!("… and {count} more (--json lists all)", count = part.wrong.len() - LISTED)
+            );
         }
     }
     out
 }
 
-pub fn count(number: usize, one: &str, many: &str) -> String {
-    format!("{number} {}", if number == 1 { one } else { many })
+/// Formats a count with a noun that is marked by `noun!`.
+pub fn count(number: usize, noun: &str) -> String {
+    counted(number as u64, noun)
 }
 
 fn explained(consistency: Consistency, part: &Part) -> String {
-    let placed = count(part.order.len(), "operation", "operations");
+    let placed = count(part.order.len(), noun!("operation"));
     match consistency {
-        Consistency::Linearizable => format!(
-            "no order explains all answers: {placed} can be put in order, and none of these can come next"
+        Consistency::Linearizable => t!(
+            "no order explains all answers: {placed} can be put in order, and none of these can come next",
+            placed
         ),
         Consistency::Sequential => {
-            format!("no order explains all answers: {placed} can be put in order, then these would be next")
+            t!(
+                "no order explains all answers: {placed} can be put in order, then these would be next",
+                placed
+            )
         }
         Consistency::Causal | Consistency::Eventual if part.wrong.len() == 1 => {
-            "this returned a value that hadn't been written yet".to_owned()
+            t!("this returned a value that hadn't been written yet").to_owned()
         }
-        _ => "these contradict each other".to_owned(),
+        _ => t!("these contradict each other").to_owned(),
     }
 }

@@ -1,9 +1,10 @@
 //! `netsplit list`.
 
 use crate::table::table;
-use netsplit_core::labs::{self, Lab};
+use netsplit_core::labs::{self, CommandUsage, Lab, command_usages};
 use netsplit_core::scenario::find_lab;
-use netsplit_sim::{Label, Param};
+use netsplit_sim::{Label, Param, Sim};
+use netsplit_text::{t, tr};
 use serde_json::{Value, json};
 use std::fmt::Write;
 
@@ -12,7 +13,7 @@ Examples:
   # List all labs
   netsplit list
 
-  # Show Raft's settings, rules and scenarios
+  # Show Raft's settings, rules, commands and scenarios
   netsplit list raft";
 
 #[derive(clap::Args)]
@@ -26,7 +27,7 @@ pub struct Args {
     json: bool,
 }
 
-/// Lists the labs, or one lab's parameters, rules, scenarios and properties.
+/// Lists the labs, or one lab's parameters, rules, commands, scenarios and properties.
 pub fn list(args: &Args) -> Result<String, String> {
     let labs: Vec<&Lab> = match &args.lab {
         Some(id) => vec![find_lab(id).map_err(|why| why.to_string())?],
@@ -40,43 +41,61 @@ pub fn list(args: &Args) -> Result<String, String> {
     if args.lab.is_some() {
         return Ok(details(labs[0]));
     }
-    let row = |lab: &Lab| [lab.about.id, lab.about.group, lab.about.about].map(str::to_owned).to_vec();
+    let row =
+        |lab: &Lab| [lab.about.id, tr(lab.about.group), tr(lab.about.about)].map(str::to_owned).to_vec();
     Ok(table(&labs.into_iter().map(row).collect::<Vec<_>>(), 0..0))
 }
 
 fn details(lab: &Lab) -> String {
     let about = lab.about;
-    let mut out = format!("{} ({})\n{}\n{}\n", about.title, about.id, about.about, about.source);
-    let _ = writeln!(out, "\nSimplifications\n  {}", about.simplifications.join("\n  "));
-    let (rules, dials): (Vec<_>, Vec<_>) = lab.params().partition(|param| param.rule);
-    let param = |param: &&Param| {
-        let about = format!("({}) {}", param.describe_range(), param.about);
+    let mut out = format!("{} ({})\n{}\n{}\n", tr(about.title), about.id, tr(about.about), about.source);
+    let param = |param: &Param| {
+        let about = format!("({}) {}", param.describe_range(), tr(param.about));
         vec![format!("  {}", param.key), param.format_with_unit(param.default), about]
     };
-    for (head, params) in [("Parameters", dials), ("Rules", rules)] {
-        let _ = write!(out, "\n{head}\n{}", table(&params.iter().map(param).collect::<Vec<_>>(), 0..0));
+    let command = |usage: &CommandUsage| {
+        vec![format!("  {}", usage.takers()), usage.call(), tr(usage.spec.about).to_owned()]
+    };
+    let plain = |text: &str| vec![format!("  {text}")];
+    let named = |id: &str, title: &str| vec![format!("  {id}"), tr(title).to_owned()];
+    let sections: [(&str, Vec<Vec<String>>); 9] = [
+        (t!("Simplifications"), about.simplifications.iter().map(|text| plain(tr(text))).collect()),
+        (t!("Parameters"), lab.params().filter(|param| !param.rule).map(param).collect()),
+        (t!("Rules"), lab.params().filter(|param| param.rule).map(param).collect()),
+        (
+            t!("Commands (with the default settings; write one of the nodes, then the command)"),
+            command_usages(&*world(lab)).iter().map(command).collect(),
+        ),
+        (t!("Scenarios"), about.scenes.iter().map(|scene| named(scene.id, scene.title)).collect()),
+        (
+            t!("Experiments"),
+            about.experiments.iter().map(|one| named(one.about.id, one.about.title)).collect(),
+        ),
+        // Lessons and scenario files name properties and milestones in English.
+        (t!("Properties"), properties(lab).map(Label::english).map(plain).collect()),
+        (t!("Milestones"), vec![plain(&lab.milestones().join(", "))]),
+        (t!("Story"), about.sentences().map(|template| named(template.id, template.text)).collect()),
+    ];
+    for (heading, rows) in sections.iter().filter(|(_, rows)| !rows.is_empty()) {
+        let _ = write!(out, "\n{heading}\n{}", table(rows, 0..0));
     }
-    let named = |(id, title): (&str, &str)| vec![format!("  {id}"), title.to_owned()];
-    let scenes = about.scenes.iter().map(|scene| (scene.id, scene.title)).map(named);
-    let _ = write!(out, "\nScenarios\n{}", table(&scenes.collect::<Vec<_>>(), 0..0));
-    let experiments = about.experiments.iter().map(|one| (one.about.id, one.about.title)).map(named);
-    if !about.experiments.is_empty() {
-        let _ = write!(out, "\nExperiments\n{}", table(&experiments.collect::<Vec<_>>(), 0..0));
-    }
-    let _ = writeln!(
-        out,
-        "\nProperties\n  {}",
-        properties(lab).map(Label::english).collect::<Vec<_>>().join("\n  ")
-    );
-    let _ = writeln!(out, "\nMilestones\n  {}", lab.milestones().join(", "));
-    let story = about.sentences().map(|template| (template.id, template.text)).map(named);
-    let _ = write!(out, "\nStory\n{}", table(&story.collect::<Vec<_>>(), 0..0));
     out
 }
 
+fn world(lab: &Lab) -> Box<dyn Sim> {
+    lab.build(&[], 0).expect("a lab's own settings are valid")
+}
+
 fn properties(lab: &Lab) -> impl Iterator<Item = Label> {
-    let world = lab.build(&[], 0).expect("a lab's own settings are valid");
-    world.verdicts().into_iter().map(|verdict| verdict.property.label)
+    world(lab).verdicts().into_iter().map(|verdict| verdict.property.label)
+}
+
+fn command_json(usage: &CommandUsage) -> Value {
+    let arguments = usage.arguments.iter().map(|(name, example)| json!({ "name": name, "example": example }));
+    json!({
+        "name": usage.spec.name, "about": usage.spec.about, "nodes": usage.nodes, "arguments": arguments.collect::<Value>(),
+        "example": usage.nodes.first().map(|node| format!("{node} {}", usage.call())),
+    })
 }
 
 fn to_json(lab: &Lab) -> Value {
@@ -92,6 +111,7 @@ fn to_json(lab: &Lab) -> Value {
         "id": lab.about.id, "title": lab.about.title, "group": lab.about.group, "about": lab.about.about,
         "source": lab.about.source, "simplifications": lab.about.simplifications,
         "params": lab.params().map(param).collect::<Vec<_>>(),
+        "commands": command_usages(&*world(lab)).iter().map(command_json).collect::<Value>(),
         "scenarios": scenes.collect::<Vec<_>>(),
         "experiments": lab.about.experiments.iter().map(|experiment| experiment.about.id).collect::<Vec<_>>(),
         "properties": properties(lab).collect::<Vec<_>>(), "milestones": lab.milestones(),

@@ -22,6 +22,7 @@ mod table;
 use clap::builder::PossibleValuesParser;
 use clap::{Parser, Subcommand};
 use netsplit_core::languages;
+use std::ffi::OsString;
 use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
@@ -62,8 +63,8 @@ struct Cli {
 enum Verb {
     /// List the labs (the simulated protocols), or describe one of them.
     ///
-    /// Given a lab's ID, prints the lab's settings with their defaults and ranges. Also lists its scenarios,
-    /// experiments, properties and milestones, and the protocol rules that you can switch off.
+    /// Given a lab's ID, prints the lab's settings with their defaults and ranges. Also lists its commands,
+    /// scenarios, experiments, properties and milestones, and the protocol rules that you can switch off.
     List(list::Args),
     /// Measure a protocol over many simulated runs.
     ///
@@ -166,8 +167,24 @@ fn codes() -> impl Iterator<Item = &'static str> {
     languages::names().map(|(code, _)| code)
 }
 
+/// Returns the program's arguments. An experiment takes everything after its name for its own parameters, so
+/// `--language` is moved to the front.
+fn arguments() -> Vec<OsString> {
+    let mut words: Vec<OsString> = std::env::args_os().collect();
+    let is_language = |word: &OsString| word.to_string_lossy().split('=').next() == Some("--language");
+    if words.get(1).is_some_and(|command| command == "experiment")
+        && let Some(place) = words.iter().position(is_language)
+    {
+        let length = if words[place] == "--language" { 2 } else { 1 };
+        if let Some(front) = words.get_mut(1..place + length) {
+            front.rotate_right(length);
+        }
+    }
+    words
+}
+
 fn main() -> ExitCode {
-    let Cli { language, command } = Cli::parse();
+    let Cli { language, command } = Cli::parse_from(arguments());
     languages::learn_at_once(&language);
     progress::start();
     let result = match command {

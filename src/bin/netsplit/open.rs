@@ -2,7 +2,9 @@
 
 use crate::common::parse_time;
 use crate::judge::count;
+use crate::table::field;
 use netsplit_own_runs::{ImportError, Log, Outcome, Pattern, Query, Run, TextFilter, shortened};
+use netsplit_text::{noun, t, tr};
 use serde_json::{Value, json};
 use std::fmt::Write;
 use std::io::Read;
@@ -88,9 +90,9 @@ impl LogOptions {
             .filter(|number| (1..=log.runs.len()).contains(number))
             .map(|number: usize| number - 1);
         let run = by_number.or_else(|| log.runs.iter().position(|run| run.title.contains(wanted.as_str())));
-        let runs = count(log.runs.len(), "run", "runs");
+        let runs = count(log.runs.len(), noun!("run"));
         let run = run.ok_or_else(|| {
-            format!("--run {wanted}: no such run. The file has {runs}, which `netsplit open` lists")
+            t!("--run {wanted}: no such run. The file has {runs}, which `netsplit open` lists", wanted, runs)
         })?;
         Ok((log, Some(run)))
     }
@@ -201,73 +203,73 @@ fn check_names(option: &str, wanted: &[String], mut known: Vec<&String>) -> Resu
 fn line(run: &Run, event: u32, letters: usize) -> String {
     let event = run.event(event);
     let (lane, text) = (run.lane(event.lane), shortened(&event.text, letters));
-    format!("    line {:<6} {:>12}  {lane:<4} {text}\n", event.line, run.axis.label(event.at))
+    format!("    {} {:<6} {:>12}  {lane:<4} {text}\n", t!("line"), event.line, run.axis.label(event.at))
 }
 
 fn to_text(path: &Path, log: &Log, runs: &[(usize, &Run)]) -> String {
-    let (lines, unread) = (count(log.lines as usize, "line", "lines"), log.unread_lines());
-    let mut out = format!("file      {}\nformat    {}\n", path.display(), log.format.name());
-    let _ = writeln!(
-        out,
-        "read      {lines} ({unread} not understood), {}",
-        count(log.runs.len(), "run", "runs")
+    let (lines, unread) = (count(log.lines as usize, noun!("line")), log.unread_lines());
+    let mut out = field(t!("file"), path.display()) + &field(t!("format"), log.format.name());
+    let all = count(log.runs.len(), noun!("run"));
+    out += &field(
+        t!(summary: "read"),
+        t!("{lines} ({unread} not understood), {runs}", lines, unread, runs = all),
     );
     if !log.node_examples.is_empty() {
-        let _ = writeln!(
-            out,
-            "inferred  nodes from “{}” (use --regex to correct this)",
-            log.node_examples.join("”, “")
+        let examples: Vec<String> = log.node_examples.iter().map(|text| t!("“{text}”", text)).collect();
+        out += &field(
+            t!("inferred"),
+            t!("nodes from {examples} (use --regex to correct this)", examples = examples.join(", ")),
         );
     }
     if log.has_spread_times {
-        out +=
-            "times     the log gives whole seconds, so the lines of each second are spread evenly over it\n";
+        out += &field(
+            t!(summary: "times"),
+            t!("the log gives whole seconds, so the lines of each second are spread evenly over it"),
+        );
     }
     if log.is_truncated {
-        out += "warning   the file is damaged or cut off: only the part before that was read\n";
+        out +=
+            &field(t!("warning"), t!("the file is damaged or cut off: only the part before that was read"));
     }
-    if let Some(address) = &log.address {
-        let _ = writeln!(out, "link      {}", address.escape_debug());
+    out.extend(log.address.as_ref().map(|address| field(t!(summary: "link"), address.escape_debug())));
+    out.extend(runs.iter().map(|(index, run)| run_text(log, index + 1, run)));
+    out
+}
+
+fn run_text(log: &Log, number: usize, run: &Run) -> String {
+    let mut out = format!("\n{}", field(&t!("run {number}", number), &run.title));
+    out += &field(t!("nodes"), format!("{}: {}", run.nodes().len(), run.nodes().join(", ")));
+    let mut counts = vec![count(run.events.len(), noun!("event"))];
+    counts.extend((!run.arrows.is_empty()).then(|| count(run.arrows.len(), noun!("message"))));
+    let span = if log.format.is_history() { noun!("operation") } else { noun!("span") };
+    let notes = run.spans.iter().filter(|span| span.outcome == Outcome::Note).count();
+    counts.extend((run.spans.len() > notes).then(|| count(run.spans.len() - notes, span)));
+    counts.extend((notes > 0).then(|| count(notes, noun!("note"))));
+    let (from, until) = run.extent();
+    let (from, until) = (run.axis.label(from), run.axis.label(until));
+    out +=
+        &field(t!("events"), t!("{counts}, from {from} to {until}", counts = counts.join(", "), from, until));
+    if !run.topics.is_empty() {
+        out += &field(t!("topics"), run.topics.join(", "));
     }
-    for (index, run) in runs {
-        let _ = writeln!(out, "\n{}", format!("run {:<5} {}", index + 1, run.title).trim_end());
-        let _ = writeln!(out, "nodes     {}: {}", run.nodes().len(), run.nodes().join(", "));
-        let mut counts = vec![count(run.events.len(), "event", "events")];
-        counts.extend((!run.arrows.is_empty()).then(|| count(run.arrows.len(), "message", "messages")));
-        let [one, many] =
-            if log.format.is_history() { ["operation", "operations"] } else { ["span", "spans"] };
-        let notes = run.spans.iter().filter(|span| span.outcome == Outcome::Note).count();
-        counts.extend((run.spans.len() > notes).then(|| count(run.spans.len() - notes, one, many)));
-        counts.extend((notes > 0).then(|| count(notes, "note", "notes")));
-        let (from, until) = run.extent();
-        let _ = writeln!(
-            out,
-            "events    {}, from {} to {}",
-            counts.join(", "),
-            run.axis.label(from),
-            run.axis.label(until)
-        );
-        if !run.topics.is_empty() {
-            let _ = writeln!(out, "topics    {}", run.topics.join(", "));
-        }
-        for check in &run.checks {
-            let _ = writeln!(out, "{:<9} {}. {}", check.status.as_str(), check.name, check.detail);
-        }
-        for finding in &run.findings {
-            let _ = writeln!(out, "\n  {}", finding.message);
-            out.extend(finding.events.iter().map(|event| line(run, *event, 140)));
-            if let Some(cause) = &finding.cause {
-                let _ = write!(out, "    Likely cause: {}\n{}", cause.message, line(run, cause.event, 140));
-            } else if !finding.hint.is_empty() {
-                let _ = writeln!(out, "    {}", finding.hint);
-            }
-        }
-        for remark in &run.remarks {
-            let _ = writeln!(out, "\n  Also worth knowing: {}", remark.message);
-            out.extend(remark.events.iter().map(|event| line(run, *event, 140)));
-        }
-        out.extend(run.board.as_ref().map(|board| format!("board     {board}\n")));
+    for check in &run.checks {
+        out += &field(tr(check.status.as_str()), format!("{}. {}", check.name, check.detail));
     }
+    for finding in &run.findings {
+        let _ = writeln!(out, "\n  {}", finding.message);
+        out.extend(finding.events.iter().map(|event| line(run, *event, 140)));
+        if let Some(cause) = &finding.cause {
+            let _ =
+                write!(out, "    {}: {}\n{}", t!("Likely cause"), cause.message, line(run, cause.event, 140));
+        } else if !finding.hint.is_empty() {
+            let _ = writeln!(out, "    {}", finding.hint);
+        }
+    }
+    for remark in &run.remarks {
+        let _ = writeln!(out, "\n  {}: {}", t!("Also worth knowing"), remark.message);
+        out.extend(remark.events.iter().map(|event| line(run, *event, 140)));
+    }
+    out.extend(run.board.as_ref().map(|board| field(t!("board"), board)));
     out
 }
 

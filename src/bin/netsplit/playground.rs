@@ -4,7 +4,7 @@ use crate::table::table;
 use netsplit_core::labs::{self, Lab};
 use netsplit_playground::program_id;
 use netsplit_playground::samples::{self, EXERCISES};
-use netsplit_text::tr;
+use netsplit_text::{t, tr};
 use std::path::Path;
 
 const EXAMPLES: &str = "\
@@ -30,9 +30,9 @@ pub struct Args {
 pub fn playground(args: &Args) -> Result<String, String> {
     let Some(name) = &args.name else {
         let row = |kind: &str, id: &str, title: &str| [id, kind, tr(title)].map(str::to_owned).to_vec();
-        let examples = samples::EXAMPLES.iter().map(|one| row("example", one.id, one.title));
+        let examples = samples::EXAMPLES.iter().map(|one| row(t!("example"), one.id, one.title));
         let rows: Vec<_> =
-            examples.chain(EXERCISES.iter().map(|one| row("exercise", one.id, one.title))).collect();
+            examples.chain(EXERCISES.iter().map(|one| row(t!("exercise"), one.id, one.title))).collect();
         return Ok(table(&rows, 0..0));
     };
     let example = samples::example(name).map(|example| example.source.to_owned());

@@ -2,11 +2,13 @@
 
 use crate::common::{Which, check_reached, short_id};
 use crate::progress;
+use crate::table::field;
 use netsplit_checkers::events;
 use netsplit_core::labs::Lab;
 use netsplit_core::scenario::{EVENTS_MAX, Scenario, find_lab, route, transcript};
 use netsplit_draw::text_export;
 use netsplit_sim::{FormattedMs, MS, Micros, Panel, Sim, StoryRecord, Trace, Value, When};
+use netsplit_text::t;
 use serde_json::json;
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
@@ -152,21 +154,17 @@ fn play_in_slices(scenario: &Scenario, world: &mut dyn Sim, trace: &mut Trace) {
 
 fn to_text(ran: &Ran) -> String {
     let (when, names) = (ran.world.when(), ran.world.node_names());
-    let mut out = String::new();
-    let _ = writeln!(out, "lab       {} (seed {})", short_id(&ran.scenario), ran.scenario.seed);
-    let _ = writeln!(out, "time      {}", FormattedMs(when.at));
-    let _ = writeln!(out, "events    {}", when.events);
-    let _ = writeln!(
-        out,
-        "messages  {} ({} bytes)",
-        ran.world.message_count(),
-        ran.outline.total_message_bytes()
-    );
-    let _ = writeln!(out, "digest    {:016x}", ran.world.digest());
+    let mut out =
+        field(t!("lab"), t!("{lab} (seed {seed})", lab = short_id(&ran.scenario), seed = ran.scenario.seed));
+    out += &field(t!("time"), FormattedMs(when.at));
+    out += &field(t!("events"), when.events);
+    let (count, bytes) = (ran.world.message_count(), ran.outline.total_message_bytes());
+    out += &field(t!("messages"), t!("{count} ({bytes} bytes)", count, bytes));
+    out += &field(t!("digest"), format!("{:016x}", ran.world.digest()));
     if !ran.faithful {
-        out += "          recorded by another version: this run differs from the recorded one\n";
+        out += &field("", t!("recorded by another version: this run differs from the recorded one"));
     }
-    out += "\nmilestones\n";
+    let _ = writeln!(out, "\n{}", t!("milestones"));
     for line in ran.outline.story.iter() {
         let _ =
             writeln!(out, "  {:>12}  {}", FormattedMs(line.when.at).to_string(), line.line.plain_text(names));
@@ -186,13 +184,13 @@ fn to_text(ran: &Ran) -> String {
     }
     let measurements = measurements(ran);
     if let Some(width) = measurements.iter().map(|(name, _)| name.chars().count()).max() {
-        out += "\nmeasurements\n";
+        let _ = writeln!(out, "\n{}", t!("measurements"));
         for (name, value) in measurements {
             let _ = writeln!(out, "  {name:<width$}  {}", value.display_text(names));
         }
     }
     for warning in ran.world.setting_warnings() {
-        let _ = writeln!(out, "\nnote: {warning}");
+        let _ = writeln!(out, "\n{}", t!("note: {warning}", warning));
     }
     out
 }

@@ -3,7 +3,7 @@
 use crate::table::table;
 use netsplit_core::partition_comparison::{Answer, PartitionResult, STRATEGIES, Strategy};
 use netsplit_core::scenario::route;
-use netsplit_text::tr;
+use netsplit_text::{t, tr};
 use serde_json::{Value, json};
 
 const EXAMPLES: &str = "\
@@ -35,16 +35,16 @@ pub fn split(args: &Args) -> String {
         );
     }
     let heads = [
-        "lab",
-        "strategy",
-        "no split",
-        "alone with one server",
-        "with two servers",
-        "x afterwards",
-        "linearizable",
+        t!("lab"),
+        t!("strategy"),
+        t!("no split"),
+        t!("alone with one server"),
+        t!("with two servers"),
+        t!("x afterwards"),
+        t!("linearizable"),
     ];
     let row = |(way, borne): (&Strategy, PartitionResult)| {
-        let linearizable = if borne.counterexample.is_none() { "no violation found" } else { "no" };
+        let linearizable = if borne.counterexample.is_none() { t!("no violation found") } else { t!("no") };
         let answers = [borne.calm, borne.alone, borne.others].map(Answer::words);
         [way.lab.to_owned(), tr(way.name).to_owned()]
             .into_iter()

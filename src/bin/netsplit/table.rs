@@ -1,5 +1,7 @@
 //! Plain-text tables.
 
+use netsplit_text::t;
+use std::fmt::Display;
 use std::ops::Range;
 
 /// Lays out rows in columns two spaces apart. The columns in `numbers` are right-aligned, and the others are
@@ -17,4 +19,11 @@ pub fn table(rows: &[Vec<String>], numbers: Range<usize>) -> String {
         cells.join("  ").trim_end().to_owned() + "\n"
     };
     rows.iter().map(line).collect()
+}
+
+/// Formats a line of a summary, such as `events    120`.
+pub fn field(name: &str, value: impl Display) -> String {
+    // In German, this is the longest of the names.
+    let width = t!("messages").chars().count().max(9);
+    format!("{name:<width$} {value}").trim_end().to_owned() + "\n"
 }

@@ -5,10 +5,9 @@ use std::fs;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
-/// The folders that contain translatable text. The command line (`src/bin`) is excluded because it is English
-/// only.
+/// The folders that contain translatable text.
 const SPEAKING: &[&str] = &["crates", "src"];
-const SILENT: &[&str] = &["src/bin", "crates/text", "crates/core/build.rs"];
+const SILENT: &[&str] = &["crates/text", "crates/core/build.rs"];
 
 /// Returns the workspace's root folder.
 pub fn root() -> &'static Path {

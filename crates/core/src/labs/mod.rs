@@ -6,12 +6,14 @@
 
 mod card;
 mod challenges;
+mod commands;
 pub mod find;
 mod programs;
 pub mod systems;
 
 pub use card::{Card, Contents, Summary, Title};
 pub use challenges::{ChallengeCard, challenges};
+pub use commands::{CommandUsage, RejectedInput, command_usages};
 pub use programs::{PLAYGROUND, Playground, playground};
 
 use crate::languages::{Texts, learn_texts, texts};
@@ -26,9 +28,7 @@ use netsplit_replication::{
     chain, consistency, crdt, isr, multi_leader, partitions, primary_backup, quorum, split_brain,
 };
 use netsplit_services::{deployment, load_balancing, messaging, retries, rpc, tracing};
-use netsplit_sim::{
-    ByzantineFault, Config, Factory, Input, InputError, Label, NetworkConfig, Param, SettingError, Sim,
-};
+use netsplit_sim::{ByzantineFault, Config, Factory, Input, Label, NetworkConfig, Param, SettingError, Sim};
 use netsplit_storage::{caches, chord, dfs, mapreduce, placement, shards, streams, swarm};
 use netsplit_text::t;
 use netsplit_time::{broadcast, clock_sync, clocks, snapshots};
@@ -332,13 +332,14 @@ impl Lab {
     ///
     /// # Errors
     /// Fails if the input changes a fixed setting or the world rejects it.
-    pub fn check(&self, world: &dyn Sim, input: &Input) -> Result<(), InputError> {
+    pub fn check(&self, world: &dyn Sim, input: &Input) -> Result<(), RejectedInput> {
         match input {
             Input::Set { key, .. } if self.is_fixed(key) => {
                 Err(SettingError::unknown(key, self.params().filter(|param| param.live)).into())
             }
             _ => world.check_input(input),
         }
+        .map_err(|why| RejectedInput::new(why, world))
     }
 
     /// Builds a new world at time 0.

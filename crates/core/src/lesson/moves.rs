@@ -3,12 +3,13 @@
 use super::guide::{Guide, State};
 use super::roles::{self, RoleNotHeld};
 use super::said;
+use crate::labs::RejectedInput;
 use crate::player::{Player, Setup, SpeedMode, WaitCondition};
 use crate::scenario::route;
 use crate::scenario::text::{InputFormat, TextError};
 use netsplit_kit::lab::Aim;
 use netsplit_lesson_format::{Action, EVERYTHING, PARTS, Pace as Written, Part, Role};
-use netsplit_sim::{InputError, NodeId, SettingError, When};
+use netsplit_sim::{NodeId, SettingError, When};
 
 /// The prefix that marks a wait for a property violation rather than for a milestone.
 const VIOLATION: &str = "violation of ";
@@ -27,7 +28,7 @@ pub enum ActionError {
     Text(#[from] TextError),
     /// The run rejected the input.
     #[error(transparent)]
-    Input(#[from] InputError),
+    Input(#[from] RejectedInput),
     /// The settings for a new run are invalid.
     #[error(transparent)]
     Setting(#[from] SettingError),

@@ -37,10 +37,9 @@ pub use slices::{Arrival, in_slices, is_slice_over, start_slice, stop_slicing};
 pub use stats::RunStats;
 pub use wait::WaitCondition;
 
-use crate::labs::Lab;
+use crate::labs::{Lab, RejectedInput};
 use netsplit_sim::{
-    Frame, Input, InputError, MessageRecord, Micros, NodeId, SettingError, Sim, StoryRecord, TimedInput,
-    Trace, When,
+    Frame, Input, MessageRecord, Micros, NodeId, SettingError, Sim, StoryRecord, TimedInput, Trace, When,
 };
 use netsplit_text::{marked, t};
 use std::cell::Cell;
@@ -345,7 +344,7 @@ impl Player {
     ///
     /// # Errors
     /// Fails if the input is invalid. The player is then left unchanged.
-    pub fn act(&mut self, input: &Input) -> Result<ActOutcome, InputError> {
+    pub fn act(&mut self, input: &Input) -> Result<ActOutcome, RejectedInput> {
         self.lab().check(&*self.world_at_playhead, input)?;
         let branching = self.is_rewound() || self.is_branch_read_only() || self.is_in_challenge_prologue();
         self.apply_change(&self.describe(input), Some(input), branching);
@@ -370,7 +369,7 @@ impl Player {
     ///
     /// # Errors
     /// Fails if the input is invalid. The player is then left unchanged.
-    pub fn act_without_undo(&mut self, input: &Input) -> Result<(), InputError> {
+    pub fn act_without_undo(&mut self, input: &Input) -> Result<(), RejectedInput> {
         self.lab().check(&*self.world_at_playhead, input)?;
         let (when, place) = (self.current_instant(), self.inputs_at_playhead);
         self.truncate_branch();

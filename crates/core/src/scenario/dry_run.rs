@@ -1,7 +1,7 @@
 //! Validates a run's inputs without simulating the run.
 
-use crate::labs::{Lab, Settings};
-use netsplit_sim::{Input, InputError, SettingError, Sim};
+use crate::labs::{Lab, RejectedInput, Settings};
+use netsplit_sim::{Input, SettingError, Sim};
 
 /// A run in which no time passes. It rejects the same inputs as the real run, in the same order.
 ///
@@ -36,7 +36,7 @@ impl DryRun {
     ///
     /// # Errors
     /// Fails if the input is invalid after the preceding inputs.
-    pub fn input(&mut self, input: &Input) -> Result<(), InputError> {
+    pub fn input(&mut self, input: &Input) -> Result<(), RejectedInput> {
         self.lab.check(&*self.world, input)?;
         if matches!(input, Input::Set { .. }) {
             self.world.apply_input(input, None)?;

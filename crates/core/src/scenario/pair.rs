@@ -4,9 +4,9 @@ use super::dry_run::DryRun;
 use super::route::{self, RouteError};
 use super::scenario::{Scenario, ScenarioError, find_lab};
 use super::text::{InputFormat, TextError};
-use crate::labs::{Lab, Settings};
+use crate::labs::{Lab, RejectedInput, Settings};
 use netsplit_kit::lab::Comparison;
-use netsplit_sim::{Input, InputError, TimedInput, When};
+use netsplit_sim::{Input, TimedInput, When};
 
 /// An error from translating an input from one run to another.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
@@ -16,7 +16,7 @@ pub enum TranslateError {
     Text(#[from] TextError),
     /// The other run rejects the input.
     #[error(transparent)]
-    Input(#[from] InputError),
+    Input(#[from] RejectedInput),
 }
 
 /// Filters `settings` down to the keys that `lab` recognises.

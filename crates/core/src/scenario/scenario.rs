@@ -2,8 +2,8 @@
 
 use super::dry_run::DryRun;
 use super::goal::{CAPTION_MAX, Goal, PAR_MAX};
-use crate::labs::{self, Lab, Settings};
-use netsplit_sim::{Input, InputError, RunOutcome, SettingError, Sim, TimedInput, Trace, When};
+use crate::labs::{self, Lab, RejectedInput, Settings};
+use netsplit_sim::{Input, RunOutcome, SettingError, Sim, TimedInput, Trace, When};
 use netsplit_text::{t, tn};
 
 /// The maximum number of inputs in a scenario. A longer scenario can't have been made by hand, and opening it
@@ -52,7 +52,7 @@ pub enum ScenarioError {
     Setting(#[from] SettingError),
     /// The input with this one-based number is invalid.
     #[error("{}", t!("action {number} of this run can't be carried out: {why}", number = .0, why = .1))]
-    Input(usize, InputError),
+    Input(usize, RejectedInput),
     /// The scenario has too many inputs to open.
     #[error(
         "{}",
