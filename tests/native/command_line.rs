@@ -29,9 +29,8 @@ fn an_experiment_takes_the_language_in_any_position_and_uses_its_decimal_mark() 
             assert_eq!(stdout(&[&words[..place], option, &words[place..]].concat()), german);
         }
     }
-    // The last line cites a section of a paper.
-    let (results, _) = german.trim_end().rsplit_once('\n').expect("there are several lines");
-    assert!(results.contains("2,5; 10%") && results.contains("Anteil") && !results.contains('.'), "{german}");
+    assert!(german.contains("2,5%") && german.contains("Anteil") && !german.contains('.'), "{german}");
+    assert!(stdout(&["experiment", "split-vote", "--help", "--language", "de"]).contains("2,5; 5; 10"));
 }
 
 #[test]
@@ -82,7 +81,7 @@ fn every_lab_lists_its_commands_with_examples_that_it_accepts() {
         }
     }
     assert!(rejected.is_empty(), "{rejected:#?}");
-    assert!(rejection("raft", "c1 dance").is_some_and(|why| why.contains("`read to=n5 key=x` (c1, c2)")));
+    assert!(rejection("chain", "c1 dance").is_some_and(|why| why.contains("`read to=n3 key=x` (c1, c2)")));
 }
 
 /// The examples run in order and in one folder, because some read a file that an earlier one writes.

@@ -3,6 +3,8 @@
 use netsplit_sim::{ArgumentKind, CommandError, CommandIssuer, CommandSpec, InputError, NodeFrame, Sim};
 use netsplit_text::t;
 
+/// The role of the nodes that send requests.
+const CLIENT: &str = "client";
 /// The longest list of nodes that is written out in full.
 const NAMES_MAX: usize = 7;
 
@@ -50,19 +52,21 @@ pub fn command_usages(world: &dyn Sim) -> Vec<CommandUsage> {
     };
     let usage = |spec: &'static CommandSpec| {
         // A client's request is offered at a server, but it is the client that takes the command.
-        let is_request = spec.issuer == CommandIssuer::Client
-            && frame.nodes.iter().any(|node| !spec.at.contains(&node.kind));
-        let nodes =
-            frame.nodes.iter().filter(|node| spec.at.contains(&node.kind) != is_request).map(name).collect();
+        let is_request =
+            spec.issuer == CommandIssuer::Client && frame.nodes.iter().any(|node| node.kind == CLIENT);
+        let roles: &[&str] = if is_request { &[CLIENT] } else { spec.at };
+        let nodes = frame.nodes.iter().filter(|node| roles.contains(&node.kind)).map(name).collect();
         let mut arguments = Vec::new();
         if is_request {
             arguments.push(("to", with_role(spec.at)));
         }
         for argument in spec.arguments {
-            let example = match (argument.kind, argument.default) {
-                (ArgumentKind::Node, "") => with_role(spec.at),
-                (ArgumentKind::NodeOfRole(role), "") => with_role(&[role]),
-                (_, default) => default.to_owned(),
+            // A default can name a node that exists only with other settings.
+            let is_known = world.node_names().iter().any(|name| name == argument.default);
+            let example = match argument.kind {
+                ArgumentKind::Node if !is_known => with_role(spec.at),
+                ArgumentKind::NodeOfRole(role) if !is_known => with_role(&[role]),
+                _ => argument.default.to_owned(),
             };
             arguments.push((argument.name, example));
         }
