@@ -2,7 +2,8 @@
 
 use crate::command_line::stdout;
 use crate::labs::support::{assert_says, lab, scripted};
-use netsplit_core::controls::{EmbedHostEvent, EmbedHostReporter, Msg, Notice, Playback};
+use netsplit_core::controls::host_events::{EmbedHostEvent, EmbedHostReporter};
+use netsplit_core::controls::{Msg, Notice, Playback};
 use netsplit_core::player::{Player, Setup, Side};
 use netsplit_kit::script::{drift, kill, restart, set};
 use netsplit_sim::{Cause, Input, MS, NodeId};
