@@ -76,7 +76,8 @@ impl Exam {
         let or = |text: &str, default: &str| if text.is_empty() { default } else { text }.to_owned();
         let marking = t!(
             "If you are asked to work out several numbers, to draw arrows or to tick all that apply, an answer with exactly one \
-             mistake earns half the points. An empty answer earns nothing, and there is no other partial credit."
+             mistake earns half the points. An empty answer earns nothing, nor does a wrong one that ticks every \
+             option. There is no other partial credit."
         );
         Exam {
             title: or(&plan.title, t!("Distributed systems")),

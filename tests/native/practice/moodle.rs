@@ -1,5 +1,6 @@
 //! Plays a student against a model of Moodle's marking. An answer must earn full marks if and only if the key
-//! accepts it, however the student types it.
+//! accepts it, however the student types it. The model follows the importer of Moodle's question type
+//! `multianswer` and the grading of `multichoice`.
 
 use super::transcript::near_misses;
 use crate::effort::effort;
@@ -11,6 +12,8 @@ use netsplit_practice::{Answer, Exam, Form, Level, Part, kinds};
 struct Field {
     kind: String,
     answers: Vec<(bool, String)>,
+    /// For each answer, the percentage that the file gives it explicitly, if any.
+    percentages: Vec<Option<f64>>,
 }
 
 /// Returns whether the text after an opening brace is a cloze field.
@@ -36,8 +39,16 @@ impl Field {
                 other => answers.last_mut().unwrap().push(other),
             }
         }
+        let take_percentage = |text: &mut String| {
+            let (number, rest) = text.strip_prefix('%')?.split_once('%')?;
+            let number: f64 = number.parse().unwrap();
+            assert!(kind == "MULTIRESPONSE" && number < 0.0, "the model knows only penalties for ticks");
+            *text = rest.to_owned();
+            Some(number)
+        };
+        let percentages = answers.iter_mut().map(take_percentage).collect();
         let answer = |text: &String| (text.starts_with('='), decoded(text.strip_prefix('=').unwrap_or(text)));
-        Field { kind: kind.to_owned(), answers: answers.iter().map(answer).collect() }
+        Field { kind: kind.to_owned(), answers: answers.iter().map(answer).collect(), percentages }
     }
 
     fn pick(&self, entry: &str) -> bool {
@@ -46,10 +57,20 @@ impl Field {
         found[0].0
     }
 
-    /// Each right tick earns an equal share, and each wrong tick costs one share.
+    /// Returns the percentage that these ticks earn. The right boxes share 100%. A wrong box costs one share,
+    /// unless some box has an explicit percentage. The sum is kept between 0% and 100%.
+    fn credit(&self, entries: &[String]) -> u32 {
+        let share = 100.0 / self.answers.iter().filter(|(is_right, _)| *is_right).count() as f64;
+        let default = if self.percentages.iter().any(Option::is_some) { 0.0 } else { -share };
+        let worth = |entry: &String| {
+            let place = self.answers.iter().position(|(_, text)| text == entry).unwrap();
+            if self.pick(entry) { share } else { self.percentages[place].unwrap_or(default) }
+        };
+        entries.iter().map(worth).sum::<f64>().clamp(0.0, 100.0).round() as u32
+    }
+
     fn tick(&self, entries: &[String]) -> bool {
-        let shares: i32 = entries.iter().map(|entry| if self.pick(entry) { 1 } else { -1 }).sum();
-        shares > 0 && shares as usize == self.answers.iter().filter(|(is_right, _)| *is_right).count()
+        self.credit(entries) == 100
     }
 
     fn enter(&self, number: u32) -> bool {
@@ -80,6 +101,8 @@ struct Shown {
     fields: Vec<Field>,
     /// The number that the page prints before each option, if the options are numbered.
     numbers: Option<Vec<String>>,
+    /// Whether the question asks for the smallest of its solutions.
+    wants_smallest: bool,
 }
 
 impl Shown {
@@ -87,7 +110,11 @@ impl Shown {
         let number = |item: &str| Some(item.strip_prefix('(')?.split_once(')')?.0.to_owned());
         let numbers: Option<Vec<_>> = html.split("<li>").skip(1).map(number).collect();
         let fields = html.split('{').skip(1).filter(|text| is_field(text)).map(Field::parse).collect();
-        Shown { fields, numbers: numbers.filter(|numbers| !numbers.is_empty()) }
+        Shown {
+            fields,
+            numbers: numbers.filter(|numbers| !numbers.is_empty()),
+            wants_smallest: html.contains("the smallest first number"),
+        }
     }
 
     /// Returns whether the answer earns full marks, for each way of entering it.
@@ -106,22 +133,18 @@ impl Shown {
             "MULTIRESPONSE" if answer.is_empty() => field.tick(&[form.describe(answer)]),
             "MULTIRESPONSE" => field.tick(&chosen(&options, answer)),
             _ if self.fields.len() > 1 => each().all(|(field, item)| field.pick(&options[*item as usize])),
-            _ if answer.is_empty() || options.is_empty() => field.pick(&form.describe(answer)),
+            _ if answer.is_empty() => field.pick(&form.describe(answer)),
             _ => field.pick(&chosen(self.numbers.as_ref().unwrap_or(&options), answer).join(", ")),
         };
         vec![(form.describe(answer), is_right)]
     }
 
     fn ways_to_type(&self, form: &Form, answer: &Answer) -> Vec<String> {
-        let mut lists: Vec<Vec<String>> = match form {
-            Form::Numbers { .. } => vec![answer.iter().map(u32::to_string).collect()],
-            _ if answer.is_empty() => return vec![" 0 ".to_owned()],
-            _ => [Some(form.options()), self.numbers.clone()]
-                .iter()
-                .flatten()
-                .map(|it| chosen(it, answer))
-                .collect(),
-        };
+        if answer.is_empty() {
+            return vec![" 0 ".to_owned()];
+        }
+        let spellings = [Some(form.options()), self.numbers.clone()];
+        let mut lists: Vec<Vec<String>> = spellings.iter().flatten().map(|it| chosen(it, answer)).collect();
         if matches!(form, Form::Many(_) | Form::Arrows(_)) {
             lists.extend(lists.clone().into_iter().map(|list| list.into_iter().rev().collect()));
         }
@@ -147,9 +170,19 @@ fn check(part: &Part, level: Level, shown: &Shown, others: u64) {
     let answers =
         accepted.iter().cloned().chain(near_misses(part)).chain(form.answers().take(5_000).step_by(step));
     for answer in answers.filter(|answer| level.allows_none() || !answer.is_empty()) {
+        let is_wanted = accepted.contains(&answer)
+            && (!shown.wants_smallest || accepted.iter().all(|other| answer <= *other));
         for (way, is_right) in shown.enter(form, &answer) {
-            assert_eq!(is_right, accepted.contains(&answer), "{way:?} for {question} {form:?} {accepted:?}");
+            assert_eq!(is_right, is_wanted, "{way:?} for {question} {form:?} {accepted:?}");
         }
+    }
+    if let Form::Numbers { labels, .. } = form {
+        let kinds: Vec<&str> = shown.fields.iter().map(|field| field.kind.as_str()).collect();
+        assert_eq!(kinds, vec!["NUMERICAL"; labels.len()], "{question}");
+        assert!(
+            shown.enter(form, part.model_answer())[0].1,
+            "the feedback explains another answer: {question}"
+        );
     }
     if shown.fields[0].kind == "SHORTANSWER" {
         let everything = |names: Vec<String>| (names.join(", ") + ", ").repeat(12);
@@ -160,6 +193,25 @@ fn check(part: &Part, level: Level, shown: &Shown, others: u64) {
             assert!(is_full_set || !shown.fields[0].type_in(&text), "{text:?} for {question}");
         }
     }
+}
+
+/// Ticks every box, with and without the box for none of them, in Moodle and in Netsplit's own marking.
+fn check_ticking_everything(part: &Part, field: &Field) {
+    let Part { form, accepted, question, .. } = part;
+    let everything: Answer = (0..form.options().len() as u32).collect();
+    let is_right = accepted.contains(&everything);
+    assert_eq!(part.mark(&everything).unwrap().is_right, is_right, "{question}");
+    if field.kind == "MULTIRESPONSE" {
+        let boxes: Vec<String> = field.answers.iter().map(|(_, text)| text.clone()).collect();
+        assert_eq!(field.credit(&boxes), 0, "{question}");
+        assert_eq!(field.credit(&form.options()), if is_right { 100 } else { 0 }, "{question}");
+    }
+}
+
+#[test]
+fn the_model_gives_the_credit_that_moodle_gives_for_ticks_without_penalties() {
+    let boxes = ["a", "b", "c", "d", "e"].map(String::from);
+    assert_eq!(Field::parse("1:MULTIRESPONSE:=a~=b~=c~=d~e}").credit(&boxes), 75);
 }
 
 /// Returns the parts of each variant of an exam with one exercise.
@@ -191,6 +243,9 @@ fn moodle_gives_full_marks_to_exactly_the_right_answers_of_every_kind() {
         for (problems, shown) in exam.variants.iter().zip(shown_parts(&exam)) {
             for (part, shown) in problems[0].exercise.parts.iter().zip(&shown) {
                 check(part, level, shown, effort(40, 200));
+                if matches!(part.form, Form::Many(_) | Form::Arrows(_)) {
+                    check_ticking_everything(part, &shown.fields[0]);
+                }
             }
         }
     }
@@ -208,7 +263,7 @@ fn made_up(form: Form, accepted: &[&[u32]]) -> Shown {
 }
 
 #[test]
-fn text_fields_cope_with_long_lists_nested_sets_and_numbers_of_several_digits() {
+fn text_fields_cope_with_long_lists_and_nested_sets() {
     let names = |count: u32| (1..=count).map(|number| format!("n{number}")).collect::<Vec<_>>();
     let nested = made_up(Form::Many(names(9)), &[&[0], &[0, 1, 4], &[1, 8], &[]]);
     assert!(nested.fields[0].type_in("5 1,2") && !nested.fields[0].type_in("1,2"));
@@ -216,5 +271,17 @@ fn text_fields_cope_with_long_lists_nested_sets_and_numbers_of_several_digits() 
     assert!(order.fields[0].type_in("2,1, 3 4,5,6") && !order.fields[0].type_in("2,1,3,4,5"));
     let long = (1..=12).map(|number| format!("event {number:02}")).collect();
     made_up(Form::Many(long), &[&[0, 11], &[1, 9, 10]]);
-    made_up(Form::Numbers { labels: names(2), range: 0..=21 }, &[&[1, 2], &[1, 12], &[11, 1], &[21, 21]]);
+}
+
+#[test]
+fn each_number_has_its_own_field_even_if_several_combinations_are_right() {
+    for kind in ["merges", "high-watermark"] {
+        let exam = Exam::of(&Plan::parse(&format!("kinds={kind}:3&variants=3"), 42).unwrap()).unwrap();
+        for (problems, shown) in exam.variants.iter().zip(shown_parts(&exam)) {
+            assert!(shown.iter().any(|part| part.wants_smallest), "{kind}");
+            for (part, shown) in problems[0].exercise.parts.iter().zip(&shown) {
+                check(part, Level::Construct, shown, 1_000);
+            }
+        }
+    }
 }

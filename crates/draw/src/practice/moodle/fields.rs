@@ -1,6 +1,7 @@
 //! Chooses the cloze fields for a part. Moodle marks each field by itself, so separate fields can express only
-//! one right combination. A part with several right answers gets a single field: a drop-down list of all possible
-//! answers or, if there are too many, a text field.
+//! one right combination. A set or an order with several right answers gets a single field: a drop-down list of all
+//! possible answers or, if there are too many, a text field. Moodle's text patterns can't tell 1, 7 from 17, so
+//! numbers always get a field each, and the question says which of the right combinations to give.
 
 use super::{paragraph, patterns};
 use crate::export::escaped;
@@ -12,6 +13,8 @@ use yew::html;
 
 /// The maximum number of entries in a drop-down list. It allows for all the subsets of eight options.
 const ENTRIES_MAX: u64 = 256;
+/// The type of field in which a student can tick several boxes.
+const TICK_BOXES: &str = "MULTIRESPONSE";
 
 /// What a part has in common with the same part in the other variants. All of them get the same type of field,
 /// so that the type doesn't hint at the answer.
@@ -33,33 +36,43 @@ impl Peers {
 /// Renders the fields for a part. Together, they have the given weight.
 pub fn render(part: &Part, level: Level, peers: Peers, weight: u32) -> String {
     let Part { form, accepted, .. } = part;
-    let (options, labels) = (form.options(), blanks(form));
+    let options = form.options();
     let is_chosen = |index: u32| accepted.iter().any(|answer| answer.contains(&index));
     match form {
         Form::One(_) | Form::Run { .. } => {
             own_line(&cloze(weight, "MULTICHOICE_V", marked(&options, is_chosen)))
         }
         Form::Many(_) | Form::Arrows(_) if peers.have_one_answer => {
-            let none = level.allows_none().then(|| (accepted[0].is_empty(), form.describe(&Answer::new())));
-            own_line(&cloze(weight, "MULTIRESPONSE", marked(&options, is_chosen).into_iter().chain(none)))
+            // With this box, at least one box is always wrong.
+            let none = (accepted[0].is_empty(), form.describe(&Answer::new()));
+            own_line(&cloze(weight, TICK_BOXES, marked(&options, is_chosen).into_iter().chain([none])))
         }
         Form::Order(_) if peers.have_one_answer => {
             labelled(&places(options.len()), weight, |place, weight| {
                 cloze(weight, "MULTICHOICE", marked(&options, |item| item == accepted[0][place]))
             })
         }
-        Form::Numbers { .. } | Form::Drag(_) if peers.have_one_answer || labels.len() == 1 => {
-            labelled(&labels, weight, |index, weight| {
-                cloze(
-                    weight,
-                    "NUMERICAL",
-                    accepted.iter().map(|answer| (true, format!("{}:0", answer[index]))),
-                )
-            })
-        }
+        Form::Numbers { .. } | Form::Drag(_) => numbers(part, peers, weight),
         _ if peers.fit_in_a_list => drop_down(part, level, weight),
         _ => text_field(part, weight),
     }
+}
+
+fn numbers(Part { form, accepted, .. }: &Part, peers: Peers, weight: u32) -> String {
+    let (labels, mut accepted) = (blanks(form), accepted.clone());
+    let mut instruction = String::new();
+    if labels.len() > 1 && !peers.have_one_answer {
+        accepted.sort();
+        accepted.truncate(1);
+        instruction = paragraph(t!(
+            "If there are several solutions, give the one with the smallest first number. If that leaves a choice, \
+             take the smallest second number, and so on."
+        ));
+    }
+    let field = |index: usize, weight| {
+        cloze(weight, "NUMERICAL", accepted.iter().map(|answer| (true, format!("{}:0", answer[index]))))
+    };
+    instruction + &labelled(&labels, weight, field)
 }
 
 fn marked(options: &[String], is_right: impl Fn(u32) -> bool) -> Vec<(bool, String)> {
@@ -80,11 +93,9 @@ fn drop_down(Part { form, accepted, .. }: &Part, level: Level, weight: u32) -> S
         form.answers().filter(|it| level.allows_none() || !it.is_empty()).collect();
     answers.sort_by_key(|answer| (answer.len(), answer.clone()));
     let entry = |answer: &Answer| {
-        let is_list = !answer.is_empty() && !form.options().is_empty();
-        (
-            accepted.contains(answer),
-            if is_list { short_answer(form, answer).join(", ") } else { form.describe(answer) },
-        )
+        let text =
+            if answer.is_empty() { form.describe(answer) } else { short_answer(form, answer).join(", ") };
+        (accepted.contains(answer), text)
     };
     let legend = if are_numbered(form) { item_list(form) } else { String::new() };
     legend + &own_line(&cloze(weight, "MULTICHOICE", answers.iter().map(entry)))
@@ -92,9 +103,6 @@ fn drop_down(Part { form, accepted, .. }: &Part, level: Level, weight: u32) -> S
 
 fn text_field(Part { form, accepted, .. }: &Part, weight: u32) -> String {
     let instruction = match (form, are_numbered(form)) {
-        (Form::Numbers { labels, .. }, _) => {
-            t!("Type one number for each of these, separated by commas: {labels}", labels = labels.join(", "))
-        }
         (Form::Order(_), true) => {
             t!("Type the numbers of these items in the order that you choose, separated by commas.")
                 .to_owned()
@@ -129,8 +137,11 @@ fn own_line(field: &str) -> String {
 
 /// Renders a field from its answers, each with whether it is right.
 fn cloze(weight: u32, kind: &str, answers: impl IntoIterator<Item = (bool, String)>) -> String {
+    // By default, a wrong tick cancels only one right tick, so ticking every box would often pay. Moodle never
+    // lets a field of tick boxes fall below zero.
+    let wrong = if kind == TICK_BOXES { "%-100%" } else { "" };
     let answer = |(is_right, text): (bool, String)| {
-        format!("{}{}", if is_right { "=" } else { "" }, cloze_text(&text))
+        format!("{}{}", if is_right { "=" } else { wrong }, cloze_text(&text))
     };
     format!("{{{weight}:{kind}:{}}}", answers.into_iter().map(answer).collect::<Vec<_>>().join("~"))
 }

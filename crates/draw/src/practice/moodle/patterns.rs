@@ -14,9 +14,6 @@ type Pattern = (bool, String);
 
 /// Returns the patterns for a part, in the order in which Moodle must try them.
 pub fn of(form: &Form, accepted: &[Answer]) -> Vec<Pattern> {
-    if let Form::Numbers { labels, .. } = form {
-        return numbers(labels, accepted);
-    }
     let spellings = spellings(form);
     let mut patterns = Vec::new();
     for (index, names) in spellings.iter().enumerate() {
@@ -84,30 +81,4 @@ fn sets(names: &[String], accepted: &[Answer]) -> Vec<Pattern> {
         patterns.extend(orders.map(|order| (accepted.contains(&set), naming(&members, &order))));
     }
     patterns
-}
-
-/// Lists each right answer and its digits with one digit more, longest first. The first match is then a right
-/// answer only if the student has typed no other digit.
-fn numbers(labels: &[String], accepted: &[Answer]) -> Vec<Pattern> {
-    let mut with_labels = Vec::new();
-    let mut by_length = BTreeSet::new();
-    for answer in accepted {
-        let digits: Vec<char> = answer.iter().map(u32::to_string).collect::<String>().chars().collect();
-        by_length.insert((Reverse((digits.len(), true)), containing(answer)));
-        for (place, extra) in
-            (0..=digits.len()).flat_map(|place| ('0'..='9').map(move |extra| (place, extra)))
-        {
-            let longer = [&digits[..place], &[extra], &digits[place..]].concat();
-            by_length.insert((Reverse((longer.len(), false)), containing(longer)));
-        }
-        // A label can contain a digit, so answers such as “b2 = 4, b3 = 1” need patterns of their own.
-        for (equals, comma) in [(" = ", ", "), ("=", ", "), ("=", ","), ("=", " "), (": ", ", ")] {
-            let pairs = labels.iter().zip(answer).map(|(label, number)| format!("{label}{equals}{number}"));
-            with_labels.push((true, pairs.collect::<Vec<_>>().join(comma)));
-        }
-    }
-    with_labels
-        .into_iter()
-        .chain(by_length.into_iter().map(|(Reverse((_, is_right)), pattern)| (is_right, pattern)))
-        .collect()
 }
