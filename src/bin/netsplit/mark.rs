@@ -1,14 +1,15 @@
 //! `netsplit mark`: marks a class's hand-ins.
 
-use crate::progress;
 use crate::table::table;
+use crate::{progress, say};
 use netsplit_draw::practice::{mistake_counts, mistake_heading};
 use netsplit_practice::Points;
 use netsplit_practice::homework::{
-    ARCHIVE_MAX, CommonMistake, Homework, Marked, Marking, Outcome, Refusal, csv,
+    ARCHIVE_MAX, CommonMistake, Homework, Marked, Marking, Outcome, Refusal, Status, csv, is_system_file,
 };
 use netsplit_text::{marked, t};
 use serde_json::{Value, json};
+use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::fs::{self, File};
 use std::io::Read;
@@ -20,7 +21,10 @@ Examples:
   netsplit mark '#/homework?kinds=elections:2&seed=7' *.txt --output marks.csv
 
   # Mark the zip archive that Moodle offers under \"Download all submissions\"
-  netsplit mark '#/homework?kinds=elections:2&seed=7' submissions.zip --json";
+  netsplit mark '#/homework?kinds=elections:2&seed=7' submissions.zip --json
+
+  # Ann has handed in twice: count her second file, and save the totals for a gradebook
+  netsplit mark '#/homework?kinds=elections:2&seed=7' *.txt --choose ann-2.txt --gradebook grades.csv";
 
 /// The number of common mistakes that the text report shows.
 const MISTAKES_SHOWN: usize = 5;
@@ -45,6 +49,12 @@ pub struct Args {
     /// Save each student's total as a plain CSV file to import into a gradebook.
     #[arg(long, value_name = "FILE")]
     gradebook: Option<PathBuf>,
+    /// Count this hand-in, where a student has several with different answers.
+    ///
+    /// Write the file's name as the report shows it, and repeat the option for each such student. Until you
+    /// choose, the student is left out of the gradebook.
+    #[arg(long, value_name = "FILE")]
+    choose: Vec<String>,
     /// Print the report as JSON.
     #[arg(long)]
     json: bool,
@@ -59,10 +69,12 @@ pub fn mark(args: &Args) -> Result<String, String> {
         list_files(path, &mut files);
     }
     progress::begin("marking the hand-ins");
-    for file in files {
-        marking.add(&file.to_string_lossy(), read(&file).ok_or(Refusal::Unreadable));
+    for (file, refusal) in files {
+        let contents = refusal.map_or_else(|| read(&file).ok_or(Refusal::Unreadable), Err);
+        marking.add(&file.to_string_lossy(), contents);
         while marking.step() {}
     }
+    choose(&mut marking, &args.choose)?;
     for (path, text) in
         [(&args.output, csv::spreadsheet(&marking)), (&args.gradebook, csv::gradebook(&marking))]
     {
@@ -70,19 +82,48 @@ pub fn mark(args: &Args) -> Result<String, String> {
             fs::write(path, text).map_err(|why| format!("cannot write {}: {why}", path.display()))?;
         }
     }
+    // A script that wants only the gradebook might discard the report.
+    if let Some(path) = &args.gradebook {
+        for warning in marking.gradebook_warnings() {
+            say::complain(format_args!("netsplit: {}: {warning}", path.display()));
+        }
+    }
     Ok(if args.json { format!("{:#}\n", json_report(&marking)) } else { text_report(&marking) })
 }
 
-/// Lists the files under `path` in order, apart from hidden files. Symbolic links inside a folder aren't
-/// followed, because a student's archive could contain a link to any file on the teacher's computer.
-fn list_files(path: &Path, files: &mut Vec<PathBuf>) {
-    let Ok(entries) = fs::read_dir(path) else { return files.push(path.to_owned()) };
-    let mut entries: Vec<_> = entries.flatten().collect();
+fn choose(marking: &mut Marking, files: &[String]) -> Result<(), String> {
+    let mut chosen = BTreeMap::new();
+    for file in files {
+        let student = marking.choose(file).ok_or_else(|| {
+            format!("`{file}` isn't one of the conflicting hand-ins. Leave out --choose to see their names")
+        })?;
+        if let Some(other) = chosen.insert(student.clone(), file).filter(|other| *other != file) {
+            return Err(format!(
+                "`{other}` and `{file}` both belong to student {student}. Choose only one of them"
+            ));
+        }
+    }
+    Ok(())
+}
+
+/// Lists the files under `path` in order, each with the reason for not reading it, if there is one. Symbolic
+/// links inside a folder aren't followed, because a student's archive could contain a link to any file on the
+/// teacher's computer.
+fn list_files(path: &Path, files: &mut Vec<(PathBuf, Option<Refusal>)>) {
+    let Ok(mut entries) = fs::read_dir(path).and_then(Iterator::collect::<Result<Vec<_>, _>>) else {
+        return files.push((path.to_owned(), None));
+    };
+    entries.retain(|entry| !is_system_file(&entry.file_name().to_string_lossy()));
     entries.sort_by_key(fs::DirEntry::file_name);
+    if entries.is_empty() {
+        files.push((path.to_owned(), Some(Refusal::NoHandIn)));
+    }
     for entry in entries {
-        let is_ordinary = entry.file_type().is_ok_and(|kind| kind.is_file() || kind.is_dir());
-        if is_ordinary && !entry.file_name().to_string_lossy().starts_with('.') {
+        let is_hidden = entry.file_name().to_string_lossy().starts_with('.');
+        if entry.file_type().is_ok_and(|kind| kind.is_file() || kind.is_dir() && !is_hidden) {
             list_files(&entry.path(), files);
+        } else {
+            files.push((entry.path(), Some(Refusal::Skipped)));
         }
     }
 }
@@ -103,18 +144,18 @@ fn text_report(marking: &Marking) -> String {
     let numbers = (1..=homework.task_count()).map(|number| format!("{number}."));
     let headings = [t!("Student ID"), t!("Points")].map(str::to_owned).into_iter().chain(numbers);
     let mut rows: Vec<Vec<String>> = vec![headings.chain([t!("File").to_owned()]).collect()];
-    for it in marking.marked() {
+    for it in marking.marked().iter().filter(|it| !it.status.is_superseded()) {
         let points = [it.marks.total()].into_iter().chain(it.marks.by_task());
         let cells = [it.hand_in.student.to_string()].into_iter().chain(points.map(|it| marked(it.number())));
         rows.push(cells.chain([it.sources.join(", ")]).collect());
     }
     let _ = write!(out, "\n{}", table(&rows, 1..2 + homework.task_count()));
-    let notes = marking.marked().iter().filter_map(|it| Some((it.sources.join(", "), it.note()?.to_owned())));
-    let refused = marking.refused().iter().map(|it| (it.source.clone(), it.why.to_string()));
+    let remarks = marking.remarks().into_iter().map(|(file, why)| format!("{file}: {why}"));
+    section(&mut out, t!("Hand-ins to look at"), remarks);
     section(
         &mut out,
-        t!("Hand-ins to look at"),
-        refused.chain(notes).map(|(file, why)| format!("{file}: {why}")),
+        t!("Choose which hand-in counts"),
+        marking.conflicts().concat().into_iter().map(choice),
     );
     let mistakes = marking.common_mistakes();
     let mistake = |it: &CommonMistake| {
@@ -122,7 +163,22 @@ fn text_report(marking: &Marking) -> String {
         format!("{}: {}{}", mistake_heading(homework, it), mistake_counts(it), example.unwrap_or_default())
     };
     section(&mut out, t!("The most common mistakes"), mistakes.iter().take(MISTAKES_SHOWN).map(mistake));
+    section(&mut out, t!("Check before you import the gradebook"), marking.gradebook_warnings().into_iter());
     out
+}
+
+/// Describes one side of a conflict. The option is quoted for a shell, because students name their own files.
+fn choice(it: &Marked) -> String {
+    let line = format!(
+        "{} ({}): --choose='{}'",
+        it.hand_in.student,
+        it.marks.total(),
+        it.sources[0].replace('\'', r"'\''")
+    );
+    match it.note() {
+        Some(note) if it.status != Status::Undecided => format!("{line}\n    {note}"),
+        _ => line,
+    }
 }
 
 fn section(out: &mut String, heading: &str, lines: impl Iterator<Item = String>) {
@@ -157,11 +213,12 @@ fn json_report(marking: &Marking) -> Value {
         "tasks": homework.task_titles(),
         "marked": marking.marked().iter().map(json_marks).collect::<Vec<_>>(),
         "refused": refused.collect::<Vec<_>>(),
+        "left_out": marking.left_out(),
         "mistakes": marking.common_mistakes().iter().map(mistake).collect::<Vec<_>>(),
     })
 }
 
-fn json_marks(Marked { sources, hand_in, marks, is_duplicate }: &Marked) -> Value {
+fn json_marks(Marked { sources, hand_in, marks, status }: &Marked) -> Value {
     let tasks = marks.0.iter().zip(marks.by_task()).map(|(parts, points)| {
         let outcomes = parts.iter().map(|part| match part.outcome {
             Outcome::Right => "right",
@@ -173,7 +230,8 @@ fn json_marks(Marked { sources, hand_in, marks, is_duplicate }: &Marked) -> Valu
     json!({
         "id": hand_in.student,
         "files": sources,
-        "duplicate": is_duplicate,
+        "duplicate": status.is_conflict(),
+        "counts": status.counts(),
         "points": number(marks.total()),
         "tasks": tasks.collect::<Vec<_>>(),
     })

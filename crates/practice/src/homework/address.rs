@@ -177,6 +177,16 @@ impl Homework {
         format!("#/mark?{}", self.query())
     }
 
+    /// Returns the URL of an exam with the same exercises. The class knows the homework's seed, so the exam
+    /// gets a new one.
+    pub fn exam_address(&self) -> String {
+        if self.items.is_empty() {
+            "#/exam".to_owned()
+        } else {
+            format!("#/exam?kinds={}", joined(&self.items))
+        }
+    }
+
     /// Returns the URL that a student hands in. It opens the homework with the student's answers.
     pub fn hand_in_address(&self, hand_in: &HandIn) -> String {
         format!("{}&{}", self.address(), hand_in.encode())

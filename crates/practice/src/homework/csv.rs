@@ -32,11 +32,11 @@ pub fn spreadsheet(marking: &Marking) -> String {
     format!("\u{feff}{}", lines(&rows, if decimal_mark() == ',' { ";" } else { "," }))
 }
 
-/// Returns each student's total, for a gradebook to import. The file is the same in every language. IDs with
-/// several different hand-ins are left out, because an import would silently keep only one of them.
+/// Returns each student's total, for a gradebook to import. The file is the same in every language. It has no
+/// room for remarks, so show [`Marking::gradebook_warnings`] wherever it is offered.
 pub fn gradebook(marking: &Marking) -> String {
     let mut rows = vec![vec!["id".to_owned(), "points".to_owned()]];
-    let certain = marking.marked().iter().filter(|it| !it.is_duplicate);
+    let certain = marking.marked().iter().filter(|it| it.status.counts());
     rows.extend(certain.map(|it| vec![text(it.hand_in.student.as_str()), it.marks.total().number()]));
     lines(&rows, ",")
 }

@@ -80,6 +80,21 @@ pub enum Refusal {
     /// The archive or one of its entries can't be unpacked.
     #[error("{}", t!("The zip archive couldn't be unpacked. Unpack it yourself, and add the files inside it."))]
     Archive,
+    /// The archive has too many files, unpacks to too much, or lies about its sizes.
+    #[error("{}", t!("The zip archive unpacks to far more than a class would hand in, so nothing in it was marked. If you trust it, take the hand-ins out and add them."))]
+    Bomb,
+    /// The archive has many files, none of which can be read as a hand-in.
+    #[error("{}", t!("None of the files in this zip archive is a readable hand-in. Archives inside it weren't unpacked."))]
+    UselessArchive,
+    /// The line with this one-based number has a link to a homework, but no code.
+    #[error("{}", t!("The link in line {number} contains no readable answers. Ask for the link under “Hand in”.", number = .0))]
+    NoAnswers(usize),
+    /// A folder contains something that is unsafe or pointless to search.
+    #[error("{}", t!("Hidden folders, symbolic links and special files are read only if you name them on the command line."))]
+    Skipped,
+    /// The teacher has stopped the marking.
+    #[error("{}", t!("You stopped before this file was marked. Add it again to mark it."))]
+    Stopped,
     /// No exercise could be generated for this student.
     #[error("{}", t!("Netsplit couldn't generate the exercises for this student ID."))]
     NoVariant,
@@ -111,7 +126,9 @@ impl HandIn {
     pub(super) fn decode(code: &str) -> Result<Self, Refusal> {
         match link::decode_checked(code).as_deref() {
             Ok([FORMAT, packed @ ..]) => {
-                let json = inflate::decompress_to_vec_with_limit(packed, JSON_MAX).ok();
+                // Thousands of short codes must not unpack to a megabyte each.
+                let limit = JSON_MAX.min(JSON_MAX / 32 + 32 * packed.len());
+                let json = inflate::decompress_to_vec_with_limit(packed, limit).ok();
                 json.and_then(|json| serde_json::from_slice(&json).ok()).ok_or(Refusal::Damaged)
             }
             Ok(_) | Err(LinkError::Newer(_)) => Err(Refusal::Newer),
@@ -129,6 +146,12 @@ impl HandIn {
             _ if self.title.is_empty() => Err(Refusal::ForeignUntitled),
             _ => Err(Refusal::Foreign(printable(&self.title, TITLE_MAX))),
         }
+    }
+
+    /// Returns whether the student has answered nothing at all.
+    pub(super) fn is_blank(&self) -> bool {
+        self.answers.iter().flatten().all(Option::is_none)
+            && self.runs.iter().all(|run| run.trim().is_empty())
     }
 
     /// Returns how many questions of a task have an answer, and how many questions the task has.

@@ -1,151 +1,196 @@
-//! Finds the hand-ins in files, zip archives and pasted text. Nothing is unpacked until it is needed, and
-//! every size has a limit, because students choose what is in their files.
+//! Finds the hand-ins in files, zip archives and pasted text. Every size has a limit, because students choose
+//! what is in their files. Every file yields at least one item, under a name that no other item has, so that
+//! no student's work can vanish.
 
+use super::archive::{Archive, Contents, FILE_MAX, MB, is_archive};
 use super::hand_in::{HandIn, Refusal};
 use super::printable;
-use miniz_oxide::inflate;
-use rawzip::{CompressionMethod, ZipArchive, ZipArchiveEntryWayfinder, ZipSliceArchive};
-use std::collections::{BTreeSet, VecDeque};
-use std::rc::Rc;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use twox_hash::XxHash64;
 
-const MB: usize = 1 << 20;
-/// The maximum size of a zip archive, in bytes. No larger file needs to be read.
-pub const ARCHIVE_MAX: usize = 200 * MB;
-/// The maximum size of any other file.
-const FILE_MAX: usize = 5 * MB;
-/// The maximum number of files in an archive.
-const ENTRIES_MAX: usize = 10_000;
 /// The maximum number of hand-ins in one file, such as a list of the whole class's links.
 const CODES_MAX: usize = 2_000;
 /// The maximum number of hand-ins in a file inside an archive. Each such file is one student's.
 const ENTRY_CODES_MAX: usize = 20;
+/// The maximum number of items from one archive.
+const ARCHIVE_ITEMS_MAX: usize = 5_000;
+/// The maximum number of items that are listed one by one for an archive without a single hand-in.
+const USELESS_ITEMS_MAX: usize = 10;
 /// The maximum length of a file's name, in characters.
 const NAME_MAX: usize = 200;
 
-/// The files that are waiting to be marked.
-#[derive(Default)]
-pub struct Inbox(VecDeque<(String, Waiting)>);
-
-enum Waiting {
-    Code(String),
-    Entry(Rc<ZipSliceArchive<Vec<u8>>>, ZipArchiveEntryWayfinder, CompressionMethod),
-    Refused(Refusal),
+/// Something that the inbox has found.
+pub struct Item {
+    /// The name of the file.
+    pub source: String,
+    /// A hand-in's code, or the reason why there is none.
+    pub code: Result<String, Refusal>,
 }
 
-/// The next thing that the inbox has found.
-pub enum Found {
-    /// A hand-in's code.
-    Code(String),
-    /// A file without a usable code.
-    Refused(Refusal),
-    /// Nothing yet, because a file first had to be unpacked.
-    Unpacked,
+/// The files that are waiting to be marked.
+#[derive(Default)]
+pub struct Inbox {
+    waiting: VecDeque<Waiting>,
+    /// The name and the hash of each file, so that a file that is added twice is listed once.
+    added: BTreeSet<(String, u64)>,
+    /// How often each name has been used.
+    names: BTreeMap<String, usize>,
+}
+
+enum Waiting {
+    Item(Item),
+    Archive(Box<Unpacking>),
+}
+
+/// An archive's items are held back until its last file is unpacked, so that it can be refused as a whole.
+struct Unpacking {
+    name: String,
+    archive: Archive,
+    items: Vec<Item>,
 }
 
 impl Inbox {
     pub fn len(&self) -> usize {
-        self.0.len()
+        let count = |waiting: &Waiting| match waiting {
+            Waiting::Item(_) => 1,
+            Waiting::Archive(it) => 1 + it.archive.files_left() + it.items.len(),
+        };
+        self.waiting.iter().map(count).sum()
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.waiting.is_empty()
     }
 
     /// Adds a file. It is treated as an archive if its name ends in `.zip`.
-    pub fn add(&mut self, name: &str, contents: Result<Vec<u8>, Refusal>) {
+    pub fn add(&mut self, name: &str, contents: Contents) {
+        // Two empty files of the same name can well come from two students.
+        if let Ok(bytes) = &contents
+            && !bytes.is_empty()
+            && !self.added.insert((name.to_owned(), XxHash64::oneshot(0, bytes)))
+        {
+            return;
+        }
         let name = shortened(name);
-        let found = contents.and_then(|bytes| {
-            if is_archive(&name) { entries(bytes) } else { codes(&name, &bytes, CODES_MAX) }
+        if !is_archive(&name) {
+            return self.waiting.extend(items_in(name, contents, CODES_MAX).into_iter().map(Waiting::Item));
+        }
+        self.waiting.push_back(match contents.and_then(Archive::open) {
+            Ok(archive) => Waiting::Archive(Box::new(Unpacking { name, archive, items: Vec::new() })),
+            Err(why) => Waiting::Item(Item { source: name, code: Err(why) }),
         });
-        self.0.extend(found.unwrap_or_else(|why| vec![(name, Waiting::Refused(why))]));
     }
 
-    /// Takes the next item, along with the name of its file.
-    pub fn take(&mut self) -> Option<(String, Found)> {
-        let (name, waiting) = self.0.pop_front()?;
-        let found = match waiting {
-            Waiting::Code(code) => Found::Code(code),
-            Waiting::Refused(why) => Found::Refused(why),
-            // An archive inside an archive could go on for ever.
-            Waiting::Entry(..) if is_archive(&name) => Found::Refused(Refusal::Archive),
-            Waiting::Entry(archive, entry, method) => {
-                match unpack(&archive, entry, method).and_then(|bytes| codes(&name, &bytes, ENTRY_CODES_MAX))
-                {
-                    Ok(codes) => {
-                        codes.into_iter().rev().for_each(|code| self.0.push_front(code));
-                        Found::Unpacked
-                    }
-                    Err(why) => Found::Refused(why),
+    /// Takes the next item, or unpacks one file and returns nothing yet.
+    pub fn take(&mut self) -> Option<Item> {
+        let item = match self.waiting.pop_front()? {
+            Waiting::Item(item) => item,
+            Waiting::Archive(mut unpacking) => match unpacking.step() {
+                Ok(true) => {
+                    self.waiting.push_front(Waiting::Archive(unpacking));
+                    return None;
                 }
-            }
+                Ok(false) => {
+                    for item in unpacking.items.into_iter().rev() {
+                        self.waiting.push_front(Waiting::Item(item));
+                    }
+                    return None;
+                }
+                Err(why) => Item { source: unpacking.name, code: Err(why) },
+            },
         };
-        Some((name, found))
+        Some(Item { source: self.unique(item.source), ..item })
+    }
+
+    /// Refuses everything that is waiting. The same files can then be added again.
+    pub fn stop(&mut self) {
+        self.added.clear();
+        for waiting in &mut self.waiting {
+            let source = match waiting {
+                Waiting::Item(item) => item.source.clone(),
+                Waiting::Archive(unpacking) => unpacking.name.clone(),
+            };
+            *waiting = Waiting::Item(Item { source, code: Err(Refusal::Stopped) });
+        }
+    }
+
+    fn unique(&mut self, mut name: String) -> String {
+        while let Some(count) = self.names.get_mut(&name) {
+            *count += 1;
+            name = format!("{name} [{count}]");
+        }
+        self.names.insert(name.clone(), 1);
+        name
     }
 }
 
-/// Keeps the end of a long path, which has the file's own name and its extension.
+impl Unpacking {
+    /// Unpacks one file. Returns `false` if none was left.
+    fn step(&mut self) -> Result<bool, Refusal> {
+        if let Some((path, contents)) = self.archive.next_file()? {
+            let name = format!("{}/{}", self.name, shortened(&path));
+            self.items.extend(items_in(name, contents, ENTRY_CODES_MAX));
+            return if self.items.len() > ARCHIVE_ITEMS_MAX { Err(Refusal::Bomb) } else { Ok(true) };
+        }
+        let is_hand_in = |item: &Item| item.code.as_ref().is_ok_and(|code| HandIn::decode(code).is_ok());
+        match self.items.len() {
+            0 => Err(Refusal::NoHandIn),
+            count if count > USELESS_ITEMS_MAX && !self.items.iter().any(is_hand_in) => {
+                Err(Refusal::UselessArchive)
+            }
+            _ => Ok(false),
+        }
+    }
+}
+
+/// Keeps both ends of a long path: learning platforms put the student's name first, and the extension is last.
 fn shortened(path: &str) -> String {
-    let start = path.char_indices().nth_back(NAME_MAX - 1).map_or(0, |(start, _)| start);
-    printable(&path[start..], NAME_MAX)
+    let length = path.chars().count();
+    if length <= NAME_MAX {
+        return printable(path, NAME_MAX);
+    }
+    let end: String = path.chars().skip(length - NAME_MAX / 2).collect();
+    format!("{}…{}", printable(path, NAME_MAX / 2), printable(&end, NAME_MAX))
 }
 
-fn is_archive(name: &str) -> bool {
-    name.rsplit_once('.').is_some_and(|(_, extension)| extension.eq_ignore_ascii_case("zip"))
+fn items_in(name: String, contents: Contents, most: usize) -> Vec<Item> {
+    let codes = match contents.and_then(|bytes| codes(&bytes, most)) {
+        Ok(codes) => codes,
+        Err(why) => return vec![Item { source: name, code: Err(why) }],
+    };
+    let is_alone = codes.len() == 1;
+    let source = |number: usize| if is_alone { name.clone() } else { format!("{name} ({number})") };
+    codes.into_iter().zip(1..).map(|(code, number)| Item { source: source(number), code }).collect()
 }
 
-/// Finds the distinct hand-ins in a file. A link on a web page appears twice, as its target and as its text.
-fn codes(name: &str, bytes: &[u8], most: usize) -> Result<Vec<(String, Waiting)>, Refusal> {
+/// Finds the hand-ins in a file, and the links among them that have lost their answers.
+fn codes(bytes: &[u8], most: usize) -> Result<Vec<Result<String, Refusal>>, Refusal> {
     if bytes.len() > FILE_MAX {
         return Err(Refusal::TooLarge(FILE_MAX / MB));
     }
+    // Read as text, a renamed zip archive would yield only the students whose files aren't compressed.
+    if bytes.starts_with(b"PK\x03\x04") {
+        return Err(Refusal::NoHandIn);
+    }
     // Codes are ASCII, so dropping the zero bytes is enough to read a file that was saved as UTF-16.
     let text: String = bytes.iter().filter(|byte| **byte != 0).map(|byte| char::from(*byte)).collect();
-    let mut seen = BTreeSet::new();
-    let codes: Vec<&str> = HandIn::codes_in(&text).filter(|code| seen.insert(*code)).collect();
-    let numbered = |(index, code): (usize, &&str)| {
-        let name = if codes.len() == 1 { name.to_owned() } else { format!("{name} ({})", index + 1) };
-        (name, Waiting::Code((*code).to_owned()))
-    };
-    match codes.len() {
-        0 => Err(Refusal::NoHandIn),
-        count if count > most => Err(Refusal::TooMany(most)),
-        _ => Ok(codes.iter().enumerate().map(numbered).collect()),
+    // A link on a web page appears twice, as its target and as its text.
+    match HandIn::codes_in(&text).take(2 * most + 1).count() {
+        0 => return Err(Refusal::NoHandIn),
+        count if count > 2 * most => return Err(Refusal::TooMany(most)),
+        _ => {}
     }
-}
-
-/// Lists the files in an archive, apart from the hidden files that operating systems add.
-fn entries(bytes: Vec<u8>) -> Result<Vec<(String, Waiting)>, Refusal> {
-    if bytes.len() > ARCHIVE_MAX {
-        return Err(Refusal::TooLarge(ARCHIVE_MAX / MB));
-    }
-    let archive = Rc::new(ZipArchive::from_slice(bytes).map_err(|_| Refusal::Archive)?);
-    let (mut entries, mut found) = (archive.entries(), Vec::new());
-    while let Some(entry) = entries.next_entry().map_err(|_| Refusal::Archive)? {
-        let path = String::from_utf8_lossy(entry.file_path().as_bytes());
-        let is_hidden = path.rsplit('/').next().is_some_and(|name| name.starts_with('.'));
-        if !entry.is_dir() && !is_hidden {
-            let waiting = Waiting::Entry(archive.clone(), entry.wayfinder(), entry.compression_method());
-            found.push((shortened(&path), waiting));
+    let mut codes = Vec::new();
+    for (line, number) in text.lines().zip(1..).filter(|(line, _)| line.contains(['=', '%'])) {
+        let mut seen = BTreeSet::new();
+        codes
+            .extend(HandIn::codes_in(line).filter(|code| seen.insert(*code)).map(|code| Ok(code.to_owned())));
+        if seen.is_empty() && (line.contains("#/homework?") || line.contains("hand-in%")) {
+            codes.push(Err(Refusal::NoAnswers(number)));
         }
-        if found.len() > ENTRIES_MAX {
-            return Err(Refusal::TooMany(ENTRIES_MAX));
+        if codes.len() > most {
+            return Err(Refusal::TooMany(most));
         }
     }
-    if found.is_empty() { Err(Refusal::NoHandIn) } else { Ok(found) }
-}
-
-/// Unpacks one file. Its CRC isn't checked, because every code has a checksum of its own.
-fn unpack(
-    archive: &ZipSliceArchive<Vec<u8>>,
-    entry: ZipArchiveEntryWayfinder,
-    method: CompressionMethod,
-) -> Result<Vec<u8>, Refusal> {
-    let too_large = Refusal::TooLarge(FILE_MAX / MB);
-    let packed = archive.get_entry(entry).map_err(|_| Refusal::Archive)?.data();
-    match method {
-        _ if packed.len() > FILE_MAX => Err(too_large),
-        CompressionMethod::STORE => Ok(packed.to_vec()),
-        CompressionMethod::DEFLATE => {
-            inflate::decompress_to_vec_with_limit(packed, FILE_MAX).map_err(|why| {
-                if why.status == inflate::TINFLStatus::HasMoreOutput { too_large } else { Refusal::Archive }
-            })
-        }
-        _ => Err(Refusal::Archive),
-    }
+    Ok(codes)
 }

@@ -1,23 +1,21 @@
 //! Marks a class's hand-ins, one at a time.
 
 use super::Homework;
+use super::gradebook::{Status, settle};
 use super::hand_in::{HandIn, Refusal};
-use super::inbox::{Found, Inbox};
+use super::inbox::{Inbox, Item};
 use super::marks::Marks;
 use super::student::StudentId;
 use super::variant::Variant;
 use netsplit_text::t;
-use std::collections::BTreeMap;
 
 /// The marking of one homework. Add files, then call [`Marking::step`] until it returns `false`.
 pub struct Marking {
     homework: Homework,
     inbox: Inbox,
     begun: Option<Begun>,
-    marked: Vec<Marked>,
+    pub(super) marked: Vec<Marked>,
     refused: Vec<Refused>,
-    /// The positions in `refused` for each source, so that a file that is added twice is listed once.
-    refused_from: BTreeMap<String, Vec<usize>>,
 }
 
 /// A hand-in whose exercises are still being generated.
@@ -35,9 +33,8 @@ pub struct Marked {
     pub hand_in: HandIn,
     /// The marks.
     pub marks: Marks,
-    /// Whether another hand-in has the same ID but different answers. Neither replaces the other, because
-    /// anyone can type any ID.
-    pub is_duplicate: bool,
+    /// Whether the hand-in counts.
+    pub status: Status,
 }
 
 /// A file or a link that couldn't be marked.
@@ -54,13 +51,17 @@ pub struct Refused {
 impl Marked {
     /// Returns what the teacher should know about this hand-in, if anything.
     pub fn note(&self) -> Option<&'static str> {
-        if self.is_duplicate {
-            Some(t!(
+        match self.status {
+            Status::Counted => (self.sources.len() > 1)
+                .then(|| t!("The same hand-in was found more than once, and is counted once.")),
+            Status::Blank => {
+                Some(t!("This hand-in doesn't count, because it's blank and the student has another one."))
+            }
+            Status::Undecided => Some(t!(
                 "Another hand-in has the same student ID but different answers. Decide which hand-in counts."
-            ))
-        } else {
-            (self.sources.len() > 1)
-                .then(|| t!("The same hand-in was found more than once, and is counted once."))
+            )),
+            Status::Chosen => Some(t!("This hand-in counts, because you chose it.")),
+            Status::Rejected => Some(t!("This hand-in doesn't count, because you chose another one.")),
         }
     }
 }
@@ -68,14 +69,7 @@ impl Marked {
 impl Marking {
     /// Starts marking `homework`, whose labs must be loaded.
     pub fn new(homework: Homework) -> Self {
-        Marking {
-            homework,
-            inbox: Inbox::default(),
-            begun: None,
-            marked: Vec::new(),
-            refused: Vec::new(),
-            refused_from: BTreeMap::new(),
-        }
+        Marking { homework, inbox: Inbox::default(), begun: None, marked: Vec::new(), refused: Vec::new() }
     }
 
     /// Returns the homework that is being marked.
@@ -103,6 +97,14 @@ impl Marking {
         self.inbox.add(name, contents);
     }
 
+    /// Gives up on everything that is still waiting. The remaining steps only list those files as refused.
+    pub fn stop(&mut self) {
+        if let Some(begun) = self.begun.take() {
+            self.refuse(begun.source, Some(begun.claimed.student), Refusal::Stopped);
+        }
+        self.inbox.stop();
+    }
+
     /// Unpacks one file, generates one of a student's exercises, or marks one hand-in. Returns `false` if nothing
     /// was waiting.
     pub fn step(&mut self) -> bool {
@@ -120,11 +122,13 @@ impl Marking {
             }
             return true;
         }
-        let Some((source, found)) = self.inbox.take() else { return false };
-        match found {
-            Found::Unpacked => {}
-            Found::Refused(why) => self.refuse(source, None, why),
-            Found::Code(code) => self.begin(source, &code),
+        if self.inbox.is_empty() {
+            return false;
+        }
+        match self.inbox.take() {
+            Some(Item { source, code: Ok(code) }) => self.begin(source, &code),
+            Some(Item { source, code: Err(why) }) => self.refuse(source, None, why),
+            None => {}
         }
         true
     }
@@ -142,12 +146,7 @@ impl Marking {
     }
 
     fn refuse(&mut self, source: String, student: Option<StudentId>, why: Refusal) {
-        let earlier = self.refused_from.entry(source.clone()).or_default();
-        let refused = Refused { source, student, why };
-        if !earlier.iter().any(|place| self.refused[*place] == refused) {
-            earlier.push(self.refused.len());
-            self.refused.push(refused);
-        }
+        self.refused.push(Refused { source, student, why });
     }
 
     fn mark(&mut self, Begun { source, claimed, variant }: &Begun) -> Result<(), Refusal> {
@@ -159,17 +158,13 @@ impl Marking {
         let end = self.marked.partition_point(|other| other.hand_in.student <= hand_in.student);
         let same_id = &mut self.marked[first..end];
         if let Some(copy) = same_id.iter_mut().find(|other| other.hand_in == hand_in) {
-            if !copy.sources.iter().any(|known| known == source) {
-                copy.sources.push(source.clone());
-            }
+            copy.sources.push(source.clone());
             return Ok(());
-        }
-        for other in same_id {
-            other.is_duplicate = true;
         }
         let marks = Marks::of(variant, &hand_in);
         self.marked
-            .insert(end, Marked { sources: vec![source.clone()], hand_in, marks, is_duplicate: end > first });
+            .insert(end, Marked { sources: vec![source.clone()], hand_in, marks, status: Status::Undecided });
+        settle(&mut self.marked[first..=end]);
         Ok(())
     }
 }

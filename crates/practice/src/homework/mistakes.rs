@@ -40,7 +40,7 @@ impl Marking {
 fn count(class: &[Marked], task: usize, part: usize) -> CommonMistake<'_> {
     let mut kinds: BTreeMap<_, Vec<_>> = BTreeMap::new();
     let mut unanswered = 0;
-    for Marked { hand_in, marks, .. } in class {
+    for Marked { hand_in, marks, .. } in class.iter().filter(|it| !it.status.is_superseded()) {
         match marks.0[task].get(part).map(|mark| &mark.outcome) {
             Some(Outcome::Wrong(mistake)) => {
                 kinds.entry(wording(&mistake.explanation)).or_default().push((&hand_in.student, mistake));

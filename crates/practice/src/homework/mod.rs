@@ -5,8 +5,10 @@
 //! homework, so nothing in a hand-in has to be trusted.
 
 mod address;
+mod archive;
 mod challenge;
 pub mod csv;
+mod gradebook;
 mod hand_in;
 mod inbox;
 mod marking;
@@ -17,9 +19,10 @@ mod student;
 mod variant;
 
 pub use address::{HomeworkAddress, HomeworkError};
+pub use archive::{ARCHIVE_MAX, is_system_file};
 pub use challenge::{CHALLENGES_MAX, ChallengeItem};
+pub use gradebook::Status;
 pub use hand_in::{HandIn, Refusal};
-pub use inbox::ARCHIVE_MAX;
 pub use marking::{Marked, Marking, Refused};
 pub use marks::{Marks, Mistake, Outcome, PartMark};
 pub use mistakes::CommonMistake;

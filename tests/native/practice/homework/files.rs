@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use std::io::Write;
 use std::process::Command;
 
-fn zip(files: &[(&str, Vec<u8>)]) -> Vec<u8> {
+pub fn zip(files: &[(&str, Vec<u8>)]) -> Vec<u8> {
     let mut archive = ZipArchiveWriter::new(Vec::new());
     for (index, (name, bytes)) in files.iter().enumerate() {
         let (method, packed) = match index % 2 {
@@ -51,9 +51,9 @@ fn hand_ins_are_found_in_an_archive_of_files_and_web_pages() {
     assert_eq!(
         found,
         [
-            "Ann_1_assignsubmission_file/week-3.txt",
-            "Bob_2_assignsubmission_onlinetext/onlinetext.html",
-            "Cy_4_assignsubmission_file/notepad.txt",
+            "all.ZIP/Ann_1_assignsubmission_file/week-3.txt",
+            "all.ZIP/Bob_2_assignsubmission_onlinetext/onlinetext.html",
+            "all.ZIP/Cy_4_assignsubmission_file/notepad.txt",
             "list (1)",
             "list (2)"
         ]

@@ -135,7 +135,10 @@ fn different_hand_ins_with_one_id_are_both_kept_and_copies_count_once() {
     ];
     let marking = mark(&it, files);
     assert_eq!(totals(&marking), ["007 22", "ann 22", "ann 0"]);
-    assert_eq!(marking.marked().iter().map(|it| it.is_duplicate).collect::<Vec<_>>(), [false, true, true]);
+    assert_eq!(
+        marking.marked().iter().map(|it| it.status.is_conflict()).collect::<Vec<_>>(),
+        [false, true, true]
+    );
     assert_eq!(marking.marked()[0].sources, ["b", "d"]);
     assert_eq!(csv::gradebook(&marking), "id,points\r\n\"007\",22\r\n");
 }

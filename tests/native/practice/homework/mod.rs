@@ -1,8 +1,10 @@
 //! Tests for homework: its links, its marking, and the files that go in and come out.
 
 mod addresses;
+mod bombs;
 mod class;
 mod files;
+mod gradebook;
 mod marking;
 mod runs;
 
