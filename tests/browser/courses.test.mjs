@@ -1,4 +1,5 @@
 // Tests the courses, their editor and the ladder of challenges.
+import { readFileSync } from "node:fs";
 import { assert, axe, pageTest } from "./support/lib.mjs";
 
 const link = (within, name) => within.getByRole("link", { name, exact: true });
@@ -41,6 +42,7 @@ pageTest("a teacher puts a course together, loses nothing in a reload, and its h
   await button(week(page, 2), "Remove week").click();
   await button(page, "Undo").click();
   await link(week(page, 2), "Mark this homework").waitFor();
+  await week(page, 2).getByText("Any student can find the answers").waitFor();
   assert.deepEqual(await axe(page), []);
   await link(page, "Courses").click();
   await link(page, "Make a course").click();
@@ -53,8 +55,25 @@ pageTest("a teacher puts a course together, loses nothing in a reload, and its h
   await link(page, "View as a student").click();
   await page.getByRole("heading", { name: "Systems 101" }).waitFor();
   assert.deepEqual(await page.locator("[data-week] h2").allInnerTexts(), ["Time", "Raft"]);
+  await link(page, "For teachers: edit this course or mark its homework").waitFor();
   await link(week(page, 2), "Homework").click();
   await page.getByRole("heading", { name: "Raft", level: 1 }).waitFor();
+});
+
+const withHomework = (page) => page.route("**/course.md", (route) => route.fulfill({ body: readFileSync(new URL("../cases/homework/course.md", import.meta.url)) }));
+pageTest("a student is offered no link to the course's editor or its marking page", { route: "#/course?from=course.md", before: withHomework, chromium: "it intercepts a request" }, async ({ page }) => {
+  const forTeachers = page.locator('a[href*="course-editor/"], a[href*="course-editor?"], a[href*="#/mark"], a[href*="edit=on"], a[href*="#/exam?"]');
+  await week(page, 1).waitFor();
+  assert.equal(await forTeachers.count(), 0);
+  await link(week(page, 1), "Homework").click();
+  await page.getByLabel("Your student ID").fill("ann");
+  assert.equal(await forTeachers.count(), 0);
+  await button(page, "Start the homework").click();
+  await button(page, "Hand in").click();
+  assert.equal(await forTeachers.count(), 0);
+  await link(page, "Courses").click();
+  await link(page, "Continue “A short course”").waitFor();
+  assert.equal(await forTeachers.count(), 0);
 });
 
 const onTheEighthDay = async (page) => {

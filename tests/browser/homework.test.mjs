@@ -33,6 +33,8 @@ pageTest("a teacher puts a homework together, and a bad link is explained", { ro
   const link = await field(page, "The link for your class").inputValue();
   assert.match(link, /#\/homework\?kinds=elections:2&challenges=raft\/same-term:9&seed=\d+&title=Week%203$/);
   await page.getByText("It doesn't prove who found the answer.").waitFor();
+  await page.getByText("Any student can find the answers").waitFor();
+  assert.equal(await page.getByRole("link", { name: /export an exam to Moodle/ }).getAttribute("href"), "#/exam?kinds=elections:2", "the exam gets its own seed");
   assert.deepEqual(await axe(page, { bothThemes: true }), []);
   await page.reload();
   assert.equal(await field(page, "The link for your class").inputValue(), link);
@@ -117,6 +119,43 @@ pageTest("dropped and pasted hand-ins are marked, and bad files are listed", { r
   const csv = await download(page, "Download CSV for a spreadsheet");
   assert.equal(csv.name, "week-3-marks.csv");
   assert.match(csv.buffer.toString(), /^\ufeff"Student ID".*\r\n"=""00123""",22,22,6,10,6,"good.txt",""\r\n"'=bob",0,/);
+});
+
+const ELECTIONS = "#/mark?kinds=elections:2&seed=7";
+const handIn = (name) => ({ name, mimeType: "text/plain", buffer: readFileSync(new URL(`../cases/homework/${name}`, import.meta.url)) });
+const addFiles = (page, ...names) => page.locator("[data-homework=mark] input[type=file]").setInputFiles(names.map(handIn));
+
+pageTest("a blank gives way, and a student with a conflict is named until the teacher chooses", { route: ELECTIONS, fresh: true, chromium: DOWNLOADS }, async ({ page }) => {
+  const gradebook = async () => (await download(page, "Download CSV for a gradebook")).buffer.toString();
+  await addFiles(page, "blank.txt", "real.txt");
+  await marked(page, 2);
+  const real = await gradebook();
+  assert.match(real, /"00123",[1-9]/);
+  await addFiles(page, "one-answer.txt");
+  await page.getByText("1 student is missing from the gradebook: 00123.").waitFor();
+  assert.equal(await gradebook(), "id,points\r\n");
+  assert.deepEqual(await axe(page, { bothThemes: true }), []);
+  await page.getByRole("radio", { name: /^one-answer\.txt/ }).check();
+  await page.getByText("Every student ID in these hand-ins is in the gradebook.").waitFor();
+  assert.notEqual(await gradebook(), real);
+  await page.getByRole("radio", { name: /^real\.txt/ }).check();
+  assert.equal(await gradebook(), real);
+});
+
+pageTest("a zip bomb gets one row, and the other files are marked", { route: ELECTIONS, fresh: true }, async ({ page }) => {
+  await addFiles(page, "overlapping.zip", "real.txt");
+  await marked(page, 1);
+  assert.match(await page.locator("[data-report=problems] li").innerText(), /^overlapping\.zip\s+The zip archive unpacks to far more/);
+});
+
+pageTest("stopping lists the files that weren't marked", { route: ELECTIONS, fresh: true }, async ({ page }) => {
+  await page.evaluate(() => { File.prototype.arrayBuffer = () => new Promise(() => {}); });
+  await addFiles(page, "blank.txt", "real.txt");
+  await button(page, "Stop marking").click();
+  await page.getByText("2 files or links couldn't be marked").waitFor();
+  await page.evaluate(() => delete File.prototype.arrayBuffer);
+  await addFiles(page, "real.txt");
+  await marked(page, 1);
 });
 
 pageTest("two tabs don't overwrite each other's answers", { route: `#/homework?${SHARED}`, fresh: true }, async ({ page, context }) => {

@@ -87,12 +87,10 @@ fn CoursePage(Props { course, address }: &Props) -> Html {
             platform::show_element(&heading_id(*index));
         }
     });
-    let (own, editor) = match &address.source {
-        Source::Shipped(shipped) => {
-            (format!("#/course/{}?", shipped.id), format!("#/course-editor/{}", shipped.id))
-        }
-        Source::File(path) => (format!("#/course?from={path}&"), course.editor_address()),
-        Source::Blank | Source::Link(_) => (course.address() + "?", course.editor_address()),
+    let own = match &address.source {
+        Source::Shipped(shipped) => format!("#/course/{}?", shipped.id),
+        Source::File(path) => format!("#/course?from={path}&"),
+        Source::Blank | Source::Link(_) => course.address() + "?",
     };
     let is_shipped = matches!(address.source, Source::Shipped(_));
     use_effect_with((own.clone(), title.clone()), move |(own, title)| {
@@ -144,11 +142,26 @@ fn CoursePage(Props { course, address }: &Props) -> Html {
                 { for course.weeks.iter().enumerate().map(week_view) }
                 <footer>
                     <p>{ t!("Your progress stays in this browser, and your teacher can't see it. Tick off worksheets and homework yourself.") }</p>
-                    <a class="btn" href={editor}>{ if is_shipped { t!("For teachers: adapt this course") } else { t!("For teachers: edit this course or mark its homework") } }</a>
+                    { editor_link(course, &address.source) }
                 </footer>
             </main>
         </div>
     }
+}
+
+/// The editor leads to the marking page and its answers, so only the course's author is offered it. A built-in
+/// course has no homework, and is adapted under a new seed.
+fn editor_link(course: &Course, source: &Source) -> Option<Html> {
+    let (href, label) = match source {
+        Source::Shipped(shipped) => {
+            (format!("#/course-editor/{}", shipped.id), t!("For teachers: adapt this course"))
+        }
+        _ if recent::was_edited(course) => {
+            (course.editor_address(), t!("For teachers: edit this course or mark its homework"))
+        }
+        _ => return None,
+    };
+    Some(html! { <a class="btn" {href}>{ label }</a> })
 }
 
 fn heading_id(index: usize) -> String {

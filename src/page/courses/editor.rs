@@ -124,12 +124,6 @@ impl Component for Editor {
                         </label>
                     </div>
                     { for course.weeks.iter().enumerate().map(week_view) }
-                    if course.weeks.iter().any(|week| course.homework_addresses(week).is_some()) {
-                        <p class="hint">
-                            { t!("Netsplit runs entirely in the browser, so it can't hide the solutions, and students can open the \
-                                marking page too. Use homework for practice and feedback, and a supervised exam for grades that matter.") }
-                        </p>
-                    }
                     { self.toolbar_view(ctx) }
                 </main>
             </div>

@@ -20,8 +20,16 @@ pub fn remember_opened(address: &str, title: &str) {
 pub fn remember_edited(course: &Course, address: &str) {
     let (seed, stored) = (format!("\t{}", course.seed), platform::stored(EDITED).unwrap_or_default());
     let others = stored.lines().filter(|line| !line.ends_with(&seed)).take(EDITED_MAX - 1);
-    let own = format!("{address} {}{seed}", course.title);
+    let own = format!("{address} {}{seed}", course.title.trim());
     platform::store(EDITED, &[own.as_str()].into_iter().chain(others).collect::<Vec<_>>().join("\n"));
+}
+
+/// Returns whether some version of this course was edited in this browser. The title must match too, because
+/// courses that are written by hand can share a seed.
+pub fn was_edited(course: &Course) -> bool {
+    let (own, stored) =
+        (format!("{}\t{}", course.title, course.seed), platform::stored(EDITED).unwrap_or_default());
+    stored.lines().filter_map(|line| line.split_once(' ')).any(|(_, title_and_seed)| title_and_seed == own)
 }
 
 /// Returns the address and the title of each stored course.

@@ -1,5 +1,6 @@
 //! One week in the course editor.
 
+use crate::page::practice::answers_warning;
 use netsplit_draw::icons::{self, icon};
 use netsplit_practice::course::{Activity, Contents, ENTRIES_MAX, Entry, Week, is_challenge};
 use netsplit_practice::plan::{INSTRUCTIONS_MAX, TITLE_MAX};
@@ -96,6 +97,7 @@ pub fn WeekEditor(props: &Props) -> Html {
                     <a class="btn" href={to_mark}>{ t!("Mark this homework") }</a>
                     <span class="course-facts">{ t!("Once students have started, don't change the homework. Their hand-ins would no longer match it.") }</span>
                 </p>
+                <p class="week-warning">{ answers_warning("#/exam".to_owned()) }</p>
             }
         </section>
     }

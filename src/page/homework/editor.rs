@@ -1,10 +1,9 @@
 //! The page where a teacher puts a homework together.
 
 use super::challenge_picker::ChallengePicker;
-use super::limits_view;
 use crate::page::exam::{Change, Field, exercises_view};
 use crate::page::header::page_header;
-use crate::page::practice::CopyLink;
+use crate::page::practice::{CopyLink, answers_warning};
 use crate::platform;
 use netsplit_practice::homework::{ChallengeItem, Homework, HomeworkError, scorm};
 use netsplit_practice::plan::{self, POINTS, TITLE_MAX};
@@ -56,6 +55,7 @@ impl Component for Editor {
                     <div class="exam-settings">
                         <a href="#/practice">{ t!("Practice") }</a>
                         <h1>{ t!("Set homework") }</h1>
+                        <p class="homework-notice">{ answers_warning(homework.exam_address()) }</p>
                         <div class="exam-fields">
                             <Field label={t!("Title")} value={homework.title.clone()} placeholder={t!("Homework")} limit={TITLE_MAX}
                                 on_commit={link.callback(Event::Title)} />
@@ -72,7 +72,6 @@ impl Component for Editor {
                         } else {
                             { output_view(homework) }
                         }
-                        { limits_view() }
                     </div>
                 </main>
             </div>
@@ -141,6 +140,7 @@ fn output_view(homework: &Homework) -> Html {
             <section class="homework-card">
                 <h2>{ t!("2. Mark the hand-ins") }</h2>
                 <p>{ t!("Collect the files or links in your usual way, then drop them all on the marking page.") }</p>
+                <p>{ t!("A mark proves that an answer is right. It doesn't prove who found the answer.") }</p>
                 <p class="buttons"><a class="btn" href={homework.mark_address()}>{ t!("Open the marking page") }</a></p>
             </section>
             <section class="homework-card">

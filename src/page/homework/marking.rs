@@ -1,7 +1,8 @@
 //! The page where a teacher drops the class's hand-ins.
 
-use super::{limits_view, report};
+use super::report;
 use crate::page::header::page_header;
+use crate::page::practice::answers_warning;
 use crate::platform;
 use gloo_timers::callback::Timeout;
 use js_sys::Uint8Array;
@@ -22,9 +23,11 @@ pub struct Props {
 
 pub enum Event {
     Files(Vec<File>),
-    Read(String, Result<Vec<u8>, Refusal>),
+    Read(File, Result<Vec<u8>, Refusal>),
     Pasted,
     Continue,
+    Stop,
+    Choose(String),
     Download(&'static str, fn(&Marking) -> String),
 }
 
@@ -32,7 +35,8 @@ pub struct MarkingPage {
     marking: Marking,
     /// The files that haven't been read yet. They are read one at a time, to save memory.
     unread: VecDeque<File>,
-    is_reading: bool,
+    /// The file that is being read.
+    reading: Option<File>,
     pasted: NodeRef,
     next_slice: Option<Timeout>,
 }
@@ -47,7 +51,7 @@ impl Component for MarkingPage {
         MarkingPage {
             marking,
             unread: VecDeque::new(),
-            is_reading: false,
+            reading: None,
             pasted: NodeRef::default(),
             next_slice: None,
         }
@@ -56,9 +60,11 @@ impl Component for MarkingPage {
     fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
         match event {
             Event::Files(files) => self.unread.extend(files),
-            Event::Read(name, contents) => {
-                self.is_reading = false;
-                self.marking.add(&name, contents);
+            Event::Read(file, contents) => {
+                // The teacher might have stopped in the meantime.
+                if self.reading.take_if(|reading| *reading == file).is_some() {
+                    self.marking.add(&file.name(), contents);
+                }
             }
             Event::Pasted => {
                 if let Some(area) =
@@ -69,6 +75,13 @@ impl Component for MarkingPage {
                 }
             }
             Event::Continue => {}
+            Event::Stop => {
+                self.marking.stop();
+                for file in self.reading.take().into_iter().chain(self.unread.drain(..)) {
+                    self.marking.add(&file.name(), Err(Refusal::Stopped));
+                }
+            }
+            Event::Choose(source) => _ = self.marking.choose(&source),
             Event::Download(contents, write) => {
                 let name = self.marking.homework().file_name(contents, "csv");
                 // If the browser blocks the download, it shows its own message.
@@ -114,8 +127,8 @@ impl Component for MarkingPage {
                         </div>
                     </div>
                     { self.status_view(ctx) }
-                    if self.waiting() == 0 { { report::view(&self.marking) } }
-                    { limits_view() }
+                    if self.waiting() == 0 { { report::view(&self.marking, &link.callback(Event::Choose)) } }
+                    { limits_view(homework.exam_address()) }
                 </main>
             </div>
         }
@@ -124,7 +137,7 @@ impl Component for MarkingPage {
 
 impl MarkingPage {
     fn waiting(&self) -> usize {
-        self.marking.waiting() + self.unread.len() + usize::from(self.is_reading)
+        self.marking.waiting() + self.unread.len() + usize::from(self.reading.is_some())
     }
 
     /// Marks for one slice of time, and arranges for the work to continue.
@@ -135,11 +148,11 @@ impl MarkingPage {
         self.next_slice =
             (self.marking.waiting() > 0).then(|| Timeout::new(0, move || link.send_message(Event::Continue)));
         if self.next_slice.is_none()
-            && !self.is_reading
+            && self.reading.is_none()
             && let Some(file) = self.unread.pop_front()
         {
-            self.is_reading = true;
-            ctx.link().send_future(async move { Event::Read(file.name(), read(&file).await) });
+            self.reading = Some(file.clone());
+            ctx.link().send_future(async move { Event::Read(file.clone(), read(&file).await) });
         }
     }
 
@@ -156,6 +169,7 @@ impl MarkingPage {
                 </b>
                 if waiting > 0 {
                     <progress aria-label={t!("Marking")} max={(done + waiting).to_string()} value={done.to_string()} />
+                    <button type="button" class="btn" onclick={ctx.link().callback(|_| Event::Stop)}>{ t!("Stop marking") }</button>
                 } else if marked > 0 {
                     { download(t!("Download CSV for a spreadsheet"), "marks", csv::spreadsheet) }
                     { download(t!("Download CSV for a gradebook"), "gradebook", csv::gradebook) }
@@ -207,8 +221,19 @@ pub fn AskForLink() -> Html {
                     </p>
                     <p class="exam-error" role="alert">{ &*error }</p>
                 </form>
-                { limits_view() }
+                { limits_view("#/exam".to_owned()) }
             </main>
         </div>
+    }
+}
+
+/// Tells teachers what they can't conclude from a mark.
+fn limits_view(exam_address: String) -> Html {
+    html! {
+        <section class="homework-limits">
+            <h2>{ t!("What a mark proves") }</h2>
+            <p>{ t!("A mark proves that an answer is right. It doesn't prove who found the answer.") }</p>
+            <p>{ answers_warning(exam_address) }</p>
+        </section>
     }
 }

@@ -18,7 +18,6 @@ use marking::{AskForLink, MarkingPage};
 use netsplit_core::languages;
 use netsplit_core::lazy::LoadError;
 use netsplit_practice::homework::{Homework, HomeworkAddress};
-use netsplit_text::t;
 use student::StudentPage;
 use yew::prelude::*;
 
@@ -60,19 +59,5 @@ pub fn marking_page(key: u32, query: &str) -> Html {
     match Homework::parse(query) {
         Ok(homework) => html! { <MarkingPage {key} {homework} /> },
         Err(_) => html! { <AskForLink {key} /> },
-    }
-}
-
-/// Tells teachers what they can't conclude from a mark.
-fn limits_view() -> Html {
-    html! {
-        <section class="homework-limits">
-            <h2>{ t!("What a mark proves") }</h2>
-            <p>{ t!("A mark proves that an answer is right. It doesn't prove who found the answer.") }</p>
-            <p>
-                { t!("Netsplit runs entirely in the browser, so it can't hide the solutions, and students can open the marking \
-                    page too. Use homework for practice and feedback, and a supervised exam for grades that matter.") }
-            </p>
-        </section>
     }
 }

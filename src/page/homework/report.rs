@@ -10,13 +10,26 @@ use yew::prelude::*;
 const MISTAKES_SHOWN: usize = 5;
 
 /// Renders the results. Links open in a new tab, because leaving the page would discard the marks.
-pub fn view(marking: &Marking) -> Html {
+pub fn view(marking: &Marking, on_choose: &Callback<String>) -> Html {
     let (homework, mistakes) = (marking.homework(), marking.common_mistakes());
-    let refused = marking.refused().iter().map(|it| (it.source.clone(), it.why.to_string()));
-    let notes = marking.marked().iter().filter_map(|it| Some((it.sources.join(", "), it.note()?.to_owned())));
-    let problems: Vec<_> = refused.chain(notes).collect();
+    let (problems, conflicts, warnings) =
+        (marking.remarks(), marking.conflicts(), marking.gradebook_warnings());
     html! {
         <>
+            <div role="status" data-report="gradebook">
+                if !warnings.is_empty() {
+                    <p class="homework-notice">{ warnings.join(" ") }</p>
+                } else if !marking.marked().is_empty() {
+                    <p class="homework-notice complete">{ t!("Every student ID in these hand-ins is in the gradebook.") }</p>
+                }
+            </div>
+            if !conflicts.is_empty() {
+                <section class="homework-card" data-report="conflicts">
+                    <h2>{ t!("Choose which hand-in counts") }</h2>
+                    <p class="hint">{ t!("These hand-ins have the same student ID but different answers. Anyone can type any ID, so check who sent each file.") }</p>
+                    { for conflicts.iter().map(|conflict| conflict_view(homework, conflict, on_choose)) }
+                </section>
+            }
             if !problems.is_empty() {
                 <section class="homework-card" data-report="problems">
                     <h2>{ t!("Hand-ins to look at") }</h2>
@@ -31,6 +44,29 @@ pub fn view(marking: &Marking) -> Html {
             }
             if !marking.marked().is_empty() { { table_view(marking) } }
         </>
+    }
+}
+
+fn conflict_view(homework: &Homework, conflict: &[&Marked], on_choose: &Callback<String>) -> Html {
+    let id = conflict[0].hand_in.student.as_str();
+    let option = |it: &Marked| {
+        let source = it.sources[0].clone();
+        html! {
+            <p>
+                <label>
+                    <input type="radio" name={format!("counts-{id}")} checked={it.status.counts()}
+                        onchange={on_choose.reform(move |_| source.clone())} />
+                    { format!("{} · {}", it.sources.join(", "), it.marks.total()) }
+                </label>
+                <a href={homework.hand_in_address(&it.hand_in)} target="_blank">{ t!("See the answers") }</a>
+            </p>
+        }
+    };
+    html! {
+        <fieldset key={id} class="conflict">
+            <legend>{ t!("Student ID: {id}", id) }</legend>
+            { for conflict.iter().copied().map(option) }
+        </fieldset>
     }
 }
 
@@ -101,7 +137,7 @@ fn table_view(marking: &Marking) -> Html {
     let cell = |points: Points| html! { <td class="num">{ marked(points.number()) }</td> };
     let row = |it: &Marked| {
         html! {
-            <tr class={classes!(it.is_duplicate.then_some("duplicate"))}>
+            <tr class={classes!((!it.status.counts()).then_some("duplicate"))}>
                 <th scope="row"><a href={homework.hand_in_address(&it.hand_in)} target="_blank">{ it.hand_in.student.as_str() }</a></th>
                 { cell(it.marks.total()) }
                 { for it.marks.by_task().into_iter().map(cell) }
@@ -123,7 +159,7 @@ fn table_view(marking: &Marking) -> Html {
                             <th scope="col">{ t!("File") }</th>
                         </tr>
                     </thead>
-                    <tbody>{ for marking.marked().iter().map(row) }</tbody>
+                    <tbody>{ for marking.marked().iter().filter(|it| !it.status.is_superseded()).map(row) }</tbody>
                 </table>
             </div>
         </section>

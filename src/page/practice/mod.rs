@@ -25,6 +25,7 @@ use exercise::{ExercisePage, Sequence};
 use netsplit_core::lazy::LoadError;
 use netsplit_practice::plan::Plan;
 use netsplit_practice::{Address, Exam, Task};
+use netsplit_text::t;
 use overview::Overview;
 use yew::prelude::*;
 
@@ -50,4 +51,14 @@ pub fn page(key: u32, rest: &str) -> Option<Html> {
         }
     };
     Some(html! { <ExercisePage {key} {task} {sequence} /> })
+}
+
+/// Warns a teacher that homework has no secret key, and points to an exam for graded work.
+pub fn answers_warning(exam_address: String) -> Html {
+    html! {
+        <>
+            { t!("Any student can find the answers to homework, because Netsplit runs entirely in the browser.") }{ " " }
+            <a href={exam_address} target="_blank">{ t!("For graded work, export an exam to Moodle.") }</a>
+        </>
+    }
 }
