@@ -4,6 +4,7 @@ use super::message::digit;
 use super::{Config, Disk, Outcomes, Process, Value, only_value, story, valence};
 use netsplit_sim::{
     MS, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription, PropertyReport,
+    StoryLine,
 };
 
 /// The deadline for every process to decide, in µs after the last fault. Only one run in many millions misses
@@ -26,6 +27,8 @@ netsplit_sim::properties! {
     TERMINATION "Termination":
         "Every process that doesn't crash eventually decides, with probability 1. Only the coin ensures \
          this: without it, an adversary can postpone the decision for ever.", eventually IN_THE_END;
+    DURABILITY "Durability":
+        "A decided value is never lost. At least one process remembers that it has decided or proposed it.";
 }
 
 /// The state that the property monitors keep between events.
@@ -35,6 +38,10 @@ pub struct Monitors {
     decided: Option<(Value, NodeId)>,
     /// The slowest process's round and the possible outcomes, as of the last update to the story.
     told: Option<(u64, Outcomes)>,
+    /// Whether 0, and whether 1, has been decided and hasn't been lost since.
+    stored: Outcomes,
+    /// A process that hasn't decided yet.
+    undecided: Option<NodeId>,
 }
 
 impl Properties for Process {
@@ -46,7 +53,11 @@ impl Properties for Process {
         let disk = &seen.nodes[seen.node.index()].disk;
         if let Some((value, _)) = disk.decided {
             let (first, by) = *monitors.decided.get_or_insert((value, seen.node));
-            if first != value {
+            monitors.stored[usize::from(value)] = true;
+            if first != value && by == seen.node {
+                let args = [by.into(), digit(value).into(), digit(first).into()];
+                report.add_violation(AGREEMENT, &[by], story::DECIDES_AGAIN.fill_placeholders(args));
+            } else if first != value {
                 let line = story::TWO_VALUES.fill_placeholders([
                     by.into(),
                     digit(first).into(),
@@ -55,7 +66,7 @@ impl Properties for Process {
                 ]);
                 report.add_violation(AGREEMENT, &[by, seen.node], line);
             }
-            if seen.nodes.iter().all(|slot| slot.disk.said.first() == Some(&Some(!value))) {
+            if seen.config.initial_disks().all(|initial| initial.x != value) {
                 report.add_violation(
                     VALIDITY,
                     &[seen.node],
@@ -63,7 +74,16 @@ impl Properties for Process {
                 );
             }
         }
+        if seen.is_wipe {
+            monitors.durability(seen, report);
+        }
+        monitors.undecided = seen.nodes.iter().position(|slot| slot.disk.decided.is_none()).map(NodeId::from);
         monitors.tell_valence(seen, report);
+    }
+
+    fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        let process = monitors.undecided.filter(|_| property == TERMINATION)?;
+        Some(story::UNDECIDED.fill_placeholders([process.into()]))
     }
 
     fn is_property_enabled(property: usize, config: &Config) -> bool {
@@ -82,6 +102,22 @@ impl Properties for Process {
 }
 
 impl Monitors {
+    fn durability(&mut self, seen: &MonitorContext<Process>, report: &mut PropertyReport) {
+        for (value, is_stored) in [false, true].into_iter().zip(&mut self.stored) {
+            // Proposals are the second step of each round.
+            let has_proposed =
+                |disk: &Disk| disk.said.iter().skip(1).step_by(2).any(|vote| *vote == Some(value));
+            let remembers =
+                |node: &NodeState<Process>| node.disk.has_decided(value) || has_proposed(&node.disk);
+            if *is_stored && !seen.nodes.iter().any(remembers) {
+                *is_stored = false;
+                let line = story::LOST.fill_placeholders([digit(value).into()]);
+                report.add_story_line(line.clone());
+                report.add_violation(DURABILITY, &[seen.node], line);
+            }
+        }
+    }
+
     /// Narrates the valence at the start, after each round that ends bivalent, and when the configuration
     /// becomes univalent.
     fn tell_valence(&mut self, seen: &MonitorContext<Process>, report: &mut PropertyReport) {

@@ -13,4 +13,7 @@ netsplit_sim::story! {
     STILL_BIVALENT "flp.still-bivalent" "Round {0} is over, and the configuration is still bivalent: both 0 and 1 can be decided." => "still bivalent";
     TWO_VALUES "flp.two-values" "{0} decides {1}, but {2} decides {3}.";
     UNHEARD_OF "flp.unheard-of" "{0} decides {1}, although no process started with it.";
+    DECIDES_AGAIN "flp.decides-again" "{0} decides {1}, although it had decided {2} before it lost its disk.";
+    LOST "flp.lost" "The decision for {0} has been lost: no process remembers deciding or proposing that value.";
+    UNDECIDED "flp.undecided" "{0} still hasn't decided.";
 }

@@ -1,9 +1,10 @@
 //! The conditions IC1 and IC2 (§1), checked among the loyal generals as they decide.
 
-use super::{COMMANDER, General, story};
+use super::{COMMANDER, Config, General, Plan, Traitor, story};
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
-    Health, MonitorContext, NodeId, NodeState, Properties, PropertyDescription, PropertyReport,
+    Assumptions, Health, Micros, MonitorContext, NodeId, NodeState, Properties, PropertyDescription,
+    PropertyReport, SharedVec, Value,
 };
 
 netsplit_sim::properties! {
@@ -13,21 +14,31 @@ netsplit_sim::properties! {
         "Every loyal lieutenant carries out the order of a loyal commander.";
 }
 
+/// What the generals have done on one day. With drifting clocks, they needn't all be in the same day.
+#[derive(Clone, Debug, Default)]
+struct Day {
+    order: Option<Plan>,
+    /// The generals that have completed the last round.
+    finished: Tally,
+    /// Those among them that attack.
+    attackers: Tally,
+    /// The generals that have had a Byzantine fault during the rounds.
+    liars: Tally,
+}
+
 /// The state that the property monitors keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    day: u64,
+    days: SharedVec<Day>,
     /// The generals that have crashed, or were paused when a round ended. They miss every later round, so
     /// they count among the m traitors.
     stopped: Tally,
-    /// The generals that count as traitors today: those in `stopped` and those that have had a Byzantine
-    /// fault today.
-    traitors: Tally,
-}
-
-fn decided(slot: &NodeState<General>, day: u64) -> Option<super::Plan> {
-    let general = slot.state.as_ref().filter(|general| general.day == day && general.round == 0)?;
-    general.obeys
+    /// The highest number of traitors on any one day.
+    traitors_max: u64,
+    /// Since when the generals that haven't stopped have been in different rounds.
+    apart_since: Option<Micros>,
+    /// The longest time for which they have been.
+    lag_max: Micros,
 }
 
 impl Properties for General {
@@ -36,46 +47,95 @@ impl Properties for General {
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
-        let day = seen.nodes[seen.node.index()].state.as_ref().map_or(0, |general| general.day);
-        if day > monitors.day {
-            (monitors.day, monitors.traitors) = (day, monitors.stopped);
+        monitors.compare_rounds(seen);
+        let (node, slot) = (seen.node, &seen.nodes[seen.node.index()]);
+        let takes_part = |general: &&General| general.day > 0 && !monitors.stopped.contains(node);
+        let Some(general) = slot.state.as_ref().filter(takes_part) else { return };
+        if monitors.days.len() < general.day as usize {
+            monitors.days.push(Day::default());
         }
-        let round =
-            |slot: &NodeState<General>| slot.state.as_ref().map(|general| (general.day, general.round));
-        let current = round(&seen.nodes[seen.node.index()]).filter(|_| !monitors.stopped.contains(seen.node));
-        for (place, slot) in seen.nodes.iter().enumerate() {
-            let misses_round =
-                slot.health == Health::Paused && current.is_some_and(|now| round(slot) != Some(now));
-            if slot.health == Health::Crashed || misses_round {
-                monitors.stopped.add(NodeId::from(place));
-            }
-            if slot.fault > 0 || monitors.stopped.contains(NodeId::from(place)) {
-                monitors.traitors.add(NodeId::from(place));
+        let day = monitors.days.get_mut(general.day as usize - 1);
+        let Some(day) = day.filter(|day| !day.finished.contains(node)) else { return };
+        if slot.fault > 0 {
+            day.liars.add(node);
+        }
+        if node == COMMANDER {
+            day.order = general.obeys;
+        }
+        if general.round == 0 {
+            day.finished.add(node);
+            if general.obeys == Some(Plan::Attack) {
+                day.attackers.add(node);
             }
         }
-        let own = decided(&seen.nodes[seen.node.index()], monitors.day);
-        let Some(own) = own.filter(|_| seen.node != COMMANDER && !monitors.traitors.contains(seen.node))
-        else {
-            return;
+        let traitors = day.liars.union(monitors.stopped);
+        monitors.traitors_max = monitors.traitors_max.max(traitors.count());
+        day.check(node, traitors, report);
+    }
+
+    /// At most m generals are traitors, and every message arrives (A1) within its round (A3).
+    fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
+        if !config.signed && config.generals <= 3 * config.traitors {
+            run.give_up(&[IC1, IC2], &["generals", "traitors", "signed"]);
+        }
+        if config.traitors == 0 && config.liar != Traitor::Nobody {
+            run.give_up(&[IC1, IC2], &["traitors", "liar"]);
+        }
+        if config.round <= run.network.delay_max {
+            run.give_up(&[IC1, IC2], &["round", "delay_max"]);
+        }
+        let traitors = monitors.traitors_max.max(monitors.stopped.count());
+        if traitors > config.traitors {
+            let args = [traitors.into(), config.generals.into(), config.traitors.into()];
+            run.add_broken(story::TOO_MANY_TRAITORS.fill_placeholders(args));
+        }
+        run.assume_no_partitions();
+        run.assume_no_message_loss();
+        let drift = Tally::first(config.generals).iter().map(|node| run.clock_drift(node)).fold(0, i32::max);
+        let round = config.round * 1_000_000 / (1_000_000 + u64::from(drift.unsigned_abs()));
+        // A message that arrives just as its round ends is too late.
+        if run.longest_delay >= round {
+            run.add_broken(story::TOO_LATE.fill_placeholders([Value::Time(round)]));
+        } else if monitors.lag_max >= run.network.delay_min.clamp(1, round - run.longest_delay) {
+            run.add_broken(story::OUT_OF_STEP.fill_placeholders([Value::Time(monitors.lag_max)]));
+        }
+    }
+}
+
+impl Monitors {
+    /// Notes which generals have stopped, and how far the others' rounds are apart.
+    fn compare_rounds(&mut self, seen: &MonitorContext<General>) {
+        let round = |node: NodeId| {
+            seen.nodes[node.index()].state.as_ref().map(|general| (general.day, general.round))
         };
-        let loyal = seen.nodes.iter().enumerate().skip(1).map(|(place, slot)| (NodeId::from(place), slot));
-        let loyal = loyal.filter(|(node, _)| !monitors.traitors.contains(*node));
-        let other =
-            loyal.into_iter().find(|(_, slot)| decided(slot, monitors.day).is_some_and(|plan| plan != own));
-        if let Some((other, _)) = other {
-            report.add_violation(
-                IC1,
-                &[seen.node, other],
-                story::DISAGREE.fill_placeholders([seen.node.into(), other.into()]),
-            );
+        let all = Tally::first(seen.config.generals);
+        let current = round(seen.node).filter(|_| !self.stopped.contains(seen.node));
+        for (node, slot) in all.iter().zip(seen.nodes) {
+            let misses_round = slot.health == Health::Paused && current.is_some() && round(node) != current;
+            if slot.health == Health::Crashed || misses_round {
+                self.stopped.add(node);
+            }
         }
-        let order = seen.nodes[COMMANDER.index()].state.as_ref().and_then(|commander| commander.obeys);
-        if !monitors.traitors.contains(COMMANDER) && order.is_some_and(|order| order != own) {
-            report.add_violation(
-                IC2,
-                &[seen.node],
-                story::DISOBEYS.fill_placeholders([seen.node.into(), COMMANDER.into()]),
-            );
+        let since = self.apart_since.unwrap_or(seen.when.at);
+        self.lag_max = self.lag_max.max(seen.when.at - since);
+        let rounds = || all.except(self.stopped).iter().filter_map(round);
+        self.apart_since = (rounds().min() != rounds().max()).then_some(since);
+    }
+}
+
+impl Day {
+    /// Checks both conditions after an event at `node`.
+    fn check(&self, node: NodeId, traitors: Tally, report: &mut PropertyReport) {
+        let loyal = self.finished.except(traitors).without(COMMANDER);
+        let dissenter = |attacks: bool| loyal.iter().find(|other| self.attackers.contains(*other) != attacks);
+        if let Some(other) = dissenter(self.attackers.contains(node)).filter(|_| loyal.contains(node)) {
+            let line = story::DISAGREE.fill_placeholders([node.into(), other.into()]);
+            report.add_violation(IC1, &[node, other], line);
+        }
+        let order = self.order.filter(|_| !traitors.contains(COMMANDER));
+        if let Some(other) = order.and_then(|order| dissenter(order == Plan::Attack)) {
+            let line = story::DISOBEYS.fill_placeholders([other.into(), COMMANDER.into()]);
+            report.add_violation(IC2, &[other], line);
         }
     }
 }

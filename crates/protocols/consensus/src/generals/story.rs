@@ -15,4 +15,7 @@ netsplit_sim::story! {
     TWO_ORDERS "generals.two-orders" "{0} holds two different orders with {1}'s signature, so it concludes that {1} is a traitor.";
     DISAGREE "generals.disagree" "{0} and {1} are both loyal, but one attacks and the other retreats.";
     DISOBEYS "generals.disobeys" "{0} and {1} are both loyal, but {0} doesn't obey {1}'s order.";
+    TOO_MANY_TRAITORS "generals.too-many-traitors" "The number of traitors has reached {0} of {1}, but the algorithm tolerates only m = {2}. A general that has crashed or missed a round counts as a traitor.";
+    TOO_LATE "generals.too-late" "A message took {0} or longer, but the algorithm assumes that every message arrives within its round.";
+    OUT_OF_STEP "generals.out-of-step" "The generals have been in different rounds for {0}, but the algorithm assumes that their clocks keep the rounds in step.";
 }

@@ -4,14 +4,15 @@
 use super::disk::{Command, Entry};
 use super::server::Role;
 use super::{Config, MultiPaxos, Server, story};
+use crate::committed::{self, CommittedWrites, Write};
 use netsplit_kit::kv::Store;
 use netsplit_kit::linearizability_monitor::{self, LinearizabilityMonitor};
 use netsplit_kit::liveness::{self, LivenessMonitor};
 use netsplit_kit::model::Model;
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
-    Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, SharedVec, SortedMap, Value,
+    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
+    PropertyReport, SharedVec, SortedMap, StoryLine, Value,
 };
 
 /// The sequential model that clients' operations are checked against.
@@ -26,6 +27,8 @@ netsplit_sim::properties! {
         linearizability_monitor::ABOUT;
     LIVENESS "Liveness":
         liveness::ABOUT, eventually liveness::DEADLINE;
+    DURABILITY "Durability":
+        committed::ABOUT;
 }
 
 /// A server's progress when the monitors last checked it.
@@ -50,6 +53,7 @@ pub struct Monitors {
     states: SharedVec<Option<(NodeId, Store)>>,
     /// Checks that the replies to clients are linearizable.
     answers: LinearizabilityMonitor,
+    writes: CommittedWrites,
     waits: LivenessMonitor,
 }
 
@@ -84,6 +88,11 @@ impl Properties for MultiPaxos {
             monitors.compare_learned(seen.node, slot, before, report);
             monitors.same_state(seen.node, slot, before, report);
         }
+        monitors.durability(seen, report);
+    }
+
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], _: &Config) {
+        run.assume_disks_survive(&["server"]);
     }
 
     fn is_property_enabled(property: usize, config: &Config) -> bool {
@@ -98,6 +107,10 @@ impl Properties for MultiPaxos {
 
     fn waiting_since(_property: usize, monitors: &Monitors) -> Option<Micros> {
         monitors.waits.waiting_since()
+    }
+
+    fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        monitors.waits.describe_wait().filter(|_| property == LIVENESS)
     }
 }
 
@@ -149,6 +162,18 @@ impl Monitors {
             .retain(|(slot, entry, _)| *slot > learned_by_all && !is_chosen(&self.chosen, *slot, entry));
     }
 
+    /// An accepted command can be overwritten in any event, whereas only a wipe removes a learned one.
+    fn durability(&mut self, seen: &MonitorContext<MultiPaxos>, report: &mut PropertyReport) {
+        if seen.is_wipe {
+            self.writes.unsettle();
+        }
+        let disks = || seen.nodes.iter().map(|node| &node.disk);
+        let is_learned = |write: &Write| disks().any(|disk| holds(disk.chosen(write.index), write));
+        let is_accepted = |write: &Write| disks().any(|disk| holds(disk.accepted.get(&write.index), write));
+        self.writes.settle(is_learned);
+        self.writes.check(seen.node, |write| is_learned(write) || is_accepted(write), DURABILITY, report);
+    }
+
     fn compare_learned(
         &mut self,
         node: NodeId,
@@ -167,18 +192,26 @@ impl Monitors {
     /// already has a different command.
     fn agreement(&mut self, node: NodeId, slot: u64, entry: &Entry, report: &mut PropertyReport) {
         match first(&mut self.chosen, slot) {
-            Some((_, command)) if *command == entry.command => {}
+            Some((_, command)) if *command == entry.command => return,
             Some((other, command)) => {
-                let args = [
-                    node.into(),
-                    Value::Text(entry.command.to_string()),
-                    slot.into(),
-                    (*other).into(),
-                    Value::Text(command.to_string()),
-                ];
-                report.add_violation(AGREEMENT, &[node, *other], story::TWO_COMMANDS.fill_placeholders(args));
+                let (new, old) = (Value::Text(entry.command.to_string()), Value::Text(command.to_string()));
+                let line = if *other == node {
+                    committed::CONTRADICTS_ITSELF.fill_placeholders([node.into(), slot.into(), new, old])
+                } else {
+                    story::TWO_COMMANDS.fill_placeholders([
+                        node.into(),
+                        new,
+                        slot.into(),
+                        (*other).into(),
+                        old,
+                    ])
+                };
+                report.add_violation(AGREEMENT, &[node, *other], line);
             }
             none => *none = Some((node, entry.command.clone())),
+        }
+        if let Command::Op { origin, op } = &entry.command {
+            self.writes.add(slot, *origin, op);
         }
     }
 
@@ -195,6 +228,10 @@ impl Monitors {
         }
         match first(&mut self.states, *executed) {
             Some((_, same)) if same == store => {}
+            Some((other, _)) if *other == node => {
+                let line = story::STATE_CHANGED.fill_placeholders([node.into(), (*executed).into()]);
+                report.add_violation(SAME_STATE, &[node], line);
+            }
             Some((other, _)) => {
                 let args = [node.into(), (*other).into(), (*executed).into()];
                 report.add_violation(
@@ -206,6 +243,11 @@ impl Monitors {
             none => *none = Some((node, store.clone())),
         }
     }
+}
+
+fn holds(entry: Option<&Entry>, write: &Write) -> bool {
+    let command = entry.map(|entry| &entry.command);
+    matches!(command, Some(Command::Op { origin, op }) if *origin == write.origin && *op == write.op)
 }
 
 fn is_chosen(chosen: &SharedVec<Option<(NodeId, Command)>>, slot: u64, entry: &Entry) -> bool {

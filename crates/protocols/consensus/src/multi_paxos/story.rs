@@ -21,4 +21,5 @@ netsplit_sim::story! {
     LEAVES "multi-paxos.leaves" "{0} is no longer a member, so it steps down." => "leader leaves";
     TWO_COMMANDS "multi-paxos.two-commands" "Slot {2} has two different commands: {1} on {0}, but {4} on {3}.";
     STATES_DIFFER "multi-paxos.states-differ" "{0} and {1} have both executed the log up to slot {2}, but their data differs.";
+    STATE_CHANGED "multi-paxos.state-changed" "{0} has executed the log up to slot {1} again, but its data differs from the first time.";
 }

@@ -5,8 +5,8 @@ use super::disk::Proposal;
 use super::{Config, Paxos, Step, story};
 use netsplit_kit::quorum::{Tally, majority};
 use netsplit_sim::{
-    MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, SortedMap,
+    Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
+    PropertyDescription, PropertyReport, SortedMap, SortedSet, StoryLine,
 };
 use std::rc::Rc;
 
@@ -29,6 +29,8 @@ netsplit_sim::properties! {
     EVENTUAL_LEARNING "Eventual learning":
         "Every learner eventually learns the chosen value. This holds if a proposer has got that value \
          chosen and keeps answering learners.", eventually CALM;
+    DURABILITY "Durability":
+        "A chosen value is never lost. At least one acceptor stores it, so that later proposers can adopt it.";
 }
 
 /// The state that the property monitors keep between events.
@@ -39,6 +41,10 @@ pub struct Monitors {
     pub ballots: Rc<SortedMap<(u64, Rc<str>), Tally>>,
     /// The first proposal that was chosen.
     pub chosen: Option<Proposal>,
+    /// The chosen values that some acceptor still stores.
+    stored: SortedSet<Rc<str>>,
+    /// A learner that hasn't learned a value yet.
+    unaware: Option<NodeId>,
     /// Every value that a proposer has wanted to get chosen.
     pub wishes: Rc<Vec<Rc<str>>>,
 }
@@ -59,6 +65,20 @@ impl Properties for Paxos {
         if let Some(learned) = &disk.learned {
             monitors.learning(learned, seen, report);
         }
+        monitors.durability(seen, report);
+        monitors.unaware =
+            seen.config.learners().find(|node| seen.nodes[node.index()].disk.learned.is_none());
+    }
+
+    /// A proposer needs its disk so that it never uses a number twice (§2.5). A learner can ask again.
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], _: &Config) {
+        run.assume_disks_survive(&["acceptor", "proposer"]);
+    }
+
+    fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        let learner =
+            monitors.unaware.filter(|_| property == EVENTUAL_LEARNING && monitors.chosen.is_some())?;
+        Some(story::UNAWARE.fill_placeholders([learner.into()]))
     }
 
     /// Requires a lossless network, because otherwise a learner might have to ask any number of times.
@@ -91,8 +111,13 @@ impl Monitors {
         let Proposal { n, v } = proposal;
         if let Some((rival, votes)) = self.ballots_at(*n).find(|(value, _)| *value != v) {
             let other = votes.iter().find(|other| *other != seen.node).unwrap_or(seen.node);
-            let args = [seen.node.into(), (&**v).into(), (*n).into(), other.into(), (&**rival).into()];
-            report.add_violation(ONE_VALUE, &[seen.node, other], story::TWO_VALUES.fill_placeholders(args));
+            let (node, new, old) = (seen.node.into(), (&**v).into(), (&**rival).into());
+            let line = if other == seen.node {
+                story::ACCEPTS_BOTH.fill_placeholders([node, new, (*n).into(), old])
+            } else {
+                story::TWO_VALUES.fill_placeholders([node, new, (*n).into(), other.into(), old])
+            };
+            report.add_violation(ONE_VALUE, &[seen.node, other], line);
         }
         if let Some(lower) = self.unsafe_at(proposal, seen.nodes, seen.config) {
             let args = [seen.node.into(), (&**v).into(), (*n).into(), lower.into()];
@@ -115,6 +140,7 @@ impl Monitors {
                 story::UNHEARD_OF.fill_placeholders([(&*proposal.v).into()]),
             );
         }
+        self.stored.insert(proposal.v.clone(), ());
         match &self.chosen {
             Some(first) if first.v != proposal.v => {
                 let args = [(&*first.v).into(), first.n.into(), (&*proposal.v).into(), proposal.n.into()];
@@ -156,6 +182,19 @@ impl Monitors {
                 None => slots[acceptor.index()].disk.max_bal > n,
             };
         config.acceptors().filter(cannot_choose_other).count() as u64 >= majority(config.acceptors)
+    }
+
+    fn durability(&mut self, seen: &MonitorContext<Paxos>, report: &mut PropertyReport) {
+        self.stored.retain(|value, ()| {
+            let mut accepted = seen.nodes.iter().filter_map(|node| node.disk.accepted.as_ref());
+            let is_stored = accepted.any(|proposal| proposal.v == *value);
+            if !is_stored {
+                let line = story::LOST.fill_placeholders([(&**value).into()]);
+                report.add_story_line(line.clone());
+                report.add_violation(DURABILITY, &[seen.node], line);
+            }
+            is_stored
+        });
     }
 
     fn learning(&self, learned: &Proposal, seen: &MonitorContext<Paxos>, report: &mut PropertyReport) {

@@ -24,4 +24,7 @@ netsplit_sim::story! {
     TWO_CHOSEN "paxos.two-chosen" "Two values have been chosen: {0} with #{1}, and {2} with #{3}.";
     UNHEARD_OF "paxos.unheard-of" "The chosen value, {0}, wasn't put forward by any proposer.";
     NOT_CHOSEN "paxos.not-chosen" "{0} learned {1}, but that value hasn't been chosen.";
+    ACCEPTS_BOTH "paxos.accepts-both" "{0} accepted {1} with #{2}, although it had already accepted {3} with the same number.";
+    LOST "paxos.lost" "The chosen value, {0}, has been lost: no acceptor stores it any more.";
+    UNAWARE "paxos.unaware" "{0} still hasn't learned the chosen value.";
 }

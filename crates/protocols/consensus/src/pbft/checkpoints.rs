@@ -70,6 +70,8 @@ impl Replica {
             narrate!(cx, story::TAKES_OVER, from, n);
             cx.disk.last_executed = n;
             cx.disk.service = state.service.clone();
+            cx.disk.applied = state.applied.clone();
+            cx.disk.applied.truncate(n as usize);
             (cx.disk.executed.len()..n as usize).for_each(|_| cx.disk.executed.push(None));
         }
         if n >= cx.disk.low_water_mark() {

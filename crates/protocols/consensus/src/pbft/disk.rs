@@ -38,6 +38,10 @@ pub struct Disk {
     /// that number. This is ghost state for the monitors and the display, and the protocol never reads it.
     #[serde(skip)]
     pub executed: SharedVec<Option<Executed>>,
+    /// The request that took effect on `service` at each sequence number. This is ghost state too, but a state
+    /// transfer replaces it.
+    #[serde(skip)]
+    pub applied: SharedVec<Option<Signed<Request>>>,
 }
 
 /// A record of the request that was executed at one sequence number.

@@ -2,6 +2,7 @@
 
 use super::signature::{Digest, Signed};
 use netsplit_kit::kv::{Op, RequestId, Response, Store};
+use netsplit_sim::SharedVec;
 use serde::Serialize;
 use std::rc::Rc;
 
@@ -154,4 +155,7 @@ pub struct State {
     pub stable: Stable,
     /// The service state at that checkpoint.
     pub service: Store,
+    /// The sender's [`Disk::applied`](super::Disk::applied), for the monitors.
+    #[serde(skip)]
+    pub applied: SharedVec<Option<Signed<Request>>>,
 }

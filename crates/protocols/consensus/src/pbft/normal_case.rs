@@ -167,6 +167,7 @@ impl Replica {
             let is_first = skipped.is_none();
             let executed = Executed { v, d: d.clone(), lie: pre_prepare.is_lie(), skipped: !is_first };
             cx.disk.executed.push(Some(executed));
+            cx.disk.applied.push(request.clone().filter(|_| is_first));
             match skipped {
                 Some(request) => narrate!(cx, story::SKIPS, d.to_string(), n, request.t.client),
                 None => narrate!(cx, story::EXECUTES, d.to_string(), n),

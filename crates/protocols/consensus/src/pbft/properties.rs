@@ -3,14 +3,16 @@
 
 use super::client::Client;
 use super::disk::{Disk, Executed};
-use super::signature::Digest;
-use super::{Config, Pbft, story};
+use super::signature::{Digest, Signed};
+use super::{Config, Pbft, Request, story};
+use crate::committed::{self, CommittedWrites, Write};
 use netsplit_kit::linearizability_monitor::{self, LinearizabilityMonitor};
+use netsplit_kit::liveness::LivenessMonitor;
 use netsplit_kit::model::Model;
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
-    MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, SharedVec,
+    Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
+    PropertyDescription, PropertyReport, SharedVec, StoryLine,
 };
 
 /// Liveness is checked this long after the last fault has healed.
@@ -32,6 +34,8 @@ netsplit_sim::properties! {
     LIVENESS "Liveness":
         "Once the network recovers, every waiting client eventually gets its result. This is only guaranteed \
          if at most f replicas are faulty.", eventually CALM;
+    DURABILITY "Durability":
+        committed::ABOUT;
 }
 
 /// The state that the property monitors keep between events.
@@ -47,6 +51,8 @@ pub struct Monitors {
     executed: SharedVec<Option<(NodeId, Digest)>>,
     /// Checks that the results accepted by clients are linearizable.
     answers: LinearizabilityMonitor,
+    writes: CommittedWrites,
+    waits: LivenessMonitor,
 }
 
 impl Properties for Pbft {
@@ -60,13 +66,17 @@ impl Properties for Pbft {
         lying.for_each(|place| monitors.liars.add(NodeId::from(place)));
         let place = seen.node.index();
         if place >= replicas {
+            monitors.waits.observe_client(seen);
             monitors.linearizability(seen, report);
             return;
         }
+        // Every view has a primary, so only clients ever wait.
+        monitors.waits.observe_server(seen, true);
         monitors.seen.resize(replicas, 0);
         let disk = &seen.nodes[place].disk;
         monitors.tell_view(disk, seen, report);
         let before = std::mem::replace(&mut monitors.seen[place], disk.executed.len());
+        monitors.durability(before, seen, report);
         if before == disk.executed.len() || monitors.liars.contains(seen.node) {
             return;
         }
@@ -77,6 +87,23 @@ impl Properties for Pbft {
             if Self::is_property_enabled(CERTIFICATE, seen.config) {
                 monitors.certificate(n, executed, seen, report);
             }
+        }
+    }
+
+    /// A replica that has lost its disk can contradict its own votes, so it counts as faulty. A crashed replica
+    /// forgets nothing here, so it only holds up progress.
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, nodes: &[NodeState<Self>], config: &Config) {
+        let replicas = Tally::first(config.replicas());
+        let struck = run.faults.byzantine.iter().chain(run.faults.wiped.iter());
+        let faulty = struck.fold(Tally::default(), Tally::with).among(replicas);
+        let down = replicas.iter().filter(|node| nodes[node.index()].state.is_none());
+        let faulty_or_down = down.fold(faulty, Tally::with);
+        let args = |these: Tally| [these.count().into(), replicas.count().into(), config.f.into()];
+        if faulty.count() > config.f {
+            run.add_broken(story::TOO_MANY_FAULTY.fill_placeholders(args(faulty)));
+        } else if faulty_or_down.count() > config.f {
+            let line = story::TOO_MANY_DOWN.fill_placeholders(args(faulty_or_down));
+            run.only_for(&[LIVENESS], |run| run.add_broken_for_now(line));
         }
     }
 
@@ -108,6 +135,10 @@ impl Properties for Pbft {
             .into_iter()
             .all(|client| client.requests.outstanding().is_none() || waited(client) <= WAIT_MAX)
     }
+
+    fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        monitors.waits.describe_wait().filter(|_| property == LIVENESS)
+    }
 }
 
 impl Monitors {
@@ -133,6 +164,36 @@ impl Monitors {
         }
     }
 
+    /// Records the writes that a replica has executed after sequence number `before`, and looks for lost ones.
+    /// A replica that has yet to execute a request has a copy too.
+    fn durability(&mut self, before: usize, seen: &MonitorContext<Pbft>, report: &mut PropertyReport) {
+        let disk = &seen.nodes[seen.node.index()].disk;
+        if seen.is_wipe {
+            self.writes.unsettle();
+        }
+        for place in before..disk.executed.len() {
+            if matches!(disk.executed.get(place), Some(None)) {
+                // A state transfer has replaced all that this replica had executed.
+                self.writes.unsettle();
+            } else if let Some(Some(request)) = disk.applied.get(place) {
+                self.writes.add(place as u64 + 1, Some(request.t), &request.o);
+            }
+        }
+        let disks = || seen.nodes.iter().map(|node| &node.disk);
+        let is = |request: &Signed<Request>, write: &Write| {
+            Some(request.t) == write.origin && request.o == write.op
+        };
+        let is_applied = |write: &Write| {
+            let mut applied = disks().filter_map(|disk| disk.applied.get(write.index as usize - 1)?.as_ref());
+            applied.any(|request| is(request, write))
+        };
+        let is_logged = |write: &Write| {
+            disks().flat_map(|disk| disk.requests.iter()).any(|(_, request)| is(request, write))
+        };
+        self.writes.settle(is_applied);
+        self.writes.check(seen.node, |write| is_applied(write) || is_logged(write), DURABILITY, report);
+    }
+
     fn safety(&mut self, node: NodeId, n: u64, executed: &Executed, report: &mut PropertyReport) {
         let place = n as usize - 1;
         (self.executed.len()..=place).for_each(|_| self.executed.push(None));
@@ -140,14 +201,19 @@ impl Monitors {
         match first {
             Some((_, d)) if *d == executed.d => {}
             Some((other, d)) => {
-                let args = [
-                    node.into(),
-                    n.into(),
-                    executed.d.to_string().into(),
-                    (*other).into(),
-                    d.to_string().into(),
-                ];
-                report.add_violation(SAFETY, &[node, *other], story::EXECUTED_OTHER.fill_placeholders(args));
+                let (new, old) = (executed.d.to_string().into(), d.to_string().into());
+                let line = if *other == node {
+                    committed::CONTRADICTS_ITSELF.fill_placeholders([node.into(), n.into(), new, old])
+                } else {
+                    story::EXECUTED_OTHER.fill_placeholders([
+                        node.into(),
+                        n.into(),
+                        new,
+                        (*other).into(),
+                        old,
+                    ])
+                };
+                report.add_violation(SAFETY, &[node, *other], line);
             }
             None => *first = Some((node, executed.d.clone())),
         }

@@ -51,7 +51,7 @@ impl Replica {
     pub(super) fn on_status(from: NodeId, status: Status, cx: &mut Context) {
         let (v, changing, h) = (cx.disk.view, cx.disk.changing, cx.disk.low_water_mark());
         if let Some(service) = cx.disk.states.get(&h).filter(|_| status.h.min(status.executed) < h).cloned() {
-            let state = State { stable: cx.disk.stable.clone(), service };
+            let state = State { stable: cx.disk.stable.clone(), service, applied: cx.disk.applied.clone() };
             Replica::send(from, Message::State(Rc::new(state)), cx);
         }
         let own = cx.disk.checkpoints.iter().filter(|checkpoint| checkpoint.author() == cx.me);

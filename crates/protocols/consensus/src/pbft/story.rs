@@ -38,8 +38,10 @@ netsplit_sim::story! {
     STOPS_STALLING "pbft.stops-stalling" "{0} stops stalling, just in time to avoid a view change." => "just in time";
 }
 
-// Story lines for property violations.
+// Story lines for property violations and broken assumptions.
 netsplit_sim::story! {
     EXECUTED_OTHER "pbft.executed-other" "Two honest replicas disagree: {0} executed {2} as request {1}, but {3} executed {4}.";
     UNPREPARED "pbft.unprepared" "{0} executed {2} as request {1}, although only {3} of the required {4} honest replicas had prepared it. The request could be lost in a view change.";
+    TOO_MANY_FAULTY "pbft.too-many-faulty" "{0} of {1} replicas are faulty, but PBFT tolerates only {2}. A replica counts as faulty once it has been Byzantine or lost its disk.";
+    TOO_MANY_DOWN "pbft.too-many-down" "{0} of {1} replicas are down or faulty, but PBFT guarantees progress with at most {2}.";
 }

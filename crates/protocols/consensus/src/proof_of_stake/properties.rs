@@ -2,11 +2,12 @@
 
 use super::slashing::is_slashable;
 use super::validator::KEPT;
-use super::{Chain, Config, Evidence, Validator, Vote, story};
+use super::{Chain, Config, Disk, Evidence, Validator, Vote, story};
+use netsplit_kit::quorum::Tally;
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::{
-    MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, SortedSet,
+    ALL_ROLES, Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
+    PropertyDescription, PropertyReport, SortedSet, StoryLine, Value,
 };
 
 /// The deadline for finalizing a new checkpoint, in µs after the last fault.
@@ -21,6 +22,10 @@ netsplit_sim::properties! {
         "New checkpoints are eventually finalized. For that, the faults must have ended, honest validators must \
          hold two thirds of the stake, and votes must arrive in time. Casper itself only proves plausible \
          liveness: finalizing always remains possible without anybody being slashed.", eventually IN_THE_END;
+    FINALITY "Finality":
+        "Honest validators never finalize conflicting checkpoints. This is only guaranteed if Byzantine \
+         validators hold less than a third of the stake.";
+    DURABILITY "Durability": "A finalized block is never lost. At least one validator stores it.";
 }
 
 /// Liveness is checked only if the deadline leaves time for this many checkpoints.
@@ -56,6 +61,10 @@ pub struct Monitors {
     pub guilty: SortedSet<NodeId>,
     /// The validators that have been Byzantine at any time.
     liars: SortedSet<NodeId>,
+    /// The honest validators that haven't finalized a checkpoint near the tip of their chain.
+    behind: Tally,
+    /// Whether a finalized block has been lost. The loss is reported only once.
+    has_lost: bool,
 }
 
 impl Monitors {
@@ -85,6 +94,19 @@ impl Monitors {
         let oldest = slot.disk.finalized.1.saturating_sub(2 * KEPT);
         self.votes.retain(|vote, ()| vote.target_height >= oldest);
         self.oldest = self.oldest.max(oldest);
+    }
+
+    fn durability(&mut self, seen: &MonitorContext<Validator>, report: &mut PropertyReport) {
+        let disks =
+            || seen.nodes.iter().flat_map(|node| node.disk.twin.as_deref().into_iter().chain([&node.disk]));
+        let lost =
+            self.finalized.iter().filter(|(hash, ())| disks().all(|disk| disk.chain.place(*hash).is_none()));
+        let heights = lost.filter_map(|(hash, ())| Some(self.blocks.get(*hash)?.block.height));
+        let Some(height) = heights.max() else { return };
+        self.has_lost = true;
+        let line = story::LOST.fill_placeholders([height.into()]);
+        report.add_story_line(line.clone());
+        report.add_violation(DURABILITY, &[seen.node], line);
     }
 
     /// Records a newly finalized checkpoint. At the first conflict, returns the validator that finalized the
@@ -146,11 +168,37 @@ impl Properties for Validator {
                     let line = story::TWO_FINAL_FOR_NOTHING.fill_placeholders(args);
                     report.add_violation(SAFETY, &[rival, seen.node], line);
                 }
+                let line = if rival == seen.node {
+                    story::FINALIZES_AGAIN.fill_placeholders([rival.into(), blocks.into()])
+                } else {
+                    story::CONFLICT.fill_placeholders([rival.into(), seen.node.into(), fork.into()])
+                };
+                report.add_violation(FINALITY, &[rival, seen.node], line);
             }
+        }
+        if seen.is_wipe && !monitors.has_lost {
+            monitors.durability(seen, report);
+        }
+        monitors.behind = monitors.behind.without(seen.node);
+        if !monitors.liars.contains(&seen.node) && !is_close(&slot.disk, seen.config) {
+            monitors.behind.add(seen.node);
         }
         let mut slashed = slot.disk.head_block().evidence.iter().map(Evidence::culprit);
         if let Some(honest) = slashed.find(|node| !monitors.liars.contains(node)) {
             report.add_violation(HONEST, &[honest], story::HONEST_LOSES.fill_placeholders([honest.into()]));
+        }
+    }
+
+    /// A validator needs its disk to remember how it has voted.
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &Config) {
+        run.assume_disks_survive(ALL_ROLES);
+        let stake: u64 = run.faults.byzantine.iter().map(|node| config.deposit(node)).sum();
+        if 3 * stake >= config.deposits() {
+            let line = story::TOO_MUCH_STAKE.fill_placeholders([stake.into(), config.deposits().into()]);
+            run.only_for(&[FINALITY, LIVENESS], |run| run.add_broken(line));
+        }
+        if config.leak {
+            run.give_up(&[SAFETY, FINALITY], &["leak"]);
         }
     }
 
@@ -173,18 +221,26 @@ impl Properties for Validator {
         Some(monitors.finalized_at)
     }
 
+    fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        (property == LIVENESS).then(|| match monitors.behind.iter().next() {
+            Some(validator) => story::IS_BEHIND.fill_placeholders([validator.into()]),
+            None => story::NOTHING_FINAL.fill_placeholders([Value::Time(monitors.finalized_at)]),
+        })
+    }
+
     fn is_liveness_fulfilled(_: usize, slots: &[NodeState<Self>], config: &Config) -> bool {
-        // Every honest validator's finalized checkpoint must be close to the tip of its chain.
-        let is_close = |slot: &NodeState<Validator>| {
-            slot.disk.finalized.1 > 0 && slot.disk.height() / config.spacing <= slot.disk.finalized.1 + BEHIND
-        };
         let is_out = |node: NodeId| slots.iter().any(|slot| slot.disk.evidence.contains(&node));
         let honest =
             slots.iter().enumerate().filter(|(place, slot)| slot.fault == 0 && !is_out(NodeId::from(*place)));
-        honest.into_iter().all(|(_, slot)| is_close(slot))
+        honest.into_iter().all(|(_, slot)| is_close(&slot.disk, config))
     }
 }
 
 /// The number of checkpoints by which finality may lag behind the tip. A validator that has missed some votes
 /// might have to wait for a proposer to include those votes in a block.
 const BEHIND: u64 = 30;
+
+/// Returns whether a validator's finalized checkpoint is close to the tip of its chain.
+fn is_close(disk: &Disk, config: &Config) -> bool {
+    disk.finalized.1 > 0 && disk.height() / config.spacing <= disk.finalized.1 + BEHIND
+}

@@ -1,14 +1,15 @@
 //! The chain's properties, checked among the honest nodes.
 
-use super::chain::allows;
-use super::timestamps::{is_backdated, is_in_the_future};
-use super::{Block, Chain, Node, story};
+use super::chain::{allows, depth};
+use super::timestamps::{AHEAD_MAX, is_backdated, is_in_the_future};
+use super::{Block, Chain, Coin, Config, Node, OrderStatus, Payment, SHOP, story};
 use netsplit_kit::blockchain::Entry;
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::{
-    Health, MonitorContext, NodeId, NodeState, Properties, PropertyDescription, PropertyReport, SortedSet,
-    Value,
+    ALL_ROLES, Assumptions, Health, MonitorContext, NodeId, NodeSet, NodeState, Properties,
+    PropertyDescription, PropertyReport, SortedMap, SortedSet, Value,
 };
+use std::rc::Rc;
 
 /// The number of blocks at the end of a chain that may differ without violating the common prefix property.
 pub const DEPTH: u64 = 6;
@@ -22,12 +23,24 @@ netsplit_sim::properties! {
          its last six blocks, the shorter one is a prefix of the longer one. This holds with high \
          probability, provided that blocks spread quickly and honest miners have most of the hash rate.";
     THEFT "No Theft":
-        "No coin is stolen or spent twice. No honest node accepts a payment that reuses a spent coin or \
-         lacks the owner's signature.";
+        "No coin is stolen, or spent twice in one chain. No honest node accepts a payment that reuses a spent \
+         coin or lacks the owner's signature.";
     TIMESTAMPS "Bounded Timestamps":
         "Honest nodes reject blocks with implausible timestamps. A timestamp must not be far behind the \
          blocks before it or far ahead of the node's own clock.";
+    PERSISTENCE "Persistence":
+        "A confirmed payment is never reversed. Once the shop has delivered the goods, it never switches to \
+         a longer chain that lacks the payment. Each extra confirmation makes a reversal less likely.";
+    DURABILITY "Durability":
+        "A confirmed payment is never lost. Once the shop has delivered the goods, at least one node stores \
+         a block with the payment.";
 }
+
+/// The properties that a deep fork can violate.
+const NEED_SHORT_FORKS: &[usize] = &[PREFIX, PERSISTENCE];
+
+/// The message loss from which forks get long, in hundredths of a per cent.
+pub const HEAVY_LOSS: u64 = 2_500;
 
 /// Fork detection looks for a sibling among this many of the most recent blocks.
 const LATEST: usize = 30;
@@ -68,6 +81,16 @@ pub struct Monitors {
     nodes: Vec<Watched>,
     /// The nodes that have been Byzantine at any time.
     liars: SortedSet<NodeId>,
+    /// The payments for which the shop has delivered. The shop itself forgets them in a crash.
+    sales: Rc<SortedMap<Coin, Payment>>,
+    /// The shop's heads that no later head has outweighed. Only after a wipe is there more than one.
+    shop_heads: Vec<Hash>,
+    /// Whether a confirmed payment has been lost. The loss is reported only once.
+    has_lost_sale: bool,
+    /// Whether a wipe has destroyed blocks that no miner can supply again.
+    has_lost_blocks: bool,
+    /// Whether honest nodes have followed branches that differ by more than `DEPTH` blocks.
+    has_deep_fork: bool,
 }
 
 impl Monitors {
@@ -124,6 +147,45 @@ impl Monitors {
         latest.find(|other| other.prev == block.prev && other.miner != block.miner).map(|twin| twin.miner)
     }
 
+    /// Records the shop's deliveries, and checks that the blocks it abandons take no such payment with them.
+    fn persistence(&mut self, slot: &NodeState<Node>, report: &mut PropertyReport) {
+        let Some(Node::Shop(_, shop)) = &slot.state else { return };
+        for (coin, order) in &shop.orders {
+            if order.stands != OrderStatus::Waits && !self.sales.contains(coin) {
+                Rc::make_mut(&mut self.sales).insert(*coin, order.payment);
+            }
+        }
+        let (blocks, head) = (&self.blocks, slot.disk.head);
+        let work = |hash| blocks.get(hash).map_or(0, |entry| entry.weight);
+        for old in self.shop_heads.extract_if(.., |old| *old == head || work(*old) < work(head)) {
+            let fork = blocks.common_ancestor(old, head).block.height;
+            for entry in blocks.ancestors(old).take_while(|entry| entry.block.height > fork) {
+                self.has_deep_fork |= entry.block.height > fork + DEPTH;
+                let mut sold = entry.block.payments.iter().filter(|it| self.sales.get(&it.coin) == Some(it));
+                if let Some(payment) = sold.find(|payment| depth(blocks, head, payment) == 0) {
+                    let line = story::REVERSED.fill_placeholders([SHOP.into(), payment.by.into()]);
+                    report.add_violation(PERSISTENCE, &[SHOP], line);
+                }
+            }
+        }
+        self.shop_heads.push(head);
+    }
+
+    /// Looks for what is gone for good after a node has discarded blocks.
+    fn durability(&mut self, seen: &MonitorContext<Node>, report: &mut PropertyReport) {
+        let chains = || seen.nodes.iter().map(|node| &node.disk.chain);
+        let old_head = self.nodes[seen.node.index()].head;
+        self.has_lost_blocks |= seen.is_wipe && chains().skip(1).all(|chain| chain.place(old_head).is_none());
+        let is_stored =
+            |payment| chains().flat_map(|chain| chain.since(0)).any(|it| it.block.payments.contains(payment));
+        let lost = self.sales.iter().find(|(_, payment)| !self.has_lost_sale && !is_stored(payment));
+        let Some((_, payment)) = lost else { return };
+        self.has_lost_sale = true;
+        let line = story::LOST.fill_placeholders([SHOP.into(), payment.by.into()]);
+        report.add_story_line(line.clone());
+        report.add_violation(DURABILITY, &[seen.node], line);
+    }
+
     /// Returns whether two chains agree except, possibly, in the last `DEPTH` blocks of the shorter chain.
     fn agree(&self, one: Hash, other: Hash) -> bool {
         let height = |hash| self.blocks.get(hash).map_or(0, |entry| entry.block.height);
@@ -143,7 +205,11 @@ impl Properties for Node {
         if slot.fault > 0 {
             monitors.liars.insert(seen.node, ());
         }
+        if slot.disk.chain.len() < monitors.nodes[seen.node.index()].seen {
+            monitors.durability(seen, report);
+        }
         monitors.learn(seen.node, slot, report);
+        monitors.persistence(slot, report);
         let head = slot.disk.head;
         let old = std::mem::replace(&mut monitors.nodes[seen.node.index()].head, head);
         let is_honest = |node: NodeId, slot: &NodeState<Self>| {
@@ -157,24 +223,15 @@ impl Properties for Node {
         let height = entry.block.height;
         let Validity { has_work, is_fair, is_in_order } = monitors.judged[place as usize];
         if !has_work {
-            report.add_violation(
-                LONGEST,
-                &[seen.node],
-                story::WORKS_ON_NOTHING.fill_placeholders([seen.node.into(), height.into()]),
-            );
+            let line = story::WORKS_ON_NOTHING.fill_placeholders([seen.node.into(), height.into()]);
+            report.add_violation(LONGEST, &[seen.node], line);
         } else if entry.weight < monitors.nodes[seen.node.index()].best {
-            report.add_violation(
-                LONGEST,
-                &[seen.node],
-                story::IS_BEHIND.fill_placeholders([seen.node.into(), height.into()]),
-            );
+            let line = story::IS_BEHIND.fill_placeholders([seen.node.into(), height.into()]);
+            report.add_violation(LONGEST, &[seen.node], line);
         }
         if !is_fair {
-            report.add_violation(
-                THEFT,
-                &[seen.node],
-                story::TAKES_THEFT.fill_placeholders([seen.node.into(), height.into()]),
-            );
+            let line = story::TAKES_THEFT.fill_placeholders([seen.node.into(), height.into()]);
+            report.add_violation(THEFT, &[seen.node], line);
         }
         if !is_in_order {
             let line = story::TAKES_BACKDATED.fill_placeholders([seen.node.into(), height.into()]);
@@ -195,6 +252,70 @@ impl Properties for Node {
         if let Some((other, _)) = apart.into_iter().next() {
             let line = story::ARE_APART.fill_placeholders([seen.node.into(), other.into(), DEPTH.into()]);
             report.add_violation(PREFIX, &[seen.node, other], line);
+            monitors.has_deep_fork = true;
         }
+    }
+
+    fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
+        // A wiped node normally downloads the chain again, like any newcomer.
+        if monitors.has_lost_blocks || monitors.has_lost_sale {
+            run.assume_disks_survive(ALL_ROLES);
+        }
+        run.only_for(NEED_SHORT_FORKS, |run| assume_short_forks(run, monitors, config));
+        if Self::is_violation_expected(PERSISTENCE, config) {
+            run.give_up(&[PERSISTENCE], &["confirmations"]);
+        }
+        if config.has_dominant_miner() {
+            run.give_up(NEED_SHORT_FORKS, &["share", "miners"]);
+        }
+        if run.network.delay_max > config.timely_delay() {
+            run.give_up(NEED_SHORT_FORKS, &["interval", "delay_max"]);
+        }
+        if run.network.loss >= HEAVY_LOSS {
+            run.give_up(NEED_SHORT_FORKS, &["loss"]);
+        }
+    }
+
+    /// The newest blocks can change even without an attacker, so a shop that trusts them trades safety for speed.
+    fn is_violation_expected(property: usize, config: &Config) -> bool {
+        property == PERSISTENCE && config.confirmations <= DEPTH
+    }
+}
+
+impl Config {
+    /// Returns whether m1 can outpace all other miners together.
+    pub(super) fn has_dominant_miner(&self) -> bool {
+        self.miners > 1 && self.first_share() >= 5_000
+    }
+
+    /// Returns the longest message delay, in µs, at which forks stay short.
+    pub(super) fn timely_delay(&self) -> u64 {
+        self.interval / 2
+    }
+}
+
+/// Forks stay short if honest miners have most of the hash rate and quickly accept each other's blocks.
+fn assume_short_forks(run: &mut Assumptions, monitors: &Monitors, config: &Config) {
+    run.assume_no_partitions();
+    let hash_rate = |nodes: &NodeSet| nodes.iter().map(|node| config.hash_share(node)).sum::<u64>();
+    let nodes = || (0..=config.miners as usize).map(NodeId::from);
+    let (byzantine, total) = (hash_rate(&run.faults.byzantine), hash_rate(&nodes().skip(1).collect()));
+    let percent = [(100 * byzantine / total.max(1)).into()];
+    if 2 * byzantine >= total {
+        run.add_broken(story::NO_HONEST_MAJORITY.fill_placeholders(percent));
+    } else if byzantine > 0 && monitors.has_deep_fork {
+        run.add_broken(story::LUCKY_MINORITY.fill_placeholders(percent));
+    }
+    let errors = || nodes().map(|node| run.clock_error(node));
+    let bound = AHEAD_MAX * config.interval;
+    if errors().min().zip(errors().max()).is_some_and(|(low, high)| high.abs_diff(low) > bound) {
+        run.add_broken(story::CLOCKS_APART.fill_placeholders([Value::Time(bound)]));
+    }
+    // A miner that misses a few blocks catches up, so these faults only matter if a fork has outlasted them.
+    let faults = run.faults;
+    let was_absent = faults.restarted.iter().chain(faults.paused.iter()).any(|node| node != SHOP);
+    let was_late = faults.was_message_lost || run.longest_delay > config.timely_delay();
+    if monitors.has_deep_fork && (was_absent || was_late) {
+        run.add_broken(story::SPREAD_SLOWLY.fill_placeholders([]));
     }
 }

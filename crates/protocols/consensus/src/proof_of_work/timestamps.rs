@@ -10,7 +10,7 @@ const MEDIAN_OF: usize = 11;
 
 /// A block's timestamp can be at most this many block intervals ahead of a node's clock. In Bitcoin, that is
 /// two hours.
-const AHEAD_MAX: u64 = 12;
+pub const AHEAD_MAX: u64 = 12;
 
 /// Returns the earliest valid timestamp for a child of `prev`. This is based on a median, which a few wrong
 /// clocks can't move far. The genesis block is excluded, because it predates every clock in the run.

@@ -5,17 +5,20 @@
 
 use super::disk::{Disk, Entry, Log, LogCommand};
 use super::election::is_leader_stickiness_on;
+use super::leases::{HUNDRED_PERCENT, uses_leases};
+use super::reads::ReadMode;
 use super::server::{Role, Server};
 use super::{Config, Raft, story};
+use crate::committed::{self, CommittedWrites, Write};
 use netsplit_kit::linearizability_monitor::{self, LinearizabilityMonitor};
 use netsplit_kit::liveness::{self, LivenessMonitor};
 use netsplit_kit::model::Model;
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
-    Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, SharedVec, SortedMap, Value,
+    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeSet, NodeState, Properties,
+    PropertyDescription, PropertyReport, SharedVec, SortedMap, StoryLine, Value,
 };
-use netsplit_text::t;
+use netsplit_text::{shown, t};
 use std::rc::Rc;
 
 /// The sequential model that clients' operations are checked against.
@@ -40,6 +43,8 @@ netsplit_sim::properties! {
         "Once faults stop, every waiting client eventually gets a reply. A leader is eventually elected, \
          too. After a server has been removed, both are only guaranteed if servers ignore candidates while \
          they hear from a leader.", eventually liveness::DEADLINE;
+    DURABILITY "Durability":
+        committed::ABOUT;
 }
 
 /// The parts of a server's state that the monitors compare from one event to the next.
@@ -73,6 +78,7 @@ pub struct PropertyMonitors {
     applied: SharedVec<(NodeId, Entry)>,
     /// Checks that the replies to clients are linearizable.
     answers: LinearizabilityMonitor,
+    writes: CommittedWrites,
     waits: LivenessMonitor,
     /// Every server that a leader has counted as a member.
     members: Tally,
@@ -117,9 +123,39 @@ impl Properties for Raft {
         monitors.election_safety(&look, report);
         two_leaders(&look, report);
         leader_append_only(&look, report);
-        log_matching(&look, seen.config.total_servers() as usize, report);
-        monitors.leader_completeness(&look, report);
+        let has_log_changed =
+            (before.last_index, before.fingerprint) != (after.last_index, after.fingerprint);
+        let has_discarded =
+            has_log_changed && slot.disk.log.fingerprint(before.last_index) != before.fingerprint;
+        if has_log_changed {
+            let kept = if has_discarded { 0 } else { before.last_index };
+            log_matching(&look, kept, seen.config.total_servers() as usize, report);
+        }
+        monitors.leader_completeness(&look, &seen.faults.wiped, report);
         monitors.state_machine_safety(&look, report);
+        if has_discarded {
+            let has_copy = |write: &Write| seen.nodes.iter().any(|node| stores(&node.disk, write));
+            monitors.writes.check(seen.node, has_copy, DURABILITY, report);
+        }
+    }
+
+    fn check_assumptions(
+        run: &mut Assumptions,
+        _: &PropertyMonitors,
+        _: &[NodeState<Self>],
+        config: &Config,
+    ) {
+        run.assume_disks_survive(&["server"]);
+        if uses_leases(config) {
+            run.only_for(&[LINEARIZABILITY], |run| assume_clocks_suit_leases(run, config));
+        }
+        if config.reads == ReadMode::Local {
+            run.give_up(&[LINEARIZABILITY], &["reads"]);
+        }
+        // A new leader's reads wait for a write that might never come.
+        if config.reads.uses_rounds() && !config.noop {
+            run.give_up(&[LIVENESS], &["noop", "reads"]);
+        }
     }
 
     fn is_property_enabled(property: usize, config: &Config) -> bool {
@@ -134,6 +170,10 @@ impl Properties for Raft {
 
     fn waiting_since(_property: usize, monitors: &PropertyMonitors) -> Option<Micros> {
         monitors.waits.waiting_since()
+    }
+
+    fn describe_wait(property: usize, monitors: &PropertyMonitors) -> Option<StoryLine> {
+        monitors.waits.describe_wait().filter(|_| property == LIVENESS)
     }
 }
 
@@ -193,10 +233,11 @@ impl PropertyMonitors {
     /// Checks Leader Completeness. An entry counts as committed in the term of the first leader to commit it,
     /// and must be in the log of every leader of a later term. This is checked both when a leader is elected
     /// and when an entry is committed.
-    fn leader_completeness(&mut self, look: &ServerTransition, report: &mut PropertyReport) {
+    fn leader_completeness(&mut self, look: &ServerTransition, wiped: &NodeSet, report: &mut PropertyReport) {
         let Some(term) = look.after.leads else { return };
         if look.before.leads != look.after.leads {
-            let earlier = self.committed_before(term);
+            // A wiped server counts terms from 0 again, so a later leader can have a lower term.
+            let earlier = self.committed_before(if wiped.contains(look.node) { u64::MAX } else { term });
             self.check_completeness(look.node, term, &look.disk.log, earlier, report);
         }
         let known = self.committed.len() as u64;
@@ -258,11 +299,20 @@ impl PropertyMonitors {
         for index in from + 1..=look.after.last_applied {
             let Some(entry) = look.disk.log.recorded(index) else { return };
             match self.applied.get(index as usize - 1) {
-                Some((_, first)) if first == entry => {}
+                Some((_, first)) if first == entry => continue,
                 Some((other, first)) => {
-                    let args =
-                        [look.node.into(), index.into(), describe(entry), (*other).into(), describe(first)];
-                    let line = story::APPLIED_OTHER.fill_placeholders(args);
+                    let (node, new, old) = (look.node.into(), describe(entry), describe(first));
+                    let line = if *other == look.node {
+                        committed::CONTRADICTS_ITSELF.fill_placeholders([node, index.into(), new, old])
+                    } else {
+                        story::APPLIED_OTHER.fill_placeholders([
+                            node,
+                            index.into(),
+                            new,
+                            (*other).into(),
+                            old,
+                        ])
+                    };
                     report.add_violation(STATE_MACHINE_SAFETY, &[look.node, *other], line);
                 }
                 None => {
@@ -271,6 +321,9 @@ impl PropertyMonitors {
                         self.answers.apply_write_without_client(op, LINEARIZABILITY, report);
                     }
                 }
+            }
+            if let LogCommand::Op { origin, op } = &entry.command {
+                self.writes.add(index, *origin, op);
             }
         }
     }
@@ -288,6 +341,27 @@ impl ServerSummary {
             last_applied: server.map_or(0, |server| server.last_applied),
         }
     }
+}
+
+/// Leases compare durations on different servers, so only the ratio of the clocks' rates matters.
+fn assume_clocks_suit_leases(run: &mut Assumptions, config: &Config) {
+    run.assume_no_clock_jumps(&["server"]);
+    let servers = || Tally::first(config.total_servers()).iter();
+    let rate = |node| ((1_000_000 + run.clock_drift(node)).max(1) as u64, node);
+    let extremes = servers().map(rate).min().zip(servers().map(rate).max());
+    let Some(((low, slowest), (high, fastest))) = extremes else { return };
+    let excess = ((high - low) * HUNDRED_PERCENT).div_ceil(low);
+    if excess > config.drift_bound {
+        let percent = |hundredths: u64| Value::Text(shown(hundredths as f64 / 100.0, 2));
+        let args = [fastest.into(), percent(excess), slowest.into(), percent(config.drift_bound)];
+        run.add_broken(story::CLOCKS_APART.fill_placeholders(args));
+    }
+}
+
+/// Returns whether `write` is in a server's log, or in the part of it that a snapshot has replaced.
+fn stores(disk: &Disk, write: &Write) -> bool {
+    let command = disk.log.recorded(write.index).map(|entry| &entry.command);
+    matches!(command, Some(LogCommand::Op { origin, op }) if *origin == write.origin && *op == write.op)
 }
 
 fn server_of(slot: &NodeState<Raft>) -> Option<&Server> {
@@ -324,13 +398,9 @@ fn leader_append_only(look: &ServerTransition, report: &mut PropertyReport) {
 }
 
 /// Checks Log Matching by comparing this server's new entries with the other servers' logs.
-fn log_matching(look: &ServerTransition, servers: usize, report: &mut PropertyReport) {
-    let (before, after, mine) = (look.before, look.after, &look.disk.log);
-    if (before.last_index, before.fingerprint) == (after.last_index, after.fingerprint) {
-        return;
-    }
-    // Skip the unchanged prefix, which has already been compared.
-    let kept = if mine.fingerprint(before.last_index) == before.fingerprint { before.last_index } else { 0 };
+/// The first `kept` entries have already been compared.
+fn log_matching(look: &ServerTransition, kept: u64, servers: usize, report: &mut PropertyReport) {
+    let (after, mine) = (look.after, &look.disk.log);
     for (place, slot) in look.slots.iter().enumerate().take(servers) {
         let theirs = &slot.disk.log;
         let end = after.last_index.min(theirs.last_index());

@@ -65,11 +65,12 @@ netsplit_sim::story! {
     BOTH_LEAD "raft.both-lead" "{0} and {2} both believe that they are the leader: {0} in term {1}, {2} in term {3}." => "two leaders at once" => "two leaders";
 }
 
-// Descriptions of property violations.
+// Descriptions of property violations and broken assumptions.
 netsplit_sim::story! {
     TWO_LEADERS "raft.two-leaders" "{0} becomes leader of term {1}, but {2} has already been elected for that term.";
     LEADER_REWROTE "raft.leader-rewrote" "{0}, the leader of term {1}, has rewritten its own log. The log used to end at index {2}, and now it ends at index {3}.";
     LOGS_DIFFER "raft.logs-differ" "{0} and {1} both have an entry from term {2} at index {3}, but at index {4}, {0} has {5} and {1} has {6}.";
     LEADER_LACKS "raft.leader-lacks" "{0} is the leader of term {1} but lacks entry {2} ({4}), which was committed in term {3}.";
     APPLIED_OTHER "raft.applied-other" "{0} applies {2} at index {1}, but {3} has applied {4} there.";
+    CLOCKS_APART "raft.clocks-apart" "{0}'s clock has run {1}% faster than {2}'s, but leases allow for at most {3}%.";
 }

@@ -7,12 +7,13 @@
 
 use super::disk::{History, Transaction, zxid};
 use super::{Config, LeaderState, Phase, Server, Step, Zab, story};
+use crate::committed::{self, CommittedWrites, Write};
 use netsplit_kit::linearizability_monitor::{self, LinearizabilityMonitor};
 use netsplit_kit::liveness::{self, LivenessMonitor};
 use netsplit_kit::model::Model;
 use netsplit_sim::{
-    Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Outcome, Properties,
-    PropertyDescription, PropertyReport, SharedVec, SortedMap, Value,
+    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Outcome, Properties,
+    PropertyDescription, PropertyReport, SharedVec, SortedMap, StoryLine, Value,
 };
 
 /// The data model that clients see. Reads are linearizable only after a sync.
@@ -45,6 +46,8 @@ netsplit_sim::properties! {
         linearizability_monitor::ABOUT;
     LIVENESS "Liveness":
         liveness::ABOUT, eventually liveness::DEADLINE;
+    DURABILITY "Durability":
+        committed::ABOUT;
 }
 
 /// A server's progress as of the previous check.
@@ -81,6 +84,7 @@ pub struct Monitors {
     broadcast: SharedVec<Transaction>,
     /// Checks the replies to clients for linearizability.
     answers: LinearizabilityMonitor,
+    writes: CommittedWrites,
     /// Whether a client has done a read without a sync. If so, the run needn't be linearizable.
     has_plain_reads: bool,
     /// For each client, a lower bound on how much of `order` the client has observed, as an index.
@@ -110,9 +114,13 @@ impl Properties for Zab {
             return;
         }
         monitors.seen[place] = after;
+        let history = &slot.disk.history;
+        if history.fingerprint(before.last) != before.fingerprint {
+            let has_copy = |write: &Write| seen.nodes.iter().any(|node| stores(&node.disk.history, write));
+            monitors.writes.check(seen.node, has_copy, DURABILITY, report);
+        }
         let Some(server) = server_of(slot) else { return };
         monitors.note_broadcasts(seen.node, server, slot, before, report);
-        let history = &slot.disk.history;
         // A server whose history is replaced can deliver all of it again in the same event.
         let continues = after.delivered >= before.delivered
             && history.fingerprint(before.delivered) == before.delivered_fingerprint;
@@ -120,6 +128,10 @@ impl Properties for Zab {
         if after.delivered > judged {
             monitors.deliveries(seen.node, history, judged, after.delivered, report);
         }
+    }
+
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], _: &Config) {
+        run.assume_disks_survive(&["server"]);
     }
 
     fn is_property_enabled(property: usize, config: &Config) -> bool {
@@ -139,6 +151,10 @@ impl Properties for Zab {
 
     fn waiting_since(_property: usize, monitors: &Monitors) -> Option<Micros> {
         monitors.waits.waiting_since()
+    }
+
+    fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        monitors.waits.describe_wait().filter(|_| property == LIVENESS)
     }
 }
 
@@ -232,13 +248,12 @@ impl Monitors {
         let history = &slot.disk.history;
         let own = history.from(before.last + 1).filter(|transaction| transaction.term == epoch);
         let new: Vec<Transaction> = own.cloned().collect();
-        if new.is_empty() {
-            return;
-        }
+        // A server that has lost its disk can begin the same epoch a second time.
+        let Some(begins_epoch) = new.first().map(|first| first.command.counter == 1) else { return };
         for transaction in new {
             self.broadcast.push(transaction);
         }
-        if self.primaries.iter().any(|other| (other.epoch, other.server) == (epoch, node)) {
+        if !begins_epoch && self.primaries.iter().any(|other| (other.epoch, other.server) == (epoch, node)) {
             return;
         }
         let mut delivered = history.clone();
@@ -281,6 +296,9 @@ impl Monitors {
                 report.add_violation(INTEGRITY, &[node], line);
             }
             order_of_primaries(node, history.get(index - 1), transaction, report);
+            if let Some(op) = &transaction.command.op {
+                self.writes.add(index, Some(transaction.command.origin), op);
+            }
         }
         if common < delivered.min(known) {
             self.has_forked = true;
@@ -304,12 +322,21 @@ impl Monitors {
     fn disagreement(&self, node: NodeId, history: &History, at: u64, report: &mut PropertyReport) {
         let (Some(mine), Some(theirs)) = (history.get(at), self.order.get(at)) else { return };
         let Some(other) = self.first.get(at as usize - 1) else { return };
-        let args = || [node.into(), text(mine), (*other).into(), text(theirs)];
-        report.add_violation(PREFIX_CONSISTENCY, &[node, *other], story::DIFFER.fill_placeholders(args()));
+        let line = if *other == node {
+            committed::CONTRADICTS_ITSELF.fill_placeholders([
+                node.into(),
+                at.into(),
+                text(mine),
+                text(theirs),
+            ])
+        } else {
+            story::DIFFER.fill_placeholders([node.into(), text(mine), (*other).into(), text(theirs)])
+        };
+        report.add_violation(PREFIX_CONSISTENCY, &[node, *other], line.clone());
         let has = |history: &History, wanted: &Transaction| history.from(1).any(|one| one == wanted);
         let both = has(history, theirs) || has(&self.order, mine);
         let property = if both { TOTAL_ORDER } else { AGREEMENT };
-        report.add_violation(property, &[node, *other], story::DIFFER.fill_placeholders(args()));
+        report.add_violation(property, &[node, *other], line);
     }
 }
 
@@ -328,6 +355,10 @@ fn order_of_primaries(
     } else if new.counter > 1 && (last.epoch, last.counter + 1) != (new.epoch, new.counter) {
         report.add_violation(LOCAL_PRIMARY_ORDER, &[node], story::OUT_OF_ORDER.fill_placeholders(args()));
     }
+}
+
+fn stores(history: &History, write: &Write) -> bool {
+    history.get(write.index).is_some_and(|transaction| Some(transaction.command.origin) == write.origin)
 }
 
 fn text(transaction: &Transaction) -> Value {

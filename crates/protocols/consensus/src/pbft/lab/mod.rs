@@ -60,7 +60,7 @@ pub static ABOUT: About = About {
     family: Some("consensus"),
     comparisons: challenges::COMPARISONS,
     challenges: challenges::CHALLENGES,
-    story: &[super::story::STORY, client::STORY],
+    story: &[super::story::STORY, client::STORY, crate::committed::STORY],
     experiments: experiments::EXPERIMENTS,
     fault_model: fault_model::FAULT_MODEL,
     judged: Some(MODEL),

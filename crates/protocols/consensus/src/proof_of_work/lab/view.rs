@@ -2,6 +2,7 @@
 
 use super::commands::COMMANDS;
 use super::{panels, picture};
+use crate::proof_of_work::properties::HEAVY_LOSS;
 use crate::proof_of_work::{
     Config, DoubleSpend, Kind, Message, Miner, Monitors, Node, OrderStatus, Peer, Shop, Timer,
 };
@@ -101,13 +102,13 @@ fn view_shop(shop: &Shop, config: &Config, out: &mut NodeView) {
 /// Warns if one miner has at least half of the hash rate, or if slow or lost messages will cause many forks.
 pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
     let mut warnings = Vec::new();
-    if config.miners > 1 && config.first_share() >= 5_000 {
+    if config.has_dominant_miner() {
         warnings.push(
             t!("m1 has at least half of the hash rate. Sooner or later, it can reverse any payment.")
                 .to_owned(),
         );
     }
-    if 2 * network.delay_max > config.interval {
+    if network.delay_max > config.timely_delay() {
         warnings.push(
             t!(
                 "Blocks can take more than half the block interval to reach the other miners, so expect many \
@@ -116,7 +117,7 @@ pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
             .to_owned(),
         );
     }
-    if network.loss >= 2_500 {
+    if network.loss >= HEAVY_LOSS {
         warnings.push(
             t!("Many blocks are lost on their way to the other miners, so expect long forks.").to_owned(),
         );
