@@ -117,11 +117,11 @@ fn only_the_disks_that_a_protocol_relies_on_are_named() {
 #[test]
 fn raft_needs_clocks_only_for_leases_and_only_their_ratio_matters() {
     let named = |reads, ppm| {
-        let drifts = vec![(0, drift(NodeId(0), 200_000)), (0, drift(NodeId(1), ppm))];
+        let drifts = vec![(0, drift(NodeId(0), 100_000)), (0, drift(NodeId(1), ppm))];
         assumptions(&play("raft", &[("servers", 2), ("reads", reads)], &[drifts], 100))
     };
-    assert_eq!([named(2, 320_000), named(1, 500_000)], ["", ""]);
-    assert_says(&named(2, 332_000), &["n2", "11", "n1", "10"]);
+    assert_eq!([named(2, 210_000), named(1, 500_000)], ["", ""]);
+    assert_says(&named(2, 221_000), &["n2", "11", "n1", "10"]);
     let jump = vec![(50, Input::Skew { node: NodeId(0), offset: 200_000, drift: 0 })];
     assert_says(&assumptions(&play("raft", &[("reads", 2)], &[jump], 100)), &["jumped"]);
 }

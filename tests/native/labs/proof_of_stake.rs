@@ -31,7 +31,7 @@ fn finalizing_conflicting_checkpoints_costs_a_third_of_the_stake() {
     let played = scene("two-histories");
     let told = played.facts("proof-of-stake.two-final");
     assert!(told.len() == 1 && told[0][3..] == ["2", "6"], "2 of 6 coins: {told:?}");
-    assert!(played.violated().is_empty());
+    assert_eq!(played.violated(), ["Finality"]);
 }
 
 #[test]
@@ -99,7 +99,7 @@ fn the_inactivity_leak_restores_finality() {
 #[test]
 fn the_inactivity_leak_splits_the_chain_for_good_in_a_long_partition() {
     let played = scene("leak-split");
-    assert_eq!((played.violated(), played.milestones("stake lost")), (vec!["Accountable Safety"], 0));
+    assert_eq!((played.violated(), played.milestones("stake lost")), (vec!["Accountable Safety", "Finality"], 0));
     assert_ne!(played.field(0, "block hash"), played.field(2, "block hash"));
     assert_eq!([played.field(0, "stake"), played.field(2, "stake")], ["1", "1"]);
 }

@@ -63,6 +63,8 @@ pub struct Monitors {
     liars: SortedSet<NodeId>,
     /// The honest validators that haven't finalized a checkpoint near the tip of their chain.
     behind: Tally,
+    /// Whether half of the deadline has passed since `finalized_at`. A shorter wait isn't worth describing.
+    is_stalled: bool,
     /// Whether a finalized block has been lost. The loss is reported only once.
     has_lost: bool,
 }
@@ -179,6 +181,7 @@ impl Properties for Validator {
         if seen.is_wipe && !monitors.has_lost {
             monitors.durability(seen, report);
         }
+        monitors.is_stalled = seen.when.at >= monitors.finalized_at + IN_THE_END / 2;
         monitors.behind = monitors.behind.without(seen.node);
         if !monitors.liars.contains(&seen.node) && !is_close(&slot.disk, seen.config) {
             monitors.behind.add(seen.node);
@@ -222,10 +225,13 @@ impl Properties for Validator {
     }
 
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
-        (property == LIVENESS).then(|| match monitors.behind.iter().next() {
-            Some(validator) => story::IS_BEHIND.fill_placeholders([validator.into()]),
-            None => story::NOTHING_FINAL.fill_placeholders([Value::Time(monitors.finalized_at)]),
-        })
+        match property {
+            LIVENESS if monitors.is_stalled => {
+                Some(story::NOTHING_FINAL.fill_placeholders([Value::Time(monitors.finalized_at)]))
+            }
+            LIVENESS => Some(story::IS_BEHIND.fill_placeholders([monitors.behind.iter().next()?.into()])),
+            _ => None,
+        }
     }
 
     fn is_liveness_fulfilled(_: usize, slots: &[NodeState<Self>], config: &Config) -> bool {
