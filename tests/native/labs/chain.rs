@@ -1,8 +1,9 @@
 //! Tests for the scenes of the chain replication lab.
 
-use crate::labs::support::{Played, lab, play_on, played, told_in_file, world};
+use crate::labs::replay::{broken, replay, replay_file, violated_at};
+use crate::labs::support::{Played, lab, play_on, played, scripted, told_in_file, world};
 use netsplit_kit::experiment::{Plan, Sample};
-use netsplit_kit::script::{cut, heal, run_command, set};
+use netsplit_kit::script::{cut, drift, heal, run_command, set};
 use netsplit_sim::{MS, NodeId, PropertyStatus};
 
 fn scene(id: &str) -> Played {
@@ -133,4 +134,44 @@ fn a_failed_link_blocks_writes_and_the_story_says_why() {
     };
     assert_eq!(liveness(60_000), (PropertyStatus::Pending, false));
     assert_eq!(liveness(67_000), (PropertyStatus::Holds, true));
+}
+
+#[test]
+fn a_lost_ack_is_repeated() {
+    let played = replay_file(include_str!("../../cases/chain-client-waits-for-ever.json"));
+    assert_eq!(played.violated(), [""; 0]);
+    assert!(played.world.client_operations().iter().all(|it| it.ended.is_some() || it.invoked > 29_000 * MS));
+}
+
+#[test]
+fn wiping_the_last_copy_is_reported_immediately() {
+    let inputs = "100 c1 write to=n1 key=x value=1; 500 wipe n1; 510 wipe n2; 520 wipe n3";
+    let played = replay("chain", "rate=0", inputs, 530);
+    assert_eq!(violated_at(&played, "Durability"), Some(520));
+    assert_eq!(broken(&played), ["chain.no-intact-server"]);
+}
+
+#[test]
+fn all_servers_but_one_can_lose_their_disks() {
+    let inputs = "100 c1 write to=n1 key=x value=1; 500 wipe n1; 500 wipe n3; 510 restart n1; 510 restart \
+        n3; 520 c2 read key=x";
+    let played = replay("chain", "rate=0", inputs, 7_000);
+    assert_eq!(played.reads(4)[0].1.as_deref(), Some("1"));
+    assert_eq!(played.violated(), [""; 0]);
+    assert_eq!(broken(&played), [""; 0]);
+}
+
+#[test]
+fn a_rejoining_server_can_discard_the_last_copy() {
+    let inputs = "100 c1 write to=n1 key=x value=1; 200 kill n2; 1000 wipe n1; 1010 restart n1; 1500 restart \
+        n2";
+    let played = replay("chain", "rate=0 servers=2", inputs, 2_000);
+    assert_eq!(violated_at(&played, "Durability"), Some(1_520));
+}
+
+#[test]
+fn drift_is_named_only_beyond_the_margin_of_the_lease() {
+    let with = |ppm| broken(&scripted(lab("chain"), &[], 1, &[(100, drift(NodeId(2), ppm))], 200));
+    assert_eq!(with(-250_000), [""; 0]);
+    assert_eq!(with(-251_000), ["replication.drift-apart"]);
 }

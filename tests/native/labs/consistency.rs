@@ -1,5 +1,6 @@
 //! Tests for the consistency models: the scenes, the guarantees to clients and the cost of each model.
 
+use crate::labs::replay::{broken, replay, violated_at};
 use crate::labs::support::{Played, lab, measured, play_on, played, told_in_file, world};
 use netsplit_checkers::consistency_board::{self, Consistency};
 use netsplit_kit::experiment::PublishedFigure;
@@ -122,4 +123,49 @@ fn slow_repair_on_a_lossy_network_violates_nothing() {
     let file = include_str!("../../cases/consistency-slow-repair.json");
     let (world, _) = told_in_file(file, 30_000, "consistency.copies");
     assert!(world.verdicts().iter().all(|verdict| verdict.standing != PropertyStatus::Violated));
+}
+
+#[test]
+fn wiping_the_last_copy_is_reported_immediately() {
+    let inputs = "100 c1 write to=n1 key=x value=1; 500 wipe n1; 510 wipe n2; 520 wipe n3; 600 restart n1; \
+        600 restart n2; 600 restart n3";
+    let played = replay("consistency", "rate=0", inputs, 6_000);
+    assert_eq!(violated_at(&played, "Durability"), Some(520));
+    assert!(played.violated().contains(&"Every Write Everywhere"), "{:?}", played.violated());
+    assert_eq!(broken(&played), ["assumption.disks"]);
+}
+
+#[test]
+fn the_writes_of_a_wiped_server_are_not_taken_for_duplicates() {
+    let inputs = "100 c1 write to=n1 key=x value=1; 500 wipe n1; 510 restart n1; 520 c1 write to=n1 key=x \
+        value=2; 2000 c2 read to=n2 key=x";
+    let played = replay("consistency", "rate=0 promise=causal", inputs, 8_000);
+    assert_eq!(played.reads(4)[0].1.as_deref(), Some("2"));
+    assert_eq!(played.violated(), [""; 0]);
+    let played = replay("consistency", "rate=0", inputs, 8_000);
+    assert_eq!(played.reads(4)[0].1.as_deref(), Some("2"));
+}
+
+#[test]
+fn changing_servers_is_named_only_without_tokens() {
+    let inputs = "100 c1 write to=n1 key=x value=1; 200 c1 read to=n2 key=x";
+    let played = replay("consistency", "rate=0", inputs, 300);
+    assert_eq!(broken(&played), ["consistency.changed-server"]);
+    let played = replay("consistency", "rate=0 tokens=on", inputs, 300);
+    assert_eq!(broken(&played), [""; 0]);
+}
+
+#[test]
+fn an_acknowledged_write_that_never_reaches_the_sequencer_is_lost() {
+    let inputs = "50 cut n1 | n2 n3; 100 c2 write key=x value=1; 200 heal";
+    let played = replay("consistency", "rate=0 wait_for_turn=off", inputs, 3_000);
+    assert_eq!(played.violated(), ["Durability"]);
+}
+
+#[test]
+fn a_read_misses_a_write_that_its_server_has_applied_and_then_overwritten_with_an_older_one() {
+    let inputs = "50 cut n1 | n2 n3; 100 c1 write to=n1 key=x value=1; 150 heal; 160 c1 write key=x value=2; \
+        200 c2 read key=x; 900 c2 read key=x";
+    let played = replay("consistency", "rate=0 promise=eventual latest_stays=off", inputs, 1_000);
+    assert_eq!(violated_at(&played, "Monotonic Reads"), Some(920));
 }

@@ -1,5 +1,6 @@
 //! Tests for replicated data types: the scenes, and merging replicas in any order.
 
+use crate::labs::replay::{broken, replay, replay_file, violated_at};
 use crate::labs::support::{Played, lab, played, run, scripted, world};
 use netsplit_kit::script::run_command;
 use netsplit_replication::crdt::{Config, Note, Replica};
@@ -120,4 +121,25 @@ fn a_device_cannot_remove_more_guests_than_it_has_counted() {
     let inputs = [(10, guests("2")), (20, guests("-3")), (30, guests("-2")), (40, guests("-1"))];
     let played = scripted(lab("crdt"), &[("rate", 0)], 1, &inputs, 500);
     assert_eq!((played.told("crdt.too-few").len(), &*played.field(1, "guests")), (2, "0"));
+}
+
+#[test]
+fn wiping_the_last_copy_is_reported_immediately() {
+    let played = replay_file(include_str!("../../cases/wipe-crdt.json"));
+    assert_eq!(violated_at(&played, "Durability"), Some(3_000));
+    assert_eq!(played.violated(), ["Eventual Delivery", "Durability"]);
+    assert_eq!(broken(&played), ["assumption.disks"]);
+}
+
+#[test]
+fn a_wiped_device_becomes_a_new_replica() {
+    let inputs = "100 laptop insert text=a; 100 laptop guests guests=2; 500 wipe laptop; 510 restart laptop; \
+        511 laptop insert text=b; 511 laptop guests guests=1";
+    for settings in ["rate=0", "rate=0 sends=the-whole-copy"] {
+        let played = replay("crdt", settings, inputs, 6_000);
+        for device in 0..3 {
+            assert_eq!([played.field(device, "text"), played.field(device, "guests")], ["ba", "3"]);
+        }
+        assert_eq!(played.violated(), [""; 0]);
+    }
 }

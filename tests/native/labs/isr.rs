@@ -1,5 +1,6 @@
 //! In-sync replicas: Kafka's replication of one partition.
 
+use crate::labs::replay::{broken, replay, replay_file, violated_at};
 use crate::labs::support::{self, Measured, Played, lab, measured, played, schedule, told_in_file, world};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{kill, run_command, set};
@@ -371,4 +372,36 @@ mod epochs {
         assert_eq!(truncated(&[2], &[1]), 0);
         assert_eq!(truncated(&[1], &[]), 0);
     }
+}
+
+#[test]
+fn a_wiped_leader_is_replaced_and_copies_its_records_back() {
+    let played = replay_file(include_str!("../../cases/isr-wiped-leader.json"));
+    assert_eq!(played.facts("isr.elects"), [["ctrl", "b2", "2"]]);
+    assert_eq!(log(&played, 0), log(&played, 1));
+    assert_eq!(played.facts("isr.acknowledged"), [["p1", "x", "0"], ["p1", "y", "1"]]);
+    assert_eq!(played.violated(), [""; 0]);
+}
+
+#[test]
+fn a_wiped_follower_rejoins_the_isr() {
+    let played = replay_file(include_str!("../../cases/isr-wiped-never-rejoins.json"));
+    assert!(played.told("isr.expands").iter().any(|(at, _)| *at > 1_050));
+    assert_eq!(log(&played, 2), log(&played, 0));
+}
+
+#[test]
+fn wiping_the_last_copy_is_reported_immediately() {
+    let played = replay_file(include_str!("../../cases/wipe-isr.json"));
+    assert_eq!(violated_at(&played, LOST), Some(3_000));
+    assert_eq!(violated_at(&played, ACKNOWLEDGED_LOST), Some(3_000));
+    assert_eq!(broken(&played), ["assumption.disks"]);
+}
+
+#[test]
+fn a_crash_that_destroys_the_only_unflushed_copy_is_reported_immediately() {
+    let inputs = "100 p1 produce value=x; 500 kill b1";
+    let played = replay("isr", "rate=0 brokers=1 flush_interval=60000", inputs, 510);
+    assert_eq!(violated_at(&played, ACKNOWLEDGED_LOST), Some(500));
+    assert_eq!(broken(&played), [""; 0]);
 }

@@ -1,5 +1,6 @@
 //! Tests for the scenes of the multi-leader replication lab.
 
+use crate::labs::replay::{broken, replay, violated_at};
 use crate::labs::support::{Played, lab, plan, play_on, played, run, schedule, told_in_file, world};
 use netsplit_kit::lab::Faults;
 use netsplit_kit::script::{kill, restart, run_command};
@@ -115,4 +116,48 @@ fn crashes_violate_nothing_but_durability() {
         let wrong = not_holding(&*world);
         assert!(wrong.iter().all(|(property, _)| *property == DURABILITY), "seed {seed}: {wrong:?}");
     }
+}
+
+#[test]
+fn wiping_the_last_copy_is_reported_immediately() {
+    let inputs = "100 c1 write to=n1 key=x value=1; 500 wipe n1; 510 wipe n2; 520 wipe n3; 600 restart n1; \
+        600 restart n2; 600 restart n3";
+    let played = replay("multi-leader", "rate=0", inputs, 6_000);
+    assert_eq!(violated_at(&played, DURABILITY), Some(520));
+    assert!(played.violated().contains(&"Every Write Everywhere"), "{:?}", played.violated());
+}
+
+#[test]
+fn the_writes_of_a_wiped_server_are_not_taken_for_duplicates() {
+    let inputs = "100 c1 write to=n1 key=x value=1; 500 wipe n1; 510 restart n1; 520 c1 write to=n1 key=x \
+        value=2; 2000 c2 read to=n2 key=x";
+    let played = replay("multi-leader", "rate=0", inputs, 8_000);
+    assert_eq!(played.reads(4)[0].1.as_deref(), Some("2"));
+    assert_eq!(played.violated(), [""; 0]);
+}
+
+#[test]
+fn crashes_are_named_only_once_they_take_down_every_copy() {
+    let inputs = "100 c1 write to=n1 key=x value=1; 500 kill n1; 500 kill n2";
+    let played = replay("multi-leader", "rate=0", inputs, 530);
+    assert_eq!(broken(&played), [""; 0]);
+    let inputs = "100 c1 write to=n1 key=x value=1; 500 kill n1; 510 kill n2; 520 kill n3";
+    let played = replay("multi-leader", "rate=0", inputs, 530);
+    assert_eq!(broken(&played), ["multi-leader.all-copies-down"]);
+    assert_eq!(played.violated(), [""; 0]);
+}
+
+#[test]
+fn a_late_acknowledgement_does_not_hide_the_loss_of_a_newer_write() {
+    let inputs = "100 c1 write to=n1 key=x value=1; 105 pause c1; 150 cut n1 | n2 n3; 200 c2 write to=n1 \
+        key=x value=2; 300 resume c1; 400 n1 destroy";
+    let played = replay("multi-leader", "rate=0", inputs, 410);
+    assert_eq!(violated_at(&played, DURABILITY), Some(400));
+}
+
+#[test]
+fn a_wipe_does_not_rebuild_a_destroyed_data_centre() {
+    let inputs = "100 n1 destroy; 200 wipe n1; 300 restart n1";
+    let played = replay("multi-leader", "rate=0", inputs, 400);
+    assert_eq!(played.role(0), "destroyed");
 }

@@ -1,5 +1,6 @@
 //! Tests for the CAP theorem lab: its scenes and the table of strategies.
 
+use crate::labs::replay::{broken, replay, violated_at};
 use crate::labs::support::{Played, lab, measured, played, run, scripted, told_in_file, world};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{cut, heal, kill, run_command};
@@ -114,4 +115,29 @@ fn abandoned_writes_leave_linearizability_decided() {
         let verdict = verdicts.iter().find(|verdict| verdict.property.label.id() == "Linearizability");
         assert_eq!(verdict.map(|verdict| verdict.standing), Some(PropertyStatus::Holds));
     }
+}
+
+#[test]
+fn wiping_the_last_copy_is_reported_immediately() {
+    let inputs = "100 c1 write to=n1 key=x value=1; 500 wipe n1; 510 wipe n2; 520 wipe n3";
+    let played = replay("partitions", "rate=0", inputs, 530);
+    assert_eq!(violated_at(&played, "Durability"), Some(520));
+    assert_eq!(broken(&played), ["assumption.disks"]);
+}
+
+#[test]
+fn the_writes_of_a_wiped_server_are_not_taken_for_duplicates() {
+    let inputs = "100 c1 write to=n1 key=x value=1; 500 wipe n1; 510 restart n1; 520 c1 write to=n1 key=x \
+        value=2; 2000 c2 read to=n2 key=x";
+    let played = replay("partitions", "rate=0 strategy=the-latest-wins", inputs, 3_000);
+    assert_eq!(played.reads(4)[0].1.as_deref(), Some("2"));
+    assert_eq!(violated_at(&played, "Durability"), None);
+}
+
+#[test]
+fn a_write_that_loses_to_an_earlier_one_is_lost_in_a_cp_store() {
+    let inputs = "100 c1 write to=n1 key=x value=1; 200 c1 write key=x value=2; 450 cut n1 n2 | n3; 500 wipe \
+        n1; 500 wipe n2; 510 restart n1; 510 restart n2; 600 c1 write key=x value=3; 1000 heal";
+    let played = replay("partitions", "rate=0", inputs, 3_000);
+    assert_eq!(played.violated(), ["Durability"]);
 }

@@ -1,5 +1,6 @@
 //! Tests for the scenes of the primary-backup lab.
 
+use crate::labs::replay::{broken, replay, replay_file, violated_at};
 use crate::labs::support::{Played, lab, play_on, played, run, told_in_file, world};
 use netsplit_kit::script::{cut, heal, kill, run_command};
 use netsplit_sim::{MS, NodeId, Outcome, Trace};
@@ -138,4 +139,37 @@ fn a_write_is_lost_if_all_servers_forget_it_along_with_their_view() {
         {"at_ms": 600, "do": "restart n1"}, {"at_ms": 600, "do": "restart n2"}, {"at_ms": 600, "do": "restart n3"}]}"#;
     let violated = Vec::from_iter(play_on(&mut *told_in_file(case, 1_000, "").0, &[]));
     assert_eq!(violated, ["No Acknowledged Write Lost"]);
+}
+
+#[test]
+fn a_primary_that_comes_back_empty_is_replaced() {
+    let played = replay_file(include_str!("../../cases/redis-empty-primary.json"));
+    assert_eq!(played.reads(4)[0].1.as_deref(), Some("1"));
+    assert_eq!(played.reads(4)[1].1.as_deref(), Some("2"));
+    assert_eq!(played.violated(), [""; 0]);
+    assert_eq!(broken(&played), ["assumption.disk"]);
+}
+
+#[test]
+fn wiping_the_last_copy_is_reported_immediately() {
+    let inputs = "100 c1 write to=n1 key=x value=1; 300 c2 read key=x; 500 wipe n1; 510 wipe n2; 520 wipe n3";
+    let played = replay("primary-backup", "rate=0", inputs, 530);
+    assert_eq!(violated_at(&played, "No Acknowledged Write Lost"), Some(520));
+    assert_eq!(violated_at(&played, "No Dirty Read"), Some(520));
+    assert_eq!(broken(&played), ["assumption.disks"]);
+}
+
+#[test]
+fn a_wiped_backup_catches_up_without_a_further_write() {
+    let inputs = "100 c1 write to=n1 key=x value=1; 500 wipe n2; 510 restart n2; 900 c2 read to=n2 key=x";
+    let played = replay("primary-backup", "rate=0 reads=any-copy", inputs, 1_000);
+    assert_eq!(played.reads(4)[0].1.as_deref(), Some("1"));
+}
+
+#[test]
+fn crashes_and_wiped_clients_break_no_assumption() {
+    let inputs = "100 c1 write to=n1 key=x value=1; 500 kill n1; 510 kill n2; 520 kill n3; 520 wipe c1";
+    let played = replay("primary-backup", "rate=0", inputs, 530);
+    assert_eq!(played.violated(), [""; 0]);
+    assert_eq!(broken(&played), [""; 0]);
 }

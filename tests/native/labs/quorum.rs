@@ -1,5 +1,6 @@
 //! Tests for the quorum lab: its scenes, random schedules, the fault search and the published figures.
 
+use crate::labs::replay::{broken, replay, violated_at};
 use crate::labs::leaders;
 use crate::labs::support::{
     self, Measured, Played, lab, on_all_cores, plan, play, schedule, schedules_hold, world,
@@ -582,4 +583,37 @@ fn the_picture_shows_a_stale_replica_and_the_client_that_has_read_it() {
     assert!(reader.bubble.as_ref().is_some_and(|bubble| bubble.is_bad), "{:?}", reader.bubble);
     let Some(Part::Tally(votes)) = &reader.footer else { panic!("the reader has no tally") };
     assert_eq!((votes.yes, votes.needed, votes.voters), (1, 1, 3));
+}
+
+#[test]
+fn wiping_the_last_copy_is_reported_immediately() {
+    let inputs = "100 c1 write to=n1 key=x value=1; 500 wipe n1; 510 wipe n2; 520 wipe n3";
+    let played = replay("quorum", "rate=0", inputs, 530);
+    assert_eq!(violated_at(&played, "No Lost Write"), Some(520));
+    assert_eq!(broken(&played), ["assumption.disks"]);
+}
+
+#[test]
+fn the_writes_of_a_wiped_server_are_not_taken_for_duplicates() {
+    let inputs = "100 c1 write to=n1 key=x value=1; 500 wipe n1; 510 restart n1; 520 c1 write to=n1 key=x \
+        value=2; 2000 c2 read to=n2 key=x";
+    let played = replay("quorum", "rate=0", inputs, 3_000);
+    assert_eq!(played.reads(6)[0].1.as_deref(), Some("2"));
+    assert_eq!(played.violated(), [""; 0]);
+}
+
+#[test]
+fn an_older_version_does_not_stand_in_for_a_write_with_a_reused_number() {
+    let inputs = "100 c1 write to=n1 key=x value=1; 300 c1 write to=n1 key=x value=2; 500 kill n1; 510 \
+        restart n1; 600 c1 write to=n1 key=x value=3; 900 c2 read to=n2 key=x";
+    let played = replay("quorum", "rate=0 persist=off", inputs, 1_000);
+    assert_eq!(played.violated(), ["Fresh Reads", "No Lost Write"]);
+}
+
+#[test]
+fn a_wipe_does_not_hide_a_resurrection() {
+    let inputs = "100 c1 write to=n1 key=x value=1; 300 kill n3; 400 c1 delete to=n1 key=x; 900 wipe n1; 900 \
+        kill n2; 910 restart n1; 910 restart n3";
+    let played = replay("quorum", "rate=0 nodes=3", inputs, 4_000);
+    assert!(played.violated().contains(&"No Resurrection"), "{:?}", played.violated());
 }

@@ -1,10 +1,11 @@
 //! Tests for the split-brain lab: leases, fencing tokens and STONITH.
 
+use crate::labs::replay::{broken, replay, replay_file, violated_at};
 use crate::labs::leaders;
-use crate::labs::support::{self, Played, lab, play_until, played, schedule, schedules_hold, world};
+use crate::labs::support::{self, Played, lab, play_until, played, schedule, schedules_hold, scripted, world};
 use netsplit_core::search::schedule::Plan;
 use netsplit_kit::lab::Faults;
-use netsplit_kit::script::{delay, duplicate, lose, run_command, set};
+use netsplit_kit::script::{delay, drift, duplicate, lose, run_command, set};
 use netsplit_core::scenario::route::{self, Route};
 use netsplit_sim::{Input, MS, Micros, NodeId, Part, Sim, Trace};
 
@@ -261,4 +262,26 @@ fn a_constant_clock_offset_far_beyond_epsilon_is_harmless() {
     assert!(played.violated().is_empty() && played.milestones("deposit") > 10);
     let (_, epsilon) = lab("split-brain").words().iter().find(|(word, _)| *word == "ε").expect("it is defined");
     assert!(epsilon.contains("during one lease"));
+}
+
+#[test]
+fn wiping_the_bank_violates_the_balance_immediately() {
+    let played = replay_file(include_str!("../../cases/wipe-split-brain.json"));
+    assert_eq!(violated_at(&played, BALANCE), Some(3_000));
+    assert_eq!(broken(&played), ["assumption.disk"]);
+}
+
+#[test]
+fn the_bank_does_not_take_a_wiped_workers_requests_for_duplicates() {
+    let inputs = "100 w1 ask; 2000 wipe w1; 2010 restart w1; 2100 w1 ask";
+    let played = replay("split-brain", "asks=off", inputs, 3_000);
+    assert!(played.told("split.done").iter().any(|(at, _)| *at > 2_100));
+    assert_eq!(broken(&played), [""; 0]);
+}
+
+#[test]
+fn drift_is_named_only_beyond_the_margin_of_the_lease() {
+    let with = |ppm| broken(&scripted(lab("split-brain"), &[], 1, &[(100, drift(NodeId(3), ppm))], 200));
+    assert_eq!(with(-100_000), [""; 0]);
+    assert_eq!(with(-101_000), ["replication.drift-apart"]);
 }

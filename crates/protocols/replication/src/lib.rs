@@ -9,3 +9,8 @@ pub mod partitions;
 pub mod primary_backup;
 pub mod quorum;
 pub mod split_brain;
+
+mod delivery;
+mod leases;
+mod losses;
+mod replica_ids;

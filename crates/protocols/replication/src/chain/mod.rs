@@ -12,6 +12,7 @@
 
 mod client;
 mod disk;
+mod durability;
 pub mod lab;
 mod master;
 mod message;
@@ -118,6 +119,11 @@ impl Protocol for ChainReplication {
     /// The master starts out down if the `master` rule is off.
     fn is_initially_down(node: NodeId, config: &Config) -> bool {
         node == master(config) && !config.master
+    }
+
+    /// The master never takes a server with a new disk for its former self. The count stands in for a random id.
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        new.incarnation = old.incarnation;
     }
 
     fn start(kind: Kind, cx: &mut Context) -> Self {

@@ -1,12 +1,15 @@
 //! The chain's guarantees, checked after every event.
 
+use super::durability::Durability;
 use super::{ChainReplication, Config, Server, Successor, master, story};
+use crate::leases::assume_steady_clocks;
+use netsplit_kit::durability;
 use netsplit_kit::linearizability_monitor::LinearizabilityMonitor;
 use netsplit_kit::liveness::{self, LivenessMonitor};
 use netsplit_kit::model::Model;
 use netsplit_sim::{
-    Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, Value,
+    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
+    PropertyReport, StoryLine, Value,
 };
 
 /// The data model that clients see.
@@ -23,6 +26,7 @@ netsplit_sim::properties! {
     LIVENESS "Liveness":
         "Once faults stop, every waiting client eventually gets a reply. Until then, one failed link between \
          two neighbours can block all writes.", eventually liveness::DEADLINE;
+    DURABILITY "Durability": durability::ABOUT;
 }
 
 /// The state of the property monitors.
@@ -31,6 +35,7 @@ pub struct Monitors {
     /// Checks the replies to clients. A lagging server causes no violation until a read exposes it.
     answers: LinearizabilityMonitor,
     waits: LivenessMonitor,
+    durability: Durability,
     /// For each server, how far its successor has confirmed.
     links: Vec<LinkProgress>,
 }
@@ -55,6 +60,7 @@ impl Properties for ChainReplication {
         if !seen.operations.is_empty() {
             monitors.answers.observe(MODEL, &seen.operations, CONSISTENCY, report);
         }
+        monitors.durability.observe(seen, DURABILITY, report);
         let servers = &seen.nodes[..seen.config.servers as usize];
         if seen.node.index() < servers.len() {
             // A chain has no elections, so only the clients' waits count.
@@ -85,6 +91,24 @@ impl Properties for ChainReplication {
 
     fn waiting_since(_property: usize, monitors: &Monitors) -> Option<Micros> {
         monitors.waits.waiting_since()
+    }
+
+    fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        monitors.waits.describe_wait().filter(|_| property == LIVENESS)
+    }
+
+    /// All servers but one can fail for good (§3). A server rejoins empty anyway, so it can also lose its disk.
+    fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
+        run.assume_disks_survive(&["master"]);
+        if monitors.durability.has_lost_all_disks {
+            run.add_broken(story::NO_INTACT_SERVER.fill_placeholders([]));
+        }
+        if config.leased && config.master {
+            let (nodes, margin) = (master(config).index() + 1, config.patience - config.lease);
+            run.only_for(&[CONSISTENCY, LIVENESS], |run| {
+                assume_steady_clocks(run, nodes, &["server", "master"], margin, config.patience);
+            });
+        }
     }
 }
 

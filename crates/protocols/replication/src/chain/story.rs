@@ -33,4 +33,7 @@ netsplit_sim::story! {
     OUT_OF_ORDER "chain.out-of-order"
         "Update number {1} in {0}'s history is {2}, but its predecessor, {3}, has a different update there \
          or none at all.";
+    NO_INTACT_SERVER "chain.no-intact-server"
+        "Every up-to-date server in the chain has lost its disk, but the protocol assumes that at least one of \
+         them keeps its data.";
 }

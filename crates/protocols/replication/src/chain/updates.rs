@@ -52,12 +52,17 @@ impl Server {
     pub(super) fn resend_unconfirmed(&mut self, cx: &mut Context) {
         let Some(next) = self.successor.node else { return };
         let behind = !self.successor.heard || self.successor.has < self.last_beat;
+        self.overdue = if !behind && cx.disk.stable < self.last_beat { self.overdue + 1 } else { 0 };
         self.last_beat = cx.disk.log.last_index();
         self.repeats = if behind { self.repeats + 1 } else { 0 };
         if !cx.config.master && self.repeats * cx.config.heartbeat >= cx.config.patience {
             self.skip_successor(next, cx);
         } else if behind && (self.successor.heard || self.repeats > 1) {
             self.pass_on(self.successor.has + 1, cx);
+        } else if self.overdue * cx.config.heartbeat >= 2 * cx.config.patience {
+            // The master would have replaced a failed server by now, so the ack has probably been lost. The successor
+            // repeats it when it gets a message without new updates.
+            self.pass_on(self.last_beat + 1, cx);
         }
     }
 

@@ -7,6 +7,7 @@
 use super::server::{Server, acknowledge, apply_update, broadcast, is_written, read};
 use super::update::Update;
 use super::{Context, Promise, story};
+use crate::replica_ids::replica_id;
 use netsplit_kit::dotted_versions::Dot;
 use netsplit_kit::kv::{Op, RequestId};
 use netsplit_sim::narrate;
@@ -21,7 +22,7 @@ impl Server {
         if !is_written(origin, cx) {
             narrate!(cx, story::ACCEPTS, op.to_string(), origin.client);
             cx.disk.made += 1;
-            let dot = Dot { node: cx.me, count: cx.disk.made };
+            let dot = Dot { node: replica_id(cx.me, cx.disk.wipes), count: cx.disk.made };
             // The timestamp is later than that of every update seen here (Lamport 1978), even if this
             // server's clock is slow.
             let stamp = cx.now.max(cx.disk.latest + 1);

@@ -21,4 +21,7 @@ pub struct Disk {
     pub latest: Micros,
     /// The serial number of the latest applied write, by client and session.
     pub written: SortedMap<(NodeId, u32), u32>,
+    /// How many disks the node has lost. This stands in for a random replica id.
+    #[serde(skip)]
+    pub wipes: u8,
 }

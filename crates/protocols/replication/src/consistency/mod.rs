@@ -10,6 +10,7 @@
 mod causal;
 mod client;
 mod disk;
+mod durability;
 pub mod lab;
 mod message;
 mod ordered;
@@ -88,6 +89,10 @@ impl Protocol for SharedMemory {
         let server = |place| seat('n', place, Kind::Server, noun!("server"), site(place));
         let client = |place| seat('c', place, Kind::Client, noun!("client"), site(place));
         (0..config.servers).map(server).chain((0..config.clients).map(client)).collect()
+    }
+
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        new.wipes = old.wipes.wrapping_add(1);
     }
 
     fn start(kind: Kind, cx: &mut Context) -> Self {

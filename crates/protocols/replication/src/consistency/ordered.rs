@@ -8,6 +8,7 @@ use super::message::Message;
 use super::server::{Server, acknowledge, apply_update, broadcast, is_written, read};
 use super::update::Update;
 use super::{Context, Promise, story};
+use crate::replica_ids::replica_id;
 use netsplit_kit::dotted_versions::{Dot, VersionSet};
 use netsplit_kit::kv::{Op, RequestId};
 use netsplit_sim::{NodeId, narrate};
@@ -46,7 +47,7 @@ impl Server {
             return;
         }
         cx.disk.made += 1;
-        let dot = Dot { node: cx.me, count: cx.disk.made };
+        let dot = Dot { node: replica_id(cx.me, cx.disk.wipes), count: cx.disk.made };
         narrate!(cx, story::NUMBERS, op.to_string(), dot.count);
         let update = Rc::new(Update { origin, op, dot, past: VersionSet::default(), stamp: 0, made: cx.now });
         broadcast(&update, cx);

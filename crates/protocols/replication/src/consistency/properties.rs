@@ -1,14 +1,18 @@
 //! The guarantees of each consistency model, checked after every event.
 
-use super::ordered::SEQUENCER;
+use super::durability::Durability;
 use super::sessions::{Read, Sessions};
 use super::{Client, Config, Disk, Promise, SharedMemory, Update, story};
+use crate::delivery::DeliveryMonitor;
+use crate::losses;
+use crate::replica_ids::replica_id;
 use netsplit_kit::kv::{Op, RequestId};
 use netsplit_kit::linearizability_monitor::{self, LinearizabilityMonitor};
 use netsplit_kit::model::Model;
+use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
-    Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Outcome, Properties,
-    PropertyDescription, PropertyReport, SortedMap,
+    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Outcome, Properties,
+    PropertyDescription, PropertyReport, SortedMap, StoryLine,
 };
 use std::rc::Rc;
 
@@ -18,7 +22,7 @@ pub const MODEL: Model = Model::KeyValue;
 /// How soon after the last fault every update must have reached every server, in µs.
 const EVERYWHERE_WITHIN: Micros = 5_000_000;
 /// The age up to which an update might still be in flight, in µs.
-const IN_TRANSIT: Micros = 2_000_000;
+pub const IN_TRANSIT: Micros = 2_000_000;
 
 netsplit_sim::properties! {
     LINEARIZABLE "Linearizability": linearizability_monitor::ABOUT;
@@ -29,13 +33,14 @@ netsplit_sim::properties! {
     OWN_WRITES "Read Your Writes":
         "A client always sees its own writes. Once a write has been acknowledged, its client's reads return \
          that write or a newer one. Unless the store is linearizable, the client has to stay with one server \
-         or use causal tokens.";
+         or use causal tokens. Its session ends if it crashes.";
     CONVERGENCE "Convergence": "Servers that have received the same writes hold the same data.";
     EVERY_WRITE_EVERYWHERE "Every Write Everywhere":
         "If no server stays down, every write eventually reaches all servers.", eventually EVERYWHERE_WITHIN;
     MONOTONIC_READS "Monotonic Reads":
         "A client never gets older data than before. Unless the store is linearizable, the client has to \
-         stay with one server or use causal tokens.";
+         stay with one server or use causal tokens. Its session ends if it crashes.";
+    DURABILITY "Durability": losses::ABOUT;
 }
 
 /// The state of the property monitors.
@@ -45,6 +50,12 @@ pub struct Monitors {
     /// How much of each server's log has been checked.
     seen: Vec<u64>,
     sessions: Sessions,
+    durability: Durability,
+    delivery: DeliveryMonitor<Rc<Update>>,
+    /// The servers that each client has used since it last started.
+    servers_used: SortedMap<NodeId, Tally>,
+    /// The first client that was told to change servers without a causal token.
+    strayed: Option<NodeId>,
     /// The newest acknowledged write to each key.
     acknowledged: SortedMap<Rc<str>, Rc<Update>>,
     /// For each client, the newest acknowledged write to the requested key at the time its current request
@@ -76,8 +87,12 @@ impl Properties for SharedMemory {
     /// Checks the replies to clients, and compares a server's new updates with those of the other servers.
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let (node, config) = (seen.node, seen.config);
+        let is_down = seen.nodes[node.index()].state.is_none();
+        if is_down {
+            monitors.servers_used.remove(&node);
+        }
         if Self::is_property_enabled(LINEARIZABLE, config) {
-            if seen.nodes[node.index()].state.is_none() {
+            if is_down {
                 monitors.answers.give_up(node, None);
             }
             if !seen.operations.is_empty() {
@@ -89,6 +104,7 @@ impl Properties for SharedMemory {
         {
             monitors.observe_client(seen, client, report);
         }
+        monitors.durability.check(seen, DURABILITY, report);
         let servers = &seen.nodes[..config.servers as usize];
         monitors.seen.resize(servers.len(), 0);
         let (Some(known), Some(slot)) = (monitors.seen.get_mut(node.index()), servers.get(node.index()))
@@ -97,15 +113,17 @@ impl Properties for SharedMemory {
         };
         let (from, now) = (*known, slot.disk.log.len() as u64);
         *known = now;
-        if from == now {
+        if from == now && !seen.is_wipe {
             return;
         }
         let others = servers.iter().enumerate().map(|(i, slot)| (NodeId::from(i), &slot.disk));
         let others: Vec<_> = others.filter(|(other, _)| *other != node).collect();
         for place in from as usize..now as usize {
             let Some(update) = slot.disk.log.get(place) else { continue };
-            if update.dot.node == node && update.op.value.is_some() {
+            if update.dot.node == replica_id(node, slot.disk.wipes) && update.op.value.is_some() {
                 monitors.sessions.add_write(update);
+                monitors.durability.on_created(update);
+                monitors.delivery.add(seen.when.at, update.clone());
             }
             if config.promise.is_ordered() {
                 one_order(node, (place, update), &others, report);
@@ -114,6 +132,7 @@ impl Properties for SharedMemory {
                 report.add_violation(CAUSE_FIRST, &[node], line);
             }
         }
+        monitors.delivery.observe(seen, config.servers, |disk, update| disk.known.contains(update.dot));
         for (other, theirs) in others {
             converged((node, &slot.disk), (other, theirs), report);
         }
@@ -138,13 +157,30 @@ impl Properties for SharedMemory {
         let servers = &slots[..config.servers as usize];
         servers.iter().enumerate().all(|(i, slot)| {
             let Some(SharedMemory::Server(server)) = &slot.state else { return true };
-            let own = slot.disk.log.iter().rev().filter(|update| update.dot.node == NodeId::from(i));
+            let id = replica_id(NodeId::from(i), slot.disk.wipes);
+            let own = slot.disk.log.iter().rev().filter(|update| update.dot.node == id);
             let last = own
                 .skip_while(|update| update.made + IN_TRANSIT > server.asked)
                 .map(|update| update.dot)
                 .next();
             last.is_none_or(|last| servers.iter().all(|other| other.disk.known.contains_all_up_to(last)))
         })
+    }
+
+    fn waiting_since(_: usize, monitors: &Monitors) -> Option<Micros> {
+        monitors.delivery.waiting_since()
+    }
+
+    fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        monitors.delivery.describe_wait(ToString::to_string).filter(|_| property == EVERY_WRITE_EVERYWHERE)
+    }
+
+    fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
+        run.assume_disks_survive(&["server"]);
+        if let Some(client) = monitors.strayed.filter(|_| config.promise != Promise::Linearizable) {
+            let line = story::CHANGED_SERVER.fill_placeholders([client.into()]);
+            run.only_for(&[ONE_ORDER, CAUSE_FIRST, OWN_WRITES, MONOTONIC_READS], |run| run.add_broken(line));
+        }
     }
 }
 
@@ -177,14 +213,16 @@ impl Monitors {
         let answered = ended.find(|operation| matches!(operation.ended, Some((_, Outcome::Ok(_)))));
         if let (Some(operation), Some(reply)) = (answered, &client.memory.reply) {
             let place = if let Some(value) = &operation.value {
-                self.on_acknowledged(reply.origin, Op::write(&operation.key, value)).map(|number| 2 * number)
+                self.on_acknowledged(reply.origin, Op::write(&operation.key, value), seen.when.at)
+                    .map(|number| 2 * number)
             } else {
                 let flaw = self.check_read(seen, &Read { key: &operation.key, reply }, report);
                 self.flawed_reads.extend(flaw.map(|flaw| (operation.events.1, flaw)));
                 if self.flawed_reads.len() > RECENT_OPERATIONS {
                     self.flawed_reads.remove(0);
                 }
-                Some(2 * reply.token.parts().next().map_or(0, |(_, applied, _)| applied) + 1)
+                let newest = reply.token.parts().last();
+                Some(2 * newest.map_or(0, |(replica, applied, _)| sort_key(replica, applied)) + 1)
             };
             self.places.extend(place.map(|place| (operation.events.1, place)));
             if self.places.len() > RECENT_OPERATIONS {
@@ -193,13 +231,21 @@ impl Monitors {
         }
         if let Some(request) = client.requests.outstanding() {
             self.expected.insert(seen.node, self.acknowledged.get(&request.what.op.key).cloned());
+            let used = self.servers_used.get_or_insert_default(seen.node);
+            *used = client.asked.into_iter().fold(*used, Tally::with);
+            if used.count() > 1 && seen.config.sticky && !seen.config.tokens {
+                self.strayed.get_or_insert(seen.node);
+            }
         }
     }
 
     /// Returns the sequence number of the write's update, if that exists already.
-    fn on_acknowledged(&mut self, origin: RequestId, op: Op) -> Option<u32> {
-        let update = self.sessions.add_acknowledgement(origin, op)?;
-        let number = update.dot.count;
+    fn on_acknowledged(&mut self, origin: RequestId, op: Op, now: Micros) -> Option<u32> {
+        let update =
+            self.sessions.add_acknowledgement(origin, op.clone()).filter(|update| update.origin == origin);
+        self.durability.on_acknowledged(origin, op, update.as_ref(), now);
+        let update = update?;
+        let number = sort_key(update.dot.node, update.dot.count);
         if self.acknowledged.get(&update.op.key).is_none_or(|newest| newest.rank() < update.rank()) {
             self.acknowledged.insert(update.op.key.clone(), update);
         }
@@ -222,9 +268,7 @@ impl Monitors {
         }
         let sessions = &self.sessions;
         let model = match seen.config.promise {
-            Promise::Linearizable | Promise::Sequential => {
-                (ONE_ORDER, sessions.check_order(read, &seen.nodes[SEQUENCER.index()].disk))
-            }
+            Promise::Linearizable | Promise::Sequential => (ONE_ORDER, sessions.check_order(read)),
             Promise::Causal => (CAUSE_FIRST, sessions.check_causes(read)),
             Promise::Eventual => (CAUSE_FIRST, None),
         };
@@ -242,6 +286,11 @@ impl Monitors {
         self.sessions.add_read(read);
         flaw
     }
+}
+
+/// Orders the sequencer's numbers, which start from 1 again under each new replica id.
+fn sort_key(replica: NodeId, number: u32) -> u32 {
+    (u32::from(replica.0) << 15) + number
 }
 
 /// Checks that the other servers have the same update at this position of their logs.

@@ -2,8 +2,9 @@
 //! used.
 
 use super::message::Reply;
+use super::story;
 use super::update::Update;
-use super::{Disk, story};
+use netsplit_kit::dotted_versions::Dot;
 use netsplit_kit::kv::{Op, RequestId};
 use netsplit_sim::{ArityCheckedTemplate, NodeId, SharedVec, SortedMap, StoryLine};
 use std::rc::Rc;
@@ -30,7 +31,7 @@ struct Write {
 struct Session {
     past: Past,
     /// The highest sequence number of any write that this client has made or read.
-    position: u32,
+    position: Option<Dot>,
     /// The client's writes to each key, oldest first.
     writes: SortedMap<Rc<str>, SharedVec<Write>>,
     /// The client's last acknowledged write to each key. If a rule is switched off, a server can acknowledge
@@ -51,10 +52,17 @@ pub struct Read<'a> {
 }
 
 impl Read<'_> {
-    /// Whether the read would have returned a different value if its server had applied `write`.
+    /// Whether the read has returned something older than `write`: no value, a write of lower rank, or an earlier
+    /// write of the same session.
     pub fn misses(&self, write: &Update) -> bool {
-        let is_older = |found: &Rc<Update>| found.rank() < write.rank() && found.op != write.op;
-        !self.reply.token.contains(write.dot) && self.reply.found.as_ref().is_none_or(is_older)
+        self.reply.found.as_ref().is_none_or(|found| {
+            let is_older = if session_of(found.origin) == session_of(write.origin) {
+                found.origin.serial < write.origin.serial
+            } else {
+                found.rank() < write.rank()
+            };
+            is_older && found.op != write.op
+        })
     }
 
     /// Builds a story line about this read and a write that it missed.
@@ -73,7 +81,7 @@ impl Sessions {
         let id = session_of(update.origin);
         let session = self.0.get_or_insert_default(id);
         session.past.insert(id, update.origin.serial);
-        session.position = session.position.max(update.dot.count);
+        session.position = session.position.max(Some(update.dot));
         let write = Write { update: update.clone(), past: session.past.clone() };
         session.writes.get_or_insert_default(update.op.key.clone()).push(write);
     }
@@ -98,7 +106,7 @@ impl Sessions {
             let known = session.past.get_or_insert_default(*writer);
             *known = (*known).max(*serial);
         }
-        session.position = session.position.max(found.dot.count);
+        session.position = session.position.max(Some(found.dot));
         session.read.insert(found.op.key.clone(), found.clone());
     }
 
@@ -136,28 +144,34 @@ impl Sessions {
 
     /// Checks sequential consistency: a client must never go back to an earlier point in the sequencer's
     /// order.
-    pub fn check_order(&self, read: &Read, sequencer: &Disk) -> Option<StoryLine> {
-        let position = self.0.get(&session_of(read.reply.origin))?.position;
-        let applied = read.reply.token.parts().next().map_or(0, |(_, up_to, _)| up_to);
-        let mut skipped = (applied..position).filter_map(|place| sequencer.log.get(place as usize));
-        let missed = skipped
-            .find(|update| update.op.value.is_some() && *update.op.key == *read.key && read.misses(update))?;
+    pub fn check_order(&self, read: &Read) -> Option<StoryLine> {
+        let position = self.0.get(&session_of(read.reply.origin))?.position?;
+        let by_session = self.0.iter().filter_map(|(_, session)| session.writes.get(read.key));
+        let before = by_session.filter_map(|writes| last_where(writes, |update| update.dot <= position));
+        let missed = before
+            .map(|write| &write.update)
+            .max_by_key(|update| update.dot)
+            .filter(|update| read.misses(update))?;
         Some(read.sentence(&story::OUT_OF_ORDER, &missed.op))
     }
 
     /// Returns a session's latest write to `key` whose serial number is at most `serial`.
     fn latest_write(&self, session: SessionId, key: &str, serial: u32) -> Option<&Write> {
-        let writes = self.0.get(&session)?.writes.get(key)?;
-        // Use binary search, because a long partition can leave many newer writes.
-        let (mut low, mut high) = (0, writes.len());
-        while low < high {
-            let middle = low.midpoint(high);
-            if writes.get(middle)?.update.origin.serial <= serial {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        writes.get(low.checked_sub(1)?)
+        last_where(self.0.get(&session)?.writes.get(key)?, |update| update.origin.serial <= serial)
     }
+}
+
+/// Returns the last of the leading writes that satisfy `is_early`.
+fn last_where(writes: &SharedVec<Write>, is_early: impl Fn(&Update) -> bool) -> Option<&Write> {
+    // Use binary search, because a long partition can leave many newer writes.
+    let (mut low, mut high) = (0, writes.len());
+    while low < high {
+        let middle = low.midpoint(high);
+        if is_early(&writes.get(middle)?.update) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    writes.get(low.checked_sub(1)?)
 }

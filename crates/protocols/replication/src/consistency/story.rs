@@ -26,4 +26,7 @@ netsplit_sim::story! {
     OUT_OF_ORDER "consistency.out-of-order" "{0} reads {1} but misses {2}, which comes before this read in the common order.";
     TWO_ORDERS "consistency.two-orders" "The orders differ: where {2} applied {3}, {0} applies {1}.";
     DIFFER "consistency.differ" "{0} and {1} have the same writes, yet {2} is {3} on one and {4} on the other.";
+    CHANGED_SERVER "consistency.changed-server"
+        "{0} has changed servers without a causal token, but this model assumes that such a client stays with \
+         one server.";
 }

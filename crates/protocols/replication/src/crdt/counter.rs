@@ -1,5 +1,6 @@
 //! The number of guests, a PN-counter (Shapiro et al. 2011, Specification 7).
 
+use crate::replica_ids::host;
 use netsplit_sim::{NodeId, SortedMap};
 use serde::Serialize;
 
@@ -16,12 +17,14 @@ impl Counter {
 
     /// One device's increments minus its decrements.
     pub fn contribution(&self, device: NodeId) -> i64 {
-        self.0.get(&device).map_or(0, |(up, down)| *up as i64 - *down as i64)
+        let (up, down) = self.entry(device);
+        up as i64 - down as i64
     }
 
     /// One device's total increments and total decrements.
     pub fn entry(&self, device: NodeId) -> (u64, u64) {
-        self.0.get(&device).copied().unwrap_or_default()
+        let own = self.0.iter().filter(|(replica, _)| host(*replica) == device);
+        own.fold((0, 0), |sum, (_, (up, down))| (sum.0 + up, sum.1 + down))
     }
 
     /// Adds to a device's entry; a negative amount counts as a decrement.

@@ -18,4 +18,7 @@ pub struct Disk {
     pub log: SharedVec<Rc<Operation>>,
     /// The number of operations that this device has created.
     pub made: u32,
+    /// How many disks the node has lost. This stands in for a random replica id.
+    #[serde(skip)]
+    pub wipes: u8,
 }

@@ -79,6 +79,10 @@ impl Protocol for Replica {
         NAMES[..config.devices as usize].iter().map(device).collect()
     }
 
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        new.wipes = old.wipes.wrapping_add(1);
+    }
+
     fn start((): (), cx: &mut Context) -> Self {
         Replica::start(cx)
     }

@@ -1,11 +1,14 @@
 //! The properties of the replicated note.
 
-use super::{Config, Disk, Replica, Update, story};
+use super::{Config, Operation, Replica, Update, story};
+use crate::delivery::DeliveryMonitor;
+use crate::replica_ids::{host, replica_id};
 use netsplit_kit::dotted_versions::VersionSet;
 use netsplit_sim::{
-    Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, SharedVec,
+    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
+    PropertyReport, SharedVec, SortedMap, StoryLine,
 };
+use std::rc::Rc;
 
 /// How soon after the last fault all updates must be delivered, in µs.
 const EVERYWHERE_WITHIN: Micros = 5_000_000;
@@ -25,21 +28,26 @@ netsplit_sim::properties! {
     SEAT_LIMIT "No Overbooking":
         "No device ever shows more guests than there are seats. Convergence alone doesn't guarantee an \
          invariant like this.";
+    DURABILITY "Durability":
+        "A saved change is never lost. At least one device has it. Copies in flight don't count.";
 }
 
 /// The state of the property monitors.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     devices: Vec<Device>,
+    /// For each replica id, the running total of its changes to the guest count, after each of its operations.
+    guests: SortedMap<NodeId, SharedVec<i64>>,
+    delivery: DeliveryMonitor<Rc<Operation>>,
 }
 
 /// The monitors' record of one device.
 #[derive(Clone, Debug, Default)]
 struct Device {
     /// The number of entries in the device's log that have been processed.
-    read: u64,
-    /// The running total of the device's changes to the guest count, after each of its operations.
-    guests: SharedVec<i64>,
+    read: usize,
+    /// The device's guest count when it was last compared with the other devices.
+    counted: i64,
     /// The device's version vector when it was last compared with the other devices.
     known: VersionSet,
 }
@@ -52,7 +60,13 @@ impl Properties for Replica {
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let (node, disk) = (seen.node, &seen.nodes[seen.node.index()].disk);
         monitors.devices.resize_with(seen.nodes.len(), Device::default);
-        monitors.devices[node.index()].read(node, disk);
+        monitors.read_log(seen);
+        monitors
+            .delivery
+            .observe(seen, seen.config.devices, |disk, operation| disk.known.contains(operation.dot));
+        if seen.nodes[node.index()].state.is_none() {
+            monitors.check_copies(seen, report);
+        }
         let (counted, right) = (disk.note.guests.value(), monitors.sum(&disk.known));
         if counted != right {
             let args = [node.into(), counted.to_string().into(), right.to_string().into()];
@@ -63,10 +77,10 @@ impl Properties for Replica {
             report.add_violation(SEAT_LIMIT, &[node], story::OVERBOOKED.fill_placeholders(args));
         }
         let device = &mut monitors.devices[node.index()];
-        if device.known == disk.known {
+        if device.known == disk.known && device.counted == counted {
             return;
         }
-        device.known = disk.known.clone();
+        (device.known, device.counted) = (disk.known.clone(), counted);
         let others = seen.nodes.iter().enumerate().map(|(i, slot)| (NodeId::from(i), &slot.disk));
         for (other, theirs) in others.filter(|(other, _)| *other != node) {
             if theirs.known == disk.known && !theirs.note.looks_like(&disk.note) {
@@ -92,38 +106,75 @@ impl Properties for Replica {
     fn is_liveness_fulfilled(_: usize, slots: &[NodeState<Self>], _: &Config) -> bool {
         slots.iter().enumerate().all(|(i, slot)| {
             let Some(replica) = &slot.state else { return true };
-            let own = slot.disk.log.iter().rev().filter(|operation| operation.dot.node == NodeId::from(i));
+            let id = replica_id(NodeId::from(i), slot.disk.wipes);
+            let own = slot.disk.log.iter().rev().filter(|operation| operation.dot.node == id);
             let mut old = own.skip_while(|operation| operation.made + RECENT > replica.last_catch_up);
             let Some(last) = old.next().map(|operation| operation.dot) else { return true };
             slots.iter().all(|other| other.disk.known.contains_all_up_to(last))
         })
     }
-}
 
-impl Device {
-    /// Extends the running totals with the device's new operations.
-    fn read(&mut self, node: NodeId, disk: &Disk) {
-        for operation in disk.log.iter_from(self.read as usize).filter(|operation| operation.dot.node == node)
-        {
-            let more = if let Update::Increment(by) = operation.update { by } else { 0 };
-            self.guests.push(self.guests.last().map_or(more, |before| before + more));
-        }
-        self.read = disk.log.len() as u64;
+    fn waiting_since(_: usize, monitors: &Monitors) -> Option<Micros> {
+        monitors.delivery.waiting_since()
     }
 
-    /// Returns the net number of guests added by the device's first `changes` operations.
-    fn after(&self, changes: u32) -> i64 {
-        changes.checked_sub(1).and_then(|last| self.guests.get(last as usize)).copied().unwrap_or(0)
+    fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        monitors
+            .delivery
+            .describe_wait(|operation| operation.update.to_string())
+            .filter(|_| property == EVENTUAL_DELIVERY)
+    }
+
+    /// A device with a new disk is a new replica, so the replicas still converge.
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], _: &Config) {
+        run.only_for(&[EVENTUAL_DELIVERY, SEAT_LIMIT, DURABILITY], |run| {
+            run.assume_disks_survive(&["device"])
+        });
     }
 }
 
 impl Monitors {
+    /// Records the operations that a device has just created.
+    fn read_log(&mut self, seen: &MonitorContext<Replica>) {
+        let disk = &seen.nodes[seen.node.index()].disk;
+        let id = replica_id(seen.node, disk.wipes);
+        let read = std::mem::replace(&mut self.devices[seen.node.index()].read, disk.log.len());
+        for operation in disk.log.iter_from(read).filter(|operation| operation.dot.node == id) {
+            let more = if let Update::Increment(by) = operation.update { by } else { 0 };
+            let totals = self.guests.get_or_insert_default(id);
+            totals.push(totals.last().map_or(more, |before| before + more));
+            self.delivery.add(seen.when.at, operation.clone());
+        }
+    }
+
+    fn check_copies(&self, seen: &MonitorContext<Replica>, report: &mut PropertyReport) {
+        let has_copy = |operation: &Rc<Operation>| {
+            seen.nodes.iter().any(|device| {
+                device.disk.known.contains(operation.dot)
+                    || device.state.as_ref().is_some_and(|replica| replica.held_back.contains(operation))
+            })
+        };
+        if let Some(lost) = self.delivery.undelivered().find(|operation| !has_copy(operation)) {
+            let author = host(lost.dot.node);
+            let line = story::LOST.fill_placeholders([author.into(), lost.update.to_string().into()]);
+            report.add_violation(DURABILITY, &[author], line);
+        }
+    }
+
+    /// Returns the net number of guests added by a replica's first `changes` operations.
+    fn guests_after(&self, replica: NodeId, changes: u32) -> i64 {
+        changes
+            .checked_sub(1)
+            .and_then(|last| self.guests.get(&replica)?.get(last as usize))
+            .copied()
+            .unwrap_or(0)
+    }
+
     /// The correct guest count for this version vector.
     fn sum(&self, known: &VersionSet) -> i64 {
         let part = |(node, up_to, beyond): (NodeId, u32, &[u32])| {
-            let device = &self.devices[node.index()];
-            device.after(up_to)
-                + beyond.iter().map(|count| device.after(*count) - device.after(count - 1)).sum::<i64>()
+            let after = |changes| self.guests_after(node, changes);
+            after(up_to) + beyond.iter().map(|count| after(*count) - after(count - 1)).sum::<i64>()
         };
         known.parts().map(part).sum()
     }

@@ -4,6 +4,7 @@ use super::operation::brief;
 use super::text::Stamp;
 use super::undo::{Step, Undo, reverse};
 use super::{Context, Disk, Edit, Message, Note, Operation, Timer, Update, seats, story, workload};
+use crate::replica_ids::{host, replica_id};
 use netsplit_kit::client::{set_wake_timer, wake_schedule};
 use netsplit_kit::dotted_versions::{Dot, VersionSet, missing};
 use netsplit_kit::quorum::Tally;
@@ -149,12 +150,13 @@ fn send_all(message: &Message, cx: &mut Context) {
 
 /// Creates an operation and applies it locally.
 fn new_operation(update: Update, cx: &mut Context) -> Rc<Operation> {
+    let node = replica_id(cx.me, cx.disk.wipes);
     let Disk { note, known, made, .. } = &mut *cx.disk;
     *made += 1;
     let operation = Rc::new(Operation {
-        dot: Dot { node: cx.me, count: *made },
+        dot: Dot { node, count: *made },
         past: known.clone(),
-        stamp: Stamp { count: note.latest + 1, node: cx.me },
+        stamp: Stamp { count: note.latest + 1, node },
         made: cx.now,
         update,
     });
@@ -205,7 +207,7 @@ fn on_duplicate(from: NodeId, operation: &Rc<Operation>, asked: bool, cx: &mut C
 
 /// Applies a remote operation and narrates how it interacts with concurrent ones.
 fn receive(operation: &Rc<Operation>, cx: &mut Context) {
-    let (author, words) = (operation.dot.node, operation.update.to_string());
+    let (author, words) = (host(operation.dot.node), operation.update.to_string());
     let before = if cx.is_story_recorded() { Some(cx.disk.clone()) } else { None };
     apply(operation, cx);
     let (Some(before), after) = (before, &cx.disk.note) else { return };

@@ -23,6 +23,11 @@ impl Acknowledgements {
         self.kept.iter().rev().any(|known| known == acknowledged)
     }
 
+    /// Returns the first acknowledged record that no broker has.
+    pub fn first_without_copy(&self, seen: &MonitorContext<Isr>) -> Option<&Acknowledged> {
+        self.kept.iter().find(|known| !has_copy(known, seen))
+    }
+
     /// Records an acknowledgement. A former leader can still acknowledge a record that its successor will
     /// never receive. In that case, this returns the successor and the record.
     pub fn on_acknowledged(
@@ -47,7 +52,8 @@ impl Acknowledgements {
         report: &mut PropertyReport,
     ) -> Option<(NodeId, Acknowledged)> {
         self.latest.1.take_if(|leader| *leader == seen.node);
-        self.latest = (epoch.filter(|epoch| *epoch > self.latest.0)?, Some(seen.node));
+        let is_later = |epoch: &u64| *epoch > self.latest.0 || are_epochs_reused(seen);
+        self.latest = (epoch.filter(is_later)?, Some(seen.node));
         let log = &seen.nodes[seen.node.index()].disk.log;
         if self.kept.iter().all(|known| has(log, known)) {
             return None;
@@ -89,6 +95,23 @@ impl Acknowledgements {
         report.add_story_line(story::ACKNOWLEDGED_LOST.fill_placeholders(args));
         Some((leader, lost.first()?.clone()))
     }
+}
+
+/// Whether the controller has lost its disk, so that a later leader can have a lower epoch.
+pub fn are_epochs_reused(seen: &MonitorContext<Isr>) -> bool {
+    seen.faults.wiped.contains(seen.config.controller())
+}
+
+/// Whether any broker has the record. A crashed broker has only what it had flushed.
+pub fn has_copy(known: &Acknowledged, seen: &MonitorContext<Isr>) -> bool {
+    let logs = || {
+        seen.nodes[..seen.config.brokers as usize].iter().map(|broker| {
+            let is_whole = broker.state.is_some() || seen.config.flush_interval == 0;
+            (&broker.disk.log, if is_whole { broker.disk.log_end_offset() } else { broker.disk.flushed })
+        })
+    };
+    logs().any(|(log, end)| known.offset < end && is_at(log, known.offset, known))
+        || logs().any(|(log, end)| (0..end).rev().any(|offset| is_at(log, offset, known)))
 }
 
 /// Whether `log` contains the record. After a producer's retry, the record might not be at the acknowledged

@@ -145,6 +145,12 @@ impl Protocol for Isr {
         brokers.chain(clients).chain([controller]).collect()
     }
 
+    /// A Kafka broker registers with a new random incarnation id whenever it starts, whatever is on its disk
+    /// (KIP-631). The number of boots stands in for that id.
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        new.boots = old.boots;
+    }
+
     fn start(kind: Kind, cx: &mut Context) -> Self {
         match kind {
             Kind::Broker => Isr::Broker(Broker::start(cx)),

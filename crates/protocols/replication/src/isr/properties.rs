@@ -5,17 +5,18 @@
 //! Logs are compared by the fingerprints of their prefixes, so an event that changes nothing is cheap to
 //! check.
 
-use super::acknowledgements::Acknowledgements;
+use super::acknowledgements::{Acknowledgements, are_epochs_reused, has_copy};
 use super::broker::{Broker, Role};
 use super::disk::{Disk, Log};
 use super::fetcher::{Fetcher, Step};
 use super::partition::Partition;
 use super::producer::Acknowledged;
-use super::{Config, Isr, story};
+use super::{Acks, Config, Isr, story};
+use crate::losses;
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
-    MonitorContext, NodeId, NodeState, Outcome, Properties, PropertyDescription, PropertyReport, SharedVec,
-    Value,
+    Assumptions, MonitorContext, NodeId, NodeState, Outcome, Properties, PropertyDescription, PropertyReport,
+    SharedVec, Value,
 };
 
 netsplit_sim::properties! {
@@ -95,6 +96,16 @@ impl Properties for Isr {
         config.flush_interval == 0
             || matches!(property, LEADER_IN_ISR | LOG_MATCHING | NO_ACKNOWLEDGED_RECORD_LOST)
     }
+
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &Config) {
+        run.assume_disks_survive(&["broker", "controller"]);
+        if config.acks == Acks::One {
+            run.give_up(&[NO_ACKNOWLEDGED_RECORD_LOST], &["acks"]);
+        }
+        if config.flush_interval > 0 {
+            run.give_up(&[NO_ACKNOWLEDGED_RECORD_LOST], &["flush_interval"]);
+        }
+    }
 }
 
 impl Monitors {
@@ -108,17 +119,20 @@ impl Monitors {
         let (node, slot) = (seen.node, &seen.nodes[seen.node.index()]);
         let after = Seen::of(slot);
         let before = std::mem::replace(&mut self.brokers[node.index()], after);
+        if slot.state.is_none() || after.log.0 < before.log.0 {
+            self.check_copies(seen, report);
+        }
         if before == after {
             return;
         }
         if let Some(epoch) = after.leads {
             if before.leads != after.leads {
-                self.has_committed(node, epoch, &slot.disk.log, report);
+                self.has_committed(node, epoch, seen, report);
             }
             if after.high_watermark > self.committed.len() as u64 {
                 enough_copies(seen, report);
             }
-            self.commit(epoch, &slot.disk, seen.nodes, report);
+            self.commit(epoch, &slot.disk, seen, report);
         }
         if before.leads != after.leads {
             report_loss(self.acknowledgements.on_leadership(after.leads, seen, report), report);
@@ -134,6 +148,22 @@ impl Monitors {
         }
         self.isr_has_committed(seen.nodes, report);
         self.log_matching(node, seen.nodes, report);
+    }
+
+    /// Checks that some broker has each committed or acknowledged record. Otherwise, no later leader can have it.
+    fn check_copies(&self, seen: &MonitorContext<Isr>, report: &mut PropertyReport) {
+        let brokers = &seen.nodes[..seen.config.brokers as usize];
+        let is_gone = |offset: &u64| {
+            let committed = self.committed.get(*offset as usize).map(|(_, fingerprint)| *fingerprint);
+            !brokers.iter().any(|broker| Some(broker.disk.log.fingerprint(offset + 1)) == committed)
+        };
+        if let Some(offset) = (0..self.committed.len() as u64).rev().take_while(is_gone).last() {
+            let line = story::COMMITTED_GONE.fill_placeholders([offset.into()]);
+            report.add_violation(NO_COMMITTED_RECORD_LOST, &[seen.node], line);
+        }
+        if let Some(lost) = self.acknowledgements.first_without_copy(seen) {
+            report_last_copy(lost, report);
+        }
     }
 
     fn on_controller(
@@ -181,7 +211,7 @@ impl Monitors {
 
     /// Remembers newly committed records, and checks them against any broker that already leads a later
     /// epoch.
-    fn commit(&mut self, epoch: u64, leader: &Disk, slots: &[NodeState<Isr>], report: &mut PropertyReport) {
+    fn commit(&mut self, epoch: u64, leader: &Disk, seen: &MonitorContext<Isr>, report: &mut PropertyReport) {
         let known = self.committed.len() as u64;
         if leader.high_watermark <= known {
             return;
@@ -190,14 +220,23 @@ impl Monitors {
         new.for_each(|committed| self.committed.push(committed));
         for (place, broker) in self.brokers.iter().enumerate() {
             if let Some(later) = broker.leads.filter(|later| *later > epoch) {
-                self.has_committed(NodeId::from(place), later, &slots[place].disk.log, report);
+                self.has_committed(NodeId::from(place), later, seen, report);
             }
         }
     }
 
     /// Checks that a leader has every record committed in earlier epochs.
-    fn has_committed(&self, leader: NodeId, epoch: u64, log: &Log, report: &mut PropertyReport) {
-        let earlier = self.committed.iter().rev().skip_while(|(committed_in, _)| *committed_in >= epoch);
+    fn has_committed(
+        &self,
+        leader: NodeId,
+        epoch: u64,
+        seen: &MonitorContext<Isr>,
+        report: &mut PropertyReport,
+    ) {
+        let log = &seen.nodes[leader.index()].disk.log;
+        let first_exempt = if are_epochs_reused(seen) { u64::MAX } else { epoch };
+        let earlier =
+            self.committed.iter().rev().skip_while(|(committed_in, _)| *committed_in >= first_exempt);
         let count = earlier.count() as u64;
         let has = |index: u64| {
             self.committed
@@ -224,6 +263,9 @@ impl Monitors {
         let is_new = ended.any(|operation| matches!(operation.ended, Some((_, Outcome::Ok(Some(_))))));
         if let Some(new) = last.filter(|_| is_new) {
             report_loss(self.acknowledgements.on_acknowledged(new, seen, report), report);
+            if !has_copy(new, seen) {
+                report_last_copy(new, report);
+            }
         }
     }
 
@@ -272,6 +314,10 @@ impl Monitors {
             }
         }
     }
+}
+
+fn report_last_copy(Acknowledged { record, .. }: &Acknowledged, report: &mut PropertyReport) {
+    losses::report_loss(record.producer, &*record.value, NO_ACKNOWLEDGED_RECORD_LOST, report);
 }
 
 fn report_loss(loss: Option<(NodeId, Acknowledged)>, report: &mut PropertyReport) {

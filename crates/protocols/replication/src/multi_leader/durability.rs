@@ -1,9 +1,10 @@
 //! Detects acknowledged writes that no running leader has, a risk inherent in asynchronous replication.
 //!
-//! The story reports such a write immediately. The write might still be in flight, though, so the property is
-//! only violated once a client's read has missed it.
+//! The story reports such a write immediately. The property is violated as soon as no crashed leader has it
+//! either, or once a client's read has missed it.
 
 use super::{MultiLeader, Write, story};
+use crate::losses::report_loss;
 use netsplit_kit::conflicts::Conflicts;
 use netsplit_sim::{MonitorContext, NodeId, NodeState, Operation, Outcome, PropertyReport, SortedMap};
 use std::rc::Rc;
@@ -17,6 +18,8 @@ pub struct DurabilityMonitor {
     /// The acknowledged writes that haven't been superseded, indexed by key and by the leader that accepted
     /// them.
     acknowledged: SortedMap<(Rc<str>, NodeId), Acknowledged>,
+    /// The latest acknowledged write that no running leader had.
+    pub stranded: Option<Rc<Write>>,
 }
 
 #[derive(Clone, Debug)]
@@ -30,11 +33,11 @@ struct Acknowledged {
 
 impl DurabilityMonitor {
     /// Records that `leader` has applied `write`.
-    pub fn on_applied(&mut self, leader: NodeId, write: &Rc<Write>) {
-        let (origin, key) = (write.origin, (write.origin.client, leader));
-        let is_newer = |known: &Rc<Write>| known.origin.session == origin.session && known.origin > origin;
-        if !self.newest.get(&key).is_some_and(is_newer) {
-            self.newest.insert(key, write.clone());
+    pub fn on_applied(&mut self, leader: NodeId, write: &Rc<Write>, nodes: &[NodeState<MultiLeader>]) {
+        if let Some(MultiLeader::Client(client)) = &nodes[write.origin.client.index()].state
+            && client.outstanding_for(write.origin).is_some()
+        {
+            self.newest.insert((write.origin.client, leader), write.clone());
         }
     }
 
@@ -53,19 +56,32 @@ impl DurabilityMonitor {
             }
             if operation.value.is_some() {
                 self.on_acknowledged(leader, operation, seen.config.conflicts);
-                self.report_losses(seen.nodes, report);
-            } else if let Some(write) = self.missed_by(operation, leader, seen.nodes) {
+                self.report_losses(seen.nodes, property, report);
+            } else if let Some(write) = self.missed_by(operation, leader, seen.nodes).cloned() {
                 let args = [seen.node.into(), leader.into(), write.to_string().into()];
                 report.add_violation(property, &[seen.node, leader], story::MISSING.fill_placeholders(args));
+                self.stranded = Some(write);
             }
         }
     }
 
     /// Adds a story line for each acknowledged write that no running leader has. Each write is reported only
-    /// once.
-    pub fn report_losses(&mut self, nodes: &[NodeState<MultiLeader>], report: &mut PropertyReport) {
+    /// once. If no leader at all has the write, `property` is violated.
+    pub fn report_losses(
+        &mut self,
+        nodes: &[NodeState<MultiLeader>],
+        property: usize,
+        report: &mut PropertyReport,
+    ) {
         for Acknowledged { write, is_reported, .. } in self.acknowledged.values_mut() {
-            if !*is_reported && !survives(write, nodes) {
+            if survives(write, nodes) {
+                continue;
+            }
+            self.stranded = Some(write.clone());
+            if !nodes.iter().any(|node| stores(node, write) || holds_back(node, write)) {
+                report_loss(write.origin.client, write.to_string(), property, report);
+            }
+            if !*is_reported {
                 *is_reported = true;
                 let args = [write.origin.client.into(), write.to_string().into()];
                 report.add_story_line(story::UNREPLICATED.fill_placeholders(args));
@@ -75,7 +91,9 @@ impl DurabilityMonitor {
 
     fn on_acknowledged(&mut self, leader: NodeId, operation: &Operation, conflicts: Conflicts) {
         let Some(write) = self.newest.get(&(operation.client, leader)) else { return };
-        if *write.key == operation.key && operation.value.as_deref() == Some(&*write.version.value) {
+        // A late acknowledgement must not displace the write that has replaced this one.
+        let mut same_key = self.acknowledged.iter().filter(|((key, _), _)| *key == write.key);
+        if !same_key.any(|(_, other)| other.write.version.past.contains(write.version.dot)) {
             let entry = Acknowledged { write: write.clone(), event: operation.events.1, is_reported: false };
             // A write normally supersedes only the writes that its leader had seen. Under last write wins, it
             // supersedes concurrent writes too.
@@ -94,14 +112,14 @@ impl DurabilityMonitor {
         read: &Operation,
         leader: NodeId,
         nodes: &[NodeState<MultiLeader>],
-    ) -> Option<&Write> {
+    ) -> Option<&Rc<Write>> {
         // If the leader has failed since it replied, its reply might have included the write.
         if !is_running(&nodes[leader.index()]) {
             return None;
         }
         self.acknowledged.iter().find_map(|((key, _), Acknowledged { write, event, .. })| {
             let is_missed = **key == read.key && *event <= read.events.0 && !survives(write, nodes);
-            is_missed.then_some(&**write)
+            is_missed.then_some(write)
         })
     }
 }
@@ -113,9 +131,15 @@ pub fn is_running(node: &NodeState<MultiLeader>) -> bool {
 
 /// Returns whether a running leader has either `write` itself or the same value from a retry by the client.
 fn survives(write: &Write, nodes: &[NodeState<MultiLeader>]) -> bool {
-    nodes.iter().filter(|node| is_running(node)).any(|node| {
-        let stored = node.disk.store.get(&write.key);
-        node.disk.known.contains(write.version.dot)
-            || stored.is_some_and(|stored| stored.iter().any(|version| version.value == write.version.value))
-    })
+    nodes.iter().filter(|node| is_running(node)).any(|node| stores(node, write))
+}
+
+fn stores(node: &NodeState<MultiLeader>, write: &Write) -> bool {
+    let stored = node.disk.store.get(&write.key);
+    node.disk.known.contains(write.version.dot)
+        || stored.is_some_and(|stored| stored.iter().any(|version| version.value == write.version.value))
+}
+
+fn holds_back(node: &NodeState<MultiLeader>, write: &Rc<Write>) -> bool {
+    matches!(&node.state, Some(MultiLeader::Leader(leader)) if leader.held_back.contains(write))
 }

@@ -6,6 +6,7 @@
 use super::message::Message;
 use super::write::Write;
 use super::{Context, Disk, Timer, Topology, story};
+use crate::replica_ids::{host, replica_id};
 use netsplit_kit::client::{self, Answer};
 use netsplit_kit::conflicts::rival;
 use netsplit_kit::dotted_versions::{Dot, Siblings, Version, VersionSet, missing};
@@ -51,7 +52,7 @@ impl Leader {
         // Applying one write can unblock others.
         while let Some(place) = self.held_back.iter().position(|write| is_deliverable(write, cx)) {
             let write = self.held_back.remove(place);
-            narrate!(cx, story::COPIES, write.to_string(), write.version.dot.node);
+            narrate!(cx, story::COPIES, write.to_string(), host(write.version.dot.node));
             apply(&write, cx);
             replicate(&write, cx);
         }
@@ -106,10 +107,10 @@ fn on_request(origin: RequestId, op: Op, cx: &mut Context) {
 /// Creates a write whose timestamp is higher than any seen so far, even if the local clock is behind (Lamport
 /// 1978).
 fn new_write(origin: RequestId, key: Rc<str>, value: Rc<str>, cx: &mut Context) -> Rc<Write> {
-    let Disk { known, made, latest, .. } = &mut *cx.disk;
+    let Disk { known, made, latest, wipes, .. } = &mut *cx.disk;
     *made += 1;
     let stamp = if cx.config.after_seen { cx.now.max(*latest + 1) } else { cx.now };
-    let dot = Dot { node: cx.me, count: *made };
+    let dot = Dot { node: replica_id(cx.me, *wipes), count: *made };
     Rc::new(Write {
         origin,
         key,
@@ -152,7 +153,7 @@ fn is_deliverable(write: &Write, cx: &Context) -> bool {
 /// Sends a write to other leaders. In the all-to-all topology, only the leader that accepted the write sends
 /// it. In a ring, each leader forwards it until every leader has it.
 fn replicate(write: &Rc<Write>, cx: &mut Context) {
-    let maker = write.version.dot.node;
+    let maker = host(write.version.dot.node);
     let to = if cx.config.links == Topology::Ring {
         Tally::default().with(neighbour(1, cx)).without(maker)
     } else if maker == cx.me {

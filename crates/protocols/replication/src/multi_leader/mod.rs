@@ -102,6 +102,11 @@ impl Protocol for MultiLeader {
         (0..config.servers).map(leader).chain((0..config.clients).map(client)).collect()
     }
 
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        new.wipes = old.wipes.wrapping_add(1);
+        new.is_destroyed = old.is_destroyed;
+    }
+
     fn start(kind: Kind, cx: &mut Context) -> Self {
         match kind {
             Kind::Leader if cx.disk.is_destroyed => MultiLeader::Destroyed,

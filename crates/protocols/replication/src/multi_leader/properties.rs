@@ -2,9 +2,13 @@
 
 use super::durability::{DurabilityMonitor, is_running};
 use super::{Config, Disk, MultiLeader, Topology, Write, story};
+use crate::delivery::DeliveryMonitor;
+use crate::replica_ids::{host, replica_id};
 use netsplit_sim::{
-    Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription, PropertyReport,
+    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
+    PropertyReport, StoryLine,
 };
+use std::rc::Rc;
 
 /// The deadline for all writes to be replicated, in µs after the last fault.
 const EVERYWHERE_WITHIN: Micros = 5_000_000;
@@ -26,8 +30,8 @@ netsplit_sim::properties! {
          that have burnt down don't count, and neither do the writes that they accepted.", eventually EVERYWHERE_WITHIN;
     DURABILITY "Acknowledged Writes Survive":
         "Acknowledged writes stay readable while a data centre is down. Asynchronous replication doesn't \
-         guarantee this, even with all rules on. Only reads are checked, so a loss goes unnoticed here until \
-         a client reads that key. One read that misses a write because no running leader has it is a \
+         guarantee this, even with all rules on. It's violated as soon as no leader has the write, not \
+         counting copies in flight. One read that misses a write because no running leader has it is also a \
          violation, even if a restart brings the write back later. Writes that lose a conflict don't count. \
          Under last write wins, a write also stops counting once a later write to the same key \
          has been acknowledged, whatever their timestamps.";
@@ -39,6 +43,7 @@ pub struct Monitors {
     /// How many entries of each leader's log have been checked.
     checked: Vec<usize>,
     durability: DurabilityMonitor,
+    delivery: DeliveryMonitor<Rc<Write>>,
 }
 
 impl Properties for MultiLeader {
@@ -57,18 +62,25 @@ impl Properties for MultiLeader {
         }
         monitors.checked.resize(servers, 0);
         let Some(checked) = monitors.checked.get_mut(node.index()) else { return };
-        if !is_running(slot) {
-            return monitors.durability.report_losses(seen.nodes, report);
-        }
         let disk = &slot.disk;
-        if *checked == disk.log.len() {
+        let checked = std::mem::replace(checked, disk.log.len());
+        for write in disk.log.iter_from(checked) {
+            check_applied(node, write, disk, report);
+            monitors.durability.on_applied(node, write, seen.nodes);
+            if write.version.dot.node == replica_id(node, disk.wipes) {
+                monitors.delivery.add(seen.when.at, write.clone());
+            }
+        }
+        monitors.delivery.observe(seen, seen.config.servers, |disk, write| {
+            let author = &seen.nodes[host(write.version.dot.node).index()];
+            disk.known.contains(write.version.dot) || disk.is_destroyed || author.disk.is_destroyed
+        });
+        if !is_running(slot) {
+            return monitors.durability.report_losses(seen.nodes, DURABILITY, report);
+        }
+        if checked == disk.log.len() {
             return;
         }
-        for write in disk.log.iter_from(*checked) {
-            check_applied(node, write, disk, report);
-            monitors.durability.on_applied(node, write);
-        }
-        *checked = disk.log.len();
         let others = seen.nodes[..servers].iter().enumerate().map(|(i, slot)| (NodeId::from(i), &slot.disk));
         for (other, theirs) in others.filter(|(other, _)| *other != node) {
             check_convergence((node, disk), (other, theirs), seen.config, report);
@@ -91,11 +103,28 @@ impl Properties for MultiLeader {
         let servers = &slots[..config.servers as usize];
         servers.iter().enumerate().all(|(i, slot)| {
             let Some(MultiLeader::Leader(leader)) = &slot.state else { return true };
-            let own = slot.disk.log.iter().rev().filter(|write| write.version.dot.node == NodeId::from(i));
+            let id = replica_id(NodeId::from(i), slot.disk.wipes);
+            let own = slot.disk.log.iter().rev().filter(|write| write.version.dot.node == id);
             let mut old = own.skip_while(|write| write.made + RECENT > leader.last_catch_up);
             let Some(last) = old.next().map(|write| write.version.dot) else { return true };
             servers.iter().all(|other| other.disk.is_destroyed || other.disk.known.contains_all_up_to(last))
         })
+    }
+
+    fn waiting_since(_: usize, monitors: &Monitors) -> Option<Micros> {
+        monitors.delivery.waiting_since()
+    }
+
+    fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        monitors.delivery.describe_wait(ToString::to_string).filter(|_| property == EVERY_WRITE_EVERYWHERE)
+    }
+
+    fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], _: &Config) {
+        run.only_for(&[EVERY_WRITE_EVERYWHERE, DURABILITY], |run| run.assume_disks_survive(&["server"]));
+        if let Some(write) = &monitors.durability.stranded {
+            let line = story::ALL_COPIES_DOWN.fill_placeholders([write.to_string().into()]);
+            run.only_for(&[DURABILITY], |run| run.add_broken(line));
+        }
     }
 }
 
@@ -110,7 +139,7 @@ fn check_applied(node: NodeId, write: &Write, disk: &Disk, report: &mut Property
         );
     }
     let is_stored = disk.store.get(&write.key).is_some_and(|stored| stored.cover(version.dot));
-    if version.dot.node == node && !is_stored {
+    if version.dot.node == replica_id(node, disk.wipes) && !is_stored {
         report.add_violation(
             NOT_BEATEN,
             &[node],

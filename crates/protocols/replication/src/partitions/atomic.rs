@@ -70,6 +70,7 @@ impl Server {
         if let Some(value) = round.op.value.clone() {
             let latest = round.found.iter().map(|version| version.stamp).max().unwrap_or(0);
             let version = cx.disk.version(cx.me, &key, value, latest + 1);
+            self.created = Some((round.origin, version.clone()));
             round.found = Siblings::one(version);
         } else if round.found.is_empty() || !cx.config.write_back {
             return finish(&round, cx);

@@ -4,21 +4,23 @@
 use super::message::{Answer, Message};
 use super::server::{Server, merge_versions};
 use super::{Context, story};
-use netsplit_kit::dotted_versions::Siblings;
+use netsplit_kit::dotted_versions::{Siblings, Version};
 use netsplit_kit::kv::RequestId;
 use netsplit_sim::narrate;
 use std::rc::Rc;
 
-/// Acknowledges a write immediately and replicates it asynchronously.
-pub fn write(origin: RequestId, key: &Rc<str>, value: Rc<str>, cx: &mut Context) {
+/// Acknowledges a write immediately and replicates it asynchronously. Returns the new version.
+pub fn write(origin: RequestId, key: &Rc<str>, value: Rc<str>, cx: &mut Context) -> Rc<Version> {
     narrate!(cx, story::ALONE, format!("{key}←{value}"), origin.client);
     let stamp = cx.now.max(cx.disk.latest + 1);
-    let new = Siblings::one(cx.disk.version(cx.me, key, value, stamp));
+    let version = cx.disk.version(cx.me, key, value, stamp);
+    let new = Siblings::one(version.clone());
     merge_versions(key, &new, cx);
     for other in Server::others(cx) {
         cx.send(other, Message::New(key.clone(), new.clone()));
     }
     cx.send(origin.client, Message::ClientReply { origin, answer: Answer::Done(None) });
+    version
 }
 
 /// Answers a read from this server's replica, which might be stale.

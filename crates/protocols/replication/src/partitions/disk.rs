@@ -1,5 +1,6 @@
 //! The state that survives a server's crash.
 
+use crate::replica_ids::replica_id;
 use netsplit_kit::dotted_versions::{Dot, Siblings, Version, VersionSet};
 use netsplit_sim::{Micros, NodeId, SortedMap};
 use serde::Serialize;
@@ -24,11 +25,15 @@ pub struct Disk {
     /// When this server last received a client's write, in µs on its local clock. Only the liveness check
     /// uses this.
     pub changed: Micros,
+    /// How many disks the node has lost. This stands in for a random replica id.
+    #[serde(skip)]
+    pub wipes: u8,
 }
 
 impl Disk {
     /// Creates a version of `key` that supersedes every version that this server has seen.
     pub fn version(&mut self, node: NodeId, key: &Rc<str>, value: Rc<str>, stamp: u64) -> Rc<Version> {
+        let node = replica_id(node, self.wipes);
         let count = self.made.get_or_insert_default(key.clone());
         *count += 1;
         let (dot, past) = (Dot { node, count: *count }, self.seen.get(key).cloned().unwrap_or_default());

@@ -13,6 +13,7 @@ mod atomic;
 mod available;
 mod client;
 mod disk;
+mod durability;
 pub mod lab;
 mod message;
 pub mod parameters;
@@ -87,6 +88,12 @@ impl Protocol for Register {
         let server = |place| seat('n', place, Kind::Server, noun!("server"), StagePosition::Ring);
         let client = |place| seat('c', place, Kind::Client, noun!("client"), StagePosition::Side);
         (0..config.servers).map(server).chain((0..config.clients).map(client)).collect()
+    }
+
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        new.wipes = old.wipes.wrapping_add(1);
+        // A real server wouldn't get the replies to its earlier rounds, because its connections are new.
+        new.rounds = old.rounds;
     }
 
     fn start(kind: Kind, cx: &mut Context) -> Self {

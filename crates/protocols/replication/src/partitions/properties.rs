@@ -1,10 +1,12 @@
 //! The properties. Every strategy is judged on both halves of the CAP theorem, and gives up one of them.
 
+use super::durability::Durability;
 use super::{Config, Level, Register, story};
+use crate::losses;
 use netsplit_kit::linearizability_monitor::LinearizabilityMonitor;
 use netsplit_kit::model::Model;
 use netsplit_sim::{
-    Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Outcome, Properties,
+    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Outcome, Properties,
     PropertyDescription, PropertyReport, SharedVec, SortedMap, StoryLine,
 };
 use std::rc::Rc;
@@ -30,12 +32,14 @@ netsplit_sim::properties! {
     CONVERGENCE "Convergence":
         "All replicas eventually agree. Once clients stop writing, the replicas end up with the same \
          data.", eventually CONVERGES_WITHIN;
+    DURABILITY "Durability": losses::ABOUT;
 }
 
 /// The state that the property checks keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     answers: LinearizabilityMonitor,
+    durability: Durability,
     /// Whether linearizability has been violated.
     pub is_inconsistent: bool,
     /// Whether availability has been violated.
@@ -110,6 +114,7 @@ impl Properties for Register {
                 monitors.answers.on_no_effect(&request.what.op.key, request.operation);
             }
         }
+        monitors.durability.observe(seen, DURABILITY, report);
     }
 
     /// No store is both linearizable and available during a partition (Gilbert and Lynch 2002, theorem 1).
@@ -130,6 +135,11 @@ impl Properties for Register {
         };
         let same = |pair: &[NodeState<Self>]| pair[0].disk.store == pair[1].disk.store;
         !servers.iter().all(is_idle) || servers.windows(2).all(same)
+    }
+
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &Config) {
+        run.only_for(&[ATOMIC, DURABILITY], |run| run.assume_disks_survive(&["server"]));
+        run.give_up(if config.is_cp() { &[AVAILABILITY] } else { &[ATOMIC] }, &["strategy"]);
     }
 }
 

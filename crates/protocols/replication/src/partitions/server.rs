@@ -5,7 +5,7 @@ use super::message::{Level, Message};
 use super::parameters::Coordination;
 use super::{Context, Timer, available};
 use netsplit_kit::conflicts::rival;
-use netsplit_kit::dotted_versions::Siblings;
+use netsplit_kit::dotted_versions::{Siblings, Version};
 use netsplit_kit::kv::{Op, RequestId};
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{Micros, NodeId};
@@ -24,13 +24,16 @@ pub struct Server {
     /// The request that the latest event refused, if any. Only the monitors read it.
     #[serde(skip)]
     pub refused: Option<(RequestId, Op)>,
+    /// The latest version that this server has created, and the request for it. Only the monitors read it.
+    #[serde(skip)]
+    pub created: Option<(RequestId, Rc<Version>)>,
 }
 
 impl Server {
     /// Creates the server's state and schedules the first round of anti-entropy.
     pub fn start(cx: &mut Context) -> Self {
         cx.set_timer(Timer::Spread, cx.config.spread);
-        Server { rounds: Vec::new(), last_sync: cx.now, last: cx.me, refused: None }
+        Server { rounds: Vec::new(), last_sync: cx.now, last: cx.me, refused: None, created: None }
     }
 
     /// Returns all servers except this one.
@@ -75,7 +78,9 @@ impl Server {
         }
         match (cx.config.coordination(), op) {
             (Coordination::Ask(quorum), op) if level == Level::Default => self.begin(origin, op, quorum, cx),
-            (_, Op { key, value: Some(value) }) => available::write(origin, &key, value, cx),
+            (_, Op { key, value: Some(value) }) => {
+                self.created = Some((origin, available::write(origin, &key, value, cx)))
+            }
             (_, Op { key, value: None }) => available::read(origin, &key, cx),
         }
     }

@@ -19,7 +19,7 @@ pub fn view(number: u64) -> Epoch {
 pub struct Disk {
     /// The highest view that this server has seen. The server takes no part in earlier views.
     pub view: u64,
-    /// The last view in which this server's log matched the primary's.
+    /// The last view in which this server's log matched the primary's, or 0 after a wipe.
     pub copied: u64,
     pub log: Log,
     /// The index of the last update that this server treats as committed. A primary waits for its backups

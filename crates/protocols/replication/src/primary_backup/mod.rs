@@ -115,6 +115,12 @@ impl Protocol for PrimaryBackup {
         (0..config.servers).map(server).chain((0..config.clients).map(client)).collect()
     }
 
+    /// A server with a new disk comes back as a backup, and never reuses a view. The view number stands in for
+    /// Redis's random replication id.
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        new.view = old.view;
+    }
+
     fn start(kind: Kind, cx: &mut Context) -> Self {
         match kind {
             Kind::Server => PrimaryBackup::Server(Server::start(cx)),

@@ -1,11 +1,12 @@
 //! The guarantees of primary-backup replication, checked after every event.
 
-use super::{Log, PrimaryBackup, Role, Server, story};
+use super::{Candidate, Config, Log, PrimaryBackup, Role, Server, story};
+use crate::losses::report_loss;
 use netsplit_kit::kv::{Op, RequestId, Update};
 use netsplit_kit::model::Model;
 use netsplit_sim::{
-    MonitorContext, NodeId, NodeState, Operation, Outcome, Properties, PropertyDescription, PropertyReport,
-    SharedVec, Value,
+    Assumptions, MonitorContext, NodeId, NodeState, Operation, Outcome, Properties, PropertyDescription,
+    PropertyReport, SharedVec, Value,
 };
 
 /// The specification of the service as clients see it: a key-value store.
@@ -52,8 +53,8 @@ pub struct Monitors {
     current: Snapshot,
     /// For each entry of `current`, whether it has been acknowledged or read.
     told: SharedVec<Told>,
-    /// The longest log of the latest view.
-    longest: Snapshot,
+    /// The longest log of each view that a server is still in.
+    longest: Vec<Snapshot>,
 }
 
 impl Properties for PrimaryBackup {
@@ -68,10 +69,11 @@ impl Properties for PrimaryBackup {
             let ended = seen.operations.ended.iter();
             for operation in ended.filter_map(|number| seen.operations.operation_by_number(*number)) {
                 monitors.on_reply(operation, *server, *write, report);
+                monitors.check_copies(seen, report);
             }
             return;
         }
-        monitors.same_order(seen.node, slot, report);
+        monitors.same_order(seen, report);
         // Without stable storage, every server can forget the latest view, so view numbers can restart.
         let servers = &seen.nodes[..seen.config.servers as usize];
         if servers.iter().all(|server| server.disk.view < monitors.current.view) {
@@ -79,6 +81,14 @@ impl Properties for PrimaryBackup {
         }
         if let Some(PrimaryBackup::Server(Server { role: Role::Primary(_), .. })) = &slot.state {
             monitors.follow_primary(seen.node, slot, report);
+        }
+        monitors.check_copies(seen, report);
+    }
+
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &Config) {
+        run.assume_disks_survive(&["server"]);
+        if config.fallback > 0 {
+            run.give_up(&[NOTHING_LOST, NO_DIRTY_READ], &["fallback"]);
         }
     }
 }
@@ -148,30 +158,67 @@ impl Monitors {
         }
     }
 
-    fn same_order(&mut self, node: NodeId, slot: &NodeState<PrimaryBackup>, report: &mut PropertyReport) {
-        let (view, log) = (slot.disk.copied, &slot.disk.log);
-        if view > self.longest.view {
-            self.longest = Snapshot { view, node, log: log.clone() };
-        }
-        if view < self.longest.view {
+    /// Checks that some server has each write that was acknowledged or read. Otherwise, no later primary can have it.
+    fn check_copies(&mut self, seen: &MonitorContext<PrimaryBackup>, report: &mut PropertyReport) {
+        let (wanted, end) = (&self.current.log, self.told.len() as u64);
+        let logs = || seen.nodes.iter().flat_map(logs_of);
+        if logs().any(|log| log.last_index() >= end && log.fingerprint(end) == wanted.fingerprint(end)) {
             return;
         }
-        let both = log.last_index().min(self.longest.log.last_index());
+        let kept = logs().map(|log| log.common_prefix(wanted)).max().unwrap_or(0);
+        let mut needed = kept;
+        for (index, entry) in (kept + 1..=end).zip(wanted.from(kept + 1)) {
+            let write = &entry.command;
+            if logs().any(|log| log.from(1).any(|entry| entry.command == *write)) {
+                needed = index;
+                continue;
+            }
+            let told = self.told.get(index as usize - 1).copied().unwrap_or_default();
+            if told.acknowledged_by.is_some() {
+                report_loss(write.origin.client, write.to_string(), NOTHING_LOST, report);
+            }
+            if let Some(client) = told.reader {
+                let line = story::READ_IS_GONE.fill_placeholders([client.into(), write.to_string().into()]);
+                report.add_violation(NO_DIRTY_READ, &[client], line);
+            }
+        }
+        self.told.truncate(needed as usize);
+    }
+
+    fn same_order(&mut self, seen: &MonitorContext<PrimaryBackup>, report: &mut PropertyReport) {
+        let (node, disk) = (seen.node, &seen.nodes[seen.node.index()].disk);
+        let (view, log) = (disk.copied, &disk.log);
+        let Some(longest) = self.longest.iter_mut().find(|longest| longest.view == view) else {
+            self.longest.retain(|old| seen.nodes.iter().any(|server| server.disk.copied == old.view));
+            return self.longest.push(Snapshot { view, node, log: log.clone() });
+        };
+        let both = log.last_index().min(longest.log.last_index());
         let op = |log: &Log, index| log.get(index).map(|entry| entry.command.op.clone());
         // Compare only the operations: entries that differ only in their view produce the same data.
-        let mut unequal = log.common_prefix(&self.longest.log) + 1..=both;
-        if let Some(index) = unequal.find(|index| op(log, *index) != op(&self.longest.log, *index)) {
+        let mut unequal = log.common_prefix(&longest.log) + 1..=both;
+        if let Some(index) = unequal.find(|index| op(log, *index) != op(&longest.log, *index)) {
             let update =
                 |log: &Log| log.get(index).map(|entry| entry.command.to_string()).unwrap_or_default();
-            let (one, other) = (update(&self.longest.log), update(log));
+            let (one, other) = (update(&longest.log), update(log));
             let args = [index.into(), Value::Epoch(super::view(view)), Value::Text(one), Value::Text(other)];
             report.add_violation(
                 SAME_ORDER,
-                &[node, self.longest.node],
+                &[node, longest.node],
                 story::ORDERS_DIFFER.fill_placeholders(args),
             );
         } else if log.last_index() > both {
-            self.longest = Snapshot { view, node, log: log.clone() };
+            *longest = Snapshot { view, node, log: log.clone() };
         }
     }
+}
+
+/// Returns a node's own log and, for a candidate, the one that it has collected.
+fn logs_of(slot: &NodeState<PrimaryBackup>) -> impl Iterator<Item = &Log> {
+    let collected = match &slot.state {
+        Some(PrimaryBackup::Server(Server { role: Role::Candidate(Candidate { newest, .. }), .. })) => {
+            newest.as_ref()
+        }
+        _ => None,
+    };
+    std::iter::once(&slot.disk.log).chain(collected.map(|(_, state)| &state.log))
 }

@@ -37,8 +37,8 @@ pub enum Role {
 }
 
 impl Server {
-    /// Starts or restarts a server. n1 is the first primary; a server that restarts with its disk intact is
-    /// always a backup.
+    /// Starts or restarts a server. n1 is the first primary; a server that restarts is a backup, unless it has
+    /// no stable storage.
     pub fn start(cx: &mut Context) -> Self {
         if !cx.config.stable && cx.disk.view > 0 {
             *cx.disk = super::Disk::default();
@@ -94,7 +94,10 @@ impl Server {
                 }
             }
             Message::Heartbeat { view } => {
-                self.accepts_primary(from, view, cx);
+                // The primary still believes that a wiped backup is up to date.
+                if self.accepts_primary(from, view, cx) && cx.disk.copied == 0 {
+                    cx.send(from, Message::Missed { view });
+                }
             }
         }
     }

@@ -27,4 +27,5 @@ netsplit_sim::story! {
     ROLLED_BACK "primary-backup.rolled-back" "{0} is the primary but lacks {1}, although {2} has read that value.";
     LOST "primary-backup.lost" "{0} is the primary but lacks {1}, which {2} has acknowledged to {3}.";
     ORDERS_DIFFER "primary-backup.orders-differ" "In {1}, update {0} is {2} on one server and {3} on another.";
+    READ_IS_GONE "primary-backup.read-is-gone" "{0} has read {1}, but no server has that write any more.";
 }

@@ -20,7 +20,7 @@ pub struct Candidate {
     /// The servers that have sent their logs.
     pub heard: Tally,
     /// The newest log received so far, and the server that sent it.
-    newest: Option<(NodeId, State)>,
+    pub(super) newest: Option<(NodeId, State)>,
 }
 
 impl Server {

@@ -115,6 +115,13 @@ impl Protocol for Quorum {
         wars::delays(config.distribution)
     }
 
+    /// A node with a new disk never reuses the id of a version or an operation. Riak gives it a new actor id; here,
+    /// its counters carry on. The monitors' fields aren't really on the disk.
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        (new.made, new.operations) = (old.made, old.operations);
+        (new.changes, new.deleted, new.purged) = (old.changes + 1, old.deleted, old.purged);
+    }
+
     fn start(kind: Kind, cx: &mut Context) -> Self {
         match kind {
             Kind::Replica => Quorum::Replica(Replica::start(cx)),

@@ -9,11 +9,11 @@ use super::partitioning::home;
 use super::replication::replicas;
 use super::tombstones::{TOMBSTONE, is_tombstone, live};
 use super::{Config, Quorum, story};
-use netsplit_kit::dotted_versions::{Dot, Siblings, VersionSet};
+use netsplit_kit::dotted_versions::{Dot, Siblings, Version, VersionSet};
 use netsplit_kit::model::Model;
 use netsplit_sim::{
-    MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Outcome, Properties, PropertyDescription,
-    PropertyReport, SortedMap,
+    Assumptions, MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Outcome, Properties,
+    PropertyDescription, PropertyReport, SortedMap,
 };
 use std::rc::Rc;
 
@@ -60,6 +60,15 @@ struct Acknowledged {
     regime: u32,
     /// The event in which the client began the write.
     began: u64,
+    /// See [`Pending::older`].
+    older: Vec<Rc<Version>>,
+}
+
+impl Acknowledged {
+    /// Whether a read has found only versions that existed before this write began.
+    fn is_newer_than(&self, found: &Siblings) -> bool {
+        !found.is_empty() && found.iter().all(|version| self.older.contains(version))
+    }
 }
 
 /// An outstanding request, with the number of its regime and, for a read, the writes that it must see.
@@ -69,6 +78,9 @@ struct Pending {
     number: u32,
     regime: u32,
     must: Vec<Acknowledged>,
+    /// The stored versions of the key when the request began, if version numbers might have been reused. They
+    /// can't include this request's write, even if their vector clocks say so.
+    older: Vec<Rc<Version>>,
 }
 
 /// The state that the property checks keep between events.
@@ -81,6 +93,8 @@ pub struct Monitors {
     regimes: u32,
     /// Whether last write wins has been in effect at any time. Versions that it discarded can't be recovered.
     last_write_has_won: bool,
+    /// Whether nodes have been allowed to forget their version numbers at any time.
+    are_numbers_reused: bool,
     /// The last observed change count of each node's disk.
     changes: Vec<u32>,
     pub(super) activity: Activity,
@@ -98,6 +112,7 @@ impl Properties for Quorum {
             monitors.regimes += 1;
         }
         monitors.last_write_has_won |= !seen.config.siblings;
+        monitors.are_numbers_reused |= !seen.config.persist;
         let slot = &seen.nodes[seen.node.index()];
         if let Some(Quorum::Replica(replica)) = &slot.state {
             monitors.activity.watch(replica, seen.nodes, seen.config);
@@ -141,6 +156,11 @@ impl Properties for Quorum {
         hints.all(|((_, key), _)| is_busy(key, ring))
             && stored.all(|(key, _)| is_busy(key, ring) || agree(key, ring, config))
     }
+
+    /// Anti-entropy refills a new disk, but until then, a read quorum can miss an acknowledged write.
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], _: &Config) {
+        run.assume_disks_survive(&["node"]);
+    }
 }
 
 impl Monitors {
@@ -176,7 +196,9 @@ impl Monitors {
             match (&told.stored, &pending) {
                 (Some(version), _) => {
                     let regime = pending.as_ref().map_or(0, |pending| pending.regime);
-                    let write = Acknowledged { version: version.clone(), regime, began: operation.events.0 };
+                    let older = pending.as_ref().map(|pending| pending.older.clone()).unwrap_or_default();
+                    let write =
+                        Acknowledged { version: version.clone(), regime, older, began: operation.events.0 };
                     self.acknowledge(&operation.key, write, &told.seen);
                     self.no_lost_write(seen, report);
                     self.activity.on_success(operation.client, false);
@@ -186,7 +208,7 @@ impl Monitors {
                     let is_fresh =
                         self.fresh_read(seen, operation, (&told.found, &reflected), pending, report);
                     self.activity.on_success(operation.client, !is_fresh);
-                    self.read_your_writes(operation, told, &reflected, report);
+                    self.read_your_writes(operation, told, &reflected, pending, report);
                 }
                 (None, None) => {}
             }
@@ -198,11 +220,18 @@ impl Monitors {
         let begun = seen.operations.history.iter_from(seen.operations.first_new_operation as usize);
         for (number, operation) in (seen.operations.first_new_operation..).zip(begun) {
             let must = self.acknowledged.get(&*operation.key).cloned().unwrap_or_default();
+            let nodes = seen.nodes.iter().filter(|_| self.are_numbers_reused);
+            let older = nodes
+                .flat_map(|node| node.disk.copies(&operation.key))
+                .flat_map(Siblings::iter)
+                .cloned()
+                .collect();
             Rc::make_mut(&mut self.pending).push(Pending {
                 client: operation.client,
                 number,
                 regime: self.regimes,
                 must,
+                older,
             });
             self.activity.on_begin(operation, seen.config);
         }
@@ -236,7 +265,9 @@ impl Monitors {
             // After a delete, an empty result is correct even if it comes from a replica that missed the
             // delete.
             let makes_no_difference = *must.version.value == *TOMBSTONE && live(found).is_empty();
-            !reflected.contains(must.version.dot) && must.began >= ended && !makes_no_difference
+            (!reflected.contains(must.version.dot) || must.is_newer_than(found))
+                && must.began >= ended
+                && !makes_no_difference
         };
         let Some(missing) = pending.must.iter().rfind(missed) else { return true };
         let (client, key, value) = (operation.client, operation.key.as_str(), &*missing.version.value);
@@ -261,11 +292,19 @@ impl Monitors {
         operation: &Operation,
         read: &ClientOutcome,
         reflected: &VersionSet,
+        pending: &Pending,
         report: &mut PropertyReport,
     ) {
         let winner = read.own.winner(&read.found).filter(|_| self.last_write_has_won);
         let is_replaced = winner.is_some_and(|winner| !read.own.has_overwritten(winner));
-        if !is_replaced && !reflected.covers(&read.own.versions) {
+        let is_own = |must: &&Acknowledged| {
+            read.own
+                .last
+                .as_ref()
+                .is_some_and(|own| (own.dot, &own.value) == (must.version.dot, &must.version.value))
+        };
+        let is_older = pending.must.iter().filter(is_own).any(|own| own.is_newer_than(&read.found));
+        if !is_replaced && (is_older || !reflected.covers(&read.own.versions)) {
             let line =
                 story::FORGOT_OWN.fill_placeholders([operation.client.into(), operation.key.as_str().into()]);
             report.add_violation(READ_YOUR_WRITES, &[operation.client], line);
@@ -274,9 +313,8 @@ impl Monitors {
 
     fn no_lost_write(&self, seen: &MonitorContext<Quorum>, report: &mut PropertyReport) {
         for (key, acknowledged) in &*self.acknowledged {
-            let is_lost = |one: &&Acknowledged| {
-                !seen.nodes.iter().any(|slot| accounts_for(&slot.disk, key, &one.version))
-            };
+            let is_lost =
+                |one: &&Acknowledged| !seen.nodes.iter().any(|slot| accounts_for(&slot.disk, key, one));
             if let Some(lost) = acknowledged.iter().find(is_lost) {
                 let args = [(&**key).into(), (&*lost.version.value).into()];
                 report.add_violation(NO_LOST_WRITE, &[seen.node], story::LOST.fill_placeholders(args));
@@ -328,10 +366,10 @@ fn no_resurrection(node: NodeId, disk: &Disk, report: &mut PropertyReport) {
 }
 
 /// Returns whether a node has `write` or a version that replaces it, or has purged it after a delete.
-fn accounts_for(disk: &Disk, key: &str, write: &AcknowledgedVersion) -> bool {
+fn accounts_for(disk: &Disk, key: &str, Acknowledged { version: write, older, .. }: &Acknowledged) -> bool {
     let is_stored = disk.copies(key).flat_map(Siblings::iter).any(|version| {
         let same = version.dot == write.dot && version.value == write.value;
-        same || version.past.contains(write.dot)
+        same || version.past.contains(write.dot) && !older.contains(version)
     });
     is_stored || disk.purged.get(key).is_some_and(|purged| purged.contains(write.dot))
 }

@@ -131,6 +131,15 @@ impl Protocol for SplitBrain {
         replicas.chain((0..config.workers).map(worker)).chain([storage, power]).collect()
     }
 
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        match (new, old) {
+            // The count stands in for a random boot id, which needs no disk.
+            (Disk::Worker { boots }, Disk::Worker { boots: before }) => *boots = before,
+            (Disk::Storage(account), Disk::Storage(before)) => account.due = before.due,
+            _ => {}
+        }
+    }
+
     fn start(kind: Kind, cx: &mut Context) -> Self {
         match kind {
             Kind::Replica => SplitBrain::Replica,

@@ -6,9 +6,11 @@ use super::fencing::FencingToken;
 use super::message::StorageOperation;
 use super::storage::{Account, Entry, Verdict};
 use super::worker::Worker;
-use super::{Disk, SplitBrain, story};
+use super::{Config, Disk, SplitBrain, story};
+use crate::leases::assume_steady_clocks;
 use netsplit_sim::{
-    Health, Micros, MonitorContext, NodeId, NodeState, Properties, PropertyDescription, PropertyReport,
+    Assumptions, Health, Micros, MonitorContext, NodeId, NodeState, Properties, PropertyDescription,
+    PropertyReport,
 };
 
 netsplit_sim::properties! {
@@ -66,12 +68,21 @@ impl Properties for SplitBrain {
     /// executed.
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         monitors.one_holder(seen, report);
-        if let Disk::Storage(account) = &seen.nodes[seen.node.index()].disk
-            && let Some(entry) = monitors.just_done(account)
-        {
-            monitors.one_effective_writer(entry, seen.node, report);
+        if let Disk::Storage(account) = &seen.nodes[seen.node.index()].disk {
+            if let Some(entry) = monitors.just_done(account) {
+                monitors.one_effective_writer(entry, seen.node, report);
+            }
             balance(account, seen.node, report);
         }
+    }
+
+    /// Only the lease depends on clocks. Fencing tokens and STONITH don't.
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &Config) {
+        run.assume_disks_survive(&["replica", "storage"]);
+        let nodes = config.storage().index();
+        run.only_for(&[ONE_HOLDER], |run| {
+            assume_steady_clocks(run, nodes, &["replica", "worker"], config.epsilon, config.lease);
+        });
     }
 }
 

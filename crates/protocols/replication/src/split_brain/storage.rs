@@ -55,7 +55,8 @@ pub struct Entry {
 pub struct Account {
     /// The current balance, in euros.
     pub balance: u64,
-    /// The sum of all acknowledged deposits, in euros.
+    /// The sum of all acknowledged deposits, in euros. This is what the workers were promised, so it survives a
+    /// wipe. The storage never acts on it.
     pub due: u64,
     /// The newest lease under which a request has been executed.
     pub newest: Option<FencingToken>,

@@ -1,6 +1,7 @@
 //! How messages are labelled and inspected.
 
 use crate::consistency::Message;
+use crate::replica_ids::vector;
 use netsplit_kit::client::{Answer, request_fields};
 use netsplit_sim::{InspectorField, Label, MessageRole, MessageStyle, Tone, Value, label};
 use netsplit_text::{msg, t, tn};
@@ -38,16 +39,16 @@ impl netsplit_sim::Message for Message {
                 let updates = updates.iter().map(|update| Value::Text(update.to_string())).collect();
                 vec![(msg!("updates"), Value::List(updates))]
             }
-            Message::Have(history) => vec![(msg!("has"), history.vector())],
+            Message::Have(history) => vec![(msg!("has"), vector(history))],
             Message::Order { origin, op } => request_fields(*origin, op),
             Message::ClientRequest { origin, op, token } => {
-                let token = token.iter().map(|token| (msg!("causal token"), token.vector()));
+                let token = token.iter().map(|token| (msg!("causal token"), vector(token)));
                 request_fields(*origin, op).into_iter().chain(token).collect()
             }
             Message::ClientReply(reply) => vec![
                 (msg!("request ID"), u64::from(reply.origin.serial).into()),
                 (msg!("value"), reply.value().as_deref().into()),
-                (msg!("causal token"), reply.token.vector()),
+                (msg!("causal token"), vector(&reply.token)),
             ],
         };
         pairs.into_iter().map(|(name, value)| InspectorField { name, value, disk: false }).collect()

@@ -4,6 +4,7 @@ use super::commands::COMMANDS;
 use super::picture;
 use crate::consistency::client::usual_server;
 use crate::consistency::{Config, Disk, Kind, Message, Monitors, Server, SharedMemory, Timer, Update};
+use crate::replica_ids::vector;
 use netsplit_sim::{
     CommandParser, CommandSpec, Glyph, GlyphShape, LogCell, LogGridRow, NodeContext, NodeId, NodeState,
     NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
@@ -36,14 +37,14 @@ impl ProtocolView for SharedMemory {
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
         if node.kind == Kind::Server {
             out.add_disk_field(msg!("data"), data(node.disk));
-            out.add_disk_field(msg!("updates"), node.disk.known.vector());
+            out.add_disk_field(msg!("updates"), vector(&node.disk.known));
         }
         match node.state {
             Some(SharedMemory::Server(server)) => view_server(server, out),
             Some(SharedMemory::Client(client)) => {
                 client.view_with(&[(msg!("usual server"), Some(usual_server(node.me, node.config)))], out);
                 if node.config.tokens {
-                    out.add_memory_field(msg!("causal token"), client.memory.token.vector());
+                    out.add_memory_field(msg!("causal token"), vector(&client.memory.token));
                 }
             }
             None => {}

@@ -1,6 +1,7 @@
 //! How messages are drawn and inspected.
 
 use crate::crdt::{Message, Operation, Update};
+use crate::replica_ids::{host, vector};
 use netsplit_sim::{InspectorField, MessageRole, MessageStyle, Tone, Value, label};
 use netsplit_text::{msg, t, tn};
 use std::rc::Rc;
@@ -35,11 +36,11 @@ impl netsplit_sim::Message for Message {
                 let changes = changes.iter().map(|change| Value::Text(described(change))).collect();
                 vec![(msg!("operations"), Value::List(changes))]
             }
-            Message::Have(known) => vec![(msg!("version vector"), known.vector())],
+            Message::Have(known) => vec![(msg!("version vector"), vector(known))],
             Message::State(note, known) => vec![
                 (msg!("text"), note.text.read().into()),
                 (msg!("guests"), Value::Int(note.guests.value())),
-                (msg!("version vector"), known.vector()),
+                (msg!("version vector"), vector(known)),
             ],
         };
         pairs.into_iter().map(|(name, value)| InspectorField { name, value, disk: false }).collect()
@@ -55,7 +56,7 @@ fn described(change: &Rc<Operation>) -> String {
             t!(
                 "{update} after letter {letter}",
                 update,
-                letter = format!("{}.{}", after.count, after.node.0 + 1)
+                letter = format!("{}.{}", after.count, host(after.node).0 + 1)
             )
         }
         _ => update.to_string(),

@@ -3,6 +3,8 @@
 use crate::crdt::operation::brief;
 use crate::crdt::text::{Run, Stamp};
 use crate::crdt::{Disk, Message, Note, Operation, Replica, Text, Update};
+use crate::replica_ids::host;
+use netsplit_kit::dotted_versions::VersionSet;
 use netsplit_sim::{
     Block, Card, Cell, CellState, Group, Icon, NodeId, Part, Payload, PayloadContent, Picture,
     PictureContext, Row, Tone,
@@ -27,7 +29,7 @@ pub fn title(device: NodeId) -> Option<String> {
 }
 
 fn colour(device: NodeId) -> u64 {
-    u64::from(device.0) + 1
+    u64::from(host(device).0) + 1
 }
 
 pub fn picture(world: &World) -> Picture {
@@ -91,7 +93,7 @@ fn original(world: &World) -> Option<Run> {
 }
 
 fn id(count: u32, device: NodeId) -> String {
-    format!("{count}@{}", title(device).unwrap_or_default())
+    format!("{count}@{}", title(host(device)).unwrap_or_default())
 }
 
 fn labelled(text: impl Into<String>, above: String, device: NodeId) -> Cell {
@@ -107,8 +109,11 @@ fn status(world: &World, device: NodeId) -> (String, Tone) {
     let own = world.node(device).disk;
     let others = || world.ids().filter(|other| *other != device).map(|other| world.node(other).disk);
     let has_diverged = |other: &Disk| other.known == own.known && !other.note.looks_like(&own.note);
-    let received: u32 = own.known.parts().map(|(_, count, later)| count + later.len() as u32).sum();
-    let made = own.made + others().map(|other| other.made).sum::<u32>();
+    let size =
+        |known: &VersionSet| known.parts().map(|(_, count, later)| count + later.len() as u32).sum::<u32>();
+    let mut all = own.known.clone();
+    others().for_each(|other| all.join(&other.known));
+    let (received, made) = (size(&own.known), size(&all));
     match made.saturating_sub(received) {
         _ if others().any(has_diverged) => (t!("diverged").to_owned(), Tone::Bad),
         0 if made > 0 && others().all(|other| other.known == own.known) => {

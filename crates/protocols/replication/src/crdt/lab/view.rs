@@ -3,6 +3,7 @@
 use super::commands::COMMANDS;
 use super::picture;
 use crate::crdt::{Config, Message, Monitors, Note, Replica, Timer};
+use crate::replica_ids::{host, vector};
 use netsplit_sim::{
     CommandCall, CommandParser, CommandSpec, DocumentCharacter, DocumentField, DocumentReplica, Glyph,
     GlyphShape, Input, NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext,
@@ -31,7 +32,7 @@ impl ProtocolView for Replica {
         out.add_disk_field(msg!("title"), title.value());
         out.add_disk_field(msg!("list"), Value::List(list.elements().map(Value::from).collect()));
         out.add_disk_field(msg!("tombstones"), (text.letters().count() - text.shown().count()) as u64);
-        out.add_disk_field(msg!("version vector"), node.disk.known.vector());
+        out.add_disk_field(msg!("version vector"), vector(&node.disk.known));
         let Some(replica) = node.state else { return };
         let held_back =
             replica.held_back.iter().map(|change| Value::Text(change.update.to_string())).collect();
@@ -66,7 +67,7 @@ fn sheet(node: NodeId, slot: &NodeState<Replica>, config: &Config) -> DocumentRe
     let written = text.letters().map(|letter| DocumentCharacter {
         name: u64::from(letter.stamp.count) << 16 | u64::from(letter.stamp.node.0),
         letter: letter.letter,
-        by: letter.stamp.node,
+        by: host(letter.stamp.node),
         shown: text.shows(letter),
     });
     let (undo, redo) = slot.state.as_ref().map_or((false, false), |replica| replica.undo.possible());

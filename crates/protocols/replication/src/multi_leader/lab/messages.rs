@@ -1,6 +1,7 @@
 //! How messages are drawn and inspected.
 
 use crate::multi_leader::Message;
+use crate::replica_ids::vector;
 use netsplit_kit::client::request_fields;
 use netsplit_sim::{InspectorField, Label, MessageRole, MessageStyle, Tone, Value, label};
 use netsplit_text::{msg, t, tn};
@@ -36,7 +37,7 @@ impl netsplit_sim::Message for Message {
                 let writes = writes.iter().map(|write| Value::Text(write.to_string())).collect();
                 vec![(msg!("writes"), Value::List(writes))]
             }
-            Message::Have(history) => vec![(msg!("version vector"), history.vector())],
+            Message::Have(history) => vec![(msg!("version vector"), vector(history))],
             Message::ClientRequest { origin, op } => request_fields(*origin, op),
             Message::ClientReply { origin, answer } => answer.fields(*origin),
         };

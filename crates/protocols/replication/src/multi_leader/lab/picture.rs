@@ -2,6 +2,7 @@
 //! become of conflicting writes.
 
 use crate::multi_leader::{Config, Disk, Kind, Message, MultiLeader, Topology, Write};
+use crate::replica_ids::host;
 use netsplit_kit::conflicts::{Conflicts, rival};
 use netsplit_kit::dotted_versions::{Siblings, Version};
 use netsplit_kit::store_picture::{bubble, pair, person, request, travelling};
@@ -109,7 +110,9 @@ fn version_text(stored: &Siblings, config: &Config) -> String {
 
 fn vector(version: &Version, config: &Config) -> String {
     let history = version.history();
-    let count = |leader| history.parts().find(|part| part.0 == NodeId(leader)).map_or(0, |part| part.1);
+    let count = |leader| {
+        history.parts().filter(|part| host(part.0) == NodeId(leader)).map(|part| part.1).sum::<u32>()
+    };
     let counts: Vec<String> = (0..config.servers as u16).map(|leader| count(leader).to_string()).collect();
     format!("({})", counts.join(", "))
 }

@@ -3,6 +3,7 @@
 use super::commands::COMMANDS;
 use super::picture;
 use crate::multi_leader::{Config, Disk, Kind, Leader, Message, Monitors, MultiLeader, Timer};
+use crate::replica_ids::vector;
 use netsplit_sim::{
     CommandParser, CommandSpec, Glyph, GlyphShape, NodeContext, NodeId, NodeState, NodeView, Panel, Payload,
     Picture, PictureContext, ProtocolView, Tone, Value, label,
@@ -54,7 +55,7 @@ impl ProtocolView for MultiLeader {
 
     fn panels(slots: &[NodeState<Self>], _: &Monitors, config: &Config) -> Vec<Panel> {
         let row = |(place, slot): (usize, &NodeState<Self>)| {
-            vec![NodeId::from(place).into(), data(&slot.disk, config), slot.disk.known.vector()]
+            vec![NodeId::from(place).into(), data(&slot.disk, config), vector(&slot.disk.known)]
         };
         let head = vec![msg!("Leader"), msg!("Data"), msg!("Version vector")];
         let rows = slots.iter().take(config.servers as usize).enumerate().map(row).collect();
@@ -71,7 +72,7 @@ fn data(disk: &Disk, config: &Config) -> Value {
 
 fn view_disk(disk: &Disk, config: &Config, out: &mut NodeView) {
     out.add_disk_field(msg!("data"), data(disk, config));
-    out.add_disk_field(msg!("version vector"), disk.known.vector());
+    out.add_disk_field(msg!("version vector"), vector(&disk.known));
 }
 
 fn view_leader(leader: &Leader, out: &mut NodeView) {

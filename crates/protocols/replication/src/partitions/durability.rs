@@ -1,0 +1,99 @@
+//! Checks that some server still has each acknowledged write.
+
+use super::{Config, Register, Server, Strategy};
+use crate::losses::reworded;
+use netsplit_kit::dotted_versions::{Dot, Siblings, Version};
+use netsplit_kit::durability::DurabilityMonitor;
+use netsplit_sim::{MonitorContext, NodeId, Operation, Outcome, PropertyReport, SortedMap};
+use std::fmt;
+use std::rc::Rc;
+
+/// Of two versions, the one with the higher rank wins, unless both are kept.
+fn rank(version: &Version) -> (u64, Dot) {
+    (version.stamp, version.dot)
+}
+
+#[derive(Clone, Debug)]
+struct Write {
+    key: Rc<str>,
+    version: Rc<Version>,
+    /// The event in which the client got the acknowledgement.
+    event: u64,
+    /// Only a version of a higher rank than this is allowed to win. In a CP store, a write that had already
+    /// been acknowledged when this one began isn't in conflict with it, and must not win.
+    bar: (u64, Dot),
+}
+
+impl Write {
+    /// Whether `other` is this write, or is allowed to replace it.
+    fn is_covered_by(&self, other: &Version, config: &Config) -> bool {
+        other.dot == self.version.dot
+            || match config.strategy {
+                Strategy::KeepBoth | Strategy::Merge => other.past.contains(self.version.dot),
+                _ => rank(other) > self.bar,
+            }
+    }
+}
+
+impl fmt::Display for Write {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}←{}", self.key, self.version.value)
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct Durability {
+    /// The version that was created for each client's latest write.
+    created: SortedMap<NodeId, Rc<Version>>,
+    writes: DurabilityMonitor<Write>,
+    /// Whether a write ranks below an earlier one, so that any event can destroy its last copy.
+    is_outranked: bool,
+}
+
+impl Durability {
+    pub fn observe(&mut self, seen: &MonitorContext<Register>, property: usize, report: &mut PropertyReport) {
+        if let Some(Register::Server(Server { created: Some((origin, version)), .. })) =
+            &seen.nodes[seen.node.index()].state
+            && let Some(Register::Client(client)) = &seen.nodes[origin.client.index()].state
+            && client.outstanding_for(*origin).is_some()
+        {
+            self.created.insert(origin.client, version.clone());
+        }
+        let ended = seen.operations.ended.iter();
+        for operation in ended.filter_map(|number| seen.operations.operation_by_number(*number)) {
+            if let (Some(version), Some((_, Outcome::Ok(_)))) =
+                (self.created.remove(&seen.node), &operation.ended)
+            {
+                self.acknowledge(operation, version, seen.config);
+            }
+        }
+        let has_copy = |write: &Write| {
+            let stored = seen.nodes.iter().filter_map(|node| node.disk.store.get(&write.key));
+            stored.flat_map(Siblings::iter).any(|version| {
+                write.is_covered_by(version, seen.config) || version.value == write.version.value
+            })
+        };
+        reworded(property, report, |report| {
+            if seen.is_wipe || self.is_outranked {
+                self.writes.check_all(has_copy, property, report);
+            } else {
+                self.writes.check_new(has_copy, property, report);
+            }
+        });
+    }
+
+    fn acknowledge(&mut self, write: &Operation, version: Rc<Version>, config: &Config) {
+        let is_earlier = |old: &Write| *old.key == write.key && config.is_cp() && old.event <= write.events.0;
+        let bar = self
+            .writes
+            .items()
+            .filter(|old| is_earlier(old))
+            .map(|old| old.bar)
+            .fold(rank(&version), Ord::max);
+        self.writes
+            .release(|old| is_earlier(old) || *old.key == write.key && old.is_covered_by(&version, config));
+        let (key, event) = (write.key.as_str().into(), write.events.1);
+        self.writes.acknowledge(write.client, Write { key, version, event, bar });
+        self.is_outranked = self.writes.items().any(|write| write.bar > rank(&write.version));
+    }
+}
