@@ -44,7 +44,7 @@ fn every_strategy_is_judged_on_both_properties_and_fails_the_one_that_it_gives_u
     ];
     for strategy in 0..5 {
         let played = scripted(lab("partitions"), &[("strategy", strategy), ("rate", 0)], 1, &inputs, 10_000);
-        assert_eq!(played.world.verdicts().len(), 3);
+        assert_eq!(played.world.verdicts().len(), 4);
         assert_eq!(played.violated(), [if strategy < 2 { "Availability" } else { "Linearizability" }]);
         assert_eq!(played.world.violation_count(), 0, "the search doesn't count it as a find");
     }
@@ -140,4 +140,10 @@ fn a_write_that_loses_to_an_earlier_one_is_lost_in_a_cp_store() {
         n1; 500 wipe n2; 510 restart n1; 510 restart n2; 600 c1 write key=x value=3; 1000 heal";
     let played = replay("partitions", "rate=0", inputs, 3_000);
     assert_eq!(played.violated(), ["Durability"]);
+}
+
+#[test]
+fn the_write_of_a_crashed_client_does_not_count_as_acknowledged() {
+    let inputs = "100 c1 write key=x value=1; 140 kill c1; 300 restart c1; 400 c1 read key=y";
+    assert_eq!(replay("partitions", "rate=0", inputs, 600).violated(), [""; 0]);
 }

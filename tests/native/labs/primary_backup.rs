@@ -173,3 +173,10 @@ fn crashes_and_wiped_clients_break_no_assumption() {
     assert_eq!(played.violated(), [""; 0]);
     assert_eq!(broken(&played), [""; 0]);
 }
+
+#[test]
+fn a_server_that_forgets_its_view_and_restarts_as_the_primary_is_a_later_primary() {
+    let inputs = "100 kill n1; 1000 c1 write to=n2 key=x value=1; 1500 restart n1";
+    let played = replay("primary-backup", "rate=0 stable=off", inputs, 1_510);
+    assert_eq!(violated_at(&played, "No Acknowledged Write Lost"), Some(1_500));
+}

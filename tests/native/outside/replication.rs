@@ -238,7 +238,11 @@ fn weaker_models(run: &Run) -> Vec<Ruling> {
         History::of_run(&by_session.collect(), Model::KeyValue).expect("clients only read and write");
     let is_violated = |verdict| matches!(verdict, GuaranteeVerdict::Violated(_));
     let checks: [(&'static [&'static str], &dyn Fn() -> bool); 3] = [
-        (&["One Order"], &|| matches!(sequential::judge(&history, STEPS_MAX / 10), Judged::Not { .. })),
+        // One Order is about the updates that servers apply, which needn't include a write that was acknowledged early.
+        (&["One Order"], &|| {
+            run.setting("wait_for_turn") == 1
+                && matches!(sequential::judge(&history, STEPS_MAX / 10), Judged::Not { .. })
+        }),
         (&["Cause Before Effect"], &|| is_violated(sessions::causal(&history, STEPS_MAX))),
         (&["Monotonic Reads"], &|| {
             is_violated(sessions::judge_one(&history, Guarantee::MonotonicReads, STEPS_MAX))
@@ -286,7 +290,7 @@ fn isr(run: &Run) -> Vec<Ruling> {
 /// Every balance that the bank sends to a worker must be the sum of the deposits that it has acknowledged.
 fn split_brain(run: &Run) -> Vec<Ruling> {
     let mut sum = 0;
-    for told in &run.trace.story {
+    for told in run.trace.story.iter() {
         match told.line.id {
             "split.done" => sum += run.setting("amount"),
             "split.reads" if told.line.args[3].display_text(&[]) != sum.to_string() => {

@@ -59,6 +59,9 @@ impl Durability {
         {
             self.created.insert(origin.client, version.clone());
         }
+        if seen.nodes[seen.node.index()].state.is_none() {
+            self.created.remove(&seen.node);
+        }
         let ended = seen.operations.ended.iter();
         for operation in ended.filter_map(|number| seen.operations.operation_by_number(*number)) {
             if let (Some(version), Some((_, Outcome::Ok(_)))) =

@@ -4,6 +4,7 @@ use super::{Candidate, Config, Log, PrimaryBackup, Role, Server, story};
 use crate::losses::report_loss;
 use netsplit_kit::kv::{Op, RequestId, Update};
 use netsplit_kit::model::Model;
+use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
     Assumptions, MonitorContext, NodeId, NodeState, Operation, Outcome, Properties, PropertyDescription,
     PropertyReport, SharedVec, Value,
@@ -55,6 +56,8 @@ pub struct Monitors {
     told: SharedVec<Told>,
     /// The longest log of each view that a server is still in.
     longest: Vec<Snapshot>,
+    /// The servers that are down.
+    crashed: Tally,
 }
 
 impl Properties for PrimaryBackup {
@@ -80,8 +83,14 @@ impl Properties for PrimaryBackup {
             monitors.current.view = 0;
         }
         if let Some(PrimaryBackup::Server(Server { role: Role::Primary(_), .. })) = &slot.state {
+            // A server that restarts as the primary has forgotten its view, but is a later primary all the same.
+            if monitors.crashed.contains(seen.node) {
+                monitors.current.view = 0;
+            }
             monitors.follow_primary(seen.node, slot, report);
         }
+        let others = monitors.crashed.without(seen.node);
+        monitors.crashed = if slot.state.is_none() { others.with(seen.node) } else { others };
         monitors.check_copies(seen, report);
     }
 
