@@ -7,7 +7,7 @@ use crate::labs::support::{
 use netsplit_core::labs::Lab;
 use netsplit_kit::script::{delay, kill, restart, run_command};
 use netsplit_sim::{
-    CommandCall, Input, MS, Micros, NodeId, Operation, Outcome, Part, PropertyStatus, Sim, Trace, When,
+    Cause, CommandCall, Input, MS, Micros, NodeId, Operation, Outcome, Part, PropertyStatus, Sim, Trace, When,
 };
 
 const AC1: &str = "AC1 Agreement";
@@ -461,4 +461,58 @@ fn tr3_is_told_as_a_conclusion_that_rests_on_an_assumption() {
     let played = scripted("three-phase-commit", "rate=0 delay_min=20 delay_max=20", 1, &inputs, 2_000);
     assert_eq!(told_at(&played, "commit.decides-commit"), [244]);
     assert_says(&played.told("commit.tr3")[0].1, &["p2 assumes", "concludes"]);
+}
+
+const STEADY: &str = "rate=0 delay_min=20 delay_max=20";
+const PAY: &str = "tm transfer from=p1 to=p2 amount=30";
+
+/// Returns the ids of the sentences that name the run's broken assumptions.
+pub fn broken(played: &Played) -> Vec<&'static str> {
+    played.world.broken_assumptions().iter().map(|line| line.id).collect()
+}
+
+/// Returns the kinds of cause that are given for the run's violations.
+pub fn causes(played: &Played) -> Vec<&'static str> {
+    let mut kinds: Vec<_> = played.world.verdicts().iter().flat_map(|it| &it.causes).map(Cause::kind).collect();
+    kinds.dedup();
+    kinds
+}
+
+#[test]
+fn only_three_phase_commit_without_quorums_assumes_that_silence_means_a_crash() {
+    let split = played(three(), "split");
+    assert_eq!((broken(&split), causes(&split)), (vec!["commit.partitioned"], vec!["assumption"]));
+    assert!(broken(&played(three(), "pause")).contains(&"assumption.pause"));
+    for (lab, scene) in [(three(), "quorum"), (three(), "total-failure"), (two(), "in-doubt")] {
+        assert_eq!(broken(&played(lab, scene)), [""; 0], "{scene}");
+    }
+    let after = |lab, fault| broken(&scripted(lab, STEADY, 1, &[(100, PAY), (101, fault)], 1_000));
+    assert_eq!(after("three-phase-commit", "delay tm>p1#1 28"), [""; 0]);
+    assert_eq!(after("three-phase-commit", "delay tm>p1#1 29"), ["assumption.delay"]);
+    assert_eq!(after("two-phase-commit", "delay tm>p1#1 500"), [""; 0]);
+}
+
+#[test]
+fn a_needless_abort_is_blamed_on_the_short_timeout() {
+    let played = scripted("two-phase-commit", &format!("{STEADY} vote_timeout=30"), 1, &[(100, PAY)], 300);
+    assert_eq!((played.violated(), causes(&played)), (vec!["AC3 Abort Justified"], vec!["setting"]));
+}
+
+#[test]
+fn a_wiped_coordinator_does_not_reuse_a_transaction_id() {
+    let inputs = [(100, PAY), (400, "wipe tm"), (410, "restart tm"), (500, PAY)];
+    for lab in ["two-phase-commit", "three-phase-commit"] {
+        let played = scripted(lab, STEADY, 1, &inputs, 2_000);
+        assert_eq!(balances(&played, 1), ["€40", "€160"]);
+        assert_eq!((played.violated(), broken(&played)), (vec![], vec!["assumption.disk"]));
+    }
+}
+
+/// The bank's balance is €0 with or without its disk, so only its Yes record shows the loss.
+#[test]
+fn losing_a_banks_part_of_a_committed_transfer_is_reported_immediately() {
+    for (lab, at) in [("two-phase-commit", 550), ("three-phase-commit", 590)] {
+        let inputs = [(100, "tm transfer from=p2 to=p1 amount=100"), (500, PAY), (at, "wipe p2")];
+        assert_eq!(scripted(lab, STEADY, 1, &inputs, at).violated(), ["Money Conserved"], "{lab}");
+    }
 }

@@ -7,8 +7,8 @@
 //! System*, 1986), Paxos Commit to Gray and Lamport (*Consensus on Transaction Commit*, 2006), and
 //! quorum-based commit to Skeen (*A Quorum-Based Commit Protocol*, 1982).
 //!
-//! The modules follow chapter 7. `properties` states the atomic commitment problem (7.3), and each protocol
-//! has its own modules:
+//! The modules follow chapter 7. `properties` states the atomic commitment problem (7.3), and `assumptions` the
+//! fault models. Each protocol has its own modules:
 //!
 //! | | two-phase commit (7.4) | three-phase commit (7.5) |
 //! |---|---|---|
@@ -21,6 +21,7 @@
 //! events to the rules, and `disk` is the DT log. The chapter doesn't cover `client` (which requests
 //! transactions), `transaction` (the money transfers) or `lock` (which determines when a bank can vote).
 
+mod assumptions;
 mod client;
 mod coordinator;
 mod disk;
@@ -126,8 +127,9 @@ impl Protocol for Commit {
         (0..config.coordinators).map(coordinator).chain((0..config.participants).map(bank)).collect()
     }
 
+    /// Real transaction ids are globally unique, so no bank takes a new transaction for one that it has decided.
     fn finish_wipe(new: &mut Disk, old: Disk) {
-        (new.balance, new.asked) = (0, old.asked);
+        (new.balance, new.asked, new.begun) = (0, old.asked, old.begun);
     }
 
     fn start(kind: Kind, cx: &mut Context) -> Self {

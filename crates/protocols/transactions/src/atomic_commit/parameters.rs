@@ -93,9 +93,30 @@ impl Config {
         2 * delay_max + self.send_gap * self.participants
     }
 
+    /// Whether a process decides on the assumption that a silent process has crashed.
+    pub(super) fn trusts_timeouts(&self) -> bool {
+        self.is_three_phase() && !self.quorum
+    }
+
+    /// Returns how long a bank waits for the decision if the coordinator has to sit out its timeouts.
+    pub(super) fn slowest_decision(&self, round_trip: Micros) -> Micros {
+        self.vote_timeout + self.ack_timeout + round_trip
+    }
+
+    /// Returns how long a bank can wait for the decision although nothing has failed.
+    pub(super) fn undisturbed_decision(&self, round_trip: Micros) -> Micros {
+        self.lock_timeout + 2 * round_trip
+    }
+
+    /// Whether queueing can make a decision miss a timeout that would otherwise be long enough.
+    pub(super) fn is_overloaded(&self, round_trip: Micros) -> bool {
+        let slack = self.decision_timeout.checked_sub(self.undisturbed_decision(round_trip));
+        self.queueing_delay().is_none_or(|delay| slack.is_some_and(|slack| delay > slack))
+    }
+
     /// Estimates how long a burst of random transfers can delay a message in a coordinator's outbox, in µs.
     /// Returns `None` if the queue grows without limit.
-    pub(super) fn queueing_delay(&self) -> Option<Micros> {
+    fn queueing_delay(&self) -> Option<Micros> {
         /// The average wait in a single queue is about `work * busy / idle`. The longest waits in a run are
         /// several times the average.
         const BURST: u64 = 8;

@@ -15,11 +15,11 @@
 use super::disk::{Event, Record};
 use super::participant::{Participation, Stage};
 use super::transaction::{Decision, Transfer, Tx};
-use super::{Commit, Config, Phase, Replies, story};
+use super::{Commit, Config, Phase, Replies, assumptions, story};
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
-    Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Outcome, Properties,
-    PropertyDescription, PropertyReport, SharedMap, Value,
+    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Outcome, Properties,
+    PropertyDescription, PropertyReport, SharedMap, StoryLine, Value,
 };
 use std::collections::BTreeMap;
 
@@ -53,10 +53,17 @@ netsplit_sim::properties! {
          every process that knows of the transaction eventually decides.", eventually DECIDED_WITHIN;
 }
 
+/// The properties at risk if a timeout expires early, but only ever leads to a safe decision.
+pub const NEEDS_PATIENCE: &[usize] = &[JUSTIFIED];
+/// The properties at risk if three-phase commit takes a running process for crashed.
+pub const NEEDS_SYNCHRONY: &[usize] = &[AGREEMENT, JUSTIFIED, STABLE, MONEY, NON_BLOCKING];
+
 #[derive(Clone, Copy, Debug, Default)]
 struct Decisions {
     transfer: Option<Transfer>,
     yes: Tally,
+    /// The banks that have lost their Yes records.
+    forgotten: Tally,
     /// The processes that have ever decided Commit.
     commit: Tally,
     abort: Tally,
@@ -75,6 +82,8 @@ pub struct Monitors {
     excused_until: Micros,
     /// What each coordinator had counted after its last event, so that the picture can show it after a crash.
     replies: Vec<Replies>,
+    /// The longest time that a coordinator's message has had to wait behind other transactions' messages.
+    queued: Micros,
 }
 
 impl Properties for Commit {
@@ -101,10 +110,15 @@ impl Properties for Commit {
         if u64::from(node.0) >= seen.config.coordinators {
             monitors.balance(node, slot.disk.balance, seen.config.balance as i64, report);
             total(seen, report);
+            if slot.state.is_none() {
+                monitors.observe_lost_votes(seen, report);
+            }
         }
         if let Some(Commit::Coordinator(coordinator)) = &slot.state {
             monitors.replies.resize(seen.config.coordinators as usize, Replies::default());
             monitors.replies[place] = coordinator.replies;
+            let ahead = coordinator.outbox.backlog().saturating_sub(seen.config.participants);
+            monitors.queued = monitors.queued.max(ahead * seen.config.send_gap);
         }
         monitors.observe_waits(seen);
         if Self::is_property_enabled(NON_BLOCKING, seen.config) {
@@ -113,7 +127,11 @@ impl Properties for Commit {
     }
 
     fn is_property_enabled(property: usize, config: &Config) -> bool {
-        property != NON_BLOCKING || config.is_three_phase() && !config.quorum
+        property != NON_BLOCKING || config.trusts_timeouts()
+    }
+
+    fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
+        assumptions::check(run, config, monitors.queued);
     }
 
     /// Returns whether the deadline is achievable. There must be time to try every process in turn and to
@@ -152,6 +170,13 @@ impl Properties for Commit {
         let oldest = monitors.undecided.iter().flat_map(BTreeMap::values).min()?;
         Some(monitors.excused_until.max(*oldest))
     }
+
+    fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        let nodes = monitors.undecided.iter().enumerate();
+        let waits = nodes.flat_map(|(node, waits)| waits.iter().map(move |(tx, since)| (*since, node, *tx)));
+        let (since, node, tx) = waits.min().filter(|_| property == TERMINATION)?;
+        Some(story::UNDECIDED.fill_placeholders([NodeId::from(node).into(), tx.into(), Value::Time(since)]))
+    }
 }
 
 /// The transactions that a process still has to decide.
@@ -189,6 +214,22 @@ impl Monitors {
         }
     }
 
+    /// A crash takes a bank's unforced Yes records, and a wipe takes all of them.
+    fn observe_lost_votes(&mut self, seen: &MonitorContext<Commit>, report: &mut PropertyReport) {
+        let log = &seen.nodes[seen.node.index()].disk.log;
+        let lost: Vec<Tx> = if seen.is_wipe {
+            self.known.iter().filter(|(_, known)| known.yes.contains(seen.node)).map(|(tx, _)| *tx).collect()
+        } else {
+            let votes = log.from(log.forced()).filter(|record| matches!(record.event, Event::Yes(_)));
+            votes.map(|record| record.tx).collect()
+        };
+        for tx in lost {
+            let known = self.known.get_or_insert_default(tx);
+            known.forgotten.add(seen.node);
+            all_or_nothing(known, tx, report);
+        }
+    }
+
     fn record(
         &mut self,
         node: NodeId,
@@ -199,7 +240,10 @@ impl Monitors {
         let known = self.known.get_or_insert_default(tx);
         match event {
             Event::Start(transfer) => known.transfer = Some(transfer),
-            Event::Yes(_) => known.yes.add(node),
+            Event::Yes(_) => {
+                known.yes.add(node);
+                known.forgotten = known.forgotten.without(node);
+            }
             Event::Decided(decision) => {
                 // A process that loses a commit in a crash applies it again when it relearns the decision, so
                 // count only the first application.
@@ -301,13 +345,18 @@ fn stable(known: &Decisions, node: NodeId, tx: Tx, decision: Decision, report: &
     }
 }
 
-/// Money Conserved: reports a violation if a transfer was committed at one bank and aborted at another.
+/// Money Conserved: reports a violation if a transfer was committed at one bank and aborted at another, or
+/// if a bank no longer has the record that it needs to apply a committed transfer.
 fn all_or_nothing(known: &Decisions, tx: Tx, report: &mut PropertyReport) {
     let Some(transfer) = known.transfer else { return };
     let one = |those: Tally| those.among(transfer.participants()).iter().next();
-    if let (Some(paid), Some(unpaid)) = (one(known.commit), one(known.abort)) {
+    if let (Some(paid), Some(unpaid)) = (one(known.commit), one(known.abort.except(known.commit))) {
         let args = [tx.into(), paid.into(), unpaid.into()];
         report.add_violation(MONEY, &[paid, unpaid], story::MONEY_LOST.fill_placeholders(args));
+    } else if let Some(bank) = one(known.forgotten.except(known.commit))
+        && known.commit != Tally::default()
+    {
+        report.add_violation(MONEY, &[bank], story::VOTE_LOST.fill_placeholders([tx.into(), bank.into()]));
     }
 }
 

@@ -58,7 +58,7 @@ netsplit_sim::story! {
     ABORT_QUORUM "commit.abort-quorum" "{0} has an abort quorum ({2}), so it decides to abort {1}." => "aborted";
 }
 
-// Violated properties.
+// Violated properties and broken assumptions.
 netsplit_sim::story! {
     DISAGREE "commit.disagree" "{0} decides to {1} {2}, but {3} decided to {4} it.";
     COMMIT_WITHOUT "commit.commit-without" "{0} commits {1}, although {2} hasn't voted Yes.";
@@ -67,6 +67,9 @@ netsplit_sim::story! {
     MONEY_WRONG "commit.money-wrong" "{0} has €{1}, but given the transfers that it has committed, it should have €{2}.";
     MONEY_LOST "commit.money-lost" "{0} has taken effect at {1} but not at {2}, so money was lost or created.";
     MONEY_MISSING "commit.money-missing" "The banks have €{0} in total, but they started with €{1}.";
+    VOTE_LOST "commit.vote-lost" "{0} has been committed, but {1} has lost its Yes record, and with it its part of the transfer.";
+    UNDECIDED "commit.undecided" "{0} has been waiting for the decision on {1} since {2}.";
+    PARTITIONED "commit.partitioned" "The network was partitioned, but three-phase commit assumes that a silent process has crashed. Each side can therefore decide without the other.";
     STILL_BLOCKED "commit.still-blocked" "{0} is still blocked on {2} after asking {1} times.";
 }
 

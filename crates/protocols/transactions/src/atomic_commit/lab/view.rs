@@ -278,7 +278,7 @@ pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
             .to_owned(),
         );
     }
-    let trusts_timeouts = config.is_three_phase() && !config.quorum;
+    let trusts_timeouts = config.trusts_timeouts();
     if trusts_timeouts && config.ack_timeout < round_trip {
         warnings.push(t!(
             "A reply can take {time}, but the reply timeout is only {patience}. A coordinator might carry on \
@@ -287,7 +287,7 @@ pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
             patience = FormattedMs(config.ack_timeout),
         ));
     }
-    let decision = config.vote_timeout + config.ack_timeout + round_trip;
+    let decision = config.slowest_decision(round_trip);
     if trusts_timeouts && config.decision_timeout < decision {
         warnings.push(t!(
             "The decision can take {time}, but the decision timeout is only {patience}. The banks might \
@@ -296,7 +296,7 @@ pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
             patience = FormattedMs(config.decision_timeout),
         ));
     }
-    let undisturbed = config.lock_timeout + 2 * round_trip;
+    let undisturbed = config.undisturbed_decision(round_trip);
     if (config.replicated || config.quorum) && config.decision_timeout < undisturbed {
         warnings.push(t!(
             "The decision can take {time}, but the decision timeout is only {patience}. The banks might \
@@ -305,9 +305,7 @@ pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
             patience = FormattedMs(config.decision_timeout),
         ));
     }
-    // If the timeout is too short even without queueing, a separate warning covers that case.
-    let slack = config.decision_timeout.checked_sub(undisturbed);
-    let is_overloaded = config.queueing_delay().is_none_or(|delay| slack.is_some_and(|slack| delay > slack));
+    let is_overloaded = config.is_overloaded(round_trip);
     if is_overloaded && trusts_timeouts {
         warnings.push(
             t!("The coordinator is overloaded: at this rate, its messages can queue up for longer than the banks \
