@@ -6,10 +6,11 @@
 //! - `client` drives read-write transactions (§4.2.1) and read-only ones (§4.2.2).
 //! - A shard's leader is in `locks` (two-phase locking, §4.2.1), `commit` (timestamps and commit wait, §4.1.2 and
 //!   §4.2.1) and `snapshot_reads` (safe time, §4.1.3). Its state is in `shard`.
-//! - `properties` checks what the clients were told.
+//! - `properties` checks every transaction against the `history` of commits.
 
 mod client;
 mod commit;
+mod history;
 pub mod lab;
 mod locks;
 mod message;
@@ -98,6 +99,11 @@ impl Protocol for Node {
             disk: Disk { daemon: Daemon::new(index.into(), config), ..Disk::default() },
         };
         nodes.into_iter().enumerate().map(spec).collect()
+    }
+
+    /// A client with a new disk opens a new session, so no shard takes its transactions for earlier ones.
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        new.attempts = old.attempts;
     }
 
     fn start(kind: Kind, cx: &mut Context) -> Self {

@@ -1,12 +1,15 @@
-//! Checks what the clients were told against true time, which no node knows.
+//! Checks every transaction against true time, which no node knows. A write counts from the moment that its
+//! coordinator commits it, whether or not the client ever hears of that.
 
+use super::history::{History, Stamped};
 use super::story::{self, ms};
 use super::{
-    CLIENTS, CommitWait, Config, Finished, Interval, Job, Node, SHARDS, Timestamp, account, client_index,
+    CLIENTS, CommitWait, Config, Interval, Job, Node, SHARDS, Timestamp, Txn, Version, account, client_index,
+    other_shard,
 };
 use netsplit_sim::{
-    MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, StoryLine,
+    Assumptions, Health, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
+    PropertyDescription, PropertyReport, SharedMap, StoryLine,
 };
 
 netsplit_sim::properties! {
@@ -19,20 +22,31 @@ netsplit_sim::properties! {
     NO_DEADLOCK "Every Transaction Finishes":
         "No transaction waits for ever, and an aborted transaction eventually succeeds. (§4.2.1)",
         eventually 5_000 * MS;
+    DURABILITY "Durability":
+        "A committed write is never lost. Its shard stores it until a later write replaces it.";
 }
 
-/// How many finished transactions are checked against versions that appear later.
-const FINISHED_KEPT: usize = 6;
+/// The timestamp and the client of each account's newest commit.
+type Newest = [Option<(Timestamp, NodeId)>; 2];
+
+/// What a transaction has read, and what had been committed when it began.
+#[derive(Clone, Copy, Debug)]
+struct Attempt {
+    read: [Option<Version>; 2],
+    earlier: Newest,
+}
 
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    /// Each client's open transaction: when it began, and the highest commit that had finished by then.
-    open: [Option<(Micros, Option<Finished>)>; 2],
-    highest_commit: Option<Finished>,
-    /// Oldest first.
-    finished: Vec<Finished>,
-    /// Whether each client's latest result violates a property.
-    pub is_wrong: [bool; 2],
+    /// Each client's open transaction: when it began, and what had been committed by then.
+    open: [Option<(Micros, Newest)>; 2],
+    /// The attempts whose clients have asked to commit. An attempt is taken out when it commits.
+    committing: SharedMap<Txn, Option<Attempt>>,
+    accounts: [History; 2],
+    /// Each client's latest transaction that violates a property.
+    pub wrong: [Option<Txn>; 2],
+    /// The first clock that was off by more than ε, and its error.
+    bad_clock: Option<(NodeId, i64)>,
     /// The commit timestamp that each shard picked last.
     latest_s: [Timestamp; 2],
     /// The commit wait that began last.
@@ -60,23 +74,37 @@ impl Properties for Node {
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         monitors.now = seen.when.at;
         if SHARDS.contains(&seen.node) {
+            monitors.observe_clock(seen);
             monitors.observe_wait(seen);
+            monitors.observe_shard(seen, report);
         } else if CLIENTS.contains(&seen.node) {
+            monitors.observe_clock(seen);
             monitors.observe_client(seen, report);
         }
-        for finished in &monitors.finished {
-            if let Some((shard, missed)) = missed_version(finished, seen.nodes) {
-                let client = finished.txn.client;
-                let args = [client.into(), ms(finished.at).into(), account(shard).into(), ms(missed).into()];
-                report.add_violation(
-                    TIMESTAMP_ORDER,
-                    &[client, shard],
-                    story::MISSED.fill_placeholders(args),
-                );
-                monitors.is_wrong[client_index(client)] |=
-                    seen.nodes[client.index()].disk.finished == Some(*finished);
+    }
+
+    fn check_assumptions(
+        run: &mut Assumptions,
+        monitors: &Monitors,
+        nodes: &[NodeState<Self>],
+        config: &Config,
+    ) {
+        run.assume_disks_survive(&["shard"]);
+        // A clock can be set between two events. A running node's ε has grown for at most one poll since then.
+        let bad_now = |node: NodeId| {
+            let (slot, ahead) = (&nodes[node.index()], run.clock_error(node));
+            let local = (monitors.now + config.poll).saturating_add_signed(ahead);
+            let error = slot.disk.daemon.excessive_error(local, ahead, config)?;
+            (slot.health == Health::Up).then_some((node, error))
+        };
+        let bad_clock = monitors.bad_clock.or_else(|| SHARDS.into_iter().chain(CLIENTS).find_map(bad_now));
+        // Locks and safe time keep transactions serializable, whatever the clocks show.
+        run.only_for(&[EXTERNAL_CONSISTENCY, NO_DEADLOCK], |run| {
+            if let Some((node, error)) = bad_clock {
+                run.add_broken(story::BEYOND_EPSILON.fill_placeholders([node.into(), ms(error).into()]));
             }
-        }
+            run.assume_drift_within(&["shard", "client"], config.drift_bound as u32);
+        });
     }
 
     fn do_liveness_assumptions_hold(_: &[NodeState<Self>], _: &Config, network: &NetworkConfig) -> bool {
@@ -98,6 +126,32 @@ impl Monitors {
         self.open.iter().zip(CLIENTS).filter_map(|(open, client)| Some((open.as_ref()?.0, client))).min()
     }
 
+    fn observe_clock(&mut self, seen: &MonitorContext<Node>) {
+        let (daemon, local) = (&seen.nodes[seen.node.index()].disk.daemon, seen.local_time);
+        if let Some(error) = daemon.excessive_error(local, local as i64 - seen.when.at as i64, seen.config) {
+            self.bad_clock.get_or_insert((seen.node, error));
+        }
+    }
+
+    /// A coordinator applies a write before the participant does, so that is when a commit is noticed.
+    fn observe_shard(&mut self, seen: &MonitorContext<Node>, report: &mut PropertyReport) {
+        if let Some(newest) = self.accounts[seen.node.index()].newest.filter(|_| seen.is_wipe) {
+            report_loss(newest, seen.node, report);
+        }
+        let shard = &seen.nodes[seen.node.index()].disk.shard;
+        let Some(txn) = shard.writer else { return };
+        let Some(&Some(attempt)) = self.committing.get(&txn) else { return };
+        self.committing.insert(txn, None);
+        let (commit, other) = ((shard.newest().at, txn), other_shard(seen.node));
+        self.check_real_time_order(commit, attempt, report);
+        self.check_timestamp_order(commit, attempt, true, report);
+        let mut entries = seen.nodes[other.index()].disk.shard.entries.iter();
+        let is_prepared = entries.any(|entry| entry.txn == txn && entry.stage.write().is_some());
+        if attempt.read[other.index()].is_some() && !is_prepared {
+            report_loss(commit, other, report);
+        }
+    }
+
     fn observe_wait(&mut self, seen: &MonitorContext<Node>) {
         let Some(wait) = seen.nodes[seen.node.index()].disk.shard.wait else { return };
         let (shard, now) = (seen.node, seen.when.at);
@@ -116,17 +170,26 @@ impl Monitors {
         let (node, index) = (&seen.nodes[seen.node.index()], client_index(seen.node));
         match (node.state.as_ref().map(|state| state.running), self.open[index]) {
             (Some(Some(running)), None) => {
-                self.open[index] = Some((seen.when.at, self.highest_commit));
+                let newest = |account: &History| account.newest.map(|(s, txn)| (s, txn.client));
+                self.open[index] = Some((seen.when.at, self.accounts.each_ref().map(newest)));
                 if let Some(known) =
                     self.wait.as_mut().filter(|known| known.wait.is_over && running.job == Job::ReadOnly)
                 {
                     known.reader.get_or_insert((seen.node, running.began));
                 }
             }
+            (Some(Some(running)), Some((_, earlier)))
+                if running.has_read_everything() && !self.committing.contains(&running.txn) =>
+            {
+                self.committing.insert(running.txn, Some(Attempt { read: running.read, earlier }));
+            }
             (Some(None), Some((_, earlier))) => {
                 self.open[index] = None;
-                if let Some(finished) = node.disk.finished {
-                    self.check_order(finished, earlier, report);
+                if let Some(finished) = node.disk.finished.filter(|finished| finished.job == Job::ReadOnly) {
+                    let (reader, attempt) =
+                        ((finished.at, finished.txn), Attempt { read: finished.read, earlier });
+                    self.check_timestamp_order(reader, attempt, false, report);
+                    self.check_real_time_order(reader, attempt, report);
                 }
             }
             (None, _) => self.open[index] = None,
@@ -134,36 +197,56 @@ impl Monitors {
         }
     }
 
-    fn check_order(&mut self, finished: Finished, earlier: Option<Finished>, report: &mut PropertyReport) {
-        let client = finished.txn.client;
-        let overtaken = earlier.filter(|earlier| earlier.at >= finished.at);
-        self.is_wrong[client_index(client)] = overtaken.is_some();
-        if let Some(Finished { txn, at, .. }) = overtaken {
-            let args = [client.into(), txn.client.into(), ms(at).into(), ms(finished.at).into()];
-            report.add_violation(
-                EXTERNAL_CONSISTENCY,
-                &[client],
-                story::OUT_OF_ORDER.fill_placeholders(args),
-            );
+    fn check_real_time_order(&mut self, (at, txn): Stamped, attempt: Attempt, report: &mut PropertyReport) {
+        let client = txn.client;
+        for shard in SHARDS {
+            let Some((s, writer)) = attempt.earlier[shard.index()] else { continue };
+            let line = if at <= s {
+                story::OUT_OF_ORDER.fill_placeholders([
+                    client.into(),
+                    writer.into(),
+                    ms(s).into(),
+                    ms(at).into(),
+                ])
+            } else if attempt.read[shard.index()].is_some_and(|read| read.at < s) {
+                story::STALE.fill_placeholders([client.into(), account(shard).into(), ms(s).into()])
+            } else {
+                continue;
+            };
+            report.add_violation(EXTERNAL_CONSISTENCY, &[client], line);
+            self.wrong[client_index(client)] = Some(txn);
         }
-        if finished.job != Job::ReadOnly && self.highest_commit.is_none_or(|highest| highest.at < finished.at)
-        {
-            self.highest_commit = Some(finished);
+    }
+
+    /// Adds a transaction to the history. A read-write transaction writes every account that it reads.
+    fn check_timestamp_order(
+        &mut self,
+        new: Stamped,
+        attempt: Attempt,
+        writes: bool,
+        report: &mut PropertyReport,
+    ) {
+        for shard in SHARDS {
+            let Some(read) = attempt.read[shard.index()] else { continue };
+            let history = &mut self.accounts[shard.index()];
+            let missed = history.missed(read.at, new.0).map(|s| (new, s));
+            let overtaken = if writes { history.add_commit(new) } else { None };
+            history.add_read(read.at, new);
+            if let Some(((at, txn), s)) = missed.or(overtaken.map(|reader| (reader, new.0))) {
+                let args = [txn.client.into(), ms(at).into(), account(shard).into(), ms(s).into()];
+                report.add_violation(
+                    TIMESTAMP_ORDER,
+                    &[txn.client, shard],
+                    story::MISSED.fill_placeholders(args),
+                );
+                self.wrong[client_index(txn.client)] = Some(txn);
+            }
         }
-        self.finished.push(finished);
-        self.finished.drain(..self.finished.len().saturating_sub(FINISHED_KEPT));
     }
 }
 
-/// Returns a committed version that a transaction should have read instead of the one that it did read. A
-/// two-phase commit counts for both shards as soon as its coordinator has applied it.
-fn missed_version(finished: &Finished, nodes: &[NodeState<Node>]) -> Option<(NodeId, Timestamp)> {
-    let state = |shard: NodeId| &nodes[shard.index()].disk.shard;
-    let snapshot = finished.at - Timestamp::from(finished.job != Job::ReadOnly);
-    SHARDS.into_iter().find_map(|shard| {
-        let read = finished.read[shard.index()]?.at;
-        let decided = SHARDS.into_iter().filter_map(|shard| state(shard).coordinated).map(|(_, s)| s);
-        let mut commits = state(shard).versions.iter().map(|version| version.at).chain(decided);
-        Some((shard, commits.find(|at| read < *at && *at <= snapshot)?))
-    })
+fn report_loss((s, txn): Stamped, shard: NodeId, report: &mut PropertyReport) {
+    let line = story::LOST.fill_placeholders([txn.client.into(), ms(s).into(), account(shard).into()]);
+    report.add_story_line(line.clone());
+    report.add_violation(DURABILITY, &[shard], line);
 }

@@ -25,6 +25,9 @@ pub struct Shard {
     pub coordinated: Option<(Txn, Timestamp)>,
     /// The latest commit wait.
     pub wait: Option<CommitWait>,
+    /// The transaction that wrote the newest version. Only the monitors read this.
+    #[serde(skip)]
+    pub writer: Option<Txn>,
 }
 
 /// A read-write transaction at one shard.
@@ -95,6 +98,7 @@ impl Default for Shard {
             ended: Default::default(),
             coordinated: None,
             wait: None,
+            writer: None,
         }
     }
 }
@@ -131,6 +135,7 @@ impl Shard {
         if let Some((write, at)) = write.zip(committed) {
             self.versions.push(Version { at, euros: write.euros });
             self.versions.drain(..self.versions.len().saturating_sub(VERSIONS_KEPT));
+            self.writer = Some(txn);
             self.s_max = self.s_max.max(at);
         }
         self.entries.retain(|entry| entry.txn != txn);

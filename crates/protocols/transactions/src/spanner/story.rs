@@ -29,10 +29,13 @@ netsplit_sim::story! {
     SEES "spanner.sees" "{0} sees x = {1} and y = {2} at timestamp {3}." => "snapshot read";
 }
 
-// Property violations.
+// Property violations and broken assumptions.
 netsplit_sim::story! {
     OUT_OF_ORDER "spanner.out-of-order" "{0} started after {1} had committed at timestamp {2}, but got timestamp {3}, which isn't later than that commit.";
     MISSED "spanner.missed" "{0}'s transaction has timestamp {1}, but it missed the write to account {2} at timestamp {3}.";
+    STALE "spanner.stale" "{0} started after a write to account {1} had committed at timestamp {2}, but didn't see that write.";
+    LOST "spanner.lost" "{0}'s transaction committed at timestamp {1}, but the only copy of its write to account {2} has been lost.";
+    BEYOND_EPSILON "spanner.beyond-epsilon" "{0}'s clock was off by {1} ms, which is more than its uncertainty ε. Spanner assumes that TrueTime's interval always contains the true time.";
     UNFINISHED "spanner.unfinished" "{0}'s transaction still hasn't finished.";
 }
 

@@ -41,10 +41,19 @@ impl Daemon {
 
     /// Returns `TT.now()` for a reading of the local clock. The uncertainty grows by the worst possible drift.
     pub fn interval(&self, local: Micros, config: &Config) -> Interval {
-        let bound = self.epsilon + worst_drift(local.abs_diff(self.polled), config);
-        let epsilon = if config.uncertainty { bound as i64 } else { 0 };
+        let epsilon = if config.uncertainty { self.bound(local, config) as i64 } else { 0 };
         let middle = local as Timestamp + self.correction;
         Interval { earliest: middle - epsilon, latest: middle + epsilon }
+    }
+
+    fn bound(&self, local: Micros, config: &Config) -> u64 {
+        self.epsilon + worst_drift(local.abs_diff(self.polled), config)
+    }
+
+    /// Returns the corrected clock's error if it exceeds ε, given how far the local clock is ahead of true time.
+    pub fn excessive_error(&self, local: Micros, ahead: i64, config: &Config) -> Option<i64> {
+        let error = (ahead + self.correction).abs();
+        (error > self.bound(local, config) as i64).then_some(error)
     }
 }
 

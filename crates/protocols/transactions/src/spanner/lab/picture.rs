@@ -130,11 +130,12 @@ fn bubble(world: &World, client: NodeId) -> Option<Bubble> {
             Job::ReadOnly => t!("Read x and y at {timestamp}", timestamp = ms(running.s_read())),
         }));
     }
-    let text = match node.disk.finished? {
+    let finished = node.disk.finished?;
+    let text = match finished {
         Finished { job: Job::ReadOnly, read: [Some(x), Some(y)], .. } => {
             format!("x\u{a0}=\u{a0}{}, y\u{a0}=\u{a0}{}", euros(x.euros), euros(y.euros))
         }
         Finished { at, .. } => t!("Committed at {timestamp}", timestamp = ms(at)),
     };
-    Some(Bubble { text, is_bad: world.monitors.is_wrong[client_index(client)] })
+    Some(Bubble { text, is_bad: world.monitors.wrong[client_index(client)] == Some(finished.txn) })
 }
