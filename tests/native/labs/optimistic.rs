@@ -1,6 +1,8 @@
 //! Tests for the optimistic transactions lab: Percolator's Figure 4, the cost of contention, and the scenes.
 
-use crate::labs::support::{Played, lab, measured, played, scripted};
+use crate::labs::commit::broken;
+use crate::labs::leaders;
+use crate::labs::support::{Played, lab, measured, play_on, played, scripted, told_in_file};
 use netsplit_kit::experiment::Tally;
 use netsplit_kit::script::{delay, duplicate, kill, run_command};
 use netsplit_sim::{Input, MS, MessageId};
@@ -85,7 +87,7 @@ fn each_scene_ends_as_it_describes() {
         ("contention", ["€14", "€2"], 4, &[]),
         ("write-skew-bug", ["€0", "−€8"], 2, &["Serializability"]),
         ("lost-update-bug", ["€13", "€2"], 2, &["No Lost Update", "Serializability"]),
-        ("half-a-transfer-bug", ["€3", "€2"], 1, &["Atomicity", "Snapshot Reads"]),
+        ("half-a-transfer-bug", ["€3", "€2"], 1, &["Atomicity", "Snapshot Reads", "Serializability", "Durability"]),
     ] {
         let played = played(lab("optimistic"), id);
         for (row, wanted) in (0..).zip(newest) {
@@ -105,4 +107,59 @@ fn a_stale_read_without_a_cycle_is_serializable() {
     ];
     let played = scripted(lab("optimistic"), &[QUIET, &[("validate", 0)]].concat(), 1, &inputs, 300);
     assert_eq!((played.milestones("commit point"), played.violated()), (2, vec![]));
+}
+
+fn quiet(settings: &str, inputs: &[(u64, &str)], until: u64) -> Played {
+    leaders::scripted("optimistic", &format!("rate=0 delay_min=10 delay_max=10 {settings}"), 1, inputs, until)
+}
+
+#[test]
+fn a_lost_update_counts_although_its_client_crashed() {
+    let case = include_str!("../../cases/optimistic-crash-hides-lost-update.json");
+    let (mut world, reads) = told_in_file(case, 1_000, "optimistic.sees");
+    assert_eq!(reads[0].1[1], "€13");
+    assert_eq!(Vec::from_iter(play_on(&mut *world, &[])), ["No Lost Update", "Serializability"]);
+}
+
+#[test]
+fn a_wiped_deposit_is_reported_immediately_and_again_when_a_read_misses_it() {
+    let inputs = [(0, "c1 deposit"), (200, "wipe s1"), (210, "restart s1"), (220, "c2 read")];
+    assert_eq!(quiet("", &inputs[..2], 200).violated(), ["Durability"]);
+    let played = quiet("", &inputs, 400);
+    assert_eq!((played.violated(), broken(&played)), (vec!["Snapshot Reads", "Durability"], vec!["assumption.disk"]));
+}
+
+#[test]
+fn a_wiped_oracle_hands_out_a_stale_snapshot() {
+    let played = quiet("", &[(0, "c1 deposit"), (200, "wipe tso"), (210, "restart tso"), (220, "c2 read")], 400);
+    assert_eq!((played.violated(), broken(&played)), (vec!["Snapshot Reads"], vec!["assumption.disk"]));
+}
+
+#[test]
+fn a_wiped_client_ignores_a_timestamp_that_was_meant_for_its_former_self() {
+    let inputs = [
+        (0, "c2 read"),
+        (11, "delay tso>c2#1 205"),
+        (20, "c1 deposit"),
+        (30, "wipe c2"),
+        (40, "restart c2"),
+        (220, "c2 read"),
+    ];
+    let played = quiet("", &inputs, 400);
+    assert_eq!((seen(&played)[0].as_str(), played.violated(), broken(&played)), ("€11", vec![], vec![]));
+}
+
+#[test]
+fn write_skew_is_found_however_many_transactions_finish_in_between() {
+    let mut inputs = vec![(0, "c1 withdraw amount=10"), (1, "c2 withdraw account=Joe amount=10"), (55, "pause c2")];
+    inputs.extend((1..=20).map(|turn| (200 * turn, "c1 deposit")));
+    inputs.push((4_500, "resume c2"));
+    assert_eq!(quiet("validate=off", &inputs, 5_000).violated(), ["Serializability"]);
+}
+
+#[test]
+fn a_commit_that_repeats_the_timestamps_of_a_wiped_one_is_a_lost_update() {
+    let inputs =
+        [(0, "c1 deposit"), (200, "wipe s1"), (200, "wipe tso"), (210, "restart s1"), (210, "restart tso"), (220, "c1 deposit")];
+    assert!(quiet("", &inputs, 400).violated().contains(&"No Lost Update"));
 }

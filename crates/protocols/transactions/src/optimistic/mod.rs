@@ -7,9 +7,10 @@
 //! - `row` holds the three columns, and the single-row transactions that change them (§2.2).
 //! - `transaction` is what a client wants to do, and `client` is the protocol that it follows (§2.2).
 //! - `queue` is the pessimistic alternative, for comparison.
-//! - `properties` checks atomicity and isolation.
+//! - `properties` checks atomicity, isolation and durability against the `history` of commits.
 
 mod client;
+mod history;
 pub mod lab;
 mod message;
 pub mod parameters;
@@ -36,6 +37,9 @@ pub const BOB: NodeId = NodeId(0);
 pub const JOE: NodeId = NodeId(1);
 pub const ROWS: [NodeId; 2] = [BOB, JOE];
 pub const ORACLE: NodeId = NodeId(2);
+
+/// Bob's and Joe's balances at the start, in euros.
+const OPENING_BALANCES: [i64; 2] = [10, 2];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Kind {
@@ -95,10 +99,15 @@ impl Protocol for Node {
         let oracle =
             spec("tso".to_owned(), Kind::Oracle, noun!("oracle"), Disk { issued: 6, ..Disk::default() });
         let client = |number| spec(format!("c{number}"), Kind::Client, noun!("client"), Disk::default());
-        [shard("s1", 10), shard("s2", 2), oracle]
+        [shard("s1", OPENING_BALANCES[0]), shard("s2", OPENING_BALANCES[1]), oracle]
             .into_iter()
             .chain((1..=config.clients).map(client))
             .collect()
+    }
+
+    /// A client with a new disk opens new connections, so it takes no reply to its former self for its own.
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        new.requests = old.requests;
     }
 
     fn start(kind: Kind, cx: &mut Context) -> Self {

@@ -1,9 +1,13 @@
-//! Checks the rows for atomicity, and the finished transactions for isolation.
+//! Checks the rows for atomicity and durability, and the transactions for isolation. A write counts from its commit
+//! point, whether or not the client ever hears of that.
 
-use super::{Config, Node, ROWS, Row, Transaction, account, other_row, story};
+use super::history::{Committed, History};
+use super::{
+    Config, Lock, Node, ROWS, Row, Step, Timestamp, Transaction, Version, account, other_row, story,
+};
 use netsplit_sim::{
-    MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, SortedMap, StoryLine,
+    Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
+    PropertyDescription, PropertyReport, SharedMap, SortedMap, StoryLine,
 };
 
 netsplit_sim::properties! {
@@ -13,26 +17,36 @@ netsplit_sim::properties! {
     SNAPSHOT_READS "Snapshot Reads":
         "A transaction sees every write that was committed before its start timestamp. (§2.2)";
     NO_LOST_UPDATE "No Lost Update":
-        "If two concurrent transactions write the same row, at most one of them commits. (§2.2)";
+        "No transaction overwrites a value that it hasn't read. If two concurrent transactions write the \
+         same row, at most one of them commits. (§2.2)";
     SERIALIZABILITY "Serializability":
         "The results are the same as if the finished transactions had run one after another. Percolator \
          itself doesn't guarantee this, because it doesn't validate reads.";
     PROGRESS "Progress":
         "As long as clients are waiting, some transaction eventually finishes. However, an individual \
          transaction can abort again and again.", eventually 5_000 * MS;
+    DURABILITY "Durability":
+        "A committed write is never lost. Its shard stores it until a later write replaces it.";
 }
 
-/// How many finished transactions are remembered.
-const FINISHED_KEPT: usize = 12;
+/// The number of each row's newest version.
+type Newest = [usize; 2];
 
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    /// When each open transaction began.
-    open: SortedMap<NodeId, Micros>,
+    /// When each open transaction began, and what had been committed by then.
+    open: SortedMap<NodeId, (Micros, Newest)>,
     /// When a transaction last finished.
     progress: Micros,
-    /// Oldest first.
-    finished: Vec<Transaction>,
+    /// The transactions whose clients have asked to commit, by start timestamp and client.
+    committing: SharedMap<(Timestamp, NodeId), (Transaction, Newest)>,
+    /// The latest commit that has been noticed in each row.
+    receipts: [Option<(Lock, Timestamp)>; 2],
+    history: History,
+    /// Of the transactions that have read each row since its last commit, the one with the highest start timestamp.
+    readers: [Option<Transaction>; 2],
+    /// The version of each row whose loss was reported last.
+    lost: Newest,
     /// The latest transaction whose result violates a property.
     pub wrong: Option<Transaction>,
 }
@@ -47,18 +61,33 @@ impl Properties for Node {
         let node = &seen.nodes[seen.node.index()];
         if ROWS.contains(&seen.node) {
             check_atomicity(rows, report);
-        } else if node.state.as_ref().is_some_and(|state| state.open.is_some()) {
-            if !monitors.open.contains(&seen.node) {
-                monitors.open.insert(seen.node, seen.when.at);
+            monitors.observe_commit(seen.node, &node.disk.row, report);
+            for row in ROWS {
+                monitors.check_durability(row, rows[row.index()], report);
             }
-            return;
-        } else if monitors.open.remove(&seen.node).is_some()
+        } else if let Some(txn) = node.state.as_ref().and_then(|state| state.open) {
+            match monitors.open.get(&seen.node) {
+                None => {
+                    let earlier = ROWS.map(|row| monitors.history.newest(row));
+                    monitors.open.insert(seen.node, (seen.when.at, earlier));
+                }
+                Some(&(_, earlier)) if txn.step == Step::Commit => {
+                    monitors.committing.insert((txn.start, txn.client), (txn, earlier));
+                }
+                Some(_) => {}
+            }
+        } else if let Some((_, earlier)) = monitors.open.remove(&seen.node)
             && let Some(txn) = node.disk.finished.filter(|_| node.state.is_some())
         {
             monitors.progress = seen.when.at;
-            monitors.check_conflicts(txn, rows, report);
+            if txn.commit.is_none() {
+                monitors.check_isolation(&txn, earlier, report);
+            }
         }
-        monitors.check_snapshots(rows, report);
+    }
+
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], _: &Config) {
+        run.assume_disks_survive(&["shard", "oracle"]);
     }
 
     /// If locks expire while their owners are still committing, the clients can keep rolling each other back.
@@ -71,12 +100,12 @@ impl Properties for Node {
     }
 
     fn waiting_since(_: usize, monitors: &Monitors) -> Option<Micros> {
-        monitors.open.iter().map(|(_, began)| monitors.progress.max(*began)).min()
+        monitors.open.iter().map(|(_, (began, _))| monitors.progress.max(*began)).min()
     }
 
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
         let (client, _) =
-            monitors.open.iter().min_by_key(|(_, began)| *began).filter(|_| property == PROGRESS)?;
+            monitors.open.iter().min_by_key(|(_, (began, _))| *began).filter(|_| property == PROGRESS)?;
         Some(story::STUCK.fill_placeholders([(*client).into()]))
     }
 }
@@ -97,74 +126,106 @@ fn check_atomicity(rows: [&Row; 2], report: &mut PropertyReport) {
 
 impl Monitors {
     /// A transfer counts for both rows as soon as its primary has committed.
-    fn check_snapshots(&mut self, rows: [&Row; 2], report: &mut PropertyReport) {
-        for (txn, row) in self.finished.iter().flat_map(|txn| ROWS.map(|row| (txn, row))) {
-            let Some(read) = txn.read[row.index()] else { continue };
-            let transfers =
-                rows[other_row(row).index()].receipts.iter().filter(|(lock, _)| lock.has_secondary);
-            let own = rows[row.index()].writes.iter().map(|record| record.commit);
-            let mut commits = own.chain(transfers.map(|(_, commit)| *commit));
-            if let Some(missed) = commits.find(|commit| (read.commit + 1..txn.start).contains(commit)) {
-                let args = [txn.client.into(), txn.start.into(), missed.into(), account(row).into()];
-                report.add_violation(
-                    SNAPSHOT_READS,
-                    &[txn.client, row],
-                    story::MISSED.fill_placeholders(args),
-                );
-                self.wrong = Some(*txn);
-            }
+    fn observe_commit(&mut self, row: NodeId, stored: &Row, report: &mut PropertyReport) {
+        let newest = stored.receipts.last().copied();
+        if std::mem::replace(&mut self.receipts[row.index()], newest) != newest
+            && let Some((lock, _)) = newest
+            && lock.primary == row
+            && let Some(&(txn, earlier)) = self.committing.get(&(lock.start, lock.owner))
+        {
+            self.check_isolation(&txn, earlier, report);
         }
     }
 
-    fn check_conflicts(&mut self, txn: Transaction, rows: [&Row; 2], report: &mut PropertyReport) {
+    /// A row keeps a write's data from the prewrite onwards, so a secondary that is still locked has it too.
+    fn check_durability(&mut self, row: NodeId, stored: &Row, report: &mut PropertyReport) {
+        let newest = self.history.newest(row);
+        if let Some(&Committed { version, writer: Some((client, start)), .. }) =
+            self.history.rows[row.index()].last()
+            && stored.data.get(&start) != Some(&version.euros)
+            && std::mem::replace(&mut self.lost[row.index()], newest) != newest
+        {
+            let line =
+                story::LOST.fill_placeholders([client.into(), version.commit.into(), account(row).into()]);
+            report.add_story_line(line.clone());
+            report.add_violation(DURABILITY, &[row], line);
+        }
+    }
+
+    /// Checks a transaction that has committed, or has finished without writing, and adds it to the history.
+    fn check_isolation(&mut self, txn: &Transaction, earlier: Newest, report: &mut PropertyReport) {
+        let reads = ROWS.map(|row| self.check_read(txn, row, earlier[row.index()], report));
+        let writes = ROWS.map(|row| Some(Version { commit: txn.commit?, euros: txn.write(row)? }));
         for row in ROWS {
-            let Some(commit) = wrote(&txn, row) else { continue };
-            let mut commits = rows[row.index()].writes.iter().map(|record| record.commit);
-            if let Some(lost) = commits.find(|other| (txn.start..commit).contains(other)) {
-                let args = [txn.client.into(), lost.into(), account(row).into()];
-                report.add_violation(
-                    NO_LOST_UPDATE,
-                    &[txn.client, row],
-                    story::LOST_UPDATE.fill_placeholders(args),
-                );
-                self.wrong = Some(txn);
+            let reader = &mut self.readers[row.index()];
+            if let Some(Version { commit, .. }) = writes[row.index()] {
+                if let Some(reader) = reader.take().filter(|reader| reader.start > commit) {
+                    self.blame(&reader, SNAPSHOT_READS, row, missed(&reader, commit, row), report);
+                }
+            } else if reads[row.index()].is_some() && reader.is_none_or(|reader| reader.start < txn.start) {
+                *reader = Some(*txn);
             }
         }
-        if let Some(other) = self.closes_cycle(txn) {
-            let line = story::CYCLE.fill_placeholders([other.into(), txn.client.into()]);
-            report.add_violation(SERIALIZABILITY, &[other, txn.client], line);
-            self.wrong = Some(txn);
+        if let Some(other) = self.history.closes_cycle(reads, writes) {
+            let line = if other == txn.client {
+                story::OWN_CYCLE.fill_placeholders([other.into()])
+            } else {
+                story::CYCLE.fill_placeholders([other.into(), txn.client.into()])
+            };
+            self.blame(txn, SERIALIZABILITY, other, line, report);
         }
-        self.finished.push(txn);
-        self.finished.drain(..self.finished.len().saturating_sub(FINISHED_KEPT));
+        self.history.add((txn.client, txn.start), reads, writes);
     }
 
-    /// Returns the client of a finished transaction that has to come both after and before this one.
-    fn closes_cycle(&self, txn: Transaction) -> Option<NodeId> {
-        let (mut unreached, mut reached) = (self.finished.clone(), vec![txn]);
-        while let Some(earlier) = reached.pop() {
-            if earlier != txn && precedes(&earlier, &txn) {
-                return Some(earlier.client);
-            }
-            reached.extend(unreached.extract_if(.., |later| precedes(&earlier, later)));
+    /// Returns the number of the version that a transaction has read in a row, which must be at least `earlier`.
+    fn check_read(
+        &mut self,
+        txn: &Transaction,
+        row: NodeId,
+        earlier: usize,
+        report: &mut PropertyReport,
+    ) -> Option<usize> {
+        let (client, name, read) = (txn.client, account(row), txn.read[row.index()]?);
+        let Some(number) = self.history.number_of(row, read) else {
+            let args = [client.into(), story::euros(read.euros).into(), name.into(), read.commit.into()];
+            let line = story::UNCOMMITTED.fill_placeholders(args);
+            self.blame(txn, SNAPSHOT_READS, row, line.clone(), report);
+            self.blame(txn, SERIALIZABILITY, row, line, report);
+            return None;
+        };
+        let Some(next) = self.history.rows[row.index()].get(number + 1) else { return Some(number) };
+        let commit = next.version.commit;
+        if commit < txn.start {
+            self.blame(txn, SNAPSHOT_READS, row, missed(txn, commit, row), report);
+        } else if number < earlier {
+            let line = story::STALE.fill_placeholders([client.into(), name.into(), commit.into()]);
+            self.blame(txn, SNAPSHOT_READS, row, line, report);
         }
-        None
+        if txn.commit.and(txn.write(row)).is_some() {
+            let line = story::LOST_UPDATE.fill_placeholders([client.into(), commit.into(), name.into()]);
+            self.blame(txn, NO_LOST_UPDATE, row, line, report);
+        }
+        Some(number)
+    }
+
+    fn blame(
+        &mut self,
+        txn: &Transaction,
+        property: usize,
+        other: NodeId,
+        line: StoryLine,
+        report: &mut PropertyReport,
+    ) {
+        report.add_violation(property, &[txn.client, other], line);
+        self.wrong = Some(*txn);
     }
 }
 
-/// Returns the timestamp at which a finished transaction wrote a row.
-fn wrote(txn: &Transaction, row: NodeId) -> Option<u64> {
-    txn.write(row).and(txn.commit)
-}
-
-/// Returns whether `a` comes before `b` in every serial order: `b` read or overwrote `a`'s version or a later one,
-/// or `b` replaced a version that `a` read.
-fn precedes(a: &Transaction, b: &Transaction) -> bool {
-    ROWS.into_iter().any(|row| {
-        let read = |txn: &Transaction| txn.read[row.index()].map(|version| version.commit);
-        let is_before = |first: Option<u64>, second: Option<u64>| first.is_some() && first < second;
-        is_before(wrote(a, row), wrote(b, row))
-            || is_before(read(a), wrote(b, row))
-            || (wrote(a, row).is_some() && wrote(a, row) <= read(b))
-    })
+fn missed(reader: &Transaction, commit: Timestamp, row: NodeId) -> StoryLine {
+    story::MISSED.fill_placeholders([
+        reader.client.into(),
+        reader.start.into(),
+        commit.into(),
+        account(row).into(),
+    ])
 }

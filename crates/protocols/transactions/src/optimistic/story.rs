@@ -40,6 +40,10 @@ netsplit_sim::story! {
     MISSED "optimistic.missed" "{0}'s snapshot at timestamp {1} misses the commit at timestamp {2} in {3}'s row.";
     LOST_UPDATE "optimistic.lost-update" "{0} overwrote {2}'s row without reading the value that was committed at timestamp {1}.";
     CYCLE "optimistic.cycle" "No serial order explains what {0} and {1} read: each transaction would have to come before the other.";
+    OWN_CYCLE "optimistic.own-cycle" "No serial order explains what two of {0}'s transactions read: each would have to come before the other.";
+    STALE "optimistic.stale" "{0} started after a write to {1}'s row had committed at timestamp {2}, but didn't see that write.";
+    UNCOMMITTED "optimistic.uncommitted" "{0} read {1} from {2}'s row, but no transaction committed that balance at timestamp {3}.";
+    LOST "optimistic.lost" "{0}'s transaction committed at timestamp {1}, but the only copy of its write to {2}'s row has been lost.";
     STUCK "optimistic.stuck" "{0} is still waiting, and no transaction is finishing.";
 }
 
