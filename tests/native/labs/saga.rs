@@ -1,5 +1,6 @@
 //! Tests for the scenes of the saga lab.
 
+use crate::labs::commit::broken;
 use crate::labs::leaders::scripted;
 use crate::labs::support::{Played, lab, played};
 
@@ -74,4 +75,47 @@ fn a_saga_keeps_its_order_of_steps_when_the_rule_changes() {
 fn a_saga_that_is_still_retrying_on_a_lossy_network_violates_nothing() {
     let violated = scripted("saga", "retry=1000 loss=30", 5, &[], 20_000).violated();
     assert_eq!(violated, [""; 0]);
+}
+
+/// Ann orders at 10 ms. An orchestrated saga takes her money at 30 ms, and ships at 70 ms.
+fn after_an_order(way: &str, inputs: &[(u64, &str)], until: u64) -> Played {
+    let settings = format!("rate=0 delay_min=10 delay_max=10 way={way}");
+    scripted("saga", &settings, 1, &[&[(10, "ann buy")], inputs].concat(), until)
+}
+
+#[test]
+fn losing_a_step_of_a_confirmed_order_is_reported_immediately() {
+    for wipe in ["wipe payment", "wipe inventory", "wipe shipping"] {
+        let played = after_an_order("orchestration", &[(200, wipe)], 200);
+        assert_eq!((played.violated(), broken(&played)), (vec!["Nothing Half Done", "Durability"], vec!["assumption.disk"]));
+    }
+}
+
+#[test]
+fn a_wiped_payment_service_cannot_refund() {
+    let inputs = [(11, "shipping refuse"), (45, "wipe payment"), (46, "restart payment")];
+    let violated = after_an_order("orchestration", &inputs, 300).violated();
+    assert_eq!(violated, ["Nothing Half Done", "Undo Always Possible", "Durability"]);
+}
+
+#[test]
+fn an_order_after_a_wipe_is_not_taken_for_a_duplicate() {
+    for (wipe, restart, named) in [("wipe orders", "restart orders", 1), ("wipe ann", "restart ann", 0)] {
+        let played = after_an_order("orchestration", &[(200, wipe), (210, restart), (220, "ann buy")], 500);
+        assert_eq!(["saga.gets-a-lamp", "saga.shipped"].map(|id| played.told(id).len()), [2, 2], "{wipe}");
+        assert_eq!((played.violated(), broken(&played).len()), (vec![], named), "{wipe}");
+    }
+}
+
+#[test]
+fn a_wiped_order_service_abandons_a_saga_and_charges_the_customer_again() {
+    let played = after_an_order("orchestration", &[(35, "wipe orders"), (36, "restart orders")], 6_000);
+    assert_eq!(played.violated(), ["Completed Or Compensated", "Done Once"]);
+}
+
+#[test]
+fn an_order_must_not_be_completed_after_its_customer_heard_that_it_was_cancelled() {
+    let inputs =
+        [(11, "kill shipping"), (45, "wipe orders"), (46, "restart orders"), (50, "payment refuse"), (1_200, "restart shipping")];
+    assert_eq!(after_an_order("choreography", &inputs, 2_000).violated(), ["Nothing Half Done"]);
 }

@@ -127,7 +127,9 @@ impl Protocol for Shop {
             .collect()
     }
 
-    fn finish_wipe(new: &mut Disk, _: Disk) {
+    /// Real orders and sagas have globally unique ids, so no service takes a new one for a duplicate.
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        new.begun = old.begun;
         new.books = Books::of(&new.books.iter().map(|(account, _)| (account, 0)).collect::<Vec<_>>());
     }
 

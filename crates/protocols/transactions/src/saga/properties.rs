@@ -3,11 +3,11 @@
 
 use super::disk::{Event, Record};
 use super::parameters::Coordination;
-use super::work::{Saga, Step};
+use super::work::{Purpose, Saga, Step};
 use super::{Account, Config, Disk, ORDER_SERVICE, Shop, story};
 use netsplit_sim::{
-    Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, SharedMap,
+    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Outcome, Properties,
+    PropertyDescription, PropertyReport, SharedMap, SortedMap, StoryLine,
 };
 
 /// The deadline for every saga to finish after the last fault, in µs.
@@ -26,21 +26,40 @@ netsplit_sim::properties! {
     IN_REVERSE "Undone In Reverse": "A saga's steps are undone in reverse order, the latest one first.";
     ONCE "Done Once": "No step of a saga takes effect more than once, even if its request is repeated.";
     UNDOABLE "Undo Always Possible": "When a saga is aborted, every step that it has executed can be undone.";
+    DURABILITY "Durability": "Once a service has committed a step or a compensation, the result is never lost.";
 }
 
 #[derive(Clone, Copy, Debug, Default)]
 struct SagaStatus {
     /// For each step, the number of executions that are currently in effect.
     effects: [u8; Step::ALL.len()],
+    /// For each step, whether its service has lost an execution that was in effect.
+    lost: [bool; Step::ALL.len()],
     aborted: bool,
     over: bool,
+}
+
+/// An order service that has lost its log starts another saga when a customer repeats an order.
+#[derive(Clone, Copy, Debug, Default)]
+struct OrderStatus {
+    /// For each step, the saga that executed it last.
+    executed: [Option<Saga>; Step::ALL.len()],
+    completed: Option<Saga>,
+    /// Whether the customer was told that the order is cancelled.
+    is_cancelled: bool,
 }
 
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     /// The number of log records read so far from each node.
     seen: Vec<u64>,
-    known: SharedMap<u32, SagaStatus>,
+    known: SharedMap<Saga, SagaStatus>,
+    /// The orders, by serial number and customer.
+    orders: SharedMap<(u32, NodeId), OrderStatus>,
+    /// The sagas that haven't ended, each with the time at which the order service lost it, if it has.
+    open: SortedMap<Saga, Option<Micros>>,
+    /// The newest saga that has changed each service's books.
+    booked: [Option<Saga>; Step::ALL.len()],
     /// The last saga that was refused because no lamp was left.
     sold_out: Option<Saga>,
 }
@@ -63,7 +82,18 @@ impl Properties for Shop {
                 let sold_out = seen.nodes[place].disk.books.get(Account::Shelf) == 0;
                 monitors.on_service_record(node, *record, sold_out, report);
             }
+            monitors.check_order(*record, report);
         }
+        monitors.observe_answer(seen, report);
+        if seen.is_wipe && node == ORDER_SERVICE {
+            monitors.open.values_mut().for_each(|lost| *lost = lost.or(Some(seen.when.at)));
+        } else if let Some(step) = Step::of(node).filter(|_| seen.is_wipe) {
+            monitors.on_books_lost(step, report);
+        }
+    }
+
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], _: &Config) {
+        run.assume_disks_survive(&["order service", "service"]);
     }
 
     /// Disables the reverse-order property for two-phase commit, which undoes steps in no particular order.
@@ -84,6 +114,16 @@ impl Properties for Shop {
         entries().all(|entry| entry.sent.1.saturating_sub(entry.sent.0) <= REPEATED_FOR)
             && open(&slots[ORDER_SERVICE.index()].disk).all(continues)
     }
+
+    /// Covers the sagas that are no longer in the order service's log.
+    fn waiting_since(_: usize, monitors: &Monitors) -> Option<Micros> {
+        monitors.open.iter().find_map(|(_, lost)| *lost)
+    }
+
+    fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        let (saga, _) = monitors.open.iter().next().filter(|_| property == COMPLETED_OR_COMPENSATED)?;
+        Some(story::UNFINISHED.fill_placeholders([(*saga).into()]))
+    }
 }
 
 fn open(disk: &Disk) -> impl Iterator<Item = Saga> {
@@ -92,10 +132,58 @@ fn open(disk: &Disk) -> impl Iterator<Item = Saga> {
 
 impl Monitors {
     fn on_order_service_record(&mut self, Record { saga, event }: Record, report: &mut PropertyReport) {
-        let known = self.known.get_or_insert_default(saga.number);
+        let known = self.known.get_or_insert_default(saga);
         known.aborted |= event == Event::Abort;
         known.over |= event == Event::End;
         check_nothing_half_done(*known, saga, ORDER_SERVICE, report);
+        if event == Event::Begin {
+            self.open.insert(saga, None);
+        } else if event == Event::End {
+            self.open.remove(&saga);
+        }
+    }
+
+    /// Compares a saga with any other saga for the same order.
+    fn check_order(&mut self, Record { saga, event }: Record, report: &mut PropertyReport) {
+        let Purpose::Buy { customer, serial } = saga.purpose else { return };
+        let order = self.orders.get_or_insert_default((serial, customer));
+        let status = |saga| self.known.get(&saga).copied().unwrap_or_default();
+        if let Event::Done(step) = event {
+            let before = order.executed[step as usize].replace(saga);
+            if before.is_some_and(|other| other != saga && status(other).effects[step as usize] > 0) {
+                let line = story::ORDER_TWICE.fill_placeholders([step.service().into(), saga.into()]);
+                report.add_violation(ONCE, &[step.service()], line);
+            }
+        } else if event == Event::End && !status(saga).aborted {
+            order.completed = Some(saga);
+            check_cancellation(order, customer, report);
+        }
+    }
+
+    fn observe_answer(&mut self, seen: &MonitorContext<Shop>, report: &mut PropertyReport) {
+        let (slot, operations) = (&seen.nodes[seen.node.index()], &seen.operations);
+        let answered = operations.ended.first().and_then(|number| operations.operation_by_number(*number));
+        if let Some(Shop::Customer(customer)) = &slot.state
+            && answered.is_some_and(|operation| matches!(operation.ended, Some((_, Outcome::Fail(_)))))
+        {
+            // The customer might have placed its next order already.
+            let serial = slot.disk.begun - u32::from(customer.awaited.is_some());
+            let order = self.orders.get_or_insert_default((serial, seen.node));
+            order.is_cancelled = true;
+            check_cancellation(order, seen.node, report);
+        }
+    }
+
+    fn on_books_lost(&mut self, step: Step, report: &mut PropertyReport) {
+        let Some(newest) = self.booked[step as usize].take() else { return };
+        let line = story::LOST.fill_placeholders([step.service().into(), newest.into()]);
+        report.add_story_line(line.clone());
+        report.add_violation(DURABILITY, &[step.service()], line);
+        for &(saga, _) in self.known.clone().iter().filter(|(_, known)| known.effects[step as usize] > 0) {
+            let known = self.known.get_or_insert_default(saga);
+            known.lost[step as usize] = true;
+            check_nothing_half_done(*known, saga, step.service(), report);
+        }
     }
 
     fn on_service_record(
@@ -105,10 +193,12 @@ impl Monitors {
         sold_out: bool,
         report: &mut PropertyReport,
     ) {
-        let known = self.known.get_or_insert_default(saga.number);
+        let known = self.known.get_or_insert_default(saga);
         match event {
             Event::Done(step) => {
-                known.effects[step as usize] += 1;
+                known.effects[step as usize] = known.effects[step as usize].saturating_add(1);
+                known.lost[step as usize] = false;
+                self.booked[step as usize] = Some(saga);
                 // A lamp was left after all.
                 self.sold_out.take_if(|_| step == Step::Inventory);
                 if known.effects[step as usize] > 1 {
@@ -119,7 +209,7 @@ impl Monitors {
                     );
                 }
             }
-            Event::Undone(step) => {
+            Event::Undone(step) if !known.lost[step as usize] => {
                 let later = saga.later_steps(step).find(|later| known.effects[*later as usize] > 0);
                 let effect = &mut known.effects[step as usize];
                 if let (1.., Some(later)) = (*effect, later) {
@@ -138,7 +228,8 @@ impl Monitors {
                 *effect = effect.saturating_sub(1);
             }
             Event::Refused(Step::Inventory) if sold_out => self.sold_out = Some(saga),
-            Event::Stuck(_) => {
+            // A service that has lost a step believes that it has nothing to undo.
+            Event::Stuck(_) | Event::Undone(_) => {
                 report.add_violation(
                     UNDOABLE,
                     &[node],
@@ -153,10 +244,21 @@ impl Monitors {
 
 /// Nothing Half Done: checks every step of a finished saga.
 fn check_nothing_half_done(known: SagaStatus, saga: Saga, node: NodeId, report: &mut PropertyReport) {
-    let wrong = |step: &&Step| (known.effects[**step as usize] > 0) == known.aborted;
+    let wrong = |step: &&Step| {
+        let step = **step as usize;
+        (known.effects[step] > 0) == known.aborted || known.lost[step]
+    };
     if let Some(step) = saga.steps().iter().find(wrong).filter(|_| known.over) {
         let sentence = if known.aborted { &story::LEFT_OVER } else { &story::MISSING };
         let line = sentence.fill_placeholders([saga.into(), step.service().into()]);
         report.add_violation(NOTHING_HALF_DONE, &[node, step.service()], line);
+    }
+}
+
+/// Nothing Half Done, as the customer sees it.
+fn check_cancellation(order: &OrderStatus, customer: NodeId, report: &mut PropertyReport) {
+    if let Some(saga) = order.completed.filter(|_| order.is_cancelled) {
+        let line = story::NOT_CANCELLED.fill_placeholders([customer.into(), saga.into()]);
+        report.add_violation(NOTHING_HALF_DONE, &[customer], line);
     }
 }

@@ -47,5 +47,9 @@ netsplit_sim::story! {
     TOO_EARLY "saga.too-early" "The {0} service undid its step in saga {1} too early: the {2} service hadn't undone a later step yet.";
     LEFT_OVER "saga.left-over" "Saga {0} was aborted, but the {1} service's step is still in effect.";
     MISSING "saga.missing" "Saga {0} is complete, but the {1} service's step isn't in effect.";
+    ORDER_TWICE "saga.order-twice" "The {0} service executed its step twice for the same order, the second time in saga {1}.";
+    NOT_CANCELLED "saga.not-cancelled" "{0} was told that the order is cancelled, but saga {1} has completed it.";
+    LOST "saga.lost" "The {0} service had committed its step for {1}, but the only copy of its books has been lost.";
+    UNFINISHED "saga.unfinished" "Saga {0} still hasn't ended.";
     NOT_UNDONE "saga.not-undone" "The {0} service can't undo its step in saga {1}.";
 }

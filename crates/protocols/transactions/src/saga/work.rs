@@ -34,7 +34,7 @@ impl Step {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Purpose {
     /// A customer buys a lamp.
     Buy {
@@ -47,7 +47,7 @@ pub enum Purpose {
 }
 
 /// A saga's number and purpose: everything a service must know to execute its step.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Saga {
     /// The saga's sequence number, starting at 1.
     pub number: u32,
