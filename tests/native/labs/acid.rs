@@ -1,6 +1,7 @@
 //! Tests for the single-database lab: its scenes, Berenson's Table 4, and random schedules at every isolation
 //! level.
 
+use crate::labs::commit::{broken, causes};
 use crate::labs::leaders::scripted;
 use crate::labs::support::{Measured, Played, lab, measured, on_all_cores, plan, play_on, played, schedule};
 use crate::labs::support::{schedules, schedules_hold, told_in_file, world};
@@ -343,5 +344,31 @@ mod locks {
         assert_eq!(conflicting(&locks, Target::Every, Mode::Shared), 1, "a row is one of all rows");
         locks.release(ONE, LockDuration::Transaction);
         assert_eq!(locks.iter().count(), 0);
+    }
+}
+
+#[test]
+fn losing_a_committed_write_is_reported_before_the_database_restarts() {
+    let inputs =
+        [(10, "c1 add row=alice more=5"), (11, "c1 commit"), (200, "kill db"), (210, "restart db"), (300, "wipe db")];
+    let wiped = scripted("acid", "rate=0", 1, &inputs, 300);
+    assert_eq!((wiped.violated(), broken(&wiped)), (vec!["Total Money", "Durable"], vec!["assumption.disk"]));
+    for (rule, violated) in [("on", vec![]), ("off", vec!["Durable"])] {
+        let crashed = scripted("acid", &format!("rate=0 write_after=1000 force_log={rule}"), 1, &inputs[..3], 200);
+        assert_eq!((crashed.violated(), broken(&crashed)), (violated, vec![]));
+    }
+}
+
+#[test]
+fn a_non_repeatable_read_counts_although_its_client_crashes() {
+    let read = "c1 read row=alice";
+    let inputs = [(10, read), (60, "c2 add row=alice more=5"), (61, "c2 commit"), (200, read), (300, "kill c1")];
+    assert_eq!(scripted("acid", "rate=0 two_phase=off", 1, &inputs, 400).violated(), ["Isolated"]);
+}
+
+#[test]
+fn lost_updates_and_write_skew_are_blamed_on_the_isolation_level() {
+    for id in ["lost-update", "write-skew"] {
+        assert_eq!(causes(&scene(id)), ["setting"], "{id}");
     }
 }

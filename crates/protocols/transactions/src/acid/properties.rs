@@ -11,10 +11,11 @@ use super::history::{Action, History, HistoryEvent, ReadMethod};
 use super::parameters::Dataset;
 use super::phenomena::{Occurrence, Phenomenon, PhenomenonDetector, Variant, WatchedTransaction};
 use super::statement::{Datum, Row, Tx};
-use super::{Acid, Config, DATABASE, Database, Level, constraint, story};
+use super::{Acid, Config, DATABASE, Database, Disk, Level, Record, constraint, story};
 use netsplit_kit::transactions::{self, Anomaly, Dependency, Edge, Graph};
 use netsplit_sim::{
-    MonitorContext, Properties, PropertyDescription, PropertyReport, SharedVec, StoryLine, Value,
+    Assumptions, MonitorContext, NodeState, Properties, PropertyDescription, PropertyReport, SharedVec,
+    StoryLine, Value,
 };
 use std::rc::Rc;
 
@@ -44,6 +45,8 @@ pub struct Monitors {
     detector: PhenomenonDetector,
     /// The writer and value of each row's last committed version.
     expected: Rc<Vec<(Option<Tx>, Option<Datum>)>>,
+    /// Each row's last committed version. Unlike `expected`, it doesn't adapt to damage.
+    promised: [Image; Row::COUNT],
     /// Transactions that have committed changes.
     committed: SharedVec<Tx>,
     /// The expected sum of all rows.
@@ -81,6 +84,12 @@ impl Properties for Acid {
         // A transaction that starts to wait leaves no event in the history.
         if let Some(Acid::Database(database)) = &slot.state {
             no_deadlock(database, report);
+        } else {
+            monitors.check_disk(&slot.disk, report);
+        }
+        if seen.is_wipe {
+            consistent(&[], story::NOBODY_LEFT.fill_placeholders([DATABASE.into()]), config, report);
+            money(&[], monitors.total, config, report);
         }
         let history = &slot.disk.history;
         if history.len() == monitors.seen {
@@ -92,6 +101,16 @@ impl Properties for Acid {
         monitors.seen = history.len();
         if let Some(Acid::Database(database)) = &slot.state {
             monitors.check_rows(database, history, config, report);
+        }
+    }
+
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &Config) {
+        run.assume_disks_survive(&["database"]);
+        // Lost updates break the total. Write skew breaks only a constraint that spans several rows.
+        match (config.isolation, config.keeps) {
+            (Level::RepeatableRead | Level::Serializable, _) | (Level::Snapshot, Dataset::Accounts) => {}
+            (_, Dataset::Accounts) => run.give_up(&[MONEY], &["isolation"]),
+            (_, Dataset::Doctors) => run.give_up(&[CONSISTENT], &["isolation"]),
         }
     }
 
@@ -127,6 +146,7 @@ impl Monitors {
             let (by, value) = &mut expected[change.row.index()];
             if self.detector.is_later(change.row, *by, tx) {
                 (*by, *value) = (Some(tx), Some(config.stored(Datum::Euros(change.number))));
+                self.promised[change.row.index()] = Image { value: *value, by: *by };
             }
             self.total += change.number - change.from;
         }
@@ -136,6 +156,19 @@ impl Monitors {
             money(expected, self.total, config, report);
         }
         self.isolated(tx, config, report);
+    }
+
+    /// After a crash, checks that each row's last committed version is in its page or in the forced log.
+    fn check_disk(&self, disk: &Disk, report: &mut PropertyReport) {
+        for (row, image) in Row::all().zip(self.promised) {
+            let Some(tx) = image.by.filter(|_| disk.pages[row.index()].image != image) else { continue };
+            let is_copy = |record: &Record| matches!(*record, Record::Update { row: changed, after, .. } if (changed, after) == (row, image));
+            let unforced = (disk.log.len() - disk.log.forced()) as usize;
+            if !disk.log.iter().rev().skip(unforced).any(is_copy) {
+                let line = story::LOST.fill_placeholders([DATABASE.into(), row.into(), tx.into()]);
+                report.add_violation(DURABLE, &[DATABASE], line);
+            }
+        }
     }
 
     /// Checks that every row holds its last committed version, unless an open transaction has changed it. A
@@ -334,15 +367,21 @@ fn narrate_phenomenon(found: &Occurrence, level: Level, report: &mut PropertyRep
             row.into(),
         ])
     };
+    let repeats_scans = matches!(level, Level::Snapshot | Level::Serializable);
     let excluded = match phenomenon {
         // A cursor lost update is also reported as a plain lost update.
         Phenomenon::CursorLostUpdate => return,
         Phenomenon::DirtyWrite => true,
         Phenomenon::DirtyRead => level != Level::ReadUncommitted,
+        // The graph has only committed transactions, so it misses what a client saw before it aborted or crashed.
+        Phenomenon::FuzzyRead | Phenomenon::ReadSkew if repeats_scans || level == Level::RepeatableRead => {
+            true
+        }
+        Phenomenon::Phantom => repeats_scans && variant == Variant::Again,
         Phenomenon::LostUpdate | Phenomenon::FuzzyRead | Phenomenon::WriteSkew => {
             variant == Variant::Cursor && level == Level::CursorStability
         }
-        Phenomenon::Phantom | Phenomenon::ReadSkew => false,
+        Phenomenon::ReadSkew => false,
     };
     report.add_story_line(line());
     if excluded {
