@@ -3,6 +3,7 @@
 //! The state counts are exact. If one changes, a protocol or the adapter has changed, so find out why before you
 //! update the count here and in `docs/published-figures.md`.
 
+mod commit;
 mod model;
 
 use model::generals::War;
