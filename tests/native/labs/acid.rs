@@ -372,3 +372,10 @@ fn lost_updates_and_write_skew_are_blamed_on_the_isolation_level() {
         assert_eq!(causes(&scene(id)), ["setting"], "{id}");
     }
 }
+
+#[test]
+fn a_restarted_client_inherits_neither_a_statement_nor_a_reply() {
+    let inputs = [(10, "c1 add row=bob more=5"), (11, "kill c1"), (12, "restart c1"), (13, "c1 read row=bob")];
+    let reads = scripted("acid", "rate=0", 1, &inputs, 200).reads(1);
+    assert_eq!(reads[0].1.as_deref(), Some("100"));
+}

@@ -5,7 +5,7 @@ use super::disk::Image;
 use super::history::{Action, HistoryEvent, ReadMethod};
 use super::isolation::Level;
 use super::locks::{LockDuration, LockRequest, Locks};
-use super::message::{AbortReason, Answer, Body, Message};
+use super::message::{AbortReason, Answer, Body, Message, Serial};
 use super::statement::{Datum, Row, Statement, Tx};
 use super::{Context, story};
 use netsplit_sim::{Micros, NodeId, narrate};
@@ -41,6 +41,8 @@ pub struct BufferedRow {
 pub struct Transaction {
     pub tx: Tx,
     pub client: NodeId,
+    #[serde(skip)]
+    session: u32,
     /// The transaction's start time on the database's clock, in µs.
     pub since: Micros,
     /// The value of the commit counter when the transaction began: Berenson's "Start-Timestamp".
@@ -59,7 +61,7 @@ pub struct Transaction {
 /// A statement that is being executed.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct PendingStatement {
-    pub serial: u32,
+    pub serial: Serial,
     pub statement: Statement,
     /// The lock that the statement is waiting for.
     pub request: Option<LockRequest>,
@@ -73,7 +75,12 @@ impl Database {
     }
 
     /// Executes a client's statement, beginning a transaction if the client has none open.
-    pub(super) fn on_ask(&mut self, client: NodeId, serial: u32, statement: Statement, cx: &mut Context) {
+    pub(super) fn on_ask(&mut self, client: NodeId, serial: Serial, statement: Statement, cx: &mut Context) {
+        // A statement that outlived its client must not become part of the restarted client's transaction.
+        let is_orphan = |open: &Transaction| open.client == client && open.session != serial.session;
+        if statement != Statement::Begin && self.open.iter().any(is_orphan) {
+            self.on_disconnect(client, cx);
+        }
         let mut open = self.open.iter().find(|open| open.client == client).map(|open| open.tx);
         match (statement, open) {
             (Statement::Commit | Statement::Abort, None) => {
@@ -87,7 +94,7 @@ impl Database {
             }
             _ => {}
         }
-        let tx = open.unwrap_or_else(|| self.begin(client, cx));
+        let tx = open.unwrap_or_else(|| self.begin(client, serial.session, cx));
         if let Some(place) = self.place(tx) {
             self.open[place].pending =
                 Some(PendingStatement { serial, statement, request: None, reported_holder: None });
@@ -96,12 +103,13 @@ impl Database {
         self.retry_waiting(cx);
     }
 
-    fn begin(&mut self, client: NodeId, cx: &mut Context) -> Tx {
+    fn begin(&mut self, client: NodeId, session: u32, cx: &mut Context) -> Tx {
         cx.disk.begun += 1;
         let tx = Tx(cx.disk.begun);
         self.open.push(Transaction {
             tx,
             client,
+            session,
             since: cx.now,
             start: self.commits,
             first: cx.disk.log.len(),
@@ -263,6 +271,6 @@ impl Database {
     }
 }
 
-fn answer(client: NodeId, serial: u32, answer: Answer, cx: &mut Context) {
+fn answer(client: NodeId, serial: Serial, answer: Answer, cx: &mut Context) {
     cx.send(client, Message { serial, body: Body::Answer(answer) });
 }

@@ -1,9 +1,18 @@
 use super::statement::{Datum, Statement, Tx};
 use serde::Serialize;
 
+/// Identifies a statement.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct Serial {
+    pub number: u32,
+    /// Tells a restarted client from its former self, as a new connection would. It isn't part of the payload.
+    #[serde(skip)]
+    pub session: u32,
+}
+
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Message {
-    pub serial: u32,
+    pub serial: Serial,
     pub body: Body,
 }
 

@@ -41,7 +41,7 @@ pub use disk::{Disk, Image, Page};
 pub use history::{Action, HistoryEvent, ReadMethod};
 pub use isolation::Level;
 pub use locks::{Lock, LockDuration, LockRequest, Locks, Mode, Target};
-pub use message::{AbortReason, Answer, Body, Message};
+pub use message::{AbortReason, Answer, Body, Message, Serial};
 pub use parameters::Config;
 pub use phenomena::{Occurrence, Phenomenon, PhenomenonDetector, Variant};
 pub use properties::Monitors;

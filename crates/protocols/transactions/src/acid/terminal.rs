@@ -1,7 +1,7 @@
 //! A client is a terminal at which statements are typed. It sends one statement at a time and queues further
 //! input until the reply arrives.
 
-use super::message::{AbortReason, Answer, Body, Message};
+use super::message::{AbortReason, Answer, Body, Message, Serial};
 use super::parameters::Dataset;
 use super::statement::{Datum, Row, Statement, Tx};
 use super::{Context, DATABASE, Timer, story};
@@ -21,8 +21,8 @@ const LINES: usize = 8;
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Terminal {
-    /// The number of statements sent so far.
-    serial: u32,
+    /// The latest statement that was sent.
+    serial: Serial,
     /// The current transaction, as far as the client knows.
     pub tx: Option<Tx>,
     pub sent: Option<SentStatement>,
@@ -69,14 +69,17 @@ impl Terminal {
             return;
         }
         let Some(statement) = self.typed.pop_front() else { return };
-        self.serial += 1;
         let (f, key, value) = history_entry(statement);
         let operation = cx.begin_operation(f, key, value.as_deref());
+        if self.serial.number == 0 {
+            self.serial.session = operation;
+        }
+        self.serial.number += 1;
         self.sent = Some(SentStatement { statement, operation, waits: None });
         cx.send(DATABASE, Message { serial: self.serial, body: Body::Ask(statement) });
     }
 
-    pub(super) fn on_answer(&mut self, serial: u32, answer: Answer, cx: &mut Context) {
+    pub(super) fn on_answer(&mut self, serial: Serial, answer: Answer, cx: &mut Context) {
         let Some(sent) = self.sent.as_mut().filter(|_| serial == self.serial) else { return };
         if let Answer::Waits(holder) = answer {
             let since = sent.waits.map_or(cx.now, |(since, _)| since);
@@ -130,7 +133,7 @@ impl Terminal {
     /// Starts a random transaction at the configured rate, unless the client is busy.
     pub(super) fn on_work(&mut self, cx: &mut Context) {
         let (_, chance) = wake_schedule(cx.config.rate);
-        let first = self.serial == 0 && cx.config.rate > 0;
+        let first = self.serial.number == 0 && cx.config.rate > 0;
         if (first || cx.random_bool(chance)) && self.tx.is_none() && self.sent.is_none() {
             for statement in program(first, cx) {
                 self.enter(statement, cx);

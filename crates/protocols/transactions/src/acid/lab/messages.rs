@@ -27,7 +27,7 @@ impl netsplit_sim::Message for Message {
 
     fn fields(&self) -> Vec<InspectorField> {
         let field = |name, value| InspectorField { name, value, disk: false };
-        let mut fields = vec![field(msg!("statement"), self.serial.into())];
+        let mut fields = vec![field(msg!("statement"), self.serial.number.into())];
         match self.body {
             Body::Ask(_) => {}
             Body::Answer(Answer::Begun(tx) | Answer::Committed(tx)) => {
