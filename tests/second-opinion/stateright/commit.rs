@@ -76,12 +76,9 @@ fn promises() -> Vec<Property<Model<Commit>>> {
 
 #[test]
 fn our_two_phase_commit_is_safe_with_crashes_and_recovery() {
-    let states = [0, 1].map(|presumed| {
-        let checker = model(&[("presumed_abort", presumed)], 2).checker().spawn_dfs().join();
-        checker.assert_properties();
-        checker.unique_state_count()
-    });
-    assert_eq!(states, [0, 0]);
+    for presumed in [0, 1] {
+        model(&[("presumed_abort", presumed)], 2).checker().spawn_dfs().join().assert_properties();
+    }
 }
 
 /// The search is breadth-first, so each counterexample is a shortest one.
