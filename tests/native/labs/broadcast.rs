@@ -1,7 +1,8 @@
 //! Tests for the broadcast lab: what each order does and doesn't guarantee, and what a broadcast costs.
 
+use crate::labs::fault_script::{assert_outcome, play_script};
 use crate::labs::leaders::scripted;
-use crate::labs::support::{Played, lab, measured, played};
+use crate::labs::support::{Played, lab, measured, played, told_in_file};
 use netsplit_kit::experiment::PublishedFigure;
 
 const QUIET: &str = "rate=0 delay_min=30 delay_max=30";
@@ -81,4 +82,46 @@ fn the_experiments_reproduce_the_published_message_counts() {
             assert_eq!(row.tallies[0].mean(), Some(count), "{id}");
         }
     }
+}
+
+#[test]
+fn the_total_orders_relay_the_message_of_a_crashed_sender() {
+    let case = include_str!("../../cases/broadcast-sequencer-no-relay.json");
+    let (_, delivered) = told_in_file(case, 10_000, "broadcast.delivers-in-place");
+    let at_cat: Vec<_> = delivered.iter().filter(|(_, it)| it[0] == "Cat").map(|(_, it)| &it[1]).collect();
+    assert_eq!(at_cat, ["“Lunch?”", "“Sure”"]);
+    let script = "5 cut Ann | Cat; 10 Ann say text=hi; 15 kill Ann; 100";
+    let run = play_script("broadcast", "rate=0 delay_min=10 delay_max=10 order=total-by-agreement", script);
+    assert_outcome(&run, &[], &[]);
+    assert_eq!(run.facts("broadcast.proposes").len(), 3);
+}
+
+#[test]
+fn the_sequencer_takes_part_in_relaying() {
+    let script = "5 cut Ann | Cat; 5 cut Ann | Ben; 10 Ann say text=hi; 15 kill Ann; 5000";
+    let run = play_script("broadcast", "rate=0 delay_min=10 delay_max=10 order=total-by-sequencer", script);
+    assert_outcome(&run, &[], &[]);
+    assert_eq!(chats(&run), ["", "hi", "hi"]);
+    let script = "5 cut Ann | Cat; 5 cut Ann | seq; 10 Ann say text=hi; 15 kill Ann; 5000";
+    let run = play_script("broadcast", "rate=0 delay_min=10 delay_max=10 order=total-by-sequencer", script);
+    assert_outcome(&run, &[], &[]);
+    assert_eq!(chats(&run), ["", "hi", "hi"]);
+}
+
+#[test]
+fn a_missing_sequencer_is_named_until_it_restarts() {
+    let script = "1 kill seq; 2 Ann say text=hi; 5000";
+    let run = play_script("broadcast", "rate=0 delay_min=10 delay_max=10 order=total-by-sequencer", script);
+    assert_outcome(&run, &["Validity"], &["broadcast.no-sequencer"]);
+    let script = "1 kill seq; 2 Ann say text=hi; 900 restart seq; 5000";
+    let run = play_script("broadcast", "rate=0 delay_min=10 delay_max=10 order=total-by-sequencer", script);
+    assert_outcome(&run, &[], &[]);
+}
+
+#[test]
+fn a_wiped_members_new_message_is_not_taken_for_an_old_one() {
+    let script = "1 Ann say text=a; 100 wipe Ann; 110 restart Ann; 120 Ann say text=b; 5000";
+    let run = play_script("broadcast", "rate=0 delay_min=10 delay_max=10 order=unordered", script);
+    assert_outcome(&run, &[], &["assumption.disk"]);
+    assert_eq!(chats(&run), ["b", "a b", "a b"]);
 }

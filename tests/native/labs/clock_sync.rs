@@ -1,5 +1,6 @@
 //! Tests for the clock synchronisation lab: its scenes, and the error caused by asymmetric delays.
 
+use crate::labs::fault_script::{assert_outcome, play_script};
 use crate::labs::leaders::scripted;
 use crate::labs::support::{Played, lab, measured, play_until, played, told_in_file, world};
 use netsplit_core::scenario::{Scenario, link};
@@ -236,4 +237,34 @@ mod software_clock {
         assert_eq!(clock.slew(1_200, 90), 100);
         assert_eq!([1_200, 1_240, 1_400].map(|at| clock.reading(at)), [1_240, 1_300, 1_490]);
     }
+}
+
+#[test]
+fn a_clock_that_is_set_back_between_two_events_is_noticed() {
+    let run = play_script("clock-sync", "", "500 skew n1 offset=-20 drift=0; 1500");
+    assert_outcome(&run, &["Time Goes Forward"], &["assumption.clock-jump"]);
+}
+
+#[test]
+fn wrong_time_servers_are_named_once_they_are_half_of_all() {
+    let run = play_script("clock-sync", "method=NTP", "0 skew time1 offset=400 drift=0; 10");
+    assert_outcome(&run, &[], &[]);
+    let script = "0 skew time1 offset=400 drift=0; 0 skew time2 offset=400 drift=0; 10";
+    let run = play_script("clock-sync", "method=NTP", script);
+    assert_outcome(&run, &[], &["clock-sync.wrong-servers"]);
+    let run = play_script("clock-sync", "", "0 skew time offset=400 drift=0; 500");
+    assert_outcome(&run, &["Within Its Bound"], &["clock-sync.wrong-server"]);
+}
+
+#[test]
+fn a_message_that_beats_the_minimum_delay_is_named() {
+    let run = play_script("clock-sync", "", "1 slow from=time to=n1 min=1 max=1; 500");
+    assert_outcome(&run, &["Within Its Bound"], &["clock-sync.too-fast"]);
+}
+
+#[test]
+fn the_corrections_of_a_wiped_berkeley_master_are_not_ignored() {
+    let run = play_script("clock-sync", "method=Berkeley", "5500 wipe n1; 5510 restart n1; 6000");
+    assert_outcome(&run, &[], &[]);
+    assert!(run.trace.story.iter().any(|told| told.when.at > 5_510 * MS && told.node.is_some_and(|it| it.0 == 1)));
 }

@@ -1,6 +1,7 @@
 //! Tests for Lamport and vector clocks: the worked example, the scenes, random faults and the effect of each
 //! rule.
 
+use crate::labs::fault_script::{assert_outcome, play_script};
 use crate::labs::support::{self, Played, lab, plan, play_on, schedules_hold};
 use netsplit_sim::{Causality, EventRecord, LogicalClock, MS, Micros, NodeId, Panel, Sim, Value};
 use std::collections::BTreeSet;
@@ -345,4 +346,16 @@ fn each_card_shows_its_vector_and_what_the_latest_event_changed() {
     };
     assert_eq!(picture.cards[1].parts, [clock([1, 2, 0], [false, true, false])]);
     assert_eq!(picture.cards[2].parts, [clock([1, 2, 1], [true, true, true])]);
+}
+
+#[test]
+fn a_wipe_loses_the_cart_immediately_and_the_next_event_is_checked() {
+    let run = play_script("clocks", "rate=0 delay_min=10 delay_max=10", "1 A add item=tea; 10 wipe A; 10");
+    assert_outcome(&run, &["No Write Lost"], &["assumption.disk"]);
+    let script = "1 A local; 10 wipe A; 11 restart A; 12 A local; 20";
+    let run = play_script("clocks", "rate=0 delay_min=10 delay_max=10", script);
+    assert_outcome(&run, &["Clock Condition", "Strong Clock Condition"], &["assumption.disk"]);
+    let script = "1 A add item=tea; 10 kill A; 11 restart A; 12 A local; 20";
+    let run = play_script("clocks", "rate=0 delay_min=10 delay_max=10", script);
+    assert_outcome(&run, &[], &[]);
 }

@@ -1,5 +1,6 @@
 //! Tests for the snapshots lab: the paper's example, cuts made by hand, and the number of markers.
 
+use crate::labs::fault_script::{assert_outcome, play_script};
 use crate::labs::leaders::scripted;
 use crate::labs::support::{Played, lab, measured, played, world};
 use netsplit_kit::experiment::PublishedFigure;
@@ -94,4 +95,23 @@ fn a_bank_pays_only_what_it_has_and_only_to_another_bank() {
         let input = run_command(NodeId(0), "pay", &[("to", "b2"), ("amount", amount)]);
         assert!(world(lab("snapshots"), &[], 1).check_input(&input).is_err(), "{amount}");
     }
+}
+
+#[test]
+fn a_wiped_bank_loses_its_money_and_its_next_snapshot_shows_that() {
+    let run = play_script("snapshots", "rate=0 delay_min=10 delay_max=10 every=0", "10 wipe b1; 10");
+    assert_outcome(&run, &["Durability"], &["assumption.disk", "assumption.crash"]);
+    let script = "1 b1 record; 100 wipe b1; 110 restart b1; 120 b1 record; 3000";
+    let run = play_script("snapshots", "rate=0 delay_min=10 delay_max=10 every=0", script);
+    assert_outcome(&run, &["Money Adds Up", "Durability"], &["assumption.disk", "assumption.crash"]);
+}
+
+#[test]
+fn a_crash_breaks_an_assumption_but_a_pause_does_not() {
+    let script = "1 kill b2; 2 b1 record; 100 restart b2; 3000";
+    let run = play_script("snapshots", "rate=0 delay_min=10 delay_max=10 every=0", script);
+    assert_outcome(&run, &["Termination"], &["assumption.crash"]);
+    let script = "1 pause b2; 2 b1 record; 100 resume b2; 3000";
+    let run = play_script("snapshots", "rate=0 delay_min=10 delay_max=10 every=0", script);
+    assert_outcome(&run, &[], &[]);
 }

@@ -370,8 +370,8 @@ behaviours! {
     }
     "broadcast" {
         "relay": msg!(
-            "In unordered, FIFO and causal broadcast, a member doesn't pass on the messages that it \
-             receives. Only the original sender sends a message to the other members."
+            "A node doesn't pass on the messages that it receives. Only the original sender sends a \
+             message to the other members."
         );
         "vector": msg!(
             "In causal broadcast, a member waits only for earlier messages from the same sender before it \

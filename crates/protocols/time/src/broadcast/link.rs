@@ -21,6 +21,12 @@ pub struct Link {
 }
 
 impl Link {
+    /// Returns a link that has forgotten its messages, but continues their numbering.
+    #[must_use]
+    pub fn emptied(&self) -> Self {
+        Link { sent: self.sent, ..Link::default() }
+    }
+
     pub fn unacknowledged(&self) -> usize {
         self.unacknowledged.len()
     }

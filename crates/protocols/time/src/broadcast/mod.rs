@@ -31,7 +31,7 @@ pub use message::{Message, Packet, Place, Post, PostId};
 pub use parameters::{Config, Order};
 pub use properties::Monitors;
 
-use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition};
+use netsplit_sim::{NodeId, NodeSpec, Protocol, SharedVec, StagePosition};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -110,6 +110,12 @@ impl Protocol for Node {
         if *self == Node::Member {
             reliable::broadcast(text, cx);
         }
+    }
+
+    /// A real member would come back under a new name, so its new messages must not pass for old ones.
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        new.written = SharedVec::starting_at_index(old.written.len());
+        new.links = old.links.iter().map(link::Link::emptied).collect();
     }
 }
 

@@ -23,7 +23,7 @@ netsplit_sim::config! {
         relay: bool = true, rule, "Relay every new message",
             "A member that receives a message for the first time sends it on to all the others. With this \
              rule off, the broadcast is only best-effort: if the sender crashes, some members might never \
-             get the message. The total order algorithms don't relay messages.";
+             get the message.";
         vector: bool = true, rule, "Wait for a message's causes",
             "In causal broadcast, a member holds a message back until it has delivered all the earlier \
              messages that the vector timestamp refers to. With this rule off, an answer can be delivered \

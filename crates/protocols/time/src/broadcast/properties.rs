@@ -7,7 +7,8 @@ use super::post_set::PostSet;
 use super::story::{self, quoted};
 use super::{Config, Node, Order, Post, PostId};
 use netsplit_sim::{
-    MS, Micros, MonitorContext, NodeId, Properties, PropertyDescription, PropertyReport, SharedVec, StoryLine,
+    ALL_ROLES, Assumptions, Health, MS, Micros, MonitorContext, NodeId, NodeState, Properties,
+    PropertyDescription, PropertyReport, SharedVec, StoryLine,
 };
 
 const DEADLINE: Micros = 4_000 * MS;
@@ -75,7 +76,7 @@ impl Properties for Node {
             member.past[me.index()] = post.id.number;
         }
         let first = std::mem::replace(&mut member.observed, node.disk.chat.len());
-        for (post, position) in node.disk.chat.iter_from(first).zip(first..) {
+        for post in node.disk.chat.iter_from(first) {
             if monitors.members[me.index()].delivered.contains(post.id) {
                 report.add_violation(
                     INTEGRITY,
@@ -93,7 +94,7 @@ impl Properties for Node {
                 }
             };
             monitors.check_causes(me, post.id, &mut flag);
-            monitors.check_total_order(me, post.id, position, &mut flag);
+            monitors.check_total_order(me, post.id, &mut flag);
         }
     }
 
@@ -106,9 +107,9 @@ impl Properties for Node {
         }
     }
 
-    /// A total order has to wait for a crashed node to restart.
+    /// Agreed priorities have to wait for a crashed member to restart.
     fn is_crash_stop(config: &Config) -> bool {
-        !config.order.is_total()
+        config.order != Order::Agreed
     }
 
     fn waiting_since(property: usize, monitors: &Monitors) -> Option<Micros> {
@@ -122,6 +123,15 @@ impl Properties for Node {
             quoted(post).into(),
             post.id.sender.into(),
         ]))
+    }
+
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, nodes: &[NodeState<Self>], config: &Config) {
+        run.assume_disks_survive(ALL_ROLES);
+        if config.sequencer().is_some_and(|sequencer| nodes[sequencer.index()].health == Health::Crashed) {
+            run.only_for(&[AGREEMENT, VALIDITY], |run| {
+                run.add_broken_for_now(story::NO_SEQUENCER.fill_placeholders([]));
+            });
+        }
     }
 }
 
@@ -179,7 +189,8 @@ impl Monitors {
 
     /// Two members disagree if one delivers a post that the other has delivered before a post that they already
     /// share.
-    fn check_total_order(&mut self, me: NodeId, id: PostId, position: usize, flag: &mut Flag) {
+    fn check_total_order(&mut self, me: NodeId, id: PostId, flag: &mut Flag) {
+        let position = self.members[me.index()].delivered.count() as usize;
         let Some(broadcast) = self.members[id.sender.index()].broadcasts.get_mut(id.number as usize - 1)
         else {
             return;

@@ -18,25 +18,33 @@ pub fn broadcast(text: String, cx: &mut Context) {
     narrate!(cx, story::BROADCASTS, quoted(&post));
     cx.disk.written.push(post.clone());
     cx.disk.received.insert(id);
-    let message = Message::Post(post.clone());
-    link::send_to_other_members(&message, Purpose::Original, cx);
-    if let Some(sequencer) = cx.config.sequencer() {
-        link::send(sequencer, message, Purpose::Original, cx);
-    }
+    send_to_all(&post, Purpose::Original, cx);
     hold_back::enqueue(post, cx);
     hold_back::deliver_ready(cx);
 }
 
-/// Relays the first copy of a post to all other members before doing anything else with it, and discards any
-/// further copy. The total orders here can't outlive a crash anyway, so they don't relay.
+/// Relays the first copy of a post to all other nodes before doing anything else with it, and discards any
+/// further copy.
 pub fn on_post(post: Post, cx: &mut Context) {
     if cx.disk.received.insert(post.id) {
-        if cx.config.relay && !cx.config.order.is_total() {
-            link::send_to_other_members(&Message::Post(post.clone()), Purpose::Relay, cx);
-        }
+        relay(&post, cx);
         hold_back::enqueue(post, cx);
     } else if !cx.config.discard && cx.disk.delivered.contains(post.id) {
         narrate!(cx, story::DELIVERS_AGAIN, quoted(&post));
         cx.disk.chat.push(post);
+    }
+}
+
+pub fn relay(post: &Post, cx: &mut Context) {
+    if cx.config.relay {
+        send_to_all(post, Purpose::Relay, cx);
+    }
+}
+
+fn send_to_all(post: &Post, purpose: Purpose, cx: &mut Context) {
+    let message = Message::Post(post.clone());
+    link::send_to_other_members(&message, purpose, cx);
+    if let Some(sequencer) = cx.config.sequencer().filter(|sequencer| *sequencer != cx.me) {
+        link::send(sequencer, message, purpose, cx);
     }
 }

@@ -2,7 +2,7 @@
 
 use super::message::Purpose;
 use super::story::{self, quoted};
-use super::{Context, Disk, Held, Message, Place, Post, PostId, link};
+use super::{Context, Disk, Held, Message, Place, Post, PostId, link, reliable};
 use netsplit_sim::narrate;
 
 /// The sequencer gives a new post the next number and tells every member.
@@ -12,6 +12,8 @@ pub fn on_post(post: &Post, cx: &mut Context) {
         let place = Place { number: cx.disk.highest, by: cx.me };
         narrate!(cx, story::NUMBERS; quoted(post), place.number);
         link::send_to_other_members(&Message::Order { id: post.id, place }, Purpose::Original, cx);
+        // A number whose post never arrives would hold up all later posts.
+        reliable::relay(post, cx);
         cx.disk.chat.push(post.clone());
     }
 }

@@ -21,10 +21,11 @@ netsplit_sim::story! {
     NOT_TOTAL "broadcast.not-total" "The delivery orders differ: {0} has delivered {2} before {3}, but {1} has delivered {3} before {2}." => "orders differ";
 }
 
-// Property violations.
+// Property violations and broken assumptions.
 netsplit_sim::story! {
     TWICE "broadcast.twice" "{0} has delivered {1} twice.";
     NOT_DELIVERED "broadcast.not-delivered" "{0} still hasn't delivered {2}'s message {1}.";
+    NO_SEQUENCER "broadcast.no-sequencer" "The sequencer is down, but the protocol assumes that it is there to number every message.";
 }
 
 pub fn quoted(post: &Post) -> String {

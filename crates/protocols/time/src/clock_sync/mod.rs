@@ -174,4 +174,9 @@ impl Protocol for Node {
             .then(|| netsplit_sim::DelayRule::for_message_kind(message::TIME.id(), fixed(config.back)));
         slower.into_iter().collect()
     }
+
+    /// A real master would begin a new session, so its corrections must not pass for old ones.
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        new.round = old.round;
+    }
 }

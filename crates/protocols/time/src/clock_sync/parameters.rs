@@ -86,9 +86,14 @@ impl Config {
         self.drift as i64 * 100
     }
 
+    /// Returns the shortest time that a request or a reply takes, given the network's minimum delay.
+    pub fn shortest_delay(&self, delay_min: u64) -> u64 {
+        if self.back > 0 { delay_min.min(self.back) } else { delay_min }
+    }
+
     /// Returns warnings about the settings. `fastest` is the network's minimum message delay, in µs.
     pub fn warnings(&self, fastest: u64) -> Vec<String> {
-        let fastest = if self.back > 0 { fastest.min(self.back) } else { fastest };
+        let fastest = self.shortest_delay(fastest);
         let too_sure = (self.method != Method::Berkeley && self.least > fastest).then(|| {
             t!(
                 "The minimum delay is set to {least}, but a message can arrive after only {fastest}. The \

@@ -1,9 +1,9 @@
 //! The clocks' guarantees, checked by an observer that knows the true time.
 
-use super::{Computer, Config, Correction, LEASE, Method, Node, SoftwareClock, story};
+use super::{Adjustment, Computer, Config, Correction, LEASE, Method, Node, SoftwareClock, story};
 use netsplit_sim::{
-    Curve, LineChart, Micros, MonitorContext, NodeId, Properties, PropertyDescription, PropertyReport,
-    SharedVec, SortedMap, Tone, Value,
+    Assumptions, ClockDial, Curve, LineChart, Micros, MonitorContext, NodeId, NodeState, Properties,
+    PropertyDescription, PropertyReport, SharedVec, SortedMap, Tone, Value,
 };
 use netsplit_text::msg;
 
@@ -28,6 +28,8 @@ const APART: i64 = 100_000;
 const OFF: u64 = 5_000;
 /// The interval between two points on a curve, in µs.
 const POINT_INTERVAL: Micros = 20_000;
+/// The most that rounding adds when a time is converted between clocks, in µs.
+const ROUNDING: i64 = 3;
 
 #[derive(Clone, Debug, Default)]
 struct ClockHistory {
@@ -39,6 +41,8 @@ struct ClockHistory {
     expiry: Option<Micros>,
     /// The number of the computer's newest log entry.
     logged: u32,
+    /// The time of the computer's previous event, and its hardware clock then, unless that was exact.
+    hardware: (Micros, Option<ClockDial>),
 }
 
 #[derive(Clone, Debug, Default)]
@@ -46,6 +50,8 @@ pub struct Monitors {
     clocks: SortedMap<NodeId, ClockHistory>,
     /// Whether the story has mentioned that the clocks are far apart.
     narrated: bool,
+    /// The assumed minimum delay, if a message has been faster.
+    undercut: Option<Micros>,
 }
 
 impl Properties for Node {
@@ -57,6 +63,8 @@ impl Properties for Node {
         let (node, now) = (seen.node, seen.when.at);
         match &seen.nodes[node.index()].state {
             Some(Node::Computer(computer)) => {
+                monitors.check_jump(seen, report);
+                monitors.note_early_message(computer, seen);
                 monitors.watch(node, computer.clock, seen.local_time, now, report);
                 let just =
                     |last: &&Correction| last.at == seen.local_time && seen.config.method != Method::Berkeley;
@@ -78,6 +86,35 @@ impl Properties for Node {
             MAJORITY => config.method != Method::Cristian,
             _ => true,
         }
+    }
+
+    fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
+        run.only_for(&[WITHIN, FORWARD, LEASE_RESPECTED], |run| run.assume_no_clock_jumps(&["computer"]));
+        run.only_for(&[WITHIN, LEASE_RESPECTED], |run| {
+            run.assume_drift_within(&["computer"], config.ppm() as u32);
+        });
+        if config.adjust == Adjustment::Ntp {
+            run.give_up(&[FORWARD], &["adjust"]);
+        }
+        run.only_for(&[WITHIN], |run| {
+            let is_wrong = |server: &NodeId| {
+                run.faults.byzantine.contains(*server)
+                    || run.faults.clock_jumped.contains(*server)
+                    || (run.clock_error(*server), run.clock_drift(*server)) != (0, 0)
+            };
+            let all = config.time_servers();
+            let wrong = (0..all as u16).map(NodeId).filter(is_wrong).count() as u64;
+            if (wrong, all) == (1, 1) {
+                run.add_broken(story::WRONG_SERVER.fill_placeholders([]));
+            } else if wrong > all.saturating_sub(1) / 2 {
+                run.add_broken(story::WRONG_SERVERS.fill_placeholders([wrong.into(), all.into()]));
+            }
+            if config.least > config.shortest_delay(run.network.delay_min) {
+                run.give_up(&[WITHIN], &["least"]);
+            } else if let Some(least) = monitors.undercut {
+                run.add_broken(story::TOO_FAST.fill_placeholders([Value::Time(least)]));
+            }
+        });
     }
 }
 
@@ -103,7 +140,54 @@ fn check_majority(computer: &Computer, own: Micros, node: NodeId, report: &mut P
     }
 }
 
+/// Returns a node's hardware clock, unless it is exact.
+fn hardware_clock(node: NodeId, seen: &MonitorContext<Node>) -> Option<ClockDial> {
+    seen.skewed_clocks().find(|(other, _)| *other == node).map(|(_, dial)| dial)
+}
+
+/// Returns how far a hardware clock is ahead at a true time, in µs.
+fn lead(clock: Option<ClockDial>, at: Micros) -> i64 {
+    clock.map_or(0, |dial| dial.reading_at(at) - at as i64)
+}
+
 impl Monitors {
+    /// Notices that the hardware clock has been set back, even if it has caught up again before this event.
+    fn check_jump(&mut self, seen: &MonitorContext<Node>, report: &mut PropertyReport) {
+        let (history, new) = (self.clocks.get_or_insert_default(seen.node), hardware_clock(seen.node, seen));
+        let (then, old) = std::mem::replace(&mut history.hardware, (seen.when.at, new));
+        let back = match new {
+            Some(dial) => lead(old, dial.at) - lead(new, dial.at),
+            // An exact clock doesn't tell when it was set.
+            None => lead(old, then).min(lead(old, seen.when.at)),
+        };
+        if back > ROUNDING && history.previous.is_some() && seen.faults.clock_jumped.contains(seen.node) {
+            let args = [seen.node.into(), Value::Time(back as Micros)];
+            report.add_violation(FORWARD, &[seen.node], story::WENT_BACK.fill_placeholders(args));
+        }
+    }
+
+    /// Notices a message that beats the minimum delay, as one that is delivered by hand can. Only honest
+    /// timestamps tell how long a message took.
+    fn note_early_message(&mut self, computer: &Computer, seen: &MonitorContext<Node>) {
+        if !seen.config.origin || !seen.faults.clock_jumped.is_empty() {
+            return;
+        }
+        for (server, samples) in &computer.samples {
+            if let Some((t1, t2, t3, t4)) = samples.last().map(|sample| sample.times)
+                && t4 == seen.local_time
+                && !seen.faults.byzantine.contains(*server)
+                && hardware_clock(*server, seen).is_none()
+            {
+                let (now, rate) =
+                    (seen.when.at as i64, hardware_clock(seen.node, seen).map_or(0, |dial| dial.rate));
+                let asked = now - (t4 as i64 - t1 as i64) * 1_000_000 / (1_000_000 + rate);
+                if (t2 - asked).min(now - t3) + ROUNDING < seen.config.least as i64 {
+                    self.undercut = Some(seen.config.least);
+                }
+            }
+        }
+    }
+
     fn check_lease(&mut self, node: NodeId, computer: &Computer, now: Micros, report: &mut PropertyReport) {
         let history = self.clocks.get_or_insert_default(node);
         history.expiry = computer.lease.map(|_| history.expiry.unwrap_or(now + LEASE));

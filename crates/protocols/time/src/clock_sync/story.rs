@@ -20,10 +20,13 @@ netsplit_sim::story! {
     OFF_AFTER_ALL "clock-sync.off-after-all" "{0}'s new time is {2} off, which is within its error bound of {1}." => "off after all" => "still off";
 }
 
-// Property violations.
+// Property violations and broken assumptions.
 netsplit_sim::story! {
     FURTHER "clock-sync.further" "{0}'s new time is {2} off, but its error bound is only {1}.";
     WENT_BACK "clock-sync.went-back" "{0}'s clock goes back by {1}.";
     OVERRUNS "clock-sync.overruns" "{0} is still working, although its lease expired {1} ago.";
     ALONE "clock-sync.alone" "{0}'s new time agrees with only {1} of {2} replies.";
+    WRONG_SERVER "clock-sync.wrong-server" "The only time server has had the wrong time, but the algorithm assumes that its clock is right.";
+    WRONG_SERVERS "clock-sync.wrong-servers" "The time has been wrong on {0} of the {1} time servers, but NTP assumes that more than half of them are right.";
+    TOO_FAST "clock-sync.too-fast" "A message arrived in less than {0}, but the error bounds assume that every message takes at least that long.";
 }

@@ -114,6 +114,11 @@ impl Protocol for Process {
     fn holds_messages(config: &Config) -> bool {
         config.by_hand
     }
+
+    /// The clocks and the cart are lost. Events keep their numbering, which only serves to name them.
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        new.events = old.events;
+    }
 }
 
 fn name(process: NodeId) -> char {

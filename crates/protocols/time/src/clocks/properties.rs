@@ -69,6 +69,9 @@ impl Properties for Process {
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         monitors.histories.resize_with(seen.nodes.len(), History::default);
         let (node, disk) = (seen.node, &seen.nodes[seen.node.index()].disk);
+        if seen.is_wipe {
+            monitors.no_write_lost((node, disk.events), disk, seen.config.processes, report);
+        }
         let history = &mut monitors.histories[node.index()];
         let Some(newest) = disk.newest().filter(|_| history.events.len() < disk.events as usize) else {
             return;

@@ -16,6 +16,9 @@ pub struct Disk {
     pub recordings: Vec<Recording>,
     /// The snapshots whose markers the bank has yet to send.
     pub unsent_markers: Vec<u32>,
+    /// The latest snapshot whose recording a wipe has destroyed.
+    #[serde(skip)]
+    pub forgotten: u32,
 }
 
 /// One bank's part of a snapshot.
@@ -41,7 +44,7 @@ pub struct Channel {
 impl Disk {
     /// Returns the number of the latest snapshot for which the bank has recorded its state, or 0.
     pub fn latest_snapshot(&self) -> u32 {
-        self.recordings.last().map_or(0, |recording| recording.snapshot)
+        self.recordings.last().map_or(self.forgotten, |recording| recording.snapshot)
     }
 
     /// Returns whether the bank is waiting for a marker of the latest snapshot.

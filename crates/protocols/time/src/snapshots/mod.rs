@@ -106,6 +106,11 @@ impl Protocol for Bank {
     fn link_kind(config: &Config) -> LinkKind {
         if config.fifo { LinkKind::Fifo } else { LinkKind::Datagram }
     }
+
+    /// The money is gone. The numbering continues, so that new snapshots and payments don't pass for old ones.
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        *new = Disk { transfers: old.transfers, forgotten: old.latest_snapshot(), ..Disk::default() };
+    }
 }
 
 /// Returns a bank's name in links and commands. Lessons would mistake the article *A* for a bank of that name.

@@ -4,8 +4,8 @@ use super::cut::{GlobalState, Snapshot, Transfer};
 use super::story::{self, euros};
 use super::{Bank, Config, Disk, OPENING_BALANCE, Payment};
 use netsplit_sim::{
-    MS, Micros, MonitorContext, NetworkConfig, NodeState, Properties, PropertyDescription, PropertyReport,
-    StoryLine,
+    ALL_ROLES, Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeState, Properties,
+    PropertyDescription, PropertyReport, StoryLine,
 };
 
 netsplit_sim::properties! {
@@ -18,6 +18,8 @@ netsplit_sim::properties! {
     TERMINATION "Termination":
         "Every snapshot eventually completes. Each bank records its balance and receives a marker on each of \
          its incoming channels. (§3.3)", eventually 2_000 * MS;
+    DURABILITY "Durability":
+        "A bank never loses the money that it holds. Its balance changes only through payments.";
 }
 
 /// The most global states that are remembered for one snapshot.
@@ -35,6 +37,8 @@ pub struct Monitors {
     finished: Option<Snapshot>,
     /// The highest number of any snapshot.
     started: u32,
+    /// Each bank's balance after its latest event.
+    balances: Vec<u64>,
 }
 
 impl Properties for Bank {
@@ -50,15 +54,21 @@ impl Properties for Bank {
             monitors.observe_payment(payment, disk, seen);
         }
         monitors.observe_recordings(disk, seen, report);
+        monitors.balances.resize(seen.nodes.len(), OPENING_BALANCE);
+        let balance = std::mem::replace(&mut monitors.balances[seen.node.index()], disk.balance);
+        if seen.is_wipe && balance > 0 {
+            let line = story::BALANCE_LOST.fill_placeholders([seen.node.into(), euros(balance).into()]);
+            report.add_violation(DURABILITY, &[seen.node], line);
+        }
     }
 
     fn is_property_enabled(property: usize, config: &Config) -> bool {
-        property == CONSISTENT_CUT || !config.by_hand
+        matches!(property, CONSISTENT_CUT | DURABILITY) || !config.by_hand
     }
 
     /// Without markers, nothing keeps a cut consistent.
-    fn is_violation_expected(_: usize, config: &Config) -> bool {
-        config.by_hand
+    fn is_violation_expected(property: usize, config: &Config) -> bool {
+        property == CONSISTENT_CUT && config.by_hand
     }
 
     fn do_liveness_assumptions_hold(_: &[NodeState<Self>], config: &Config, network: &NetworkConfig) -> bool {
@@ -72,6 +82,19 @@ impl Properties for Bank {
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
         let snapshot = monitors.unfinished.first().filter(|_| property == TERMINATION)?;
         Some(story::UNFINISHED.fill_placeholders([snapshot.number.into()]))
+    }
+
+    /// Processes never fail, and channels deliver every message exactly once (§2).
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &Config) {
+        run.assume_disks_survive(ALL_ROLES);
+        if config.by_hand {
+            return run.give_up(&[CONSISTENT_CUT], &["by_hand"]);
+        }
+        run.only_for(&[CONSISTENT_CUT, MONEY_ADDS_UP, TERMINATION], |run| {
+            run.assume_no_crashes(ALL_ROLES);
+            run.assume_no_message_loss();
+            run.assume_no_duplicates();
+        });
     }
 }
 

@@ -22,7 +22,7 @@ netsplit_sim::config! {
 
 /// Counts the messages of one broadcast, apart from the links' acknowledgements.
 fn cost(order: Order, members: u64, seed: u64) -> Vec<Sample> {
-    let config = Config { order, members, rate: 0, ..Config::default() };
+    let config = Config { order, members, rate: 0, relay: order != Order::Agreed, ..Config::default() };
     let (mut world, mut trace) =
         (World::<Node>::new(config, NetworkConfig::default(), seed), Trace::default());
     world.run(When::after_all_events_at(0), Some(&mut trace));
@@ -64,7 +64,7 @@ impl Trial for Priorities {
         id: "agreed-priorities",
         title: "The cost of agreed priorities",
         about: "The sender sends its message to the other n − 1 members, collects their proposals and \
-            announces the agreed priority. That takes 3(n − 1) messages in total.",
+            announces the agreed priority. Without relaying, that takes 3(n − 1) messages in total.",
         source: "Birman and Joseph 1987 (ABCAST)",
         measures: MESSAGES,
         axis: "members",

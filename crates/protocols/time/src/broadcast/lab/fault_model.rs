@@ -22,11 +22,9 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     gap: 40 * MS,
 };
 
-/// Relaying makes up for a sender that never comes back, but the total orders need every node to restart.
+/// Relaying makes up for a sender that never comes back, but agreed priorities need every node to restart.
 fn tolerated(world: &dyn Sim) -> Faults {
-    let is_total =
-        [Order::Sequencer, Order::Agreed].map(|order| Some(order as i64)).contains(&world.setting("order"));
-    Faults { restart: is_total, ..Faults::ALL }
+    Faults { restart: world.setting("order") == Some(Order::Agreed as i64), ..Faults::ALL }
 }
 
 fn command(participants: &Participants, rng: &mut RandomStream) -> Option<Input> {
