@@ -1,5 +1,6 @@
 //! Tests for the Chord lab: its scenes and the published hop count.
 
+use crate::labs::fault_script::{assert_outcome, play_script};
 use crate::labs::leaders;
 use crate::labs::support::{lab, measured, play_on, played, scripted, world};
 use netsplit_kit::experiment::PublishedFigure;
@@ -134,4 +135,21 @@ mod ring {
         assert!(within(4, 4, 4) && within(5, 4, 4) && !between(4, 4, 4) && between(5, 4, 4));
         assert!(!between(8, 3, 8) && between(7, 3, 8));
     }
+}
+
+#[test]
+fn a_wiped_node_joins_again_unless_no_ring_is_left() {
+    let script = "10 n9 join; 2000 wipe n9; 2000 wipe n2; 2010 restart n9; 2010 restart n2; 15000";
+    let run = play_script("chord", "outside=1", script);
+    assert_outcome(&run, &[], &[]);
+    assert!(run.told("chord.joins").len() >= 3);
+    let script = "100 wipe n1; 100 wipe n2; 110 restart n1; 110 restart n2; 15000";
+    let run = play_script("chord", "nodes=2", script);
+    assert_outcome(&run, &["One Ring"], &["chord.forgotten"]);
+}
+
+#[test]
+fn lookups_go_round_a_wiped_node_that_has_yet_to_join_again() {
+    let run = play_script("chord", "rate=20", "10 kill n5; 10 wipe n6; 10 restart n6; 1000");
+    assert!(run.facts("chord.goes-round").iter().any(|facts| facts[1] == "n6"));
 }

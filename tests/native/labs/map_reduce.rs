@@ -1,5 +1,6 @@
 //! Tests for the MapReduce lab: the word counts, and the time that backup tasks save.
 
+use crate::labs::fault_script::{assert_outcome, play_script};
 use crate::labs::support::{lab, measured, played, run, scripted, told_in_file, world};
 use netsplit_kit::script::{kill, set};
 use netsplit_sim::{CellState, MS, NodeId, Panel, Part, Trace, Value};
@@ -97,4 +98,19 @@ mod word_count {
         let count = |word: &str| counted.0.iter().find(|(known, _)| known == word).map(|(_, count)| *count);
         assert_eq!(["humpty", "it's", "king's", "hum"].map(count), [Some(2), Some(1), Some(1), None]);
     }
+}
+
+#[test]
+fn the_master_notices_that_a_wiped_worker_has_lost_its_files() {
+    let run = play_script("mapreduce", "workers=1 next=0", "600 wipe w1; 601 restart w1; 31000");
+    assert_outcome(&run, &[], &[]);
+}
+
+#[test]
+fn a_job_whose_text_is_wiped_is_reported_lost() {
+    let run = play_script("mapreduce", "", "10 master count text=la; 20 wipe master; 20");
+    assert_outcome(&run, &["Every Job Ends"], &["assumption.disk"]);
+    let script = "10 master count text=la; 20 kill master; 30 restart master; 31000";
+    let run = play_script("mapreduce", "", script);
+    assert_outcome(&run, &[], &[]);
 }

@@ -1,5 +1,6 @@
 //! Tests for the placement lab: its scenes and the published key distributions.
 
+use crate::labs::fault_script::{assert_outcome, play_script};
 use crate::labs::support::{Measured, lab, measured, play_on, played, scripted, world};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{run_command, set};
@@ -114,4 +115,19 @@ fn timers_left_from_a_long_interval_cause_no_violation() {
     let inputs = [(50, run_command(NodeId(0), "take-in", &[("node", "n6")])), (100, set("look", 200_000))];
     let played = scripted(lab("placement"), &[("rate", 0), ("look", 10_000_000)], 1, &inputs, 6_200);
     assert!(played.violated().is_empty());
+}
+
+#[test]
+fn a_wipe_loses_keys_immediately_unless_other_replicas_can_refill_the_node() {
+    let run = play_script("placement", "rate=0", "100 wipe n1; 100");
+    assert_outcome(&run, &["Durability"], &["assumption.disk"]);
+    let script = "100 wipe n1; 110 restart n1; 2000 wipe n2; 2010 restart n2; 9000";
+    let run = play_script("placement", "replicas=2", script);
+    assert_outcome(&run, &[], &[]);
+}
+
+#[test]
+fn a_wiped_keeper_loses_its_map_but_does_not_use_an_epoch_twice() {
+    let run = play_script("placement", "", "10 keeper take-in node=n6; 1000 wipe keeper; 1010 restart keeper; 8000");
+    assert_outcome(&run, &["Durability"], &["assumption.disk"]);
 }

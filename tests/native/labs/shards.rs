@@ -1,5 +1,6 @@
 //! Tests for the shards lab: the number of moves, what clients see during a hand-over, and splits.
 
+use crate::labs::fault_script::{assert_outcome, play_script};
 use crate::labs::leaders::scripted;
 use crate::labs::support::{Played, lab, measured, played, world};
 use netsplit_kit::script::run_command;
@@ -94,4 +95,36 @@ fn impossible_changes_make_no_configuration() {
     assert_eq!(["", "AB", "7", "ä", "z"].map(Key::parse), [None, None, None, None, Some(Key(25))]);
     let to_a_client = run_command(NodeId(0), "join", &[("group", "c1")]);
     assert!(world(lab("shards"), &[], 1).check_input(&to_a_client).is_err());
+}
+
+#[test]
+fn a_lost_value_is_reported_when_it_is_lost_even_if_its_client_has_died() {
+    let script = "1 c1 write key=K value=5; 100 wipe g1; 100";
+    let run = play_script("shards", "rate=0 delay_min=10 delay_max=10", script);
+    assert_outcome(&run, &["Durability"], &["assumption.disk"]);
+    let script = "1 c1 write key=K value=5; 5 kill c1; 100 wipe g1; 100";
+    let run = play_script("shards", "rate=0 delay_min=10 delay_max=10", script);
+    assert_outcome(&run, &["Durability"], &["assumption.disk"]);
+    let script = "1 c1 write key=K value=5; 50 ctl move key=K group=g3; 900 wipe g1; 900";
+    let run = play_script("shards", "rate=0 delay_min=10 delay_max=10", script);
+    assert_outcome(&run, &[], &["assumption.disk"]);
+    let script = "1 c1 write key=K value=5; 100 kill g1; 100";
+    let run = play_script("shards", "rate=0 delay_min=10 delay_max=10", script);
+    assert_outcome(&run, &[], &[]);
+}
+
+#[test]
+fn a_wiped_clients_new_write_is_not_taken_for_a_duplicate() {
+    let script = "1 c1 write key=K value=5; 50 wipe c1; 60 restart c1; 70 c1 write key=K value=6; 150 c1 read key=K; 300";
+    let run = play_script("shards", "rate=0 delay_min=10 delay_max=10", script);
+    assert_outcome(&run, &[], &[]);
+    assert_eq!(values(&run), [Some("6".to_owned())]);
+}
+
+#[test]
+fn a_second_execution_is_noticed_however_many_updates_lie_between() {
+    let busy: Vec<_> = (0..70).map(|nth| format!("{} c2 write key=Z value=1", 100 + 30 * nth)).collect();
+    let script = ["1 c1 write key=K value=5; 15 cut c1 | g1", &busy.join("; "), "3000 wipe g1; 3000 restart g1; 3000 heal; 4000"];
+    let run = play_script("shards", "rate=0 delay_min=10 delay_max=10", &script.join("; "));
+    assert_outcome(&run, &["No Update Executed Twice", "Durability"], &["assumption.disk"]);
 }

@@ -1,7 +1,8 @@
 //! Tests for the streams lab: the sums of *Streaming 102*, whatever the order and whichever task crashes.
 
+use crate::labs::fault_script::{assert_outcome, play_script};
 use crate::labs::leaders::scripted;
-use crate::labs::support::{Played, lab, measured, played, world};
+use crate::labs::support::{Played, lab, measured, played, told_in_file, world};
 use netsplit_kit::script::run_command;
 use netsplit_sim::NodeId;
 
@@ -72,4 +73,39 @@ fn an_event_needs_a_digit_and_a_time_inside_the_windows() {
         let input = run_command(NodeId(0), "add", &[("value", value), ("time", time)]);
         assert_eq!(world(lab("streams"), &[], 1).check_input(&input).is_ok(), is_valid, "{value} at {time}");
     }
+}
+
+#[test]
+fn a_wiped_source_stops_the_job_instead_of_counting_events_again() {
+    let case = include_str!("../../cases/streams-wiped-source.json");
+    assert_eq!(told_in_file(case, 6_000, "streams.cannot-restore").1.len(), 1);
+    assert!(told_in_file(case, 6_000, "streams.publishes").1.iter().all(|(at, _)| *at < 500));
+    let run = play_script("streams", "", "450 wipe s1; 470 restart s1; 6000");
+    assert_outcome(&run, &["Durability"], &["assumption.disk"]);
+}
+
+#[test]
+fn a_lost_checkpoint_is_reported_when_it_is_lost() {
+    let run = play_script("streams", "", "450 wipe s1; 450");
+    assert_outcome(&run, &["Durability"], &["assumption.disk"]);
+    let run = play_script("streams", "", "450 wipe op; 450");
+    assert_outcome(&run, &["Durability"], &["assumption.disk"]);
+    let run = play_script("streams", "", "450 wipe out; 450");
+    assert_outcome(&run, &["Durability"], &["assumption.disk"]);
+    let run = play_script("streams", "", "450 kill op; 470 restart op; 6000");
+    assert_outcome(&run, &[], &[]);
+}
+
+#[test]
+fn a_wipe_before_the_first_checkpoint_rolls_the_job_back() {
+    let script = "10 s1 add value=6 time=12:01; 60 wipe s1; 60 wipe op; 70 restart s1; 70 restart op; 6000";
+    let run = play_script("streams", "", script);
+    assert_outcome(&run, &[], &["assumption.disks"]);
+    assert_eq!(final_sums(&run), ["20", "22", "3", "12"]);
+}
+
+#[test]
+fn a_wiped_sink_is_caught_publishing_its_results_again() {
+    let run = play_script("streams", "", "1000 wipe out; 1010 restart out; 6000");
+    assert_outcome(&run, &["No Output Twice", "Durability"], &["assumption.disk"]);
 }

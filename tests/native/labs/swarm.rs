@@ -1,5 +1,6 @@
 //! Tests that a swarm saves time, and that the seed isn't needed once the peers have every piece.
 
+use crate::labs::fault_script::{assert_outcome, play_script};
 use crate::labs::support::{Played, lab, measured, played, scripted};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::set;
@@ -111,4 +112,25 @@ mod torrent {
             ["a", "b", " ", "a", "b"]
         );
     }
+}
+
+#[test]
+fn a_lost_piece_is_reported_when_it_is_lost() {
+    let run = play_script("swarm", "", "100 wipe seed; 100");
+    assert_outcome(&run, &["Durability"], &["assumption.disk"]);
+}
+
+#[test]
+fn a_wiped_peer_downloads_the_file_again() {
+    let script = "9000 wipe seed; 9000 wipe p1; 9010 restart seed; 9010 restart p1; 70000";
+    let run = play_script("swarm", "", script);
+    assert_outcome(&run, &[], &[]);
+}
+
+#[test]
+fn a_wiped_seeds_new_file_is_not_taken_for_its_old_one() {
+    let script = "1 seed share text=a; 9000 wipe seed; 9000 restart seed; 9000 seed share text=b; 20000";
+    let run = play_script("swarm", "peers=1", script);
+    assert_outcome(&run, &[], &[]);
+    assert_eq!(run.told("swarm.has-all").len(), 2);
 }

@@ -17,6 +17,9 @@ pub struct Database {
     /// The writes that wait for the holders, each with its web server and its call.
     pub writes: Vec<(NodeId, u64, Price)>,
     pub(super) calls: Calls,
+    /// The newest version that a wipe has destroyed. Its number must not be used again.
+    #[serde(skip)]
+    pub(super) lost_version: u64,
 }
 
 pub(super) fn on_message(from: NodeId, Message { call, body }: Message, cx: &mut Context) {
@@ -113,7 +116,7 @@ fn commit_if_free(cx: &mut Context) {
     cx.cancel_timer(Timer::Resend);
     for (writer, call, price) in std::mem::take(&mut cx.disk.database.writes) {
         let database = &mut cx.disk.database;
-        database.item = Item { price, version: database.item.version + 1 };
+        database.item = Item { price, version: database.item.version.max(database.lost_version) + 1 };
         let answer = database.calls.answer(writer, call, Body::Updated(database.item));
         cx.send(writer, answer);
         narrate!(cx, story::COMMITS; writer, price);

@@ -128,6 +128,7 @@ impl Protocol for Node {
     /// The counter stands for identifiers that real systems draw at random.
     fn finish_wipe(new: &mut Disk, old: Disk) {
         new.counter = old.counter;
+        new.database.lost_version = old.database.item.version.max(old.database.lost_version);
     }
 }
 

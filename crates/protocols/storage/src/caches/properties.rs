@@ -1,9 +1,10 @@
 //! What a cache must not do to its readers, or to the database behind it.
 
+use super::web_server::CLOCK_ALLOWANCE;
 use super::{Body, Cache, Config, Item, Job, Node, Scheme, Steps, WebServer, story};
 use netsplit_sim::{
-    MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, SortedMap, StoryLine,
+    ALL_ROLES, Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
+    PropertyDescription, PropertyReport, SortedMap, StoryLine,
 };
 
 /// How long a stale copy can last once writes and faults have ended, in µs.
@@ -19,6 +20,8 @@ netsplit_sim::properties! {
     NO_HERD "No Thundering Herd":
         "When several web servers get a cache miss on the same key, only one of them queries the database. \
          (§3.2.1)";
+    DURABILITY "Durability":
+        "The database keeps a committed price until a later write replaces it. A cached copy doesn't count.";
 }
 
 /// A web server's latest request, as the monitors have seen it.
@@ -28,6 +31,7 @@ struct Request {
     /// The newest write that had been acknowledged when the request began.
     required: Item,
     is_stale: bool,
+    is_writing: bool,
 }
 
 /// The state of the property monitors.
@@ -44,6 +48,10 @@ pub struct Monitors {
     sent_to_database: Option<(NodeId, Micros)>,
     is_delete_on_its_way: bool,
     is_stuck: bool,
+    /// The database's price after the previous event.
+    committed: Item,
+    /// The first web server that crashed in the middle of a write.
+    dead_writer: Option<NodeId>,
 }
 
 impl Properties for Node {
@@ -58,8 +66,13 @@ impl Properties for Node {
             None if seen.config.cache() == Some(seen.node) => {
                 (monitors.answers, monitors.sent_to_database) = (0, None);
             }
-            None | Some(Node::Database) => drop(monitors.requests.remove(&seen.node)),
+            None | Some(Node::Database) => {
+                if monitors.requests.remove(&seen.node).is_some_and(|request| request.is_writing) {
+                    monitors.dead_writer.get_or_insert(seen.node);
+                }
+            }
         }
+        monitors.check_database(seen, report);
         monitors.check_copies(seen, report);
         monitors.steps.observe(seen);
     }
@@ -93,6 +106,30 @@ impl Properties for Node {
         let (copy, ..) = monitors.stale.filter(|_| property == CONVERGES)?;
         Some(story::STILL_STALE.fill_placeholders([copy.price.into()]))
     }
+
+    fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
+        run.assume_disks_survive(&["database"]);
+        if Self::is_violation_expected(FRESH, config) {
+            run.give_up(&[FRESH], &["scheme"]);
+        }
+        match config.scheme {
+            Scheme::Expiry => {}
+            Scheme::LookAside => run.only_for(&[CONVERGES], |run| {
+                if let Some(writer) = monitors.dead_writer {
+                    run.add_broken(story::WRITER_CRASHED.fill_placeholders([writer.into()]));
+                }
+            }),
+            Scheme::Callbacks => run.only_for(&[CONVERGES], |run| {
+                run.assume_no_partitions();
+                run.assume_no_message_loss();
+            }),
+            Scheme::Leases => run.only_for(&[FRESH, CONVERGES], |run| {
+                run.assume_no_clock_jumps(ALL_ROLES);
+                // The allowance has to cover a slow holder and a fast database together.
+                run.assume_drift_within(ALL_ROLES, 1_000_000 / CLOCK_ALLOWANCE as u32 / 2);
+            }),
+        }
+    }
 }
 
 impl Monitors {
@@ -105,8 +142,9 @@ impl Monitors {
         self.is_delete_on_its_way |= web.call.is_some_and(|call| call.message.body == Body::Delete);
         let request = self.requests.get_or_insert_default(me);
         if request.number != web.jobs {
-            *request = Request { number: web.jobs, required: self.acknowledged, is_stale: false };
+            *request = Request { number: web.jobs, required: self.acknowledged, ..Request::default() };
         }
+        request.is_writing = matches!(web.job, Job::Writing(_));
         match web.job {
             Job::Written(item) if item.version > self.acknowledged.version => {
                 (self.acknowledged, self.is_delete_on_its_way) = (item, false);
@@ -134,6 +172,7 @@ impl Monitors {
         match answer {
             Body::Miss { .. } if seen.config.scheme == Scheme::LookAside => {
                 if let Some((other, since)) = self.sent_to_database.replace((to, seen.local_time))
+                    && other != to
                     && seen.local_time < since + seen.config.token_interval
                 {
                     report.add_violation(
@@ -146,6 +185,15 @@ impl Monitors {
             Body::Stored(_) => self.sent_to_database = None,
             Body::Deleted => (self.sent_to_database, self.is_delete_on_its_way) = (None, false),
             _ => {}
+        }
+    }
+
+    fn check_database(&mut self, seen: &MonitorContext<Node>, report: &mut PropertyReport) {
+        let item = seen.nodes[seen.config.database().index()].disk.database.item;
+        let before = std::mem::replace(&mut self.committed, item);
+        if seen.is_wipe && before.price != item.price {
+            let line = story::LOST.fill_placeholders([before.price.into()]);
+            report.add_violation(DURABILITY, &[seen.node], line);
         }
     }
 

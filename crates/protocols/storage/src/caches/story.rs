@@ -31,9 +31,11 @@ netsplit_sim::story! {
     STUCK "caches.stuck" "The cache holds {0} and the database holds {1}, but no web server is going to delete the key." => "cache stays stale";
 }
 
-// Violations of properties.
+// Property violations and broken assumptions.
 netsplit_sim::story! {
     OUTDATED "caches.outdated" "{0} read a price of {1} after the change to {2} had been acknowledged.";
     HERD "caches.herd" "{0} and {1} both query the database for the same missing key.";
     STILL_STALE "caches.still-stale" "The stale price {0} is still cached.";
+    LOST "caches.lost" "The database committed the price of {0}, but has now lost it.";
+    WRITER_CRASHED "caches.writer-crashed" "{0} crashed in the middle of a write, but a look-aside cache assumes that every writer goes on to delete the key.";
 }

@@ -8,7 +8,7 @@ use serde::Serialize;
 /// How long a web server waits when the cache tells it to, in µs.
 const SHORT_WAIT: Micros = 40 * MS;
 /// A web server gives up this fraction of its lease, in case its clock runs slow.
-const CLOCK_ALLOWANCE: u64 = 50;
+pub(super) const CLOCK_ALLOWANCE: u64 = 50;
 /// One in this many requests is a write.
 const WRITE_EVERY: u64 = 5;
 

@@ -17,6 +17,9 @@ pub struct Disk {
     /// The number of the node's latest lookup. Persisted so that a reply from before a crash never matches a
     /// new lookup.
     pub lookups: u32,
+    /// Whether a wipe has taken the node off the ring, so that it joins without being told to.
+    #[serde(skip)]
+    pub rejoins: bool,
 }
 
 impl Disk {
@@ -32,7 +35,7 @@ impl Disk {
             if joined { (0..count.min(others)).map(next).collect() } else { Vec::new() };
         let finger = |i: u32| members[after(me.id.wrapping_add(1 << i))];
         let fingers = if joined { (0..BITS).map(finger).collect() } else { Vec::new() };
-        let mut disk = Disk { me, successors, fingers, known_nodes: Vec::new(), lookups: 0 };
+        let mut disk = Disk { me, successors, fingers, known_nodes: Vec::new(), lookups: 0, rejoins: false };
         // A spare node starts with a single contact on the ring.
         let known = if joined { [&disk.successors[..], &disk.fingers].concat() } else { vec![members[0]] };
         for peer in known {

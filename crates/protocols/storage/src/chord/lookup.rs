@@ -63,6 +63,10 @@ pub fn on_find_successor(
     unresponsive: &[NodeId],
     cx: &mut Context,
 ) {
+    // The request is meant for the node's former self. Silence makes the sender route around it.
+    if cx.disk.rejoins && !cx.disk.is_member() {
+        return;
+    }
     let reply = match step(cx.disk, id, unresponsive) {
         Some((peer, found)) => Message::Closer { number, peer, found, upkeep },
         // Reply anyway, because silence would look like a crash.

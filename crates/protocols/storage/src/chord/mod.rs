@@ -127,6 +127,9 @@ impl Protocol for Chord {
         }
         let mut node = Chord::default();
         node.interval.note(cx.config.period, properties::WITHIN);
+        if cx.disk.rejoins {
+            node.join(cx);
+        }
         node
     }
 
@@ -166,5 +169,14 @@ impl Protocol for Chord {
             Command::LookUp(key) => self.look_up_key(key, cx),
             Command::Join => self.join(cx),
         }
+    }
+
+    /// A wiped node is left with one configured contact, and has to join like a new node.
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        new.successors.clear();
+        new.fingers.clear();
+        new.known_nodes.truncate(1);
+        new.lookups = old.lookups;
+        new.rejoins = old.rejoins || old.is_member();
     }
 }

@@ -1,8 +1,8 @@
 use super::ring::{Peer, identifier};
 use super::{Chord, Config, Disk, Trail, story};
 use netsplit_sim::{
-    Health, MS, Micros, MonitorContext, NetworkConfig, NodeState, Outcome, Properties, PropertyDescription,
-    PropertyReport,
+    Assumptions, Health, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Outcome, Properties,
+    PropertyDescription, PropertyReport, StoryLine,
 };
 use std::rc::Rc;
 
@@ -29,8 +29,10 @@ netsplit_sim::properties! {
 pub struct Monitors {
     /// Each node's successor list and crash status, as of that node's last event.
     before: Rc<Vec<(Vec<Peer>, bool)>>,
-    /// Whether a running node has the wrong successor.
-    pub is_ring_broken: bool,
+    /// A running node that has the wrong successor, and the successor that it should have.
+    pub gap: Option<[NodeId; 2]>,
+    /// Whether wipes have ever left no contact through which a node could join.
+    is_ring_forgotten: bool,
     /// Whether any node has timed out waiting for another. In a run without faults, this means a false
     /// suspicion.
     any_suspicion: bool,
@@ -41,9 +43,13 @@ fn is_crashed(slot: &NodeState<Chord>) -> bool {
     slot.health == Health::Crashed
 }
 
-/// Returns the disks of the running nodes that have joined the ring.
+/// Returns the disks of the running nodes that have joined the ring, even if a wipe has made them forget it.
 fn members(slots: &[NodeState<Chord>]) -> impl Iterator<Item = &Disk> {
-    slots.iter().filter(|slot| !is_crashed(slot)).map(|slot| &slot.disk).filter(|disk| disk.is_member())
+    slots
+        .iter()
+        .filter(|slot| !is_crashed(slot))
+        .map(|slot| &slot.disk)
+        .filter(|disk| disk.is_member() || disk.rejoins)
 }
 
 /// Returns the member that is responsible for an identifier.
@@ -51,8 +57,12 @@ fn owner(id: u32, slots: &[NodeState<Chord>]) -> Option<Peer> {
     members(slots).map(|disk| disk.me).min_by_key(|peer| peer.id.wrapping_sub(id))
 }
 
-fn is_one_ring(slots: &[NodeState<Chord>]) -> bool {
-    members(slots).all(|disk| owner(disk.me.id.wrapping_add(1), slots) == Some(disk.successor()))
+/// Returns a node that has the wrong successor, and the successor that it should have.
+fn first_gap(slots: &[NodeState<Chord>]) -> Option<[NodeId; 2]> {
+    members(slots).find_map(|disk| {
+        let next = owner(disk.me.id.wrapping_add(1), slots)?;
+        (next != disk.successor()).then_some([disk.me.node, next.node])
+    })
 }
 
 fn check_lookups(seen: &MonitorContext<Chord>, report: &mut PropertyReport) {
@@ -93,7 +103,9 @@ impl Properties for Chord {
         let slot = &seen.nodes[seen.node.index()];
         Trail::follow(&mut monitors.trail, seen);
         monitors.any_suspicion |= slot.state.as_ref().is_some_and(|state| state.has_suspected);
-        if !seen.faulty && !monitors.any_suspicion {
+        let contacts = &seen.nodes[..seen.config.nodes as usize];
+        monitors.is_ring_forgotten |= seen.is_wipe && !contacts.iter().any(|slot| slot.disk.is_member());
+        if seen.faults.crashed.is_empty() && !monitors.any_suspicion {
             check_lookups(seen, report);
         }
         let snapshot = |slot: &NodeState<Self>| (slot.disk.successors.clone(), is_crashed(slot));
@@ -106,8 +118,8 @@ impl Properties for Chord {
         }
         check_new_successor(successors, seen, report);
         Rc::make_mut(&mut monitors.before)[seen.node.index()] = snapshot(slot);
-        let was_broken = std::mem::replace(&mut monitors.is_ring_broken, !is_one_ring(seen.nodes));
-        if was_broken && !monitors.is_ring_broken && !is_crashed(slot) {
+        let was_broken = std::mem::replace(&mut monitors.gap, first_gap(seen.nodes)).is_some();
+        if was_broken && monitors.gap.is_none() && !is_crashed(slot) {
             report.add_story_line(story::RING_WHOLE.fill_placeholders([seen.node.into()]));
         }
     }
@@ -129,6 +141,18 @@ impl Properties for Chord {
     }
 
     fn is_liveness_fulfilled(property: usize, slots: &[NodeState<Self>], _: &Config) -> bool {
-        property != ONE_RING || is_one_ring(slots)
+        property != ONE_RING || first_gap(slots).is_none()
+    }
+
+    /// To Chord, a wipe is one node failing and another joining.
+    fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], _: &Config) {
+        if monitors.is_ring_forgotten {
+            run.only_for(&[ONE_RING], |run| run.add_broken(story::FORGOTTEN.fill_placeholders([])));
+        }
+    }
+
+    fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        let gap = monitors.gap.filter(|_| property == ONE_RING)?;
+        Some(story::GAP.fill_placeholders(gap.map(Into::into)))
     }
 }

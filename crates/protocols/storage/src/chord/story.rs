@@ -23,8 +23,10 @@ netsplit_sim::story! {
     RING_WHOLE "chord.ring-whole" "{0} closes the ring: every running node now has the right successor." => "ring closed";
 }
 
-// Property violations.
+// Property violations and broken assumptions.
 netsplit_sim::story! {
     WRONG "chord.wrong" "{0}'s lookup of “{1}” ended at the wrong node: the key's successor is {2}.";
     NO_LIVE_SUCCESSOR "chord.no-live-successor" "{0} has made {1} its successor, which leaves only crashed nodes in its successor list.";
+    GAP "chord.gap" "{0}'s successor still isn't {1}, the next node clockwise.";
+    FORGOTTEN "chord.forgotten" "All of the ring's original nodes have lost their disks, but Chord assumes that a joining node knows a node on the ring.";
 }

@@ -80,11 +80,15 @@ impl ChunkServer {
             Message::Version { chunk, version } => {
                 if let Some(replica) = cx.disk.replicas.get_mut(&chunk).filter(|own| own.version < version) {
                     replica.version = version;
-                    cx.send(MASTER, Message::Stored { chunk, version });
+                    cx.send(MASTER, Message::Stored { chunk, version, disk: cx.disk.serial });
                 }
             }
-            Message::Create { chunk, version } => store(chunk, Replica { version, records: Vec::new() }, cx),
-            Message::Copy { chunk, version, records } => store(chunk, Replica { version, records }, cx),
+            Message::Create { chunk, version, disk } if disk == cx.disk.serial => {
+                store(chunk, Replica { version, records: Vec::new() }, cx);
+            }
+            Message::Copy { chunk, version, records, disk } if disk == cx.disk.serial => {
+                store(chunk, Replica { version, records }, cx);
+            }
             Message::Discard { chunk, version } if cx.config.versions => discard(chunk, version, cx),
             _ => {}
         }
@@ -98,7 +102,7 @@ impl ChunkServer {
     }
 
     /// Accepts a new or extended lease, and copies the chunk to the secondaries that lack it.
-    fn on_grant(&mut self, Grant { at, until, missing }: &Grant, cx: &mut Context) {
+    fn on_grant(&mut self, Grant { at, until, missing, disks }: &Grant, cx: &mut Context) {
         let (chunk, version) = (at.chunk, at.version);
         // Never create an empty replica here: it would be mistaken for the real chunk and copied to other
         // servers.
@@ -107,9 +111,9 @@ impl ChunkServer {
             return;
         };
         replica.version = version;
-        for server in missing {
+        for (server, &disk) in missing.iter().zip(disks) {
             let records = cx.disk.replicas.get(&chunk).map(|own| own.records.clone()).unwrap_or_default();
-            cx.send(*server, Message::Copy { chunk, version, records });
+            cx.send(*server, Message::Copy { chunk, version, records, disk });
         }
         let held_until = self.leases.get(&chunk).map(|lease| lease.until);
         let until = held_until.unwrap_or(0).max(*until);
@@ -173,7 +177,8 @@ impl ChunkServer {
         if offset >= replica.records.len() {
             replica.records.resize(offset + 1, None);
         }
-        replica.records[offset] = Some(record);
+        let old = replica.records[offset].replace(record);
+        cx.disk.erasures += u32::from(old.is_some_and(|old| old != record));
         true
     }
 
@@ -209,14 +214,16 @@ fn store(chunk: u32, replica: Replica, cx: &mut Context) {
     if !replica.records.is_empty() {
         narrate!(cx, story::HAS_A_COPY, chunk + 1);
     }
+    cx.disk.erasures += u32::from(cx.disk.replicas.contains(&chunk));
     cx.disk.replicas.insert(chunk, replica);
-    cx.send(MASTER, Message::Stored { chunk, version });
+    cx.send(MASTER, Message::Stored { chunk, version, disk: cx.disk.serial });
 }
 
 /// Deletes a stale replica, unless a newer version replaced it while the master's message was in flight.
 fn discard(chunk: u32, version: u32, cx: &mut Context) {
     if cx.disk.replicas.get(&chunk).is_some_and(|replica| replica.version <= version) {
         cx.disk.replicas.remove(&chunk);
+        cx.disk.erasures += 1;
         narrate!(cx, story::DISCARDS, chunk + 1);
     }
 }

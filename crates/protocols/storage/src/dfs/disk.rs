@@ -42,4 +42,7 @@ pub struct Disk {
     /// Tells this disk from the wiped ones that it replaces. Left out of the digest, which older links record.
     #[serde(skip)]
     pub serial: u32,
+    /// How often records have been deleted or overwritten. Read only by the property checks.
+    #[serde(skip)]
+    pub erasures: u32,
 }

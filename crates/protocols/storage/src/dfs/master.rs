@@ -42,10 +42,13 @@ impl Master {
     }
 
     pub fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
+        let known_disk = self.disk_of(from);
         match message {
+            // A report from before a wipe lists replicas that no longer exist.
+            Message::Heartbeat { disk, .. } | Message::Stored { disk, .. } if disk < known_disk => {}
             Message::Locate { operation, full } => self.on_locate(from, operation, full, cx),
             Message::Heartbeat { sent, has, disk } => {
-                if disk > self.disks.get(&from).copied().unwrap_or(0) {
+                if disk > known_disk {
                     self.disks.insert(from, disk);
                     Master::on_new_disk(from, &has, cx);
                 }
@@ -58,7 +61,7 @@ impl Master {
                 let leases = held.into_iter().filter_map(|chunk| self.grant(chunk, cx)).collect();
                 cx.send(from, Message::HeartbeatAck { leases });
             }
-            Message::Stored { chunk, version } => {
+            Message::Stored { chunk, version, .. } => {
                 self.on_replica(from, chunk, version, cx);
                 let known = cx.disk.chunks.get(chunk as usize);
                 if known.is_some_and(|known| known.expires.is_none() && known.members[0] == from) {
@@ -112,7 +115,7 @@ impl Master {
         }
         let version = known.version;
         for server in known.missing() {
-            cx.send(server, Message::Create { chunk, version });
+            cx.send(server, Message::Create { chunk, version, disk: self.disk_of(server) });
         }
     }
 
@@ -192,7 +195,9 @@ impl Master {
         let last = self.alive.get(&known.primary()?)?;
         let until = last.sent? + cx.config.lease;
         known.expires = known.expires.max(Some(last.received + cx.config.lease));
-        Some(Grant { at: known.location(chunk), until, missing: known.missing() })
+        let missing = known.missing();
+        let disks = missing.iter().map(|server| self.disk_of(*server)).collect();
+        Some(Grant { at: known.location(chunk), until, missing, disks })
     }
 
     /// Handles a server's report of a replica, which might be stale (§4.5).
@@ -231,6 +236,10 @@ impl Master {
             known.up_to_date.insert(server, ());
             self.announce(chunk, cx);
         }
+    }
+
+    fn disk_of(&self, server: NodeId) -> u32 {
+        self.disks.get(&server).copied().unwrap_or(0)
     }
 
     fn living(&self, servers: &[NodeId]) -> Vec<NodeId> {

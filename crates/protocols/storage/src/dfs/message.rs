@@ -19,6 +19,9 @@ pub struct Grant {
     pub until: Micros,
     /// The secondaries that still need a copy of the chunk.
     pub missing: Vec<NodeId>,
+    /// The serial number of the disk of each server in `missing`.
+    #[serde(skip)]
+    pub disks: Vec<u32>,
 }
 
 #[derive(Clone, Debug, Serialize)]
@@ -110,17 +113,25 @@ pub enum Message {
     Create {
         chunk: u32,
         version: u32,
+        /// The disk that the replica is meant for. On a later one, it would pass for up to date.
+        #[serde(skip)]
+        disk: u32,
     },
     /// The primary sends a full copy of a chunk to a new secondary.
     Copy {
         chunk: u32,
         version: u32,
+        /// As in `Create`.
+        #[serde(skip)]
+        disk: u32,
         records: Vec<Option<Record>>,
     },
     /// A server tells the master that it has a new replica, or has recorded a new version number.
     Stored {
         chunk: u32,
         version: u32,
+        #[serde(skip)]
+        disk: u32,
     },
     /// The master tells a server that this version of its replica is stale.
     Discard {

@@ -127,6 +127,8 @@ impl Protocol for Files {
 
     fn finish_wipe(new: &mut Disk, old: Disk) {
         new.serial = old.serial + 1;
+        // A real writer would draw new identifiers, so its new lines must not pass for duplicates.
+        new.lines = old.lines;
     }
 
     fn start(kind: Kind, cx: &mut Context) -> Self {

@@ -38,6 +38,7 @@ impl NfsServer {
                 if let Some(old) = cx.disk.file.get_mut(offset) {
                     if *old != record {
                         self.overwritten = Some(*old);
+                        cx.disk.erasures += 1;
                         let (old, new) = (super::client::name(*old), super::client::name(record));
                         narrate!(cx, story::OVERWRITES, Value::from(new), Value::from(old));
                     }

@@ -1,23 +1,27 @@
 //! The file system's guarantees, checked against the clients' acknowledgements and reads.
 
 use super::client::{Client, name};
-use super::disk::{Chunk, Record};
-use super::{Command, Config, Files, MASTER, story};
+use super::disk::{Chunk, Record, Replica};
+use super::{Config, FIRST_SERVER, Files, MASTER, story};
+use netsplit_kit::durability::DurabilityMonitor;
 use netsplit_sim::{
-    Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Properties, PropertyDescription,
-    PropertyReport, SortedMap, SortedSet,
+    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Properties,
+    PropertyDescription, PropertyReport, SortedMap, SortedSet, StoryLine,
 };
+use netsplit_text::t;
+use std::fmt;
 
 /// How long a chunk can stay under-replicated after the last fault has healed, in µs.
 const WITHIN: Micros = 10_000_000;
 /// The heartbeat interval above which a repair can take longer than `WITHIN`, in µs.
 const SLOW_HEARTBEAT: Micros = WITHIN / 10;
+/// The drift of an ordinary quartz clock, which is too small to matter to a lease.
+const DRIFT_PPM_MAX: u32 = 100;
 
 netsplit_sim::properties! {
     KEPT "No Acknowledged Append Is Lost":
-        "A read never misses an acknowledged line. When a client reads a chunk, it gets every line of that \
-         chunk that was acknowledged before the read began. Only reads are checked, so a lost line goes \
-         unnoticed until a read misses it.";
+        "An acknowledged line stays in the file, and no read misses it. When a client reads a chunk, it gets \
+        every line of that chunk that was acknowledged before the read began. NFS doesn't guarantee this.";
     ENOUGH_COPIES "Enough Copies" => "Enough Replicas":
         "Every chunk eventually has enough replicas. This holds once all faults are over. Only replicas that \
          the master considers up to date count, and their contents aren't compared.", eventually WITHIN;
@@ -25,12 +29,40 @@ netsplit_sim::properties! {
         "A read never returns the same line twice. This holds even if the replica contains duplicates.";
 }
 
+/// An acknowledged line, and the chunk that it was appended to.
+#[derive(Clone, Debug)]
+struct Line {
+    chunk: u32,
+    record: Record,
+}
+
+impl fmt::Display for Line {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&t!("the line “{line}”", line = name(self.record)))
+    }
+}
+
+impl Line {
+    fn has_copy(&self, nodes: &[NodeState<Files>]) -> bool {
+        let has_it = |replica: &Replica| replica.records.contains(&Some(self.record));
+        nodes[MASTER.index()].disk.file.iter().rev().any(|record| *record == self.record)
+|| nodes.iter().filter_map(|node| node.disk.replicas.get(&self.chunk)).any(has_it)
+// A failed attempt can have left the line in another chunk.
+|| nodes.iter().flat_map(|node| &node.disk.replicas).any(|(_, replica)| has_it(replica))
+    }
+}
+
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     /// The acknowledged lines of each chunk, each with the number of the event that acknowledged it.
     acknowledged: SortedMap<u32, SortedMap<Record, u64>>,
-    /// The event in which each client's current read began.
-    reading_since: SortedMap<NodeId, u64>,
+    stored: DurabilityMonitor<Line>,
+    /// How many of each server's erasures have been checked.
+    erasures: SortedMap<NodeId, u32>,
+    /// Whether a loss has been reported, after which there is no need to look for more.
+    has_lost: bool,
+    /// The first chunk that wipes have left without an up-to-date replica.
+    wiped_out: Option<u32>,
     /// The first under-replicated chunk, and the time since which it has been the first.
     under_replicated: Option<(u32, Micros)>,
     /// The time until which a repair might still be waiting for a slow heartbeat.
@@ -49,10 +81,10 @@ impl Properties for Files {
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         match &seen.nodes[seen.node.index()].state {
-            Some(Files::Client(client)) if !seen.config.is_nfs() => {
+            Some(Files::Client(client)) => {
                 monitors.observe_client(client, seen, report);
+                monitors.observe_cache(client, seen);
             }
-            Some(Files::Client(client)) => monitors.observe_cache(client, seen),
             Some(Files::ChunkServer(_)) => monitors.report_duplicate(seen, report),
             Some(Files::Master(_)) => monitors.count_replicas(seen),
             Some(Files::NfsServer(server)) => {
@@ -61,14 +93,23 @@ impl Properties for Files {
                     report.add_story_line(story::GONE.fill_placeholders([name(record).into()]));
                 }
             }
-            None => {
-                monitors.reading_since.remove(&seen.node);
-            }
+            None => {}
+        }
+        if (seen.is_wipe || seen.node == MASTER) && seen.faults.wiped.iter().any(|node| node >= FIRST_SERVER)
+        {
+            monitors.count_survivors(seen);
+        }
+        if !monitors.has_lost {
+            monitors.check_stored(seen, report);
         }
     }
 
-    fn is_property_enabled(_: usize, config: &Config) -> bool {
-        !config.is_nfs()
+    fn is_property_enabled(property: usize, config: &Config) -> bool {
+        property == KEPT || !config.is_nfs()
+    }
+
+    fn is_violation_expected(_: usize, config: &Config) -> bool {
+        config.is_nfs()
     }
 
     /// If messages are lost or delayed for too long, the master keeps declaring healthy servers dead. With
@@ -85,6 +126,26 @@ impl Properties for Files {
 
     fn waiting_since(_: usize, monitors: &Monitors) -> Option<Micros> {
         monitors.under_replicated.map(|(_, since)| since.max(monitors.excused_until))
+    }
+
+    /// GFS is made to survive the loss of a chunkserver's disk, as long as another replica is left (§4.3).
+    fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
+        run.assume_disks_survive(&["master", "server"]);
+        if config.is_nfs() {
+            run.give_up(&[KEPT], &["system"]);
+        }
+        if let Some(chunk) = monitors.wiped_out {
+            run.add_broken(story::LAST_REPLICA.fill_placeholders([(chunk + 1).into()]));
+        }
+        run.only_for(&[KEPT, ENOUGH_COPIES], |run| {
+            run.assume_no_clock_jumps(&["master", "chunk server"]);
+            run.assume_drift_within(&["master", "chunk server"], DRIFT_PPM_MAX);
+        });
+    }
+
+    fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        let (chunk, _) = monitors.under_replicated.filter(|_| property == ENOUGH_COPIES)?;
+        Some(story::TOO_FEW.fill_placeholders([(chunk + 1).into()]))
     }
 }
 
@@ -107,30 +168,61 @@ impl Monitors {
             let lines = self.acknowledged.get_or_insert_default(chunk);
             if !lines.contains(&record) {
                 lines.insert(record, seen.when.events);
+                self.stored.acknowledge(node, Line { chunk, record });
                 report_difference(chunk, record, seen.nodes, report);
             }
         }
-        // If one operation ended and another began in this event, they did so in that order.
-        if !seen.operations.ended.is_empty()
-            && let (Some(began), Some((chunk, lines))) = (self.reading_since.remove(&node), &client.read)
+        let mut ended =
+            seen.operations.ended.iter().filter_map(|number| seen.operations.operation_by_number(*number));
+        if let (Some(read), Some((chunk, lines))) =
+            (ended.rfind(|operation| operation.f == "read"), &client.read)
         {
+            let (began, distinct) = (read.events.0, lines.iter().copied().collect::<SortedSet<_>>());
             let due = self.acknowledged.get(chunk).into_iter().flatten().filter(|(_, event)| *event <= began);
-            if let Some(missing) = due.map(|(line, _)| *line).find(|line| !lines.contains(line)) {
+            if let Some(missing) = due.map(|(line, _)| *line).find(|line| !distinct.contains(line)) {
                 let line = story::MISSING.fill_placeholders([node.into(), name(missing).into()]);
                 report.add_violation(KEPT, &[node, missing.by], line);
                 self.wrong_reads.insert(node, seen.when.events);
             }
-            if let Some((_, twice)) =
-                lines.iter().enumerate().find(|(nth, line)| lines[..*nth].contains(line))
+            if distinct.len() < lines.len()
+                && let Some((_, twice)) =
+                    lines.iter().enumerate().find(|(nth, line)| lines[..*nth].contains(line))
             {
                 let line = story::READ_TWICE.fill_placeholders([node.into(), name(*twice).into()]);
                 report.add_violation(READ_ONCE, &[node], line);
                 self.wrong_reads.insert(node, seen.when.events);
             }
         }
-        let is_reading = client.active.as_ref().is_some_and(|active| active.command == Command::Read);
-        if is_reading && !self.reading_since.contains(&node) {
-            self.reading_since.insert(node, seen.when.events);
+    }
+
+    fn check_stored(&mut self, seen: &MonitorContext<Files>, report: &mut PropertyReport) {
+        let erasures = seen.nodes[seen.node.index()].disk.erasures;
+        let has_erased =
+            std::mem::replace(self.erasures.get_or_insert_default(seen.node), erasures) < erasures;
+        let (has_copy, earlier) = (|line: &Line| line.has_copy(seen.nodes), report.violation_lines().count());
+        if has_erased || seen.is_wipe {
+            self.stored.check_all(has_copy, KEPT, report);
+        } else {
+            self.stored.check_new(has_copy, KEPT, report);
+        }
+        // Replicas are of no use once the master has forgotten their chunk (§4.4).
+        if !seen.config.is_nfs()
+            && let Some(Line { chunk, record }) = self.stored.items().next_back()
+            && *chunk as usize >= seen.nodes[MASTER.index()].disk.chunks.len()
+        {
+            let line = story::FORGOTTEN.fill_placeholders([name(*record).into(), (chunk + 1).into()]);
+            report.add_violation(KEPT, &[MASTER, record.by], line);
+        }
+        self.has_lost = report.violation_lines().count() > earlier;
+    }
+
+    fn count_survivors(&mut self, seen: &MonitorContext<Files>) {
+        for (chunk, known) in (0..).zip(&seen.nodes[MASTER.index()].disk.chunks) {
+            let has_replica =
+                |(server, ()): &(NodeId, ())| seen.nodes[server.index()].disk.replicas.contains(&chunk);
+            if known.expires.is_some() && !known.up_to_date.iter().any(has_replica) {
+                self.wiped_out.get_or_insert(chunk);
+            }
         }
     }
 

@@ -28,8 +28,11 @@ netsplit_sim::story! {
     GONE "dfs.gone" "The line “{0}” is lost, although the server had acknowledged it: NFS has no atomic append." => "overwritten";
 }
 
-// Property violations.
+// Property violations and broken assumptions.
 netsplit_sim::story! {
     MISSING "dfs.missing" "{0}'s read doesn't return the line “{1}”, which was acknowledged before the read began.";
     READ_TWICE "dfs.read-twice" "{0}'s read returns the line “{1}” twice, although it was appended only once.";
+    FORGOTTEN "dfs.forgotten" "The line “{0}” was acknowledged, but the master no longer knows that chunk {1} belongs to the file.";
+    TOO_FEW "dfs.too-few" "Chunk {0} still has too few up-to-date replicas.";
+    LAST_REPLICA "dfs.last-replica" "Every replica of chunk {0} that the master relied on was lost with its disk, but GFS assumes that at least one survives.";
 }

@@ -141,4 +141,9 @@ impl Protocol for MapReduce {
             master.begin(cx);
         }
     }
+
+    /// Only the user's text is lost. The counters stand for identifiers that a real system never uses twice.
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        *new = Disk { text: None, ..old };
+    }
 }

@@ -5,8 +5,8 @@ use super::word_count::{Counts, map, reduce};
 use super::worker::merged;
 use super::{Activity, Config, MASTER, MapReduce, Master, story};
 use netsplit_sim::{
-    Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, SortedMap, Value,
+    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
+    PropertyReport, SortedMap, StoryLine, Value,
 };
 
 /// The deadline for a job to finish after the last fault has healed, in µs.
@@ -32,6 +32,8 @@ pub struct Monitors {
     /// For the picture: the latest job's ID, and two workers for each map task: the one that has the
     /// task, and the last one from which it was taken away.
     mappers: (u32, Vec<[Option<NodeId>; 2]>),
+    /// Whether the running job counts a text that only the master's disk has.
+    has_own_text: bool,
 }
 
 impl Monitors {
@@ -76,6 +78,9 @@ impl Properties for MapReduce {
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         monitors.remember_shuffle(seen);
+        if seen.is_wipe && seen.node == MASTER && monitors.running.is_some() && monitors.has_own_text {
+            report.add_violation(EVERY_JOB_ENDS, &[MASTER], story::JOB_LOST.fill_placeholders([]));
+        }
         let Some(MapReduce::Master(master)) =
             seen.nodes[MASTER.index()].state.as_ref().filter(|_| seen.node == MASTER)
         else {
@@ -83,6 +88,7 @@ impl Properties for MapReduce {
         };
         let job = &master.job;
         monitors.remember_mappers(job);
+        monitors.has_own_text = seen.nodes[MASTER.index()].disk.text.is_some();
         let running = job.took.is_none().then_some(job.id);
         if running != monitors.running.map(|(id, _)| id) {
             monitors.running = running.map(|id| (id, seen.when.at));
@@ -128,5 +134,18 @@ impl Properties for MapReduce {
 
     fn waiting_since(_: usize, monitors: &Monitors) -> Option<Micros> {
         monitors.running.map(|(_, since)| since)
+    }
+
+    /// Whatever a worker loses is computed again (§3.3).
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], _: &Config) {
+        run.only_for(&[EVERY_JOB_ENDS], |run| {
+            run.assume_disks_survive(&["master"]);
+            run.assume_no_clock_jumps(&["master"]);
+        });
+    }
+
+    fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        let (_, since) = monitors.running.filter(|_| property == EVERY_JOB_ENDS)?;
+        Some(story::UNFINISHED.fill_placeholders([Value::Time(since)]))
     }
 }

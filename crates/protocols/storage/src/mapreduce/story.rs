@@ -18,4 +18,6 @@ netsplit_sim::story! {
 // Property violations.
 netsplit_sim::story! {
     MISCOUNTED "mapreduce.miscounted" "The job's count for “{0}” is {1}, but a single machine would have counted {2}.";
+    JOB_LOST "mapreduce.job-lost" "The master has lost the only copy of your text, so your job can never finish.";
+    UNFINISHED "mapreduce.unfinished" "The job that started at {0} still hasn't finished.";
 }

@@ -92,7 +92,7 @@ impl Client {
             if let Some(read) = &mut self.pending {
                 read.timeouts += 1;
             }
-            cx.send(KEEPER, Message::Newer { epoch: cx.disk.map.epoch });
+            cx.send(KEEPER, Message::Newer { epoch: cx.disk.map.epoch, disk: 0 });
             self.ask(cx);
             return;
         }

@@ -12,6 +12,24 @@ pub struct Keeper {
     pub hidden_keys: u64,
 }
 
+/// A wiped keeper is back at the first map. It needs a fresh epoch, or the others would keep the lost map.
+pub fn start(cx: &mut Context) -> Keeper {
+    if cx.disk.map.epoch < cx.disk.lost_epoch {
+        Rc::make_mut(&mut cx.disk.map).epoch = cx.disk.lost_epoch + 1;
+    }
+    Keeper::default()
+}
+
+/// As in Ceph, a replaced disk starts a new epoch, so that the other replicas refill it.
+pub fn note_disk(node: NodeId, serial: u32, cx: &mut Context) {
+    if serial > 0 && !cx.disk.map.new_disks.contains(&(node, serial)) {
+        let map = Rc::make_mut(&mut cx.disk.map);
+        map.new_disks.push((node, serial));
+        map.epoch += 1;
+        narrate!(cx, story::NEW_DISK, node, cx.disk.map.epoch);
+    }
+}
+
 pub fn on_newer(from: NodeId, epoch: u32, cx: &mut Context) {
     if cx.disk.map.epoch > epoch {
         cx.send(from, Message::Map(cx.disk.map.clone()));

@@ -18,13 +18,16 @@ pub struct Map {
     pub epoch: u32,
     /// Sorted by node.
     pub members: Vec<Member>,
+    /// The disks that have replaced wiped ones, as pairs of node and serial number.
+    #[serde(skip)]
+    pub new_disks: Vec<(NodeId, u32)>,
 }
 
 impl Map {
     /// Returns the initial map.
     pub fn first(config: &Config) -> Self {
         let member = |nth| Member { node: NodeId(nth as u16), weight: 1 };
-        Map { epoch: 1, members: (1..=config.nodes).map(member).collect() }
+        Map { epoch: 1, members: (1..=config.nodes).map(member).collect(), new_disks: Vec::new() }
     }
 
     /// Returns a node's weight, which is 0 if the node isn't in the map.
@@ -41,6 +44,6 @@ impl Map {
             members.push(Member { node, weight });
             members.sort_by_key(|member| member.node);
         }
-        Map { epoch: self.epoch + 1, members }
+        Map { epoch: self.epoch + 1, members, new_disks: self.new_disks.clone() }
     }
 }

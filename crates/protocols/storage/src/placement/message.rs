@@ -7,6 +7,9 @@ pub enum Message {
     /// Asks for a map that is newer than this epoch.
     Newer {
         epoch: u32,
+        /// A storage node's [`Disk::serial`](super::Disk::serial), or 0 for a client.
+        #[serde(skip)]
+        disk: u32,
     },
     /// A newer map. A node also sends its map in reply to a read of a key that it doesn't own.
     Map(Rc<Map>),

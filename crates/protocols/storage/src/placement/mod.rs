@@ -100,7 +100,7 @@ impl Protocol for Placement {
             kind,
             role,
             place,
-            disk: Disk { map: map.clone(), keys, transfers: Vec::new() },
+            disk: Disk { map: map.clone(), keys, ..Disk::default() },
         };
         let placed: Vec<_> = (1..=KEYS).map(|key| (key, owners(key, &map, config))).collect();
         let node = |nth: u64| {
@@ -128,13 +128,15 @@ impl Protocol for Placement {
         .collect()
     }
 
-    fn finish_wipe(new: &mut Disk, _: Disk) {
+    fn finish_wipe(new: &mut Disk, old: Disk) {
         new.keys.clear();
+        new.serial = old.serial + 1;
+        new.lost_epoch = old.map.epoch.max(old.lost_epoch);
     }
 
     fn start(kind: Kind, cx: &mut Context) -> Self {
         match kind {
-            Kind::Keeper => Placement::Keeper(Keeper::default()),
+            Kind::Keeper => Placement::Keeper(keeper::start(cx)),
             Kind::Node => Placement::Node(Node::start(cx)),
             Kind::Client => Placement::Client(Client::start(cx)),
         }
@@ -142,7 +144,10 @@ impl Protocol for Placement {
 
     fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         match (self, message) {
-            (Placement::Keeper(_), Message::Newer { epoch }) => keeper::on_newer(from, epoch, cx),
+            (Placement::Keeper(_), Message::Newer { epoch, disk }) => {
+                keeper::note_disk(from, disk, cx);
+                keeper::on_newer(from, epoch, cx);
+            }
             (Placement::Node(node), message) => node.on_message(from, message, cx),
             (Placement::Client(client), Message::Map(map)) => client.on_map(&map, cx),
             (Placement::Client(client), Message::Value { key, found }) => {

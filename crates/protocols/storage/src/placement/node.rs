@@ -32,7 +32,7 @@ impl Node {
     pub fn on_refresh(&mut self, cx: &mut Context) {
         cx.set_timer(Timer::Refresh, cx.config.look);
         self.interval.note(cx.config.look, WITHIN);
-        cx.send(KEEPER, Message::Newer { epoch: cx.disk.map.epoch });
+        cx.send(KEEPER, Message::Newer { epoch: cx.disk.map.epoch, disk: cx.disk.serial });
         send_transfers(cx);
     }
 
@@ -64,7 +64,7 @@ impl Node {
     /// back. The key would then cross its own acknowledgement in flight and be lost.
     fn on_transfer(&mut self, from: NodeId, key: u16, epoch: u32, cx: &mut Context) {
         if cx.disk.map.epoch < epoch && cx.config.same_map {
-            cx.send(KEEPER, Message::Newer { epoch: cx.disk.map.epoch });
+            cx.send(KEEPER, Message::Newer { epoch: cx.disk.map.epoch, disk: cx.disk.serial });
             return;
         }
         if let Err(place) = cx.disk.keys.binary_search(&key) {
@@ -109,13 +109,14 @@ fn is_owner(key: u16, cx: &Context) -> bool {
 ///
 /// A node that keeps a key sends it only to the key's new owners. A node that gives up a key needs an
 /// acknowledgement from every owner before it deletes its replica. A node that has skipped an epoch also
-/// sends to every owner, since an owner might have deleted the key under the skipped map.
+/// sends to every owner, since an owner might have deleted the key under the skipped map. The same goes
+/// for a map with a new disk.
 fn plan_transfers(old: &Map, cx: &mut Context) {
     let unfinished = std::mem::take(&mut cx.disk.transfers);
     let (me, missed_a_map) = (cx.me, cx.disk.map.epoch > old.epoch + 1);
     for &key in &cx.disk.keys {
         let (before, now) = (owners(key, old, cx.config), owners(key, &cx.disk.map, cx.config));
-        let to_all = missed_a_map || !now.contains(&me);
+        let to_all = missed_a_map || old.new_disks != cx.disk.map.new_disks || !now.contains(&me);
         let needs_it =
             |owner: &NodeId| to_all || !before.contains(owner) || unfinished.contains(&(key, *owner));
         let receivers = now.into_iter().filter(|owner| *owner != me).filter(needs_it);

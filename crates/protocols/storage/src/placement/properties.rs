@@ -3,8 +3,8 @@
 use super::schemes::owners;
 use super::{Change, Config, KEEPER, KEYS, Map, Placement, story};
 use netsplit_sim::{
-    Health, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, Value,
+    Assumptions, Health, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
+    PropertyDescription, PropertyReport, StoryLine, Value,
 };
 use std::rc::Rc;
 
@@ -19,6 +19,9 @@ netsplit_sim::properties! {
     EVERY_KEY_IN_ITS_PLACE "Every Key In Its Place":
         "Every key ends up where it belongs. Once all faults have healed, it is eventually on the nodes that \
          the current map assigns it to, and on no others.", eventually WITHIN;
+    DURABILITY "Durability":
+        "No key is ever lost. At every moment, at least one node stores it. The keeper never loses a \
+        change to the cluster map either.";
 }
 
 #[derive(Clone, Debug, Default)]
@@ -32,10 +35,17 @@ pub struct Monitors {
     pub change: Option<Change>,
     /// A bit mask of the keys that the picture leaves out.
     pub hidden_keys: u64,
+    /// A key that no node stores, and whether there has ever been one.
+    lost: Option<u16>,
+    has_lost_key: bool,
 }
 
 fn is_nowhere(key: u16, slots: &[NodeState<Placement>]) -> bool {
     !slots.iter().any(|slot| slot.disk.keys.contains(&key))
+}
+
+fn describe_loss(key: u16) -> StoryLine {
+    story::LOST.fill_placeholders([format!("k{key}").into()])
 }
 
 impl Monitors {
@@ -56,19 +66,24 @@ impl Monitors {
         }
     }
 
-    fn narrate_deleted_keys(&mut self, seen: &MonitorContext<Placement>, report: &mut PropertyReport) {
+    fn check_keys(&mut self, seen: &MonitorContext<Placement>, report: &mut PropertyReport) {
         let (node, keys) = (seen.node.index(), &seen.nodes[seen.node.index()].disk.keys);
-        if self.keys.get(node) == Some(keys) {
+        if !seen.is_wipe && self.keys.get(node) == Some(keys) {
             return;
         }
         let known = Rc::make_mut(&mut self.keys);
         known.resize(seen.nodes.len(), Vec::new());
-        for key in known[node].iter().filter(|key| is_nowhere(**key, seen.nodes)) {
+        for key in known[node].iter().filter(|key| !seen.is_wipe && is_nowhere(**key, seen.nodes)) {
             report.add_story_line(
                 story::NOWHERE.fill_placeholders([seen.node.into(), Value::Text(format!("k{key}"))]),
             );
         }
         known[node].clone_from(keys);
+        self.lost = (1..=KEYS).find(|key| is_nowhere(*key, seen.nodes));
+        if let Some(key) = self.lost {
+            self.has_lost_key = true;
+            report.add_violation(DURABILITY, &[seen.node], describe_loss(key));
+        }
     }
 
     /// Adds a story line with the number of keys that are unavailable after a crash.
@@ -97,8 +112,14 @@ impl Properties for Placement {
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
+        if seen.is_wipe
+            && monitors.map.epoch > 1
+            && monitors.map.members != seen.nodes[KEEPER.index()].disk.map.members
+        {
+            report.add_violation(DURABILITY, &[KEEPER], story::MAP_LOST.fill_placeholders([]));
+        }
         monitors.note_change(seen);
-        monitors.narrate_deleted_keys(seen, report);
+        monitors.check_keys(seen, report);
         monitors.narrate_crash(seen, report);
         if let Some(Placement::Client(client)) = &seen.nodes[seen.node.index()].state
             && let Some(key) = client.missed
@@ -133,5 +154,14 @@ impl Properties for Placement {
                 .all(|(slot, node)| slot.disk.keys.contains(&key) == owners.contains(&NodeId(node)))
         };
         property == FOUND || (1..=KEYS).all(is_there)
+    }
+
+    /// A wiped node is refilled, as long as each of its keys has another replica.
+    fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], _: &Config) {
+        run.assume_disks_survive(if monitors.has_lost_key { &["keeper", "node"] } else { &["keeper"] });
+    }
+
+    fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        monitors.lost.filter(|_| property == EVERY_KEY_IN_ITS_PLACE).map(describe_loss)
     }
 }

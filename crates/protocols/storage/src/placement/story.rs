@@ -3,6 +3,7 @@ netsplit_sim::story! {
     TAKES_IN "placement.takes-in" "The {0} adds {1} to the cluster map with weight {2} (epoch {3})." => "map changes" => "map changed";
     REWEIGHTS "placement.reweights" "The {0} changes {1}'s weight to {2} in the cluster map (epoch {3})." => "map changes" => "map changed";
     TAKES_OUT "placement.takes-out" "The {0} removes {1} from the cluster map (epoch {2})." => "map changes" => "map changed";
+    NEW_DISK "placement.new-disk" "The {0} learns that {1} has a new disk. It starts epoch {2}, in which the nodes resend their keys to the other replicas.";
     GIVES "placement.gives" "{0} sends {1} of its {2} keys to the nodes where they now belong." => "keys move";
     HAS "placement.has" "{0} receives {1} from {2}.";
     ASKS "placement.asks" "{0} calculates that {2} is on {1} and asks that node for the value.";
@@ -18,4 +19,6 @@ netsplit_sim::story! {
 // Property violations.
 netsplit_sim::story! {
     MISSED "placement.missed" "{0} is told that {1} doesn't exist.";
+    LOST "placement.lost" "No node stores {0} any more.";
+    MAP_LOST "placement.map-lost" "The keeper has lost the changes to the cluster map.";
 }

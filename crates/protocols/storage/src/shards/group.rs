@@ -28,8 +28,11 @@ pub struct Group {
     /// The number of updates that the group has executed, and the client and serial number of the last one.
     /// Only the properties read this.
     pub updates: Option<(u32, NodeId, u32)>,
-    /// The key that was written or installed last. Only the picture reads this.
+    /// The key that was written or installed last. Only the picture and the properties read this.
     pub latest: Option<Key>,
+    /// Whether the last update was an append. Only the properties read this.
+    #[serde(skip)]
+    pub has_appended: bool,
 }
 
 impl Group {
@@ -43,6 +46,7 @@ impl Group {
             outgoing: Vec::new(),
             updates: None,
             latest: None,
+            has_appended: false,
         }
     }
 
@@ -95,6 +99,7 @@ fn execute(client: NodeId, request: &Request, cx: &mut Context) {
         group.executed.insert(client, serial);
         group.updates = Some((group.updates.map_or(1, |(count, ..)| count + 1), client, serial));
         group.latest = Some(key);
+        group.has_appended = matches!(request.action, Action::Append(_));
         if group.owns(key) {
             narrate!(cx, story::STORES, client, pair(&key.to_string(), &new));
         } else {

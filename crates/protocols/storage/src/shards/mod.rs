@@ -153,6 +153,13 @@ impl Protocol for Node {
             _ => {}
         }
     }
+
+    /// A real client would draw a new identifier, so its new requests must not pass for duplicates.
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        if let (Disk::Client(new), Disk::Client(old)) = (new, old) {
+            new.serial = old.serial;
+        }
+    }
 }
 
 impl Disk {

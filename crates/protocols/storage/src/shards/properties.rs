@@ -3,10 +3,13 @@ use super::map::{KEYS, Key};
 use super::{Config, Disk, Node, story};
 use netsplit_kit::linearizability_monitor::{self, LinearizabilityMonitor};
 use netsplit_kit::model::Model;
+use netsplit_kit::store_picture::pair;
+use netsplit_kit::{durability, liveness};
 use netsplit_sim::{
-    MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, SortedMap,
+    Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
+    PropertyDescription, PropertyReport, SharedVec, SortedMap, StoryLine, Value,
 };
+use std::rc::Rc;
 
 netsplit_sim::properties! {
     LINEARIZABILITY "Linearizability": linearizability_monitor::ABOUT;
@@ -17,18 +20,30 @@ netsplit_sim::properties! {
         "A write or an append takes effect only once, even if the client retries it at another group.";
     ANSWERED "Every Request Is Answered":
         "Once the faults have stopped, every waiting client eventually gets its reply.", eventually 5_000 * MS;
+    DURABILITY "Durability":
+        durability::ABOUT;
 }
 
-/// How many of the latest updates are remembered, to notice when one is executed again.
-const UPDATES_MAX: usize = 64;
+/// The result of an update. It counts from the moment when a group acknowledges it, because other clients can
+/// read it even if the reply never arrives.
+#[derive(Clone, Debug)]
+struct Stored {
+    key: Key,
+    value: Rc<str>,
+    client: NodeId,
+    /// A group that has the value.
+    holder: NodeId,
+}
 
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     history: LinearizabilityMonitor,
     /// How many of each group's updates have been observed.
     observed: SortedMap<NodeId, u32>,
-    /// The client, the serial number and the executing group of the latest updates.
-    updates: Vec<(NodeId, u32, NodeId)>,
+    /// The group that has executed each of a client's requests, by serial number.
+    executors: SortedMap<NodeId, SharedVec<Option<NodeId>>>,
+    /// The values that no later update has replaced.
+    stored: Vec<Stored>,
     /// When each waiting client began its request.
     waiting: SortedMap<NodeId, Micros>,
     /// The client that last got an impossible reply, and the serial number of its request.
@@ -47,6 +62,7 @@ impl Properties for Node {
             Disk::Group(group) => {
                 check_owners(group, seen, report);
                 monitors.check_update(group, seen.node, report);
+                monitors.check_stored(seen, report);
             }
             Disk::Client(client) => {
                 monitors.history.observe(Model::KeyValue, &seen.operations, LINEARIZABILITY, report);
@@ -70,11 +86,24 @@ impl Properties for Node {
     fn waiting_since(_: usize, monitors: &Monitors) -> Option<Micros> {
         monitors.waiting.iter().map(|(_, since)| *since).min()
     }
+
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], _: &Config) {
+        run.assume_disks_survive(&["group", "controller"]);
+    }
+
+    fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        let (client, since) =
+            monitors.waiting.iter().min_by_key(|(_, since)| *since).filter(|_| property == ANSWERED)?;
+        Some(liveness::UNANSWERED.fill_placeholders([(*client).into(), Value::Time(*since)]))
+    }
 }
 
 fn check_owners(group: &Group, seen: &MonitorContext<Node>, report: &mut PropertyReport) {
     let freezes = seen.config.freeze;
-    for other in seen.config.group_ids().filter(|other| *other != seen.node) {
+    let is_up = |id: NodeId| seen.nodes[id.index()].state.is_some();
+    for other in
+        seen.config.group_ids().filter(|other| *other != seen.node && is_up(*other) && is_up(seen.node))
+    {
         let Disk::Group(rival) = &seen.nodes[other.index()].disk else { continue };
         // Groups that have settled in the same configuration can't disagree.
         if !(group.is_migrating() || rival.is_migrating()) && group.configuration == rival.configuration {
@@ -91,18 +120,46 @@ fn check_owners(group: &Group, seen: &MonitorContext<Node>, report: &mut Propert
 
 impl Monitors {
     fn check_update(&mut self, group: &Group, id: NodeId, report: &mut PropertyReport) {
-        let Some((count, client, serial)) = group.updates else { return };
-        if std::mem::replace(self.observed.get_or_insert_default(id), count) == count {
-            return;
+        let count = group.updates.map_or(0, |(count, ..)| count);
+        let is_new = std::mem::replace(self.observed.get_or_insert_default(id), count) < count;
+        let Some((_, client, serial)) = group.updates.filter(|_| is_new) else { return };
+        let executors = self.executors.get_or_insert_default(client);
+        while executors.len() <= serial as usize {
+            executors.push(None);
         }
-        if let Some((.., first)) = self.updates.iter().find(|update| (update.0, update.1) == (client, serial))
-        {
-            let line = story::TWICE.fill_placeholders([id.into(), client.into(), (*first).into()]);
+        if let Some(first) = executors.get_mut(serial as usize).and_then(|first| first.replace(id)) {
+            let line = if first == id {
+                story::AGAIN.fill_placeholders([id.into(), client.into()])
+            } else {
+                story::TWICE.fill_placeholders([id.into(), client.into(), first.into()])
+            };
             report.add_violation(AT_MOST_ONCE, &[id, client], line);
         }
-        if self.updates.len() == UPDATES_MAX {
-            self.updates.remove(0);
+        if let Some(key) = group.latest
+            && let Some(value) = group.data.get(&key).cloned()
+        {
+            // An append replaces only the value that it has built on.
+            self.stored.retain(|old| old.key != key || group.has_appended && !value.starts_with(&*old.value));
+            self.stored.push(Stored { key, value, client, holder: id });
         }
-        self.updates.push((client, serial, id));
+    }
+
+    fn check_stored(&mut self, seen: &MonitorContext<Node>, report: &mut PropertyReport) {
+        self.stored.retain_mut(|Stored { key, value, client, holder }| {
+            let has_it = |id: &NodeId| match &seen.nodes[id.index()].disk {
+                Disk::Group(group) => group.data.get(key) == Some(value),
+                _ => false,
+            };
+            if *holder != seen.node || has_it(holder) {
+                return true;
+            }
+            if let Some(other) = seen.config.group_ids().find(has_it) {
+                *holder = other;
+                return true;
+            }
+            let args = [(*client).into(), pair(&key.to_string(), value).into()];
+            report.add_violation(DURABILITY, &[*holder, *client], story::LOST.fill_placeholders(args));
+            false
+        });
     }
 }

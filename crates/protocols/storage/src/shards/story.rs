@@ -39,4 +39,6 @@ netsplit_sim::story! {
 netsplit_sim::story! {
     TWO_OWNERS "shards.two-owners" "{0} and {1} are both serving shard {2}.";
     TWICE "shards.twice" "{0} executes {1}'s request, although {2} has already executed it.";
+    AGAIN "shards.again" "{0} executes {1}'s request a second time, because it has lost its duplicate table.";
+    LOST "shards.lost" "A group stored {1} for {0} and sent an acknowledgement, but now no group has that value.";
 }

@@ -144,6 +144,8 @@ impl Protocol for Task {
                 };
                 if is_restored {
                     self.attempt = attempt;
+                } else {
+                    narrate!(cx, story::CANNOT_RESTORE, checkpoint);
                 }
             }
             // Whatever is left over from before a rollback will be sent again.
@@ -171,6 +173,12 @@ impl Protocol for Task {
             (Role::Sink(sink), Command::Checkpoint) => sink.trigger(cx),
             _ => {}
         }
+    }
+
+    /// A wipe destroys checkpoints. The input and the published output are outside the job, and a real cluster
+    /// manager would know that the task has run before.
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        *new = Disk { offsets: Vec::new(), states: Vec::new(), completed: 0, ..old };
     }
 }
 

@@ -1,10 +1,10 @@
 //! Compares what the sink has published with the events in the sources' logs.
 
 use super::input::{Sum, WINDOWS, span};
-use super::{Config, Role, SINK, SOURCES, Task, story};
+use super::{Config, OPERATOR, Role, SINK, SOURCES, Task, saved, story};
 use netsplit_sim::{
-    MS, Micros, MonitorContext, NetworkConfig, NodeState, Properties, PropertyDescription, PropertyReport,
-    StoryLine,
+    ALL_ROLES, Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeState, Properties,
+    PropertyDescription, PropertyReport, StoryLine,
 };
 
 netsplit_sim::properties! {
@@ -17,6 +17,8 @@ netsplit_sim::properties! {
     COMPLETE "Every Event Counts":
         "Every event is eventually counted. The last sum published for each window includes all of that \
          window's events, regardless of the order in which they arrived.", eventually 2_000 * MS;
+    DURABILITY "Durability":
+        "The latest complete checkpoint is never lost, so the job can always roll back to it.";
 }
 
 #[derive(Clone, Debug, Default)]
@@ -30,6 +32,8 @@ pub struct Monitors {
     last_read: Micros,
     /// A window whose published sum is too small, with the sum that it should have.
     missing: Option<Sum>,
+    /// The latest checkpoint that the sink has completed.
+    completed: u32,
 }
 
 impl Properties for Task {
@@ -38,6 +42,7 @@ impl Properties for Task {
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
+        monitors.check_checkpoint(seen, report);
         match seen.nodes[seen.node.index()].state.as_ref().map(|task| &task.role) {
             Some(Role::Source(source)) if source.offset != monitors.offsets[seen.node.index()] => {
                 monitors.offsets[seen.node.index()] = source.offset;
@@ -72,9 +77,35 @@ impl Properties for Task {
         let Sum { window, value } = monitors.missing.filter(|_| property == COMPLETE)?;
         Some(story::MISSING.fill_placeholders([span(window).into(), value.into()]))
     }
+
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], _: &Config) {
+        run.assume_disks_survive(ALL_ROLES);
+        run.assume_no_message_loss();
+        run.assume_no_duplicates();
+    }
 }
 
 impl Monitors {
+    fn check_checkpoint(&mut self, seen: &MonitorContext<Task>, report: &mut PropertyReport) {
+        let at_sink = seen.nodes[SINK.index()].disk.completed;
+        if at_sink <= self.completed && !seen.is_wipe {
+            return;
+        }
+        self.completed = self.completed.max(at_sink);
+        for task in [SOURCES[0], SOURCES[1], OPERATOR, SINK] {
+            let disk = &seen.nodes[task.index()].disk;
+            let has_part = match task {
+                SINK => at_sink == self.completed,
+                OPERATOR => saved(&disk.states, self.completed).is_some(),
+                _ => saved(&disk.offsets, self.completed).is_some(),
+            };
+            if !has_part {
+                let line = story::CHECKPOINT_LOST.fill_placeholders([task.into(), self.completed.into()]);
+                report.add_violation(DURABILITY, &[task], line);
+            }
+        }
+    }
+
     fn check_output(&mut self, nodes: &[NodeState<Task>], report: &mut PropertyReport) {
         let mut totals = [0; WINDOWS];
         for event in SOURCES.iter().flat_map(|source| &nodes[source.index()].disk.log) {

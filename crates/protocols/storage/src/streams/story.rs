@@ -23,6 +23,7 @@ netsplit_sim::story! {
     REWINDS "streams.rewinds" "{0} rewinds its log to offset {1}.";
     RESTORES "streams.restores" "{0} restores its window state from checkpoint {1}." => "windows restored";
     CLEARS "streams.clears" "{0} starts again with empty windows, because no checkpoint is complete." => "windows restored";
+    CANNOT_RESTORE "streams.cannot-restore" "{0} can't restore checkpoint {1}, because the checkpoint is gone from its disk. The job stops.";
     COUNTED_TWICE "streams.counted-twice" "The event with value {0} is now counted twice: it was already in the checkpoint, and it has been replayed." => "event counted twice";
 }
 
@@ -31,4 +32,5 @@ netsplit_sim::story! {
     TOO_LARGE "streams.too-large" "A sum of {0} is published for the {1} window, but that window's events add up to only {2}.";
     REPEATED "streams.repeated" "A sum of {0} is published for the {1} window, although a sum of {2} has already been published.";
     MISSING "streams.missing" "The sum for the {0} window should be {1}, but that sum hasn't been published.";
+    CHECKPOINT_LOST "streams.checkpoint-lost" "Checkpoint {1} was completed, but {0} has lost its part of that checkpoint.";
 }

@@ -7,6 +7,9 @@ pub enum Message {
         torrent: u32,
         /// All of the sender's pieces (*bitfield*), or only the newest (*have*).
         pieces: Vec<Piece>,
+        /// The sender's [`Disk::serial`](super::Disk::serial), which stands for a new connection after a wipe.
+        #[serde(skip)]
+        disk: u32,
     },
     Choke {
         /// True for *unchoke*: the receiver can request pieces from now on.

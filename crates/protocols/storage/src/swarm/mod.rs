@@ -47,6 +47,9 @@ pub enum Timer {
 pub struct Disk {
     pub torrent: Torrent,
     pub pieces: SortedMap<Piece, String>,
+    /// Tells this disk from the wiped ones that it replaces. Left out of the digest, which older links record.
+    #[serde(skip)]
+    pub serial: u32,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -85,14 +88,16 @@ impl Protocol for Peer {
             place: StagePosition::Ring,
             disk: Disk {
                 torrent: torrent.clone(),
+                serial: 0,
                 pieces: if nth == 0 { pieces.clone() } else { SortedMap::default() },
             },
         };
         (0..=config.peers).map(spec).collect()
     }
 
-    fn finish_wipe(new: &mut Disk, _: Disk) {
-        new.pieces = SortedMap::default();
+    /// The torrent is published outside the swarm, so a wiped peer can fetch it again.
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        *new = Disk { torrent: old.torrent, pieces: SortedMap::default(), serial: old.serial + 1 };
     }
 
     fn start((): (), cx: &mut Context) -> Self {

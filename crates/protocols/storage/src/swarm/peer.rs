@@ -28,6 +28,9 @@ pub struct Neighbour {
     pub heard: Micros,
     /// Whether the neighbour has sent a corrupt piece. No more pieces are requested from a banned neighbour.
     pub banned: bool,
+    /// The serial number of the disk that `has` describes.
+    #[serde(skip)]
+    disk: u32,
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
@@ -64,7 +67,7 @@ impl Peer {
         let pieces: Vec<Piece> = cx.disk.pieces.iter().map(|(piece, _)| *piece).collect();
         let torrent = cx.disk.torrent.id;
         for (node, _) in &self.neighbours {
-            cx.send(*node, Message::Have { torrent, pieces: pieces.clone() });
+            cx.send(*node, Message::Have { torrent, pieces: pieces.clone(), disk: cx.disk.serial });
         }
     }
 
@@ -96,7 +99,10 @@ impl Peer {
         let own = cx.disk.torrent.id;
         match message {
             Message::Have { torrent, .. } if torrent > own => cx.send(from, Message::Describe),
-            Message::Have { torrent, pieces } if torrent == own => {
+            Message::Have { torrent, pieces, disk } if torrent == own && disk >= neighbour.disk => {
+                if disk > neighbour.disk {
+                    (neighbour.disk, neighbour.has) = (disk, SortedSet::default());
+                }
                 for piece in pieces {
                     neighbour.has.insert(piece, ());
                 }
@@ -184,7 +190,7 @@ impl Peer {
         }
         let torrent = cx.disk.torrent.id;
         for (node, _) in &self.neighbours {
-            cx.send(*node, Message::Have { torrent, pieces: vec![piece] });
+            cx.send(*node, Message::Have { torrent, pieces: vec![piece], disk: cx.disk.serial });
         }
         if Peer::is_done(cx) {
             narrate!(cx, story::HAS_ALL);

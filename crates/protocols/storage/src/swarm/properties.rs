@@ -1,10 +1,10 @@
 //! The swarm's guarantees, checked by an observer that sees every peer's pieces.
 
-use super::torrent::Piece;
+use super::torrent::{Piece, Torrent};
 use super::{Config, Peer, SEED, story};
 use netsplit_sim::{
-    Curve, LineChart, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
-    PropertyDescription, PropertyReport, SharedVec, SortedMap, Tone, Value,
+    ALL_ROLES, Assumptions, Curve, LineChart, Micros, MonitorContext, NetworkConfig, NodeId, NodeState,
+    Properties, PropertyDescription, PropertyReport, SharedVec, SortedMap, StoryLine, Tone, Value,
 };
 use netsplit_text::msg;
 
@@ -17,6 +17,8 @@ netsplit_sim::properties! {
     EVERYBODY_GETS_IT "Everybody Gets It" => "Every Peer Gets the File":
         "Every download eventually finishes. Once all faults are over, every peer gets all the pieces. \
          Whether they are intact is checked separately.", eventually WITHIN;
+    DURABILITY "Durability":
+        "No piece of the current file is ever lost. The seed or a peer always stores an intact copy.";
 }
 
 #[derive(Clone, Debug, Default)]
@@ -28,6 +30,9 @@ pub struct Monitors {
     narrated: [u32; 3],
     /// The percentage of all pieces that have been delivered, over time.
     points: SharedVec<(Micros, u32)>,
+    /// A peer that lacks a piece of the current file.
+    unfinished: Option<NodeId>,
+    has_lost_piece: bool,
 }
 
 impl Properties for Peer {
@@ -52,12 +57,20 @@ impl Properties for Peer {
                 story::CORRUPT_PIECE.fill_placeholders([node.into(), Value::from(u32::from(*piece) + 1)]),
             );
         }
+        if seen.is_wipe
+            && let Some(piece) = missing_piece(seen.nodes, &|_| true)
+        {
+            monitors.has_lost_piece = true;
+            let line = story::PIECE_LOST.fill_placeholders([node.into(), (u32::from(piece) + 1).into()]);
+            report.add_violation(DURABILITY, &[node], line);
+        }
+        monitors.unfinished = first_unfinished(seen.nodes);
         monitors.narrate_progress(seen, report);
     }
 
     /// Delivery isn't guaranteed if there are free riders.
     fn is_property_enabled(property: usize, config: &Config) -> bool {
-        property == VALID || config.riders == 0
+        property != EVERYBODY_GETS_IT || config.riders == 0
     }
 
     /// The deadline must leave enough time for the seed to serve every peer by itself, at a rate of a few
@@ -79,17 +92,60 @@ impl Properties for Peer {
     }
 
     fn is_liveness_fulfilled(_: usize, slots: &[NodeState<Self>], _: &Config) -> bool {
-        let newest = slots.iter().map(|slot| slot.disk.torrent.id).max();
-        slots.iter().all(|slot| {
-            Some(slot.disk.torrent.id) == newest && slot.disk.pieces.len() == slot.disk.torrent.count()
-        })
+        first_unfinished(slots).is_none()
     }
+
+    /// A swarm survives any wipe that leaves every piece with an honest uploader.
+    fn check_assumptions(
+        run: &mut Assumptions,
+        monitors: &Monitors,
+        nodes: &[NodeState<Self>],
+        config: &Config,
+    ) {
+        let faults = run.faults;
+        let uploads = |node| {
+            node == SEED || config.together && !config.is_free_rider(node) && !faults.byzantine.contains(node)
+        };
+        if monitors.has_lost_piece || faults.wiped.contains(SEED) && missing_piece(nodes, &uploads).is_some()
+        {
+            run.assume_disks_survive(ALL_ROLES);
+        }
+        run.only_for(&[EVERYBODY_GETS_IT], |run| run.assume_no_clock_jumps(ALL_ROLES));
+    }
+
+    fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        let peer = monitors.unfinished.filter(|_| property == EVERYBODY_GETS_IT)?;
+        Some(story::UNFINISHED.fill_placeholders([peer.into()]))
+    }
+}
+
+fn newest_torrent(nodes: &[NodeState<Peer>]) -> Option<&Torrent> {
+    nodes.iter().map(|node| &node.disk.torrent).max_by_key(|torrent| torrent.id)
+}
+
+fn first_unfinished(nodes: &[NodeState<Peer>]) -> Option<NodeId> {
+    let torrent = newest_torrent(nodes)?;
+    let lacks_piece = |node: &NodeState<Peer>| {
+        node.disk.torrent.id < torrent.id || node.disk.pieces.len() < torrent.count()
+    };
+    nodes.iter().position(lacks_piece).map(NodeId::from)
+}
+
+/// Returns a piece of the current file of which none of the nodes that count has an intact copy.
+fn missing_piece(nodes: &[NodeState<Peer>], counts: &dyn Fn(NodeId) -> bool) -> Option<Piece> {
+    let torrent = newest_torrent(nodes)?;
+    let holders =
+        (0..).map(NodeId).zip(nodes).filter(|(id, node)| counts(*id) && node.disk.torrent.id == torrent.id);
+    (0..torrent.count() as Piece).find(|piece| {
+        let mut copies = holders.clone().filter_map(|(_, node)| node.disk.pieces.get(piece));
+        !copies.any(|text| torrent.is_valid(*piece, text))
+    })
 }
 
 impl Monitors {
     /// Adds story lines about the swarm's overall progress, which no single peer can see.
     fn narrate_progress(&mut self, seen: &MonitorContext<Peer>, report: &mut PropertyReport) {
-        let newest = seen.nodes.iter().max_by_key(|slot| slot.disk.torrent.id).map(|slot| &slot.disk.torrent);
+        let newest = newest_torrent(seen.nodes);
         let Some((id, count)) = newest.map(|torrent| (torrent.id, torrent.count())) else { return };
         let has = |slot: &NodeState<Peer>, piece: Piece| {
             slot.state.is_some() && slot.disk.torrent.id == id && slot.disk.pieces.contains(&piece)

@@ -18,4 +18,6 @@ netsplit_sim::story! {
 // Property violations.
 netsplit_sim::story! {
     CORRUPT_PIECE "swarm.rubbish-kept" "{0} has stored a corrupt piece: the hash of piece {1} doesn't match the torrent.";
+    PIECE_LOST "swarm.piece-lost" "The last stored copy of piece {1} was on {0}'s disk, which has been wiped.";
+    UNFINISHED "swarm.unfinished" "{0} still doesn't have the whole file.";
 }

@@ -129,7 +129,7 @@ pub fn payload(message: &Message, world: &World) -> Option<Payload> {
         Message::NoRoute { upkeep: false, .. } => return None,
         // Stabilization is worth watching only while it has something to repair.
         Message::AskNeighbours | Message::Neighbours { .. } | Message::Notify(_)
-            if world.monitors.is_ring_broken =>
+            if world.monitors.gap.is_some() =>
         {
             return None;
         }

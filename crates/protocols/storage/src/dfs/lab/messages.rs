@@ -109,8 +109,8 @@ impl netsplit_sim::Message for Message {
             }
             Message::Read { chunk: of, version: of_version, .. }
             | Message::Version { chunk: of, version: of_version }
-            | Message::Create { chunk: of, version: of_version }
-            | Message::Stored { chunk: of, version: of_version }
+            | Message::Create { chunk: of, version: of_version, .. }
+            | Message::Stored { chunk: of, version: of_version, .. }
             | Message::Discard { chunk: of, version: of_version } => vec![chunk(*of), version(*of_version)],
             Message::Contents { chunk: of, records, .. } | Message::Copy { chunk: of, records, .. } => {
                 let lines = records

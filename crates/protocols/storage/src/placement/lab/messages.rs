@@ -23,7 +23,7 @@ impl netsplit_sim::Message for Message {
 
     fn label(&self) -> String {
         match self {
-            Message::Newer { epoch } => t!("newer than epoch {epoch}?", epoch),
+            Message::Newer { epoch, .. } => t!("newer than epoch {epoch}?", epoch),
             Message::Map(map) => t!("epoch {epoch}", epoch = map.epoch),
             Message::Transfer { key, .. } => format!("k{key}"),
             Message::TransferDone { key, .. } => t!("got k{key}", key),
@@ -36,7 +36,7 @@ impl netsplit_sim::Message for Message {
     fn fields(&self) -> Vec<InspectorField> {
         let key = |key: &u16| (msg!("key"), Value::Text(format!("k{key}")));
         let pairs: Vec<(&'static str, Value)> = match self {
-            Message::Newer { epoch } => vec![(msg!("epoch"), (*epoch).into())],
+            Message::Newer { epoch, .. } => vec![(msg!("epoch"), (*epoch).into())],
             Message::Map(map) => {
                 let members =
                     map.members.iter().map(|member| (member.node.into(), member.weight.into())).collect();

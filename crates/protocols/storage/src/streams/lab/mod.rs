@@ -49,6 +49,10 @@ pub static ABOUT: About = About {
             "In this lab, a crashed task has to restart before the job can recover. A real system moves the \
              task to another machine."
         ),
+        msg!(
+            "In this lab, each task keeps its checkpoints on its own disk, whereas Flink uses replicated \
+             storage. A wipe spares the input logs and the published results, which are outside the job."
+        ),
     ],
     opening: Opening::scene("windows", "window fires"),
     scenes: scenes::SCENES,
