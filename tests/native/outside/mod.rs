@@ -4,6 +4,7 @@
 //! `NETSPLIT_SEED` tries other ones. Each failure comes with a shrunk link for `netsplit run`.
 
 mod judge;
+mod observed;
 mod schedule;
 
 mod consensus;
