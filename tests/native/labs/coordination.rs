@@ -1,6 +1,7 @@
 //! Tests for the lab on ZooKeeper's recipes: the published wake-up counts, the scenes, and outages of the service.
 
 use crate::labs::support::{Played, lab, measured, played, scripted};
+use crate::labs::typed::{broken, from_file, typed};
 use netsplit_kit::script::{cut, heal, kill, restart, run_command};
 use netsplit_sim::{Input, NodeId};
 
@@ -77,4 +78,46 @@ fn a_paused_reader_gets_one_notification_and_skips_a_configuration() {
     let of_c3 = |id| played.facts(id).into_iter().filter(|facts| facts[0] == "C3").collect::<Vec<_>>();
     assert_eq!(of_c3("coordination.adopts"), [["C3", "db1:5001"], ["C3", "db3:5003"]]);
     assert_eq!(of_c3("coordination.starts-over").len(), 1);
+}
+
+#[test]
+fn a_published_configuration_is_reported_lost_at_the_wipe() {
+    let played = from_file(include_str!("../../cases/wipe-coordination.json"));
+    assert_eq!(played.facts("kit.data-lost"), [["C1", "the configuration db2:5002"]]);
+    assert_eq!(played.told("kit.data-lost")[0].0, 3_000);
+    assert_eq!((played.violated(), broken(&played)), (vec!["Durability"], vec!["assumption.disk"]));
+}
+
+#[test]
+fn readers_wait_for_a_new_configuration_after_a_wipe() {
+    let inputs = "500 wipe ZK; 510 restart ZK; 1000 C1 publish database=3";
+    let played = typed("coordination recipe=configuration pause=0 clients=2", inputs, 2_000);
+    assert_eq!(played.facts("coordination.adopts"), [["C2", "db1:5001"], ["C2", "db3:5003"]]);
+}
+
+#[test]
+fn a_wipe_loses_the_lock_and_ends_its_session() {
+    let played = typed("coordination pause=0", "10 C1 lock ms=5000; 500 wipe ZK; 510 restart ZK", 1_000);
+    assert_eq!(played.facts("kit.data-lost"), [["C1", "the znode named lock-001"]]);
+    assert_eq!(played.milestones("loss noticed"), 1);
+}
+
+#[test]
+fn a_wipe_loses_the_fencing_token_of_a_released_lock() {
+    let after = |fault| typed("coordination pause=0", &format!("10 C1 lock ms=10; 500 {fault}"), 501);
+    assert_eq!(after("wipe ZK").facts("kit.data-lost"), [["C1", "the sequence number 1"]]);
+    for harmless in ["kill ZK", "wipe C1"].map(after) {
+        assert_eq!((harmless.violated(), broken(&harmless)), (vec![], vec![]));
+    }
+}
+
+#[test]
+fn a_client_that_reads_an_outdated_grant_is_not_said_to_hold_the_lock() {
+    let case = include_str!("../../cases/etcd-11456-late-grant.json");
+    let played = from_file(case);
+    assert_eq!(holders(&played), ["C1", "C3"]);
+    assert_eq!(played.facts("coordination.late-grant-taken"), [["C2", "C3"]]);
+    assert_eq!((played.violated(), broken(&played)), (vec![], vec![]));
+    let picture = format!("{:?}", from_file(&case.replace("2000", "1801")).world.picture());
+    assert_eq!(["holds the lock", "still working"].map(|note| picture.matches(note).count()), [1, 1]);
 }

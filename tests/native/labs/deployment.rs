@@ -2,6 +2,7 @@
 
 use crate::labs::leaders;
 use crate::labs::support::{Played, lab, measured, plan, played, run, schedule, scripted, told_in_file, world};
+use crate::labs::typed::{broken, causes, typed};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{delay, kill, run_command, set};
 use netsplit_sim::{MS, NodeId, PropertyStatus, Sim, Trace};
@@ -183,4 +184,25 @@ fn a_promotion_without_a_control_group_mentions_no_comparison() {
         "config": {"strategy": "a-feature-flag", "first": "100"}}"#;
     let told = |id| told_in_file(file, 8_000, id).1.len();
     assert_eq!(["deployment.within-tolerance", "deployment.does-well"].map(told), [1, 0]);
+}
+
+#[test]
+fn losing_the_records_or_the_rollout_is_reported_at_the_wipe() {
+    for node in ["records", "balancer"] {
+        let [wiped, crashed] = ["wipe", "kill"].map(|fault| typed("deployment", &format!("1000 {fault} {node}"), 1_001));
+        assert_eq!((wiped.violated(), broken(&wiped)), (vec!["Durability"], vec!["assumption.disk"]));
+        assert_eq!((crashed.violated(), broken(&crashed)), (vec![], vec![]));
+    }
+}
+
+#[test]
+fn a_rollout_that_the_balancer_has_forgotten_never_ends() {
+    let inputs = "100 balancer release; 1000 wipe balancer; 2000 restart balancer";
+    assert_eq!(causes(&typed("deployment by_itself=off", inputs, 33_000), "The Roll-out Ends"), ["assumption"]);
+}
+
+#[test]
+fn a_wiped_server_does_not_bring_the_old_version_back() {
+    let played = typed("deployment strategy=all-at-once careful=off", "3000 wipe shop1; 3010 restart shop1", 6_000);
+    assert_eq!((played.violated(), broken(&played)), (vec![], vec![]));
 }

@@ -1,6 +1,7 @@
 //! Tests for the failure detector lab: SWIM's published figures and the scenes.
 
 use crate::labs::support::{Played, lab, measured, play_on, played, run, scripted, told_in_file, world};
+use crate::labs::typed::{broken, typed};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{heal, kill, set};
 use netsplit_sim::{Figure, MS, NodeId, Plot, PropertyStatus, Sim, Trace};
@@ -184,4 +185,21 @@ mod accrual {
         assert_eq!(timeout(0), 200_000 + 25_000 * 5_612 / 1_000);
         assert_eq!(timeout(150_000), 200_000 + 150_000 * 5_612 / 1_000);
     }
+}
+
+#[test]
+fn the_time_limits_assume_steady_clocks_but_no_disks() {
+    let after = |fault| broken(&scripted(lab("detectors"), &[], 1, &[(0, fault)], 100));
+    let drift = |ppm| after(netsplit_kit::script::drift(NodeId(0), ppm));
+    assert_eq!([-1_000, -1_001].map(drift), [vec![], vec!["assumption.clock-drift"]]);
+    assert!(broken(&typed("detectors", "50 wipe n1", 100)).is_empty());
+}
+
+#[test]
+fn the_heartbeats_of_a_wiped_member_are_not_taken_for_duplicates() {
+    let suspicions = |fault| {
+        let inputs = format!("20000 {fault} n3; 20100 restart n3; 20200 set every 200; 30000 kill n3");
+        typed("detectors method=heartbeats-and-φ", &inputs, 33_000).told("detectors.suspects-by-phi")
+    };
+    assert_eq!(suspicions("wipe"), suspicions("kill"));
 }

@@ -5,6 +5,7 @@ mod figures;
 mod scenes;
 
 use crate::labs::support::{lab, scripted, world};
+use crate::labs::typed::{broken, typed};
 
 /// With half of the calls wasted, 30 rounds of anti-entropy are too few for 500 running nodes.
 #[test]
@@ -22,4 +23,20 @@ fn each_method_is_checked_only_for_the_properties_it_guarantees() {
         ["Reaches Everybody", "Rumours End"].map(|id| verdicts.iter().any(|verdict| verdict.property.label.id() == id))
     };
     assert_eq!([0, 1, 2].map(judged), [[false, true], [true, false], [true, true]]);
+}
+
+#[test]
+fn wiping_the_last_copy_of_an_update_or_a_deletion_is_reported_immediately() {
+    for command in ["tell", "delete"] {
+        let after = |fault| typed("gossip nodes=10", &format!("2010 n3 {command}; 2020 {fault} n3"), 2_021);
+        let (wiped, crashed) = (after("wipe"), after("kill"));
+        assert_eq!((wiped.violated(), broken(&wiped)), (vec!["Durability"], vec!["assumption.disk"]));
+        assert_eq!((crashed.violated(), broken(&crashed)), (vec![], vec![]));
+    }
+}
+
+#[test]
+fn a_wiped_node_that_gets_its_copy_back_has_not_resurrected_it() {
+    let played = typed("gossip nodes=10 spread=anti-entropy", "2000 wipe n3; 2010 restart n3", 4_000);
+    assert_eq!((played.field(2, "update made by"), played.violated()), ("n1".to_owned(), vec![]));
 }

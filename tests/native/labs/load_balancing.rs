@@ -2,6 +2,7 @@
 
 use crate::labs::leaders;
 use crate::labs::support::{Played, lab, measured, played, scripted};
+use crate::labs::typed::{broken, typed};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{kill, restart, set};
 use netsplit_sim::{Input, NodeId, Outcome};
@@ -102,4 +103,13 @@ fn the_picture_shows_every_request_in_the_slow_servers_queue() {
     let arrivals = &picture.cards[1].queue.as_ref().expect("a server has a queue").arrivals;
     assert!(arrivals.len() >= 10 && arrivals.is_sorted(), "{arrivals:?}");
     assert_eq!(arrivals.len().to_string(), played.field(1, "queue"));
+}
+
+#[test]
+fn a_wiped_client_does_not_take_an_old_reply_for_that_of_its_new_request() {
+    let inputs = "10 c1 ask; 100 wipe c1; 101 restart c1; 400 c1 ask";
+    let played = typed("load-balancing load=0 work=500 vary=off", inputs, 2_000);
+    let second = played.world.client_operations().last().and_then(|request| request.ended.clone());
+    assert!(matches!(second, Some((900_000.., Outcome::Ok(_)))), "{second:?}");
+    assert!(broken(&played).is_empty());
 }

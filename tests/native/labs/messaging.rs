@@ -1,6 +1,7 @@
 //! Tests for the scenes of the message queue lab.
 
 use crate::labs::support::{Played, lab, played, told_in_file};
+use crate::labs::typed::{broken, causes, typed};
 use netsplit_sim::PropertyStatus;
 
 fn scene(id: &str) -> Played {
@@ -68,16 +69,16 @@ fn a_stream_of_new_orders_does_not_put_off_a_retransmission() {
 
 #[test]
 fn an_order_is_checked_against_the_settings_at_its_delivery() {
-    let lost = [(60, ORDER), (200, "set before off"), (300, "kill pack1")];
-    assert_eq!(told_without_violation(r#""rate": "0", "before": "on""#, &lost, 400, "messaging.lost"), [300]);
+    let lost = typed("messaging rate=0 before=on", &format!("60 {ORDER}; 200 set before off; 300 kill pack1; 300 kill pack2"), 400);
+    assert_eq!((lost.told("messaging.lost")[0].0, causes(&lost, "No Order Is Lost")), (300, vec!["setting"]));
     let overtaken = [(60, ORDER), (65, ORDER), (300, "kill pack1"), (600, "set by_customer on")];
     assert_eq!(told_without_violation(r#""rate": "0""#, &overtaken, 2_000, "messaging.packs").len(), 2);
 }
 
 #[test]
 fn a_poison_message_that_was_acknowledged_is_lost() {
-    let settings = r#""rate": "0", "before": "on", "broken": "1""#;
-    assert_eq!(told_without_violation(settings, &[(60, ORDER)], 600, "messaging.lost"), [500]);
+    let played = typed("messaging rate=0 before=on broken=1 delay_min=20 delay_max=20", &format!("60 {ORDER}"), 600);
+    assert_eq!((played.told("messaging.lost")[0].0, causes(&played, "No Order Is Lost")), (500, vec!["setting"]));
 }
 
 #[test]
@@ -107,9 +108,10 @@ fn an_order_in_flight_is_not_reported_as_lost() {
 
 #[test]
 fn customers_of_a_crashed_packer_are_reassigned_with_auto_ack_too() {
-    let settings = r#""rate": "0", "before": "on", "by_customer": "on""#;
-    let inputs = [(60, ORDER), (300, "kill pack1"), (400, ORDER)];
-    assert_eq!(told_without_violation(settings, &inputs, 3_000, "messaging.packs"), [1_500]);
+    let setup = "messaging rate=0 before=on by_customer=on delay_min=20 delay_max=20";
+    let played = typed(setup, &format!("60 {ORDER}; 300 kill pack1; 400 {ORDER}"), 3_000);
+    assert!(matches!(played.told("messaging.packs")[..], [(1_500, _)]));
+    assert_eq!(played.violated(), ["No Order Is Lost"]);
 }
 
 #[test]
@@ -153,5 +155,36 @@ mod window {
             [Arrival::InOrder, Arrival::Duplicate]
         );
         assert_eq!((early.take(2), early.take(3), early.count()), (Some((order(2), true)), None, 0));
+    }
+}
+
+#[test]
+fn whichever_node_has_the_last_copy_its_wipe_is_reported_immediately() {
+    for (setting, first, node, property) in [
+        ("", "kill queue", "shop", "Durability"),
+        ("", "kill pack1", "queue", "No Order Is Lost"),
+        ("broken=1 tries=1", "heal", "queue", "No Order Is Lost"),
+        ("deduplication=in-a-shared-database", "heal", "database", "Durability"),
+    ] {
+        let setup = format!("messaging rate=0 packers=1 {setting}");
+        let after = |fault| typed(&setup, &format!("50 {first}; 60 {ORDER}; 900 {fault} {node}"), 901);
+        let (wiped, crashed) = (after("wipe"), after("kill"));
+        assert_eq!((wiped.violated(), broken(&wiped)), (vec![property], vec!["assumption.disk"]), "{node} {setting}");
+        assert_eq!((crashed.violated(), broken(&crashed)), (vec![], vec![]));
+    }
+}
+
+#[test]
+fn wiping_the_shop_first_does_not_hide_a_lost_order() {
+    let inputs = format!("60 {ORDER}; 200 wipe shop; 210 wipe queue; 220 wipe pack1; 300 restart shop; 300 restart queue; 300 restart pack1");
+    assert_eq!(typed("messaging rate=0 packers=1", &inputs, 31_000).violated(), ["No Order Is Lost", "Every Order Ends"]);
+}
+
+#[test]
+fn new_orders_are_packed_after_a_wipe_of_the_shop_or_the_queue() {
+    for node in ["shop", "queue"] {
+        let inputs = format!("60 {ORDER}; 900 wipe {node}; 910 restart {node}; 1000 {ORDER}");
+        let played = typed("messaging rate=0", &inputs, 32_000);
+        assert_eq!((played.milestones("packed"), played.violated()), (2, vec![]), "{node}");
     }
 }

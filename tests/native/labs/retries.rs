@@ -1,6 +1,7 @@
 //! Tests for the retries lab: its scenes and Brooker's figure.
 
 use crate::labs::support::{Played, lab, measured, played, scripted, told_in_file};
+use crate::labs::typed::{broken, typed};
 use netsplit_kit::script::set;
 use netsplit_sim::{Input, NodeId, Panel, PropertyStatus};
 
@@ -158,4 +159,17 @@ fn duplicated_messages_do_not_multiply_attempts_to_update_the_row() {
     let (_, finished) = told_in_file(file, 5_000, "retries.everybody");
     assert!(finished[0].1[1].parse::<u32>().is_ok_and(|attempts| attempts <= 210), "{finished:?}");
     assert_eq!(told_in_file(file, 5_000, "retries.changes").1.len(), 20);
+}
+
+#[test]
+fn a_crash_of_the_row_loses_its_confirmed_updates() {
+    let [row, client] = ["500 kill row", "500 wipe c1"].map(|fault| typed("retries contend=on", fault, 501));
+    assert_eq!((row.violated(), broken(&row)), (vec!["Durability"], vec!["assumption.crash"]));
+    assert_eq!((client.violated(), broken(&client)), (vec![], vec![]));
+}
+
+#[test]
+fn a_wiped_client_can_update_the_row_again() {
+    let played = typed("retries contend=on clients=2", "1000 wipe c1; 1010 restart c1", 2_000);
+    assert_eq!(played.told("retries.changes").len(), 3);
 }

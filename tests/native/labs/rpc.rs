@@ -1,6 +1,7 @@
 //! Tests for the scenes of the remote procedure call lab.
 
 use crate::labs::support::{Played, lab, played, told_in_file};
+use crate::labs::typed::{broken, from_file, typed};
 
 fn scene(id: &str) -> Played {
     played(lab("rpc"), id)
@@ -95,5 +96,34 @@ mod stubs {
         assert_eq!(Reply::unpack(&reply.pack()), Some(reply));
         assert_eq!(reply.pack().hex(), "00000002 01020304 00000050");
         assert_eq!(Call::unpack(&reply.pack()), None);
+    }
+}
+
+#[test]
+fn a_confirmed_payment_is_reported_lost_at_the_wipe() {
+    let played = from_file(include_str!("../../cases/wipe-rpc.json"));
+    assert_eq!(played.facts("kit.data-lost"), [["ann", "a total payment of €40"]]);
+    assert_eq!(played.told("kit.data-lost")[0].0, 3_000);
+    assert_eq!((played.violated(), broken(&played)), (vec!["Durability"], vec!["assumption.disk"]));
+}
+
+#[test]
+fn a_payment_whose_caller_died_counts_once_a_lookup_has_shown_it() {
+    let died = "100 ann pay; 101 kill ann; 200 restart ann";
+    assert!(typed("rpc rate=0", &format!("{died}; 500 wipe payment"), 501).violated().is_empty());
+    assert_eq!(typed("rpc rate=0", &format!("{died}; 300 ann paid; 500 wipe payment"), 501).violated(), ["Durability"]);
+}
+
+#[test]
+fn a_wiped_server_refuses_a_call_that_it_might_already_have_executed() {
+    let played = typed("rpc rate=0 work=50", "100 ann pay; 140 wipe payment; 150 restart payment", 500);
+    assert_eq!((played.milestones("money taken"), played.milestones("refused")), (1, 1));
+}
+
+#[test]
+fn the_new_order_of_a_wiped_customer_is_not_taken_for_an_old_one() {
+    for setup in ["rpc rate=0", "rpc rate=0 semantics=by-idempotency-key"] {
+        let played = typed(setup, "100 ann pay; 300 wipe ann; 310 restart ann; 400 ann pay; 600 kill payment", 700);
+        assert_eq!((played.milestones("money taken"), played.violated(), broken(&played)), (2, vec![], vec![]));
     }
 }

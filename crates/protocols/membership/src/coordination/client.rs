@@ -33,6 +33,9 @@ pub struct Client {
     /// The call that hasn't been answered yet.
     pub call: Option<Call>,
     xid: u64,
+    /// Whether the client took the lock without listing the children again. Only the story reads this.
+    #[serde(skip)]
+    pub has_skipped_check: bool,
 }
 
 /// The only client that changes the configuration. The paper calls it the leader.

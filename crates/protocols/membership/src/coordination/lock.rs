@@ -7,7 +7,7 @@ impl Client {
     /// Line 1: joins the queue. With the simple lock, all clients try to create the same znode instead.
     pub(super) fn lock(&mut self, work: Micros, cx: &mut Context) {
         cx.cancel_timer(Timer::NextJob);
-        (self.phase, self.znode) = (Phase::Waiting(work), None);
+        (self.phase, self.znode, self.has_skipped_check) = (Phase::Waiting(work), None, false);
         narrate!(cx, story::WANTS_LOCK);
         let is_simple = cx.config.recipe == Recipe::SimpleLock;
         self.ask(if is_simple { Call::Create(Path::Holder) } else { Call::CreateSequential }, cx);
@@ -17,7 +17,6 @@ impl Client {
         match (call, answer) {
             (_, Answer::Created(Path::Holder)) => {
                 self.znode = Some(Path::Holder);
-                narrate!(cx, story::TAKES_SIMPLE_LOCK);
                 self.enter(cx);
             }
             (_, Answer::NodeExists) => self.ask(Call::Exists(Path::Holder), cx),
@@ -45,7 +44,6 @@ impl Client {
         if let Some(path) = watched {
             return self.ask(Call::Exists(*path), cx);
         }
-        narrate!(cx, story::IS_LOWEST, self.znode);
         self.enter(cx);
     }
 
@@ -58,11 +56,12 @@ impl Client {
             narrate!(cx, story::WAKES);
             self.try_again(cx);
         } else {
-            narrate!(cx, story::ASSUMES);
+            self.has_skipped_check = true;
             self.enter(cx);
         }
     }
 
+    /// The reply might be out of date by now, so it is the monitors that narrate whether the client has the lock.
     fn enter(&mut self, cx: &mut Context) {
         if let Phase::Waiting(work) = std::mem::replace(&mut self.phase, Phase::Holding) {
             cx.set_timer(Timer::WorkDone, work);

@@ -13,6 +13,7 @@
 
 mod client;
 mod configuration;
+mod durability;
 pub mod lab;
 mod lock;
 mod message;
@@ -139,9 +140,9 @@ impl Protocol for Node {
         }
     }
 
-    /// In ZooKeeper, it is the service that numbers the sessions.
+    /// In ZooKeeper, it is the service that numbers the sessions, and it rejects any session that it doesn't know.
     fn finish_wipe(new: &mut Disk, old: Disk) {
-        new.sessions = old.sessions;
+        *new = Disk { sessions: old.sessions, tree: old.tree.emptied() };
     }
 }
 

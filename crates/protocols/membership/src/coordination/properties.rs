@@ -1,11 +1,12 @@
 //! What the recipes promise.
 
 use super::configuration::address;
-use super::{Client, Config, Node, Path, Phase, Recipe, story};
+use super::durability::Acknowledged;
+use super::{Client, Config, Node, Path, Phase, Recipe, Tree, story};
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
-    MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, SortedMap, StoryLine,
+    Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
+    PropertyDescription, PropertyReport, SortedMap, StoryLine,
 };
 
 /// How long clients can wait for a lock that no running client holds, once all faults have ended, in µs.
@@ -24,6 +25,9 @@ netsplit_sim::properties! {
         "Deleting a znode wakes at most one client. A lock with a single znode doesn't guarantee this. \
          (§2.4)";
     WHOLE "Whole Configuration": "No client uses parts of two different configurations. (§2.3)";
+    DURABILITY "Durability":
+        "ZooKeeper never loses a znode, a sequence number or a configuration that it has shown to a client. \
+            (§2.3)";
 }
 
 /// The state of the property monitors.
@@ -35,6 +39,9 @@ pub struct Monitors {
     unserved: Option<(NodeId, Micros)>,
     /// Each client's latest znode, so that a notification can start where its deleted znode was.
     latest_znodes: SortedMap<NodeId, Path>,
+    acknowledged: Acknowledged,
+    /// Whether the service's clock has gone back so far that a dead session can outlast the deadline.
+    was_clock_set_back: bool,
 }
 
 impl Monitors {
@@ -51,6 +58,12 @@ impl Properties for Node {
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let me = seen.node;
+        monitors.acknowledged.check(seen, DURABILITY, report);
+        if me == seen.config.service() {
+            let latest = seen.local_time + seen.config.timeout + WITHIN / 3;
+            monitors.was_clock_set_back |=
+                tree(seen).sessions.iter().any(|(_, session)| session.deadline > latest);
+        }
         if let Some(Node::Client(Client { znode: Some(path), .. })) = seen.nodes[me.index()].state {
             monitors.latest_znodes.insert(me, path);
         }
@@ -62,8 +75,11 @@ impl Properties for Node {
                 }
             }
             Some(Node::Client(client @ Client { phase: Phase::Holding, .. })) => {
-                if !monitors.holders.contains(me) && is_alive(client, seen) {
-                    check_grant(client, seen, report);
+                if !monitors.holders.contains(me) {
+                    report.add_story_line(describe_grant(client, seen));
+                    if is_alive(client, seen) {
+                        check_grant(client, seen, report);
+                    }
                 }
                 monitors.holders.add(me);
             }
@@ -87,7 +103,7 @@ impl Properties for Node {
         match config.recipe {
             Recipe::QueuedLock => property != WHOLE,
             Recipe::SimpleLock => property != WHOLE && property != ORDER,
-            Recipe::Configuration => property == WHOLE,
+            Recipe::Configuration => property == WHOLE || property == DURABILITY,
         }
     }
 
@@ -114,6 +130,17 @@ impl Properties for Node {
         let (client, _) = monitors.unserved.filter(|_| property == HANDOVER)?;
         Some(story::STILL_WAITING.fill_placeholders([client.into()]))
     }
+
+    fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
+        run.assume_disks_survive(&["service"]);
+        run.assume_no_message_loss();
+        if monitors.was_clock_set_back {
+            run.only_for(&[HANDOVER], |run| run.assume_no_clock_jumps(&["service"]));
+        }
+        if config.recipe == Recipe::SimpleLock {
+            run.give_up(&[NO_HERD], &["recipe"]);
+        }
+    }
 }
 
 fn clients<'a>(seen: &MonitorContext<'a, Node>) -> impl Iterator<Item = (NodeId, &'a Client)> + use<'a> {
@@ -121,20 +148,41 @@ fn clients<'a>(seen: &MonitorContext<'a, Node>) -> impl Iterator<Item = (NodeId,
     seen.config.all_clients().filter_map(move |id| Some((id, nodes[id.index()].state.as_ref()?.as_client()?)))
 }
 
+fn tree<'a>(seen: &MonitorContext<'a, Node>) -> &'a Tree {
+    &seen.nodes[seen.config.service().index()].disk.tree
+}
+
 fn is_alive(client: &Client, seen: &MonitorContext<Node>) -> bool {
-    seen.nodes[seen.config.service().index()].disk.tree.sessions.contains(&client.session)
+    tree(seen).sessions.contains(&client.session)
+}
+
+/// Says whether a client that has just started its work really has the lock.
+fn describe_grant(client: &Client, seen: &MonitorContext<Node>) -> StoryLine {
+    let me = seen.node.into();
+    match tree(seen).znode_of(client.session) {
+        _ if client.has_skipped_check => story::ASSUMES.fill_placeholders([me]),
+        Some(Path::Holder) => story::TAKES_SIMPLE_LOCK.fill_placeholders([me]),
+        Some(path) => story::IS_LOWEST.fill_placeholders([me, path.into()]),
+        None => match clients(seen).find(|(_, other)| other.phase == Phase::Holding && is_alive(other, seen))
+        {
+            Some((holder, _)) => story::LATE_GRANT_TAKEN.fill_placeholders([me, holder.into()]),
+            None => story::LATE_GRANT.fill_placeholders([me]),
+        },
+    }
 }
 
 /// Compares a client that has just taken the lock with all the others.
 fn check_grant(holder: &Client, seen: &MonitorContext<Node>, report: &mut PropertyReport) {
     for (id, other) in clients(seen).filter(|(id, _)| *id != seen.node) {
         let (nodes, names) = ([seen.node, id], || [seen.node.into(), id.into()]);
+        // The other client might not have heard yet that its znode exists.
+        let is_ahead = tree(seen).znode_of(other.session).is_some_and(|path| Some(path) < holder.znode);
         match (other.phase, is_alive(other, seen)) {
             (Phase::Holding, true) => {
                 report.add_violation(ONE_HOLDER, &nodes, story::TWO_HOLD.fill_placeholders(names()));
             }
             (Phase::Holding, false) => report.add_story_line(story::TWO_BELIEVE.fill_placeholders(names())),
-            (Phase::Waiting(_), true) if other.znode.is_some() && other.znode < holder.znode => {
+            (Phase::Waiting(_), true) if is_ahead => {
                 report.add_violation(ORDER, &nodes, story::OVERTAKES.fill_placeholders(names()));
             }
             _ => {}

@@ -34,7 +34,7 @@ pub struct Tree {
     /// Each client's newest session. An older one can't be opened again.
     newest: SortedMap<NodeId, u64>,
     /// The number of the latest sequential znode.
-    sequence: u64,
+    pub sequence: u64,
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
@@ -53,6 +53,17 @@ impl Tree {
             }
         }
         tree
+    }
+
+    /// Returns a tree without znodes, in which all sessions so far count as expired.
+    pub(super) fn emptied(self) -> Self {
+        Tree { newest: self.newest, ..Tree::default() }
+    }
+
+    /// Returns the first znode that a session has created and that still exists.
+    pub fn znode_of(&self, session: u64) -> Option<Path> {
+        let own = self.znodes.iter().find(|(_, znode)| znode.creator.is_some_and(|(_, id)| id == session));
+        own.map(|(path, _)| *path)
     }
 
     pub fn has_expired(&self, client: NodeId, session: u64) -> bool {
@@ -127,11 +138,10 @@ impl Service {
             Call::GetChildren => Answer::Children(tree.znodes.iter().map(|(path, _)| *path).collect()),
             Call::GetData(path) => Answer::Data(path, tree.znodes.get(&path).map_or(0, |znode| znode.data)),
             Call::SetData(path, data) => {
-                if let Some(znode) = tree.znodes.get_mut(&path) {
-                    znode.data = data;
-                    narrate!(cx, story::SETS; client, path, path.content(data));
-                    self.fire_watches(path, cx);
-                }
+                // This also creates the znode if a wipe has removed it.
+                tree.znodes.insert(path, Znode { data, creator: None, is_ephemeral: false });
+                narrate!(cx, story::SETS; client, path, path.content(data));
+                self.fire_watches(path, cx);
                 Answer::Done
             }
         }

@@ -20,12 +20,16 @@ netsplit_sim::story! {
     ASSUMES "coordination.assumes" "{0} gets a notification and assumes, without checking, that it holds the lock." => "lock acquired";
     WAITS "coordination.waits" "{0} has set a watch on the znode named {1} and waits for it to be deleted." => "watch set";
     WAKES "coordination.wakes" "{0} gets a notification and checks whether it can take the lock now.";
-    RELEASES "coordination.releases" "{0} has finished its work and releases the lock.";
+    RELEASES "coordination.releases" "{0} has finished its work and asks ZooKeeper to delete its znode.";
     PUBLISHES "coordination.publishes" "{0} wants to change the address to {1}, so it first deletes the znode named “ready”.";
     NOT_READY "coordination.not-ready" "{0} finds no znode named “ready”, so it waits until the new configuration is complete.";
     STARTS_OVER "coordination.starts-over" "{0} learns that the znode named “ready” has changed, so it sets a new watch and rereads the configuration.";
     ADOPTS "coordination.adopts" "{0} has read the host and port, and now uses {1}." => "configuration read";
-    // The monitors report this event, because no node can observe it.
+    // The monitors report these events, because no node can observe them.
+    LATE_GRANT "coordination.late-grant"
+        "{0} reads a reply that grants it the lock, and starts working. But the reply is out of date: {0}'s session has expired." => "late grant";
+    LATE_GRANT_TAKEN "coordination.late-grant-taken"
+        "{0} reads a reply that grants it the lock, and starts working. But {0}'s session has expired, and the lock has gone to {1}." => "two clients believe they hold the lock";
     TWO_BELIEVE "coordination.two-believe" "{0} now holds the lock. But {1} hasn't learnt that its session has expired, and believes that it still holds the lock." => "two clients believe they hold the lock";
 }
 

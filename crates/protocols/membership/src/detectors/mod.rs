@@ -172,4 +172,10 @@ impl Protocol for Member {
     }
 
     fn on_command(&mut self, (): (), _: &mut Context) {}
+
+    /// Heartbeat numbers keep rising, like Cassandra's generations, which come from the clock. Otherwise new
+    /// heartbeats would count as duplicates. A SWIM member relearns its incarnation when it refutes a suspicion.
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        new.heartbeats = old.heartbeats;
+    }
 }

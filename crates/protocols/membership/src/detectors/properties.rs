@@ -4,8 +4,8 @@
 use super::suspicion_log::SuspicionLog;
 use super::{Config, Member, Method, Opinion, accrual, story};
 use netsplit_sim::{
-    Health, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, SortedMap, Value,
+    ALL_ROLES, Assumptions, Health, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
+    PropertyDescription, PropertyReport, SortedMap, StoryLine, Value,
 };
 
 /// How long a suspicion can last after all faults have ended, in µs.
@@ -17,6 +17,9 @@ const RANDOM_PROBING_FACTOR: u64 = 15;
 
 /// The extra periods that Lifeguard needs while acks lower the health score from its maximum: 4 + 3 + 2 + 1.
 const LIFEGUARD_EXTRA_PERIODS: u64 = 10;
+
+/// The most drift that the slack in the detection time allows for, in ppm.
+const DRIFT_MAX: u32 = 1_000;
 
 netsplit_sim::properties! {
     COMPLETE "Strong Completeness":
@@ -40,8 +43,8 @@ pub struct Monitors {
     accused: SortedMap<NodeId, (NodeId, Micros)>,
     /// The crashed members that all the others already suspect.
     known: Vec<NodeId>,
-    /// For each member that suspects others, when the oldest of its suspicions began, in µs.
-    oldest_suspicion: SortedMap<NodeId, Micros>,
+    /// For each member that suspects others, when the oldest of its suspicions began (in µs), and the suspect.
+    oldest_suspicion: SortedMap<NodeId, (Micros, NodeId)>,
     /// The longest detection time that the settings have ever allowed, in µs. Earlier settings still matter,
     /// because timers keep running when a setting changes.
     detection_time: Micros,
@@ -94,7 +97,9 @@ impl Properties for Member {
         let Some(member) = &slot.state else { return };
         for (dead, crashed) in &monitors.down {
             let Some(peer) = member.peers.get(dead) else { continue };
-            let last = peer.heard.max(since).max(*crashed);
+            // The member's clock might not show the true time.
+            let heard = now.saturating_sub(seen.local_time.saturating_sub(peer.heard));
+            let last = heard.max(since).max(*crashed);
             if peer.opinion == Opinion::Trusted && now > last + monitors.detection_time {
                 let args = [node.into(), (*dead).into(), Value::Time(now - crashed)];
                 let line = story::STILL_TRUSTED.fill_placeholders(args);
@@ -138,16 +143,30 @@ impl Properties for Member {
     }
 
     fn waiting_since(_: usize, monitors: &Monitors) -> Option<Micros> {
-        monitors.oldest_suspicion.iter().map(|(_, since)| *since).min()
+        monitors.oldest_suspicion.iter().map(|(_, (since, _))| *since).min()
+    }
+
+    fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        let (member, (since, suspect)) =
+            *monitors.oldest_suspicion.iter().min_by_key(|(_, oldest)| *oldest)?;
+        (property == ACCURATE).then(|| {
+            story::STILL_SUSPECTED.fill_placeholders([member.into(), suspect.into(), Value::Time(since)])
+        })
+    }
+
+    /// The time limits rest on the members' clocks. No property rests on a disk.
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], _: &Config) {
+        run.assume_drift_within(ALL_ROLES, DRIFT_MAX);
+        run.assume_no_clock_jumps(ALL_ROLES);
     }
 }
 
 impl Monitors {
     fn note_oldest_suspicion(&mut self, seen: &MonitorContext<Member>) {
         let peers = seen.nodes[seen.node.index()].state.iter().flat_map(|member| &member.peers);
-        if let Some(since) = peers.filter_map(|(_, peer)| peer.distrusted).min() {
+        if let Some((since, suspect)) = peers.filter_map(|(id, peer)| Some((peer.distrusted?, *id))).min() {
             let age = seen.local_time.saturating_sub(since);
-            self.oldest_suspicion.insert(seen.node, seen.when.at.saturating_sub(age));
+            self.oldest_suspicion.insert(seen.node, (seen.when.at.saturating_sub(age), suspect));
         } else {
             self.oldest_suspicion.remove(&seen.node);
         }

@@ -9,8 +9,8 @@ netsplit_sim::story! {
         "{0} hasn't had an ack from {1} yet. The link between them might be at fault, so {0} asks others to \
          ping {1}." => "others ask" => "indirect probe";
     HEARD_THROUGH "detectors.heard-through"
-        "{1} passes {2}'s ack on to {0}, so {0} knows that {2} is \
-         alive." => "heard through another" => "reached indirectly";
+        "{1} passes {2}'s ack on to {0}, so {0} has a sign of life from \
+        {2}." => "heard through another" => "reached indirectly";
     DECLARES_DEAD "detectors.takes-for-dead"
         "{1} hasn't refuted the suspicion in time, so {0} declares {1} \
          dead." => "taken for dead" => "declared dead";
@@ -39,4 +39,5 @@ netsplit_sim::story! {
 // Violations of properties.
 netsplit_sim::story! {
     STILL_TRUSTED "detectors.still-trusted" "{0} still trusts {1}, which crashed {2} ago.";
+    STILL_SUSPECTED "detectors.still-suspected" "{0} has suspected {1} since {2}.";
 }

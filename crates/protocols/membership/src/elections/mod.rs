@@ -134,6 +134,11 @@ impl Protocol for Process {
             (Algorithm::Bully, ..) => self.challenge_higher(None, cx),
         }
     }
+
+    /// Only the start of the run has an appointed leader, so a wiped process holds an election like any other.
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        *new = old;
+    }
 }
 
 impl Process {

@@ -2,8 +2,8 @@
 
 use super::{Algorithm, Config, Process, story};
 use netsplit_sim::{
-    MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport,
+    ALL_ROLES, Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
+    PropertyDescription, PropertyReport, SortedMap, StoryLine,
 };
 
 /// How long the processes can take to agree once all faults have ended, in µs.
@@ -27,6 +27,12 @@ pub struct Monitors {
     pub phase_began: Micros,
     /// Whether the highest running process was waiting for a crashed one after the previous event.
     was_waiting_in_vain: bool,
+    /// Each process's state after its latest event, and when it last restarted, in µs.
+    processes: SortedMap<NodeId, (Option<Process>, Option<Micros>)>,
+    /// Why a Bully process has overlooked a higher one, if no late or lost answer is to blame.
+    oversight: Option<StoryLine>,
+    /// A running process that doesn't regard the highest one as the leader, and the highest one.
+    dissent: Option<(NodeId, NodeId)>,
 }
 
 /// Returns the processes that haven't crashed, highest first. A paused process counts, because it is only slow.
@@ -49,10 +55,17 @@ impl Properties for Process {
         if state != Some(Process::Leader) {
             monitors.leaders.retain(|leader| *leader != me);
         }
+        let before = monitors.note_state(seen);
         let was_open = monitors.is_open;
         let Some((highest, top)) = running(seen.nodes).next() else { return };
+        let dissenter = running(seen.nodes)
+            .filter(|(id, process)| process.leader(*id) != Some(highest))
+            .map(|(id, _)| id)
+            .min();
+        monitors.dissent = dissenter.map(|id| (id, highest));
         if state == Some(Process::Leader) && !monitors.leaders.contains(&me) {
             if highest != me {
+                monitors.explain_oversight(before, highest, seen);
                 report.add_violation(
                     HIGHEST,
                     &[me, highest],
@@ -71,7 +84,7 @@ impl Properties for Process {
         if monitors.is_open && !was_open {
             monitors.phase_began = seen.when.at;
         }
-        if monitors.is_open && all_follow_the_highest(seen.nodes) {
+        if monitors.is_open && dissenter.is_none() {
             monitors.is_open = false;
             report.add_story_line(story::AGREED.fill_placeholders([highest.into()]));
         }
@@ -102,5 +115,68 @@ impl Properties for Process {
                 Algorithm::Bully => config.is_synchronous(network) && 2 * noticing < WITHIN,
                 Algorithm::Ring => noticing + 5 * config.processes * network.delay_max < WITHIN,
             }
+    }
+
+    fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        let (process, highest) = monitors.dissent.filter(|_| property == ENDS)?;
+        Some(if process == highest {
+            story::NOT_LEADING.fill_placeholders([highest.into()])
+        } else {
+            story::NOT_FOLLOWING.fill_placeholders([process.into(), highest.into()])
+        })
+    }
+
+    /// The Bully algorithm needs a synchronous system, and the ring needs all its processes.
+    fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
+        run.assume_no_message_loss();
+        if config.algorithm == Algorithm::Ring {
+            return run.only_for(&[ENDS], |run| run.assume_no_crashes(ALL_ROLES));
+        }
+        run.assume_no_partitions();
+        run.assume_no_pauses(ALL_ROLES);
+        run.assume_delays_within((config.timeout - 1) / 2);
+        // A fast clock must not shrink the timeout to less than a round trip.
+        let margin =
+            ((config.timeout - 1) * 1_000_000 / (2 * run.longest_delay).max(1)).checked_sub(1_000_000);
+        if let Some(ppm) = margin {
+            run.assume_drift_within(ALL_ROLES, ppm.min(1_000_000) as u32);
+        }
+        if let Some(line) = &monitors.oversight {
+            run.add_broken(line.clone());
+        }
+        if run.network.loss > 0 {
+            run.give_up(&[HIGHEST], &["loss"]);
+        } else if !config.is_synchronous(run.network) {
+            run.give_up(&[HIGHEST], &["timeout", "delay_max"]);
+        }
+    }
+}
+
+impl Monitors {
+    /// Records a process's new state, and returns its previous one.
+    fn note_state(&mut self, seen: &MonitorContext<Process>) -> Option<Process> {
+        let (state, restarted) = self.processes.get_or_insert_default(seen.node);
+        if state.is_none() && seen.faults.crashed.contains(seen.node) {
+            *restarted = Some(seen.when.at);
+        }
+        std::mem::replace(state, seen.nodes[seen.node.index()].state)
+    }
+
+    fn explain_oversight(
+        &mut self,
+        before: Option<Process>,
+        highest: NodeId,
+        seen: &MonitorContext<Process>,
+    ) {
+        let restarted = self.processes.get(&highest).and_then(|(_, restarted)| *restarted);
+        // On the slowest possible clock, an election takes twice the timeout.
+        let sentence = if restarted.is_some_and(|at| seen.when.at <= at + 2 * seen.config.timeout) {
+            &story::UNNOTICED_RESTART
+        } else if before == Some(Process::Follower(highest)) {
+            &story::FALSE_SUSPICION
+        } else {
+            return;
+        };
+        self.oversight.get_or_insert_with(|| sentence.fill_placeholders([seen.node.into(), highest.into()]));
     }
 }

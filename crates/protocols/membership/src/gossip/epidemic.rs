@@ -73,9 +73,9 @@ impl Seen {
     }
 
     /// Captures the node's state after an event, carrying over its record of deletions.
-    pub fn next(&self, slot: &NodeState<Gossip>) -> Self {
+    pub fn next(&self, slot: &NodeState<Gossip>, is_wipe: bool) -> Self {
         let now = Seen::of(slot);
-        let erased = self.update.filter(|_| now.update.is_none());
+        let erased = self.update.filter(|_| now.update.is_none() && !is_wipe);
         Seen { deleted: self.deleted.max(now.deleted).max(erased), ..now }
     }
 
@@ -184,7 +184,7 @@ impl Epidemic {
     fn narrate(&self, before: Counts, cycle: u32, config: &Config, report: &mut PropertyReport) {
         let Counts { susceptible, infective, .. } = self.counts;
         let total = self.counts.total();
-        if before.susceptible > 0 && susceptible == 0 {
+        if before.susceptible > 0 && susceptible == 0 && total > 0 {
             let is_deletion = self.update.is_some_and(|update| update.is_certificate);
             let sentence = if is_deletion { &story::ALL_DELETED } else { &story::ALL_KNOW };
             report.add_story_line(sentence.fill_placeholders([total.into(), cycle.into()]));

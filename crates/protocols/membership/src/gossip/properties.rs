@@ -4,8 +4,8 @@ use super::epidemic::{Epidemic, Seen, pittel};
 use super::parameters::Feedback;
 use super::{Config, Gossip, Phase, Update, story};
 use netsplit_sim::{
-    Health, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, Value,
+    ALL_ROLES, Assumptions, Health, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
+    PropertyDescription, PropertyReport, StoryLine, Value,
 };
 
 /// How soon after the last fault all nodes must agree and all rumours must have ended, in µs. This is at
@@ -25,6 +25,9 @@ netsplit_sim::properties! {
     NO_RESURRECTION "No Resurrection":
         "A deleted item stays deleted. No older copy ever returns to a node that has deleted it. This is only \
          guaranteed if death certificates are kept until they have reached every node.";
+    DURABILITY "Durability":
+        "Some node stores the newest update until the item is deleted or an update with a later timestamp \
+            replaces it.";
 }
 
 /// The state of the property monitors.
@@ -34,6 +37,31 @@ pub struct Monitors {
     nodes: Vec<Seen>,
     /// The epidemic of the newest update.
     pub epidemic: Epidemic,
+    newest: Newest,
+}
+
+/// The newest update that any node stores, and how many nodes store it.
+#[derive(Clone, Debug, Default)]
+struct Newest {
+    update: Option<Update>,
+    copies: usize,
+}
+
+impl Newest {
+    /// Counts a change at one node. Returns the newest update if the change has removed its last copy.
+    fn count(&mut self, had: Option<Update>, has: Option<Update>, nodes: &[Seen]) -> Option<Update> {
+        if has > self.update {
+            *self = Newest { update: has, copies: 0 };
+        }
+        let newest = self.update?;
+        self.copies = self.copies + usize::from(has == self.update) - usize::from(had == self.update);
+        if self.copies > 0 {
+            return None;
+        }
+        self.update = nodes.iter().filter_map(|node| node.update).max();
+        self.copies = nodes.iter().filter(|node| node.update == self.update).count();
+        Some(newest)
+    }
 }
 
 impl Properties for Gossip {
@@ -42,13 +70,13 @@ impl Properties for Gossip {
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
-        let Monitors { nodes, epidemic } = monitors;
+        let Monitors { nodes, epidemic, newest } = monitors;
         if nodes.is_empty() {
             *nodes = seen.nodes.iter().map(Seen::of).collect();
             *epidemic = Epidemic::none(nodes);
         }
         let place = seen.node.index();
-        let (before, after) = (nodes[place], nodes[place].next(&seen.nodes[place]));
+        let (before, after) = (nodes[place], nodes[place].next(&seen.nodes[place], seen.is_wipe));
         if before == after {
             return;
         }
@@ -56,6 +84,12 @@ impl Properties for Gossip {
         newest_wins(seen.node, &before, &after, report);
         removed_is_final(seen.node, &before, &after, report);
         no_resurrection(seen, &before, &after, report);
+        // A node can erase the item or discard a certificate on purpose.
+        if let Some(gone) = newest.count(before.update, after.update, nodes)
+            && (seen.is_wipe || after.update.is_some())
+        {
+            report_loss(gone, nodes, seen.node, report);
+        }
         if after.update > epidemic.update {
             *epidemic = Epidemic::begin(after.update, nodes, seen.when.at);
         } else {
@@ -91,6 +125,25 @@ impl Properties for Gossip {
             !running().any(spreads)
         }
     }
+
+    fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        let counts = monitors.epidemic.counts;
+        let (sentence, count) = match property {
+            REACHES_EVERYBODY if monitors.epidemic.update.is_some() => {
+                (&story::STILL_MISSING, counts.susceptible)
+            }
+            RUMOURS_END => (&story::STILL_SPREADING, counts.infective),
+            _ => return None,
+        };
+        (count > 0).then(|| sentence.fill_placeholders([count.into(), counts.total().into()]))
+    }
+
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &Config) {
+        run.only_for(&[NO_RESURRECTION, DURABILITY], |run| run.assume_disks_survive(ALL_ROLES));
+        if config.retention > 0 {
+            run.give_up(&[NO_RESURRECTION], &["retention"]);
+        }
+    }
 }
 
 /// How long an unlucky epidemic can take to spread and, if it's a rumour, to die out, in µs.
@@ -116,6 +169,18 @@ fn time_to_settle(config: &Config, network: &NetworkConfig) -> f64 {
     let cycles_per_contact = 1.0 + 1.0 / (useful * config.fanout as f64);
     let dying = config.k as f64 * (libm::log(nodes) + SPARE_ROUNDS) * cycles_per_contact * period;
     rounds * (round / useful + exchange) + dying
+}
+
+fn report_loss(gone: Update, nodes: &[Seen], node: NodeId, report: &mut PropertyReport) {
+    // A death certificate has done its job once no copy of the item is left.
+    if gone.is_certificate && nodes.iter().filter_map(|node| node.update).all(|update| update.is_certificate)
+    {
+        return;
+    }
+    let sentence = if gone.is_certificate { &story::DELETION_LOST } else { &story::UPDATE_LOST };
+    let line = sentence.fill_placeholders([gone.origin.into(), Value::Time(gone.stamp)]);
+    report.add_story_line(line.clone());
+    report.add_violation(DURABILITY, &[node], line);
 }
 
 fn newest_wins(node: NodeId, before: &Seen, after: &Seen, report: &mut PropertyReport) {

@@ -25,4 +25,8 @@ netsplit_sim::story! {
     RESURRECTED "gossip.resurrected" "{0} had deleted the item, but now accepts an old copy of it: the item is resurrected." => "item resurrected";
     OLDER "gossip.older" "{0} replaces {1}'s update (timestamp {2}) with an older one (timestamp {3})." => "newer update lost" => "older update wins";
     TAKES_UP "gossip.takes-up" "{0} had lost interest in the rumour, but has started spreading it again.";
+    UPDATE_LOST "gossip.update-lost" "{0} made the newest update (timestamp {1}), but no node stores it any more.";
+    DELETION_LOST "gossip.deletion-lost" "{0} deleted the item (timestamp {1}), but no node stores that death certificate any more, and an old copy remains.";
+    STILL_MISSING "gossip.still-missing" "The newest update is still missing at {0} of {1} running nodes.";
+    STILL_SPREADING "gossip.still-spreading" "The rumour is still being spread by {0} of {1} running nodes.";
 }

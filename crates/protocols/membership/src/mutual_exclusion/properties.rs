@@ -3,8 +3,8 @@
 use super::{Algorithm, Config, Phase, Process, story};
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
-    Causality, LogicalClock, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
-    PropertyDescription, PropertyReport, StoryLine,
+    ALL_ROLES, Assumptions, Causality, LogicalClock, MS, Micros, MonitorContext, NetworkConfig, NodeId,
+    NodeState, Properties, PropertyDescription, PropertyReport, StoryLine,
 };
 
 /// How long a request can wait once all faults have ended, in µs.
@@ -87,6 +87,19 @@ impl Properties for Process {
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
         let wait = monitors.waits.first().filter(|_| property == SERVED)?;
         Some(story::STILL_WAITING.fill_placeholders([wait.process.into()]))
+    }
+
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &Config) {
+        run.assume_no_crashes(ALL_ROLES);
+        run.assume_no_message_loss();
+        run.assume_no_duplicates();
+        // Only its disk tells the first process that it has already created the token.
+        if config.algorithm == Algorithm::TokenRing && run.faults.wiped.contains(NodeId(0)) {
+            run.assume_disks_survive(ALL_ROLES);
+        }
+        if !config.keeps_order() {
+            run.give_up(&[ORDER], &["algorithm"]);
+        }
     }
 }
 

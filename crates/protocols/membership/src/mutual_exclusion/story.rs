@@ -8,8 +8,8 @@ netsplit_sim::story! {
     ASKS_VOTERS "mutex.asks-voters" "{0} wants to print, so it needs the votes of {1}.";
     BUSY "mutex.busy" "{0} is already waiting or printing, so it doesn't make a new request.";
     DELEGATES "mutex.delegates" "{0} sends {1} a document to print.";
-    GRANTS "mutex.grants" "The printer is free, so {0} grants {1}'s request.";
-    QUEUES_BEHIND "mutex.queues-behind" "{0} queues {1}'s request, because {2} hasn't released the printer yet." => "request queued";
+    GRANTS "mutex.grants" "As far as {0} knows, the printer is free, so it grants {1}'s request.";
+    QUEUES_BEHIND "mutex.queues-behind" "{0} queues {1}'s request, because it's still waiting for {2} to release the printer." => "request queued";
     ACKNOWLEDGES "mutex.acknowledges" "{0} puts {1}'s request in its queue and acknowledges it.";
     REPLIES "mutex.replies" "{0} doesn't need the printer, so it replies to {1} immediately.";
     GIVES_WAY "mutex.gives-way" "{0} replies to {1}, because request {2} doesn't take priority over request {3}.";

@@ -193,4 +193,11 @@ impl Protocol for Deployment {
             balancer.on_command(command, cx);
         }
     }
+
+    /// A server is rebuilt from the image that it was assigned. The counters stand for identifiers that never
+    /// repeat.
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        (new.installed, new.stopped) = (old.installed, old.stopped);
+        (new.serial, new.rollout.number) = (old.serial, old.rollout.number);
+    }
 }

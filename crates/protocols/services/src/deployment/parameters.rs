@@ -1,5 +1,5 @@
 use super::Strategy;
-use netsplit_sim::Unit;
+use netsplit_sim::{NetworkConfig, Unit};
 
 netsplit_sim::config! {
     pub struct Config {
@@ -57,6 +57,11 @@ netsplit_sim::config! {
 }
 
 impl Config {
+    /// Returns whether a request can still be on its way when the shutdown delay ends.
+    pub fn is_hasty(&self, network: &NetworkConfig) -> bool {
+        self.linger && self.grace < network.delay_max.saturating_sub(network.delay_min)
+    }
+
     pub fn has_flag(&self) -> bool {
         self.strategy == Strategy::FeatureFlag
     }

@@ -1,9 +1,9 @@
 //! The guarantees of a rollout, checked by observing its effects on servers and users.
 
-use super::{BALANCER, Config, Deployment, FIRST_SERVER, PEOPLE, Rollout, Server, Stage, story};
+use super::{BALANCER, Config, DATABASE, Deployment, FIRST_SERVER, PEOPLE, Rollout, Server, Stage, story};
 use netsplit_sim::{
-    Curve, LineChart, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
-    PropertyDescription, PropertyReport, SharedVec, SortedMap, Tone, Value,
+    Assumptions, Curve, LineChart, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
+    PropertyDescription, PropertyReport, SharedVec, SortedMap, StoryLine, Tone, Value,
 };
 use netsplit_text::msg;
 
@@ -25,6 +25,9 @@ netsplit_sim::properties! {
          failures.";
     THE_ROLL_OUT_ENDS "The Roll-out Ends" => "The Rollout Ends":
         "Every rollout eventually ends: the new version is in use or withdrawn.", eventually WITHIN;
+    DURABILITY "Durability":
+        "The database never loses a record that it has stored, and the balancer never forgets a rollout that \
+            it has started.";
 }
 
 /// Request statistics for one interval of the chart.
@@ -48,6 +51,10 @@ pub struct Monitors {
     watched_error_rate: Option<u64>,
     /// When the balancer began replacing servers, in µs.
     rolling_since: Option<Micros>,
+    /// Whether the database has any records to lose.
+    has_records: bool,
+    /// Whether the balancer has a rollout to forget.
+    has_rollout: bool,
 }
 
 impl Properties for Deployment {
@@ -74,9 +81,12 @@ impl Properties for Deployment {
             }
             Some(Deployment::Balancer(_)) => monitors.check_rollout(&slot.disk.rollout, seen, report),
             Some(Deployment::Server(server)) => monitors.check_server(server, seen, report),
-            Some(Deployment::Database(_)) => {}
+            Some(Deployment::Database(_)) => monitors.has_records = !slot.disk.records.is_empty(),
             None => {
                 monitors.counts.remove(&node);
+                if seen.is_wipe {
+                    monitors.check_wipe(node, report);
+                }
             }
         }
     }
@@ -105,13 +115,54 @@ impl Properties for Deployment {
     fn waiting_since(_: usize, monitors: &Monitors) -> Option<Micros> {
         monitors.rolling_since
     }
+
+    fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        let since = monitors.rolling_since.filter(|_| property == THE_ROLL_OUT_ENDS)?;
+        Some(story::STILL_ROLLING.fill_placeholders([Value::Time(since)]))
+    }
+
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &Config) {
+        run.assume_disks_survive(&["balancer", "database"]);
+        if config.is_hasty(run.network) {
+            run.give_up(&[DRAINED], &["grace", "delay_min", "delay_max"]);
+        }
+        // Only a version that always fails is sure to stand out, even if half of the control group fails too.
+        let is_obvious = config.bad == 10_000 && config.sample > 0 && config.bear < 5_000;
+        if config.judge && config.bad > config.bear && !is_obvious {
+            run.give_up(&[FEW], &["bad", "sample"]);
+        }
+    }
 }
 
 fn is_watching(rollout: &Rollout) -> bool {
     matches!(rollout.stage, Stage::Watching(_))
 }
 
+/// Returns whether a wipe of the balancer has left servers stopped, or on different versions.
+fn is_abandoned(rollout: &Rollout, seen: &MonitorContext<Deployment>) -> bool {
+    if rollout.stage != Stage::Idle || !seen.faults.wiped.contains(BALANCER) {
+        return false;
+    }
+    let (servers, disk) = (rollout.in_use(seen.config), |node: &NodeId| &seen.nodes[node.index()].disk);
+    servers
+        .iter()
+        .map(disk)
+        .any(|it| it.stopped.is_some() || it.installed.version != disk(&servers[0]).installed.version)
+}
+
 impl Monitors {
+    fn check_wipe(&mut self, node: NodeId, report: &mut PropertyReport) {
+        let (had_data, sentence) = match node {
+            DATABASE => (&mut self.has_records, &story::RECORDS_LOST),
+            BALANCER => (&mut self.has_rollout, &story::ROLLOUT_LOST),
+            _ => return,
+        };
+        if std::mem::take(had_data) {
+            report.add_story_line(sentence.fill_placeholders([]));
+            report.add_violation(DURABILITY, &[node], sentence.fill_placeholders([]));
+        }
+    }
+
     fn check_rollout(
         &mut self,
         rollout: &Rollout,
@@ -119,12 +170,16 @@ impl Monitors {
         report: &mut PropertyReport,
     ) {
         let config = seen.config;
-        let out = rollout.servers.iter().filter(|(_, runs)| !runs.ready).count() as u64;
+        self.has_rollout |= rollout.stage != Stage::Idle;
+        // A wiped balancer is wrong about its servers, so they are looked at directly.
+        let is_booting = |node: NodeId| matches!(&seen.nodes[node.index()].state, Some(Deployment::Server(server)) if server.booting);
+        let out =
+            rollout.servers.iter().filter(|(node, runs)| !runs.ready || is_booting(*node)).count() as u64;
         if out > config.strategy.max_unavailable(config.servers) {
             report.add_violation(ENOUGH, &[BALANCER], story::TOO_MANY_OUT.fill_placeholders([out.into()]));
         }
-        self.rolling_since =
-            (rollout.stage == Stage::Rolling).then(|| self.rolling_since.unwrap_or(seen.when.at));
+        let is_rolling = rollout.stage == Stage::Rolling || is_abandoned(rollout, seen);
+        self.rolling_since = is_rolling.then(|| self.rolling_since.unwrap_or(seen.when.at));
         // The bug adds no error to a request that would have failed anyway.
         let added = config.bad * (10_000 - config.noise) / 10_000;
         let watched = self.watched_error_rate.take().map(|rate| rate.min(added));

@@ -6,7 +6,7 @@ netsplit_sim::story! {
     REPLACES "deployment.replaces" "The {0} tells {1} to restart with version {2}.";
     STOPS_ALL "deployment.stops-all" "The {0} tells all servers to stop.";
     STARTS_ALL "deployment.starts-all" "All servers have stopped, so the {0} starts them with version {1}.";
-    IS_READY "deployment.is-ready" "{0} is running version {1} and is ready for requests.";
+    IS_READY "deployment.is-ready" "{0} has reported that it's running version {1} and is ready for requests.";
     WATCHES "deployment.watches" "The {0} will watch the new version for at least {1} before all users get it." => "watched" => "watching";
     DOES_WELL "deployment.does-well" "With the new version, {1} of {2} requests have failed; with the old one, {3} of {4}. That's good enough, so the {0} promotes the new version." => "does well" => "promoted";
     WITHIN_TOLERANCE "deployment.within-tolerance" "With the new version, {1} of {2} requests have failed. There is no control group, but that's within the error tolerance, so the {0} promotes the new version." => "does well" => "promoted";
@@ -34,4 +34,7 @@ netsplit_sim::story! {
     DROPS "deployment.drops" "{0} restarted while request {1} was still on its way, so that request is lost.";
     UNREADABLE "deployment.unreadable" "{0} runs the old version and can't read a record that the new version has written.";
     SPREADS "deployment.spreads" "A bad version has been promoted. During the observation period, {0} of its {1} requests failed.";
+    RECORDS_LOST "deployment.records-lost" "The database has lost the only copy of the customers' records.";
+    ROLLOUT_LOST "deployment.rollout-lost" "The balancer has lost its record of the rollout, so it no longer knows which version each server runs.";
+    STILL_ROLLING "deployment.still-rolling" "The servers have been changing versions since {0}, and the rollout still isn't complete.";
 }

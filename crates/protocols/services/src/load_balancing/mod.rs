@@ -158,4 +158,9 @@ impl Protocol for Balancing {
         }
         cx.set_timer(Timer::Broken(peer), cx.config.check);
     }
+
+    /// The counter stands for identifiers that never repeat, so an old reply can't match a new request.
+    fn finish_wipe(new: &mut u32, old: u32) {
+        *new = old;
+    }
 }

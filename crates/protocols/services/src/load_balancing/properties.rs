@@ -3,10 +3,11 @@
 use super::{
     Algorithm, BALANCER, Balancer, Balancing, Client, Config, FIRST_SERVER, Job, Phase, Server, story,
 };
+use netsplit_kit::liveness::UNANSWERED;
 use netsplit_kit::load::ResponseTimes;
 use netsplit_sim::{
-    MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, SortedMap, Value,
+    Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
+    PropertyDescription, PropertyReport, SortedMap, StoryLine, Value,
 };
 use std::collections::VecDeque;
 
@@ -74,6 +75,15 @@ impl Properties for Balancing {
     fn waiting_since(_: usize, monitors: &Monitors) -> Option<Micros> {
         monitors.clients.iter().filter_map(|(_, (oldest, _))| *oldest).min()
     }
+
+    fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        let (since, client) =
+            monitors.clients.iter().filter_map(|(client, (oldest, _))| Some(((*oldest)?, *client))).min()?;
+        (property == ENDS).then(|| UNANSWERED.fill_placeholders([client.into(), Value::Time(since)]))
+    }
+
+    /// The balancer and the servers store nothing, so a wipe is only a crash.
+    fn check_assumptions(_: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], _: &Config) {}
 }
 
 fn check_balancer(balancer: &Balancer, report: &mut PropertyReport) {

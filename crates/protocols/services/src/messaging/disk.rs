@@ -27,6 +27,12 @@ pub struct Disk {
     pub orders: Wal<Order>,
     /// The number of orders that the queue has acknowledged (shop only).
     pub acknowledged: u32,
+    /// If a wipe has made the shop open a new connection, the last order before it (shop and queue).
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub resumes_after: Option<u32>,
+    /// Whether this disk has replaced one that was wiped.
+    #[serde(skip)]
+    pub is_replacement: bool,
     /// The orders received, in the sequence in which they were accepted (queue only).
     pub arrived: Wal<Order>,
     /// The unfinished orders, by serial number (queue only).
@@ -39,4 +45,17 @@ pub struct Disk {
     pub received: SharedMap<u32, ()>,
     /// The IDs of the orders already handled. Used by any node that deduplicates orders.
     pub processed: SharedMap<u32, ()>,
+}
+
+impl Disk {
+    /// Returns the serial number of the shop's latest order.
+    pub fn last_serial(&self) -> u32 {
+        self.orders.iter().next_back().map_or(self.acknowledged, |order| order.serial)
+    }
+
+    /// Returns the shop's order with this serial number, unless a wipe has removed it.
+    pub fn order(&self, serial: u32) -> Option<Order> {
+        let place = serial.checked_sub(self.orders.iter().next()?.serial)?;
+        self.orders.from(place.into()).next().copied()
+    }
 }

@@ -6,6 +6,9 @@ pub enum Message {
     /// The shop sends an order; the order's serial number is its sequence number.
     Segment {
         order: Order,
+        /// See `Disk::resumes_after`.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        resumes_after: Option<u32>,
     },
     /// A cumulative acknowledgement: the queue has every order before `next`.
     Acknowledge {
@@ -36,4 +39,6 @@ pub enum Message {
     Shipped {
         serial: u32,
     },
+    /// A queue that has lost its disk asks the shop for a new connection (RFC 9293, §3.5.1).
+    Reset,
 }

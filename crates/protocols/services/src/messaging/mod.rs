@@ -127,6 +127,7 @@ impl Protocol for Messaging {
     fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         match (self, message) {
             (Messaging::Shop(shop), Message::Acknowledge { next }) => shop.on_acknowledge(next, cx),
+            (Messaging::Shop(_), Message::Reset) => cx.disk.resumes_after = Some(cx.disk.acknowledged),
             (Messaging::Queue(queue), message) => queue.on_message(from, message, cx),
             (Messaging::Packer(packer), Message::Job { order, acknowledged }) => {
                 packer.on_order(order, acknowledged, cx);
@@ -155,5 +156,13 @@ impl Protocol for Messaging {
         if let Messaging::Shop(shop) = self {
             shop.take_order(customer, cx);
         }
+    }
+
+    /// A wiped shop opens a new connection. As in TCP, its sequence numbers don't repeat those of the old one, so
+    /// the queue can't take new orders for duplicates.
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        new.is_replacement = true;
+        new.acknowledged = old.last_serial();
+        new.resumes_after = (new.acknowledged > 0).then_some(new.acknowledged);
     }
 }

@@ -2,11 +2,13 @@
 
 use super::disk::{Job, Order};
 use super::{Config, Deduplication, Messaging, QUEUE, Queue, SHOP, story};
+use netsplit_kit::durability::DurabilityMonitor;
 use netsplit_kit::shop;
 use netsplit_sim::{
-    Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, SortedMap, SortedSet, Value,
+    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
+    PropertyReport, SharedMap, SharedVec, SortedMap, SortedSet, StoryLine, Value,
 };
+use netsplit_text::t;
 
 /// The liveness deadline, in µs after the last fault. From then on, an order must not wait longer than `OLD`
 /// µs for delivery.
@@ -27,6 +29,18 @@ netsplit_sim::properties! {
          order can still be packed again after a later one.";
     ENDS "Every Order Ends": "Every order is eventually packed or dead-lettered.", eventually WITHIN;
     ONE_SHIPMENT "Shipped Only Once": "No order is shipped twice, however often it is delivered to a packer.";
+    DURABILITY "Durability":
+        "The shop keeps every order until the queue has stored it. A shared database keeps every shipment \
+            that it has confirmed.";
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Shipment(u32);
+
+impl std::fmt::Display for Shipment {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(&t!("the shipment of order {serial}", serial = self.0))
+    }
 }
 
 #[derive(Clone, Debug, Default)]
@@ -36,7 +50,7 @@ pub struct Monitors {
     /// How many entries of each node's log have been checked.
     seen: SortedMap<NodeId, u64>,
     /// The number of times that each order has been packed.
-    pub packed: SortedMap<u32, u32>,
+    pub packed: SharedMap<u32, u32>,
     /// Each customer's newest packed order.
     customers: SortedMap<u8, u32>,
     /// Nodes that were down at their last event.
@@ -48,12 +62,29 @@ pub struct Monitors {
     pub lost: SortedSet<u32>,
     /// Every order up to this serial number is packed, dead-lettered or reported as lost.
     settled: u32,
-    /// Orders up to this serial number might have been acknowledged before being packed, so losing them isn't
-    /// a violation. This is tracked because settings can change during a run.
+    /// Orders up to this serial number might have been acknowledged before being packed. This is tracked
+    /// because settings can change during a run.
     unsafe_up_to: u32,
     /// Orders up to this serial number arrived without an ordering guarantee, so they can be packed in any
     /// sequence.
     unordered_up_to: u32,
+    /// Orders up to this serial number were taken before a wipe, so a packer might have the only copy.
+    exposed_up_to: u32,
+    /// Every order that the shop has taken.
+    orders: SharedVec<Order>,
+    /// Every order that the queue has accepted.
+    accepted: SharedMap<u32, ()>,
+    /// The automatically acknowledged orders that have reached a packer.
+    delivered: SharedMap<u32, ()>,
+    /// The dead letters since the queue's latest wipe.
+    dead_letters: SharedMap<u32, ()>,
+    /// When each order was lost that hadn't been packed or dead-lettered, in µs.
+    unfinished: SortedMap<u32, Micros>,
+    /// The oldest order in the queue, or else the one that the queue is waiting for in vain.
+    oldest: Option<u32>,
+    /// The order that each packer is asking the database to ship.
+    committing: SortedMap<NodeId, Option<u32>>,
+    shipments: DurabilityMonitor<Shipment>,
 }
 
 impl Properties for Messaging {
@@ -65,34 +96,49 @@ impl Properties for Messaging {
         let node = seen.node;
         let disk = &seen.nodes[node.index()].disk;
         let known = monitors.seen.get(&node).copied().unwrap_or(0);
-        if node == QUEUE {
+        if node == SHOP {
+            if let Some(order) = disk.order(monitors.orders.len() as u32 + 1) {
+                monitors.orders.push(order);
+            }
+        } else if node == QUEUE {
+            monitors.last = monitors.last.max(disk.resumes_after.unwrap_or(0));
             let (now, news) = disk.arrived.appended_since(known);
             monitors.seen.insert(node, now);
             for order in news {
                 monitors.arrived(order.serial, report);
             }
-        } else if node > QUEUE {
+        } else {
+            monitors.watch_packer(seen);
+            monitors.check_shipments(seen, report);
             let (now, news) = disk.parcels.appended_since(known);
             monitors.seen.insert(node, now);
             for serial in news {
                 monitors.packed(node, *serial, seen.nodes, report);
             }
         }
-        if !Self::is_property_enabled(KEPT, seen.config) {
+        if seen.config.before {
             monitors.unsafe_up_to = monitors.unsafe_up_to.max(monitors.last);
         }
         if !Self::is_property_enabled(CUSTOMERS, seen.config) {
             monitors.unordered_up_to = monitors.unordered_up_to.max(monitors.last);
+        }
+        if seen.is_wipe {
+            // Dead letters can be lost too, so all orders are looked for again.
+            (monitors.settled, monitors.exposed_up_to) = (0, monitors.orders.len() as u32);
         }
         // Only a crash or an early acknowledgement can lose an order. An order that was never written to disk
         // is found to be missing once the node has restarted.
         let is_down = seen.nodes[node.index()].state.is_none();
         if is_down
             || monitors.down.contains(&node)
-            || monitors.settled < monitors.unsafe_up_to
+            || monitors.settled < monitors.unsafe_up_to.max(monitors.exposed_up_to)
             || forgotten(seen.nodes).is_some()
         {
             monitors.report_lost(seen.nodes, seen.when.at, report);
+        }
+        if node == QUEUE {
+            monitors.oldest = disk.jobs.iter().next().map(|(serial, _)| *serial).or(forgotten(seen.nodes));
+            monitors.note_dead_letters(&disk.dead_letters);
         }
         if is_down {
             monitors.down.insert(node, ());
@@ -103,7 +149,6 @@ impl Properties for Messaging {
 
     fn is_property_enabled(property: usize, config: &Config) -> bool {
         match property {
-            KEPT => !config.before,
             CUSTOMERS => config.by_customer && !config.before,
             ENDS => !config.before && config.has_spare_capacity(),
             ONE_SHIPMENT => config.deduplication == Deduplication::Shared,
@@ -134,6 +179,28 @@ impl Properties for Messaging {
     fn is_liveness_fulfilled(_: usize, slots: &[NodeState<Self>], _: &Config) -> bool {
         late_jobs(slots).next().is_none() && !has_stranded_order(slots)
     }
+
+    fn is_violation_expected(property: usize, config: &Config) -> bool {
+        property == KEPT && config.before
+    }
+
+    fn waiting_since(_: usize, monitors: &Monitors) -> Option<Micros> {
+        monitors.unfinished.iter().map(|(_, since)| *since).min()
+    }
+
+    fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        let serial = monitors.unfinished.iter().next().map(|(serial, _)| *serial).or(monitors.oldest)?;
+        (property == ENDS && !monitors.packed.contains(&serial))
+            .then(|| story::UNFINISHED.fill_placeholders([serial.into()]))
+    }
+
+    /// No property rests on a packer's disk.
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &Config) {
+        run.assume_disks_survive(&["shop", "queue", "database"]);
+        if config.before {
+            run.give_up(&[KEPT, ENDS], &["before"]);
+        }
+    }
 }
 
 /// Returns whether the customer's packer is busy, or an earlier order from the same customer is still with a
@@ -154,12 +221,10 @@ fn awaits_its_packer(queue: &Queue, job: &Job, slots: &[NodeState<Messaging>]) -
 /// Returns the order that the queue is waiting for in vain, if any. The queue has already acknowledged that
 /// order, so the shop won't send it again.
 fn forgotten(slots: &[NodeState<Messaging>]) -> Option<u32> {
-    match &slots[QUEUE.index()].state {
-        Some(Messaging::Queue(queue)) if queue.next <= slots[SHOP.index()].disk.acknowledged => {
-            Some(queue.next)
-        }
-        _ => None,
-    }
+    let (shop, slot) = (&slots[SHOP.index()].disk, &slots[QUEUE.index()]);
+    let Some(Messaging::Queue(Queue { next, .. })) = slot.state else { return None };
+    let will_reconnect = slot.disk.is_replacement || Some(next) <= shop.resumes_after;
+    (next <= shop.acknowledged && !will_reconnect).then_some(next)
 }
 
 /// Returns whether a forgotten order, or an order stuck behind it, is unfinished and can never reach a
@@ -167,10 +232,10 @@ fn forgotten(slots: &[NodeState<Messaging>]) -> Option<u32> {
 fn has_stranded_order(slots: &[NodeState<Messaging>]) -> bool {
     let Some(first) = forgotten(slots) else { return false };
     let queue = &slots[QUEUE.index()].disk;
-    slots[SHOP.index()].disk.orders.from(u64::from(first) - 1).any(|Order { serial, .. }| {
+    (first..=slots[SHOP.index()].disk.last_serial()).any(|serial| {
         let is_packed =
-            slots.iter().any(|slot| slot.disk.parcels.iter().rev().any(|parcel| parcel == serial));
-        !is_packed && !queue.jobs.contains(serial) && !queue.dead_letters.contains(serial)
+            slots.iter().any(|slot| slot.disk.parcels.iter().rev().any(|parcel| *parcel == serial));
+        !is_packed && !queue.jobs.contains(&serial) && !queue.dead_letters.contains(&serial)
     })
 }
 
@@ -184,12 +249,65 @@ fn late_jobs(slots: &[NodeState<Messaging>]) -> impl Iterator<Item = (&Queue, &J
 }
 
 impl Monitors {
+    pub fn order(&self, serial: u32) -> Option<Order> {
+        self.orders.get(serial as usize - 1).copied()
+    }
+
+    fn note_dead_letters(&mut self, stored: &SortedMap<u32, Order>) {
+        if stored.is_empty() {
+            self.dead_letters = SharedMap::default();
+        }
+        for (serial, _) in stored.iter().rev() {
+            if self.dead_letters.len() == stored.len() {
+                break;
+            }
+            self.dead_letters.insert(*serial, ());
+        }
+    }
+
+    fn watch_packer(&mut self, seen: &MonitorContext<Messaging>) {
+        let Some(Messaging::Packer(packer)) = &seen.nodes[seen.node.index()].state else {
+            self.committing.remove(&seen.node);
+            return;
+        };
+        for delivery in packer.deliveries.iter().filter(|delivery| delivery.acknowledged) {
+            self.delivered.insert(delivery.order.serial, ());
+        }
+        let now = packer.deliveries.front().filter(|_| packer.committing).map(|first| first.order.serial);
+        if let (Some(serial), None) =
+            (std::mem::replace(self.committing.get_or_insert_default(seen.node), now), now)
+        {
+            self.shipments.acknowledge(seen.node, Shipment(serial));
+        }
+    }
+
+    fn check_shipments(&mut self, seen: &MonitorContext<Messaging>, report: &mut PropertyReport) {
+        let Some(database) = seen.nodes.get(seen.config.database().index()) else { return };
+        let is_stored =
+            |Shipment(serial): &Shipment| database.disk.parcels.iter().rev().any(|it| it == serial);
+        if seen.is_wipe && seen.node == seen.config.database() {
+            self.shipments.check_all(is_stored, DURABILITY, report);
+        } else {
+            self.shipments.check_new(is_stored, DURABILITY, report);
+        }
+    }
+
+    /// An order that no node had can turn up again, because a message was still carrying it.
+    fn found(&mut self, serial: u32) {
+        if self.lost.remove(&serial).is_some() {
+            self.unfinished.remove(&serial);
+            self.settled = self.settled.min(serial - 1);
+        }
+    }
+
     fn arrived(&mut self, serial: u32, report: &mut PropertyReport) {
         if serial != self.last + 1 {
             let args = [Value::from(serial), Value::from(self.last + 1)];
             report.add_violation(CHANNEL, &[SHOP, QUEUE], story::AFTER.fill_placeholders(args));
         }
         self.last = serial;
+        self.accepted.insert(serial, ());
+        self.found(serial);
     }
 
     fn packed(
@@ -199,6 +317,7 @@ impl Monitors {
         slots: &[NodeState<Messaging>],
         report: &mut PropertyReport,
     ) {
+        self.found(serial);
         let times = self.packed.get_or_insert_default(serial);
         *times += 1;
         if *times > 1 {
@@ -210,8 +329,7 @@ impl Monitors {
             );
             return;
         }
-        let order = slots[SHOP.index()].disk.orders.from(u64::from(serial) - 1).next().copied();
-        let Some(Order { customer, .. }) = order else { return };
+        let Some(Order { customer, .. }) = self.order(serial) else { return };
         let last = self.customers.get_or_insert_default(customer);
         // A slow packer can still finish an order that has been dead-lettered.
         if *last > serial
@@ -222,6 +340,20 @@ impl Monitors {
             report.add_violation(CUSTOMERS, &[packer], story::WRONG_ORDER.fill_placeholders(args));
         }
         *last = serial.max(*last);
+    }
+
+    fn report_loss(&mut self, serial: u32, now: Micros, report: &mut PropertyReport) {
+        if !self.dead_letters.contains(&serial) {
+            self.unfinished.insert(serial, now);
+        }
+        if self.accepted.contains(&serial) {
+            report.add_story_line(story::LOST.fill_placeholders([serial.into()]));
+            report.add_violation(KEPT, &[QUEUE], story::NOWHERE.fill_placeholders([serial.into()]));
+        } else {
+            let line = story::SHOP_FORGETS.fill_placeholders([serial.into()]);
+            report.add_story_line(line.clone());
+            report.add_violation(DURABILITY, &[SHOP], line);
+        }
     }
 
     /// Reports orders that no node has any more.
@@ -246,21 +378,20 @@ impl Monitors {
                     continue;
                 }
                 let is_in_flight = serial <= self.unsafe_up_to
-                    && !slots.iter().any(|slot| slot.disk.received.contains(&serial));
+                    && !self.delivered.contains(&serial)
+                    && (self.in_flight.contains(&serial)
+                        || queue.arrived.iter().rev().any(|it| it.serial == serial));
                 let since = self.in_flight.get(&serial).copied().unwrap_or(now);
                 if is_in_flight && now < since + IN_FLIGHT {
                     self.in_flight.insert(serial, since);
                     continue;
                 }
                 self.lost.insert(serial, ());
-                let sentence = if is_in_flight { &story::NOT_ARRIVED } else { &story::LOST };
-                report.add_story_line(sentence.fill_placeholders([Value::from(serial)]));
-                if serial > self.unsafe_up_to {
-                    report.add_violation(
-                        KEPT,
-                        &[QUEUE],
-                        story::NOWHERE.fill_placeholders([Value::from(serial)]),
-                    );
+                if is_in_flight {
+                    report.add_story_line(story::NOT_ARRIVED.fill_placeholders([serial.into()]));
+                    report.mark_undecided(KEPT);
+                } else {
+                    self.report_loss(serial, now, report);
                 }
             }
             self.in_flight.remove(&serial);

@@ -38,14 +38,21 @@ impl Queue {
         for serial in assigned {
             hide(serial, cx);
         }
-        let next = (1..=u32::MAX).find(|serial| !arrived.contains(serial)).unwrap_or(1);
+        let first = cx.disk.resumes_after.unwrap_or(0) + 1;
+        let next = (first..=u32::MAX).find(|serial| !arrived.contains(serial)).unwrap_or(1);
         Queue { next, clock: cx.now, ..Queue::default() }
     }
 
     pub fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         self.clock = cx.now;
         match message {
-            Message::Segment { order } => self.on_segment(order, cx),
+            // A delayed order from an earlier connection is ignored.
+            Message::Segment { order, resumes_after } if resumes_after >= cx.disk.resumes_after => {
+                if let Some(last) = resumes_after.filter(|last| *last >= self.next) {
+                    self.skip_past(last, cx);
+                }
+                self.on_segment(order, cx);
+            }
             Message::Ready => self.on_ready(from, cx),
             Message::Done { serial, free } => {
                 if let Some(job) = cx.disk.jobs.remove(&serial) {
@@ -70,6 +77,12 @@ impl Queue {
         }
     }
 
+    /// Stops waiting for the orders of an earlier connection, because the shop will never send them.
+    fn skip_past(&mut self, last: u32, cx: &mut Context) {
+        (self.next, self.early, cx.disk.resumes_after) = (last + 1, ReorderBuffer::default(), Some(last));
+        narrate!(cx, story::RECONNECTS, self.next);
+    }
+
     fn on_segment(&mut self, order: Order, cx: &mut Context) {
         let serial = Value::from(order.serial);
         match self.early.classify(order, self.next) {
@@ -84,6 +97,10 @@ impl Queue {
                     accept(order, cx);
                 }
                 self.early.keep(order, cx.config.in_order);
+                // The missing order might have been acknowledged before the wipe.
+                if cx.disk.is_replacement {
+                    cx.send(SHOP, Message::Reset);
+                }
             }
             Arrival::Duplicate if cx.config.once => narrate!(cx, story::KNOWN, serial),
             Arrival::Duplicate => accept(order, cx),

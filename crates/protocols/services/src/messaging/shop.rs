@@ -38,7 +38,7 @@ impl Shop {
     }
 
     pub fn take_order(&mut self, customer: u8, cx: &mut Context) {
-        let serial = cx.disk.orders.len() as u32 + 1;
+        let serial = cx.disk.last_serial() + 1;
         cx.disk.orders.append(Order { serial, customer });
         cx.disk.orders.force();
         narrate!(cx, story::TAKES, Value::from(serial), Value::from(shop::customer(customer.into())));
@@ -47,7 +47,7 @@ impl Shop {
 
     /// Sends new orders until the window of unacknowledged orders is full.
     fn send(&mut self, cx: &mut Context) {
-        let (all, most) = (cx.disk.orders.len() as u32, cx.disk.acknowledged + cx.config.window as u32);
+        let (all, most) = (cx.disk.last_serial(), cx.disk.acknowledged + cx.config.window as u32);
         // Don't restart a running timer, or a steady stream of orders would postpone the retransmission for
         // ever (RFC 6298, §5.1).
         if self.sent == cx.disk.acknowledged && self.sent < all {
@@ -76,7 +76,7 @@ impl Shop {
     /// Retransmits the first unacknowledged order after a timeout.
     pub fn on_resend(&mut self, cx: &mut Context) {
         let missing = cx.disk.acknowledged + 1;
-        if missing <= cx.disk.orders.len() as u32 {
+        if missing <= cx.disk.last_serial() {
             narrate!(cx, story::SENDS_AGAIN, Value::from(missing), Value::Time(cx.config.resend));
             send_order(missing, cx);
             cx.set_timer(Timer::Resend, cx.config.resend);
@@ -85,8 +85,7 @@ impl Shop {
 }
 
 fn send_order(serial: u32, cx: &mut Context) {
-    let order = cx.disk.orders.from(u64::from(serial) - 1).next().copied();
-    if let Some(order) = order {
-        cx.send(QUEUE, Message::Segment { order });
+    if let Some(order) = cx.disk.order(serial) {
+        cx.send(QUEUE, Message::Segment { order, resumes_after: cx.disk.resumes_after });
     }
 }

@@ -6,6 +6,7 @@ netsplit_sim::story! {
     KNOWN "messaging.known"
         "The {0} already has order {1}, so it just repeats its \
          acknowledgement." => "known order" => "duplicate";
+    RECONNECTS "messaging.reconnects" "The shop has opened a new connection, so the {0} continues with order {1}.";
     GIVES "messaging.gives" "The {0} delivers order {1} to {2}.";
     GIVES_AGAIN "messaging.gives-again" "{2} hasn't acknowledged order {1} in time. It might have crashed or just be slow, so the order goes back to the {0}." => "given again" => "redelivered";
     PACKS "messaging.packs" "{0} has packed order {1}." => "packed";
@@ -41,4 +42,6 @@ netsplit_sim::story! {
     NOWHERE "messaging.nowhere" "The queue had acknowledged order {0}, but no node has it any more.";
     WRONG_ORDER "messaging.wrong-order" "{2}'s order {0} was packed after order {1}.";
     SHIPPED_TWICE "messaging.shipped-twice" "The database has recorded a second shipment for order {0}.";
+    SHOP_FORGETS "messaging.shop-forgets" "The shop had taken order {0}, but has lost it before the queue stored it.";
+    UNFINISHED "messaging.unfinished" "Order {0} hasn't been packed or dead-lettered.";
 }

@@ -2,7 +2,7 @@
 //! the same version, one succeeds; the others back off and retry.
 
 use super::{Context, Message, Timer, story};
-use netsplit_sim::{Micros, NodeId, SortedMap, narrate};
+use netsplit_sim::{Micros, NodeId, NodeSet, SortedMap, narrate};
 use serde::Serialize;
 
 pub const ROW: NodeId = NodeId(0);
@@ -15,6 +15,9 @@ pub struct Row {
     /// The attempt number of each client's latest write, used to ignore duplicates. Otherwise, a duplicate of
     /// a successful write would be answered with a conflict.
     latest: SortedMap<NodeId, u32>,
+    /// The clients whose updates the row contains. Only the property checks read this.
+    #[serde(skip)]
+    pub updated_by: NodeSet,
 }
 
 impl Row {
@@ -28,6 +31,9 @@ impl Row {
                 self.writes += 1;
                 let done = version == self.version;
                 self.version += u32::from(done);
+                if done {
+                    self.updated_by.insert(from);
+                }
                 cx.send(from, Message::Written(attempt, done));
             }
             _ => {}

@@ -164,4 +164,9 @@ impl Protocol for Retries {
             crowd.request(true, cx);
         }
     }
+
+    /// The counter stands for identifiers that never repeat, so an old reply can't match a new call.
+    fn finish_wipe(new: &mut u32, old: u32) {
+        *new = old;
+    }
 }

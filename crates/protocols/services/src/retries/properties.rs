@@ -1,13 +1,16 @@
 //! The guarantees that well-behaved callers give their service.
 
 use super::breaker::Circuit;
+use super::contention::ROW;
 use super::traffic::Traffic;
 use super::{Config, Crowd, Layer, Retries, last_service, story};
+use netsplit_kit::durability::DurabilityMonitor;
 use netsplit_kit::load::ResponseTimes;
 use netsplit_sim::{
-    Health, MS, Micros, MonitorContext, NetworkConfig, NodeState, Properties, PropertyDescription,
-    PropertyReport, Value,
+    ALL_ROLES, Assumptions, Health, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
+    PropertyDescription, PropertyReport, SortedMap, StoryLine, Value,
 };
+use netsplit_text::t;
 
 /// The longest that the service can go without a sign of recovery after the last fault, in µs.
 const WITHIN: Micros = 10_000 * MS;
@@ -15,12 +18,15 @@ const WITHIN: Micros = 10_000 * MS;
 const PROGRESS: Micros = 500 * MS;
 /// The highest load at which recovery is guaranteed, in hundredths of a per cent.
 const LOAD_MAX: u64 = 5_000;
+/// The most drift that leaves the load about the same, in ppm. A slow clock makes a service slower.
+const DRIFT_MAX: u32 = 10_000;
 
 netsplit_sim::properties! {
     COMES_DOWN "Load Comes Down":
         "The service catches up after the last fault. Its queue shrinks until its replies arrive in time \
          again. This is checked only for a single service with a load of up to 50%.", eventually WITHIN;
     ONE_PROBE "One Probe": "A half-open circuit breaker never has more than one probe in flight.";
+    DURABILITY "Durability": "The row never loses an update that it has confirmed to a client.";
 }
 
 #[derive(Clone, Debug, Default)]
@@ -30,6 +36,18 @@ pub struct Monitors {
     backlog: Backlog,
     /// The number of clients that have updated the row.
     done: u32,
+    /// Whether each client knew after its latest event that it had updated the row.
+    is_confirmed: SortedMap<NodeId, bool>,
+    updates: DurabilityMonitor<UpdateBy>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct UpdateBy(NodeId);
+
+impl std::fmt::Display for UpdateBy {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(t!("its update to the row"))
+    }
 }
 
 /// Distinguishes a backlog that is being cleared from a retry storm. The queue also dips during a storm,
@@ -54,7 +72,9 @@ impl Properties for Retries {
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         monitors.waits.watch(seen.when.at, &seen.operations);
-        if !seen.config.contend {
+        if seen.config.contend {
+            monitors.check_updates(seen, report);
+        } else {
             let is_timely = monitors.traffic.observe(seen, report);
             monitors.backlog.watch(is_timely, seen);
         }
@@ -76,6 +96,7 @@ impl Properties for Retries {
     fn is_property_enabled(property: usize, config: &Config) -> bool {
         match property {
             COMES_DOWN => !config.contend && config.load <= LOAD_MAX && config.layers == 1,
+            DURABILITY => config.contend,
             _ => !config.contend,
         }
     }
@@ -93,6 +114,17 @@ impl Properties for Retries {
 
     fn waiting_since(_: usize, monitors: &Monitors) -> Option<Micros> {
         monitors.backlog.behind_since
+    }
+
+    fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        let since = monitors.backlog.behind_since.filter(|_| property == COMES_DOWN)?;
+        Some(story::STILL_BEHIND.fill_placeholders([Value::Time(since)]))
+    }
+
+    /// The row is kept in memory, and no property rests on a disk.
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], _: &Config) {
+        run.assume_no_crashes(&["database"]);
+        run.only_for(&[COMES_DOWN], |run| run.assume_drift_within(ALL_ROLES, DRIFT_MAX));
     }
 }
 
@@ -118,6 +150,20 @@ impl Backlog {
 }
 
 impl Monitors {
+    fn check_updates(&mut self, seen: &MonitorContext<Retries>, report: &mut PropertyReport) {
+        let is_done = matches!(&seen.nodes[seen.node.index()].state, Some(Retries::Contender(it)) if it.done);
+        let was_done = std::mem::replace(self.is_confirmed.get_or_insert_default(seen.node), is_done);
+        if is_done && !was_done {
+            self.updates.acknowledge(seen.node, UpdateBy(seen.node));
+        }
+        match &seen.nodes[ROW.index()].state {
+            Some(Retries::Row(row)) => {
+                self.updates.check_new(|update| row.updated_by.contains(update.0), DURABILITY, report)
+            }
+            _ => self.updates.check_all(|_| false, DURABILITY, report),
+        }
+    }
+
     fn count_done(&mut self, seen: &MonitorContext<Retries>, report: &mut PropertyReport) {
         let is_done =
             |slot: &&NodeState<Retries>| matches!(&slot.state, Some(Retries::Contender(it)) if it.done);

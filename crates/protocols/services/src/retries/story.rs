@@ -13,7 +13,7 @@ netsplit_sim::story! {
     HALF_OPEN "retries.half-open" "The circuit breaker at {0} has been open long enough. It goes half-open and lets a probe through." => "breaker half-open";
     CLOSES "retries.closes" "The probe has succeeded, so the circuit breaker at {0} closes." => "breaker closes";
     CHANGES "retries.changes" "{0} updates the row on attempt {1}." => "changed" => "row updated";
-    TOO_LATE "retries.too-late" "Another client has updated the row, so {0} is too late. It tries again in {1}.";
+    TOO_LATE "retries.too-late" "The row has changed since {0} read it, so {0} is too late. It tries again in {1}.";
     // Narrated by the monitors, because only an observer of all nodes can detect these events.
     WASTED_WORK "retries.for-nobody" "The last {1} replies from {0} all came after their callers had given up. The service is busy, but its work is wasted." => "works for nobody" => "wasted work";
     IN_TIME_AGAIN "retries.in-time-again" "The last {1} replies from {0} all arrived in time, so its work is useful again." => "in time again";
@@ -24,4 +24,5 @@ netsplit_sim::story! {
 // Explanations of violated properties.
 netsplit_sim::story! {
     PROBES "retries.probes" "The half-open breaker at {0} has let {1} calls through.";
+    STILL_BEHIND "retries.still-behind" "The service has been busy since {0}, but none of its replies has arrived in time.";
 }

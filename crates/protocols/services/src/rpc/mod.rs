@@ -128,4 +128,10 @@ impl Protocol for Rpc {
             caller.enqueue(procedure, cx);
         }
     }
+
+    /// Real identifiers don't repeat after the loss of a disk: the paper derives them from a clock, and
+    /// idempotency keys are random.
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        (new.starts, new.orders) = (old.starts, old.orders);
+    }
 }

@@ -5,10 +5,13 @@
 use super::parameters::Semantics;
 use super::stubs::{OrderId, Procedure};
 use super::{Config, PAYMENT, PendingCall, Receipt, Rpc, story};
+use netsplit_kit::durability::DurabilityMonitor;
+use netsplit_kit::liveness::UNANSWERED;
 use netsplit_sim::{
-    Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, SharedMap, Value,
+    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Outcome, Properties,
+    PropertyDescription, PropertyReport, SharedMap, SortedMap, StoryLine, Value,
 };
+use netsplit_text::t;
 
 /// The liveness deadline, in µs after the last fault. From then on, a call must not keep being retransmitted
 /// for longer than `REPEATED_FOR` µs.
@@ -23,6 +26,7 @@ netsplit_sim::properties! {
     NOT_EXPIRED "No Expired Call Runs":
         "The server never takes money for a call that has waited in the queue for all the time that it had \
          left when it was sent. Time spent in transit doesn't count.";
+    DURABILITY "Durability": "The server never loses a payment that it has reported to a customer.";
 }
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -30,6 +34,19 @@ pub struct OrderStatus {
     pub paid: u32,
     /// Whether the customer has received confirmation of the payment.
     pub confirmed: bool,
+}
+
+/// How much the server has said that a customer has paid. It includes payments whose own replies were lost.
+#[derive(Clone, Copy, Debug)]
+struct Total {
+    customer: NodeId,
+    euros: u32,
+}
+
+impl std::fmt::Display for Total {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(&t!("a total payment of €{euros}", euros = self.euros))
+    }
 }
 
 #[derive(Clone, Debug, Default)]
@@ -40,6 +57,9 @@ pub struct Monitors {
     pub orders: SharedMap<OrderId, OrderStatus>,
     /// The calls that have taken money, by order and attempt.
     executed: SharedMap<(OrderId, u32), ()>,
+    totals: DurabilityMonitor<Total>,
+    /// When each waiting customer began its call, in µs.
+    open_calls: SortedMap<NodeId, Micros>,
 }
 
 impl Properties for Rpc {
@@ -48,6 +68,8 @@ impl Properties for Rpc {
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
+        monitors.note_open_call(seen);
+        monitors.check_totals(seen, report);
         let slot = &seen.nodes[seen.node.index()];
         match &slot.state {
             Some(Rpc::Caller(caller)) => {
@@ -88,16 +110,56 @@ impl Properties for Rpc {
 
     /// Checks that no caller has been retransmitting the same call for longer than `REPEATED_FOR`.
     fn is_liveness_fulfilled(_: usize, slots: &[NodeState<Self>], _: &Config) -> bool {
-        let waits = |slot: &NodeState<Self>| match &slot.state {
-            Some(Rpc::Caller(caller)) => caller.pending,
-            _ => None,
-        };
         let in_vain = |PendingCall { asked: (first, last), .. }| last.saturating_sub(first) > REPEATED_FOR;
-        !slots.iter().filter_map(waits).any(in_vain)
+        !slots.iter().filter_map(pending_call).any(in_vain)
+    }
+
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], _: &Config) {
+        run.assume_disks_survive(&["server"]);
+    }
+
+    fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        let (customer, since) = *monitors.open_calls.iter().min_by_key(|(_, since)| *since)?;
+        (property == AT_LEAST_ONCE)
+            .then(|| UNANSWERED.fill_placeholders([customer.into(), Value::Time(since)]))
+    }
+}
+
+fn pending_call(slot: &NodeState<Rpc>) -> Option<PendingCall> {
+    match &slot.state {
+        Some(Rpc::Caller(caller)) => caller.pending,
+        _ => None,
     }
 }
 
 impl Monitors {
+    fn note_open_call(&mut self, seen: &MonitorContext<Rpc>) {
+        match pending_call(&seen.nodes[seen.node.index()])
+            .and_then(|call| seen.operations.operation_by_number(call.operation))
+        {
+            Some(call) => self.open_calls.insert(seen.node, call.invoked),
+            None => {
+                self.open_calls.remove(&seen.node);
+            }
+        }
+    }
+
+    fn check_totals(&mut self, seen: &MonitorContext<Rpc>, report: &mut PropertyReport) {
+        let customer = seen.node;
+        for call in
+            seen.operations.ended.iter().filter_map(|number| seen.operations.operation_by_number(*number))
+        {
+            if let Some((_, Outcome::Ok(Some(result)))) = &call.ended
+                && let Ok(euros @ 1..) = result.parse::<u32>()
+            {
+                self.totals.release(|old| old.customer == customer && old.euros <= euros);
+                self.totals.acknowledge(customer, Total { customer, euros });
+            }
+        }
+        let paid = &seen.nodes[PAYMENT.index()].disk.paid;
+        self.totals.check_all(|total| paid.get(&total.customer) >= Some(&total.euros), DURABILITY, report);
+    }
+
     fn called(&mut self, order: OrderId) {
         if self.orders.get(&order).is_none() {
             self.orders.get_or_insert_default(order);

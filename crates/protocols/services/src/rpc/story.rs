@@ -7,7 +7,7 @@ netsplit_sim::story! {
     RETURNS "rpc.returns" "{0}'s call returns: €{1} paid so far." => "call returns";
     ASKS_AGAIN "rpc.asks-again" "{0} has had no reply from the {2} server for {1}. The call or the reply might have been lost, so the same call is sent again." => "sent again" => "retransmitted";
     KNOWS_THE_CALL "rpc.knows-the-call"
-        "The {0} server has already executed {1}'s call, so it just resends the \
+        "The {0} server has already executed a call from {1} with this identifier, so it just resends the \
          reply." => "known call" => "duplicate";
     KNOWS_THE_KEY "rpc.knows-the-key"
         "The {0} server already has the idempotency key of {1}'s order {2}, so it just sends the \

@@ -206,4 +206,9 @@ impl Protocol for Tracing {
             customer.order(cx);
         }
     }
+
+    /// Order numbers only tell the orders of a run apart, so they never repeat.
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        new.orders = old.orders;
+    }
 }

@@ -1,10 +1,10 @@
 //! The guarantees of tracing, checked by an observer that has the true time and the true causal order.
 
 use super::service::SpanEvent;
-use super::{Service, SpanContext, Tracing, service_spec, story};
+use super::{Config, SERVICES, Service, SpanContext, Tracing, service_spec, story};
 use netsplit_sim::{
-    Micros, MonitorContext, NodeId, Properties, PropertyDescription, PropertyReport, SortedMap, SortedSet,
-    Value,
+    Assumptions, Micros, MonitorContext, NodeId, NodeState, Properties, PropertyDescription, PropertyReport,
+    SharedMap, SortedMap, SortedSet, Value,
 };
 
 netsplit_sim::properties! {
@@ -16,8 +16,8 @@ netsplit_sim::properties! {
     ONE "One Order, One Trace": "All spans of an order have the same trace ID.";
 }
 
-/// The number of orders that the monitors keep track of.
-const ORDERS: usize = 24;
+/// The number of recent orders whose spans are kept for the waterfall. Older ones are kept until they are complete.
+const ORDERS: u32 = 24;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Progress {
@@ -42,7 +42,9 @@ pub struct TrueSpan {
 
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    orders: SortedMap<u32, Vec<TrueSpan>>,
+    orders: SharedMap<u32, Vec<TrueSpan>>,
+    /// The order of each running span, by service and span ID.
+    running: SortedMap<(NodeId, u64), u32>,
     /// The order shown in the waterfall. It changes only when a new order begins after the one shown has
     /// finished.
     pub followed: u32,
@@ -72,7 +74,7 @@ impl Properties for Tracing {
                                 TrueSpan { context, service: node, began: now, began_locally, progress };
                             monitors.begins(span, order, report);
                         }
-                        SpanEvent::Ends(span) => monitors.ends(span, report),
+                        SpanEvent::Ends(span) => monitors.ends(node, span, report),
                         SpanEvent::Abandoned(span) => monitors.abandoned.insert(span, ()),
                     }
                 }
@@ -80,6 +82,10 @@ impl Properties for Tracing {
             None if service_spec(node).is_some() => monitors.crashed(node),
             _ => {}
         }
+    }
+
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], _: &Config) {
+        run.assume_disks_survive(&["collector"]);
     }
 }
 
@@ -90,7 +96,8 @@ impl Monitors {
     }
 
     pub fn find(&self, id: u64) -> Option<&TrueSpan> {
-        self.orders.iter().flat_map(|(_, spans)| spans).find(|span| span.context.span == id)
+        let recent = self.orders.iter().rev().take(ORDERS as usize).flat_map(|(_, spans)| spans);
+        self.followed_spans().iter().chain(recent).find(|span| span.context.span == id)
     }
 
     fn begins(&mut self, span: TrueSpan, order: u32, report: &mut PropertyReport) {
@@ -107,6 +114,7 @@ impl Monitors {
             return;
         }
         spans.push(span);
+        self.running.insert((span.service, span.context.span), order);
         let args = || [span.service.into(), Value::from(order)];
         if spans[0].context.trace != span.context.trace {
             report.add_violation(
@@ -136,29 +144,34 @@ impl Monitors {
                 ]));
             }
         }
-        if self.orders.len() > ORDERS {
-            let oldest = self.orders.iter().map(|(order, _)| *order).find(|order| *order != self.followed);
-            oldest.map(|order| self.orders.remove(&order));
-        }
+        self.forget_if_complete(order.saturating_sub(ORDERS));
     }
 
-    fn ends(&mut self, id: u64, report: &mut PropertyReport) {
-        for spans in self.orders.values_mut() {
-            let running =
-                spans.iter_mut().find(|seen| seen.context.span == id && seen.progress == Progress::Running);
-            if let Some(span) = running {
-                span.progress = Progress::Ended(self.now);
-                check_nesting(spans, &self.abandoned, report);
-                return;
-            }
+    fn ends(&mut self, service: NodeId, id: u64, report: &mut PropertyReport) {
+        let Some(order) = self.stop(service, id, Progress::Ended(self.now)) else { return };
+        check_nesting(self.orders.get_or_insert_default(order), &self.abandoned, report);
+        if self.orders.contains(&(order + ORDERS)) {
+            self.forget_if_complete(order);
         }
     }
 
     fn crashed(&mut self, node: NodeId) {
-        for span in self.orders.values_mut().flatten() {
-            if span.service == node && span.progress == Progress::Running {
-                span.progress = Progress::Crashed(self.now);
-            }
+        for ((_, id), _) in self.running.clone() {
+            self.stop(node, id, Progress::Crashed(self.now));
+        }
+    }
+
+    /// Stops a span if it is running at this service, and returns its order.
+    fn stop(&mut self, service: NodeId, id: u64, progress: Progress) -> Option<u32> {
+        let order = self.running.remove(&(service, id))?;
+        self.orders.get_mut(&order)?.iter_mut().rfind(|span| span.context.span == id)?.progress = progress;
+        Some(order)
+    }
+
+    fn forget_if_complete(&mut self, order: u32) {
+        let Some(spans) = self.orders.get_mut(&order).filter(|_| order != self.followed) else { return };
+        if spans.len() >= SERVICES.len() && spans.iter().all(|span| span.progress != Progress::Running) {
+            *spans = Vec::new();
         }
     }
 }

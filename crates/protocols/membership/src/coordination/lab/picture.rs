@@ -181,5 +181,8 @@ fn client_card(world: &World, me: NodeId) -> Card {
         whole: world.config.timeout,
     });
     let parts = vec![Part::Note(note), Part::Note(session_note)];
-    Card { icon: Icon::Laptop, status: String::new(), width: WIDTH, timeout, parts, ..world.card(me) }
+    let card = world.card(me);
+    let is_mistaken = has_expired && client.is_some_and(|client| client.phase == Phase::Holding);
+    let tone = if is_mistaken { Some(Tone::Bad) } else { card.tone };
+    Card { icon: Icon::Laptop, status: String::new(), tone, width: WIDTH, timeout, parts, ..card }
 }

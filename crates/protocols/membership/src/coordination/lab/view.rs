@@ -88,7 +88,7 @@ impl ProtocolView for Node {
             _ if node.kind == Kind::Service => (label!("service"), GlyphShape::Plain, Tone::Lead),
             None | Some(Phase::Idle | Phase::Releasing) => (label!("idle"), GlyphShape::Plain, Tone::Follow),
             Some(Phase::Waiting(_)) => (label!("waiting"), GlyphShape::Hand, Tone::Candidate),
-            Some(Phase::Holding) => (label!("holder"), GlyphShape::Tick, Tone::Good),
+            Some(Phase::Holding) => (label!("holder" => "working"), GlyphShape::Tick, Tone::Good),
             Some(Phase::Publishing(_)) => (label!("writing"), GlyphShape::Plain, Tone::Candidate),
             Some(Phase::Reading { .. }) => (label!("reading"), GlyphShape::Plain, Tone::Follow),
         };

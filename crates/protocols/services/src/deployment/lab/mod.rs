@@ -60,6 +60,11 @@ pub static ABOUT: About = About {
             "A rollback first waits for the server that is being updated. Kubernetes starts rolling back \
              immediately."
         ),
+        msg!("A server whose disk is wiped is rebuilt with the version that it had before."),
+        msg!(
+            "Only a record's format is simulated, not its contents, so servers don't wait for the database \
+                to confirm a write."
+        ),
     ],
     opening: Opening::scene("one-by-one", "rolled out"),
     scenes: scenes::SCENES,

@@ -84,11 +84,10 @@ impl ProtocolView for Deployment {
     fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
         let never = (config.strategy.watches() && config.rate == 0)
             .then(|| t!("Without requests, nothing shows whether the new version works.").to_owned());
-        let hasty = (config.linger && config.grace < network.delay_max.saturating_sub(network.delay_min))
-            .then(|| {
-                t!("Message delays vary by more than the shutdown delay, so a restart can lose requests.")
-                    .to_owned()
-            });
+        let hasty = config.is_hasty(network).then(|| {
+            t!("Message delays vary by more than the shutdown delay, so a restart can lose requests.")
+                .to_owned()
+        });
         never.into_iter().chain(hasty).collect()
     }
 }

@@ -8,6 +8,7 @@ impl netsplit_sim::Message for Message {
         let (kind, form, tone) = match self {
             Message::Segment { .. } => (label!("Order"), MessageRole::Request, Tone::Client),
             Message::Acknowledge { .. } => (label!("Acknowledgement"), MessageRole::Reply, Tone::Good),
+            Message::Reset => (label!("Connection reset"), MessageRole::Rejection, Tone::Bad),
             Message::Ready => (label!("Ready"), MessageRole::Request, Tone::Follow),
             Message::Job { .. } => (label!("Job" => "Delivery"), MessageRole::Request, Tone::Lead),
             Message::Done { .. } => (label!("Done"), MessageRole::Reply, Tone::Good),
@@ -20,10 +21,11 @@ impl netsplit_sim::Message for Message {
 
     fn label(&self) -> String {
         match self {
-            Message::Segment { order } => {
+            Message::Segment { order, .. } => {
                 t!("order {serial} for {name}", serial = order.serial, name = customer(order.customer.into()))
             }
             Message::Acknowledge { next } => t!("ack: next is {next}", next),
+            Message::Reset => t!("Connection reset").to_owned(),
             Message::Ready => t!("ready for an order").to_owned(),
             Message::Job { order, .. } => t!("pack order {serial}", serial = order.serial),
             Message::Done { serial, .. } => t!("ack for order {serial}", serial),
@@ -35,14 +37,14 @@ impl netsplit_sim::Message for Message {
 
     fn fields(&self) -> Vec<InspectorField> {
         let pairs: Vec<(&'static str, Value)> = match self {
-            Message::Segment { order } | Message::Job { order, .. } => {
+            Message::Segment { order, .. } | Message::Job { order, .. } => {
                 vec![
                     (msg!("order number"), order.serial.into()),
                     (msg!("customer"), customer(order.customer.into()).into()),
                 ]
             }
             Message::Acknowledge { next } => vec![(msg!("next order"), (*next).into())],
-            Message::Ready => Vec::new(),
+            Message::Ready | Message::Reset => Vec::new(),
             Message::Done { serial, .. }
             | Message::Failed { serial }
             | Message::Ship { serial }

@@ -64,8 +64,7 @@ fn cell(world: &World, order: Order) -> Cell {
 }
 
 fn cell_by_serial(world: &World, serial: u32) -> Option<Cell> {
-    let order = world.node(SHOP).disk.orders.from(u64::from(serial) - 1).next();
-    order.map(|order| cell(world, *order))
+    world.monitors.order(serial).map(|order| cell(world, order))
 }
 
 fn cells_row(name: &str, cells: Vec<Cell>) -> Part {
@@ -74,14 +73,13 @@ fn cells_row(name: &str, cells: Vec<Cell>) -> Part {
 
 fn shop_card(world: &World) -> Card {
     let disk = world.node(SHOP).disk;
-    // After a wipe, the queue can acknowledge orders that the shop has forgotten.
-    let open = disk.orders.len().saturating_sub(u64::from(disk.acknowledged));
+    let open = disk.last_serial() - disk.acknowledged;
     let remark = match world.monitors.lost.iter().next_back() {
         Some((serial, ())) => Note::toned(t!("order {serial} is lost", serial), Tone::Bad),
         None if open > 0 => Note::new(t!("{open} unacknowledged", open)),
         None => Note::default(),
     };
-    let placed = Note::new(tn!(disk.orders.len(), "{n} order placed", "{n} orders placed"));
+    let placed = Note::new(tn!(u64::from(disk.last_serial()), "{n} order placed", "{n} orders placed"));
     Card {
         icon: Icon::Bank,
         title: t!("Shop").to_owned(),
@@ -233,13 +231,15 @@ fn database_card(world: &World, node: NodeId) -> Card {
 
 pub fn payload(message: &Message, world: &World) -> Option<Payload> {
     let content = match message {
-        Message::Segment { order } | Message::Job { order, .. } => {
+        Message::Segment { order, .. } | Message::Job { order, .. } => {
             PayloadContent::Cells(vec![cell(world, *order)])
         }
         Message::Done { serial, .. } => PayloadContent::Text(t!("ack order {serial}", serial)),
         Message::Acknowledge { .. } => PayloadContent::Text(t!("ack").to_owned()),
         Message::Ready => PayloadContent::Hidden,
-        Message::Failed { .. } | Message::Ship { .. } | Message::Shipped { .. } => return None,
+        Message::Failed { .. } | Message::Ship { .. } | Message::Shipped { .. } | Message::Reset => {
+            return None;
+        }
     };
     Some(content.into())
 }

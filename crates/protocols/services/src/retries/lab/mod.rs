@@ -56,7 +56,7 @@ pub static ABOUT: About = About {
     family: None,
     comparisons: challenges::COMPARISONS,
     challenges: challenges::CHALLENGES,
-    story: &[super::story::STORY],
+    story: &[super::story::STORY, netsplit_kit::durability::STORY],
     experiments: experiments::EXPERIMENTS,
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
