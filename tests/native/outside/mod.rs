@@ -5,6 +5,7 @@
 
 mod judge;
 mod schedule;
+mod witness;
 
 mod consensus;
 mod membership;
