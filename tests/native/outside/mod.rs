@@ -6,6 +6,7 @@
 mod judge;
 mod observed;
 mod schedule;
+mod witness;
 
 mod consensus;
 mod membership;
