@@ -63,9 +63,16 @@ fn an_assumption_stays_broken_after_the_fault_has_ended() {
     let broken = |reads| {
         let inputs = [(0, drift(NodeId(0), 400_000)), (500, drift(NodeId(0), 0))];
         let played = scripted(lab("raft"), &[("reads", reads)], 1, &inputs, 1_000);
-        played.world.broken_assumptions().iter().any(|line| line.text.contains("drift"))
+        played.world.broken_assumptions().iter().any(|line| line.id != "assumption.clock-jump")
     };
     assert_eq!([broken(0), broken(2)], [false, true], "only leases rely on clocks");
+}
+
+#[test]
+fn clocks_that_are_changed_together_keep_their_ratio() {
+    let inputs = SERVERS.map(|node| (100, drift(node, 400_000)));
+    let played = scripted(lab("raft"), &[("servers", 3), ("reads", 2)], 1, &inputs, 1_000);
+    assert!(played.world.broken_assumptions().is_empty());
 }
 
 #[test]

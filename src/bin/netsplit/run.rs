@@ -168,8 +168,7 @@ fn to_text(ran: &Ran) -> String {
     }
     let assumptions = broken_assumptions(&*ran.world);
     if !assumptions.is_empty() {
-        let _ =
-            writeln!(out, "\n{}\n  {}", t!("broken assumptions"), assumptions.join("\n  "));
+        let _ = writeln!(out, "\n{}\n  {}", t!("broken assumptions"), assumptions.join("\n  "));
     }
     let _ = writeln!(out, "\n{}", t!("properties"));
     let verdicts = ran.world.verdicts();
@@ -179,11 +178,13 @@ fn to_text(ran: &Ran) -> String {
     let width =
         verdicts.iter().map(|verdict| verdict.property.label.text().chars().count()).max().unwrap_or(0);
     for verdict in verdicts {
-        let _ = writeln!(out, "  {:<width$}  {}", verdict.property.label.text(), tr(verdict.standing.as_str()));
+        let _ =
+            writeln!(out, "  {:<width$}  {}", verdict.property.label.text(), tr(verdict.standing.as_str()));
         if let Some(violation) = &verdict.violation {
             let (time, number) = (FormattedMs(violation.when.at), violation.when.events);
-let line = violation.line.plain_text(names);
-let _ = writeln!(out, "    {}", t!("at {time} (after event {number}): {line}", time, number, line));
+            let line = violation.line.plain_text(names);
+            let _ =
+                writeln!(out, "    {}", t!("at {time} (after event {number}): {line}", time, number, line));
         }
         let causes = describe_causes(ran.lab, &verdict.causes, names);
         for text in describe_missed_deadline(&verdict, names).into_iter().chain(causes) {

@@ -108,6 +108,7 @@ pub(super) struct Engine<T: ?Sized> {
     pub longest_delay: Micros,
     /// The risks from before the latest change to a setting or a clock.
     pub earlier_risks: Vec<Risk>,
+    pub risks_saved_at: Option<When>,
     /// Set while the monitors look at a wipe.
     pub is_wiping: bool,
     pub history: SharedVec<Operation>,
@@ -155,6 +156,7 @@ impl<T> Engine<T> {
             faults: FaultHistory::default(),
             longest_delay: 0,
             earlier_risks: Vec::new(),
+            risks_saved_at: None,
             is_wiping: false,
             history: SharedVec::new(),
             forgotten: PrunedOperations::default(),

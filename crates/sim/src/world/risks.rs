@@ -13,6 +13,10 @@ use crate::story::StoryLine;
 impl<T: ErasedProtocol + ?Sized> Engine<T> {
     /// Saves the current risks before a change to a setting or a clock removes the evidence.
     pub(super) fn remember_risks(&mut self) {
+        // No event has seen the state between two changes that are made at the same instant.
+        if self.risks_saved_at.replace(self.when()) == Some(self.when()) {
+            return;
+        }
         self.earlier_risks = self.risks();
         self.earlier_risks.retain(|risk| risk.is_lasting);
     }
