@@ -154,7 +154,7 @@ impl Trial<'_> {
         };
         for (at, input) in inputs.chain(looks) {
             while world.run(When { at, events }, None) == RunOutcome::Violated {}
-            if let Some((what, text)) = self.unannounced(&*world) {
+            if let Some((what, text)) = Self::unannounced(&*world) {
                 return Some((what, text, world.when()));
             }
             if world.when().events >= events || world.is_stuck() {
@@ -173,7 +173,7 @@ impl Trial<'_> {
         disagreement(self.lab, &*world).map(|(what, text)| (what, text, world.when()))
     }
 
-    fn unannounced(&self, world: &dyn Sim) -> Option<(String, String)> {
+    fn unannounced(world: &dyn Sim) -> Option<(String, String)> {
         // Hitting either of the simulator's two documented limits is not a failure: an endless exchange with
         // zero delay, or too many messages in flight.
         let is_at_limit = |why: &str| world.network_config().delay_max == 0 || why.contains("in flight");

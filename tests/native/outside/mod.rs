@@ -1,6 +1,6 @@
 //! Tests the labs' checks from outside: do they fail on bad runs, and only on bad runs?
 //!
-//! `NETSPLIT_SCHEDULES=2000 LABS=raft cargo test --test all outside:: -- --nocapture` tries more runs, and
+//! `NETSPLIT_SCHEDULES=2000 LABS=raft cargo test --test all outside:: -- --ignored` tries more runs, and
 //! `NETSPLIT_SEED` tries other ones. Each failure comes with a shrunk link for `netsplit run`.
 
 mod judge;
@@ -16,8 +16,8 @@ mod storage;
 mod time;
 mod transactions;
 
-use crate::effort::first_seed;
-use crate::labs::support::{chosen_labs, on_all_cores, schedules};
+use crate::effort::{effort, first_seed};
+use crate::labs::support::{chosen_labs, on_all_cores, schedules, schedules_or};
 use judge::{Judge, Ruling};
 use netsplit_core::labs::Lab;
 use netsplit_sim::{Cause, PropertyStatus, Trace, Verdict};
@@ -45,11 +45,12 @@ fn judge_of(lab: &Lab) -> &'static Judge {
 type Complaint = (String, String);
 
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn on_hostile_runs_the_checks_agree_with_an_outside_judge_and_every_violation_has_a_cause() {
     let mut report = String::new();
     for lab in chosen_labs() {
         let (id, judge, broken) = (lab.about.id, judge_of(lab), AtomicU64::new(0));
-        report += &try_schedules(lab, Schedule::hostile, |schedule| {
+        report += &try_schedules(lab, schedules(), Schedule::hostile, |schedule| {
             let run = schedule.play(judge.reads_trace.then(Trace::default));
             let rulings = judge.rule.map(|rule| rule(&run)).unwrap_or_default();
             broken
@@ -62,7 +63,7 @@ fn on_hostile_runs_the_checks_agree_with_an_outside_judge_and_every_violation_ha
         });
         let broken = broken.into_inner();
         println!("{id}: the judge found {broken} of {} runs broken", schedules());
-        if judge.rule.is_some() && broken == 0 {
+        if broken == 0 && !can_find_fault(lab, judge) {
             report += &format!("\n{id}: the judge found nothing, so it proves nothing");
         }
     }
@@ -70,6 +71,7 @@ fn on_hostile_runs_the_checks_agree_with_an_outside_judge_and_every_violation_ha
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn within_the_fault_model_no_lab_is_accused_although_clients_die() {
     let accusations = |schedule: &Schedule| {
         let run = schedule.play(None);
@@ -84,8 +86,16 @@ fn within_the_fault_model_no_lab_is_accused_although_clients_die() {
             .collect()
     };
     let labs = chosen_labs().into_iter();
-    let report: String = labs.map(|lab| try_schedules(lab, Schedule::tolerated, accusations)).collect();
+    let report: String = labs
+        .map(|lab| try_schedules(lab, schedules_or(effort(40, 1_000)), Schedule::tolerated, accusations))
+        .collect();
     assert!(report.is_empty(), "{report}");
+}
+
+/// Whether the judge, if there is one, rules any run broken. In some labs, a small sample has no such run.
+fn can_find_fault(lab: &'static Lab, judge: &Judge) -> bool {
+    let runs = (1..=2_000).map(|seed| Schedule::hostile(lab, judge, seed).play(Some(Trace::default())));
+    judge.rule.is_none_or(|rule| runs.flat_map(|run| rule(&run)).any(|it| matches!(it, Ruling::Broken(..))))
 }
 
 fn disagreement(ruling: &Ruling, verdicts: &[Verdict], run: &Run) -> Option<Complaint> {
@@ -124,6 +134,7 @@ fn explanation(verdict: &Verdict, run: &Run) -> String {
 /// Examines random schedules, and returns a report with shrunk examples of each kind of complaint.
 fn try_schedules(
     lab: &'static Lab,
+    count: u64,
     draw: fn(&'static Lab, &Judge, u64) -> Schedule,
     examine: impl Fn(&Schedule) -> Vec<Complaint> + Sync,
 ) -> String {
@@ -132,7 +143,7 @@ fn try_schedules(
         BTreeMap::from_iter(catch_unwind(AssertUnwindSafe(|| examine(schedule))).unwrap_or_else(panicked))
     };
     let failures = Mutex::new(BTreeMap::<String, Vec<u64>>::new());
-    on_all_cores(schedules(), |number| {
+    on_all_cores(count, |number| {
         let seed = first_seed() + number;
         for kind in examine(&draw(lab, judge_of(lab), seed)).into_keys() {
             failures.lock().expect("no thread panics").entry(kind).or_default().push(seed);

@@ -129,7 +129,7 @@ fn parcels(run: &Run) -> Vec<Ruling> {
             }
         }
         None if open.is_empty() && run.setting("again") == 1 => {
-            rulings.push(Ruling::Kept("Every Order Ends"))
+            rulings.push(Ruling::Kept("Every Order Ends"));
         }
         None => {}
     }

@@ -128,7 +128,7 @@ impl Properties for Replica {
     /// A device with a new disk is a new replica, so the replicas still converge.
     fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], _: &Config) {
         run.only_for(&[EVENTUAL_DELIVERY, SEAT_LIMIT, DURABILITY], |run| {
-            run.assume_disks_survive(&["device"])
+            run.assume_disks_survive(&["device"]);
         });
     }
 }

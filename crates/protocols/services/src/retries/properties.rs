@@ -158,7 +158,7 @@ impl Monitors {
         }
         match &seen.nodes[ROW.index()].state {
             Some(Retries::Row(row)) => {
-                self.updates.check_new(|update| row.updated_by.contains(update.0), DURABILITY, report)
+                self.updates.check_new(|update| row.updated_by.contains(update.0), DURABILITY, report);
             }
             _ => self.updates.check_all(|_| false, DURABILITY, report),
         }

@@ -55,7 +55,7 @@ netsplit_sim::properties! {
 
 /// The properties at risk if a timeout expires early, but only ever leads to a safe decision.
 pub const NEEDS_PATIENCE: &[usize] = &[JUSTIFIED];
-/// The properties at risk if three-phase commit takes a running process for crashed.
+/// The properties at risk if three-phase commit assumes that a running process has crashed.
 pub const NEEDS_SYNCHRONY: &[usize] = &[AGREEMENT, JUSTIFIED, STABLE, MONEY, NON_BLOCKING];
 
 #[derive(Clone, Copy, Debug, Default)]
