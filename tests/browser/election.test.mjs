@@ -30,7 +30,7 @@ pageTest("five servers elect a leader within two simulated seconds", { route: "#
   const verdicts = await checks.locator("[data-check]").evaluateAll((all) => all.map((one) => one.dataset));
   assert.deepEqual(
     verdicts.map(({ check }) => check),
-    ["Election Safety", "Leader Append-Only", "Log Matching", "Leader Completeness", "State Machine Safety", "Linearizability", "Liveness"],
+    ["Election Safety", "Leader Append-Only", "Log Matching", "Leader Completeness", "State Machine Safety", "Linearizability", "Liveness", "Durability"],
   );
   assert.ok(verdicts.every(({ check, verdict }) => verdict === "holds" || (check === "Liveness" && verdict === "pending")));
 });

@@ -29,7 +29,7 @@ for (const { id, scenarios: [scene] } of sample(native("list"), 3)) {
     await chooseScenario(page, scene.title);
     const paused = await playUntil(page, run.time_ms);
     // A missed deadline has no event to pause at.
-    const violated = run.verdicts.filter(({ property, violation }) => violation && property !== GIVEN_UP[id]);
+    const violated = run.verdicts.filter(({ property, violation }) => violation && violation.event !== null && property !== GIVEN_UP[id]);
     assert.equal(paused > 0, violated.length > 0, `it paused ${paused} times`);
     const end = await seek(page, run.time_ms);
     assert.deepEqual([end.events, end.digest], [run.events, run.digest]);

@@ -1,7 +1,7 @@
 //! Tests for the lab on ZooKeeper's recipes: the published wake-up counts, the scenes, and outages of the service.
 
 use crate::labs::support::{Played, lab, measured, played, scripted};
-use crate::labs::typed::{broken, from_file, typed};
+use crate::labs::replay::{broken, replay_file, typed};
 use netsplit_kit::script::{cut, heal, kill, restart, run_command};
 use netsplit_sim::{Input, NodeId};
 
@@ -82,7 +82,7 @@ fn a_paused_reader_gets_one_notification_and_skips_a_configuration() {
 
 #[test]
 fn a_published_configuration_is_reported_lost_at_the_wipe() {
-    let played = from_file(include_str!("../../cases/wipe-coordination.json"));
+    let played = replay_file(include_str!("../../cases/wipe-coordination.json"));
     assert_eq!(played.facts("kit.data-lost"), [["C1", "the configuration db2:5002"]]);
     assert_eq!(played.told("kit.data-lost")[0].0, 3_000);
     assert_eq!((played.violated(), broken(&played)), (vec!["Durability"], vec!["assumption.disk"]));
@@ -114,10 +114,10 @@ fn a_wipe_loses_the_fencing_token_of_a_released_lock() {
 #[test]
 fn a_client_that_reads_an_outdated_grant_is_not_said_to_hold_the_lock() {
     let case = include_str!("../../cases/etcd-11456-late-grant.json");
-    let played = from_file(case);
+    let played = replay_file(case);
     assert_eq!(holders(&played), ["C1", "C3"]);
     assert_eq!(played.facts("coordination.late-grant-taken"), [["C2", "C3"]]);
     assert_eq!((played.violated(), broken(&played)), (vec![], vec![]));
-    let picture = format!("{:?}", from_file(&case.replace("2000", "1801")).world.picture());
+    let picture = format!("{:?}", replay_file(&case.replace("2000", "1801")).world.picture());
     assert_eq!(["holds the lock", "still working"].map(|note| picture.matches(note).count()), [1, 1]);
 }

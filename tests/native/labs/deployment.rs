@@ -2,7 +2,7 @@
 
 use crate::labs::leaders;
 use crate::labs::support::{Played, lab, measured, plan, played, run, schedule, scripted, told_in_file, world};
-use crate::labs::typed::{broken, causes, typed};
+use crate::labs::replay::{broken, causes, typed};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{delay, kill, run_command, set};
 use netsplit_sim::{MS, NodeId, PropertyStatus, Sim, Trace};

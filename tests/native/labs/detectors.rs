@@ -1,7 +1,7 @@
 //! Tests for the failure detector lab: SWIM's published figures and the scenes.
 
 use crate::labs::support::{Played, lab, measured, play_on, played, run, scripted, told_in_file, world};
-use crate::labs::typed::{broken, typed};
+use crate::labs::replay::{broken, typed};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{heal, kill, set};
 use netsplit_sim::{Figure, MS, NodeId, Plot, PropertyStatus, Sim, Trace};

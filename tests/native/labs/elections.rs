@@ -1,7 +1,7 @@
 //! Tests for the elections lab: the textbook message counts and the scenes.
 
 use crate::labs::support::{Played, lab, measured, played, scripted};
-use crate::labs::typed::{broken, typed};
+use crate::labs::replay::{broken, typed};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{cut, heal, kill, run_command};
 use netsplit_membership::elections::{Config, RingOrder};

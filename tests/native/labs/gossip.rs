@@ -5,7 +5,7 @@ mod figures;
 mod scenes;
 
 use crate::labs::support::{lab, scripted, world};
-use crate::labs::typed::{broken, typed};
+use crate::labs::replay::{broken, typed};
 
 /// With half of the calls wasted, 30 rounds of anti-entropy are too few for 500 running nodes.
 #[test]

@@ -2,7 +2,7 @@
 
 use crate::labs::leaders;
 use crate::labs::support::{Played, lab, measured, played, scripted};
-use crate::labs::typed::{broken, typed};
+use crate::labs::replay::{broken, typed};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{kill, restart, set};
 use netsplit_sim::{Input, NodeId, Outcome};

@@ -1,7 +1,7 @@
 //! Tests for the scenes of the message queue lab.
 
 use crate::labs::support::{Played, lab, played, told_in_file};
-use crate::labs::typed::{broken, causes, typed};
+use crate::labs::replay::{broken, causes, typed};
 use netsplit_sim::PropertyStatus;
 
 fn scene(id: &str) -> Played {

@@ -1,7 +1,7 @@
 //! Tests for the mutual exclusion lab: the published message counts and the scenes.
 
 use crate::labs::support::{Played, lab, measured, played, scripted};
-use crate::labs::typed::{broken, causes, typed};
+use crate::labs::replay::{broken, causes, typed};
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_membership::mutual_exclusion::{Algorithm, Config, voting_set};
 use netsplit_sim::{Input, NodeId};

@@ -1,7 +1,7 @@
 //! Tests for the retries lab: its scenes and Brooker's figure.
 
 use crate::labs::support::{Played, lab, measured, played, scripted, told_in_file};
-use crate::labs::typed::{broken, typed};
+use crate::labs::replay::{broken, typed};
 use netsplit_kit::script::set;
 use netsplit_sim::{Input, NodeId, Panel, PropertyStatus};
 

@@ -1,7 +1,7 @@
 //! Tests for the scenes of the remote procedure call lab.
 
 use crate::labs::support::{Played, lab, played, told_in_file};
-use crate::labs::typed::{broken, from_file, typed};
+use crate::labs::replay::{broken, replay_file, typed};
 
 fn scene(id: &str) -> Played {
     played(lab("rpc"), id)
@@ -101,7 +101,7 @@ mod stubs {
 
 #[test]
 fn a_confirmed_payment_is_reported_lost_at_the_wipe() {
-    let played = from_file(include_str!("../../cases/wipe-rpc.json"));
+    let played = replay_file(include_str!("../../cases/wipe-rpc.json"));
     assert_eq!(played.facts("kit.data-lost"), [["ann", "a total payment of €40"]]);
     assert_eq!(played.told("kit.data-lost")[0].0, 3_000);
     assert_eq!((played.violated(), broken(&played)), (vec!["Durability"], vec!["assumption.disk"]));

@@ -1,7 +1,7 @@
 //! Tests for distributed tracing: the waterfall, the collector and the export for Jaeger.
 
 use crate::labs::support::{Played, lab, played, told_in_file};
-use crate::labs::typed::{broken, typed};
+use crate::labs::replay::{broken, typed};
 use netsplit_sim::{Figure, Panel, PropertyStatus, Sim, Tone};
 use serde_json::Value;
 
