@@ -112,6 +112,8 @@ fn every_command_has_examples_that_work() {
 
 /// The files that the examples expect the reader to have.
 const READERS_FILES: &[(&str, &str)] = &[
+    ("ann-1.txt", include_str!("../cases/homework/one-answer.txt")),
+    ("ann-2.txt", include_str!("../cases/homework/real.txt")),
     ("raft.log", include_str!("../../static/own_runs/course.log")),
     ("app.log", "0.1 a starts\n0.2 b starts\n"),
     ("my-lesson.md", include_str!("../../static/lessons/leader-election.md")),

@@ -23,8 +23,8 @@ Examples:
   # Mark the zip archive that Moodle offers under \"Download all submissions\"
   netsplit mark '#/homework?kinds=elections:2&seed=7' submissions.zip --json
 
-  # Ann has handed in twice: count her second file, and save the totals for a gradebook
-  netsplit mark '#/homework?kinds=elections:2&seed=7' *.txt --choose ann-2.txt --gradebook grades.csv";
+  # Ann has handed in twice: count her second file
+  netsplit mark '#/homework?kinds=elections:2&seed=7' *.txt --choose ann-2.txt -o marks.csv";
 
 /// The number of common mistakes that the text report shows.
 const MISTAKES_SHOWN: usize = 5;

@@ -216,11 +216,14 @@ fn every_challenge_pauses_for_the_reader_and_can_be_won_from_there() {
             assert_eq!(playback.notice, Some(Notice::ReadersTurn), "{name}");
             let solution = (challenge.solution)();
             assert_eq!(playback.player().current_instant().at, solution[0].0, "{name}");
+            let mut is_violation_shown = false;
             for (at, input) in solution {
                 playback.handle_msg(Side::Left, Msg::SeekTime(at));
                 playback.handle_msg(Side::Left, Msg::Act(input));
+                is_violation_shown |= matches!(playback.notice, Some(Notice::Violation { .. }));
             }
-            assert_eq!(playback.notice, Some(Notice::ReadersTurn), "{name}: it still says to press Play");
+            let says_to_play = playback.notice == Some(Notice::ReadersTurn);
+            assert_eq!(says_to_play, !is_violation_shown, "{name}: only a violation replaces the hint to press Play");
             playback.handle_msg(Side::Left, Msg::Pace(SpeedMode::Fixed(0.0)));
             for _ in 0..30 {
                 // A violation of another property pauses playback, so resume it.
