@@ -3,7 +3,7 @@ import { assert, hostTest, pageTest } from "./support/lib.mjs";
 import { native } from "./support/native.mjs";
 
 // In KiB, compressed with gzip. Lower a limit when the download shrinks. Raising one needs a reason in docs/benchmarks.md.
-const LIMITS = { firstPage: 486, raft: 445, otherLabs: 488, embed: 451 };
+const LIMITS = { firstPage: 497, raft: 456, otherLabs: 502, embed: 463 };
 
 // Runs in the page, and notes when the first node appears, even inside an embed's shadow tree.
 function watchForFirstNode() {

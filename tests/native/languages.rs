@@ -13,7 +13,8 @@ const ENGLISH: &[&str] = &[
 ];
 
 /// Terms and property names that other languages leave untranslated.
-const TERMS: &[&str] = &["Proof of Work", "Proof of Stake", "Tit-for-Tat", "Every Peer Gets the File"];
+const TERMS: &[&str] =
+    &["Proof of Work", "Proof of Stake", "Tit-for-Tat", "Every Peer Gets the File", "Expand and Contract"];
 
 /// The final state of a scene: its digest, story, transcript and frame.
 struct End {
