@@ -105,7 +105,7 @@ fn a_safety_violation_is_preferred_to_a_stall() {
     assert_eq!(stall.property, "Plausible Liveness");
     let mut shrinker = Shrinker::new(&search, &stall);
     while !shrinker.best().is_safety && shrinker.step() {}
-    assert_eq!(shrinker.best().property, "Accountable Safety");
+    assert_eq!(shrinker.best().property, "Finality");
 }
 
 /// The failure detectors' properties assume accurate clocks, while Casper's make no assumptions about clocks.
