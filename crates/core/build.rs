@@ -15,7 +15,7 @@ const LESSONS: &str = "../../static/lessons";
 const LANGUAGES: &str = "../../static/languages";
 
 /// The folder that holds one crate per group of protocols. Each crate's `src` has one folder per protocol.
-const PROTOCOLS: &str = "../protocols";
+const PROTOCOLS: &str = "../labs";
 
 fn main() {
     // Adding a protocol changes the list of labs. Editing an existing protocol doesn't affect this script's
@@ -113,7 +113,7 @@ fn protocols() -> BTreeSet<String> {
 fn parts_with<'a>(file: &'a str, protocols: &BTreeSet<String>) -> Vec<&'a str> {
     let steps: Vec<&str> = file.trim_end_matches(".rs").split('/').collect();
     match steps[..] {
-        ["crates", "protocols", _, "src", protocol, ref inside @ ..] if protocols.contains(protocol) => {
+        ["crates", "labs", _, "src", protocol, ref inside @ ..] if protocols.contains(protocol) => {
             match inside {
                 ["lab", "mod", ..] => vec![protocol, "catalogue"],
                 ["lab", "scenes" | "comparisons" | "challenges", ..] => vec![protocol, "find"],

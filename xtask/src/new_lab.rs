@@ -13,7 +13,7 @@ struct Place<'a> {
 
 pub fn new_lab(path: &str) -> Outcome {
     let place = Place::read(path)?;
-    let protocols = root().join("crates/protocols");
+    let protocols = root().join("crates/labs");
     let group = protocols.join(place.group).join("src");
     let folder = group.join(place.name);
     if !group.join("lib.rs").exists() {

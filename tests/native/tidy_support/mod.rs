@@ -60,7 +60,7 @@ pub fn sources_in(folders: &[&str]) -> Vec<Source> {
     files.iter().map(|file| Source::read(file)).collect()
 }
 
-/// Returns the protocol names, taken from the directories `crates/protocols/<group>/<protocol>`.
+/// Returns the protocol names, taken from the directories `crates/labs/<group>/<protocol>`.
 pub fn protocol_names() -> Vec<String> {
     // These names are also everyday words, so only imports of them are checked.
     const WORDS: &[&str] =
@@ -69,15 +69,15 @@ pub fn protocol_names() -> Vec<String> {
         let entries = fs::read_dir(path).into_iter().flatten().flatten();
         entries.map(|entry| entry.path()).filter(|path| path.is_dir())
     };
-    let protocols = folders(root().join("crates/protocols")).flat_map(|group| folders(group.join("src")));
+    let protocols = folders(root().join("crates/labs")).flat_map(|group| folders(group.join("src")));
     let names = protocols.filter_map(|path| Some(path.file_name()?.to_str()?.to_owned()));
     names.filter(|name| !WORDS.contains(&name.as_str())).collect()
 }
 
-/// Returns the names of the crates in `crates/protocols`, without the `netsplit_` prefix.
+/// Returns the names of the crates in `crates/labs`, without the `netsplit_` prefix.
 fn protocol_groups() -> &'static [String] {
     static GROUPS: LazyLock<Vec<String>> = LazyLock::new(|| {
-        let entries = fs::read_dir(root().join("crates/protocols")).into_iter().flatten().flatten();
+        let entries = fs::read_dir(root().join("crates/labs")).into_iter().flatten().flatten();
         entries
             .filter(|entry| entry.path().is_dir())
             .filter_map(|entry| entry.file_name().into_string().ok())
@@ -131,7 +131,7 @@ impl Source {
         let steps: Vec<&str> = path.split('/').collect();
         let (layer, within) = match steps[..] {
             ["src", "bin" | "main.rs", ..] | ["crates", "core", "src", "lib.rs"] => ("", &[][..]),
-            ["crates", "protocols", ref within @ ..] => ("protocols", within),
+            ["crates", "labs", ref within @ ..] => ("protocols", within),
             ["crates", "core", "src", layer, ref within @ ..]
             | ["crates", layer, "src", ref within @ ..]
             | ["src", layer, ref within @ ..] => (layer.trim_end_matches(".rs"), within),
