@@ -117,6 +117,11 @@ impl PropertyReport {
         self.halt = Some(reason);
     }
 
+    pub(super) fn is_empty(&self) -> bool {
+        let PropertyReport { found, undecided, story_lines, halt } = self;
+        found.is_empty() && undecided.is_empty() && story_lines.is_empty() && halt.is_none()
+    }
+
     /// Returns the explanation of each violation.
     pub fn violation_lines(&self) -> impl Iterator<Item = &StoryLine> {
         self.found.iter().map(|(_, _, line)| line)

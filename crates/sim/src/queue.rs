@@ -1,11 +1,11 @@
 //! The event queue. Its entries don't depend on message types, so it is compiled once for all protocols.
 
 use super::ids::{Micros, NodeId};
-use std::cmp::Reverse;
+use std::cmp::{Ordering, Reverse};
 use std::collections::BinaryHeap;
 
 /// The event that a queue entry refers to.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum QueuedEvent {
     /// The in-flight message in this slot arrives.
     Flight(u32),
@@ -18,13 +18,28 @@ pub enum QueuedEvent {
 }
 
 /// An event and its due time. `seq` is used to break ties and to detect stale entries.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct QueueEntry {
     /// The due time, in simulated µs.
     pub at: Micros,
     /// A sequence number that increases in order of creation.
     pub seq: u64,
     pub due: QueuedEvent,
+}
+
+/// Orders entries by time and then by `seq`, which no two events share.
+impl Ord for QueueEntry {
+    fn cmp(&self, other: &Self) -> Ordering {
+        // One wide comparison needs no branch, and a processor can't predict the branches in a heap.
+        let key = |entry: &Self| u128::from(entry.at) << 64 | u128::from(entry.seq);
+        key(self).cmp(&key(other))
+    }
+}
+
+impl PartialOrd for QueueEntry {
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
 }
 
 /// A priority queue of events, ordered by due time.

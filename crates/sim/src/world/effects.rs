@@ -69,7 +69,9 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             |world, (operation, outcome)| world.end_operation(operation, outcome),
         );
         let told = self.check_properties(node, begun);
-        if let Some(trace) = trace {
+        if let Some(trace) = trace
+            && !(told.is_empty() && self.protocol.pending_effects().lines.is_empty())
+        {
             let (when, inputs, event) = (self.when(), self.inputs, Some(self.events));
             for line in self.protocol.pending_effects().lines.drain(..).chain(told) {
                 trace.push_story(StoryRecord { when, inputs, event, node: Some(node), line });
@@ -95,10 +97,12 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
 
     /// Hands a node's outgoing messages to the network.
     fn send_all(&mut self, from: NodeId, trace: &mut OptionalTrace) {
+        if self.protocol.pending_effects().receivers.is_empty() {
+            return;
+        }
         let mut receivers = std::mem::take(&mut self.protocol.pending_effects().receivers);
-        let mut clock = None;
+        let clock = Rc::new(self.nodes[from.index()].clock.clone());
         for (nth, to) in receivers.iter().enumerate() {
-            let clock = clock.get_or_insert_with(|| Rc::new(self.nodes[from.index()].clock.clone()));
             self.send(from, *to, nth, clock.clone(), trace);
         }
         receivers.clear();
@@ -144,6 +148,11 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         };
         self.protocol.check_after_event(moment, asked, &mut report);
         self.protocol.pending_effects().ended = ended;
+        if report.is_empty() { Vec::new() } else { self.record_findings(report) }
+    }
+
+    #[cold]
+    fn record_findings(&mut self, report: PropertyReport) -> Vec<StoryLine> {
         if report.halt.is_some() {
             self.halt_reason = report.halt;
         }
