@@ -4,8 +4,8 @@
 mod page;
 mod platform;
 
-use netsplit_core::search::{self, Job};
-use netsplit_core::{labs, languages};
+use netsplit_catalogue::{labs, languages, resolve};
+use netsplit_engine::search::Job;
 use page::App;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -28,8 +28,8 @@ pub async fn start(root: web_sys::Element, language: String) {
 async fn begin(job: Vec<u8>) -> Option<platform::Work> {
     let (language, job): (String, Job) = postcard::from_bytes(&job).ok()?;
     let _ = languages::learn(&language).await;
-    labs::load(&job.lab()?).await.ok()?;
-    let mut session = search::BEGIN.load().await.ok()?(job);
+    labs::load(&resolve::lab_id(&job)?).await.ok()?;
+    let mut session = resolve::BEGIN.load().await.ok()?(job);
     Some(Box::new(move |enough| {
         let update = session.work(enough);
         let told = postcard::to_allocvec(&update).expect("an update is plain data, which postcard can write");

@@ -1,4 +1,4 @@
-// Loads the page's lazy parts when the main module asks for them (crates/core/src/lazy.rs). The build appends the list of files for each
+// Loads the page's lazy parts when the main module asks for them (crates/catalogue/src/lazy.rs). The build appends the list of files for each
 // part (xtask/src/modules.rs).
 import { initSync } from "./{module}.js";
 

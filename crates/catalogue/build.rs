@@ -123,13 +123,11 @@ fn parts_with<'a>(file: &'a str, protocols: &BTreeSet<String>) -> Vec<&'a str> {
         }
         ["crates", "kit", "src", "glossary"] => vec!["words"],
         ["crates", "practice", "src", "course", ..] | ["src", "page", "courses", ..] => vec!["courses"],
-        ["crates", "practice", ..]
-        | ["crates", "draw", "src", "practice", ..]
-        | ["src", "page", "practice" | "exam" | "homework", ..] => vec!["practice"],
+        ["crates", "practice", ..] | ["src", "page", "practice" | "exam" | "homework", ..] => {
+            vec!["practice"]
+        }
         ["crates", "playground", ..] | ["src", "page", "playground", ..] => vec!["playground"],
-        ["crates", "own-runs", ..]
-        | ["crates", "draw", "src", "own_runs", ..]
-        | ["src", "page", "own_runs", ..] => vec!["own_runs"],
+        ["crates", "own-runs" | "own-runs-draw", ..] | ["src", "page", "own_runs", ..] => vec!["own_runs"],
         // The page never downloads this part.
         ["src", "bin", ..] => vec!["command_line"],
         _ => vec!["page"],

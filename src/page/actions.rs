@@ -2,11 +2,11 @@
 //! that explains an armed tool.
 
 use crate::platform;
-use netsplit_core::controls::{
+use netsplit_draw::icons::{self, icon};
+use netsplit_engine::controls::{
     Dialog, Msg, Playback, PlayerHandle, Selection, Tool, primary_protocol_command,
 };
-use netsplit_core::player::Side;
-use netsplit_draw::icons::{self, icon};
+use netsplit_engine::player::Side;
 use netsplit_sim::{Health, Input};
 use netsplit_text::{t, tr};
 use yew::prelude::*;

@@ -6,12 +6,13 @@ use super::lab::{Event, LabPage, Props};
 use super::route_loader::{self, RouteLoadResult};
 use crate::platform;
 use js_sys::{Function, Object, Promise, Reflect};
-use netsplit_core::controls::embed_command::interpret_embed_command;
-use netsplit_core::controls::host_events::EmbedHostEvent;
-use netsplit_core::lazy::{Lazy, lazy};
-use netsplit_core::player::Player;
-use netsplit_core::scenario::route::{self, Route};
-use netsplit_core::{labs, languages};
+use netsplit_catalogue::lazy::{Lazy, lazy};
+use netsplit_catalogue::route::{self, Route};
+use netsplit_catalogue::{labs, languages};
+use netsplit_engine::controls::host_events::EmbedHostEvent;
+use netsplit_engine::player::Player;
+use netsplit_lessons::embed_command::interpret_embed_command;
+use netsplit_playground::Program;
 use netsplit_sim::{Label, parse_fixed_point};
 use netsplit_text::t;
 use std::cell::OnceCell;
@@ -96,7 +97,7 @@ pub async fn embed(
         RouteLoadResult::Refused(why) => return Err(JsError::new(&why)),
     };
     if let Route::Lab(run) = &route
-        && let Some(why) = labs::find(&run.lab).and_then(|lab| lab.program()?.load_error.as_ref())
+        && let Some(why) = labs::find(&run.lab).and_then(|lab| Program::of(lab)?.load_error.as_ref())
     {
         return Err(JsError::new(&t!("This protocol can't be loaded. {why}", why = why.plain_text(&[]))));
     }
@@ -208,7 +209,7 @@ fn said(told: &EmbedHostEvent<'_>) -> (&'static str, Object) {
 
 fn state(player: &Player) -> Object {
     object([
-        ("lab", player.lab().card().id.into()),
+        ("lab", player.lab().short_id().into()),
         // The seed is a string because it can exceed the precision of a JavaScript number.
         ("seed", player.current_branch().setup.seed.to_string().into()),
         ("time", ms(player.current_instant().at)),

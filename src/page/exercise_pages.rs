@@ -2,8 +2,8 @@
 //! part, and this one entry keeps the main module small.
 
 use super::{exam, homework, practice};
-use netsplit_core::lazy::{Lazy, LoadFuture, lazy};
-use netsplit_core::scenario::route::Route;
+use netsplit_catalogue::lazy::{Lazy, LoadFuture, lazy};
+use netsplit_catalogue::route::Route;
 use std::rc::Rc;
 use yew::Html;
 

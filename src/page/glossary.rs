@@ -3,10 +3,10 @@
 use super::find::term_anchor_id;
 use super::header::page_header;
 use crate::platform;
-use netsplit_core::labs::find::plain;
-use netsplit_core::labs::{self, Card};
-use netsplit_core::lazy::{Lazy, lazy};
-use netsplit_core::scenario::route::Route;
+use netsplit_catalogue::labs::find::plain;
+use netsplit_catalogue::labs::{self, Card};
+use netsplit_catalogue::lazy::{Lazy, lazy};
+use netsplit_catalogue::route::Route;
 use netsplit_draw::words::head;
 use netsplit_sim::SortedMap;
 use netsplit_text::{t, tr};
@@ -30,7 +30,7 @@ struct Entry {
 fn entries() -> Vec<Entry> {
     let mut entries: SortedMap<[String; 2], Entry> = SortedMap::default();
     for lab in labs::cards() {
-        for (word, about) in lab.words() {
+        for (word, about) in labs::words_of(lab) {
             let key = [plain(head(word)), word.to_lowercase()];
             if let Some(entry) = entries.get_mut(&key) {
                 entry.labs.push(lab);

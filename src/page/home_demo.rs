@@ -5,14 +5,15 @@ use super::lazy_view::load_error_view;
 use super::memo::memo_view_by_version;
 use super::stage::{StageProps, stage_view};
 use crate::platform::{self, FrameLoop, SizeObserver, VisibilityObserver};
-use netsplit_core::controls::{AdvanceOutcome, Msg, Playback, PlayerHandle, Tool};
-use netsplit_core::labs::{self, Card};
-use netsplit_core::lazy::LoadError;
-use netsplit_core::player::{Player, Side, StepSize, StopReason};
-use netsplit_core::scenario::route;
+use netsplit_catalogue::labs::{self, Card};
+use netsplit_catalogue::lazy::LoadError;
+use netsplit_catalogue::{resolve, route};
 use netsplit_draw::icons::{self, icon};
 use netsplit_draw::numbers::clock;
 use netsplit_draw::stage::look::Highlights;
+use netsplit_engine::controls::{AdvanceOutcome, Msg, Playback, PlayerHandle, Tool};
+use netsplit_engine::player::{Player, Side, StepSize, StopReason};
+use netsplit_engine::scenario::preset;
 use netsplit_sim::{StagePosition, format_decimal};
 use netsplit_text::t;
 use std::rc::Rc;
@@ -229,8 +230,8 @@ fn play(wanted: bool, ctx: &Context<HomePageDemo>) -> Html {
 impl Run {
     /// Creates a new run, advanced to the demo's opening milestone.
     fn begin(wanted: bool) -> Option<Run> {
-        let scenario = route::from_scene(labs::find(demo_lab().id)?, SCENE.0).ok()?;
-        let (mut player, _) = Player::from_scenario(&scenario).ok()?;
+        let scenario = preset::from_scene(labs::find(demo_lab().id)?, SCENE.0).ok()?;
+        let (mut player, _) = resolve::player(&scenario).ok()?;
         let there = |player: &Player| {
             player.latest_story_line().is_some_and(|line| line.line.has_id_or_milestone(SCENE.1))
         };

@@ -1,8 +1,8 @@
 //! Keyboard shortcuts. Decides whether a key press is meant for the page and, if so, maps it to a message.
 
 use crate::platform::{self, Listener};
-use netsplit_core::controls::keys::{KeyPress, msg_for_key};
-use netsplit_core::controls::{LessonAction, Msg, PlayerHandle, Selection};
+use netsplit_engine::controls::keys::{KeyPress, msg_for_key};
+use netsplit_engine::controls::{LessonAction, Msg, PlayerHandle, Selection};
 use yew::html::Scope;
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 //! `static/words.js`).
 
 use crate::platform;
-use netsplit_core::languages;
+use netsplit_catalogue::languages;
 use netsplit_draw::icons::{self, icon};
 use netsplit_text::{spoken, t};
 use web_sys::HtmlSelectElement;

@@ -1,6 +1,6 @@
 //! Views whose code is loaded when they are first rendered.
 
-use netsplit_core::lazy::{Lazy, LoadError, LoadFuture};
+use netsplit_catalogue::lazy::{Lazy, LoadError, LoadFuture};
 use netsplit_text::t;
 use std::any::Any;
 use std::rc::Rc;

@@ -3,12 +3,12 @@
 
 use super::header::page_header;
 use crate::platform;
-use netsplit_core::labs;
-use netsplit_core::lazy::{Lazy, lazy};
-use netsplit_core::partition_comparison::{
+use netsplit_catalogue::labs;
+use netsplit_catalogue::lazy::{Lazy, lazy};
+use netsplit_catalogue::partition_comparison::{
     Answer, BEFORE, ONE, PartitionResult, STRATEGIES, Strategy, TWO, WritesOutcome,
 };
-use netsplit_core::scenario::route::{self, Route};
+use netsplit_catalogue::route::{self, Route};
 use netsplit_text::{t, tr};
 use std::rc::Rc;
 use yew::platform::spawn_local;

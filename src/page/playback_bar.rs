@@ -2,11 +2,11 @@
 //! selector.
 
 use super::memo::memo_view_by_version;
-use netsplit_core::controls::{Msg, Playback, PlayerHandle, describe_pruned_history};
-use netsplit_core::player::{Player, SpeedMode, StepSize};
 use netsplit_draw::class::class;
 use netsplit_draw::icons::{self, icon};
 use netsplit_draw::numbers::{clock, fixed, number, shown};
+use netsplit_engine::controls::{Msg, Playback, PlayerHandle, describe_pruned_history};
+use netsplit_engine::player::{Player, SpeedMode, StepSize};
 use netsplit_sim::format_decimal;
 use netsplit_text::t;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -252,7 +252,7 @@ fn branches(player: &Player, dispatch: &Callback<Msg>) -> Html {
         let chosen = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
         Msg::Branch(usize::try_from(chosen).unwrap_or_default())
     });
-    let option = |(i, branch): (usize, &netsplit_core::player::Branch)| {
+    let option = |(i, branch): (usize, &netsplit_engine::player::Branch)| {
         html! { <option key={i} data-branch={branch.name.clone()} selected={i == player.current_branch_index()}>{ branch.name.clone() }</option> }
     };
     html! {

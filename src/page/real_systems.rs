@@ -3,11 +3,11 @@
 
 use super::header::page_header;
 use crate::platform;
-use netsplit_core::labs::systems::about::ABOUT;
-use netsplit_core::labs::systems::names::{NAMES, Name};
-use netsplit_core::labs::systems::{Piece, pieces};
-use netsplit_core::lazy::{Lazy, lazy};
-use netsplit_core::scenario::route::Route;
+use netsplit_catalogue::labs::systems::about::ABOUT;
+use netsplit_catalogue::labs::systems::names::{NAMES, Name};
+use netsplit_catalogue::labs::systems::{Piece, pieces};
+use netsplit_catalogue::lazy::{Lazy, lazy};
+use netsplit_catalogue::route::Route;
 use netsplit_text::{t, tr};
 use std::rc::Rc;
 use yew::prelude::*;

@@ -3,10 +3,10 @@
 use super::exercise_pages::PREPARE_EXERCISES;
 use super::lesson::{LOAD_LESSON, OPEN_LESSON};
 use super::playground::FETCH_CODE;
-use netsplit_core::lazy::LoadError;
-use netsplit_core::scenario::playground;
-use netsplit_core::scenario::route::{self, Route};
-use netsplit_core::{labs, languages};
+use netsplit_catalogue::lazy::LoadError;
+use netsplit_catalogue::route::{self, Route};
+use netsplit_catalogue::scenario::playground;
+use netsplit_catalogue::{labs, languages};
 
 /// The result of resolving an address.
 pub enum RouteLoadResult {

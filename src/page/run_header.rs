@@ -4,9 +4,9 @@ use super::header::{HeaderExtras, header_view};
 use super::playback_bar::speed_control_view;
 use super::presentation::presenter_buttons_view;
 use crate::platform;
-use netsplit_core::controls::{Dialog, Msg};
-use netsplit_core::player::{Player, StepSize};
 use netsplit_draw::icons::{self, icon};
+use netsplit_engine::controls::{Dialog, Msg};
+use netsplit_engine::player::{Player, StepSize};
 use netsplit_text::t;
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! Tracks which challenges have been solved in this browser.
 
 use crate::platform;
-use netsplit_core::controls::current_challenge;
-use netsplit_core::player::Player;
+use netsplit_engine::controls::current_challenge;
+use netsplit_engine::player::Player;
 
 /// The storage key for solved challenges, which are saved as space-separated `lab/challenge` ids.
 const SOLVED: &str = "netsplit.solved";

@@ -1,8 +1,8 @@
 //! Warnings about the settings. They appear below the stage so that they don't cover any nodes.
 
 use super::memo::memo_view_by_version;
-use netsplit_core::controls::Playback;
-use netsplit_core::player::{Player, Side};
+use netsplit_engine::controls::Playback;
+use netsplit_engine::player::{Player, Side};
 use yew::prelude::*;
 
 /// Renders one line per warning. Any text after a colon is hidden until the line is expanded.

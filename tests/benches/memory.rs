@@ -2,8 +2,9 @@
 //! ids after `--`. Each lab runs for 90 simulated minutes with its default settings, and for 15 minutes at
 //! its maximum request rate.
 
-use netsplit_core::labs::{self, Lab, Settings};
-use netsplit_core::player::{Player, Setup};
+use netsplit_catalogue::labs;
+use netsplit_engine::lab::{Lab, Settings};
+use netsplit_engine::player::{Player, Setup};
 use netsplit_sim::Micros;
 use stats_alloc::{INSTRUMENTED_SYSTEM, Region, StatsAlloc};
 use std::alloc::System;

@@ -1,11 +1,12 @@
 //! Benchmarks the simulator on an idle and a busy five-node Raft cluster: `cargo bench`.
 
 use criterion::{BatchSize, Criterion, Throughput, criterion_group, criterion_main};
+use netsplit_catalogue::scenario::link;
+use netsplit_catalogue::{labs, resolve};
 use netsplit_consensus::raft::{Config, Raft};
-use netsplit_core::labs;
-use netsplit_core::player::{Player, Setup};
-use netsplit_core::scenario::{Scenario, link};
-use netsplit_core::search::{Search, SearchQuestion};
+use netsplit_engine::player::{Player, Setup};
+use netsplit_engine::scenario::Scenario;
+use netsplit_engine::search::SearchQuestion;
 use netsplit_sim::{Micros, NetworkConfig, Sim, Trace, When, World};
 use std::hint::black_box;
 
@@ -62,7 +63,7 @@ fn short_runs(c: &mut Criterion) {
     });
     let run = link::encode(&Scenario { lab: "raft".to_owned(), seed: 1, ..Scenario::default() });
     let question = SearchQuestion { run, from_shown: false, any_fault: false, seed: 1 };
-    let search = Search::new(&question).expect("a question that can be asked");
+    let search = resolve::search(&question).expect("a question that can be asked");
     group.bench_function("schedule of 5 s", |b| {
         let mut run = 0;
         b.iter(|| {

@@ -2,8 +2,9 @@
 //! most logarithmically with the number of nodes.
 
 use criterion::{BatchSize, BenchmarkId, Criterion, Throughput, criterion_group, criterion_main};
-use netsplit_core::labs::{self, Settings};
-use netsplit_core::player::{Player, Setup};
+use netsplit_catalogue::labs;
+use netsplit_engine::lab::Settings;
+use netsplit_engine::player::{Player, Setup};
 use netsplit_sim::{Input, Micros, NodeId, NodeSet, Sim, When};
 use std::hint::black_box;
 

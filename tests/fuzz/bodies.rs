@@ -3,15 +3,15 @@
 //! Input must never cause a panic. Anything that parses must survive a round trip through writing and
 //! parsing, and anything that passes validation must open and run.
 
-use netsplit_checkers::events;
+use netsplit_catalogue::route::{self, Route};
+use netsplit_catalogue::scenario::problems::problems;
+use netsplit_catalogue::scenario::{file, link};
+use netsplit_catalogue::{labs, resolve};
 use netsplit_checkers::linearizability::{self, Judged};
-use netsplit_checkers::{sequential, sessions};
-use netsplit_core::labs::{self, Lab};
-use netsplit_core::player::Player;
-use netsplit_core::scenario::problems::problems;
-use netsplit_core::scenario::route::{self, Route};
-use netsplit_core::scenario::text::InputFormat;
-use netsplit_core::scenario::{Scenario, file, link};
+use netsplit_checkers::{events, sequential, sessions};
+use netsplit_engine::lab::Lab;
+use netsplit_engine::scenario::text::InputFormat;
+use netsplit_engine::scenario::{Scenario, payload};
 use netsplit_kit::model::Model;
 use netsplit_sim::{Micros, When};
 
@@ -27,11 +27,11 @@ pub fn link(data: &[u8]) {
         let _ = link::decode(text);
         let _ = route::parse(text);
     }
-    let payload = link::encode_with_checksum(data.to_vec());
+    let payload = payload::encode_with_checksum(data.to_vec());
     let Ok(scenario) = link::decode(&payload) else { return };
     let again = link::decode(&link::encode(&scenario));
     assert_eq!(again.as_ref(), Ok(&scenario), "a link that is written again says the same");
-    if scenario.check().is_ok() {
+    if resolve::check(&scenario).is_ok() {
         assert!(route::parse(&format!("#/m/{payload}")).is_ok(), "a link that can be opened has an address");
         play(&scenario);
     }
@@ -93,7 +93,7 @@ const CONFIGURATIONS: u64 = 500;
 fn play(scenario: &Scenario) {
     let near = |when: When| When { at: when.at.min(TIME), events: when.events.min(EVENTS) };
     let scenario = Scenario { shown: near(scenario.shown), ..scenario.clone() };
-    let (mut player, _) = Player::from_scenario(&scenario).expect("it passed its checks");
+    let (mut player, _) = resolve::player(&scenario).expect("it passed its checks");
     player.seek(When { at: TIME, events: EVENTS });
     let digest = player.world().digest();
     let when = player.current_instant();
@@ -154,7 +154,7 @@ fn written(scenario: &Scenario) -> Vec<u8> {
 
 /// Returns a scenario's link payload without its checksum.
 fn content(scenario: &Scenario) -> Vec<u8> {
-    link::decode_checked(&link::encode(scenario)).expect("a link of ours can be read")
+    payload::decode_checked(&link::encode(scenario)).expect("a link of ours can be read")
 }
 
 /// One example of each kind of input.

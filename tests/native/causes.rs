@@ -2,9 +2,9 @@
 
 use crate::command_line::stdout;
 use crate::labs::support::{assert_says, lab, scripted};
-use netsplit_core::controls::host_events::{EmbedHostEvent, EmbedHostReporter};
-use netsplit_core::controls::{Msg, Notice, Playback};
-use netsplit_core::player::{Player, Setup, Side};
+use netsplit_engine::controls::host_events::{EmbedHostEvent, EmbedHostReporter};
+use netsplit_engine::controls::{Msg, Notice, Playback};
+use netsplit_engine::player::{Player, Setup, Side};
 use netsplit_kit::script::{drift, kill, restart, set};
 use netsplit_sim::{Cause, Input, MS, NodeId};
 use serde_json::{Value, json};

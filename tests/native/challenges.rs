@@ -1,10 +1,13 @@
 //! Tests that every challenge can be solved exactly at par, and that no step of a solution can be left out.
 
 use crate::labs::support::chosen_labs;
-use netsplit_core::labs::{Lab, find};
-use netsplit_core::player::{Player, StopReason};
-use netsplit_core::scenario::{Goal, Scenario, file, link, route};
-use netsplit_core::search::{Failure, Search, SearchQuestion, Shrinker};
+use netsplit_catalogue::labs::find;
+use netsplit_catalogue::scenario::{file, link};
+use netsplit_catalogue::{resolve, route};
+use netsplit_engine::lab::Lab;
+use netsplit_engine::player::{Player, StopReason};
+use netsplit_engine::scenario::{Goal, Scenario, preset};
+use netsplit_engine::search::{Failure, SearchQuestion, Shrinker};
 use netsplit_kit::lab::{Aim, Challenge, GOAL_TIMEOUT};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, Micros, NodeId};
@@ -24,8 +27,8 @@ fn time_out(server: NodeId) -> Input {
 
 /// Plays a challenge with the given actions. Returns the number of actions used if the goal was reached.
 fn play(lab: &'static Lab, challenge: &Challenge, actions: &[(Micros, Input)]) -> Option<usize> {
-    let scenario = route::from_challenge(lab, challenge.id).expect("the challenge exists");
-    let (mut player, _) = Player::from_scenario(&scenario).expect("a challenge can be opened");
+    let scenario = preset::from_challenge(lab, challenge.id).expect("the challenge exists");
+    let (mut player, _) = resolve::player(&scenario).expect("a challenge can be opened");
     assert_eq!(
         player.goal_progress().map(|now| (now.actions, now.reached)),
         Some((0, None)),
@@ -85,14 +88,14 @@ fn each_solution_reaches_the_goal_and_needs_all_its_actions() {
 fn the_shrinker_matches_but_does_not_beat_par_in_three_raft_challenges() {
     for (id, run) in [("same-term", 4_844), ("lost-write", 1_840), ("commit-rule", 72_822)] {
         let challenge = raft().challenge(id).expect("the challenge exists");
-        let scenario = route::from_challenge(raft(), id).expect("the challenge exists");
+        let scenario = preset::from_challenge(raft(), id).expect("the challenge exists");
         let begun = Scenario {
             shown: scenario.goal.as_ref().expect("it has one").begins(&scenario.inputs),
             ..scenario
         };
         let question =
             SearchQuestion { run: link::encode(&begun), from_shown: true, any_fault: false, seed: 1 };
-        let search = Search::new(&question).expect("a challenge can be searched");
+        let search = resolve::search(&question).expect("a challenge can be searched");
         let shortest = |found: Failure| {
             let mut shrinker = Shrinker::new(&search, &found);
             while shrinker.step() {}
@@ -113,8 +116,8 @@ fn the_shrinker_matches_but_does_not_beat_par_in_three_raft_challenges() {
 #[test]
 fn playing_stops_where_the_goal_is_reached() {
     for challenge in raft().about.challenges {
-        let scenario = route::from_challenge(raft(), challenge.id).expect("the challenge exists");
-        let (mut player, _) = Player::from_scenario(&scenario).expect("a challenge can be opened");
+        let scenario = preset::from_challenge(raft(), challenge.id).expect("the challenge exists");
+        let (mut player, _) = resolve::player(&scenario).expect("a challenge can be opened");
         for (at, input) in (challenge.solution)() {
             player.seek_time(at);
             player.act(&input).expect("a solution's actions are valid");
@@ -135,8 +138,8 @@ fn playing_stops_where_the_goal_is_reached() {
 #[test]
 fn the_action_count_follows_undo_seeking_and_branches() {
     let challenge = raft().challenge("same-term").expect("the challenge exists");
-    let scenario = route::from_challenge(raft(), challenge.id).expect("the challenge exists");
-    let (mut player, _) = Player::from_scenario(&scenario).expect("a challenge can be opened");
+    let scenario = preset::from_challenge(raft(), challenge.id).expect("the challenge exists");
+    let (mut player, _) = resolve::player(&scenario).expect("a challenge can be opened");
     let actions = |player: &Player| player.goal_progress().expect("it has a goal").actions;
     player.seek_time(500 * MS);
     player.act(&time_out(N2)).expect("it can be done");
@@ -155,9 +158,9 @@ fn the_action_count_follows_undo_seeking_and_branches() {
 
 #[test]
 fn acting_before_the_given_inputs_are_done_drops_the_goal() {
-    let scenario = route::from_challenge(raft(), "lost-write").expect("the challenge exists");
+    let scenario = preset::from_challenge(raft(), "lost-write").expect("the challenge exists");
     assert_eq!(scenario.goal.as_ref().map(|goal| goal.given), Some(1));
-    let (mut player, _) = Player::from_scenario(&scenario).expect("a challenge can be opened");
+    let (mut player, _) = resolve::player(&scenario).expect("a challenge can be opened");
     assert_eq!(player.current_instant().at, 100 * MS, "it begins when all that is given is done");
     player.seek_time(50 * MS);
     player.act(&time_out(N5)).expect("it can be done");
@@ -169,8 +172,8 @@ fn acting_before_the_given_inputs_are_done_drops_the_goal() {
 #[test]
 fn a_goal_is_preserved_in_links_and_files() {
     let challenge = raft().challenge("lost-write").expect("the challenge exists");
-    let scenario = route::from_challenge(raft(), challenge.id).expect("the challenge exists");
-    let (mut player, _) = Player::from_scenario(&scenario).expect("a challenge can be opened");
+    let scenario = preset::from_challenge(raft(), challenge.id).expect("the challenge exists");
+    let (mut player, _) = resolve::player(&scenario).expect("a challenge can be opened");
     for (at, input) in (challenge.solution)() {
         player.seek_time(at);
         player.act(&input).expect("a solution's actions are valid");
@@ -179,7 +182,7 @@ fn a_goal_is_preserved_in_links_and_files() {
     let shared = Scenario { caption: "<b>Mine</b>".to_owned(), ..player.to_scenario() };
     let opened = link::decode(&link::encode(&shared)).expect("our own link");
     assert_eq!(opened, shared);
-    let (theirs, faithful) = Player::from_scenario(&opened).expect("it fits");
+    let (theirs, faithful) = resolve::player(&opened).expect("it fits");
     assert!(faithful);
     assert_eq!(theirs.goal_progress(), player.goal_progress());
     let text = file::write(&shared).expect("it fits its lab");
@@ -222,7 +225,7 @@ fn an_invalid_goal_is_rejected_with_the_valid_options() {
         assert!(said.contains(found) && said.contains(remedy), "{said}");
     }
     let long = Scenario { lab: "raft".to_owned(), caption: "é".repeat(281), ..Scenario::default() };
-    let said = long.check().err().map(|why| why.to_string()).expect("it is too long");
+    let said = resolve::check(&long).err().map(|why| why.to_string()).expect("it is too long");
     assert!(said.contains("caption has 281 ") && said.contains("280"), "{said}");
     let refused = route::parse("#/raft?challenge=nope").expect_err("there is none").to_string();
     assert!(
@@ -267,7 +270,7 @@ fn the_list_of_pars_is_up_to_date() {
         let line = |challenge: &Challenge| format!("{}/{} {}\n", lab.about.id, challenge.id, challenge.par());
         lab.about.challenges.iter().map(line).collect::<String>()
     };
-    let pars: String = netsplit_core::labs::all().into_iter().map(lines).collect();
-    let differs = crate::golden_files::difference("crates/core/src/labs/pars.txt", &pars);
+    let pars: String = netsplit_catalogue::labs::all().into_iter().map(lines).collect();
+    let differs = crate::golden_files::difference("crates/catalogue/src/labs/pars.txt", &pars);
     crate::golden_files::assert_unchanged(differs.as_slice(), "challenges");
 }

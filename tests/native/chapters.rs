@@ -1,9 +1,8 @@
 //! Checks the chapters in `static/chapters` against the labs that they describe.
 
 use crate::golden_files;
-use netsplit_core::labs;
-use netsplit_core::player::Player;
-use netsplit_core::scenario::route::{self, Route};
+use netsplit_catalogue::route::{self, Route};
+use netsplit_catalogue::{labs, resolve};
 use netsplit_draw::export::{FigureContent, FigureOptions, svg};
 use netsplit_lesson_format::{Chapter, Element, Inline, read_chapter};
 
@@ -77,7 +76,7 @@ fn the_stills_of_all_figures_are_up_to_date() {
                 Ok(Route::Lab(scenario)) => scenario,
                 other => panic!("{address}: {other:?}"),
             };
-            let (player, _) = Player::from_scenario(&scenario).expect("the route has checked the scenario");
+            let (player, _) = resolve::player(&scenario).expect("the route has checked the scenario");
             let still = svg(&player, &options).expect("a stage can be drawn").svg;
             differences.extend(golden_files::difference(&chapter.still_path(number), &still));
         }

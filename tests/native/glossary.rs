@@ -1,6 +1,6 @@
 //! Checks that the glossary is consistent across labs and covers every term that the lessons emphasise.
 
-use netsplit_core::{labs, lesson};
+use netsplit_catalogue::{labs, lessons};
 use netsplit_lesson_format::{Action, Block, Inline};
 use std::collections::BTreeMap;
 
@@ -12,12 +12,12 @@ fn every_term_has_a_single_definition_across_labs() {
     let mut known: BTreeMap<String, (&str, &str)> = BTreeMap::new();
     for lab in labs::all() {
         let id = lab.about.id;
-        let mut own: Vec<String> = lab.words().iter().map(|(word, _)| word.to_lowercase()).collect();
+        let mut own: Vec<String> = labs::words_of(lab).iter().map(|(word, _)| word.to_lowercase()).collect();
         own.sort();
         let count = own.len();
         own.dedup();
         assert_eq!(own.len(), count, "{id} defines a word twice");
-        for (word, about) in lab.words() {
+        for (word, about) in labs::words_of(lab) {
             let (other, before) = known.entry(word.to_lowercase()).or_insert((id, about));
             assert_eq!(before, about, "`{word}` means something else in {id} than in {other}");
         }
@@ -31,10 +31,10 @@ fn every_term_has_a_single_definition_across_labs() {
 #[test]
 fn emphasised_terms_in_lessons_match_a_glossary_word() {
     let mut unknown = Vec::new();
-    for id in lesson::ids() {
-        let lesson = lesson::find(id).expect("it was compiled");
+    for id in lessons::ids() {
+        let lesson = lessons::find(id).expect("it was compiled");
         let lab = labs::find(&lesson.lab).expect("lessons are checked");
-        let words: Vec<String> = lab.words().iter().map(|(word, _)| word.to_lowercase()).collect();
+        let words: Vec<String> = labs::words_of(lab).iter().map(|(word, _)| word.to_lowercase()).collect();
         let is_a_rule = |term: &str| lab.params().any(|param| param.rule && param.label == term);
         let lines = lesson.steps.iter().flat_map(|step| &step.moves).filter_map(|one| match &one.what {
             Action::Say(Block::Paragraph(line)) => Some(line),

@@ -1,11 +1,11 @@
 //! Checks the consistency checkers against a brute-force search of all orders, on every small history.
 
+use netsplit_catalogue::labs;
 use netsplit_checkers::clients::judge_operations;
 use netsplit_checkers::history::{History, Op};
 use netsplit_checkers::linearizability::{self, Judged};
 use netsplit_checkers::sequential;
-use netsplit_core::labs;
-use netsplit_core::search::schedule::Plan;
+use netsplit_engine::search::schedule::Plan;
 use netsplit_kit::lab::Faults;
 use netsplit_kit::linearizability_monitor::{Finding, LinearizabilityMonitor};
 use netsplit_kit::model::{Answer, Call, Datum, Model, State};

@@ -2,11 +2,11 @@
 //! files.
 
 use crate::random_histories::{self, Shape};
+use netsplit_catalogue::labs;
 use netsplit_checkers::clients::judge_operations;
 use netsplit_checkers::events::{self, FailedCas, Unreadable};
 use netsplit_checkers::linearizability::{self, Judged};
 use netsplit_checkers::{sequential, sessions};
-use netsplit_core::labs;
 use netsplit_kit::items::Items;
 use netsplit_kit::model::Model;
 use netsplit_sim::{MS, PropertyStatus, When};

@@ -1,8 +1,8 @@
 //! Checks that the language never affects a simulation, and that translated scenes contain no English.
 
-use netsplit_core::labs::{self, Lab};
-use netsplit_core::languages;
-use netsplit_core::scenario::transcript;
+use netsplit_catalogue::{labs, languages};
+use netsplit_engine::lab::{Lab, Settings};
+use netsplit_engine::scenario::transcript;
 use netsplit_kit::lab::Scene;
 use netsplit_sim::{Frame, InspectorField, RunOutcome, Trace, When};
 
@@ -26,8 +26,7 @@ struct End {
 }
 
 fn play(lab: &'static Lab, scene: &'static Scene) -> End {
-    let settings: labs::Settings =
-        scene.settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
+    let settings: Settings = scene.settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
     let mut world = lab.build(&settings, scene.seed).expect("a scene's settings can be");
     let mut trace = Trace::default();
     let run = |world: &mut dyn netsplit_sim::Sim, until, trace: &mut Trace| {

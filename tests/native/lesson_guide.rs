@@ -1,8 +1,8 @@
 //! Tests how lessons cope with unexpected actions by the reader.
 
 use crate::long_runs::hasty;
-use netsplit_core::lesson::{self, Answer, Guide, OffScript, Preview, State, check, handout, transcript};
-use netsplit_core::player::{Player, SpeedMode, StopReason, start_slice, stop_slicing};
+use netsplit_engine::player::{Player, SpeedMode, StopReason, start_slice, stop_slicing};
+use netsplit_lessons::{Answer, Guide, OffScript, Preview, State, check, handout, transcript};
 use netsplit_sim::{Health, Input, NodeId};
 use std::rc::Rc;
 
@@ -21,7 +21,7 @@ fn begin() -> (Guide, Player) {
 fn begin_with(text: &str) -> (Guide, Player) {
     let (lesson, problems) = netsplit_lesson_format::read(text);
     assert_eq!(problems, []);
-    let mut player = lesson::player(&lesson).expect("the lab is there");
+    let mut player = netsplit_lessons::player(&lesson).expect("the lab is there");
     let guide = Guide::begin(Rc::new(lesson), &mut player);
     (guide, player)
 }
@@ -105,7 +105,7 @@ fn a_lesson_that_cannot_continue_says_why() {
     }
     let before = (player.current_instant(), player.current_branch_index(), player.digest());
     let why = guide.can_continue_from_here(&player).expect_err("two of five are no majority");
-    assert!(lesson::plain(&why).starts_with("Nobody leads without n"), "{why:?}");
+    assert!(netsplit_lessons::plain(&why).starts_with("Nobody leads without n"), "{why:?}");
     assert_eq!(
         (player.current_instant(), player.current_branch_index(), player.digest()),
         before,
@@ -135,7 +135,7 @@ fn picking_a_node_as_the_answer_gives_immediate_feedback() {
         let said = if right { format!("Yes, {name}.") } else { format!("No, {name}.") };
         let judged = |guide: &Guide, player: &Player| {
             let (judged, words) = guide.feedback(player).expect("it was answered");
-            (judged, lesson::plain(&words))
+            (judged, netsplit_lessons::plain(&words))
         };
         assert_eq!(judged(&guide, &player), (right, said.clone()), "known before it is seen");
         watch(&mut guide, &mut player);
@@ -216,7 +216,7 @@ fn the_summary_is_shown_part_by_part_after_the_last_step() {
         assert_eq!((guide.summary().len(), guide.step()), (shown, 2));
     }
     let lesson = guide.lesson().clone();
-    let player = lesson::player(&lesson).expect("the lab is there");
+    let player = netsplit_lessons::player(&lesson).expect("the lab is there");
     let printed = transcript::print(lesson, player);
     let wanted = "Summary\n  * Leader: it leads.\n\nQuestion\n  Who leads?\n\nAnswer\n  The set {leader}.\n";
     assert!(printed.contains(wanted), "{printed}");
@@ -267,7 +267,7 @@ fn long_waits_are_skipped_in_slices_with_the_same_result() {
     };
     let whole = play(begin_with(&text));
     let lesson = netsplit_lesson_format::read(&text).0;
-    let mut player = lesson::player(&lesson).expect("the lab is there");
+    let mut player = netsplit_lessons::player(&lesson).expect("the lab is there");
     start_slice(hasty);
     let sliced = play((Guide::begin_in_slices(Rc::new(lesson), &mut player), player));
     stop_slicing();
@@ -287,7 +287,8 @@ fn a_handout_that_is_made_in_slices_has_the_same_sheets() {
             sheet.asked.map(|asked| (asked.answer.told, asked.answer.said, asked.answer.figure)),
         )
     };
-    let [mut player, mut other] = [(); 2].map(|()| lesson::player(&lesson).expect("the lab is there"));
+    let [mut player, mut other] =
+        [(); 2].map(|()| netsplit_lessons::player(&lesson).expect("the lab is there"));
     let whole: Vec<_> =
         handout::sheets(lesson.clone(), &mut other, digest).into_iter().map(contents).collect();
     start_slice(hasty);

@@ -6,11 +6,10 @@
 use crate::golden_files;
 use crate::labs::support::chosen_labs;
 use crate::wordless::speak_without_words;
-use netsplit_core::languages;
-use netsplit_core::lesson::{self, Guide, State, check, handout, transcript};
-use netsplit_core::player::Player;
-use netsplit_core::scenario::route;
+use netsplit_catalogue::{languages, lessons, route};
+use netsplit_engine::player::Player;
 use netsplit_lesson_format::{Action as Told, Answers, Block, Inline, Lesson, Question};
+use netsplit_lessons::{Guide, State, check, handout, transcript};
 use std::path::PathBuf;
 use std::rc::Rc;
 
@@ -20,7 +19,7 @@ const FRAME: f64 = 1.0 / 60.0;
 /// Returns the IDs of all lessons, restricted to the labs in `LABS` if that is set.
 fn chosen_lessons() -> impl Iterator<Item = &'static str> {
     let is_chosen = |lesson: &Lesson| chosen_labs().iter().any(|lab| lab.about.id == lesson.lab);
-    lesson::ids().filter(move |id| is_chosen(&lesson::find(id).expect("it was compiled")))
+    lessons::ids().filter(move |id| is_chosen(&lessons::find(id).expect("it was compiled")))
 }
 
 fn folder(name: &str) -> PathBuf {
@@ -67,8 +66,8 @@ fn every_lesson_matches_its_golden_transcript() {
     speak_without_words();
     let mut differ = Vec::new();
     for id in chosen_lessons() {
-        let lesson = lesson::find(id).expect("it was compiled");
-        let player = lesson::player(&lesson).unwrap_or_else(|why| panic!("{id}: {why}"));
+        let lesson = lessons::find(id).expect("it was compiled");
+        let player = netsplit_lessons::player(&lesson).unwrap_or_else(|why| panic!("{id}: {why}"));
         let written = transcript::print(blanked(lesson), player);
         assert!(!written.contains("STUCK"), "{id}:\n{written}");
         let lines: Vec<&str> = written.lines().map(str::trim_end).collect();
@@ -87,7 +86,7 @@ fn every_lesson_is_in_the_table_of_contents() {
     let lessons = names.filter(|path| path.extension().is_some_and(|extension| extension == "md"));
     for path in lessons {
         let id = path.file_stem().and_then(|stem| stem.to_str()).expect("lessons are named in plain letters");
-        assert!(lesson::find(id).is_some(), "{id} is not in static/lessons/contents.txt");
+        assert!(lessons::find(id).is_some(), "{id} is not in static/lessons/contents.txt");
     }
 }
 
@@ -111,12 +110,12 @@ fn the_example_in_the_authors_guide_passes_the_lesson_checker() {
 #[ignore = "slow: `cargo xtask test --full` runs it"]
 fn every_handout_has_all_steps_questions_and_answers_of_its_lesson() {
     for id in chosen_lessons() {
-        let lesson = lesson::find(id).expect("it was compiled");
+        let lesson = lessons::find(id).expect("it was compiled");
         let steps = lesson.steps.len();
         let questions = lesson.steps.iter().flat_map(|step| &step.moves);
         let questions =
             questions.filter(|one| matches!(one.what, netsplit_lesson_format::Action::Ask(_))).count();
-        let mut player = lesson::player(&lesson).unwrap_or_else(|why| panic!("{id}: {why}"));
+        let mut player = netsplit_lessons::player(&lesson).unwrap_or_else(|why| panic!("{id}: {why}"));
         let sheets = handout::sheets(lesson, &mut player, |guide, player| (guide.step(), player.digest()));
         assert!(sheets.iter().map(|sheet| sheet.figure.0).eq(0..steps), "{id}");
         let asked: Vec<_> = sheets.iter().filter_map(|sheet| sheet.asked.as_ref()).collect();
@@ -138,8 +137,8 @@ fn left<F>(sheet: &handout::Sheet<F>) -> &F {
 /// Returns the step index and digest at the end of each step of a lesson, along with flags that mark the
 /// steps that ask a question.
 fn course(id: &str) -> (Vec<(usize, u64)>, Vec<bool>) {
-    let lesson = lesson::find(id).expect("it was compiled");
-    let mut player = lesson::player(&lesson).unwrap_or_else(|why| panic!("{id}: {why}"));
+    let lesson = lessons::find(id).expect("it was compiled");
+    let mut player = netsplit_lessons::player(&lesson).unwrap_or_else(|why| panic!("{id}: {why}"));
     let sheets = handout::sheets(lesson, &mut player, |guide, player| (guide.step(), player.digest()));
     sheets.iter().map(|sheet| (*left(sheet), sheet.asked.is_some())).unzip()
 }
@@ -169,8 +168,8 @@ fn lessons_show_text_before_playing_and_new_text_at_least_every_5_seconds() {
     let mut silent = Vec::new();
     // Skip `rumours`, which has ten thousand nodes and takes minutes to play.
     for id in chosen_lessons().filter(|id| *id != "rumours") {
-        let lesson = lesson::find(id).expect("it was compiled");
-        let mut player = lesson::player(&lesson).expect("it can be played");
+        let lesson = lessons::find(id).expect("it was compiled");
+        let mut player = netsplit_lessons::player(&lesson).expect("it can be played");
         let mut guide = Guide::begin(Rc::new(lesson), &mut player);
         while *guide.state() != State::Over {
             let place = format!("{id}, step {}", guide.step() + 1);
@@ -192,7 +191,7 @@ fn every_lesson_has_its_terms_and_a_summary_in_every_language() {
     for (code, _) in languages::names() {
         languages::learn_at_once(code);
         for id in chosen_lessons() {
-            let lesson = lesson::find(id).expect("it was compiled");
+            let lesson = lessons::find(id).expect("it was compiled");
             assert!(!lesson.terms.is_empty(), "{code}: {id} has no line `terms:`");
             assert!(lesson.summary.is_some(), "{code}: {id} has no summary");
         }
@@ -201,12 +200,12 @@ fn every_lesson_has_its_terms_and_a_summary_in_every_language() {
 
 #[test]
 fn translated_lessons_have_the_same_steps_and_states_as_the_english_ones() {
-    let english: Vec<_> = chosen_lessons().map(|id| (id, course(id), lesson::find(id))).collect();
+    let english: Vec<_> = chosen_lessons().map(|id| (id, course(id), lessons::find(id))).collect();
     for (code, _) in languages::names().skip(1) {
         let folder = folder("static/lessons").join(code);
         languages::learn_at_once(code);
         for (id, wanted, original) in &english {
-            assert_ne!(&lesson::find(id), original, "{code}: static/lessons/{code}/{id}.md is missing");
+            assert_ne!(&lessons::find(id), original, "{code}: static/lessons/{code}/{id}.md is missing");
             assert_eq!(&course(id), wanted, "{code}: {id}");
             let text =
                 std::fs::read_to_string(folder.join(id).with_extension("md")).expect("it was compiled");
@@ -234,8 +233,8 @@ fn standard_names_open_the_same_labs_and_lessons_as_the_ids() {
 fn the_right_answers_are_spread_evenly_over_the_positions() {
     // For each number of options, how often each position is the right one.
     let mut counts = [vec![], vec![], vec![0; 2], vec![0; 3], vec![0; 4]];
-    for id in lesson::ids() {
-        let lesson = lesson::find(id).expect("it was compiled");
+    for id in lessons::ids() {
+        let lesson = lessons::find(id).expect("it was compiled");
         for one in lesson.steps.iter().flat_map(|step| &step.moves) {
             if let Told::Ask(Question { answers: Answers::Choose(choices), .. }) = &one.what {
                 let right = choices.iter().position(|choice| choice.right).expect("one answer is right");

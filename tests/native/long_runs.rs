@@ -1,13 +1,13 @@
 //! Tests for runs so long that their early details are discarded. Every instant must remain reachable.
 
-use netsplit_core::controls::{AdvanceOutcome, Msg, Notice, Playback};
-use netsplit_core::labs;
-use netsplit_core::player::{
+use netsplit_catalogue::route::{self, Route};
+use netsplit_catalogue::scenario::link::{decode, encode};
+use netsplit_catalogue::{labs, resolve};
+use netsplit_engine::controls::{AdvanceOutcome, Msg, Notice, Playback};
+use netsplit_engine::player::{
     ActOutcome, Player, Setup, Side, SpeedMode, StepSize, StopReason, start_slice, stop_slicing,
 };
-use netsplit_core::scenario::link::{decode, encode};
-use netsplit_core::scenario::route::{self, Route};
-use netsplit_core::scenario::{EVENTS_MAX, Scenario};
+use netsplit_engine::scenario::{EVENTS_MAX, Scenario};
 use netsplit_sim::*;
 
 const SECOND: Micros = 1_000 * MS;
@@ -129,8 +129,7 @@ fn actions_undo_and_links_work_in_discarded_history() {
     assert!(seen(&thin) == seen(&whole));
     assert_eq!(links[..2], links[2..]);
     for link in &links[..2] {
-        let (_, faithful) =
-            Player::from_scenario(&decode(link).expect("our own link")).expect("our own link");
+        let (_, faithful) = resolve::player(&decode(link).expect("our own link")).expect("our own link");
         assert!(faithful);
     }
 }
@@ -146,7 +145,7 @@ fn inactive_branches_are_compacted_and_restored_on_switching() {
         player.add_run(setup, Vec::new()).expect("valid settings");
         player.seek_time(60 * SECOND);
     }
-    let kept = |branch: &netsplit_core::player::Branch| {
+    let kept = |branch: &netsplit_engine::player::Branch| {
         let events = &branch.whole_run_trace().events;
         events.len() - events.first_kept_index()
     };
@@ -212,7 +211,7 @@ fn a_stuck_run_shows_a_notice_and_resumes_once_messages_have_a_delay() {
 
 fn opened(address: &str) -> Playback {
     let Ok(Route::Lab(scenario)) = route::parse(address) else { panic!("{address} is refused") };
-    Playback::open(&scenario).expect("it was checked when it was parsed")
+    resolve::playback(&scenario).expect("it was checked when it was parsed")
 }
 
 fn error(playback: &Playback) -> &str {
@@ -277,7 +276,7 @@ fn replaying_a_long_recording_reaches_its_target_in_5_to_11_seconds() {
     };
     let mut player = opened("#/raft").player().clone_with_current_branch_only();
     player
-        .play_scenario_as_new_branch(&run, String::new(), When::after_all_events_at(0))
+        .play_scenario_as_new_branch(player.lab(), &run, String::new(), When::after_all_events_at(0))
         .expect("it fits its lab");
     let mut frames = 0;
     while player.current_instant().at < run.shown.at {
@@ -302,7 +301,7 @@ fn a_late_link_to_a_built_in_lab_opens_in_slices_with_the_same_result() {
     player.seek_time(60 * SECOND);
 
     start_slice(hasty);
-    let mut playback = Playback::open(&player.to_scenario()).expect("valid");
+    let mut playback = resolve::playback(&player.to_scenario()).expect("valid");
     let mut slices = 1;
     while playback.is_catching_up() {
         playback.catch_up(0.0);

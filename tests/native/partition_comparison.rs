@@ -1,12 +1,14 @@
 //! Tests for `netsplit split` and the `#/split` page, both of which show how each replication strategy
 //! handles the same partition.
 
-use netsplit_checkers::clients::judge_operations;
-use netsplit_core::partition_comparison::{
+use netsplit_catalogue::partition_comparison::{
     Answer, ONE, PartitionResult, STRATEGIES, Strategy, WritesOutcome,
 };
-use netsplit_core::scenario::route::{self, Route};
-use netsplit_core::scenario::{Scenario, file};
+use netsplit_catalogue::resolve;
+use netsplit_catalogue::route::{self, Route};
+use netsplit_catalogue::scenario::file;
+use netsplit_checkers::clients::judge_operations;
+use netsplit_engine::scenario::Scenario;
 use netsplit_kit::model::Model;
 use netsplit_sim::{MS, PropertyStatus, When};
 
@@ -16,7 +18,8 @@ fn table(seed: u64) -> Vec<(&'static Strategy, PartitionResult)> {
 
 /// Checks whether the client history of a scenario's first ten seconds is linearizable.
 fn linearizability(scenario: Scenario) -> PropertyStatus {
-    let mut world = scenario.check().expect("it is valid").build(&scenario.settings, scenario.seed).unwrap();
+    let mut world =
+        resolve::check(&scenario).expect("it is valid").build(&scenario.settings, scenario.seed).unwrap();
     Scenario { shown: When::after_all_events_at(10_000 * MS), ..scenario }.play(&mut *world, None);
     judge_operations(world.client_operations(), Model::KeyValue, 100_000).standing
 }
@@ -59,7 +62,7 @@ fn kafka_stores_the_minoritys_record_only_after_healing() {
 #[test]
 fn scenarios_are_valid_and_counterexamples_except_kafkas_are_not_linearizable() {
     for (way, borne) in table(1) {
-        assert_eq!(way.scenario(1).map(|scenario| scenario.check().is_ok()), Some(true), "{way:?}");
+        assert_eq!(way.scenario(1).map(|scenario| resolve::check(&scenario).is_ok()), Some(true), "{way:?}");
         let Some(address) = borne.counterexample else { continue };
         let Ok(Route::Lab(scenario)) = route::parse(&address) else { panic!("{address}") };
         // Kafka's consumers record no operations.

@@ -1,10 +1,11 @@
 //! Tests for the player: seeking, branching, undoing and sharing must all reproduce the same worlds.
 
-use netsplit_core::labs;
-use netsplit_core::player::{ActOutcome, Player, Setup, SpeedMode, StepSize};
-use netsplit_core::scenario::Scenario;
-use netsplit_core::scenario::link::{LinkError, decode, encode};
-use netsplit_core::scenario::route::{self, Route};
+use netsplit_catalogue::route::{self, Route};
+use netsplit_catalogue::scenario::link::{decode, encode};
+use netsplit_catalogue::{labs, resolve};
+use netsplit_engine::player::{ActOutcome, Player, Setup, SpeedMode, StepSize};
+use netsplit_engine::scenario::Scenario;
+use netsplit_engine::scenario::payload::LinkError;
 use netsplit_sim::*;
 
 const N1: NodeId = NodeId(0);
@@ -142,7 +143,7 @@ fn steps_go_from_event_to_event_and_back() {
 fn a_violation_pauses_the_run_where_it_happens() {
     let route = route::parse("#/raft?scenario=figure-8-bug").expect("a scene");
     let Route::Lab(scenario) = route else { panic!("not a lab") };
-    let (mut player, _) = Player::from_scenario(&scenario).expect("a scene");
+    let (mut player, _) = resolve::player(&scenario).expect("a scene");
     player.set_pace(SpeedMode::Fixed(0.0));
     player.set_playing(true);
     for _ in 0..1_000 {
@@ -170,7 +171,7 @@ fn a_link_opens_to_the_same_world() {
     play(&mut player, 777);
     let payload = encode(&player.to_scenario());
     let scenario = decode(&payload).expect("our own link");
-    let (opened, faithful) = Player::from_scenario(&scenario).expect("our own link");
+    let (opened, faithful) = resolve::player(&scenario).expect("our own link");
     assert!(faithful);
     assert_eq!(
         (opened.current_instant(), opened.world().digest()),
@@ -193,12 +194,13 @@ fn settings_changed_one_after_the_other_can_be_shared() {
     player.act(&set("delay_min", 50_000)).expect("then the shortest can be 50 ms");
     play(&mut player, 300);
     let (scenario, digest) = (player.to_scenario(), player.digest());
-    let (opened, faithful) = Player::from_scenario(&scenario).expect("what was played can be opened");
+    let (opened, faithful) = resolve::player(&scenario).expect("what was played can be opened");
     assert!(faithful && opened.digest() == digest);
 
     let turned = Scenario { inputs: scenario.inputs.iter().rev().cloned().collect(), ..scenario };
-    let why =
-        turned.check().map(|lab| lab.about.id).expect_err("the shortest delay would be above the longest");
+    let why = resolve::check(&turned)
+        .map(|lab| lab.about.id)
+        .expect_err("the shortest delay would be above the longest");
     let why = why.to_string();
     assert!(why.contains("action 1 ") && why.contains("the minimum delay"), "{why}");
 }
@@ -215,7 +217,7 @@ fn a_scripted_input_that_conflicts_with_a_changed_setting_is_dropped() {
     play(&mut player, 1_000);
     assert_eq!(player.world().setting("timeout_max"), Some(600_000));
     assert_eq!(player.current_branch().inputs.len(), 2);
-    assert!(player.to_scenario().check().is_ok());
+    assert!(resolve::check(&player.to_scenario()).is_ok());
     assert!(player.undo() && player.current_branch().inputs.len() == 2, "it can be done again");
 }
 
@@ -227,10 +229,10 @@ fn a_scenario_with_10000_nodes_and_the_maximum_number_of_inputs_is_valid() {
     let scenario = Scenario {
         lab: "gossip".to_owned(),
         settings: vec![("nodes".to_owned(), 10_000)],
-        inputs: (0..netsplit_core::scenario::INPUTS_MAX as u64).map(input).collect(),
+        inputs: (0..netsplit_engine::scenario::INPUTS_MAX as u64).map(input).collect(),
         ..Scenario::default()
     };
-    assert!(scenario.check().is_ok());
+    assert!(resolve::check(&scenario).is_ok());
 }
 
 #[test]
@@ -311,8 +313,7 @@ fn old_links_stay_readable() {
         let (payload, expected) = link.split_once(' ').expect("payload and digest");
         let scenario = decode(payload).unwrap_or_else(|why| panic!("line {}: {why}", line + 1));
         assert_eq!(encode(&scenario), payload, "line {}: is written otherwise now", line + 1);
-        let (player, _) =
-            Player::from_scenario(&scenario).unwrap_or_else(|why| panic!("line {}: {why}", line + 1));
+        let (player, _) = resolve::player(&scenario).unwrap_or_else(|why| panic!("line {}: {why}", line + 1));
         let digest = format!("{:016x}", player.world().digest());
         assert_eq!(digest, expected, "line {}: plays otherwise: raise the behaviour version", line + 1);
     }
@@ -323,8 +324,8 @@ fn old_links_stay_readable() {
 fn a_link_to_a_very_late_time_stops_at_the_event_limit() {
     let shown = When::after_all_events_at(u64::MAX / 2);
     let scenario = Scenario { lab: "raft".to_owned(), seed: 1, shown, ..Scenario::default() };
-    let (player, _) = Player::from_scenario(&scenario).expect("it fits its lab");
-    assert_eq!(player.current_instant().events, netsplit_core::scenario::EVENTS_MAX);
+    let (player, _) = resolve::player(&scenario).expect("it fits its lab");
+    assert_eq!(player.current_instant().events, netsplit_engine::scenario::EVENTS_MAX);
 }
 
 /// The trace's indexed traffic totals match a message-by-message count, even after the user rewinds and acts

@@ -3,10 +3,11 @@
 
 use crate::golden_files;
 use crate::wordless::speak_without_words;
-use netsplit_core::player::Player;
-use netsplit_core::scenario::file;
-use netsplit_core::scenario::route;
+use netsplit_catalogue::resolve;
+use netsplit_catalogue::scenario::file;
 use netsplit_draw::export::{FigureContent, FigureOptions, still, svg};
+use netsplit_engine::player::Player;
+use netsplit_engine::scenario::preset;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::process::{Command, Output};
@@ -59,7 +60,7 @@ fn structure(svg: &str) -> String {
 fn the_figure_of_a_partition_matches_its_golden_structure() {
     speak_without_words();
     let scenario = file::read(SPLIT).expect("a scenario");
-    let (player, _) = Player::from_scenario(&scenario).expect("it fits its lab");
+    let (player, _) = resolve::player(&scenario).expect("it fits its lab");
     let size = (960.0, 640.0);
     let how =
         FigureOptions { what: FigureContent::Stage, size, scale: 1.0, dark: false, big: false, span: None };
@@ -247,7 +248,7 @@ fn a_figure_of_1000_nodes_has_a_description_and_stays_under_400_kb() {
 #[test]
 fn the_embed_placeholders_of_every_lab_are_up_to_date() {
     let mut differ = Vec::new();
-    for lab in netsplit_core::labs::all() {
+    for lab in netsplit_catalogue::labs::all() {
         let id = lab.about.id;
         for (name, [width, height]) in
             [(id.to_owned(), ["720", "330"]), (format!("{id}-narrow"), ["360", "520"])]
@@ -279,9 +280,9 @@ fn the_page_placeholders_of_every_lab_are_up_to_date() {
     // controls cover.
     let shapes = [("wide", (1108.0, 594.0), (8.0, 8.0)), ("tall", (390.0, 544.0), (8.0, 8.0))];
     let mut differ = Vec::new();
-    for lab in netsplit_core::labs::all() {
-        let opening = route::from_opening(lab).expect("it opens on a scene that it has");
-        let playback = netsplit_core::controls::Playback::open(&opening).expect("it can be opened");
+    for lab in netsplit_catalogue::labs::all() {
+        let opening = preset::from_opening(lab).expect("it opens on a scene that it has");
+        let playback = resolve::playback(&opening).expect("it can be opened");
         let player = playback.player();
         for (shape, size, insets) in shapes {
             let path = format!("static/stills/{}-{shape}.svg", lab.about.id);
@@ -321,15 +322,15 @@ fn the_catalogue_thumbnail_of_every_topic_is_up_to_date() {
     for (topic, written, at_ms) in OWN_THUMBNAILS {
         let mut scenario = file::read(written).expect("the scenario can be read");
         scenario.shown = netsplit_sim::When::after_all_events_at(at_ms * netsplit_sim::MS);
-        let (player, _) = Player::from_scenario(&scenario).expect("it can be played");
+        let (player, _) = resolve::player(&scenario).expect("it can be played");
         differ.extend(thumbnail_differences(topic, &player));
     }
-    for lab in netsplit_core::labs::all() {
+    for lab in netsplit_catalogue::labs::all() {
         if OWN_THUMBNAILS.iter().any(|(topic, ..)| *topic == lab.about.id) {
             continue;
         }
-        let opening = route::from_opening(lab).expect("it opens on a scene that it has");
-        let playback = netsplit_core::controls::Playback::open(&opening).expect("it can be opened");
+        let opening = preset::from_opening(lab).expect("it opens on a scene that it has");
+        let playback = resolve::playback(&opening).expect("it can be opened");
         let mut player = playback.player_mut();
         play_to_a_telling_instant(&mut player, lab.about.opening.subject);
         differ.extend(thumbnail_differences(lab.about.id, &player));

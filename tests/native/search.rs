@@ -1,9 +1,10 @@
 //! Tests for the fault search itself. The tests that search for violations with a lab's rules switched off
 //! are in `tests/native/labs`.
 
-use netsplit_core::player::Player;
-use netsplit_core::scenario::{Scenario, link};
-use netsplit_core::search::{Failure, Search, SearchQuestion, Shard, Shrinker};
+use netsplit_catalogue::resolve;
+use netsplit_catalogue::scenario::link;
+use netsplit_engine::scenario::Scenario;
+use netsplit_engine::search::{Failure, Search, SearchQuestion, Shard, Shrinker};
 use netsplit_sim::{Input, MS, NodeId, TimedInput, When};
 
 fn scenario(settings: &[(&str, i64)]) -> Scenario {
@@ -30,7 +31,8 @@ fn a_rule_turned_off_during_the_run_stays_off_in_the_search() {
     let off = Input::Set { key: "vote_once".to_owned(), value: 0 };
     let shown = When { at: 400 * MS, events: 60 };
     let inputs = vec![TimedInput { when: When { at: 300 * MS, events: 40 }, input: off }];
-    let search = Search::new(&question(&Scenario { inputs, shown, ..scenario(&[]) })).expect("a question");
+    let search =
+        resolve::search(&question(&Scenario { inputs, shown, ..scenario(&[]) })).expect("a question");
     assert!(find(&search, 1_000).is_some());
 }
 
@@ -40,14 +42,14 @@ fn a_search_from_the_current_moment_keeps_earlier_inputs() {
     let shown = When { at: 900 * MS, events: 200 };
     let run = Scenario { inputs: vec![kill.clone()], shown, ..scenario(&[("vote_once", 0)]) };
     let asked = SearchQuestion { from_shown: true, ..question(&run) };
-    let search = Search::new(&asked).expect("a question");
+    let search = resolve::search(&asked).expect("a question");
     let found = find(&search, 1_000).expect("servers that vote twice elect two leaders");
     let short = shortest(&search, &found);
     let scenario = link::decode(&short.link).expect("a link of ours");
     assert_eq!(scenario.inputs[0], kill);
     assert!(matches!(scenario.inputs[1].input, Input::Reseed(_)));
     assert!(scenario.shown.at > shown.at);
-    let (player, faithful) = Player::from_scenario(&scenario).expect("a run of ours");
+    let (player, faithful) = resolve::player(&scenario).expect("a run of ours");
     assert!(faithful && player.world().violation_count() > 0);
 }
 
@@ -61,23 +63,23 @@ fn settings_that_could_conflict_with_the_searchs_own_are_accepted() {
         ("quorum", vec![("n", 5)]),
     ] {
         let run = Scenario { lab: lab.to_owned(), ..scenario(&settings) };
-        let refused = Search::new(&question(&run)).err().map(|why| why.to_string());
+        let refused = resolve::search(&question(&run)).err().map(|why| why.to_string());
         assert_eq!(refused, None, "{lab}");
     }
 }
 
 #[test]
 fn the_search_finds_no_violation_in_raft_with_all_rules_on() {
-    let search = Search::new(&question(&scenario(&[]))).expect("a question that can be asked");
+    let search = resolve::search(&question(&scenario(&[]))).expect("a question that can be asked");
     assert_eq!(find(&search, 3_000), None);
 }
 
 #[test]
 fn a_search_of_a_damaged_link_or_an_unknown_lab_is_refused() {
     let broken = SearchQuestion { run: "AQ".to_owned(), ..question(&scenario(&[])) };
-    assert!(Search::new(&broken).is_err());
+    assert!(resolve::search(&broken).is_err());
     let unknown = Scenario { lab: "rift".to_owned(), ..scenario(&[]) };
-    let refused = Search::new(&question(&unknown)).err().map(|why| why.to_string());
+    let refused = resolve::search(&question(&unknown)).err().map(|why| why.to_string());
     let refused = refused.expect("there is no such lab");
     assert!(refused.starts_with("there is no lab called `rift`. Available labs: raft"), "{refused}");
 }
@@ -89,7 +91,7 @@ fn a_search_of_a_damaged_link_or_an_unknown_lab_is_refused() {
 fn a_stuck_schedule_is_not_reported_as_a_failure() {
     let at_once =
         Scenario { lab: "flp".to_owned(), ..scenario(&[("coin", 0), ("delay_min", 0), ("delay_max", 0)]) };
-    let search = Search::new(&question(&at_once)).expect("valid settings");
+    let search = resolve::search(&question(&at_once)).expect("valid settings");
     let attempts: Vec<_> = (0..20).map(|run| search.attempt(run)).collect();
     assert!(attempts.iter().filter(|attempt| attempt.stuck).count() >= 5, "{attempts:?}");
     assert!(attempts.iter().all(|attempt| attempt.failure.is_none()), "{attempts:?}");
@@ -99,7 +101,7 @@ fn a_stuck_schedule_is_not_reported_as_a_failure() {
 #[test]
 fn a_safety_violation_is_preferred_to_a_stall() {
     let run = Scenario { lab: "proof-of-stake".to_owned(), ..scenario(&[("direct", 0)]) };
-    let search = Search::new(&SearchQuestion { seed: 3, ..question(&run) }).expect("a question");
+    let search = resolve::search(&SearchQuestion { seed: 3, ..question(&run) }).expect("a question");
     let mut failures = (0..200).filter_map(|run| search.attempt(run).failure);
     let stall = failures.find(|found| !found.is_safety).expect("it stalls");
     assert_eq!(stall.property, "Plausible Liveness");
@@ -113,7 +115,7 @@ fn a_safety_violation_is_preferred_to_a_stall() {
 fn the_search_injects_clock_drift_into_failure_detectors_and_casper() {
     for (lab, rule) in [("detectors", "trust"), ("proof-of-stake", "once")] {
         let run = Scenario { lab: lab.to_owned(), ..scenario(&[(rule, 0)]) };
-        let search = Search::new(&question(&run)).expect("a question");
+        let search = resolve::search(&question(&run)).expect("a question");
         let found = (0..100).filter_map(|run| search.attempt(run).failure);
         let mut inputs = found.flat_map(|found| link::decode(&found.link).expect("a link of ours").inputs);
         assert!(inputs.any(|timed| matches!(timed.input, Input::Skew { drift, .. } if drift != 0)), "{lab}");
@@ -124,7 +126,7 @@ fn the_search_injects_clock_drift_into_failure_detectors_and_casper() {
 fn the_any_fault_option_adds_a_byzantine_node_to_pbft_but_not_to_raft() {
     let liars = |lab: &str, any_fault| {
         let question = question(&Scenario { lab: lab.to_owned(), ..scenario(&[]) });
-        Search::new(&SearchQuestion { any_fault, ..question }).expect("a question").faults().liars
+        resolve::search(&SearchQuestion { any_fault, ..question }).expect("a question").faults().liars
     };
     assert_eq!((liars("pbft", false), liars("pbft", true), liars("raft", true)), (1, 2, 0));
 }
@@ -133,7 +135,7 @@ fn the_any_fault_option_adds_a_byzantine_node_to_pbft_but_not_to_raft() {
 fn shrinking_keeps_the_settings_that_were_given() {
     let given = scenario(&[("strategy", 0), ("servers", 5), ("careful", 0)]);
     let run = Scenario { lab: "deployment".to_owned(), ..given };
-    let search = Search::new(&question(&run)).expect("a question");
+    let search = resolve::search(&question(&run)).expect("a question");
     let found = find(&search, 1_000).expect("after a rollback, the old version meets new records");
     let short = link::decode(&shortest(&search, &found).link).expect("a link of ours");
     assert!(run.settings.iter().all(|setting| short.settings.contains(setting)), "{:?}", short.settings);
@@ -144,9 +146,9 @@ fn shrinking_keeps_the_settings_that_were_given() {
 fn aimed_faults_find_figure_8_within_300_schedules_and_its_link_replays() {
     for seed in 1..=5 {
         let asked = SearchQuestion { seed, ..question(&scenario(&[("commit_own_term", 0)])) };
-        let found = find(&Search::new(&asked).expect("a question"), 300).expect("Figure 8 is found");
+        let found = find(&resolve::search(&asked).expect("a question"), 300).expect("Figure 8 is found");
         let run = link::decode(&found.link).expect("a link of ours");
-        let (player, faithful) = Player::from_scenario(&run).expect("a run of ours");
+        let (player, faithful) = resolve::player(&run).expect("a run of ours");
         assert!(faithful && player.world().violation_count() > 0, "seed {seed}");
     }
 }
@@ -154,7 +156,7 @@ fn aimed_faults_find_figure_8_within_300_schedules_and_its_link_replays() {
 /// Schedules build on earlier ones, yet workers must agree. The range spans the point where new families begin.
 #[test]
 fn a_schedule_does_not_depend_on_what_was_played_before_it() {
-    let search = || Search::new(&question(&scenario(&[("vote_once", 0)]))).expect("a question");
+    let search = || resolve::search(&question(&scenario(&[("vote_once", 0)]))).expect("a question");
     let result = |search: &Search, run: u64| {
         let attempt = search.attempt(run);
         (run, attempt.events, attempt.failure)

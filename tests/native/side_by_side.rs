@@ -1,13 +1,14 @@
 //! Tests for side-by-side runs, which must share the same time, actions and random draws even when their
 //! settings differ.
 
-use netsplit_core::labs;
-use netsplit_core::player::{
+use netsplit_catalogue::labs::{self, find_lab};
+use netsplit_catalogue::resolve;
+use netsplit_catalogue::route::{self, Route, comparison_address, of_comparison};
+use netsplit_engine::player::{
     ActOutcome, InputOutcome, Player, PlayerPair, Side, SpeedMode, StepSize, StopReason,
 };
-use netsplit_core::scenario::pair::{counterpart, of_comparison, restart_both};
-use netsplit_core::scenario::route::{self, Route, comparison_address};
-use netsplit_core::scenario::{Scenario, find_lab};
+use netsplit_engine::scenario::Scenario;
+use netsplit_engine::scenario::pair::{counterpart, restart_both};
 use netsplit_sim::*;
 
 const N1: NodeId = NodeId(0);
@@ -24,7 +25,7 @@ fn compared(hash: &str) -> [Scenario; 2] {
 }
 
 fn pair(hash: &str) -> PlayerPair {
-    PlayerPair::from_scenarios(&compared(hash)).expect("it was checked when it was parsed").0
+    resolve::pair(&compared(hash)).expect("it was checked when it was parsed").0
 }
 
 /// Plays for `ms` simulated milliseconds, resuming whenever playback pauses.
@@ -123,11 +124,11 @@ fn identical_sides_stay_identical_after_a_crash_a_write_and_a_restart() {
 #[test]
 fn each_side_matches_the_same_run_played_alone() {
     let sides = compared("#/compare?left=raft&seed=3&scenario=rejoin&right.prevote=on");
-    let pair = PlayerPair::from_scenarios(&sides).expect("checked").0;
+    let pair = resolve::pair(&sides).expect("checked").0;
     pair.seek_both_to_time(2_200 * MS);
     in_step(&pair);
     for (side, scenario) in Side::BOTH.into_iter().zip(&sides) {
-        let (mut alone, _) = Player::from_scenario(scenario).expect("checked");
+        let (mut alone, _) = resolve::player(scenario).expect("checked");
         alone.seek_time(2_200 * MS);
         assert_eq!(pair.player(side).world().digest(), alone.world().digest());
     }
@@ -243,7 +244,7 @@ fn a_link_opens_to_the_same_two_worlds() {
     pair.act(Side::Left, &Input::Crash(N2)).expect("n2 is there");
     play(&pair, 333);
     let address = comparison_address(&pair.scenarios());
-    let (opened, faithful) = PlayerPair::from_scenarios(&compared(&address)).expect("our own link");
+    let (opened, faithful) = resolve::pair(&compared(&address)).expect("our own link");
     assert!(faithful);
     in_step(&opened);
     assert_eq!(digests(&opened), digests(&pair));
@@ -265,7 +266,7 @@ fn every_comparison_can_be_opened_and_differs() {
             };
             let done = left.inputs.iter().filter(can_be_there).count();
             assert_eq!(done, right.inputs.len(), "{}: all that is done fits both", comparison.id);
-            let pair = PlayerPair::from_scenarios(&opened).expect("checked").0;
+            let pair = resolve::pair(&opened).expect("checked").0;
             let until = lab.scene(comparison.scene).expect("of_comparison found it").until;
             pair.seek_both_to_time(until);
             // Compare the data that the comparison table and the two timelines show.
@@ -284,7 +285,9 @@ fn every_comparison_can_be_opened_and_differs() {
 #[test]
 fn comparable_labs_have_the_same_client_names() {
     for lab in labs::all() {
-        for other in labs::all().into_iter().filter(|other| other.card().is_comparable(lab.card())) {
+        for other in
+            labs::all().into_iter().filter(|other| labs::card_of(other).is_comparable(labs::card_of(lab)))
+        {
             let clients = [lab, other].map(|lab| {
                 let names = lab.build(&[], 1).expect("the lab's own settings").node_names().to_vec();
                 names.into_iter().filter(|name| name.starts_with('c')).collect::<Vec<_>>()
@@ -298,8 +301,13 @@ fn comparable_labs_have_the_same_client_names() {
 #[test]
 fn actions_on_a_raft_server_map_to_the_matching_pbft_replica() {
     let Ok(Route::Lab(run)) = route::parse("#/raft?scenario=leader-dies") else { panic!() };
-    let (made, left_out) =
-        counterpart(&run, find_lab("pbft").expect("there is PBFT"), &[]).expect("it can be");
+    let (made, left_out) = counterpart(
+        find_lab("raft").expect("there is Raft"),
+        &run,
+        find_lab("pbft").expect("there is PBFT"),
+        &[],
+    )
+    .expect("it can be");
     assert_eq!(left_out, 0);
     let commands = made.inputs.iter().filter_map(|stamped| match &stamped.input {
         Input::Command { command, .. } => command.args.first().cloned(),
@@ -314,10 +322,11 @@ fn actions_on_a_raft_server_map_to_the_matching_pbft_replica() {
 fn inputs_that_are_invalid_on_the_other_side_are_left_out() {
     let Ok(Route::Lab(run)) = route::parse("#/raft?scenario=leader-in-minority") else { panic!() };
     let lab = find_lab("raft").expect("there is Raft");
-    let (made, left_out) = counterpart(&run, lab, &[("servers".into(), 3)]).expect("three servers can be");
+    let (made, left_out) =
+        counterpart(lab, &run, lab, &[("servers".into(), 3)]).expect("three servers can be");
     assert!(left_out > 0, "the cut names n4 and n5");
     assert_eq!(made.inputs.len() + left_out, run.inputs.len());
-    assert!(made.check().is_ok());
+    assert!(resolve::check(&made).is_ok());
 }
 
 /// Setting changes that are valid only in their original order are replayed in that order on the other side.
@@ -325,15 +334,15 @@ fn inputs_that_are_invalid_on_the_other_side_are_left_out() {
 fn dependent_setting_changes_carry_over_to_the_other_side_in_order() {
     let set = |key: &str, value| Input::Set { key: key.to_owned(), value };
     let Ok(Route::Lab(run)) = route::parse("#/raft?seed=3") else { panic!() };
-    let mut player = Player::from_scenario(&run).expect("it fits its lab").0;
+    let mut player = resolve::player(&run).expect("it fits its lab").0;
     player.act(&set("delay_max", 100_000)).expect("the longest delay can be 100 ms");
     player.act(&set("delay_min", 50_000)).expect("then the shortest can be 50 ms");
     let (lab, run) = (player.lab(), player.to_scenario());
-    let (made, left_out) = counterpart(&run, lab, &[("prevote".into(), 1)]).expect("it can be");
+    let (made, left_out) = counterpart(lab, &run, lab, &[("prevote".into(), 1)]).expect("it can be");
     assert_eq!((left_out, made.inputs.len()), (0, 2));
     // 60 ms is valid with the current maximum delay, but not with the initial one.
-    let (made, _) = counterpart(&run, lab, &[("delay_min".into(), 60_000)]).expect("it can be");
-    let right = Player::from_scenario(&made).expect("it fits its lab").0;
+    let (made, _) = counterpart(lab, &run, lab, &[("delay_min".into(), 60_000)]).expect("it can be");
+    let right = resolve::player(&made).expect("it fits its lab").0;
     assert_eq!(
         ["delay_min", "delay_max"].map(|key| right.world().setting(key)),
         [Some(60_000), Some(100_000)]
@@ -349,15 +358,15 @@ fn a_new_seed_keeps_changed_settings_and_starting_over_resets_them() {
     pair.act(Side::Left, &Input::Set { key: "vote_once".into(), value: 0 })
         .expect("a rule can be switched off");
     let off = |runs: &[Scenario; 2]| {
-        let worlds = runs.each_ref().map(|run| Player::from_scenario(run).expect("it fits its lab").0);
+        let worlds = runs.each_ref().map(|run| resolve::player(run).expect("it fits its lab").0);
         worlds.map(|player| player.world().setting("vote_once") == Some(0))
     };
-    let over = restart_both(&pair.scenarios(), None).expect("they can start over");
+    let over = restart_both(pair.labs(), &pair.scenarios(), None).expect("they can start over");
     assert_eq!(off(&over), [false; 2]);
     let done =
         |run: &Scenario| run.inputs.iter().map(|it| (it.when.at, it.input.clone())).collect::<Vec<_>>();
     assert_eq!(over.each_ref().map(done), begun.each_ref().map(done));
-    let next = restart_both(&pair.scenarios(), Some(8)).expect("they can be with another seed");
+    let next = restart_both(pair.labs(), &pair.scenarios(), Some(8)).expect("they can be with another seed");
     assert_eq!((off(&next), next[1].seed), ([true; 2], 8));
 }
 

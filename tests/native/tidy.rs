@@ -6,36 +6,31 @@
 use crate::tidy_support::{self, Source, contrast, quotation, sources, sources_in, themes};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The modules of `core` and of the page that each layer may use. Cargo enforces the direction between whole crates.
+/// The other modules of its crate that each layer may use. Cargo enforces the direction between whole crates.
 const MAY_USE: &[(&str, &[&str])] = &[
+    // The engine.
+    ("lab", &[]),
+    ("scenario", &["lab"]),
+    ("search", &["lab", "scenario"]),
+    ("player", &["lab", "scenario"]),
+    ("controls", &["lab", "scenario", "search", "player"]),
+    // The catalogue.
     ("lazy", &[]),
     ("languages", &["lazy"]),
     ("labs", &["lazy", "languages", "protocols"]),
-    ("scenario", &["labs"]),
-    ("search", &["lazy", "labs", "scenario"]),
-    ("partition_comparison", &["labs", "scenario"]),
-    ("player", &["labs", "scenario"]),
-    ("lesson", &["lazy", "languages", "labs", "scenario", "player"]),
-    ("controls", &["labs", "scenario", "search", "player", "lesson"]),
-    ("practice", &["labs", "scenario", "search", "lesson"]),
-    ("draw", &["labs", "scenario", "search", "player"]),
+    ("link", &["labs"]),
+    ("resolve", &["lazy", "labs", "link"]),
+    ("file", &["labs", "resolve"]),
+    ("route", &["labs", "link", "resolve"]),
+    ("partition_comparison", &["labs", "route"]),
+    ("lessons", &["lazy", "languages", "route"]),
+    // The page.
     ("platform", &[]),
-    (
-        "page",
-        &[
-            "lazy",
-            "languages",
-            "labs",
-            "scenario",
-            "search",
-            "partition_comparison",
-            "player",
-            "lesson",
-            "controls",
-            "platform",
-        ],
-    ),
+    ("page", &["platform"]),
 ];
+
+/// The layers that make elements.
+const DRAWING: &[&str] = &["draw", "practice-draw", "own-runs-draw", "page"];
 
 /// Layers that affect the outcome of a run, and so must be deterministic.
 const DETERMINISTIC: &[&str] = &[
@@ -47,13 +42,17 @@ const DETERMINISTIC: &[&str] = &[
     "search",
     "partition_comparison",
     "scenario",
-    "lesson",
+    "link",
+    "file",
+    "route",
+    "lessons",
     "practice",
     "own-runs",
 ];
 
 /// Layers that must not depend on any particular protocol.
-const PROTOCOL_BLIND: &[&str] = &["sim", "player", "lesson", "controls", "draw", "page"];
+const PROTOCOL_BLIND: &[&str] =
+    &["sim", "player", "lessons", "controls", "draw", "practice-draw", "own-runs-draw", "page"];
 
 /// Layers so large that their own modules must also be free of dependency cycles.
 const LARGE: &[&str] = &["controls", "draw", "page"];
@@ -97,6 +96,29 @@ fn each_layer_imports_only_the_layers_it_is_allowed_to() {
         }
     }
     report(&complaints);
+}
+
+/// Returns a package and everything that it or its tests depend on, with all features.
+fn with_dependencies<'a>(lock_file: &'a str, package: &'a str) -> BTreeSet<&'a str> {
+    let (mut found, mut waiting) = (BTreeSet::new(), vec![package]);
+    while let Some(name) = waiting.pop() {
+        if found.insert(name) {
+            let heading = format!("name = \"{name}\"");
+            let entries = lock_file.split("[[package]]").filter(|entry| entry.contains(&heading));
+            let lines = entries.flat_map(str::lines);
+            waiting.extend(lines.filter_map(|line| line.strip_prefix(" \"")?.split([' ', '"']).next()));
+        }
+    }
+    found
+}
+
+#[test]
+fn the_engine_and_the_stage_depend_on_no_lab_and_not_on_wasmtime() {
+    let lock_file = tidy_support::read("Cargo.lock");
+    let [engine, draw] = ["netsplit-engine", "netsplit-draw"].map(|name| with_dependencies(&lock_file, name));
+    let ours: Vec<&str> = draw.iter().filter_map(|name| name.strip_prefix("netsplit-")).collect();
+    assert_eq!(ours, ["checkers", "draw", "engine", "kit", "sim", "text"]);
+    assert!(!draw.contains("wasmtime") && !engine.contains("yew"));
 }
 
 #[test]
@@ -176,14 +198,14 @@ fn browser_crates_and_yew_are_used_only_in_their_allowed_layers() {
         banned.iter().find(|word| tidy_support::has_word(line, word)).map(|word| format!("`{word}`"))
     };
     report(&scan(&blind, why, |_, line| found(line, &banned)));
-    let plain: Vec<&str> = blind.into_iter().filter(|layer| *layer != "draw").collect();
-    report(&scan(&plain, "only `draw` and `page` make elements", |_, line| found(line, &["yew"])));
+    let plain: Vec<&str> = blind.into_iter().filter(|layer| !DRAWING.contains(layer)).collect();
+    report(&scan(&plain, "only the drawings and the page make elements", |_, line| found(line, &["yew"])));
 }
 
 #[test]
 fn no_inline_styles() {
     let why = "the Content-Security-Policy forbids style attributes; use a class, an SVG attribute or CSSOM";
-    report(&scan(&["draw", "page"], why, |_, line| {
+    report(&scan(DRAWING, why, |_, line| {
         let inline = line.split("style=").skip(1).any(|rest| rest.starts_with(['{', '"']));
         let created = line.contains("<style") || line.contains("set_attribute(\"style\"");
         (inline || created).then(|| "an inline style".to_owned())
@@ -193,7 +215,7 @@ fn no_inline_styles() {
 #[test]
 fn no_hard_coded_colours() {
     let why = "colours are tokens in static/style.css, which both themes define and whose contrast is tested";
-    report(&scan(&["draw", "page"], why, |_, line| tidy_support::colour(line)));
+    report(&scan(DRAWING, why, |_, line| tidy_support::colour(line)));
 }
 
 #[test]
@@ -224,9 +246,11 @@ fn comments_contain_no_long_quotations() {
 #[test]
 fn crates_without_a_test_target_contain_no_tests() {
     let why = "this crate's tests belong in tests/native";
-    report(&scan(&["", "protocols", "playground", "own-runs", "page", "platform"], why, |_, line| {
-        line.contains("#[test]").then(|| "a unit test".to_owned())
-    }));
+    report(&scan(
+        &["", "protocols", "playground", "own-runs", "own-runs-draw", "page", "platform"],
+        why,
+        |_, line| line.contains("#[test]").then(|| "a unit test".to_owned()),
+    ));
 }
 
 #[test]
@@ -372,17 +396,17 @@ fn the_tidy_helpers_detect_names_colours_imports_and_cycles() {
     assert!(tidy_support::colour("href=\"#/lesson\" #[derive(Clone)] r#\"text\"#").is_none());
 
     let code = "use crate::{sim::{World, ids}, kit};\n// use crate::page;\nlet a = '\"'; crate::labs::all(); /* crate::page */\n";
-    let source = tidy_support::Source::new("crates/core/src/player/mod.rs", code.to_owned());
+    let source = tidy_support::Source::new("crates/engine/src/player/mod.rs", code.to_owned());
     let used = source.uses();
     let names: Vec<(usize, &str)> = used.iter().map(|(line, name)| (*line, name.as_str())).collect();
     assert_eq!(names, [(1, "sim"), (1, "kit"), (3, "labs")]);
     let source =
-        tidy_support::Source::new("crates/core/src/player/mod.rs", "use netsplit_time::clocks;".to_owned());
+        tidy_support::Source::new("crates/engine/src/player/mod.rs", "use netsplit_time::clocks;".to_owned());
     assert_eq!(source.uses(), [(1, "protocols".to_owned())]);
 
-    let code = "use crate::stage; use netsplit_core::lesson;";
+    let code = "use crate::stage; use netsplit_time::clocks;";
     let source = tidy_support::Source::new("crates/draw/src/film.rs", code.to_owned());
-    assert_eq!(source.uses(), [(1, "lesson".to_owned())]);
+    assert_eq!(source.uses(), [(1, "protocols".to_owned())]);
 
     let siblings = |path: &str, code: &str| {
         let source = tidy_support::Source::new(path, code.to_owned());

@@ -1,9 +1,12 @@
 //! Tests for text exports: the trace as JSON and as a ShiViz log.
 
 use crate::golden_files;
-use netsplit_core::player::Player;
-use netsplit_core::scenario::{Scenario, file, route};
+use netsplit_catalogue::labs::find_lab;
+use netsplit_catalogue::scenario::file;
+use netsplit_catalogue::{resolve, route};
 use netsplit_draw::text_export::{self, NoVectorClocks};
+use netsplit_engine::player::Player;
+use netsplit_engine::scenario::{Scenario, preset};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::process::Command;
@@ -17,7 +20,7 @@ const SPLIT: &str = r#"{ "version": 1, "lab": "raft", "config": { "servers": "5"
 /// Opens a scenario file at its saved instant, as the web page does.
 fn player(file: &str) -> Player {
     let scenario = file::read(file).expect("a scenario");
-    Player::from_scenario(&scenario).expect("it fits its lab").0
+    resolve::player(&scenario).expect("it fits its lab").0
 }
 
 /// Runs `netsplit run` with an option that names an output file, and returns the file's contents.
@@ -40,7 +43,7 @@ fn the_player_and_the_command_line_export_identical_traces() {
     assert_eq!(text_export::json(&player), written(&link, "--trace"));
     assert_eq!(text_export::shiviz(&player).expect("few nodes"), written(&link, "--shiviz"));
     assert_eq!(
-        text_export::json(&text_export::play_scenario(&scenario).expect("it fits")),
+        text_export::json(&text_export::play_scenario(player.lab(), &scenario).expect("it fits")),
         text_export::json(&player)
     );
 }
@@ -92,7 +95,7 @@ fn export_file_names_give_the_lab_the_seed_or_scene_and_the_time() {
     let scene = route::parse("#/raft?scenario=figure-8").expect("a scene");
     let route::Route::Lab(scene) = scene else { panic!("a scene is of a lab") };
     let (player, _) =
-        Player::from_scenario(&Scenario { shown: netsplit_sim::When::after_all_events_at(40_250), ..*scene })
+        resolve::player(&Scenario { shown: netsplit_sim::When::after_all_events_at(40_250), ..*scene })
             .expect("it fits its lab");
     assert_eq!(text_export::stem(&player), "raft-figure-8-0.040s");
 }
@@ -101,7 +104,7 @@ fn export_file_names_give_the_lab_the_seed_or_scene_and_the_time() {
 #[test]
 fn every_scene_and_challenge_has_a_short_address() {
     let mut seen = 0;
-    for lab in netsplit_core::labs::all() {
+    for lab in netsplit_catalogue::labs::all() {
         let (id, about) = (lab.about.id, lab.about);
         let scenes = about.scenes.iter().map(|scene| format!("#/{id}?scenario={}", scene.id));
         let challenges =
@@ -113,7 +116,7 @@ fn every_scene_and_challenge_has_a_short_address() {
             assert_eq!(route::start_address(&scenario).expect("it has a start"), address);
             // With a different seed, the nodes take different roles.
             let mut other = Scenario { seed: scenario.seed + 1, ..*scenario };
-            route::rebind_roles(lab, &mut other);
+            preset::rebind_roles(lab, &mut other);
             let start = route::start_address(&other).expect("it has a start");
             let route::Route::Lab(again) = route::parse(&start).expect("it is there") else {
                 panic!("{start} is of a lab")
@@ -144,7 +147,8 @@ fn the_documentation_shows_a_real_log() {
     let example =
         doc.split("```text\n").nth(1).and_then(|rest| rest.split("```").next()).expect("an example");
     let scenario = Scenario { shown: netsplit_sim::When::after_all_events_at(300_000), ..raft() };
-    let log = text_export::shiviz(&text_export::play_scenario(&scenario).expect("it fits its lab"))
+    let lab = find_lab(&scenario.lab).expect("it exists");
+    let log = text_export::shiviz(&text_export::play_scenario(lab, &scenario).expect("it fits its lab"))
         .expect("few nodes");
     let (written, shown): (Vec<&str>, Vec<&str>) = (log.lines().collect(), example.lines().collect());
     // Locate the example by its clocks, because the event text may have been reworded.
@@ -155,7 +159,7 @@ fn the_documentation_shows_a_real_log() {
         golden_files::difference("docs/traces.md", &now).as_slice(),
         "trace_export",
     );
-    let json = text_export::json(&text_export::play_scenario(&scenario).expect("it fits its lab"));
+    let json = text_export::json(&text_export::play_scenario(lab, &scenario).expect("it fits its lab"));
     let trace: serde_json::Value = serde_json::from_str(&json).expect("JSON");
     for list in ["events", "messages", "story"] {
         for field in trace[list][0].as_object().expect("an object").keys() {

@@ -2,7 +2,7 @@
 //! complete. `UPDATE_GOLDEN=1 cargo test --test all translations` updates the catalogues.
 
 use crate::golden_files;
-use netsplit_core::{labs, languages};
+use netsplit_catalogue::{labs, languages};
 use netsplit_text::spoken;
 use netsplit_wording::catalogue::{print, template, updated};
 use netsplit_wording::{Message, Source, holes, messages, root, sources, unmarked};
@@ -97,7 +97,7 @@ fn every_catalogue_is_complete() {
             )),
             Some((_, form)) if (0..=200).any(|n| form(n) != (spoken().form)(n)) => {
                 complaints.push(format!(
-                    "crates/core/src/languages.rs: {code} has another rule of plurals than {code}.po"
+                    "crates/catalogue/src/languages.rs: {code} has another rule of plurals than {code}.po"
                 ));
             }
             Some(_) => {}
@@ -140,7 +140,7 @@ fn every_text_that_a_lab_declares_is_extracted_for_translation() {
         texts.extend(about.challenges.iter().flat_map(|challenge| [challenge.title, challenge.caption]));
         texts.extend(about.sentences().map(|template| template.text));
         texts.extend(lab.milestones().into_iter().map(|id| lab.milestone_name(id)));
-        texts.extend(lab.words().iter().flat_map(|(word, about)| [*word, *about]));
+        texts.extend(labs::words_of(lab).iter().flat_map(|(word, about)| [*word, *about]));
         texts.extend(lab.params().flat_map(|param| [param.label, param.about]));
     }
     let missing: Vec<String> = texts

@@ -1,6 +1,6 @@
 //! Checks that each lab uses the standard terms of its topic, as listed in `vocabulary.txt`.
 
-use netsplit_core::labs;
+use netsplit_catalogue::labs;
 use netsplit_wording::{messages, sources};
 
 /// Returns whether `text` contains `term` as a whole word or phrase, allowing a plural `s`.

@@ -1,5 +1,5 @@
 //! Splits the page into WebAssembly modules, so that the parts declared with `lazy!`
-//! (crates/core/src/lazy.rs) load on demand.
+//! (crates/catalogue/src/lazy.rs) load on demand.
 //!
 //! The linked module is split first. Then wasm-bindgen processes the main module, and the other modules are
 //! copied next to it.
@@ -376,12 +376,12 @@ fn lessons() -> Outcome<Vec<String>> {
     Ok(lessons)
 }
 
-/// Returns the ids of all labs in order, read from the registry (crates/core/src/labs/mod.rs), whose lines
+/// Returns the ids of all labs in order, read from the registry (crates/catalogue/src/labs/mod.rs), whose lines
 /// look like `two_phase_commit, atomic_commit: …`.
 fn labs() -> Outcome<Vec<String>> {
-    let labs = labs_in(&read_text(&root().join("crates/core/src/labs/mod.rs"))?);
+    let labs = labs_in(&read_text(&root().join("crates/catalogue/src/labs/mod.rs"))?);
     if labs.is_empty() {
-        failed("crates/core/src/labs/mod.rs lists no labs as xtask/src/modules.rs expects it")
+        failed("crates/catalogue/src/labs/mod.rs lists no labs as xtask/src/modules.rs expects it")
     } else {
         Ok(labs)
     }

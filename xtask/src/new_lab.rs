@@ -29,7 +29,7 @@ pub fn new_lab(path: &str) -> Outcome {
     copy(&root().join("examples/lab"), &folder, &place)?;
     std::fs::rename(folder.join("tests.rs"), &tests).map_err(|error| cannot("write", &tests, &error))?;
     change(&group.join("lib.rs"), |text| Some(with_module(text, place.name)))?;
-    change(&root().join("crates/core/src/labs/mod.rs"), |text| place.entered(text))?;
+    change(&root().join("crates/catalogue/src/labs/mod.rs"), |text| place.entered(text))?;
     step("format", cargo(&["fmt", "--all"]))?;
     println!(
         "\nThe new lab is in {}. It runs the alternating bit protocol until you change it. Try it:",
@@ -107,8 +107,8 @@ mod tests {
     fn a_new_lab_is_entered_where_the_others_are() {
         let place = Place::read("consensus/multi_paxos").unwrap_or_else(|_| panic!("it is a place"));
         assert!(Place::read("paxos").is_err() && Place::read("consensus/Multi-Paxos").is_err());
-        let registry =
-            std::fs::read_to_string(root().join("crates/core/src/labs/mod.rs")).expect("there is a registry");
+        let registry = std::fs::read_to_string(root().join("crates/catalogue/src/labs/mod.rs"))
+            .expect("there is a registry");
         let entered = place.entered(&registry).expect("it is as expected");
         assert!(entered.contains("use netsplit_consensus::multi_paxos;"));
         assert!(entered.contains("multi_paxos, multi_paxos: ABOUT;\n}\n"));

@@ -1,29 +1,8 @@
-//! Lessons, which play on a live run that the reader can interfere with at any time. The `netsplit-lesson-format`
-//! crate defines the format, and this module interprets its roles, milestones and inputs.
-
-pub mod check;
-mod guide;
-pub mod handout;
-pub mod line;
-mod moves;
-mod open;
-mod pacing;
-pub mod progress;
-mod question;
-mod roles;
-mod said;
-pub mod transcript;
-
-pub use guide::{Answer, Guide, OffScript, State};
-pub use moves::ActionError;
-pub use open::{OpenError, player};
-pub use pacing::Preview;
-pub use roles::{RoleNotHeld, word};
-pub use said::{Said, Speech, plain, section_text};
+//! The built-in lessons, which `build.rs` compiles, and the lessons that the user has opened.
 
 use crate::languages::{self, Compiled};
 use crate::lazy::{Lazy, lazy};
-use crate::scenario::route::LessonSource;
+use crate::route::LessonSource;
 use netsplit_lesson_format::{Heading, Lesson, Problem};
 use netsplit_sim::SortedMap;
 use std::cell::RefCell;
@@ -39,7 +18,7 @@ pub fn ids() -> impl Iterator<Item = &'static str> {
 
 /// Returns each built-in lesson's id and whether the lesson is part of the ninety-minute exam revision path.
 pub fn listed() -> impl Iterator<Item = (&'static str, bool)> {
-    let lines = include_str!("../../../../static/lessons/contents.txt").lines();
+    let lines = include_str!("../../../static/lessons/contents.txt").lines();
     lines.map(|line| line.split_once(' ').map_or((line, false), |(id, _)| (id, true)))
 }
 

@@ -1,13 +1,11 @@
-//! Everything between the protocols and the rendering code: the list of labs, links and scenario files, the
-//! search for violations, the player, lessons, and the logic behind the controls. `docs/architecture.md`
-//! shows how the layers fit together.
+//! The labs, lessons and languages that Netsplit ships, loaded on demand. Links, URLs and scenario files name
+//! a lab by its id, so they are read here too.
 
-pub mod controls;
 pub mod labs;
 pub mod languages;
 pub mod lazy;
-pub mod lesson;
+pub mod lessons;
 pub mod partition_comparison;
-pub mod player;
+pub mod resolve;
+pub mod route;
 pub mod scenario;
-pub mod search;

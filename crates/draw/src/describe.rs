@@ -3,7 +3,7 @@
 mod program_event;
 
 use super::numbers::milliseconds;
-use netsplit_core::player::Player;
+use netsplit_engine::player::Player;
 use netsplit_sim::{
     DeliveryStatus, EventKind, Health, LossReason, MessageRecord, NodeFrame, NodeId, Trace, Value, When,
 };

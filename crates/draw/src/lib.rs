@@ -13,8 +13,6 @@ pub mod film;
 pub mod graph;
 pub mod icons;
 pub mod numbers;
-pub mod own_runs;
-pub mod practice;
 pub mod qr;
 pub mod relation;
 pub mod snippet;

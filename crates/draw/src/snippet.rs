@@ -73,7 +73,7 @@ fn still(address: &str, look: &Look, home: &str) -> String {
     let [picture, link, title] =
         [&format!("{home}figures/{}-{theme}.svg", look.lab), &format!("{home}{address}"), &look.title]
             .map(|text| escaped(text));
-    if look.lab == netsplit_core::labs::PLAYGROUND.id {
+    if look.lab == netsplit_engine::lab::PLAYGROUND_ID {
         return format!("  <a href=\"{link}\">{title}</a>");
     }
     format!(

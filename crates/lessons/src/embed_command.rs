@@ -1,10 +1,10 @@
 //! Text commands that a host page sends to an embedded lab.
 
-use super::{LessonAction, Msg};
-use crate::lesson::{ActionError, RoleNotHeld, line};
-use crate::player::{Player, StepSize};
-use crate::scenario::route::{self, RouteError};
-use crate::scenario::text::TextError;
+use crate::{ActionError, RoleNotHeld, line};
+use netsplit_engine::controls::{LessonAction, Msg};
+use netsplit_engine::player::{Player, StepSize};
+use netsplit_engine::scenario::text::TextError;
+use netsplit_engine::scenario::{ScenarioError, preset};
 use netsplit_lesson_format::Role;
 use netsplit_sim::{CommandCall, CommandSpec, Input, parse_fixed_point};
 use netsplit_text::t;
@@ -17,7 +17,7 @@ pub enum ParseError {
     Input(#[from] ActionError),
     /// The lab has no such scenario.
     #[error(transparent)]
-    Scene(#[from] RouteError),
+    Scene(#[from] ScenarioError),
     /// The argument of `seek` isn't a valid time.
     #[error(
         "{}",
@@ -87,7 +87,7 @@ fn read_input(line: &str, player: &Player) -> Result<Input, ParseError> {
     // The program might spell a role in capitals and then change its case in `look`.
     let could_be_role = |name: &str| {
         let is_node = nodes.iter().any(|node| node.eq_ignore_ascii_case(name));
-        program.source.contains(name) || !is_node && program.source.to_ascii_lowercase().contains(name)
+        program.source().contains(name) || !is_node && program.source().to_ascii_lowercase().contains(name)
     };
     let is_wrong_command = match &read {
         Ok(Input::Command { command, .. }) => !commands.iter().any(|spec| accepts(spec, command)),
@@ -133,22 +133,17 @@ fn micros(text: &str) -> Option<u64> {
 }
 
 /// Looks up a scene or challenge, and returns the lab's static copy of its id.
-fn scene(player: &Player, id: &str) -> Result<&'static str, RouteError> {
+fn scene(player: &Player, id: &str) -> Result<&'static str, ScenarioError> {
     let lab = player.lab();
-    let challenge = lab.challenge(id).map(|challenge| challenge.id);
-    match (lab.scene(id), challenge) {
-        (Some(scene), _) => Ok(scene.id),
-        (None, Some(challenge)) => Ok(challenge),
-        (None, None) => Err(route::from_scene(lab, id).err().unwrap_or(RouteError::Both)),
-    }
+    lab.titled(id).map(|(id, _)| id).ok_or_else(|| preset::unknown_scene(lab, id))
 }
 
 #[cfg(test)]
 mod tests {
     use super::parse_embed_command;
-    use crate::controls::Msg;
-    use crate::labs;
-    use crate::player::{Player, Setup};
+    use netsplit_catalogue::labs;
+    use netsplit_engine::controls::Msg;
+    use netsplit_engine::player::{Player, Setup};
     use netsplit_sim::Input;
 
     #[test]

@@ -3,7 +3,7 @@
 use super::pacing::Preview;
 use super::question::Outcome;
 use super::said::{self, Said, Speech};
-use crate::player::{Checkpoint, Player, WaitCondition, is_slice_over};
+use netsplit_engine::player::{Checkpoint, Player, WaitCondition, is_slice_over};
 use netsplit_lesson_format::{Action, Inline, Lesson, Question, Section};
 use netsplit_sim::{NodeId, When};
 use netsplit_text::t;

@@ -2,7 +2,7 @@
 
 use super::guide::{Guide, State};
 use super::said::{Said, Speech};
-use crate::player::{Player, is_slice_over};
+use netsplit_engine::player::{Player, is_slice_over};
 use netsplit_lesson_format::{Answers, Lesson, Question};
 use std::rc::Rc;
 
@@ -49,7 +49,7 @@ pub fn sheets<F>(lesson: Lesson, player: &mut Player, draw: impl Fn(&Guide, &Pla
     sheets
 }
 
-/// Makes a handout's sheets one at a time, and keeps to the [time slice](crate::player::start_slice).
+/// Makes a handout's sheets one at a time, and keeps to the [time slice](netsplit_engine::player::start_slice).
 pub struct SheetMaker<F> {
     guide: Guide,
     /// The figure for the current step's question, once that has been asked.

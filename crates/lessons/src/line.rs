@@ -3,8 +3,8 @@
 
 use super::moves::ActionError;
 use super::roles;
-use crate::player::Player;
-use crate::scenario::text::InputFormat;
+use netsplit_engine::player::Player;
+use netsplit_engine::scenario::text::InputFormat;
 use netsplit_lesson_format::{Phrase, Piece, Role, phrase};
 use netsplit_sim::Input;
 
@@ -75,8 +75,8 @@ fn may_be_role(word: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::read;
-    use crate::labs;
-    use crate::player::{Player, Setup};
+    use netsplit_catalogue::labs;
+    use netsplit_engine::player::{Player, Setup};
     use netsplit_sim::{Input, NodeId};
 
     #[test]

@@ -3,10 +3,10 @@
 use super::guide::{Guide, State};
 use super::roles::{self, RoleNotHeld};
 use super::said;
-use crate::labs::RejectedInput;
-use crate::player::{Player, Setup, SpeedMode, WaitCondition};
-use crate::scenario::route;
-use crate::scenario::text::{InputFormat, TextError};
+use netsplit_engine::lab::RejectedInput;
+use netsplit_engine::player::{Player, Setup, SpeedMode, WaitCondition};
+use netsplit_engine::scenario::preset;
+use netsplit_engine::scenario::text::{InputFormat, TextError};
 use netsplit_kit::lab::Aim;
 use netsplit_lesson_format::{Action, EVERYTHING, PARTS, Pace as Written, Part, Role};
 use netsplit_sim::{NodeId, SettingError, When};
@@ -96,7 +96,7 @@ impl Guide {
         let before = player.current_branch().setup.clone();
         let mut setup = Setup::new(before.lab, before.settings, before.seed);
         for (key, value) in settings {
-            route::set(&mut setup.settings, key, setup.lab.param(key)?.parse(value)?);
+            preset::set(&mut setup.settings, key, setup.lab.param(key)?.parse(value)?);
         }
         player.add_run(setup, Vec::new())?;
         // As in any newly opened run, all nodes should already have booted.

@@ -1,8 +1,9 @@
 //! Sets up the run that a lesson starts with.
 
-use crate::player::{Player, Setup};
-use crate::scenario::route;
-use crate::scenario::{Scenario, ScenarioError, find_lab};
+use netsplit_catalogue::labs::find_lab;
+use netsplit_catalogue::resolve;
+use netsplit_engine::player::{Player, Setup};
+use netsplit_engine::scenario::{Scenario, ScenarioError, preset};
 use netsplit_lesson_format::{Lesson, SourcePos};
 use netsplit_sim::{SettingError, When};
 use netsplit_text::t;
@@ -50,17 +51,17 @@ pub fn player(lesson: &Lesson) -> Result<Player, OpenError> {
 fn in_lab(lesson: &Lesson) -> Result<Player, Why> {
     let lab = find_lab(&lesson.lab)?;
     let mut run = match &lesson.scenario {
-        Some(id) => route::from_scene(lab, id).map_err(|_| {
+        Some(id) => preset::from_scene(lab, id).map_err(|_| {
             let known = lab.about.scenes.iter().map(|scene| scene.id).collect::<Vec<_>>().join(", ");
             Why::Scene(id.clone(), known)
         })?,
-        None => Scenario { lab: lesson.lab.clone(), seed: route::DEFAULT_SEED, ..Scenario::default() },
+        None => Scenario { lab: lesson.lab.clone(), seed: preset::DEFAULT_SEED, ..Scenario::default() },
     };
     run.seed = lesson.seed.unwrap_or(run.seed);
     for (key, value) in &lesson.settings {
-        route::set(&mut run.settings, key, lab.param(key)?.parse(value)?);
+        preset::set(&mut run.settings, key, lab.param(key)?.parse(value)?);
     }
-    route::rebind_roles(lab, &mut run);
-    run.check()?;
+    preset::rebind_roles(lab, &mut run);
+    resolve::check(&run)?;
     Ok(Player::from_recording(Setup::from_scenario(lab, &run), run.inputs, When::after_all_events_at(0))?)
 }

@@ -4,7 +4,7 @@
 
 use super::guide::{Guide, State};
 use super::said::{Said, Speech};
-use crate::player::{Player, is_slice_over};
+use netsplit_engine::player::{Player, is_slice_over};
 
 /// The longest the run may play without new text, in seconds. It is just under five, because real frames can
 /// differ from those of a trial run.

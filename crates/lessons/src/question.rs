@@ -2,7 +2,7 @@
 
 use super::guide::{Answer, Guide, State};
 use super::said::{self, Speech};
-use crate::player::Player;
+use netsplit_engine::player::Player;
 use netsplit_lesson_format::{Answers, Inline, Question};
 use netsplit_sim::{Frame, NodeId};
 use std::rc::Rc;

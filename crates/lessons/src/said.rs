@@ -1,7 +1,7 @@
 //! The rendered text of a lesson, with roles resolved to node names.
 
 use super::roles::{self, NamedNodes};
-use crate::player::Player;
+use netsplit_engine::player::Player;
 use netsplit_lesson_format::{Block, Inline, Section};
 use netsplit_sim::Frame;
 

@@ -2,8 +2,8 @@
 
 use super::guide::{Guide, State};
 use super::said::{Said, plain, section_text};
-use crate::player::Player;
-use crate::scenario::text::InputFormat;
+use netsplit_engine::player::Player;
+use netsplit_engine::scenario::text::InputFormat;
 use netsplit_lesson_format::Lesson;
 use netsplit_sim::{Micros, format_decimal};
 use std::fmt::Write;

@@ -3,10 +3,10 @@
 //! frame barely depends on the length of the log.
 
 use super::marks;
-use crate::diagram::backdrop::{patterns, playhead, tinted_stretch};
-use crate::diagram::lanes::{Tint, tint};
-use crate::diagram::scale::{BOTTOM, Lanes, TOP, Window, gutter, tick_step};
-use crate::numbers::{px, within};
+use netsplit_draw::diagram::backdrop::{patterns, playhead, tinted_stretch};
+use netsplit_draw::diagram::lanes::{Tint, tint};
+use netsplit_draw::diagram::scale::{BOTTOM, Lanes, TOP, Window, gutter, tick_step};
+use netsplit_draw::numbers::{px, within};
 use netsplit_own_runs::{Axis, Cone, NodeState, Run};
 use netsplit_sim::{Micros, NodeId, SortedSet, format_decimal};
 use netsplit_text::marked;

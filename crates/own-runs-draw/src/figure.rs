@@ -1,10 +1,15 @@
 //! Renders a figure of a run loaded from a file.
 
-use super::{Figure, FigureContent, FigureError, FigureOptions, Part, assembled, style};
-use crate::own_runs::diagram::{Diagram, Geometry, Stretch, Visibility};
-use crate::own_runs::stage;
+use crate::diagram::{Diagram, Geometry, Stretch, Visibility};
+use crate::stage;
+use netsplit_draw::export::{
+    DIAGRAM, Figure, FigureContent, FigureError, FigureOptions, Part, STAGE, assembled,
+};
 use netsplit_own_runs::Run;
 use netsplit_text::tn;
+
+/// The style sheets of the diagram.
+const OWN_DIAGRAM: [&str; 3] = [DIAGRAM[0], DIAGRAM[1], include_str!("../../../static/own_runs.css")];
 
 /// Renders a figure of `run` with the given `title`. The stage shows the moment just after `event`. The
 /// diagram marks the findings, and shows the whole run unless a span is requested.
@@ -20,7 +25,7 @@ pub fn own_run_svg(run: &Run, title: &str, event: u32, how: &FigureOptions) -> R
         let drawing = stage::drawing(run, event, how.size);
         parts.push(Part {
             class: "stage-view drawing",
-            sheets: &style::STAGE,
+            sheets: &STAGE,
             ground: "--paper",
             drawing,
             height: how.size.1,
@@ -40,13 +45,7 @@ pub fn own_run_svg(run: &Run, title: &str, event: u32, how: &FigureOptions) -> R
         let drawing =
             Diagram { run, geometry, visibility, selected: None, cone: None, ringed: &ringed }.drawing();
         let height = geometry.lanes.height();
-        parts.push(Part {
-            class: "st st-svg",
-            sheets: &style::OWN_DIAGRAM,
-            ground: "--panel",
-            drawing,
-            height,
-        });
+        parts.push(Part { class: "st st-svg", sheets: &OWN_DIAGRAM, ground: "--panel", drawing, height });
         about.push(tn!(
             run.events.len() as u64,
             "Space-time diagram of {nodes}, with {n} event.",

@@ -1,9 +1,14 @@
 //! Drawings of a run that was read from a file: the space-time diagram, the stage and the waterfall.
+//!
+//! They have their own crate because the page optimises the readers for speed, and everything else for size.
 
 pub mod diagram;
+mod figure;
 mod marks;
 pub mod stage;
 pub mod waterfall;
+
+pub use figure::own_run_svg;
 
 /// Returns the CSS class that gives a topic its colour and shape. Several topics can share a class, so a
 /// topic's name is always shown too.

@@ -2,13 +2,13 @@
 
 use super::diagram::{Diagram, Visibility};
 use super::topic_class;
-use crate::class::class;
-use crate::diagram::causal::Emphasis;
-use crate::diagram::piece::light_class;
-use crate::numbers::{px, within};
-
+use netsplit_draw::class::class;
+use netsplit_draw::diagram::causal::Emphasis;
+use netsplit_draw::diagram::piece::light_class;
+use netsplit_draw::numbers::{px, within};
 use netsplit_own_runs::{Arrow, Outcome, Span, shortened};
 use netsplit_sim::{Causality, SortedMap};
+
 use std::fmt::Write;
 use yew::prelude::*;
 

@@ -1,12 +1,12 @@
 //! Draws the stage for a run loaded from a file, showing the nodes as they were just after a given event.
 
-use crate::numbers::number;
-use crate::stage::drawing::cards;
-use crate::stage::figure::card;
-use crate::stage::layout::{LayoutRequest, Viewport};
-use crate::stage::look::spoken;
-use crate::stage::route::Route;
-use crate::stage::shape::{Shapes, hatch};
+use netsplit_draw::numbers::number;
+use netsplit_draw::stage::drawing::cards;
+use netsplit_draw::stage::figure::card;
+use netsplit_draw::stage::layout::{LayoutRequest, Viewport};
+use netsplit_draw::stage::look::spoken;
+use netsplit_draw::stage::route::Route;
+use netsplit_draw::stage::shape::{Shapes, hatch};
 use netsplit_own_runs::{NodeState, Run};
 use netsplit_sim::{
     Bubble, Card, CardForm, CardId, Frame, NodeFrame, NodeId, NodeView, Note, Part, Picture, StagePosition,

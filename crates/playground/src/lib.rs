@@ -20,6 +20,7 @@
 //! | `samples` | examples and exercises |
 
 mod causes;
+mod compression;
 mod config;
 mod conflict;
 mod history;
@@ -38,6 +39,7 @@ mod sandbox;
 mod timers;
 mod view;
 
+pub use compression::COMPRESSION;
 pub use manifest::Handler;
 pub use meter::steps_so_far;
 pub use mistake::Mistake;

@@ -2,10 +2,11 @@
 
 use crate::config::ProgramConfig;
 use crate::manifest::{Arguments, Handler, Manifest, declaration_line};
-use crate::mistake::Mistake;
-use crate::node::Node;
+use crate::mistake::{self, Mistake};
+use crate::node::{self, Node};
 use crate::samples::{self, Exercise};
-use crate::{causes, mistake, node, properties};
+use crate::{COMPRESSION, causes, properties};
+use netsplit_engine::lab::{Compression, Lab, UserProgram};
 use netsplit_kit::lab::{About, FaultModel, Faults, Measured, Opening, Participants};
 use netsplit_kit::model::Model;
 use netsplit_sim::{
@@ -14,6 +15,7 @@ use netsplit_sim::{
     configure_from,
 };
 use netsplit_text::{capital, msg};
+use std::any::Any;
 use std::sync::{Mutex, OnceLock, PoisonError};
 
 /// The prefix of every playground lab's id.
@@ -30,8 +32,6 @@ pub const CLIENT: &str = "client";
 pub fn program_id(source: &str, exercise: Option<&str>) -> String {
     [ID_PREFIX, exercise.unwrap_or_default(), "\n", source].concat()
 }
-
-type Build = fn(&'static Program, &[(String, i64)], u64) -> Result<Box<dyn Sim>, SettingError>;
 
 /// A protocol in JavaScript.
 pub struct Program {
@@ -55,12 +55,6 @@ pub struct Program {
     pub handler_names: Vec<&'static str>,
     /// A remark shown to the author if the search finds no violation.
     pub passing_remark: Option<&'static str>,
-    /// Builds a world from settings and a seed. This is a function pointer so that the page's main module
-    /// doesn't need the interpreter.
-    pub build: Build,
-    /// Returns the events that explain a violation, in no particular order. It is a function pointer for the
-    /// same reason. The last argument limits the length of each causal chain.
-    pub causes: fn(&Program, &dyn Sim, &Trace, &Violation, usize) -> Vec<u64>,
     /// Whether the code calls `node.say`. If not, the story is generated from the messages that the nodes
     /// exchange.
     pub(crate) tells_own_story: bool,
@@ -102,6 +96,12 @@ impl Program {
         find(&all)
     }
 
+    /// Returns the program that `lab` runs, if it is a playground lab.
+    pub fn of(lab: &Lab) -> Option<&'static Program> {
+        let program: &dyn Any = lab.program()?;
+        program.downcast_ref()
+    }
+
     fn new(id: &'static str, exercise_id: &str, source: &'static str) -> Self {
         let exercise = samples::exercise(exercise_id);
         let examiner = exercise.and_then(|exercise| Program::open(&program_id(exercise.start, None)));
@@ -130,8 +130,6 @@ impl Program {
             faults: rules.faults,
             handler_names: manifest.handlers.iter().map(|handler| handler.name).collect(),
             passing_remark: passing_remark(&manifest, exercise, has_clients),
-            build,
-            causes: causes::of_violation,
             tells_own_story: source.contains(".say("),
             examiner,
             properties: properties::descriptions(rules, has_clients),
@@ -158,6 +156,45 @@ impl Program {
             EventKind::Disconnect(_) | EventKind::Blocked => return None,
         };
         table.iter().find(|handler| handler.name == name)
+    }
+}
+
+impl UserProgram for Program {
+    fn build(&'static self, settings: &[(String, i64)], seed: u64) -> Result<Box<dyn Sim>, SettingError> {
+        let (config, network) = configure_from(ProgramConfig::new(self), settings)?;
+        Ok(Box::new(World::<Node>::new(config, network, seed)))
+    }
+
+    fn source(&self) -> &'static str {
+        self.source
+    }
+
+    fn params(&self) -> &'static [Param] {
+        self.params
+    }
+
+    fn faults(&self) -> Faults {
+        self.faults
+    }
+
+    fn handler_names(&self) -> &[&'static str] {
+        &self.handler_names
+    }
+
+    fn load_error(&self) -> Option<&StoryLine> {
+        self.load_error.as_ref()
+    }
+
+    fn is_exercise(&self) -> bool {
+        self.exercise.is_some()
+    }
+
+    fn causes(&self, world: &dyn Sim, trace: &Trace, violation: &Violation, most: usize) -> Vec<u64> {
+        causes::of_violation(self, world, trace, violation, most)
+    }
+
+    fn compression(&self) -> Compression {
+        COMPRESSION
     }
 }
 
@@ -202,15 +239,6 @@ fn passing_remark(
         )),
         (None, _, false) => None,
     }
-}
-
-fn build(
-    program: &'static Program,
-    settings: &[(String, i64)],
-    seed: u64,
-) -> Result<Box<dyn Sim>, SettingError> {
-    let (config, network) = configure_from(ProgramConfig::new(program), settings)?;
-    Ok(Box::new(World::<Node>::new(config, network, seed)))
 }
 
 /// Returns the distinct kinds of either the client nodes or all the other nodes, depending on `clients`.

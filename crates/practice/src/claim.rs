@@ -1,7 +1,7 @@
 //! Answers to the question of whether a variant of a protocol is safe.
 
 use super::form::Answer;
-use netsplit_core::scenario::route;
+use netsplit_engine::scenario::payload;
 use netsplit_text::t;
 
 /// The maximum length of a run's link, in characters. That is enough for several hundred actions.
@@ -46,7 +46,7 @@ impl Claim {
     /// # Errors
     /// Returns a message for the reader if the text contains no such link, or if the link is too long.
     pub fn from_link(text: &str) -> Result<Claim, &'static str> {
-        let after = text.split_once(&route::moment_address("")).unwrap_or_default().1;
+        let after = text.split_once(&payload::moment_address("")).unwrap_or_default().1;
         match after.split(|character| !is_in_payload(character)).next().unwrap_or_default() {
             "" => Err(t!("Build a run in the lab first, or paste the link to a run that you have built.")),
             payload if payload.len() > PAYLOAD_MAX => {
@@ -59,7 +59,7 @@ impl Claim {
     /// Returns the link to the run, if the claim has a run.
     pub fn link(&self) -> Option<String> {
         match self {
-            Claim::Unsafe(payload) if !payload.is_empty() => Some(route::moment_address(payload)),
+            Claim::Unsafe(payload) if !payload.is_empty() => Some(payload::moment_address(payload)),
             _ => None,
         }
     }

@@ -2,8 +2,9 @@
 
 use super::dice::Dice;
 use super::exercise::Exercise;
-use netsplit_core::labs::{self, Lab};
-use netsplit_core::scenario::Evidence;
+use netsplit_catalogue::labs;
+use netsplit_catalogue::scenario::Evidence;
+use netsplit_engine::lab::Lab;
 use netsplit_text::{t, tr};
 
 /// The maximum number of runs that a generator may try in its search for a suitable run. A handful is usually

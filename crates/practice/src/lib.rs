@@ -12,6 +12,7 @@ mod claim;
 pub mod course;
 mod dice;
 mod draft;
+pub mod draw;
 mod exam;
 mod exercise;
 pub mod figure;

@@ -1,9 +1,11 @@
 //! Replays the runs that students give as answers. Their links come from outside, so nothing in them is
 //! believed, and the amount of work is limited.
 
-use netsplit_core::labs::Lab;
-use netsplit_core::scenario::link::{self, LinkError};
-use netsplit_core::scenario::{Scenario, ScenarioError};
+use netsplit_catalogue::resolve;
+use netsplit_catalogue::scenario::link;
+use netsplit_engine::lab::Lab;
+use netsplit_engine::scenario::payload::LinkError;
+use netsplit_engine::scenario::{Scenario, ScenarioError};
 use netsplit_kit::lab::{Aim, GOAL_TIMEOUT};
 use netsplit_sim::{Input, MS, Micros, Sim, TimedInput, Trace, When};
 use netsplit_text::{t, thousands, tr};
@@ -67,10 +69,10 @@ pub fn replay(
     adjustable: &[String],
     payload: &str,
 ) -> Result<usize, RunError> {
-    let (lab, theirs) = (start.check()?, link::decode(payload)?);
+    let (lab, theirs) = (resolve::check(start)?, link::decode(payload)?);
     let actions = actions_after(lab, start, &theirs).ok_or(RunError::OtherStart)?;
     let run = Scenario { inputs: [&start.inputs, actions].concat(), ..start.clone() };
-    run.check()?;
+    resolve::check(&run)?;
     for action in actions {
         match &action.input {
             Input::Reseed(_) => return Err(RunError::OtherStart),

@@ -1,7 +1,8 @@
 //! A run played by an exercise generator, recorded so that a link can point to any moment in it.
 
-use netsplit_core::labs::Lab;
-use netsplit_core::scenario::{CAPTION_MAX, Scenario, route};
+use netsplit_catalogue::route;
+use netsplit_engine::lab::Lab;
+use netsplit_engine::scenario::{CAPTION_MAX, Scenario};
 use netsplit_sim::{Input, Micros, NodeId, RunOutcome, Sim, TimedInput, Trace, Value, When};
 use std::rc::Rc;
 

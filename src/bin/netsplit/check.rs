@@ -1,12 +1,13 @@
 //! `netsplit check`.
 
 use crate::say::complain;
-use netsplit_core::lesson::check::{Finding, findings};
-use netsplit_core::player::Player;
-use netsplit_core::scenario::problems::{SourcePos, problems};
-use netsplit_core::scenario::route::{self, Route};
-use netsplit_core::scenario::{Scenario, file};
+use netsplit_catalogue::resolve;
+use netsplit_catalogue::route::{self, Route};
+use netsplit_catalogue::scenario::file;
+use netsplit_catalogue::scenario::problems::{SourcePos, problems};
+use netsplit_engine::scenario::Scenario;
 use netsplit_lesson_format::Lesson;
+use netsplit_lessons::check::{Finding, findings};
 use netsplit_sim::{FormattedMs, When};
 use netsplit_text::{counted, noun, t};
 use serde_json::{Value, json};
@@ -152,7 +153,7 @@ fn link(text: &str, file: &str, line: u32) -> Looked {
 
 /// Replays a valid scenario to see whether the run matches the recorded digest.
 fn opened(scenario: Scenario) -> Found {
-    let opened = scenario.digest.map(|_| Player::from_scenario(&scenario)).transpose();
+    let opened = scenario.digest.map(|_| resolve::player(&scenario)).transpose();
     match opened {
         Ok(opened) => {
             Found::Scenario { scenario: Box::new(scenario), faithful: opened.map(|(_, faithful)| faithful) }

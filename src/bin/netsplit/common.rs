@@ -1,9 +1,12 @@
 //! Arguments shared by several commands for choosing a run and a moment in that run.
 
 use crate::playground::{is_protocol, read_protocol};
-use netsplit_core::labs::Lab;
-use netsplit_core::scenario::route::{self, Route};
-use netsplit_core::scenario::{Scenario, file, find_lab};
+use netsplit_catalogue::labs::find_lab;
+use netsplit_catalogue::resolve;
+use netsplit_catalogue::route::{self, Route};
+use netsplit_catalogue::scenario::file;
+use netsplit_engine::lab::Lab;
+use netsplit_engine::scenario::{Scenario, preset};
 use netsplit_sim::{FormattedMs, MS, Micros, Sim, TimedInput, When};
 use std::path::Path;
 
@@ -105,19 +108,19 @@ impl Source {
         if let Some(seed) = seed {
             scenario.seed = seed;
             if scenario.is_opening || self.scenario.as_deref().is_some_and(|id| lab.scene(id).is_some()) {
-                route::rebind_roles(lab, &mut scenario);
+                preset::rebind_roles(lab, &mut scenario);
             }
         }
         for pair in &self.set {
             let (key, value) = pair.split_once('=').ok_or(format!("--set {pair}: should be KEY=VALUE"))?;
             let value =
                 lab.param(key).and_then(|param| param.parse(value)).map_err(|why| format!("--set: {why}"))?;
-            route::set(&mut scenario.settings, key, value);
+            preset::set(&mut scenario.settings, key, value);
         }
         if seed.is_some() || !self.set.is_empty() {
             scenario.digest = None;
         }
-        scenario.check().map_err(|why| why.to_string())?;
+        resolve::check(&scenario).map_err(|why| why.to_string())?;
         Ok(scenario)
     }
 
@@ -128,7 +131,7 @@ impl Source {
             let lab = read_protocol(&self.what, self.exercise.as_deref())?;
             // Replaying a saved failure with new code shows whether the bug is fixed.
             let run =
-                named.map_or(Ok(Scenario { seed: route::DEFAULT_SEED, ..Scenario::default() }), read)?;
+                named.map_or(Ok(Scenario { seed: preset::DEFAULT_SEED, ..Scenario::default() }), read)?;
             return Ok(run.replayed_in(lab));
         }
         if self.exercise.is_some() {
@@ -149,16 +152,18 @@ impl Source {
             Some(name) if is_file(name) => of_lab(lab, read(name)?, name),
             Some(id) if lab.challenge(id).is_some() => solved(lab, id),
             Some(id) => {
-                route::from_scene(lab, id).map_err(|why| format!("{why}, and there is no file of that name"))
+                preset::from_scene(lab, id).map_err(|why| format!("{why}, and there is no file of that name"))
             }
-            None => Ok(Scenario { lab: self.what.clone(), seed: route::DEFAULT_SEED, ..Scenario::default() }),
+            None => {
+                Ok(Scenario { lab: self.what.clone(), seed: preset::DEFAULT_SEED, ..Scenario::default() })
+            }
         }
     }
 }
 
 /// A scenario that plays a challenge and its solution.
 fn solved(lab: &Lab, id: &str) -> Result<Scenario, String> {
-    let mut scenario = route::from_challenge(lab, id).map_err(|why| why.to_string())?;
+    let mut scenario = preset::from_challenge(lab, id).map_err(|why| why.to_string())?;
     let solution = lab.challenge(id).map(|challenge| (challenge.solution)()).unwrap_or_default();
     scenario.inputs.extend(
         solution.into_iter().map(|(at, input)| TimedInput { when: When::after_all_events_at(at), input }),
@@ -188,7 +193,7 @@ fn of_lab(lab: &Lab, scenario: Scenario, name: &str) -> Result<Scenario, String>
 
 /// The ID of a scenario's lab, without the source code that a playground ID contains.
 pub fn short_id(scenario: &Scenario) -> &'static str {
-    find_lab(&scenario.lab).map_or("", |lab| lab.card().id)
+    find_lab(&scenario.lab).map_or("", |lab| lab.short_id())
 }
 
 /// The time at which a run ends: the end of its scene, or the default length if it has no scene. A run never

@@ -1,7 +1,7 @@
 //! `netsplit exam`: question sheets and solutions, with different numbers for each student.
 
-use netsplit_core::scenario::route::DEFAULT_SEED;
-use netsplit_draw::practice::{Sheets, html, json, markdown, moodle};
+use netsplit_engine::scenario::preset::DEFAULT_SEED;
+use netsplit_practice::draw::{Sheets, html, json, markdown, moodle};
 use netsplit_practice::plan::{self, POINTS, Plan, VARIANTS};
 use netsplit_practice::{Exam, Level, kinds};
 use netsplit_text::{t, tr};

@@ -2,7 +2,7 @@
 
 use crate::progress;
 use crate::table::table;
-use netsplit_core::labs;
+use netsplit_catalogue::labs;
 use netsplit_kit::experiment::{
     Experiment, Kind, Measure, Plan, Possibility, PublishedFigure, Tally, wilson,
 };

@@ -2,11 +2,14 @@
 
 use crate::common::Source;
 use crate::progress;
-use netsplit_core::controls::search::{PROGRAM_RUNS, SCHEDULES_TO_PASS, SearchRequest};
-use netsplit_core::scenario::text::InputFormat;
-use netsplit_core::scenario::verdict::describe_causes;
-use netsplit_core::scenario::{self, Scenario, find_lab, link, route};
-use netsplit_core::search::{Failure, Search, SearchQuestion, Shard, Shrinker};
+use netsplit_catalogue::labs::find_lab;
+use netsplit_catalogue::scenario::{file, link};
+use netsplit_catalogue::{resolve, route};
+use netsplit_engine::controls::search::{PROGRAM_RUNS, SCHEDULES_TO_PASS, SearchRequest};
+use netsplit_engine::scenario::text::InputFormat;
+use netsplit_engine::scenario::verdict::describe_causes;
+use netsplit_engine::scenario::{Scenario, preset};
+use netsplit_engine::search::{Failure, Search, SearchQuestion, Shard, Shrinker};
 use netsplit_sim::{FormattedMs, Input, When};
 use netsplit_text::{counted, noun, t, tn};
 use serde_json::json;
@@ -110,7 +113,7 @@ pub fn explore(args: &Args) -> Result<(String, ExitCode), String> {
         any_fault: args.any_fault,
         seed: args.seed,
     };
-    let search = Search::new(&question).map_err(|why| why.to_string())?;
+    let search = resolve::search(&question).map_err(|why| why.to_string())?;
     let (runs, seconds) = limits(&search, args);
     let mut tried = tried(&question, runs, seconds, args);
     if let Some(found) = tried.found.as_mut().filter(|_| !args.no_shrink) {
@@ -157,11 +160,11 @@ fn run_of(args: &Args) -> Result<Scenario, String> {
                 rules.join(", ")
             ));
         }
-        route::set(&mut scenario.settings, rule, 0);
+        preset::set(&mut scenario.settings, rule, 0);
         let concerns = |input: &Input| matches!(input, Input::Set { key, .. } if key == rule);
         scenario.inputs.retain(|stamped| !concerns(&stamped.input));
     }
-    scenario.check().map_err(|why| why.to_string())?;
+    resolve::check(&scenario).map_err(|why| why.to_string())?;
     Ok(scenario)
 }
 
@@ -178,7 +181,7 @@ fn tried(question: &SearchQuestion, runs_max: u64, seconds: Option<f64>, args: &
     let language = netsplit_text::spoken();
     let work = |job: u64| {
         netsplit_text::speak(language);
-        let search = Search::new(question).expect("the question was tried before");
+        let search = resolve::search(question).expect("the question was tried before");
         let mut mine: Option<Failure> = None;
         let shard =
             Shard { index: index.saturating_add(job.saturating_mul(of)), of: of.saturating_mul(jobs) };
@@ -222,7 +225,7 @@ fn scenario_of(found: &Failure) -> Result<Scenario, String> {
 }
 
 fn scenario_file(found: &Failure) -> Result<String, String> {
-    scenario::file::write(&scenario_of(found)?).map_err(|why| why.to_string())
+    file::write(&scenario_of(found)?).map_err(|why| why.to_string())
 }
 
 /// Formats each of a scenario's inputs as a line of text, paired with its time.

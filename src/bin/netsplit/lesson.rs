@@ -1,7 +1,8 @@
 //! `netsplit lesson`.
 
 use crate::table::table;
-use netsplit_core::lesson::{self, transcript};
+use netsplit_catalogue::lessons;
+use netsplit_lessons::transcript;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -25,14 +26,14 @@ pub struct Args {
 /// Returns a lesson's transcript, with times in milliseconds, or the list of lessons.
 pub fn lesson(args: &Args) -> Result<String, String> {
     let Some(name) = &args.lesson else {
-        let row = |id: &str| lesson::find(id).map(|lesson| vec![id.to_owned(), lesson.topic, lesson.about]);
-        return Ok(table(&lesson::ids().filter_map(row).collect::<Vec<_>>(), 0..0));
+        let row = |id: &str| lessons::find(id).map(|lesson| vec![id.to_owned(), lesson.topic, lesson.about]);
+        return Ok(table(&lessons::ids().filter_map(row).collect::<Vec<_>>(), 0..0));
     };
-    let lesson = match lesson::find(name) {
+    let lesson = match lessons::find(name) {
         Some(lesson) => lesson,
         None => read(name)?,
     };
-    let player = lesson::player(&lesson).map_err(|why| format!("{name}: {why}"))?;
+    let player = netsplit_lessons::player(&lesson).map_err(|why| format!("{name}: {why}"))?;
     Ok(transcript::print(lesson, player))
 }
 

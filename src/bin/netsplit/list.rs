@@ -1,8 +1,8 @@
 //! `netsplit list`.
 
 use crate::table::table;
-use netsplit_core::labs::{self, CommandUsage, Lab, command_usages};
-use netsplit_core::scenario::find_lab;
+use netsplit_catalogue::labs::{self, find_lab};
+use netsplit_engine::lab::{CommandUsage, Lab, command_usages};
 use netsplit_sim::{Label, Param, Sim};
 use netsplit_text::{t, tr};
 use serde_json::{Value, json};

@@ -21,7 +21,7 @@ mod table;
 
 use clap::builder::PossibleValuesParser;
 use clap::{Parser, Subcommand};
-use netsplit_core::languages;
+use netsplit_catalogue::languages;
 use std::ffi::OsString;
 use std::process::ExitCode;
 

@@ -2,8 +2,8 @@
 
 use crate::table::table;
 use crate::{progress, say};
-use netsplit_draw::practice::{mistake_counts, mistake_heading};
 use netsplit_practice::Points;
+use netsplit_practice::draw::{mistake_counts, mistake_heading};
 use netsplit_practice::homework::{
     ARCHIVE_MAX, CommonMistake, Homework, Marked, Marking, Outcome, Refusal, Status, csv, is_system_file,
 };

@@ -1,9 +1,10 @@
 //! The `netsplit playground` command, and the loading of protocols from `.js` files.
 
 use crate::table::table;
-use netsplit_core::labs::{self, Lab};
-use netsplit_playground::program_id;
+use netsplit_catalogue::labs;
+use netsplit_engine::lab::Lab;
 use netsplit_playground::samples::{self, EXERCISES};
+use netsplit_playground::{Program, program_id};
 use netsplit_text::{t, tr};
 use std::path::Path;
 
@@ -70,7 +71,7 @@ pub fn read_protocol(path: &str, exercise: Option<&str>) -> Result<&'static Lab,
     }
     let source = std::fs::read_to_string(path).map_err(|why| format!("cannot read {path}: {why}"))?;
     let lab = labs::find(&program_id(&source, exercise)).expect("any text is a program");
-    match lab.program().and_then(|program| program.load_mistake.as_ref()) {
+    match Program::of(lab).and_then(|program| program.load_mistake.as_ref()) {
         Some(mistake) => Err(format!("{path}: {mistake}")),
         None => Ok(lab),
     }

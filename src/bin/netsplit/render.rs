@@ -2,10 +2,10 @@
 
 use crate::common::{Which, parse_time};
 use crate::open::LogOptions;
-use netsplit_core::player::Player;
-use netsplit_core::scenario::Scenario;
-use netsplit_core::scenario::route::{self, Route};
+use netsplit_catalogue::resolve;
+use netsplit_catalogue::route::{self, Route};
 use netsplit_draw::export::{self, FigureOptions, SCALE};
+use netsplit_engine::scenario::Scenario;
 use netsplit_sim::{Micros, When};
 use std::path::{Path, PathBuf};
 
@@ -120,7 +120,7 @@ pub fn render(args: &Args) -> Result<String, String> {
 
 fn lab_figure(args: &Args, scenario: &Scenario) -> Result<String, String> {
     crate::progress::begin("recording the run");
-    let (player, _) = Player::from_scenario(scenario).map_err(|why| why.to_string())?;
+    let (player, _) = resolve::player(scenario).map_err(|why| why.to_string())?;
     crate::common::check_reached(player.world(), scenario.shown, "--at")?;
     // If the run got stuck, the moment of the error can still be drawn, but no later moment can.
     if let Some(why) =
@@ -146,7 +146,8 @@ fn log_figure(args: &Args, path: &Path) -> Result<String, String> {
     let event =
         at.map(last_by).or(run.findings.first().map(|finding| finding.at)).unwrap_or(last_by(Micros::MAX));
     let title = if run.title.is_empty() { log.format.name() } else { &run.title };
-    let figure = export::own_run_svg(run, title, event, &options(args, FigureContent::Diagram)?);
+    let figure =
+        netsplit_own_runs_draw::own_run_svg(run, title, event, &options(args, FigureContent::Diagram)?);
     Ok(figure.map_err(|why| why.to_string())?.svg)
 }
 

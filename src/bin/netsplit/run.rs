@@ -3,11 +3,13 @@
 use crate::common::{Which, check_reached, short_id};
 use crate::progress;
 use crate::table::field;
+use netsplit_catalogue::labs::find_lab;
+use netsplit_catalogue::route;
 use netsplit_checkers::events;
-use netsplit_core::labs::Lab;
-use netsplit_core::scenario::verdict::{describe_causes, describe_missed_deadline};
-use netsplit_core::scenario::{EVENTS_MAX, Scenario, find_lab, route, transcript};
 use netsplit_draw::text_export;
+use netsplit_engine::lab::Lab;
+use netsplit_engine::scenario::verdict::{describe_causes, describe_missed_deadline};
+use netsplit_engine::scenario::{EVENTS_MAX, Scenario, transcript};
 use netsplit_sim::{FormattedMs, MS, Micros, Panel, Sim, StoryRecord, Trace, Value, Verdict, When};
 use netsplit_text::{t, tr};
 use serde_json::json;
@@ -96,8 +98,9 @@ fn save(path: &Path, text: &str) -> Result<(), String> {
 fn recorded(scenario: &Scenario, args: &Args) -> Result<String, String> {
     progress::begin("recording the run");
     let shown = When { events: scenario.shown.events.min(EVENTS_MAX), ..scenario.shown };
-    let player =
-        text_export::play_scenario(&Scenario { shown, ..scenario.clone() }).map_err(|why| why.to_string())?;
+    let lab = find_lab(&scenario.lab).map_err(|why| why.to_string())?;
+    let player = text_export::play_scenario(lab, &Scenario { shown, ..scenario.clone() })
+        .map_err(|why| why.to_string())?;
     check_reached(player.world(), scenario.shown, "--until")?;
     if let Some(why) = player.world().stuck_explanation() {
         return Err(why);

@@ -1,8 +1,9 @@
 //! `netsplit split`.
 
 use crate::table::table;
-use netsplit_core::partition_comparison::{Answer, PartitionResult, STRATEGIES, Strategy};
-use netsplit_core::scenario::route;
+use netsplit_catalogue::partition_comparison::{Answer, PartitionResult, STRATEGIES, Strategy};
+use netsplit_catalogue::route;
+use netsplit_engine::scenario::preset;
 use netsplit_text::{t, tr};
 use serde_json::{Value, json};
 
@@ -18,7 +19,7 @@ Examples:
 #[command(after_help = EXAMPLES)]
 pub struct Args {
     /// Random seed for the simulated runs.
-    #[arg(long, value_name = "SEED", default_value_t = route::DEFAULT_SEED)]
+    #[arg(long, value_name = "SEED", default_value_t = preset::DEFAULT_SEED)]
     seed: u64,
     /// Print the results as JSON, with a link to each run.
     #[arg(long)]

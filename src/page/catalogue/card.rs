@@ -2,10 +2,9 @@
 
 use super::thumbnail::thumbnail_view;
 use crate::page::lesson::progress::load_progress;
-use netsplit_core::lesson::progress::Progress;
-use netsplit_core::scenario::route;
-use netsplit_core::{labs, lesson};
+use netsplit_catalogue::{labs, lessons, route};
 use netsplit_lesson_format::Heading;
+use netsplit_lessons::progress::Progress;
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
@@ -27,7 +26,7 @@ const FIRST: &str = "Foundations";
 
 /// Returns all topics, in registry order.
 pub fn all_topics() -> Vec<Topic> {
-    let (english, lessons) = (lesson::topics(), lesson::contents());
+    let (english, lessons) = (lessons::topics(), lessons::contents());
     let with = |topic: &str, lab: &str| {
         let own = lessons.iter().zip(&english).filter(|(heading, of)| **of == topic && heading.lab == lab);
         own.map(|(heading, _)| heading.clone()).collect::<Vec<_>>()

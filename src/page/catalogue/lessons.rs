@@ -3,11 +3,11 @@
 use crate::page::header::page_header;
 use crate::page::lesson::progress::load_progress;
 use crate::platform;
-use netsplit_core::lazy::{Lazy, lazy};
-use netsplit_core::lesson;
-use netsplit_core::lesson::progress::Progress;
-use netsplit_core::scenario::route::{self, LessonSource, Route};
+use netsplit_catalogue::lazy::{Lazy, lazy};
+use netsplit_catalogue::lessons;
+use netsplit_catalogue::route::{self, LessonSource, Route};
 use netsplit_lesson_format::Heading;
+use netsplit_lessons::progress::Progress;
 use netsplit_text::t;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -20,8 +20,8 @@ pub static LESSONS: Lazy<fn(u32, &Rc<Route>) -> Html> =
 fn Lessons() -> Html {
     use_effect_with((), |()| platform::set_title(t!("Lessons · Netsplit")));
     let short = use_state(|| false);
-    let all = lesson::contents();
-    let listed = all.iter().zip(lesson::listed());
+    let all = lessons::contents();
+    let listed = all.iter().zip(lessons::listed());
     let shown: Vec<&Heading> =
         listed.filter(|(_, (_, exam))| *exam || !*short).map(|(heading, _)| heading).collect();
     let minutes: u32 = shown.iter().map(|heading| heading.minutes).sum();

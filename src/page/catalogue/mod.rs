@@ -11,9 +11,9 @@ use super::home_demo::HomePageDemo;
 use super::lesson::progress;
 use crate::platform;
 use card::{Topic, all_topics, topic_card_view};
-use netsplit_core::lazy::{Lazy, lazy};
-use netsplit_core::lesson;
-use netsplit_core::scenario::route::{self, Route};
+use netsplit_catalogue::lazy::{Lazy, lazy};
+use netsplit_catalogue::lessons;
+use netsplit_catalogue::route::{self, Route};
 use netsplit_text::{msg, t, tn, tr};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -56,7 +56,7 @@ fn Map() -> Html {
                         </p>
                         <p class="buttons">
                             { begin() }
-                            <a class="btn" href="#/lessons">{ tn!(lesson::ids().count() as u64, "See {n} lesson", "See all {n} lessons") }</a>
+                            <a class="btn" href="#/lessons">{ tn!(lessons::ids().count() as u64, "See {n} lesson", "See all {n} lessons") }</a>
                         </p>
                     </div>
                     <div class="hero-place"><HomePageDemo /></div>
@@ -82,7 +82,7 @@ fn Map() -> Html {
 /// lesson.
 fn begin() -> Html {
     let begun = progress::latest_unfinished_lesson().and_then(|(id, step)| {
-        let heading = lesson::contents().into_iter().find(|lesson| lesson.id == id)?;
+        let heading = lessons::contents().into_iter().find(|lesson| lesson.id == id)?;
         let label = t!(
             "Continue “{title}”, step {step} of {steps}",
             title = heading.title,
@@ -92,7 +92,7 @@ fn begin() -> Html {
         Some((route::lesson_address(&id, step - 1), label))
     });
     let first = || {
-        let first = lesson::ids().next().unwrap_or_default();
+        let first = lessons::ids().next().unwrap_or_default();
         (route::lesson_address(first, 0), t!("Start the first lesson").to_owned())
     };
     let (href, label) = begun.unwrap_or_else(first);

@@ -7,11 +7,12 @@ mod view;
 use super::keys;
 use super::presentation::{ConnectToNotesWindow, NotesEvent, Presentation};
 use crate::platform::{self, FrameLoop, Listener, SizeObserver};
-use netsplit_core::controls::{AdvanceOutcome, Dialog, Msg, Notice, Playback};
-use netsplit_core::lazy::LoadError;
-use netsplit_core::player::{PlayerPair, Side, in_slices, start_slice};
-use netsplit_core::scenario::Scenario;
-use netsplit_core::scenario::route::{self, Route};
+use netsplit_catalogue::lazy::LoadError;
+use netsplit_catalogue::resolve;
+use netsplit_catalogue::route::{self, Route};
+use netsplit_engine::controls::{AdvanceOutcome, Dialog, Msg, Notice, Playback};
+use netsplit_engine::player::{Side, in_slices, start_slice};
+use netsplit_engine::scenario::Scenario;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -77,7 +78,7 @@ impl Component for ComparePage {
         let fresh = runs.iter().all(|run| run.digest.is_none());
         start_slice(platform::now);
         let (pair, faithful) =
-            in_slices(|| PlayerPair::from_scenarios(runs)).expect("the route was checked when it was parsed");
+            in_slices(|| resolve::pair(runs)).expect("the route was checked when it was parsed");
         let titles = Side::BOTH.map(|side| pair.player(side).lab().about.title);
         platform::set_title(&format!("{} · Netsplit", view::comparison_title(titles)));
         let mut playback = Playback::new(Box::new(pair));

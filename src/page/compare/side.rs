@@ -6,11 +6,12 @@ use crate::page::memo::memo_view_by_version;
 use crate::page::panels::status_symbol_and_css_class;
 use crate::page::prose::sentence_view;
 use crate::page::stage::{StageProps, stage_view};
-use netsplit_core::controls::{Msg, PlayerHandle};
-use netsplit_core::player::{Player, RunStats, Side};
+use netsplit_catalogue::labs;
 use netsplit_draw::class::class;
 use netsplit_draw::numbers::{capital, seconds, shown, thousands};
 use netsplit_draw::stage::look::Highlights;
+use netsplit_engine::controls::{Msg, PlayerHandle};
+use netsplit_engine::player::{Player, RunStats, Side};
 use netsplit_sim::{Micros, format_decimal};
 use netsplit_text::{t, tn, tr};
 use std::rc::Rc;
@@ -28,7 +29,7 @@ impl ComparePage {
         let title = format!("{}: {}", capital(tr(side.as_str())), tr(player.lab().about.title));
         html! {
             <section class="side-view" aria-label={title.clone()} data-side={side.as_str()}
-                data-lab={player.lab().card().id}
+                data-lab={player.lab().short_id()}
                 data-time={format_decimal(player.current_instant().at as i64, 3)}
                 data-end={format_decimal(player.recording_end().at as i64, 3)}
                 data-events={player.current_instant().events.to_string()}
@@ -202,7 +203,7 @@ fn verdicts(own: &Player, other: &Player) -> Html {
 
 /// Renders the latest milestones, newest first.
 fn milestones(player: &Player, dispatch: &Callback<Msg>) -> Html {
-    let (trace, names, glossary) = (player.trace(), player.node_titles(), player.lab().words());
+    let (trace, names, glossary) = (player.trace(), player.node_titles(), labs::words_of(player.lab()));
     let end = trace.story_index_after(player.current_instant());
     let told = trace.story_lines(0..end).rev();
     let told = told.filter(|(_, line)| line.line.milestone.is_some()).take(MILESTONES);

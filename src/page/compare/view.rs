@@ -6,9 +6,9 @@ use crate::page::dialogs::{Props as Asked, active_dialog_view};
 use crate::page::memo::{memo_view, memo_view_by_version};
 use crate::page::playback_bar::playback_controls_view;
 use crate::page::run_header::{RunHeader, RunPage, run_header_view};
-use netsplit_core::controls::{Dialog, Msg, Notice, caption_of_run};
-use netsplit_core::player::Side;
 use netsplit_draw::class::class;
+use netsplit_engine::controls::{Dialog, Msg, Notice, caption_of_run};
+use netsplit_engine::player::Side;
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 

@@ -8,15 +8,14 @@ mod pointer;
 mod verdict;
 
 use super::header::{back_to_exercise, page_header};
-use crate::platform;
-use crate::platform::SizeObserver;
+use crate::platform::{self, SizeObserver};
 use gloo_timers::callback::Timeout;
+use netsplit_catalogue::lazy::{Lazy, lazy};
+use netsplit_catalogue::route::Route;
+use netsplit_catalogue::scenario::ExerciseVisit;
 use netsplit_checkers::consistency_board::{
     self, Board, BoardOperation, Consistency, EDGES, ForbiddenPart, Judged, Step,
 };
-use netsplit_core::lazy::{Lazy, lazy};
-use netsplit_core::scenario::ExerciseVisit;
-use netsplit_core::scenario::route::Route;
 use netsplit_draw::consistency_board::chart::{Chart, Hit};
 use netsplit_sim::PropertyStatus;
 use netsplit_text::t;

@@ -9,9 +9,9 @@ mod recent;
 mod week_editor;
 
 use crate::platform;
-use netsplit_core::languages;
-use netsplit_core::lazy::{Lazy, LoadError, LoadFuture, lazy};
-use netsplit_core::scenario::route::Route;
+use netsplit_catalogue::languages;
+use netsplit_catalogue::lazy::{Lazy, LoadError, LoadFuture, lazy};
+use netsplit_catalogue::route::Route;
 use std::rc::Rc;
 use yew::prelude::*;
 

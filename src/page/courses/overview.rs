@@ -4,7 +4,7 @@ use super::progress::{course_progress_view, use_fresh_progress};
 use super::recent::recent_courses_view;
 use crate::page::header::page_header;
 use crate::platform;
-use netsplit_core::{labs, lesson};
+use netsplit_catalogue::{labs, lessons};
 use netsplit_practice::course::{SHIPPED, Shipped};
 use netsplit_text::{t, tn};
 use yew::prelude::*;
@@ -16,7 +16,7 @@ pub fn Overview() -> Html {
     let library = [
         (
             "#/lessons",
-            t!("All {count} lessons", count = lesson::ids().count()),
+            t!("All {count} lessons", count = lessons::ids().count()),
             t!("A lesson guides you through a live run, and asks you to predict what happens next."),
         ),
         (

@@ -3,7 +3,7 @@
 use crate::page::lesson::progress::load_progress;
 use crate::page::solved_challenges::{is_solved, load_solved_challenges};
 use crate::platform;
-use netsplit_core::lesson::progress::Progress;
+use netsplit_lessons::progress::Progress;
 use netsplit_practice::course::{Activity, Assignment, Course};
 use netsplit_text::t;
 use yew::prelude::*;

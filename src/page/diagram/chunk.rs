@@ -1,12 +1,12 @@
 //! The visible chunks of the diagram. A chunk is re-rendered only when its data changes.
 
 use crate::page::memo::memo_view;
-use netsplit_core::controls::PlayerHandle;
 use netsplit_draw::diagram::causal::{Focus, Highlighter};
 use netsplit_draw::diagram::piece::chunk_view;
 use netsplit_draw::diagram::scale::{CHUNK, Lanes, chunk_span};
 use netsplit_draw::diagram::scene::{ChunkContext, Detail, Scene, detail, events_between, room};
 use netsplit_draw::numbers::px;
+use netsplit_engine::controls::PlayerHandle;
 use netsplit_sim::{LogicalClockDisplay, SortedMap};
 use std::rc::Rc;
 use yew::prelude::*;

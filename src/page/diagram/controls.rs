@@ -1,6 +1,6 @@
 //! The diagram's toolbar, with controls to follow the playhead, zoom, search and hide lanes.
 
-use netsplit_core::controls::{Msg, PlayerHandle, Selection};
+use netsplit_engine::controls::{Msg, PlayerHandle, Selection};
 use netsplit_text::t;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;

@@ -1,13 +1,13 @@
 //! Overlays on the diagram: drag handles, selection and hover highlights, and tooltips.
 
 use super::pointer::MessageDrag;
-use netsplit_core::player::Player;
 use netsplit_draw::class::class;
 use netsplit_draw::describe;
 use netsplit_draw::diagram::hit::Pick;
 use netsplit_draw::diagram::scale::{Lanes, Window};
 use netsplit_draw::diagram::scene::message_endpoints;
 use netsplit_draw::numbers::px;
+use netsplit_engine::player::Player;
 use yew::prelude::*;
 
 /// The character width and line height of a tooltip, in pixels.

@@ -1,10 +1,10 @@
 //! Pointer handling for the diagram: hover, click, drag to pan, and pinch or Ctrl+wheel to zoom.
 
-use netsplit_core::controls::{Msg, PlayerHandle, Selection};
-use netsplit_core::player::Player;
-use netsplit_core::player::network_links::command_for_drag;
 use netsplit_draw::diagram::hit::{self, Pick};
 use netsplit_draw::diagram::scale::{Lanes, View, Window, clamp_scale};
+use netsplit_engine::controls::{Msg, PlayerHandle, Selection};
+use netsplit_engine::player::Player;
+use netsplit_engine::player::network_links::command_for_drag;
 use netsplit_sim::NodeId;
 use std::cell::RefCell;
 use std::rc::Rc;

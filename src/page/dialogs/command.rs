@@ -1,8 +1,8 @@
 //! The form for entering a command's arguments.
 
-use netsplit_core::controls::{Msg, PlayerHandle, requesting_client};
-use netsplit_core::player::Player;
 use netsplit_draw::numbers::capital;
+use netsplit_engine::controls::{Msg, PlayerHandle, requesting_client};
+use netsplit_engine::player::Player;
 use netsplit_sim::{
     ArgumentKind, ArgumentSpec, CommandCall, CommandIssuer, CommandSpec, Frame, GlyphShape, Health, Input,
     NodeId, SortedMap,

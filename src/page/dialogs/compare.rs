@@ -2,9 +2,10 @@
 //! different settings.
 
 use crate::page::setting_controls::setting_control_view;
-use netsplit_core::controls::{ComparisonTarget, Msg, PlayerHandle};
-use netsplit_core::labs::{self, Card, Lab};
-use netsplit_core::player::Player;
+use netsplit_catalogue::labs::{self, Card};
+use netsplit_engine::controls::{ComparisonTarget, Msg, PlayerHandle};
+use netsplit_engine::lab::Lab;
+use netsplit_engine::player::Player;
 use netsplit_sim::{Param, SortedMap};
 use netsplit_text::{t, tr};
 use web_sys::HtmlSelectElement;
@@ -31,7 +32,7 @@ enum Other {
 }
 
 fn others(player: &Player) -> Vec<Other> {
-    let own = player.lab().card();
+    let own = labs::card_of(player.lab());
     let labs = labs::cards().filter(|card| card.id != own.id && card.is_comparable(own)).map(Other::Lab);
     let branches = (0..player.branches().len()).filter(|branch| *branch != player.current_branch_index());
     std::iter::once(Other::Same).chain(labs).chain(branches.map(Other::Branch)).collect()
@@ -96,7 +97,7 @@ pub fn ComparisonForm(props: &Props) -> Html {
             let changed = || changes.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
             dispatch.emit(Msg::Compare(match (other, lab) {
                 (Other::Branch(branch), _) => ComparisonTarget::Branch(branch),
-                (_, Some(lab)) => ComparisonTarget::Lab(lab.about.id, changed()),
+                (_, Some(lab)) => ComparisonTarget::Lab(lab, changed()),
                 (_, None) => return,
             }));
         })

@@ -1,8 +1,8 @@
 //! The dialog that generates HTML for embedding a lab in another page.
 
 use crate::platform;
-use netsplit_core::controls::PlayerHandle;
 use netsplit_draw::snippet::{Form, HEIGHT, Look, snippet};
+use netsplit_engine::controls::PlayerHandle;
 use netsplit_text::{msg, spoken, t, tr};
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -30,7 +30,7 @@ const CONTROLS: [(&str, &str); 3] = [
 
 /// Returns a label and a URL for each embedding option, with the default first.
 fn addresses(props: &Props) -> Vec<(&'static str, String)> {
-    use netsplit_core::scenario::route;
+    use netsplit_catalogue::route;
     let player = props.player.get();
     let scenario = player.to_scenario();
     let lesson = props.lesson.clone().map(|address| (t!("The lesson, from this step"), address));
@@ -52,7 +52,7 @@ pub fn EmbedCodeForm(props: &Props) -> Html {
         controls: CONTROLS[*controls].0,
         language: spoken().code,
         title: t!("Netsplit: {title}", title),
-        lab: props.player.get().lab().card().id,
+        lab: props.player.get().lab().short_id(),
     };
     let home = platform::full_address("");
     let at_home = ["//localhost", "//127.0.0.1", "//[::1]"].iter().any(|host| home.contains(host));

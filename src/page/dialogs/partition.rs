@@ -1,7 +1,7 @@
 //! The dialog for partitioning the network by assigning each node to a group, as an alternative to dragging.
 
-use netsplit_core::controls::{Msg, PlayerHandle, Tool};
 use netsplit_draw::icons::{self, icon};
+use netsplit_engine::controls::{Msg, PlayerHandle, Tool};
 use netsplit_sim::{Frame, Input, NodeId, NodeSet, SWARM_THRESHOLD, StagePosition};
 use netsplit_text::t;
 use web_sys::HtmlInputElement;

@@ -2,11 +2,12 @@
 //! achievement, and a QR code.
 
 use crate::platform;
-use netsplit_core::controls::achievement::describe_achievement;
-use netsplit_core::controls::{Dialog, Msg, PlayerHandle};
-use netsplit_core::scenario::{CAPTION_MAX, EVENTS_MAX, Scenario, route};
+use netsplit_catalogue::route;
 use netsplit_draw::class::class;
 use netsplit_draw::qr::{self, Qr};
+use netsplit_engine::controls::achievement::describe_achievement;
+use netsplit_engine::controls::{Dialog, Msg, PlayerHandle};
+use netsplit_engine::scenario::{CAPTION_MAX, EVENTS_MAX, Scenario};
 use netsplit_text::{t, tn};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

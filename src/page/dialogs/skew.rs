@@ -1,6 +1,6 @@
 //! The dialog for setting a node's clock offset and drift.
 
-use netsplit_core::controls::{Msg, PlayerHandle};
+use netsplit_engine::controls::{Msg, PlayerHandle};
 use netsplit_sim::{Input, NodeId, format_decimal, parse_fixed_point};
 use netsplit_text::{marked, t, unmarked};
 use web_sys::HtmlInputElement;

@@ -2,7 +2,7 @@
 
 use crate::page::practice::CopyLink;
 use crate::platform;
-use netsplit_draw::practice::{Sheets, json, markdown, moodle};
+use netsplit_practice::draw::{Sheets, json, markdown, moodle};
 use netsplit_practice::plan::Plan;
 use netsplit_practice::{Address, Exam};
 use netsplit_text::{t, tn};

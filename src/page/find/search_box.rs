@@ -2,8 +2,8 @@
 
 use super::search_index::{CatalogueSearchFn, FINDER, SearchResult};
 use crate::platform;
-use netsplit_core::lazy::LoadError;
-use netsplit_core::{labs, languages};
+use netsplit_catalogue::lazy::LoadError;
+use netsplit_catalogue::{labs, languages};
 use netsplit_text::{t, tn};
 use web_sys::HtmlInputElement;
 use yew::platform::spawn_local;

@@ -1,11 +1,10 @@
 //! The index behind the search box. The page loads it when the search field first gets focus.
 
-use netsplit_core::labs::find::{SearchEntry, find, plain};
-use netsplit_core::labs::systems::names::NAMES;
-use netsplit_core::labs::{self, Card, Title};
-use netsplit_core::lazy::{Lazy, lazy};
-use netsplit_core::lesson;
-use netsplit_core::scenario::route;
+use netsplit_catalogue::labs::find::{SearchEntry, find, plain};
+use netsplit_catalogue::labs::systems::names::NAMES;
+use netsplit_catalogue::labs::{self, Card, Title};
+use netsplit_catalogue::lazy::{Lazy, lazy};
+use netsplit_catalogue::{lessons, route};
 use netsplit_draw::words::head;
 use netsplit_text::{t, tr};
 use std::rc::Rc;
@@ -54,7 +53,7 @@ fn entries() -> Vec<(SearchEntry, SearchResult)> {
             format!("#/{}", card.id),
         );
     }
-    for lesson in lesson::contents() {
+    for lesson in lessons::contents() {
         let lab = labs::cards().find(|card| card.id == lesson.lab).map_or("", |card| card.title);
         let about = format!("{} · {}", t!("Lesson"), t!("{n} min", n = lesson.minutes));
         add(

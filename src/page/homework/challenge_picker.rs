@@ -1,7 +1,7 @@
 //! Lets a teacher choose a lab and tick its challenges. A lab is downloaded only once it is chosen.
 
-use netsplit_core::labs;
-use netsplit_core::lazy::LoadError;
+use netsplit_catalogue::labs;
+use netsplit_catalogue::lazy::LoadError;
 use netsplit_kit::lab::Challenge;
 use netsplit_practice::homework::ChallengeItem;
 use netsplit_text::{t, tr};

@@ -2,7 +2,7 @@
 
 use crate::page::practice::{Edit, InteractiveFigure, PHONE, controls_view, figures_with_draft, hint};
 use crate::platform;
-use netsplit_draw::practice::part_letter;
+use netsplit_practice::draw::part_letter;
 use netsplit_practice::{Address, Answer, Draft, Exercise, Figure, Part, Task};
 use netsplit_text::{t, tr};
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! The results of marking: what needs the teacher's attention, the most common mistakes, and the marks.
 
-use netsplit_draw::practice::{mistake_counts, mistake_heading};
 use netsplit_practice::Points;
+use netsplit_practice::draw::{mistake_counts, mistake_heading};
 use netsplit_practice::homework::{CommonMistake, Homework, Marked, Marking, Marks, Mistake, Outcome};
 use netsplit_text::{marked, t, tn};
 use yew::prelude::*;

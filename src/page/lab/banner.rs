@@ -1,7 +1,7 @@
 //! Banners that notify the reader of an error, a violation, a new branch and so on.
 
-use netsplit_core::controls::{ComparisonTarget, Dialog, Msg, Notice};
 use netsplit_draw::class::class;
+use netsplit_engine::controls::{ComparisonTarget, Dialog, Msg, Notice};
 use netsplit_text::t;
 use yew::prelude::*;
 

@@ -1,9 +1,9 @@
 //! The key to the vector clocks. A small card tells the entries apart only by their colours and their order.
 
-use netsplit_core::controls::Playback;
 use netsplit_draw::class::class;
 use netsplit_draw::stage::picture::NAMED_ENTRIES_MAX;
 use netsplit_draw::stage::shape::hue;
+use netsplit_engine::controls::Playback;
 use netsplit_text::t;
 use yew::prelude::*;
 

@@ -5,9 +5,9 @@ use super::host_mode::{EmbedControls, EmbedOptions, HostMode};
 use super::{LabPage, frames};
 use crate::page::diagram::{AutoSizedDiagram, DiagramProps};
 use crate::page::lazy_view::lazy_view;
-use netsplit_core::controls::Notice;
-use netsplit_core::lazy::{Lazy, lazy};
+use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_draw::class::class;
+use netsplit_engine::controls::Notice;
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 

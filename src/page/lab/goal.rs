@@ -1,8 +1,10 @@
 //! The line above the stage that shows a run's goal and caption.
 
-use netsplit_core::controls::achievement::{describe_action_count, describe_challenge_result, describe_goal};
-use netsplit_core::controls::{PlayerHandle, caption_of_run};
 use netsplit_draw::class::class;
+use netsplit_engine::controls::achievement::{
+    describe_action_count, describe_challenge_result, describe_goal,
+};
+use netsplit_engine::controls::{PlayerHandle, caption_of_run};
 use netsplit_text::t;
 use yew::prelude::*;
 

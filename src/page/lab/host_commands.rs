@@ -3,9 +3,9 @@
 
 use super::{Event, LabPage};
 use gloo_timers::future::TimeoutFuture;
-use netsplit_core::controls::embed_command::EmbedCommandAction;
-use netsplit_core::controls::{AdvanceOutcome, Msg, Notice};
-use netsplit_core::player::{Player, StepSize};
+use netsplit_engine::controls::{AdvanceOutcome, Msg, Notice};
+use netsplit_engine::player::{Player, StepSize};
+use netsplit_lessons::embed_command::EmbedCommandAction;
 use netsplit_text::t;
 use std::collections::VecDeque;
 use yew::prelude::*;

@@ -1,8 +1,8 @@
 //! How a lab is hosted, and the options that a host page can set on an embed.
 
-use netsplit_core::controls::host_events::EmbedHostEvent;
-use netsplit_core::controls::{Msg, Playback, Tool};
-use netsplit_core::player::{Cues, Player};
+use netsplit_engine::controls::host_events::EmbedHostEvent;
+use netsplit_engine::controls::{Msg, Playback, Tool};
+use netsplit_engine::player::{Cues, Player};
 use netsplit_sim::Micros;
 use netsplit_text::t;
 use std::rc::Rc;

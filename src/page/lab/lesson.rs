@@ -1,8 +1,8 @@
 //! Connects the lab page to the active lesson, if there is one.
 
 use super::LabPage;
-use netsplit_core::controls::{LessonAction, Selection};
-use netsplit_core::player::Side;
+use netsplit_engine::controls::{LessonAction, Selection};
+use netsplit_engine::player::Side;
 use yew::prelude::*;
 
 impl LabPage {

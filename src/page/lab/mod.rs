@@ -23,13 +23,14 @@ use crate::platform::{self, FrameLoop, Listener, SizeObserver};
 use controls::{CONTROLS, ControlSlots};
 use host_commands::{HostCommand, HostQueue};
 use host_mode::HostMode;
-use netsplit_core::controls::host_events::EmbedHostReporter;
-use netsplit_core::controls::{Dialog, Msg, Playback};
-use netsplit_core::lazy::LoadError;
-use netsplit_core::player::{Player, Side, start_slice};
-use netsplit_core::scenario::route::Route;
+use netsplit_catalogue::lazy::LoadError;
+use netsplit_catalogue::resolve;
+use netsplit_catalogue::route::Route;
 use netsplit_draw::class::class;
 use netsplit_draw::stage::look::Highlights;
+use netsplit_engine::controls::host_events::EmbedHostReporter;
+use netsplit_engine::controls::{Dialog, Msg, Playback};
+use netsplit_engine::player::{Player, Side, start_slice};
 use netsplit_sim::format_decimal;
 use netsplit_text::{t, tr};
 use pending_commands::CommandWaitingForRole;
@@ -197,7 +198,7 @@ impl Component for LabPage {
         let dialog = std::mem::take(&mut controls.dialog);
         html! {
             <div ref={self.root.clone()} class={self.classes()} tabindex="-1" id="lab" aria-busy={is_busy.then_some("true")}
-                data-lab={player.lab().card().id}
+                data-lab={player.lab().short_id()}
                 data-time={format_decimal(player.current_instant().at as i64, 3)}
                 data-end={format_decimal(player.recording_end().at as i64, 3)}
                 data-events={player.current_instant().events.to_string()}
@@ -231,7 +232,7 @@ const ROOMY: (f64, f64) = (620.0, 320.0);
 fn open_run(route: &Route) -> (Playback, Option<Box<dyn ActiveLesson>>) {
     match route {
         Route::Lab(scenario) => {
-            (Playback::open(scenario).expect("the route was checked when it was parsed"), None)
+            (resolve::playback(scenario).expect("the route was checked when it was parsed"), None)
         }
         Route::Lesson { which, step } => {
             let open = OPEN_LESSON.get().expect("the application has loaded what gives lessons");

@@ -3,9 +3,9 @@
 
 use super::LabPage;
 use super::host_commands::HostCommand;
-use netsplit_core::controls::embed_command::EmbedCommandAction;
-use netsplit_core::lesson::{RoleNotHeld, word};
-use netsplit_core::player::Cues;
+use netsplit_engine::player::Cues;
+use netsplit_lessons::embed_command::EmbedCommandAction;
+use netsplit_lessons::{RoleNotHeld, word};
 use netsplit_sim::{MS, Micros};
 use netsplit_text::t;
 use yew::Callback;

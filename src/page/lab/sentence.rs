@@ -1,9 +1,9 @@
 //! The large sentence below the stage, which tells what is happening.
 
 use crate::platform;
-use netsplit_core::controls::{Msg, PlayerHandle};
-use netsplit_core::player::Player;
 use netsplit_draw::class::class;
+use netsplit_engine::controls::{Msg, PlayerHandle};
+use netsplit_engine::player::Player;
 use netsplit_sim::{Micros, SentencePart, StoryRecord};
 use netsplit_text::t;
 use yew::prelude::*;

@@ -2,7 +2,7 @@
 //! playhead is in the past.
 
 use crate::page::playback_bar::rewound_notice_view;
-use netsplit_core::controls::{Msg, PlayerHandle};
+use netsplit_engine::controls::{Msg, PlayerHandle};
 use netsplit_sim::Input;
 use netsplit_text::{marked, t};
 use yew::prelude::*;

@@ -6,10 +6,10 @@ use super::{Event, LabPage};
 use crate::page::lab_panels::{self, LAB_PANELS};
 use crate::page::{keys, solved_challenges};
 use crate::platform;
-use netsplit_core::controls::{AdvanceOutcome, ComparisonTarget, Dialog, LessonAction, Msg, Notice};
-use netsplit_core::labs;
-use netsplit_core::lazy::LoadError;
-use netsplit_core::player::Side;
+use netsplit_catalogue::labs;
+use netsplit_catalogue::lazy::LoadError;
+use netsplit_engine::controls::{AdvanceOutcome, ComparisonTarget, Dialog, LessonAction, Msg, Notice};
+use netsplit_engine::player::Side;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 

@@ -2,9 +2,9 @@
 
 use crate::page::panels::fold_view;
 use crate::page::solved_challenges::{is_solved, load_solved_challenges};
-use netsplit_core::controls::{Msg, current_challenge};
-use netsplit_core::player::Player;
 use netsplit_draw::class::class;
+use netsplit_engine::controls::{Msg, current_challenge};
+use netsplit_engine::player::Player;
 use netsplit_kit::lab::Challenge;
 use netsplit_text::{t, tn, tr};
 use yew::prelude::*;

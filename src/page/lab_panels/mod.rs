@@ -10,14 +10,13 @@ mod slots;
 mod title_row;
 
 use super::lesson::ActiveLesson;
-use super::panels;
 use super::presentation::{ConnectToNotesWindow, NotesEvent, Presentation};
-use super::search;
+use super::{panels, search};
 use crate::platform;
-use netsplit_core::controls::{Msg, Notice, Playback};
-use netsplit_core::lazy::{Lazy, LoadError, lazy};
-use netsplit_core::scenario::{Evidence, ExerciseVisit};
+use netsplit_catalogue::lazy::{Lazy, LoadError, lazy};
+use netsplit_catalogue::scenario::{Evidence, ExerciseVisit};
 use netsplit_draw::class::class;
+use netsplit_engine::controls::{Msg, Notice, Playback};
 use netsplit_sim::NodeId;
 use netsplit_text::tr;
 use search_runner::SearchRunner;

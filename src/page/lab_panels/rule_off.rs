@@ -2,8 +2,8 @@
 //! a lesson.
 
 use crate::page::search::search_button;
-use netsplit_core::controls::Msg;
-use netsplit_core::player::Player;
+use netsplit_engine::controls::Msg;
+use netsplit_engine::player::Player;
 use netsplit_sim::Param;
 use netsplit_text::{t, tr};
 use yew::prelude::*;

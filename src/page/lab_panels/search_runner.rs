@@ -5,13 +5,16 @@ use crate::page::panels::BREAK_IT;
 use crate::page::search::{SearchWorkers, WorkerUpdate};
 use crate::page::solved_challenges::mark_solved;
 use crate::platform;
-use netsplit_core::controls::search::describe::{failure_branch_name, screen_reader_text};
-use netsplit_core::controls::search::{
+use netsplit_catalogue::labs::find_lab;
+use netsplit_catalogue::scenario::{link, print};
+use netsplit_engine::controls::search::describe::{failure_branch_name, screen_reader_text};
+use netsplit_engine::controls::search::{
     PROGRAM_RUNS, SearchCardAction, SearchPhase, SearchRequest, SearchState, WorkerInstruction,
 };
-use netsplit_core::controls::{Msg, Notice, Playback};
-use netsplit_core::scenario::{link, print, route};
-use netsplit_core::search::JobUpdate;
+use netsplit_engine::controls::{Msg, Notice, Playback};
+use netsplit_engine::scenario::payload;
+use netsplit_engine::search::JobUpdate;
+use netsplit_playground::Program;
 use netsplit_text::{t, tr};
 use std::rc::Rc;
 use yew::Callback;
@@ -163,7 +166,7 @@ impl LoadedLabPanels {
         search.began = platform::now();
         search.wants_scroll = true;
         let workers = platform::cores_to_spare();
-        let jobs = search.state().start_and_create_jobs(&scenario, workers);
+        let jobs = search.state().start_and_create_jobs(playback.player().lab(), &scenario, workers);
         search.state().workers = workers;
         if !search.team.start(&jobs) {
             self.search_without_workers(playback);
@@ -179,7 +182,9 @@ impl LoadedLabPanels {
         };
         let state = self.search.state();
         state.workers = 0;
-        if let Some(job) = state.start_and_create_jobs(&run, 1).pop() {
+        if let Some(lab) = state.searched_lab()
+            && let Some(job) = state.start_and_create_jobs(lab, &run, 1).pop()
+        {
             self.search.team.start_on_main_thread(job);
         }
     }
@@ -236,10 +241,10 @@ impl LoadedLabPanels {
             self.dispatch.emit(Msg::Search(SearchCardAction::PlayBesideCard));
         }
         let lab = playback.player().lab();
-        if let Some(exercise) = lab.program().and_then(|program| program.exercise)
+        if let Some(exercise) = Program::of(lab).and_then(|program| program.exercise)
             && self.search.state.has_passed()
         {
-            mark_solved(lab.card().id, exercise.id);
+            mark_solved(lab.short_id(), exercise.id);
         }
         // The button that started the search can vanish during the replay, and would take the keyboard's focus along.
         let is_found = matches!(self.search.state.phase, SearchPhase::Found(..));
@@ -271,7 +276,9 @@ impl LoadedLabPanels {
         };
         // On a phone's cards, vector clocks take the place of the state that the replay is about.
         playback.shows_vector_clocks &= !platform::media("(max-width: 600px)");
-        if let Err(why) = playback.play_scenario_as_new_branch(&scenario, name, from) {
+        let played = find_lab(&scenario.lab)
+            .and_then(|lab| playback.play_scenario_as_new_branch(lab, &scenario, name, from));
+        if let Err(why) = played {
             playback.notice = Some(Notice::Error(format!("{why}.")));
         }
         // If the panels are closed, the reader has gone back to the code, so don't scroll.
@@ -283,7 +290,7 @@ impl LoadedLabPanels {
     fn save_found(&self, playback: &mut Playback) {
         let Some(found) = self.search.state.found_failure() else { return };
         let Ok(scenario) = link::decode(&found.failure.link) else { return };
-        let name = format!("{}-broken-in-{}.json", playback.player().lab().card().id, found.failure.inputs);
+        let name = format!("{}-broken-in-{}.json", playback.player().lab().short_id(), found.failure.inputs);
         let saved = print::write(&scenario).map(|text| platform::save_text(&name, "application/json", &text));
         if !matches!(saved, Ok(Ok(()))) {
             playback.notice = Some(Notice::Error(
@@ -294,7 +301,7 @@ impl LoadedLabPanels {
 
     fn copy_found(&mut self) {
         if let SearchPhase::Found(found, _) = &self.search.state.phase {
-            platform::copy(&platform::full_address(&route::moment_address(&found.failure.link)));
+            platform::copy(&platform::full_address(&payload::moment_address(&found.failure.link)));
             self.search.state().copied = true;
         }
     }

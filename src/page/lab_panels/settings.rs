@@ -4,10 +4,10 @@ use crate::page::setting_controls::{
     read_and_reset_input, setting_control_view, setting_slider_view, should_use_slider,
 };
 use crate::platform;
-use netsplit_core::controls::Msg;
-use netsplit_core::labs::Lab;
-use netsplit_core::player::Player;
-use netsplit_core::scenario::route;
+use netsplit_catalogue::route;
+use netsplit_engine::controls::Msg;
+use netsplit_engine::lab::Lab;
+use netsplit_engine::player::Player;
 use netsplit_sim::{Input, Param};
 use netsplit_text::{t, tr};
 use yew::prelude::*;

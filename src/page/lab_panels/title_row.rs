@@ -2,11 +2,11 @@
 
 use crate::page::lesson::ActiveLesson;
 use crate::page::menu::Menu;
-use netsplit_core::controls::{Msg, PlayerHandle};
-use netsplit_core::lesson;
-use netsplit_core::player::{Player, Setup};
-use netsplit_core::scenario::{RoleBinding, route};
+use netsplit_catalogue::{lessons, route};
 use netsplit_draw::icons::{self, icon};
+use netsplit_engine::controls::{Msg, PlayerHandle};
+use netsplit_engine::player::{Player, Setup};
+use netsplit_engine::scenario::RoleBinding;
 use netsplit_kit::lab::{About, Scene};
 use netsplit_lesson_format::Heading;
 use netsplit_text::{t, tr};
@@ -53,7 +53,7 @@ pub fn title_row_view(row: &TitleRow) -> Html {
 /// Returns the lesson about a lab. An introductory lesson can use a lab from another subject area, so the
 /// lab's own area comes first.
 pub fn lesson_of(about: &About) -> Option<Heading> {
-    let lessons = lesson::contents().into_iter().zip(lesson::topics());
+    let lessons = lessons::contents().into_iter().zip(lessons::topics());
     let own = lessons.filter(|(heading, _)| heading.lab == about.id);
     own.min_by_key(|(_, topic)| topic != about.group).map(|(heading, _)| heading)
 }

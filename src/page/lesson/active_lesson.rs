@@ -4,15 +4,16 @@ use super::card::{LessonCardProps, lesson_card_view};
 use super::progress::save_progress;
 use super::speaker;
 use crate::page::memo::memo_view_by_version;
-use netsplit_core::controls::presentation_messages::LessonStatus;
-use netsplit_core::controls::{LessonAction, Msg, PlayerHandle, Selection};
-use netsplit_core::lazy::{Lazy, lazy};
-use netsplit_core::lesson::progress::Progress;
-use netsplit_core::lesson::{self, Answer, Guide, State};
-use netsplit_core::player::{Player, is_slice_over};
-use netsplit_core::scenario::route::{self, LessonSource};
+use netsplit_catalogue::lazy::{Lazy, lazy};
+use netsplit_catalogue::lessons;
+use netsplit_catalogue::route::{self, LessonSource};
 use netsplit_draw::stage::look::Highlights;
+use netsplit_engine::controls::presentation_messages::LessonStatus;
+use netsplit_engine::controls::{LessonAction, Msg, PlayerHandle, Selection};
+use netsplit_engine::player::{Player, is_slice_over};
 use netsplit_lesson_format::Answers;
+use netsplit_lessons::progress::Progress;
+use netsplit_lessons::{Answer, Guide, State};
 use netsplit_text::t;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -77,8 +78,8 @@ enum Skip {
 }
 
 fn open(which: &LessonSource, step: usize) -> Result<(Box<dyn ActiveLesson>, Player), String> {
-    let lesson = lesson::of(which).ok_or(t!("the lesson hasn't loaded. Reload the page"))?;
-    let mut player = lesson::player(&lesson).map_err(|why| why.to_string())?;
+    let lesson = lessons::of(which).ok_or(t!("the lesson hasn't loaded. Reload the page"))?;
+    let mut player = netsplit_lessons::player(&lesson).map_err(|why| why.to_string())?;
     // Our own lessons are known to be quick.
     let is_sliced = !matches!(which, LessonSource::Ours(_));
     let begin = if is_sliced { Guide::begin_in_slices } else { Guide::begin };
@@ -176,7 +177,7 @@ impl GuidedLesson {
         match self.guide.can_continue_from_here(player) {
             Ok(()) => self.guide().continue_from_here(player),
             Err(why) => {
-                let why = lesson::plain(&why);
+                let why = netsplit_lessons::plain(&why);
                 self.refused = Some(t!("The lesson can't continue from here: {why}", why));
             }
         }
@@ -320,6 +321,6 @@ impl ActiveLesson for GuidedLesson {
 
 /// Returns the id and title of the lesson that follows `id`.
 fn next(id: &str) -> Option<(&'static str, String)> {
-    let next = lesson::ids().skip_while(|known| *known != id).nth(1)?;
-    Some((next, lesson::find(next)?.title))
+    let next = lessons::ids().skip_while(|known| *known != id).nth(1)?;
+    Some((next, lessons::find(next)?.title))
 }

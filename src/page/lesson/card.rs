@@ -4,13 +4,13 @@ use super::auto_scroll::ScrollToNewestText;
 use super::rich_text::{inline_text_view, text_block_view};
 use super::summaries;
 use crate::platform;
-use netsplit_core::controls::{LessonAction, Msg};
-use netsplit_core::lesson::{Answer, Guide, OffScript, Preview, State, section_text};
-use netsplit_core::player::Player;
-use netsplit_core::scenario::route;
+use netsplit_catalogue::{labs, route};
 use netsplit_draw::class::class;
 use netsplit_draw::words::Glossary;
+use netsplit_engine::controls::{LessonAction, Msg};
+use netsplit_engine::player::Player;
 use netsplit_lesson_format::{Answers, Choice, Question, Section};
+use netsplit_lessons::{Answer, Guide, OffScript, Preview, State, section_text};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
@@ -32,7 +32,7 @@ pub struct LessonCardProps<'a> {
 
 impl LessonCardProps<'_> {
     fn glossary(&self) -> Glossary {
-        self.player.lab().words()
+        labs::words_of(self.player.lab())
     }
 
     fn stray(&self) -> Option<OffScript> {
@@ -207,7 +207,7 @@ fn end(lesson: &LessonCardProps) -> Html {
         return html! {
             <p class="buttons to-print">
                 <a class="btn" href={format!("#/practice?lesson={}", lesson.id)}>{ t!("Practice") }</a>
-                <a class="btn" href={platform::file_address(&route::chapter_address(lesson.player.lab().card().id))} target="_blank">{ t!("Chapter") }</a>
+                <a class="btn" href={platform::file_address(&route::chapter_address(lesson.player.lab().short_id()))} target="_blank">{ t!("Chapter") }</a>
                 <a class="btn" href={summaries::address_for(lesson.id)}>{ t!("More summaries") }</a>
                 <a class="btn" href={lesson.print.clone()}>{ t!("Print") }</a>
             </p>

@@ -1,9 +1,9 @@
 //! Loading a lesson and its lab.
 
 use crate::platform;
-use netsplit_core::lazy::{Lazy, LoadError, LoadFuture, lazy};
-use netsplit_core::scenario::route::LessonSource;
-use netsplit_core::{labs, lesson};
+use netsplit_catalogue::lazy::{Lazy, LoadError, LoadFuture, lazy};
+use netsplit_catalogue::route::LessonSource;
+use netsplit_catalogue::{labs, lessons};
 use netsplit_lesson_format::{Lesson, SourcePos};
 use netsplit_text::t;
 
@@ -16,7 +16,7 @@ pub static LOAD_LESSON: Lazy<LoadLesson> =
 
 async fn load_lesson(which: LessonSource) -> Result<Option<String>, LoadError> {
     let found = match &which {
-        LessonSource::Ours(id) => lesson::find(id).ok_or_else(|| unknown(id)),
+        LessonSource::Ours(id) => lessons::find(id).ok_or_else(|| unknown(id)),
         LessonSource::From { path, .. } => read(path).await?,
     };
     let lesson = match found {
@@ -24,17 +24,17 @@ async fn load_lesson(which: LessonSource) -> Result<Option<String>, LoadError> {
         Err(why) => return Ok(Some(why)),
     };
     labs::load(&lesson.lab).await?;
-    if let Err(why) = lesson::player(&lesson) {
+    if let Err(why) = netsplit_lessons::player(&lesson) {
         return Ok(Some(in_place(why.place, &why.to_string())));
     }
     if let LessonSource::From { path, .. } = &which {
-        lesson::keep(path, lesson);
+        lessons::keep(path, lesson);
     }
     Ok(None)
 }
 
 fn unknown(id: &str) -> String {
-    let known = lesson::ids().collect::<Vec<_>>().join(", ");
+    let known = lessons::ids().collect::<Vec<_>>().join(", ");
     t!("there's no lesson called `{id}`. Use one of these: {known}", id, known)
 }
 
@@ -49,7 +49,7 @@ async fn read(path: &str) -> Result<Result<Lesson, String>, LoadError> {
         Ok(text) => text,
         Err(why) => return Ok(Err(t!("lesson `{path}`: {why}", path, why))),
     };
-    let (lesson, problems) = lesson::READ.load().await?(&text);
+    let (lesson, problems) = lessons::READ.load().await?(&text);
     if problems.is_empty() {
         return Ok(Ok(lesson));
     }

@@ -8,18 +8,19 @@ use crate::page::memo::{keyed_memo_view, memo_view};
 use crate::page::theme;
 use crate::platform;
 use gloo_timers::callback::Timeout;
-use netsplit_core::lazy::{Lazy, lazy};
-use netsplit_core::lesson::handout::{Answer, Asked, Sheet, SheetMaker};
-use netsplit_core::lesson::{self, Guide, Said, Speech, section_text};
-use netsplit_core::player::{Player, is_slice_over, start_slice};
-use netsplit_core::scenario::route::{self, LessonSource, Route};
+use netsplit_catalogue::lazy::{Lazy, lazy};
+use netsplit_catalogue::route::{self, LessonSource, Route};
+use netsplit_catalogue::{labs, lessons};
 use netsplit_draw::diagram::figure as diagram;
 use netsplit_draw::icons::logo;
 use netsplit_draw::numbers::clock;
 use netsplit_draw::qr;
 use netsplit_draw::stage::figure::{INSETS, about, drawing};
 use netsplit_draw::words::{Glossary, Piece, head, split_at_terms};
+use netsplit_engine::player::{Player, is_slice_over, start_slice};
 use netsplit_lesson_format::{Lesson, Section};
+use netsplit_lessons::handout::{Answer, Asked, Sheet, SheetMaker};
+use netsplit_lessons::{Guide, Said, Speech, section_text};
 use netsplit_sim::SortedSet;
 use netsplit_text::{t, tr};
 use std::rc::Rc;
@@ -117,8 +118,8 @@ impl Component for Pages {
     fn create(ctx: &Context<Self>) -> Self {
         start_slice(platform::now);
         let lesson =
-            Rc::new(lesson::of(&ctx.props().which.0).expect("the application has looked at the lesson"));
-        let mut player = lesson::player(&lesson).expect("the application has looked at the lesson");
+            Rc::new(lessons::of(&ctx.props().which.0).expect("the application has looked at the lesson"));
+        let mut player = netsplit_lessons::player(&lesson).expect("the application has looked at the lesson");
         platform::set_title(&format!("{} · Netsplit", lesson.title));
         let maker = SheetMaker::new(lesson.clone(), &mut player);
         Pages {
@@ -162,7 +163,7 @@ impl Component for Pages {
                     </header>
                     { sheets.iter().map(sheet).collect::<Html>() }
                     { summary.unwrap_or_default().iter().map(section).collect::<Html>() }
-                    { words(&self.terms, self.player.lab().words()) }
+                    { words(&self.terms, labs::words_of(self.player.lab())) }
                     { answers(sheets, model) }
                 </main>
             </div>
@@ -173,7 +174,7 @@ impl Component for Pages {
 impl Pages {
     fn work(&mut self) {
         start_slice(platform::now);
-        let glossary = self.player.lab().words();
+        let glossary = labs::words_of(self.player.lab());
         for _ in (0..SHEETS_PER_SLICE).take_while(|nth| *nth == 0 || !is_slice_over()) {
             let Some(sheet) = self.maker.next(&mut self.player, figure) else { return };
             for place in texts(&sheet).iter().flat_map(|text| places(text, glossary)) {
@@ -348,15 +349,15 @@ fn places(text: &str, glossary: Glossary) -> Vec<usize> {
 /// Returns all of a step's prose as plain strings.
 fn texts(sheet: &Sheet<Figure>) -> Vec<String> {
     let said = |said: &Said| match said {
-        Said::Paragraph(words) => vec![lesson::plain(words)],
-        Said::List(items) => items.iter().map(|item| lesson::plain(item)).collect(),
+        Said::Paragraph(words) => vec![netsplit_lessons::plain(words)],
+        Said::List(items) => items.iter().map(|item| netsplit_lessons::plain(item)).collect(),
         Said::Code(_) => Vec::new(),
     };
     let mut texts: Vec<String> = sheet.said.iter().flat_map(said).collect();
     if let Some(asked) = &sheet.asked {
         texts.extend(asked.answer.said.iter().flat_map(said));
         let lines = [&asked.text, &asked.answer.told].into_iter().chain(&asked.choices);
-        texts.extend(lines.map(|line| lesson::plain(line)));
+        texts.extend(lines.map(|line| netsplit_lessons::plain(line)));
     }
     texts
 }

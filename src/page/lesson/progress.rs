@@ -1,8 +1,7 @@
 //! The reader's progress in each lesson, stored in the browser.
 
 use crate::platform;
-use netsplit_core::lesson;
-use netsplit_core::lesson::progress::{Progress, of, with};
+use netsplit_lessons::progress::{Progress, of, with};
 
 /// The storage key for lesson progress.
 const STORED: &str = "netsplit.lessons";
@@ -16,7 +15,7 @@ pub fn load_progress(id: &str) -> Progress {
 /// reader has started.
 pub fn latest_unfinished_lesson() -> Option<(String, usize)> {
     let stored = platform::stored(STORED)?;
-    lesson::progress::latest(&stored).map(|(id, steps)| (id.to_owned(), steps))
+    netsplit_lessons::progress::latest(&stored).map(|(id, steps)| (id.to_owned(), steps))
 }
 
 /// Stores the reader's progress in a lesson, unless the stored progress is already further along.

@@ -1,8 +1,8 @@
 //! Renders lesson text. Content is always inserted as text, never as raw markup.
 
 use crate::page::prose::text_with_glossary_tooltips_view;
-use netsplit_core::lesson::{Said, Speech};
 use netsplit_draw::words::Glossary;
+use netsplit_lessons::{Said, Speech};
 use yew::prelude::*;
 
 /// Renders a paragraph, list or code block.

@@ -1,10 +1,10 @@
 //! The presenter's view of a lesson: the visible text, the speaker notes and the next step.
 
 use super::card::continue_button_label_and_disabled;
-use netsplit_core::controls::presentation_messages::{LessonStatus, QuizAnswerOption};
-use netsplit_core::lesson::{Guide, Said, plain, section_text};
-use netsplit_core::player::Player;
+use netsplit_engine::controls::presentation_messages::{LessonStatus, QuizAnswerOption};
+use netsplit_engine::player::Player;
 use netsplit_lesson_format::{Action, Answers, Block, Choice, Inline, Section, Step};
+use netsplit_lessons::{Guide, Said, plain, section_text};
 use netsplit_sim::NodeId;
 
 /// Collects the lesson's current status for the notes window.

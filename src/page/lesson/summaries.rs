@@ -3,9 +3,9 @@
 
 use super::print::{paper_header, section_prose, use_paper};
 use crate::platform;
-use netsplit_core::lazy::{Lazy, lazy};
-use netsplit_core::lesson;
-use netsplit_core::scenario::route::{self, Route};
+use netsplit_catalogue::lazy::{Lazy, lazy};
+use netsplit_catalogue::lessons;
+use netsplit_catalogue::route::{self, Route};
 use netsplit_lesson_format::Lesson;
 use netsplit_text::t;
 use std::rc::Rc;
@@ -30,7 +30,8 @@ struct Topic {
 
 /// Returns each lesson's id paired with its topic's id.
 fn topic_ids() -> impl Iterator<Item = (&'static str, String)> {
-    lesson::ids().zip(lesson::topics().into_iter().map(|topic| topic.to_ascii_lowercase().replace(' ', "-")))
+    lessons::ids()
+        .zip(lessons::topics().into_iter().map(|topic| topic.to_ascii_lowercase().replace(' ', "-")))
 }
 
 /// Returns the URL of the summary sheet for a lesson's topic, or for all topics if the lesson isn't built in.
@@ -42,7 +43,7 @@ pub(super) fn address_for(lesson: &str) -> String {
 fn topics() -> Vec<Topic> {
     let mut topics: Vec<Topic> = Vec::new();
     for (id, of) in topic_ids() {
-        let Some(lesson) = lesson::find(id) else { continue };
+        let Some(lesson) = lessons::find(id) else { continue };
         match topics.iter_mut().find(|topic| topic.id == of) {
             Some(topic) => topic.lessons.push((id, lesson)),
             None => topics.push(Topic { id: of, title: lesson.topic.clone(), lessons: vec![(id, lesson)] }),

@@ -4,8 +4,8 @@
 use super::state::Action;
 use super::viewer::{PartProps, on_key, use_size};
 use netsplit_draw::class::class;
-use netsplit_draw::own_runs::topic_class;
 use netsplit_own_runs::Format;
+use netsplit_own_runs_draw::topic_class;
 use netsplit_text::t;
 use web_sys::Element;
 use yew::prelude::*;

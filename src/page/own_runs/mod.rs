@@ -14,8 +14,8 @@ mod toolbar;
 mod viewer;
 
 use crate::platform::{self, Listener};
-use netsplit_core::lazy::{Lazy, LoadError, LoadFuture, lazy};
-use netsplit_core::scenario::route::Route;
+use netsplit_catalogue::lazy::{Lazy, LoadError, LoadFuture, lazy};
+use netsplit_catalogue::route::Route;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;

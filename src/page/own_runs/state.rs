@@ -1,7 +1,7 @@
 //! The view state of an open file: the reader's selection and filters, and the data derived from them.
 
-use netsplit_draw::own_runs::diagram::{Stretch, Visibility};
 use netsplit_own_runs::{Cone, Event, Finding, Log, Query, Run, TextFilter};
+use netsplit_own_runs_draw::diagram::{Stretch, Visibility};
 use std::cell::RefCell;
 
 /// The number of events initially shown before and after a moment of interest.

@@ -1,10 +1,10 @@
 //! The list of causes that *Why?* replays. It stays visible until the reader dismisses it.
 
-use netsplit_core::controls::{Msg, Selection};
-use netsplit_core::player::Player;
 use netsplit_draw::class::class;
 use netsplit_draw::describe::{self, Cause};
 use netsplit_draw::numbers::seconds;
+use netsplit_engine::controls::{Msg, Selection};
+use netsplit_engine::player::Player;
 use netsplit_sim::{SortedSet, When};
 use netsplit_text::t;
 use web_sys::Element;

@@ -2,12 +2,13 @@
 
 use super::fold_view;
 use crate::page::prose::{sentence_view, text_with_glossary_tooltips_view};
-use netsplit_core::controls::{Msg, PlayerHandle};
-use netsplit_core::player::Player;
-use netsplit_core::scenario::verdict::{causes_heading, describe_missed_deadline};
+use netsplit_catalogue::labs;
 use netsplit_draw::class::class;
 use netsplit_draw::describe::name;
 use netsplit_draw::numbers::{seconds, thousands};
+use netsplit_engine::controls::{Msg, PlayerHandle};
+use netsplit_engine::player::Player;
+use netsplit_engine::scenario::verdict::{causes_heading, describe_missed_deadline};
 use netsplit_sim::{Cause, PropertyKind, PropertyStatus, Verdict};
 use netsplit_text::{t, tn, tr};
 use yew::prelude::*;
@@ -75,7 +76,7 @@ fn statement_and_source(about: &str) -> (&str, Option<&str>) {
 
 /// Renders a property. The first few are meant to be taken in at a glance, so they aren't `detailed`.
 fn check(verdict: &Verdict, detailed: bool, player: &Player, dispatch: &Callback<Msg>) -> Html {
-    let (names, glossary) = (player.node_titles(), player.lab().words());
+    let (names, glossary) = (player.node_titles(), labs::words_of(player.lab()));
     // A running playground program is the only kind of protocol that always reports what it is waiting for,
     // so only then does `None` mean that the property currently holds.
     let is_true_now =
@@ -155,7 +156,7 @@ fn violation(verdict: &Verdict, player: &Player, dispatch: &Callback<Msg>) -> Ht
     let nodes: Vec<&str> = violation.nodes.iter().map(|node| name(names, *node)).collect();
     html! {
         <div class="violation">
-            <p>{ sentence_view(&violation.line.sentence_parts(names), player.lab().words()) }</p>
+            <p>{ sentence_view(&violation.line.sentence_parts(names), labs::words_of(player.lab())) }</p>
             { causes }
             <dl class="kv">
                 <dt>{ t!("at") }</dt><dd>{ at }</dd>

@@ -5,7 +5,6 @@ use super::PanelProps;
 use super::checks::status_symbol_and_css_class;
 use crate::platform;
 use netsplit_checkers::consistency_board;
-use netsplit_core::controls::{Msg, PlayerHandle};
 use netsplit_draw::class::class;
 use netsplit_draw::clients::bars::{
     Chart, HEAD, OperationBar, Point, SHOWN_MAX, answer_text, call_text, chart, orders, short_call_text,
@@ -14,6 +13,7 @@ use netsplit_draw::clients::verdict::{JUDGED_MAX, Judgement, fingerprint, in_wor
 use netsplit_draw::describe::name;
 use netsplit_draw::diagram::scale::{tick_label, tick_step};
 use netsplit_draw::numbers::{capital, px, seconds};
+use netsplit_engine::controls::{Msg, PlayerHandle};
 use netsplit_sim::{Operation, Outcome, PropertyStatus, SharedVec, When};
 use netsplit_text::{t, tn, tr};
 use web_sys::Element;

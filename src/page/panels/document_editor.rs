@@ -3,14 +3,14 @@
 
 use super::protocol_panels::epoch_colour_css_class;
 use gloo_events::EventListener;
-use netsplit_core::controls::text_editing::{
-    caret_position_after_change, diff_to_edit_commands, text_field_letters_after_edit, visible_text,
-};
-use netsplit_core::controls::{Msg, PlayerHandle};
-use netsplit_core::player::network_links::isolate_node_input;
 use netsplit_draw::class::class;
 use netsplit_draw::describe::name;
 use netsplit_draw::icons::{self, icon};
+use netsplit_engine::controls::text_editing::{
+    caret_position_after_change, diff_to_edit_commands, text_field_letters_after_edit, visible_text,
+};
+use netsplit_engine::controls::{Msg, PlayerHandle};
+use netsplit_engine::player::network_links::isolate_node_input;
 use netsplit_sim::{
     CommandCall, DocumentCharacter, DocumentField, DocumentReplica, Input, NodeId, SortedSet,
 };

@@ -21,7 +21,7 @@ pub use fold::fold_view;
 pub use story::StoryPanel;
 pub use tabs::{BREAK_IT, SETTINGS, TabbedPanels, prefetch_panels};
 
-use netsplit_core::controls::{Msg, PlayerHandle, Selection};
+use netsplit_engine::controls::{Msg, PlayerHandle, Selection};
 
 /// The properties shared by the panels.
 #[derive(Clone, yew::Properties, PartialEq)]

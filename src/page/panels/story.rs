@@ -3,11 +3,12 @@
 use super::PanelProps;
 use crate::page::memo::keyed_memo_view;
 use crate::page::prose::sentence_view;
-use netsplit_core::controls::{Msg, describe_pruned_history};
-use netsplit_core::player::Player;
+use netsplit_catalogue::labs;
 use netsplit_draw::class::class;
 use netsplit_draw::numbers::seconds;
 use netsplit_draw::words::Glossary;
+use netsplit_engine::controls::{Msg, describe_pruned_history};
+use netsplit_engine::player::Player;
 use netsplit_sim::{SentencePart, StoryRecord, When};
 use netsplit_text::t;
 use web_sys::HtmlElement;
@@ -66,7 +67,7 @@ pub fn story_line_views(
     here: usize,
     dispatch: &Callback<Msg>,
 ) -> Vec<Html> {
-    let (names, glossary) = (player.node_titles(), player.lab().words());
+    let (names, glossary) = (player.node_titles(), labs::words_of(player.lab()));
     let branch = player.current_branch_index();
     let line = |(i, StoryRecord { when, event, line, .. }): (usize, &StoryRecord)| {
         let tale = StoryLineProps {

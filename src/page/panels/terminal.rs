@@ -1,7 +1,7 @@
 //! The terminal panel: each node's commands and responses, and a prompt for the next command.
 
-use netsplit_core::controls::{Msg, PlayerHandle};
 use netsplit_draw::describe::name;
+use netsplit_engine::controls::{Msg, PlayerHandle};
 use netsplit_sim::{CommandCall, Input, NodeId, TerminalScreen};
 use netsplit_text::t;
 use web_sys::HtmlInputElement;

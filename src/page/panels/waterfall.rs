@@ -1,10 +1,10 @@
 //! Draws a trace as a waterfall chart: one bar per span, nested under its parent span.
 
 use crate::platform::save_text;
-use netsplit_core::controls::{Msg, Selection};
 use netsplit_draw::class::class;
 use netsplit_draw::numbers::px;
 use netsplit_draw::stage::shape::tone_class;
+use netsplit_engine::controls::{Msg, Selection};
 use netsplit_sim::{FormattedMs, Micros, NodeId, SpanWaterfall, WaterfallBar};
 use netsplit_text::{t, tr};
 use yew::prelude::*;

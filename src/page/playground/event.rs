@@ -1,9 +1,9 @@
 //! Shows the event whose handler is highlighted, with the node's state before and after the event.
 
-use netsplit_core::controls::Selection;
-use netsplit_core::player::Player;
 use netsplit_draw::describe;
 use netsplit_draw::numbers::thousands;
+use netsplit_engine::controls::Selection;
+use netsplit_engine::player::Player;
 use netsplit_sim::{DeliveryStatus, EventKind, NodeId, Value};
 use netsplit_text::t;
 use yew::prelude::*;

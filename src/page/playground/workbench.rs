@@ -8,11 +8,11 @@ use super::toolbar::{Action, Menu, search_button_view, toolbar_view};
 use crate::page::memo::memo_view_by_version;
 use crate::platform::{self, Listener};
 use gloo_timers::callback::Timeout;
-use netsplit_core::controls::search::SearchCardAction;
-use netsplit_core::controls::{Msg, PlayerHandle, Selection};
-use netsplit_core::labs;
-use netsplit_core::player::{EditReplayer, start_slice};
+use netsplit_catalogue::labs;
 use netsplit_draw::numbers::clock;
+use netsplit_engine::controls::search::SearchCardAction;
+use netsplit_engine::controls::{Msg, PlayerHandle, Selection};
+use netsplit_engine::player::{EditReplayer, start_slice};
 use netsplit_playground::{Mistake, Program, program_id};
 use netsplit_text::{t, tr};
 use wasm_bindgen::JsCast;
@@ -68,7 +68,7 @@ fn run_size(ctx: &Context<Workbench>) -> RunSize {
 }
 
 fn program(ctx: &Context<Workbench>) -> &'static Program {
-    ctx.props().player.get().lab().program().expect("only a program's lab has a workbench")
+    Program::of(ctx.props().player.get().lab()).expect("only a program's lab has a workbench")
 }
 
 impl Component for Workbench {
@@ -212,7 +212,7 @@ impl Workbench {
         (self.pause, self.are_marks_stale) = (None, true);
         let WorkbenchProps { player, dispatch, .. } = ctx.props();
         let Some(lab) = labs::find(&program_id(&self.draft.text, Some(&self.draft.exercise))) else { return };
-        self.load_mistake = lab.program().and_then(|program| program.load_mistake.as_ref());
+        self.load_mistake = Program::of(lab).and_then(|program| program.load_mistake.as_ref());
         if self.load_mistake.is_some() {
             return;
         }

@@ -3,7 +3,7 @@
 
 use super::run_field::RunField;
 use netsplit_draw::class::class;
-use netsplit_draw::practice::drag_label;
+use netsplit_practice::draw::drag_label;
 use netsplit_practice::{Draft, Form, Handle, Level};
 use netsplit_text::t;
 use web_sys::HtmlInputElement;

@@ -2,7 +2,7 @@
 
 use super::answer_form::Edit;
 use crate::platform;
-use netsplit_draw::practice::figure::{Marks, NARROW, WIDE, figure_view, tick_at};
+use netsplit_practice::draw::figure::{Marks, NARROW, WIDE, figure_view, tick_at};
 use netsplit_practice::{Answer, Attempt, Draft, Figure, Form, Handle, Part};
 use netsplit_text::t;
 use web_sys::Element;

@@ -22,7 +22,7 @@ pub use prepare::load_resources;
 pub use run_field::RunField;
 
 use exercise::{ExercisePage, Sequence};
-use netsplit_core::lazy::LoadError;
+use netsplit_catalogue::lazy::LoadError;
 use netsplit_practice::plan::Plan;
 use netsplit_practice::{Address, Exam, Task};
 use netsplit_text::t;

@@ -2,9 +2,9 @@
 //! and a verdict.
 
 use super::answer_form::{Edit, controls_view, hint};
-use netsplit_core::scenario::ExerciseVisit;
+use netsplit_catalogue::scenario::ExerciseVisit;
 use netsplit_draw::class::class;
-use netsplit_draw::practice::part_letter;
+use netsplit_practice::draw::part_letter;
 use netsplit_practice::{Draft, Level, Part, PartState};
 use netsplit_text::t;
 use yew::prelude::*;

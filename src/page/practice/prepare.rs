@@ -1,8 +1,8 @@
 //! Loads the resources that are needed only for exercises.
 
 use crate::platform;
-use netsplit_core::lazy::{LoadError, LoadFuture};
-use netsplit_core::{labs, languages};
+use netsplit_catalogue::lazy::{LoadError, LoadFuture};
+use netsplit_catalogue::{labs, languages};
 use std::task::Poll;
 
 /// Loads the style sheet, the translations and the labs in `ids` concurrently.

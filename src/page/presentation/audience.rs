@@ -2,15 +2,16 @@
 //! receives the speaker's actions in return.
 
 use crate::platform::{self, Channel, Listener};
-use netsplit_core::controls::presentation_messages::{
+use netsplit_catalogue::lazy::{Lazy, lazy};
+use netsplit_catalogue::route;
+use netsplit_draw::stage::look::spoken;
+use netsplit_engine::controls::presentation_messages::{
     LessonStatus, MessageFromAudienceWindow, MessageFromSpeakerWindow, NodeStatus, PresentationStatus,
     SpeakerAction, decode, encode,
 };
-use netsplit_core::controls::{LessonAction, Msg, caption_of_run};
-use netsplit_core::lazy::{Lazy, lazy};
-use netsplit_core::player::{Player, Setup, StepSize};
-use netsplit_core::scenario::{RoleBinding, route};
-use netsplit_draw::stage::look::spoken;
+use netsplit_engine::controls::{LessonAction, Msg, caption_of_run};
+use netsplit_engine::player::{Player, Setup, StepSize};
+use netsplit_engine::scenario::RoleBinding;
 use netsplit_sim::{Frame, Health, Input, NodeId};
 use netsplit_text::{t, tr};
 use yew::Callback;

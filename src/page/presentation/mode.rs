@@ -3,9 +3,9 @@
 
 use super::{AudienceWindowState, ConnectToNotesWindow, NotesEvent, NotesWindowConnection, TALK};
 use crate::platform::{self, Listener};
-use netsplit_core::controls::presentation_messages::LessonStatus;
-use netsplit_core::controls::{Msg, Notice, Playback};
-use netsplit_core::lazy::LoadError;
+use netsplit_catalogue::lazy::LoadError;
+use netsplit_engine::controls::presentation_messages::LessonStatus;
+use netsplit_engine::controls::{Msg, Notice, Playback};
 use netsplit_sim::NodeId;
 use netsplit_text::t;
 use std::cell::Cell;

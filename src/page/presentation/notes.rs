@@ -5,15 +5,15 @@ use super::audience::broadcast_channel_name;
 use crate::page::theme;
 use crate::platform::{self, Channel, Listener};
 use gloo_timers::callback::Interval;
-use netsplit_core::controls::presentation_messages::{
-    LessonStatus, MessageFromAudienceWindow, MessageFromSpeakerWindow, NodeStatus, PresentationStatus,
-    QuizAnswerOption, SpeakerAction, decode, encode,
-};
-use netsplit_core::lazy::{Lazy, lazy};
-use netsplit_core::scenario::route::Route;
+use netsplit_catalogue::lazy::{Lazy, lazy};
+use netsplit_catalogue::route::Route;
 use netsplit_draw::class::class;
 use netsplit_draw::icons::logo;
 use netsplit_draw::numbers::clock;
+use netsplit_engine::controls::presentation_messages::{
+    LessonStatus, MessageFromAudienceWindow, MessageFromSpeakerWindow, NodeStatus, PresentationStatus,
+    QuizAnswerOption, SpeakerAction, decode, encode,
+};
 use netsplit_text::t;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -1,14 +1,15 @@
 //! The search card, which shows a search's parameters, progress and result.
 
 use crate::page::memo::memo_view;
-use netsplit_core::controls::Msg;
-use netsplit_core::controls::search::{
-    FoundFailure, SearchCardAction, SearchPhase, SearchRequest, SearchState, describe,
-};
-use netsplit_core::labs::{self, Lab};
-use netsplit_core::player::Player;
+use netsplit_catalogue::labs;
 use netsplit_draw::class::class;
 use netsplit_draw::numbers::{seconds, shown, thousands};
+use netsplit_engine::controls::Msg;
+use netsplit_engine::controls::search::{
+    FoundFailure, SearchCardAction, SearchPhase, SearchRequest, SearchState, describe,
+};
+use netsplit_engine::lab::Lab;
+use netsplit_engine::player::Player;
 use netsplit_playground::Program;
 use netsplit_sim::Micros;
 use netsplit_text::{msg, spoken, t, tn, tr};
@@ -17,7 +18,7 @@ use yew::prelude::*;
 
 /// Renders the button that starts a search.
 pub fn search_button(lab: &Lab, dispatch: &Callback<Msg>) -> Html {
-    let disabled = lab.program().is_some_and(|program| program.load_error.is_some());
+    let disabled = Program::of(lab).is_some_and(|program| program.load_error.is_some());
     html! {
         <button type="button" class="btn primary hunt-start" {disabled} onclick={ask(dispatch, SearchCardAction::OpenAndStart)}
             title={t!("Tries thousands of fault schedules to find a violation.")}>{ t!("Try to break it") }</button>
@@ -50,20 +51,22 @@ pub fn search_card_view(search: &SearchState, player: &Player, dispatch: &Callba
 
 /// Renders the search's progress or its result.
 fn now(search: &SearchState, lab: &Lab, dispatch: &Callback<Msg>) -> Html {
-    let run = search.searched_scenario();
-    let subject =
-        run.as_ref().map(|run| describe::describe_searched_run(run, search.request())).unwrap_or_default();
+    let (run, searched) = (search.searched_scenario(), search.searched_lab().unwrap_or(lab));
+    let subject = run
+        .as_ref()
+        .map(|run| describe::describe_searched_run(searched, run, search.request()))
+        .unwrap_or_default();
     let network = run.and_then(|run| describe::describe_custom_network(lab, &run));
     let body = match &search.phase {
         SearchPhase::NotStarted => return Html::default(),
         SearchPhase::Searching => html! { <>{ progress(search) }{ figures(search) }</> },
         SearchPhase::Shrinking(found) => shrinking(found),
-        SearchPhase::Found(it, whole) => found(search, it, *whole, dispatch),
+        SearchPhase::Found(it, whole) => found(searched, search, it, *whole, dispatch),
         SearchPhase::NothingFound { late } => {
             let words = describe::describe_nothing_found(search, lab.about.title, *late);
-            let remark = lab.program().filter(|_| search.has_passed()).map(passing_remark);
+            let remark = Program::of(lab).filter(|_| search.has_passed()).map(passing_remark);
             // An exercise's faults can't be changed.
-            let can_narrow = *late && lab.program().is_some_and(|program| program.exercise.is_none());
+            let can_narrow = *late && Program::of(lab).is_some_and(|program| program.exercise.is_none());
             html! {
                 <>
                     { remark.unwrap_or_default() }
@@ -143,14 +146,14 @@ fn shrinking(found: &FoundFailure) -> Html {
     html! { <><p class="num">{ words }</p><p class="hint">{ &found.failure.text }</p></> }
 }
 
-fn found(search: &SearchState, it: &FoundFailure, whole: bool, dispatch: &Callback<Msg>) -> Html {
+fn found(lab: &Lab, search: &SearchState, it: &FoundFailure, whole: bool, dispatch: &Callback<Msg>) -> Html {
     let settings = search
         .searched_scenario()
-        .map(|run| describe::describe_changed_settings(&run, &it.failure, search.setting_overrides()))
+        .map(|run| describe::describe_changed_settings(lab, &run, &it.failure, search.setting_overrides()))
         .unwrap_or_default();
     html! {
         <>
-            <p class="hunt-found"><span class="bad" aria-hidden="true">{ "✖ " }</span>{ describe::describe_failure(&it.failure) }</p>
+            <p class="hunt-found"><span class="bad" aria-hidden="true">{ "✖ " }</span>{ describe::describe_failure(lab, &it.failure) }</p>
             { steps(&it.steps) }
             if !settings.is_empty() {
                 <p>{ t!("The search made this new run as small as it could. Your own run is kept as a branch.") }</p>

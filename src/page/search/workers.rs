@@ -2,7 +2,8 @@
 //! frames.
 
 use crate::platform::{self, Worker};
-use netsplit_core::search::{BEGIN, Job, JobProgress, JobUpdate, RunningJob};
+use netsplit_catalogue::resolve::BEGIN;
+use netsplit_engine::search::{Job, JobProgress, JobUpdate, RunningJob};
 use netsplit_text::spoken;
 use std::cell::RefCell;
 use std::rc::Rc;

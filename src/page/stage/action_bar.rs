@@ -1,14 +1,14 @@
 //! The action bars that appear beside the selected node or message.
 
 use super::props::StageProps;
-use netsplit_core::controls::{Dialog, Msg, PlayerHandle, Selection, disk_actions};
-use netsplit_core::player::network_links::isolate_node_input;
 use netsplit_draw::numbers::fixed;
 use netsplit_draw::stage::beside::Anchor;
 use netsplit_draw::stage::drawing::Drawing;
 use netsplit_draw::stage::geometry::Rect;
 use netsplit_draw::stage::in_flight::Flight;
 use netsplit_draw::stage::layout::Layout;
+use netsplit_engine::controls::{Dialog, Msg, PlayerHandle, Selection, disk_actions};
+use netsplit_engine::player::network_links::isolate_node_input;
 use netsplit_sim::{CommandCall, CommandIssuer, CommandSpec, Health, Input, MessageId, Micros, NodeId};
 use netsplit_text::{msg, t, tr};
 use std::rc::Rc;

@@ -1,11 +1,11 @@
 //! The interactive parts of cuts: the line that is being drawn, and the buttons that heal.
 
-use netsplit_core::controls::Msg;
 use netsplit_draw::stage::cut::DrawnCut;
 use netsplit_draw::stage::cuts::{button_name, button_shapes, button_text, tint_sides};
 use netsplit_draw::stage::geometry::{Point, Rect, path};
 use netsplit_draw::stage::shape::{Align, Shapes};
 use netsplit_draw::stage::text::Font;
+use netsplit_engine::controls::Msg;
 use netsplit_sim::{Cut, CutId, Input};
 use yew::prelude::*;
 

@@ -3,7 +3,7 @@
 use super::action_bar::action_bar_view;
 use super::props::StageProps;
 use crate::page::lazy_view::load_error_view;
-use netsplit_core::lazy::{Lazy, LoadError, lazy};
+use netsplit_catalogue::lazy::{Lazy, LoadError, lazy};
 use netsplit_draw::stage::cuts::{Cuts, CutsRequest};
 use netsplit_draw::stage::drawing::{DrawFigures, Drawing, draw_figures};
 use netsplit_draw::stage::geometry::Rect;

@@ -3,14 +3,14 @@
 
 use super::props::StageProps;
 use gloo_events::{EventListener, EventListenerOptions};
-use netsplit_core::controls::{Msg, PlayerHandle, Selection, Tool};
-use netsplit_core::player::network_links::command_for_drag;
 use netsplit_draw::stage::cut::{DrawnCut, Stroke};
 use netsplit_draw::stage::drawing::Drawing;
 use netsplit_draw::stage::geometry::{Point, Rect};
 use netsplit_draw::stage::in_flight::Flight;
 use netsplit_draw::stage::layout::{Layout, Spot};
 use netsplit_draw::stage::links::nearest_link;
+use netsplit_engine::controls::{Msg, PlayerHandle, Selection, Tool};
+use netsplit_engine::player::network_links::command_for_drag;
 use netsplit_sim::{Frame, Health, Input, NodeId, SWARM_THRESHOLD};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -322,7 +322,7 @@ impl PointerContext {
         }
         if self.tool == Tool::Links {
             let Some((a, b)) = self.aim(self.point(event), REACH.1) else { return };
-            self.dispatch.emit(Msg::ActAll(netsplit_core::player::network_links::toggle_link_inputs(
+            self.dispatch.emit(Msg::ActAll(netsplit_engine::player::network_links::toggle_link_inputs(
                 &self.frame.cuts,
                 a,
                 b,

@@ -1,8 +1,8 @@
 //! What a page tells the stage.
 
-use netsplit_core::controls::{Msg, PlayerHandle, Selection, Tool};
 use netsplit_draw::stage::layout::Viewport;
 use netsplit_draw::stage::look::Highlights;
+use netsplit_engine::controls::{Msg, PlayerHandle, Selection, Tool};
 use std::rc::Rc;
 use yew::prelude::*;
 

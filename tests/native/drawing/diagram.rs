@@ -1,12 +1,14 @@
 //! Tests the diagram's geometry on a real run of the first lab.
 
-use super::causal::{Emphasis, Focus, Highlighter};
-use super::hit::{Pick, pick};
-use super::lanes::{MarkSymbol, Tint, marks, stretches};
-use super::scale::{Lanes, View, Window, chunk_span};
-use super::scene::{ChunkContext, Detail, Scene, Size, detail, events_between, message_endpoints};
-use netsplit_core::labs;
-use netsplit_core::player::{Player, Setup};
+use netsplit_catalogue::labs;
+use netsplit_draw::diagram::causal::{Emphasis, Focus, Highlighter};
+use netsplit_draw::diagram::hit::{Pick, pick};
+use netsplit_draw::diagram::lanes::{MarkSymbol, Tint, marks, stretches};
+use netsplit_draw::diagram::scale::{Lanes, View, Window, chunk_span};
+use netsplit_draw::diagram::scene::{
+    ChunkContext, Detail, Scene, Size, detail, events_between, message_endpoints,
+};
+use netsplit_engine::player::{Player, Setup};
 use netsplit_sim::{Causality, DeliveryStatus, Input, NodeId, SortedSet, When};
 use std::rc::Rc;
 
@@ -150,7 +152,17 @@ fn a_crash_tints_its_lane_and_is_marked() {
     assert_eq!((marks.len(), marks[0].sign, marks[0].at), (1, MarkSymbol::Crash(y), 1_000_000));
     assert!(marks[0].shown && marks[0].words.ends_with("killed"));
     let before = When { at: 900_000, events: 1 };
-    assert!(super::lanes::marks(player.trace(), before, &lanes, player.node_names(), span, SCALE).is_empty());
+    assert!(
+        netsplit_draw::diagram::lanes::marks(
+            player.trace(),
+            before,
+            &lanes,
+            player.node_names(),
+            span,
+            SCALE
+        )
+        .is_empty()
+    );
 }
 
 #[test]
@@ -159,11 +171,12 @@ fn a_search_wraps_around_in_both_directions() {
     let (trace, names, edge) = (player.trace(), player.node_names(), player.recording_end().events);
     let of_first = |n: &u64| trace.event(*n).unwrap().node == NodeId(0);
     let query = names[0].as_str();
-    let find = |from, forward| super::find::next(trace, names, query, from, edge, forward).unwrap();
-    let fits = |n: &u64| super::find::matches(trace, trace.event(*n).unwrap(), names, query);
+    let find =
+        |from, forward| netsplit_draw::diagram::find::next(trace, names, query, from, edge, forward).unwrap();
+    let fits = |n: &u64| netsplit_draw::diagram::find::matches(trace, trace.event(*n).unwrap(), names, query);
     let (first, last) = ((1..=edge).find(fits).unwrap(), (1..=edge).rfind(fits).unwrap());
     assert!((1..=edge).any(|n| of_first(&n)) && first < last);
     assert_eq!((find(0, true), find(last, true)), (first, first));
     assert_eq!((find(edge + 1, false), find(first, false)), (last, last));
-    assert_eq!(super::find::next(trace, names, "no such thing", 1, edge, true), None);
+    assert_eq!(netsplit_draw::diagram::find::next(trace, names, "no such thing", 1, edge, true), None);
 }

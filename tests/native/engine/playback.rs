@@ -1,9 +1,11 @@
-use super::*;
-use crate::labs;
-use crate::player::{PlayerPair, StepSize};
-use crate::scenario::route;
+//! Tests playback, the logic behind the controls.
+
+use netsplit_catalogue::{labs, resolve};
+use netsplit_engine::controls::{AdvanceOutcome, Dialog, Msg, Notice, Playback, Selection, host_events};
+use netsplit_engine::player::{Player, Setup, Side, StepSize};
+use netsplit_engine::scenario::preset;
 use netsplit_kit::script::run_command;
-use netsplit_sim::{MS, NodeId};
+use netsplit_sim::{Input, MS, NodeId};
 
 /// A frozen clock, so that no work appears to take any time.
 fn still() -> f64 {
@@ -15,8 +17,8 @@ fn player() -> Player {
 }
 
 fn challenge() -> Playback {
-    let scenario = route::from_challenge(labs::all()[0], "same-term").expect("the challenge exists");
-    Playback::from_player(Player::from_scenario(&scenario).expect("it fits").0)
+    let scenario = preset::from_challenge(labs::all()[0], "same-term").expect("the challenge exists");
+    Playback::from_player(resolve::player(&scenario).expect("it fits").0)
 }
 
 /// Advances frame by frame until something happens other than the passing of time.
@@ -40,7 +42,7 @@ fn panels_and_the_url_are_refreshed_periodically_while_playing() {
     assert_eq!(came.iter().position(|passed| *passed == AdvanceOutcome::PanelsDue), Some(4));
     assert_eq!(
         playback.player_at_last_panel_refresh(Side::Left).revision(),
-        playback.current_players[0].revision()
+        playback.current_player(Side::Left).revision()
     );
     assert!((0..93).all(|_| playback.advance_by_real_seconds(0.02, still) != AdvanceOutcome::Unchanged
         && !playback.take_url_update_due()));
@@ -143,7 +145,8 @@ fn causes_are_shown_one_by_one() {
 
 #[test]
 fn playback_loops_unless_the_user_has_acted() {
-    let mut playback = Playback { loop_after_us: Some(300 * MS), ..Playback::from_player(player()) };
+    let mut playback = Playback::from_player(player());
+    playback.loop_after_us = Some(300 * MS);
     playback.handle_msg(Side::Left, Msg::SetRunning(true));
     assert_eq!(watch(&mut playback), AdvanceOutcome::Jumped);
     assert_eq!((playback.player().current_instant().at, playback.is_playing()), (0, true));
@@ -156,7 +159,7 @@ fn playback_loops_unless_the_user_has_acted() {
 #[test]
 fn announcements_in_a_comparison_name_the_left_and_right_runs() {
     let scenario = player().to_scenario();
-    let (pair, _) = PlayerPair::from_scenarios(&[scenario.clone(), scenario]).expect("they fit");
+    let (pair, _) = resolve::pair(&[scenario.clone(), scenario]).expect("they fit");
     let mut playback = Playback::new(Box::new(pair));
     assert!(playback.url_fragment().starts_with("#/compare"));
     playback.handle_msg(Side::Right, Msg::Forward(StepSize::Milestone));

@@ -3,10 +3,9 @@
 
 use crate::labs::commit::{broken, causes};
 use crate::labs::leaders::scripted;
-use crate::labs::support::{Measured, Played, lab, measured, on_all_cores, plan, play_on, played, schedule};
-use crate::labs::support::{schedules, schedules_hold, told_in_file, world};
+use crate::labs::support::{Measured, Played, lab, measured, on_all_cores, plan, play_on, played, schedule, schedules, schedules_hold, told_in_file, world};
 use netsplit_kit::experiment::{Kind, Plan, PublishedFigure};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_transactions::acid::Level;
 use netsplit_sim::{MS, Micros, Panel, Sim};
 use std::collections::BTreeSet;

@@ -3,10 +3,12 @@
 use crate::labs::fault_script::{assert_outcome, play_script};
 use crate::labs::leaders::scripted;
 use crate::labs::support::{Played, lab, measured, play_until, played, told_in_file, world};
-use netsplit_core::scenario::{Scenario, link};
-use netsplit_core::search::{Search, SearchQuestion};
+use netsplit_engine::scenario::Scenario;
+use netsplit_catalogue::scenario::link;
+use netsplit_engine::search::SearchQuestion;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_sim::{MS, Part};
+use netsplit_catalogue::resolve;
 
 fn scene(id: &str) -> Played {
     played(lab("clock-sync"), id)
@@ -19,7 +21,7 @@ fn the_search_adds_no_drift_of_its_own() {
     let settings = settings.map(|(key, value)| (key.to_owned(), value)).to_vec();
     let run = link::encode(&Scenario { lab: "clock-sync".to_owned(), settings, seed: 10, ..Scenario::default() });
     let question = SearchQuestion { run, from_shown: false, any_fault: false, seed: 48_184 };
-    let search = Search::new(&question).expect("a question that can be asked");
+    let search = resolve::search(&question).expect("a question that can be asked");
     assert!(!search.faults().slight_drift);
     for run in 0..200 {
         assert_eq!(search.attempt(run).failure, None, "schedule {run}");

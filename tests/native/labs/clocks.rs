@@ -4,6 +4,7 @@
 use crate::labs::fault_script::{assert_outcome, play_script};
 use crate::labs::support::{self, Played, lab, plan, play_on, schedules_hold};
 use netsplit_sim::{Causality, EventRecord, LogicalClock, MS, Micros, NodeId, Panel, Sim, Value};
+use netsplit_catalogue::resolve;
 use std::collections::BTreeSet;
 
 const SECOND: Micros = 1_000 * MS;
@@ -260,10 +261,10 @@ fn starting_a_process_does_not_advance_its_clock() {
 /// can be undone.
 #[test]
 fn delivering_a_held_message_is_immediate_and_can_be_undone() {
-    let scenario = netsplit_core::scenario::route::from_scene(lab("clocks"), "by-hand").expect("the scene exists");
-    let (mut player, _) = netsplit_core::player::Player::from_scenario(&scenario).expect("a scene can be opened");
+    let scenario = netsplit_engine::scenario::preset::from_scene(lab("clocks"), "by-hand").expect("the scene exists");
+    let (mut player, _) = resolve::player(&scenario).expect("a scene can be opened");
     player.seek_time(100 * MS);
-    let waits = |player: &netsplit_core::player::Player, name| player.world().message_fields(name).is_some();
+    let waits = |player: &netsplit_engine::player::Player, name| player.world().message_fields(name).is_some();
     let first = player.messages_in_flight(0).first().map(|(_, message)| message.name).expect("three wait");
     player.act(&netsplit_sim::Input::Deliver(first)).expect("it can be delivered");
     player.seek_time(100 * MS);
@@ -278,7 +279,7 @@ fn no_label_in_the_diagram_extends_into_the_next_chunk() {
     use netsplit_draw::diagram::causal::Highlighter;
     use netsplit_draw::diagram::scale::{CHUNK, Lanes};
     use netsplit_draw::diagram::scene::{ChunkContext, Detail, clock_width};
-    use netsplit_core::player::{Player, Setup};
+    use netsplit_engine::player::{Player, Setup};
 
     let mut player = Player::new(Setup::new(lab("clocks"), Vec::new(), 1)).expect("the default run");
     player.seek_time(2 * SECOND);

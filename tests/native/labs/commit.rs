@@ -1,14 +1,10 @@
 //! Two-phase and three-phase commit.
 
 use crate::labs::leaders::scripted;
-use crate::labs::support::{
-    Played, assert_says, lab, log_cells, plan, play_on, played, schedule, schedules_hold, world,
-};
-use netsplit_core::labs::Lab;
+use crate::labs::support::{Played, assert_says, lab, log_cells, plan, play_on, played, schedule, schedules_hold, world};
+use netsplit_engine::lab::Lab;
 use netsplit_kit::script::{delay, kill, restart, run_command};
-use netsplit_sim::{
-    Cause, CommandCall, Input, MS, Micros, NodeId, Operation, Outcome, Part, PropertyStatus, Sim, Trace, When,
-};
+use netsplit_sim::{Cause, CommandCall, Input, MS, Micros, NodeId, Operation, Outcome, Part, PropertyStatus, Sim, Trace, When};
 
 const AC1: &str = "AC1 Agreement";
 const SECOND: Micros = 1_000 * MS;

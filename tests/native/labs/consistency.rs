@@ -5,7 +5,7 @@ use crate::labs::support::{Played, lab, measured, play_on, played, told_in_file,
 use netsplit_checkers::consistency_board::{self, Consistency};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{cut, delay, heal, run_command};
-use netsplit_core::controls::requesting_client;
+use netsplit_engine::controls::requesting_client;
 use netsplit_sim::{Input, MS, Micros, NodeId, PropertyStatus};
 
 const N1: NodeId = NodeId(0);

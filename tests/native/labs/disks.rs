@@ -2,7 +2,7 @@
 
 use super::support::{chosen_labs, lab, on_all_cores, play_on, played, run, world};
 use crate::effort::effort;
-use netsplit_core::search::schedule::Plan;
+use netsplit_engine::search::schedule::Plan;
 use netsplit_kit::lab::Faults;
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::{Health, Input, MS, NodeId, PropertyStatus, RandomStream, Sim, Trace};

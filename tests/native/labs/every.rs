@@ -9,11 +9,12 @@ use crate::golden_files;
 use crate::wordless::speak_without_words;
 use netsplit_kit::experiment::Plan;
 use netsplit_kit::lab::{Aim, Participants};
-use netsplit_core::labs::Lab;
-use netsplit_core::controls::{AdvanceOutcome, Msg, Notice, Playback};
-use netsplit_core::player::{Player, SCENE_SECONDS, Setup, Side, SpeedMode, StopReason};
-use netsplit_core::scenario::route;
+use netsplit_engine::lab::Lab;
+use netsplit_engine::controls::{AdvanceOutcome, Msg, Notice, Playback};
+use netsplit_engine::player::{Player, SCENE_SECONDS, Setup, Side, SpeedMode, StopReason};
+use netsplit_catalogue::{route, resolve};
 use netsplit_sim::{Input, MS, Micros, NodeId, PropertyStatus, RunOutcome, When};
+use netsplit_engine::scenario::preset;
 
 #[test]
 fn every_scene_matches_its_golden_transcript() {
@@ -51,7 +52,7 @@ fn opened(lab: &Lab) -> Playback {
     let Ok(route::Route::Lab(opening)) = route::parse(&format!("#/{}", lab.about.id)) else {
         panic!("{} opens on a scene that it doesn't have", lab.about.id)
     };
-    Playback::open(&opening).expect("it can be opened")
+    resolve::playback(&opening).expect("it can be opened")
 }
 
 #[test]
@@ -121,8 +122,8 @@ fn every_scene_reaches_its_key_moment_within_ten_seconds() {
     let mut late = Vec::new();
     for lab in chosen_labs() {
         for scene in lab.about.scenes {
-            let scenario = route::from_scene(lab, scene.id).expect("it is the lab's");
-            let (mut player, _) = Player::from_scenario(&scenario).expect("a scene can be opened");
+            let scenario = preset::from_scene(lab, scene.id).expect("it is the lab's");
+            let (mut player, _) = resolve::player(&scenario).expect("a scene can be opened");
             let first = player.story_line_count_at_playhead();
             let come = |player: &Player| match scene.point {
                 Aim::Reach(name) => {
@@ -171,8 +172,8 @@ fn every_scene_starts_before_its_fault_runs_long_enough_and_pauses() {
     let mut wrong = Vec::new();
     for lab in chosen_labs() {
         for scene in lab.about.scenes {
-            let scenario = route::from_scene(lab, scene.id).expect("it is the lab's");
-            let mut playback = Playback::open(&scenario).expect("a scene can be opened");
+            let scenario = preset::from_scene(lab, scene.id).expect("it is the lab's");
+            let mut playback = resolve::playback(&scenario).expect("a scene can be opened");
             let is_fault =
                 |input: &Input| matches!(input, Input::Crash(_) | Input::Pause(_) | Input::Cut { .. });
             let fault = (scene.script)().into_iter().find(|(at, input)| *at > 0 && is_fault(input));
@@ -210,8 +211,8 @@ fn every_challenge_pauses_for_the_reader_and_can_be_won_from_there() {
     for lab in chosen_labs() {
         for challenge in lab.about.challenges {
             let name = format!("{} {}", lab.about.id, challenge.id);
-            let scenario = route::from_challenge(lab, challenge.id).expect("it is the lab's");
-            let mut playback = Playback::open(&scenario).expect("a challenge can be opened");
+            let scenario = preset::from_challenge(lab, challenge.id).expect("it is the lab's");
+            let mut playback = resolve::playback(&scenario).expect("a challenge can be opened");
             watch_to_a_pause(&mut playback, |_, _| {});
             assert_eq!(playback.notice, Some(Notice::ReadersTurn), "{name}");
             let solution = (challenge.solution)();

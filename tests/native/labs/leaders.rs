@@ -2,8 +2,9 @@
 
 use crate::golden_files;
 use crate::labs::support::{Played, lab};
-use netsplit_core::player::{Player, Setup};
-use netsplit_core::scenario::{Scenario, file, route};
+use netsplit_engine::player::{Player, Setup};
+use netsplit_engine::scenario::{Scenario, preset};
+use netsplit_catalogue::scenario::file;
 use netsplit_sim::{MS, PropertyStatus, Trace, When};
 use serde_json::{Map, Value, json};
 
@@ -234,7 +235,7 @@ fn a_removed_raft_server_makes_liveness_unknown_without_stickiness() {
 #[test]
 fn default_runs_commit_or_elect_a_leader_within_ten_seconds() {
     for (id, milestone) in [("raft", "committed"), ("multi-paxos", "leader elected"), ("zab", "committed")] {
-        let setup = Setup::new(lab(id), Vec::new(), route::DEFAULT_SEED);
+        let setup = Setup::new(lab(id), Vec::new(), preset::DEFAULT_SEED);
         let mut player = Player::new(setup).expect("a lab's own settings can be");
         player.set_playing(true);
         for _ in 0..100 {

@@ -1,9 +1,7 @@
 //! Tests for Practical Byzantine Fault Tolerance: agreement despite Byzantine replicas.
 
-use crate::labs::support::{
-    self, Measured, Played, lab, measured, played, schedule, schedules_hold, told_in_file, world,
-};
-use netsplit_core::search::schedule::Plan;
+use crate::labs::support::{self, Measured, Played, lab, measured, played, schedule, schedules_hold, told_in_file, world};
+use netsplit_engine::search::schedule::Plan;
 use netsplit_kit::lab::Faults;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::byzantine;

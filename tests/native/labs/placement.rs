@@ -4,9 +4,9 @@ use crate::labs::fault_script::{assert_outcome, play_script};
 use crate::labs::support::{Measured, lab, measured, play_on, played, scripted, world};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{run_command, set};
-use netsplit_core::player::Player;
-use netsplit_core::scenario::route::{self, Route};
+use netsplit_catalogue::route::{self, Route};
 use netsplit_sim::{Figure, MS, MessageRecord, Micros, NodeId, PropertyStatus, When};
+use netsplit_catalogue::resolve;
 
 /// Returns the nodes that keys were transferred to in a scene.
 fn went_to(id: &str) -> Vec<NodeId> {
@@ -72,7 +72,7 @@ const OLD_LINK: &str = "#/m/AQlwbGFjZW1lbnQBBHJhdGUAAQACAAAKAAABBEdpdmUAwM8kwM8k
 #[test]
 fn an_old_link_still_delays_a_message_kind_that_was_renamed() {
     let Ok(Route::Lab(scenario)) = route::parse(OLD_LINK) else { panic!("it is of a lab") };
-    let (player, _) = Player::from_scenario(&scenario).expect("it fits its lab");
+    let (player, _) = resolve::player(&scenario).expect("it fits its lab");
     let is_move = |message: &&MessageRecord| message.style.kind.text() == "Transfer keys";
     let delays: Vec<Micros> =
         player.trace().messages.iter().filter(is_move).map(|message| message.due - message.sent).collect();

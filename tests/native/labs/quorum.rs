@@ -2,15 +2,13 @@
 
 use crate::labs::replay::{broken, replay, violated_at};
 use crate::labs::leaders;
-use crate::labs::support::{
-    self, Measured, Played, lab, on_all_cores, plan, play, schedule, schedules_hold, world,
-};
+use crate::labs::support::{self, Measured, Played, lab, on_all_cores, plan, play, schedule, schedules_hold, world};
 use netsplit_checkers::history::History;
 use netsplit_checkers::sessions::{self, GuaranteeVerdict, UnknownReason};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::model::Model;
 use netsplit_kit::script::{cut, heal, run_command};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_sim::{Input, MS, Micros, NodeId, Outcome, Panel, Part, PropertyStatus, RunOutcome, Tone, When};
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicU64, Ordering};

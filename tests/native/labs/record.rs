@@ -1,8 +1,8 @@
 //! Formats a run for a golden file: the inputs and their effects. Story lines appear as IDs rather than text.
 
 use crate::wordless::WORDS;
-use netsplit_core::labs::Lab;
-use netsplit_core::scenario::text::InputFormat;
+use netsplit_engine::lab::Lab;
+use netsplit_engine::scenario::text::InputFormat;
 use netsplit_sim::{DeliveryStatus, EventKind, EventRecord, MessageRecord, MessageRole, StoryLine, StoryRecord, Trace, Value, Verdict};
 use std::collections::BTreeMap;
 use std::fmt::Write;

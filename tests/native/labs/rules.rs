@@ -9,10 +9,11 @@
 use super::support::{chosen_labs, on_all_cores, schedules_or};
 use crate::effort::{effort, first_seed};
 use crate::golden_files;
-use netsplit_core::search::{Failure, Search, SearchQuestion, Shard, Shrinker};
-use netsplit_core::labs::{self, Lab};
-use netsplit_core::player::Player;
-use netsplit_core::scenario::{Scenario, link};
+use netsplit_engine::search::{Failure, Search, SearchQuestion, Shard, Shrinker};
+use netsplit_catalogue::{labs, resolve};
+use netsplit_engine::lab::Lab;
+use netsplit_engine::scenario::Scenario;
+use netsplit_catalogue::scenario::link;
 use netsplit_sim::PropertyStatus;
 use std::collections::BTreeMap;
 use std::sync::Mutex;
@@ -28,7 +29,7 @@ fn search(lab: &Lab, off: Option<&str>, seed: u64) -> Search {
     let scenario = Scenario { lab: lab.about.id.to_owned(), settings, seed: 1, ..Scenario::default() };
     let question =
         SearchQuestion { run: link::encode(&scenario), from_shown: false, any_fault: false, seed };
-    Search::new(&question).expect("a question that can be asked")
+    resolve::search(&question).expect("a question that can be asked")
 }
 
 #[test]
@@ -58,7 +59,7 @@ fn without(lab: &Lab, rule: &str) -> String {
 /// Returns the properties that `run` violates, or an empty list if the replay doesn't exactly match the
 /// recording.
 fn violated(run: &Scenario) -> Vec<&'static str> {
-    let (player, is_faithful) = Player::from_scenario(run).expect("a run of ours");
+    let (player, is_faithful) = resolve::player(run).expect("a run of ours");
     let verdicts = player.world().verdicts();
     let violated =
         verdicts.iter().filter(|verdict| is_faithful && verdict.standing == PropertyStatus::Violated);

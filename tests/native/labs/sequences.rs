@@ -4,16 +4,18 @@
 //! `NETSPLIT_SEQUENCES` sets the number of sequences per lab.
 
 use super::support::{chosen_labs, on_all_cores};
-use netsplit_core::search::schedule::Plan;
-use netsplit_core::search::{Search, SearchQuestion};
+use netsplit_engine::search::schedule::Plan;
+use netsplit_engine::search::SearchQuestion;
 use netsplit_kit::lab::Faults;
-use netsplit_core::labs::{Lab, Settings};
-use netsplit_core::controls::{Msg, Notice, Playback};
-use netsplit_core::player::{Player, Setup, Side, SpeedMode};
-use netsplit_core::scenario::pair::{counterpart, from_start};
-use netsplit_core::scenario::route::{self, Route};
-use netsplit_core::scenario::{Scenario, file, link};
+use netsplit_engine::lab::{Lab, Settings};
+use netsplit_engine::controls::{Msg, Notice, Playback};
+use netsplit_engine::player::{Player, Setup, Side, SpeedMode};
+use netsplit_engine::scenario::pair::{counterpart, from_start};
+use netsplit_catalogue::route::{self, Route};
+use netsplit_engine::scenario::{Scenario, preset};
+use netsplit_catalogue::scenario::{file, link};
 use netsplit_sim::{Input, MS, NodeId, Param, RandomStream, Unit, When};
+use netsplit_catalogue::resolve;
 use proptest::prelude::*;
 use proptest::test_runner::{RngAlgorithm, TestError, TestRng, TestRunner};
 use std::collections::BTreeMap;
@@ -156,7 +158,7 @@ impl Viewer {
                 self.ask(Msg::SeekTime(edge * part / 1_000));
             }
             Step::Event(on) => {
-                let step = netsplit_core::player::StepSize::Event;
+                let step = netsplit_engine::player::StepSize::Event;
                 self.ask(if on { Msg::Forward(step) } else { Msg::Back(step) });
             }
             Step::ToStart => self.ask(Msg::Seek(When::default())),
@@ -176,7 +178,7 @@ impl Viewer {
                 let param = pick(&params, number).expect("every network has settings");
                 let value = value(param, number / params.len() as u64);
                 let mut wanted = self.settings();
-                route::set(&mut wanted, param.key, value);
+                preset::set(&mut wanted, param.key, value);
                 let done = self.change(if param.live {
                     Msg::Act(Input::Set { key: param.key.to_owned(), value })
                 } else {
@@ -226,7 +228,7 @@ impl Viewer {
         let player = self.playback.player();
         let lab = player.lab();
         let scene =
-            route::from_scene(lab, id).or_else(|_| route::from_challenge(lab, id)).expect("it is there");
+            preset::from_scene(lab, id).or_else(|_| preset::from_challenge(lab, id)).expect("it is there");
         // Sort first, because a file stores the settings in a different order.
         let sorted = |settings: &Settings| settings.iter().cloned().collect::<BTreeMap<_, _>>();
         inputs(&scene) == inputs(&player.to_scenario())
@@ -275,7 +277,7 @@ impl Viewer {
             }
             Form::Copy => return Ok(player.clone_with_current_branch_only()),
         };
-        let (opened, faithful) = Player::from_scenario(&read).map_err(|why| failed(&why))?;
+        let (opened, faithful) = resolve::player(&read).map_err(|why| failed(&why))?;
         prop_assert!(faithful, "{:?}: it says that another version recorded it", form);
         Ok(opened)
     }
@@ -287,7 +289,7 @@ impl Viewer {
         let given = player.current_branch().inputs.iter().map(|stamped| &stamped.input);
         prop_assert!(applied.zip(given).all(|(applied, given)| applied == given), "inputs come in order");
         let scenario = player.to_scenario();
-        let checked = scenario.check().map(|lab| lab.about.id).map_err(|why| why.to_string());
+        let checked = resolve::check(&scenario).map(|lab| lab.about.id).map_err(|why| why.to_string());
         prop_assert_eq!(checked, Ok(player.lab().about.id), "what was played can be shared");
         self.seen[player.current_branch_index()].push(seen);
         Ok(())
@@ -300,15 +302,15 @@ impl Viewer {
         let start = route::start_address(&scenario).and_then(|address| route::parse(&address));
         let Ok(Route::Lab(start)) = start else { return Err(TestCaseError::fail(format!("{start:?}"))) };
         if inputs(&start) == inputs(&scenario) {
-            let (mut opened, _) = Player::from_scenario(&start).expect("it was checked when it was parsed");
+            let (mut opened, _) = resolve::player(&start).expect("it was checked when it was parsed");
             opened.seek(when);
             prop_assert_eq!(opened.digest(), digest, "from the start that its address leads to");
         }
-        let beside = counterpart(&from_start(&scenario), lab, &[]);
+        let beside = counterpart(lab, &from_start(&scenario), lab, &[]);
         prop_assert!(matches!(beside, Ok((_, 0))), "all that was done can be done beside it: {:?}", beside);
         for from_shown in [false, true] {
             let run = link::encode(&scenario);
-            let search = Search::new(&SearchQuestion { run, from_shown, any_fault: false, seed: 1 });
+            let search = resolve::search(&SearchQuestion { run, from_shown, any_fault: false, seed: 1 });
             let refused = search.err().map(|why| why.to_string());
             prop_assert_eq!(refused, None, "it can be searched, from the moment shown: {}", from_shown);
         }

@@ -9,14 +9,15 @@ use super::support::{assert_says, chosen_labs, lab, on_all_cores, scripted, worl
 use crate::effort::effort;
 use netsplit_checkers::history::History;
 use netsplit_checkers::linearizability::Judged;
-use netsplit_core::search::schedule::Plan;
+use netsplit_engine::search::schedule::Plan;
 use netsplit_checkers::sessions::{self, Guarantee, GuaranteeVerdict};
 use netsplit_checkers::clients::judge_operations;
 use netsplit_checkers::sequential;
 use netsplit_kit::lab::Faults;
 use netsplit_kit::script::{cut, heal, set};
-use netsplit_core::labs::{Lab, Settings};
-use netsplit_core::scenario::{Scenario, link};
+use netsplit_engine::lab::{Lab, Settings};
+use netsplit_engine::scenario::Scenario;
+use netsplit_catalogue::scenario::link;
 use netsplit_sim::{Input, Micros, NodeId, Param, PropertyKind, PropertyStatus, RandomStream, RunOutcome, Sim, TimedInput, When};
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};

@@ -3,10 +3,10 @@
 use crate::labs::replay::{broken, replay, replay_file, violated_at};
 use crate::labs::leaders;
 use crate::labs::support::{self, Played, lab, play_until, played, schedule, schedules_hold, scripted, world};
-use netsplit_core::search::schedule::Plan;
+use netsplit_engine::search::schedule::Plan;
 use netsplit_kit::lab::Faults;
 use netsplit_kit::script::{delay, drift, duplicate, lose, run_command, set};
-use netsplit_core::scenario::route::{self, Route};
+use netsplit_catalogue::route::{self, Route};
 use netsplit_sim::{Input, MS, Micros, NodeId, Part, Sim, Trace};
 
 const SECOND: Micros = 1_000 * MS;

@@ -2,10 +2,9 @@
 
 use super::support::chosen_labs;
 use crate::effort::effort;
-use netsplit_core::labs::{self, Lab};
-use netsplit_core::lesson;
-use netsplit_core::player::{Player, Setup};
-use netsplit_core::scenario::route;
+use netsplit_catalogue::{labs, lessons, resolve};
+use netsplit_engine::lab::Lab;
+use netsplit_engine::player::{Player, Setup};
 use netsplit_draw::stage::cuts::{Cuts, CutsRequest};
 use netsplit_draw::stage::drawing::{Attention, Drawing, Stage};
 use netsplit_draw::stage::geometry::{Point, Rect};
@@ -16,6 +15,7 @@ use netsplit_draw::stage::route::Route;
 use netsplit_draw::stage::shape::Shapes;
 use netsplit_kit::lab::Scene;
 use netsplit_sim::{Input, MS, NodeId, NodeSet, When};
+use netsplit_engine::scenario::preset;
 use std::collections::BTreeSet;
 
 /// The stage's size in a laptop's window, on a projector and on a phone.
@@ -54,7 +54,7 @@ fn texts((drawing, cuts): &(Drawing, Cuts)) -> Vec<(String, Rect)> {
 /// Returns the scenes of `lab` in which the stage draws individual nodes, each with a player at time zero.
 fn drawn_scenes(lab: &'static Lab) -> impl Iterator<Item = (&'static Scene, Player)> {
     let scenes = lab.about.scenes.iter().map(move |scene| {
-        let scenario = route::from_scene(lab, scene.id).expect("it is the lab's");
+        let scenario = preset::from_scene(lab, scene.id).expect("it is the lab's");
         let setup = Setup::from_scenario(lab, &scenario);
         let player = Player::from_recording(setup, scenario.inputs, When::after_all_events_at(0));
         (scene, player.expect("a scene can be opened"))
@@ -114,7 +114,7 @@ fn no_text_overlaps_other_text_or_leaves_the_stage() {
 #[test]
 fn every_lab_opens_in_full_detail_at_every_size() {
     for lab in chosen_labs() {
-        let (player, _) = Player::from_scenario(&route::from_opening(lab).expect("it has one")).expect("valid");
+        let (player, _) = resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid");
         for size in SIZES {
             assert_eq!(layout(&player, size).detail, Detail::Full, "{} on {size:?}", lab.about.id);
         }
@@ -125,7 +125,7 @@ fn every_lab_opens_in_full_detail_at_every_size() {
 fn every_small_lab_shows_vector_clocks_on_its_cards_even_on_a_phone() {
     let light = Highlights { vector_clocks: true, ..Highlights::default() };
     let hides_them = |lab: &&'static Lab| {
-        let (player, _) = Player::from_scenario(&route::from_opening(lab).expect("it has one")).expect("valid");
+        let (player, _) = resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid");
         // The key to the colours and a warning take some of the stage's height.
         player.node_names().len() <= 7 && request(&player, (390.0, 445.0), &light).arrange().detail > Detail::Clock
     };
@@ -137,7 +137,7 @@ fn every_small_lab_shows_vector_clocks_on_its_cards_even_on_a_phone() {
 fn every_lab_keeps_its_figures_and_the_contents_of_its_cards_in_a_phones_embed() {
     let mut wrong = Vec::new();
     for lab in chosen_labs() {
-        let (player, _) = Player::from_scenario(&route::from_opening(lab).expect("it has one")).expect("valid");
+        let (player, _) = resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid");
         let detail = layout(&player, PHONE_EMBED).detail;
         wrong.extend((detail > Detail::Compact).then_some((lab.about.id, detail)));
     }
@@ -148,7 +148,7 @@ fn every_lab_keeps_its_figures_and_the_contents_of_its_cards_in_a_phones_embed()
 fn every_lab_keeps_its_subject_in_a_low_embed() {
     let mut wrong = Vec::new();
     for lab in chosen_labs() {
-        let (player, _) = Player::from_scenario(&route::from_opening(lab).expect("it has one")).expect("valid");
+        let (player, _) = resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid");
         let least = match lab.about.id {
             // A figure shows the subject.
             "pbft" | "flp" | "proof-of-work" | "consistency" | "elections" | "tracing" => Detail::Header,
@@ -166,13 +166,13 @@ fn every_lab_keeps_its_subject_in_a_low_embed() {
 fn every_lesson_keeps_its_figures_and_the_contents_of_its_cards_on_a_phone() {
     let mut wrong = Vec::new();
     // Skip `rumours`, which has ten thousand nodes and takes long to play.
-    for id in lesson::ids().filter(|id| *id != "rumours") {
-        let lesson = lesson::find(id).expect("it was compiled");
+    for id in lessons::ids().filter(|id| *id != "rumours") {
+        let lesson = lessons::find(id).expect("it was compiled");
         if chosen_labs().iter().all(|lab| lab.about.id != lesson.lab) {
             continue;
         }
-        let mut player = lesson::player(&lesson).expect("it can be played");
-        let sheets = lesson::handout::sheets(lesson, &mut player, |guide, player| {
+        let mut player = netsplit_lessons::player(&lesson).expect("it can be played");
+        let sheets = netsplit_lessons::handout::sheets(lesson, &mut player, |guide, player| {
             let light = Highlights { hidden: guide.hidden().to_vec(), ..Highlights::default() };
             (guide.step() + 1, request(player, PHONE_LESSON, &light).arrange().detail)
         });
@@ -250,8 +250,8 @@ fn a_card_ends_above_its_blank_parts() {
 
 #[test]
 fn a_cut_says_what_it_is_in_a_lab_without_majorities() {
-    let opening = route::from_opening(labs::find("isr").expect("a lab")).expect("it has one");
-    let (mut player, _) = Player::from_scenario(&opening).expect("valid");
+    let opening = preset::from_opening(labs::find("isr").expect("a lab")).expect("it has one");
+    let (mut player, _) = resolve::player(&opening).expect("valid");
     player.seek_time(580 * MS);
     for size in SIZES {
         let texts = texts(&draw(&player, &layout(&player, size), &Highlights::default()));
@@ -361,7 +361,7 @@ fn a_cuts_line_crosses_every_link_between_its_sides_however_the_nodes_are_divide
 fn the_button_that_heals_a_partition_covers_no_card_on_a_phone() {
     let mut wrong = Vec::new();
     for lab in chosen_labs() {
-        let (mut player, _) = Player::from_scenario(&route::from_opening(lab).expect("it has one")).expect("valid");
+        let (mut player, _) = resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid");
         let (nodes, layouts) = (player.node_names().len(), [PHONE_EMBED, PHONE_LESSON].map(|size| layout(&player, size)));
         for alone in (0..nodes).step_by(nodes.div_ceil(effort(3, 12))) {
             let side = |is_alone| (0..nodes).filter(|node| (*node == alone) == is_alone).map(NodeId::from).collect::<NodeSet>();

@@ -1,9 +1,10 @@
 //! Helpers for lab tests: playing scenes, running random schedules in parallel and running experiments.
 
-use netsplit_core::search::schedule::Plan as Schedule;
+use netsplit_engine::search::schedule::Plan as Schedule;
 use netsplit_kit::lab::Scene;
 use netsplit_kit::experiment::{Plan, PublishedFigure, Tally};
-use netsplit_core::labs::{Lab, Settings, find};
+use netsplit_engine::lab::{Lab, Settings};
+use netsplit_catalogue::labs::find;
 use netsplit_sim::{LogCell, Panel, Input, Micros, NodeId, Outcome, PropertyStatus, RandomStream, RunOutcome, Sim, Trace, When};
 use std::collections::BTreeSet;
 use std::sync::Mutex;
@@ -17,7 +18,7 @@ pub fn lab(id: &str) -> &'static Lab {
 /// Returns the labs listed in the `LABS` environment variable (such as `LABS=raft,zab`), or all labs if it is
 /// unset.
 pub fn chosen_labs() -> Vec<&'static Lab> {
-    std::env::var("LABS").map_or_else(|_| netsplit_core::labs::all(), |ids| ids.split(',').map(lab).collect())
+    std::env::var("LABS").map_or_else(|_| netsplit_catalogue::labs::all(), |ids| ids.split(',').map(lab).collect())
 }
 
 /// Builds a world for `lab` with the given settings and seed.
@@ -111,7 +112,7 @@ type TimedFacts = Vec<(u64, Vec<String>)>;
 
 /// Plays a scenario file up to `until_ms`. Returns the world and the story lines with the given ID.
 pub fn told_in_file(written: &str, until_ms: u64, id: &str) -> (Box<dyn Sim>, TimedFacts) {
-    let mut scenario = netsplit_core::scenario::file::read(written).expect("the file is a scenario");
+    let mut scenario = netsplit_catalogue::scenario::file::read(written).expect("the file is a scenario");
     scenario.shown = When::after_all_events_at(until_ms * 1000);
     let mut world = lab(&scenario.lab).build(&scenario.settings, scenario.seed).expect("the settings can be");
     let mut trace = Trace::default();

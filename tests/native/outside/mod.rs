@@ -19,7 +19,7 @@ mod transactions;
 use crate::effort::{effort, first_seed};
 use crate::labs::support::{chosen_labs, on_all_cores, schedules, schedules_or};
 use judge::{Judge, Ruling};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_sim::{Cause, PropertyStatus, Trace, Verdict};
 use schedule::{Run, Schedule};
 use std::collections::BTreeMap;

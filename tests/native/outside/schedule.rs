@@ -1,10 +1,11 @@
 //! Random schedules, either inside a lab's fault model or far outside it.
 
 use super::judge::Judge;
-use netsplit_core::labs::{Lab, Settings};
-use netsplit_core::scenario::text::InputFormat;
-use netsplit_core::scenario::{Scenario, link, route};
-use netsplit_core::search::schedule::Plan;
+use netsplit_catalogue::scenario::link;
+use netsplit_engine::lab::{Lab, Settings};
+use netsplit_engine::scenario::text::InputFormat;
+use netsplit_engine::scenario::{Scenario, preset};
+use netsplit_engine::search::schedule::Plan;
 use netsplit_kit::lab::Faults;
 use netsplit_sim::{
     FormattedMs, Input, MS, Micros, NodeId, Probability, PropertyKind, RandomStream, RunOutcome, Sim,
@@ -119,7 +120,7 @@ impl Schedule {
     fn settings_with(&self, changes: &[(&str, i64)]) -> Settings {
         let mut settings = self.settings.clone();
         for (key, value) in changes {
-            route::set(&mut settings, key, *value);
+            preset::set(&mut settings, key, *value);
         }
         settings
     }

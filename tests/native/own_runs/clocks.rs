@@ -1,8 +1,9 @@
 //! Tests for importing logs with vector clocks.
 
 use super::{file, findings, read, run};
-use netsplit_core::scenario::Scenario;
+use netsplit_catalogue::labs::find_lab;
 use netsplit_draw::text_export;
+use netsplit_engine::scenario::Scenario;
 use netsplit_own_runs::{CheckStatus, Cone, Format, Pattern, Run};
 use netsplit_sim::When;
 
@@ -65,10 +66,11 @@ fn imported_happens_before_matches_the_original_vector_clocks() {
             shown: When { at: u64::MAX, events: 250 },
             ..Scenario::default()
         };
-        let player = text_export::play_scenario(&Scenario {
-            shown: When { at: 5_000_000, ..scenario.shown },
-            ..scenario
-        })
+        let lab = find_lab(&scenario.lab).expect("it exists");
+        let player = text_export::play_scenario(
+            lab,
+            &Scenario { shown: When { at: 5_000_000, ..scenario.shown }, ..scenario },
+        )
         .unwrap();
         let run = run(&text_export::shiviz(&player).unwrap());
         assert_eq!(findings(&run), [], "{lab}");

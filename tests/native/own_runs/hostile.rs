@@ -3,10 +3,10 @@
 
 use super::{file, read};
 use crate::effort::effort;
-use netsplit_draw::export::{self, FigureContent, FigureOptions};
-use netsplit_draw::own_runs::stage;
-use netsplit_draw::own_runs::waterfall::waterfall;
+use netsplit_draw::export::{FigureContent, FigureOptions};
 use netsplit_own_runs::{Cone, EXAMPLES, ImportError, Pattern, counterpart};
+use netsplit_own_runs_draw::stage;
+use netsplit_own_runs_draw::waterfall::waterfall;
 use netsplit_sim::{NodeId, RandomStream};
 
 /// Imports `text`, then queries and draws the result as the page would.
@@ -32,7 +32,7 @@ fn exercise(text: &str) {
         let what = if stage::has_stage(run) { FigureContent::Both } else { FigureContent::Diagram };
         let how =
             FigureOptions { what, size: (600.0, 300.0), scale: 1.0, dark: false, big: false, span: None };
-        let svg = export::own_run_svg(run, &run.title, last, &how).unwrap().svg;
+        let svg = netsplit_own_runs_draw::own_run_svg(run, &run.title, last, &how).unwrap().svg;
         let picture = roxmltree::Document::parse(&svg).unwrap_or_else(|why| panic!("{why}"));
         assert!(!picture.descendants().any(|element| element.has_tag_name("script")));
     }

@@ -1,9 +1,9 @@
 //! Tests for importing OpenTelemetry traces and Netsplit's own traces.
 
 use super::{file, read, run};
-use netsplit_core::scenario::route::{self, Route};
-use netsplit_draw::own_runs::waterfall::waterfall;
+use netsplit_catalogue::route::{self, Route};
 use netsplit_own_runs::{CheckStatus, Format, Outcome};
+use netsplit_own_runs_draw::waterfall::waterfall;
 use netsplit_sim::Health;
 use serde_json::json;
 

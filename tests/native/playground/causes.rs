@@ -2,14 +2,15 @@
 
 use super::compare_and_set::REGISTER;
 use super::{command, scripted, search};
-use netsplit_core::player::Player;
-use netsplit_core::scenario::{Scenario, link};
+use netsplit_catalogue::resolve;
+use netsplit_catalogue::scenario::link;
 use netsplit_draw::describe;
+use netsplit_engine::scenario::Scenario;
 use netsplit_sim::Input;
 
 /// Returns the sentence about a run's violation, and the list of its causes.
 fn explained(run: &Scenario) -> (String, Vec<String>) {
-    let (player, _) = Player::from_scenario(run).expect("it fits");
+    let (player, _) = resolve::player(run).expect("it fits");
     let violation =
         player.world().verdicts().into_iter().find_map(|verdict| verdict.violation).expect("it fails");
     let causes = describe::causes(&player, &player.causes_to_replay(violation.when.events, 7));

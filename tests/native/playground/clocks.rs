@@ -2,6 +2,7 @@
 
 use super::{first_failure, lab, run_with, search, status};
 use crate::effort::effort;
+use netsplit_playground::Program;
 use netsplit_sim::{Input, MS, NodeId, PropertyStatus};
 
 const LEASE: &str = include_str!("programs/lease.js");
@@ -43,7 +44,7 @@ fn drift_and_jumps_are_separate_faults_with_bounds() {
         ("'jump'", 100 * MS, 0),
         ("{ driftPercent: 0.3, jumpMs: 7 }", 7 * MS, 3_000),
     ] {
-        let read = lab(&lease_with(faults)).program().expect("it's a program").faults;
+        let read = Program::of(lab(&lease_with(faults))).expect("it's a program").faults;
         assert_eq!((read.offset, read.drift), (offset, drift), "{faults}");
     }
 }

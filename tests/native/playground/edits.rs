@@ -1,8 +1,10 @@
 //! Tests that editing the code replays the same run with the new version.
 
 use super::{lab, scenario};
-use netsplit_core::player::{EditReplayer, Player};
-use netsplit_core::scenario::route::{self, Route};
+use netsplit_catalogue::resolve;
+use netsplit_catalogue::route::{self, Route};
+use netsplit_engine::player::{EditReplayer, Player};
+use netsplit_playground::Program;
 use netsplit_sim::{CommandCall, Input, MS, NodeId};
 
 pub const COUNTER: &str = "export const nodes = 3;
@@ -14,7 +16,7 @@ export const commands = { reset(node) { node.count = 0; } };";
 
 /// Returns a run that is paused at 55 ms, after n3 crashed at 25 ms.
 pub fn paused_run() -> Player {
-    let (mut player, _) = Player::from_scenario(&scenario(lab(COUNTER))).expect("it's a fresh run");
+    let (mut player, _) = resolve::player(&scenario(lab(COUNTER))).expect("it's a fresh run");
     player.seek_time(25 * MS);
     player.act(&Input::Crash(NodeId(2))).expect("n3 exists");
     player.seek_time(55 * MS);
@@ -64,7 +66,7 @@ fn events_at_the_same_time_each_have_their_own_handler_and_state() {
     player
         .act(&Input::Command { node: NodeId(0), command: CommandCall::new("reset", &[]) })
         .expect("it has this command");
-    let program = player.lab().program().expect("it's a program");
+    let program = Program::of(player.lab()).expect("it's a program");
     let seen = [tick, tick + 1].map(|event| {
         let handler = program.handler_of_event(player.trace(), event).expect("it has one");
         (handler.name, handler.line, count(&*player.world_after_event(event).expect("it has happened")))
@@ -78,9 +80,9 @@ fn a_link_carries_the_code_the_faults_and_the_moment() {
     let Ok(Route::Lab(opened)) = route::parse(&route::address(&player.to_scenario())) else {
         panic!("it's a lab's link")
     };
-    let (copy, is_faithful) = Player::from_scenario(&opened).expect("it fits");
+    let (copy, is_faithful) = resolve::player(&opened).expect("it fits");
     assert!(is_faithful && copy.digest() == player.digest());
-    assert_eq!(copy.lab().program().map(|program| program.source), Some(COUNTER));
+    assert_eq!(Program::of(copy.lab()).map(|program| program.source), Some(COUNTER));
     let refusal =
         route::parse("#/playground?example=nothing").expect_err("there is no such example").to_string();
     assert!(refusal.contains("`nothing`") && refusal.contains("ring-election"), "{refusal}");

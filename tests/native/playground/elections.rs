@@ -2,9 +2,11 @@
 
 use super::{first_failure, search};
 use crate::effort::effort;
-use netsplit_core::player::{Player, describe_input};
-use netsplit_core::scenario::{Scenario, link};
+use netsplit_catalogue::resolve;
+use netsplit_catalogue::scenario::link;
 use netsplit_draw::describe;
+use netsplit_engine::player::describe_input;
+use netsplit_engine::scenario::Scenario;
 use netsplit_playground::samples::exercise;
 use netsplit_sim::{EventKind, Input, NodeId, TimedInput};
 
@@ -48,7 +50,7 @@ fn the_search_finds_each_election_bug_within_200_runs() {
 fn the_causes_of_a_violation_include_both_elections() {
     let failure = first_failure(&search(&election(&[IN_MEMORY]), None), 200).expect("it forgets its term");
     let run = link::decode(&failure.link).expect("the search wrote it");
-    let (player, _) = Player::from_scenario(&run).expect("it fits");
+    let (player, _) = resolve::player(&run).expect("it fits");
     let violation = player.world().verdicts().remove(0).violation.expect("the link shows it");
     let frame = player.frame();
     let leaders: Vec<_> =
@@ -72,7 +74,7 @@ fn the_causes_of_a_violation_list_the_faults_before_it_but_not_one_after_it() {
     let failure = first_failure(&search(&election(&[IN_MEMORY]), None), 200).expect("it forgets its term");
     let mut run = link::decode(&failure.link).expect("the search wrote it");
     let faults = |run: &Scenario| {
-        let (player, _) = Player::from_scenario(run).expect("it fits");
+        let (player, _) = resolve::player(run).expect("it fits");
         let causes = describe::causes(&player, &[run.shown.events]);
         causes.into_iter().filter(|cause| cause.event.is_none()).collect::<Vec<_>>()
     };
@@ -88,7 +90,7 @@ fn the_causes_of_a_violation_show_the_vote_that_was_counted_twice() {
     let source = election(&[FIVE_NODES, COUNTS_DUPLICATES]);
     let failure = first_failure(&search(&source, None), 200).expect("it counts duplicates");
     let run = link::decode(&failure.link).expect("the search wrote it");
-    let (player, _) = Player::from_scenario(&run).expect("it fits");
+    let (player, _) = resolve::player(&run).expect("it fits");
     let (trace, causes) = (player.trace(), player.causes_to_replay(run.shown.events, 7));
     let receipt = |event: &u64| {
         let record = trace.event(*event)?;
@@ -105,7 +107,7 @@ fn the_causes_name_both_acknowledgements_and_the_request_behind_each() {
     let start = exercise("count-acks").expect("it exists").start;
     let failure = first_failure(&search(start, None), 200).expect("it counts one replica twice");
     let run = link::decode(&failure.link).expect("the search wrote it");
-    let (player, _) = Player::from_scenario(&run).expect("it fits");
+    let (player, _) = resolve::player(&run).expect("it fits");
     let events = player.causes_to_replay(run.shown.events, 7);
     let causes = describe::causes(&player, &events);
     let (last_receipt, _) =

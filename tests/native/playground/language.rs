@@ -1,10 +1,10 @@
 //! Tests for what the playground's JavaScript accepts and rejects.
 
 use super::{field, first_failure, lab, run, scenario, search, status};
-use netsplit_core::player::Player;
-use netsplit_core::scenario::link;
-use netsplit_core::search::{Search, SearchQuestion};
-use netsplit_playground::Mistake;
+use netsplit_catalogue::resolve;
+use netsplit_catalogue::scenario::link;
+use netsplit_engine::search::SearchQuestion;
+use netsplit_playground::{Mistake, Program};
 use netsplit_sim::{CommandCall, Input, MS, NodeId, PropertyStatus, When};
 
 /// Wraps `code` in the `start` function of a minimal program. `tests/browser/support/playground.mjs` uses the
@@ -177,7 +177,8 @@ fn the_search_reports_exceptions_message_storms_and_slow_handlers() {
 #[test]
 fn a_program_that_does_not_load_cannot_be_searched() {
     let run = link::encode(&scenario(lab("\nexport const nodes = 99;")));
-    let refusal = Search::new(&SearchQuestion { run, from_shown: false, any_fault: false, seed: 1 }).err();
+    let refusal =
+        resolve::search(&SearchQuestion { run, from_shown: false, any_fault: false, seed: 1 }).err();
     assert!(refusal.is_some_and(|why| why.to_string().starts_with("Line 2: `nodes` must be")));
 }
 
@@ -213,7 +214,7 @@ fn reading_a_field_that_is_never_set_gets_a_hint() {
             export const {export};"
         );
         assert_eq!(Mistake::halting(&*run(&source, 10)), None, "{export}");
-        lab(&source).program()?.missing_field().map(ToString::to_string)
+        Program::of(lab(&source))?.missing_field().map(ToString::to_string)
     };
     for (export, words) in [
         ("properties = { P: (all) => all.every((a) => a.term !== 0) }", "Did you mean `disk.term`?"),
@@ -231,7 +232,7 @@ fn reading_a_field_that_is_never_set_gets_a_hint() {
 fn a_message_label_shows_a_second_field_only_if_it_stays_short() {
     let source = "export const nodes = 2, on = { Reply() {} }, start = (node) => { if (node.id === 'n1') {
         node.send('n2', 'Reply', { number: 1, phase: 'Query' }); node.send('n2', 'Reply', { term: 1, ok: true }); } };";
-    let (player, _) = Player::from_scenario(&scenario(lab(source))).expect("it's a fresh run");
+    let (player, _) = resolve::player(&scenario(lab(source))).expect("it's a fresh run");
     let mut labels: Vec<String> =
         player.messages_in_flight(0).iter().map(|(_, message)| message.label.to_string()).collect();
     labels.sort();

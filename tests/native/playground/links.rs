@@ -1,10 +1,12 @@
 //! Tests for links that contain a program.
 
 use super::{lab, scenario, scripted};
-use netsplit_core::controls::{Notice, Playback};
-use netsplit_core::player::{Player, start_slice, stop_slicing};
-use netsplit_core::scenario::link::{self, LinkError};
-use netsplit_core::scenario::{Scenario, route};
+use netsplit_catalogue::scenario::link;
+use netsplit_catalogue::{resolve, route};
+use netsplit_engine::controls::Notice;
+use netsplit_engine::player::{start_slice, stop_slicing};
+use netsplit_engine::scenario::Scenario;
+use netsplit_engine::scenario::payload::{self, LinkError};
 use netsplit_sim::{Input, When};
 
 const PAXOS: &str = include_str!("programs/paxos--counts-duplicates.js");
@@ -24,17 +26,17 @@ fn a_link_from_before_compression_still_opens() {
     ) else {
         panic!("it is refused")
     };
-    let (player, is_faithful) = Player::from_scenario(&run).expect("it fits");
+    let (player, is_faithful) = resolve::player(&run).expect("it fits");
     assert!(is_faithful && player.node_names().len() == 2);
 }
 
 #[test]
 fn a_compressed_link_that_is_damaged_or_grows_too_large_is_refused() {
-    let mut content = link::decode_checked(&link::encode(&scenario(lab(PAXOS)))).expect("our own link");
+    let mut content = payload::decode_checked(&link::encode(&scenario(lab(PAXOS)))).expect("our own link");
     content.truncate(content.len() / 2);
     let huge = Scenario { caption: " ".repeat(2_000_000), ..scenario(lab(PAXOS)) };
     for payload in
-        [link::encode_with_checksum(content), link::encode_with_checksum(vec![3]), link::encode(&huge)]
+        [payload::encode_with_checksum(content), payload::encode_with_checksum(vec![3]), link::encode(&huge)]
     {
         assert_eq!(link::decode(&payload), Err(LinkError::Damaged));
     }
@@ -43,8 +45,7 @@ fn a_compressed_link_that_is_damaged_or_grows_too_large_is_refused() {
 #[test]
 fn a_link_to_a_failure_opens_with_its_violation() {
     let duplicate = Input::Set { key: "duplicate".to_owned(), value: 3_000 };
-    let (mut player, _) =
-        Player::from_scenario(&scripted(PAXOS, 50, &[(0, duplicate)], 150)).expect("it fits");
+    let (mut player, _) = resolve::player(&scripted(PAXOS, 50, &[(0, duplicate)], 150)).expect("it fits");
     let violation = player.current_branch().violations[0];
     let mut says_violation = |when| {
         player.seek(when);
@@ -52,7 +53,7 @@ fn a_link_to_a_failure_opens_with_its_violation() {
             if is_sliced {
                 start_slice(crate::long_runs::hasty);
             }
-            let mut playback = Playback::open(&player.to_scenario()).expect("it fits");
+            let mut playback = resolve::playback(&player.to_scenario()).expect("it fits");
             assert_eq!(playback.is_catching_up(), is_sliced);
             while playback.is_catching_up() {
                 playback.catch_up(0.0);

@@ -22,9 +22,11 @@ mod state;
 mod timers;
 mod vocabulary;
 
-use netsplit_core::labs::{self, Lab};
-use netsplit_core::scenario::{Scenario, link};
-use netsplit_core::search::{Failure, Search, SearchQuestion};
+use netsplit_catalogue::scenario::link;
+use netsplit_catalogue::{labs, resolve};
+use netsplit_engine::lab::Lab;
+use netsplit_engine::scenario::Scenario;
+use netsplit_engine::search::{Failure, Search, SearchQuestion};
 use netsplit_playground::program_id;
 use netsplit_sim::{CommandCall, Input, MS, NodeId, PropertyStatus, Sim, TimedInput, When};
 
@@ -77,7 +79,7 @@ fn search(source: &str, exercise: Option<&str>) -> Search {
     let lab = labs::find(&program_id(source, exercise)).expect("any text is a program");
     let question =
         SearchQuestion { run: link::encode(&scenario(lab)), from_shown: false, any_fault: false, seed: 1 };
-    Search::new(&question).expect("a fresh run can be searched")
+    resolve::search(&question).expect("a fresh run can be searched")
 }
 
 fn first_failure(search: &Search, runs: u64) -> Option<Failure> {

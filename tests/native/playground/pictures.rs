@@ -11,7 +11,7 @@ fn picture(source: &str, ms: u64) -> Picture {
 }
 
 fn hint(source: &str) -> Option<&'static Mistake> {
-    lab(source).program().and_then(Program::picture_mistake)
+    Program::of(lab(source)).and_then(Program::picture_mistake)
 }
 
 #[test]

@@ -2,11 +2,12 @@
 //! left on screen.
 
 use super::{lab, scenario};
-use netsplit_core::controls::search::SearchState;
-use netsplit_core::controls::{Msg, Playback};
-use netsplit_core::labs::{self, Lab, Settings};
-use netsplit_core::player::{EditReplayer, Side};
-use netsplit_core::scenario::Scenario;
+use netsplit_catalogue::{labs, resolve};
+use netsplit_engine::controls::search::SearchState;
+use netsplit_engine::controls::{Msg, Playback};
+use netsplit_engine::lab::{Lab, Settings};
+use netsplit_engine::player::{EditReplayer, Side};
+use netsplit_engine::scenario::Scenario;
 use netsplit_playground::program_id;
 use netsplit_playground::samples::EXERCISES;
 use netsplit_sim::{Input, MS, TimedInput, When};
@@ -23,9 +24,9 @@ fn lossy(lab: &Lab) -> Scenario {
     Scenario { inputs, shown: When::after_all_events_at(50 * MS), ..scenario(lab) }
 }
 
-fn after_a_search(lab: &Lab) -> Playback {
-    let mut playback = Playback::open(&scenario(lab)).expect("it fits");
-    playback.play_scenario_as_new_branch(&lossy(lab), String::new(), When::default()).expect("it fits");
+fn after_a_search(lab: &'static Lab) -> Playback {
+    let mut playback = resolve::playback(&scenario(lab)).expect("it fits");
+    playback.play_scenario_as_new_branch(lab, &lossy(lab), String::new(), When::default()).expect("it fits");
     playback.handle_msg(Side::Left, Msg::SeekToEnd);
     playback
 }
@@ -56,7 +57,7 @@ fn an_edit_or_a_reload_does_not_turn_a_fault_into_a_setting() {
     EditReplayer::default()
         .replay(&mut edited.player_mut(), lab("export const nodes = 3;"))
         .expect("it fits");
-    let reloaded = Playback::open(&edited.player().to_scenario()).expect("it fits");
+    let reloaded = resolve::playback(&edited.player().to_scenario()).expect("it fits");
     for playback in [edited, reloaded] {
         assert_ne!(playback.player().settings(), []);
         assert_eq!(searched_settings(&playback, false), []);
@@ -67,7 +68,7 @@ fn an_edit_or_a_reload_does_not_turn_a_fault_into_a_setting() {
 fn an_exercise_is_searched_on_the_default_network() {
     let lab = labs::find(&program_id(EXERCISES[0].start, Some(EXERCISES[0].id))).expect("it exists");
     let run = Scenario { settings: vec![("loss".to_owned(), 10_000)], ..scenario(lab) };
-    let mut playback = Playback::open(&run).expect("it fits");
+    let mut playback = resolve::playback(&run).expect("it fits");
     playback.handle_msg(Side::Left, Msg::Act(set("duplicate")));
     assert_eq!(searched_settings(&playback, false), []);
 }
@@ -77,7 +78,7 @@ fn an_injected_maximum_delay_stays_if_the_users_minimum_needs_it() {
     let delay = |key: &str, value| Input::Set { key: key.to_owned(), value };
     let mut slow = lossy(lab(IDLE));
     slow.inputs[0].input = delay("delay_max", 400_000);
-    let mut playback = Playback::open(&slow).expect("it fits");
+    let mut playback = resolve::playback(&slow).expect("it fits");
     playback.handle_msg(Side::Left, Msg::Act(delay("delay_min", 50_000)));
     playback.handle_msg(Side::Left, Msg::NewRun);
     assert_eq!(playback.player().current_branch().setup.settings.len(), 2);

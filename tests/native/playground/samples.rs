@@ -2,10 +2,11 @@
 
 use super::{first_failure, lab, run, search};
 use crate::effort::effort;
-use netsplit_core::controls::{Notice, Playback};
-use netsplit_core::scenario::link;
-use netsplit_core::search::Shrinker;
+use netsplit_catalogue::resolve;
+use netsplit_catalogue::scenario::link;
 use netsplit_draw::describe;
+use netsplit_engine::controls::Notice;
+use netsplit_engine::search::Shrinker;
 use netsplit_playground::samples::{EXAMPLES, EXERCISES, example, exercise};
 use netsplit_playground::{Mistake, Program};
 use netsplit_sim::When;
@@ -52,7 +53,7 @@ fn examples_run_and_withstand_their_faults() {
         assert_eq!(lab(example.source).about.title, example.title);
         assert!(run(example.source, 100).message_count() > 0, "{} is idle", example.id);
         assert_eq!(first_failure(&search(example.source, None), effort(5, 500)), None, "{}", example.id);
-        assert_eq!(lab(example.source).program().and_then(Program::missing_field), None, "{}", example.id);
+        assert_eq!(Program::of(lab(example.source)).and_then(Program::missing_field), None, "{}", example.id);
     }
 }
 
@@ -86,7 +87,7 @@ fn solutions_pass() {
         );
         for source in [exercise.start, &solution(exercise.id)] {
             run(source, 600);
-            assert_eq!(lab(source).program().and_then(Program::missing_field), None, "{}", exercise.id);
+            assert_eq!(Program::of(lab(source)).and_then(Program::missing_field), None, "{}", exercise.id);
         }
     }
 }
@@ -132,8 +133,8 @@ fn a_liveness_violation_is_replayed_from_the_start_and_explained() {
     let start = exercise("sender-crash").expect("it exists").start;
     let failure = first_failure(&search(start, None), 200).expect("a message is never delivered");
     let run = link::decode(&failure.link).expect("the search wrote it");
-    let mut playback = Playback::open(&super::scenario(lab(start))).expect("it fits");
-    playback.play_scenario_as_new_branch(&run, String::new(), When::default()).expect("it fits");
+    let mut playback = resolve::playback(&super::scenario(lab(start))).expect("it fits");
+    playback.play_scenario_as_new_branch(lab(start), &run, String::new(), When::default()).expect("it fits");
     assert_eq!(playback.player().current_instant().at, 0);
     while playback.is_playing() && playback.player().current_instant().at <= failure.at {
         playback.advance_by_real_seconds(0.1, || 0.0);

@@ -2,11 +2,10 @@
 
 use super::edits::{COUNTER, paused_run};
 use super::{lab, scenario};
-use netsplit_core::controls::{Msg, Notice, Playback};
-use netsplit_core::player::{
-    EditReplayer, Player, PlayerPair, Side, SpeedMode, StepSize, start_slice, stop_slicing,
-};
-use netsplit_core::scenario::Scenario;
+use netsplit_catalogue::resolve;
+use netsplit_engine::controls::{Msg, Notice, Playback};
+use netsplit_engine::player::{EditReplayer, Side, SpeedMode, StepSize, start_slice, stop_slicing};
+use netsplit_engine::scenario::Scenario;
 use netsplit_playground::steps_so_far;
 use netsplit_sim::{CommandCall, Input, MS, NodeId, When};
 
@@ -42,7 +41,7 @@ fn catch_up(playback: &mut Playback) {
 
 /// Returns a run of twenty ticks, with twenty commands at a single instant halfway through.
 fn slow_link() -> Scenario {
-    let (mut player, _) = Player::from_scenario(&scenario(lab(SLOW))).expect("it's a fresh run");
+    let (mut player, _) = resolve::player(&scenario(lab(SLOW))).expect("it's a fresh run");
     player.seek_time(10 * MS);
     for _ in 0..20 {
         let command = CommandCall::new("work", &[]);
@@ -57,7 +56,7 @@ fn a_slow_link_opens_in_slices_and_keeps_its_address() {
     let link = slow_link();
     for (digest, notice) in [(link.digest, None), (Some(1), Some(Notice::OtherVersion))] {
         let mut playback =
-            in_a_slice(|| Playback::open(&Scenario { digest, ..link.clone() })).expect("it fits");
+            in_a_slice(|| resolve::playback(&Scenario { digest, ..link.clone() })).expect("it fits");
         let meanwhile = playback.player().to_scenario();
         assert_eq!((meanwhile.shown, meanwhile.digest, &playback.notice), (link.shown, digest, &None));
         catch_up(&mut playback);
@@ -70,8 +69,7 @@ fn a_slow_link_opens_in_slices_and_keeps_its_address() {
 #[test]
 fn a_comparison_opens_in_slices() {
     let link = slow_link();
-    let (pair, _) =
-        in_a_slice(|| PlayerPair::from_scenarios(&[link.clone(), link.clone()])).expect("it fits");
+    let (pair, _) = in_a_slice(|| resolve::pair(&[link.clone(), link.clone()])).expect("it fits");
     let mut playback = Playback::new(Box::new(pair));
     catch_up(&mut playback);
     assert_eq!(playback.current_player(Side::Right).get().to_scenario(), link);
@@ -79,7 +77,7 @@ fn a_comparison_opens_in_slices() {
 
 #[test]
 fn playback_stays_within_its_time_slices_and_still_pauses_at_a_violation() {
-    let mut playback = Playback::open(&scenario(lab(SLOW))).expect("it's a fresh run");
+    let mut playback = resolve::playback(&scenario(lab(SLOW))).expect("it's a fresh run");
     in_a_slice(|| playback.handle_msg(Side::Left, Msg::Forward(StepSize::Milestone)));
     assert!(playback.notice.is_none() && playback.player().current_instant().events > 1);
     playback.handle_msg(Side::Left, Msg::Pace(SpeedMode::Fixed(2.0)));
@@ -97,7 +95,7 @@ fn playback_stays_within_its_time_slices_and_still_pauses_at_a_violation() {
 
 #[test]
 fn an_action_cancels_an_unfinished_seek() {
-    let mut playback = Playback::open(&scenario(lab(SLOW))).expect("it's a fresh run");
+    let mut playback = resolve::playback(&scenario(lab(SLOW))).expect("it's a fresh run");
     in_a_slice(|| playback.handle_msg(Side::Left, Msg::SeekTime(500 * MS)));
     assert!(playback.is_catching_up() && playback.notice.is_none());
     in_a_slice(|| playback.handle_msg(Side::Left, Msg::Act(Input::Pause(NodeId(0)))));
@@ -131,7 +129,7 @@ fn edits_in_slices_keep_the_moment_even_if_one_interrupts_another() {
 #[test]
 fn a_seek_to_just_before_many_commands_does_not_run_them_again() {
     let link = slow_link();
-    let (mut player, _) = Player::from_scenario(&link).expect("it fits");
+    let (mut player, _) = resolve::player(&link).expect("it fits");
     in_a_slice(|| player.seek(link.inputs[0].when));
     let mut expected = lab(SLOW).build(&[], 1).expect("the default settings are valid");
     Scenario { shown: When::after_all_events_at(10 * MS), ..link }.play(&mut *expected, None);

@@ -2,12 +2,12 @@
 
 use super::{lab, run};
 use crate::effort::effort;
-use netsplit_core::player::{Player, Setup};
 use netsplit_draw::stage::cuts::Cuts;
 use netsplit_draw::stage::drawing::{Attention, Stage};
 use netsplit_draw::stage::layout::{LayoutRequest, Viewport};
 use netsplit_draw::stage::look::Highlights;
 use netsplit_draw::stage::picture::staged;
+use netsplit_engine::player::{Player, Setup};
 use netsplit_playground::{Mistake, Program};
 use netsplit_sim::{CardForm, Figure, MS, Part, PayloadContent, Picture};
 
@@ -37,7 +37,7 @@ fn a_program_can_use_every_part_figure_form_and_payload() {
     let mut pictures: Vec<Picture> = Vec::new();
     for (name, source) in examples() {
         pictures.extend((15..90).step_by(9).filter_map(|ms| run(&source, ms).picture()));
-        assert_eq!(lab(&source).program().and_then(Program::picture_mistake), None, "{name}");
+        assert_eq!(Program::of(lab(&source)).and_then(Program::picture_mistake), None, "{name}");
     }
     let cards = || pictures.iter().flat_map(|picture| &picture.cards);
     let figures = pictures.iter().flat_map(|picture| &picture.figures);

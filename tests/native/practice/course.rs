@@ -1,7 +1,7 @@
 //! Tests for course files, course links and the built-in courses.
 
-use netsplit_core::labs;
-use netsplit_core::scenario::route::{self, Route};
+use netsplit_catalogue::labs;
+use netsplit_catalogue::route::{self, Route};
 use netsplit_practice::Address;
 use netsplit_practice::course::{Activity, Contents, Course, CourseAddress, Entry, SHIPPED, Source, Week};
 use netsplit_practice::homework::Homework;

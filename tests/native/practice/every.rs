@@ -4,8 +4,8 @@
 use super::transcript::{near_misses, question, transcript};
 use crate::effort::effort;
 use crate::golden_files;
-use netsplit_core::scenario::route::{self, Route};
-use netsplit_core::{languages, lesson};
+use netsplit_catalogue::route::{self, Route};
+use netsplit_catalogue::{languages, lessons, resolve};
 use netsplit_practice::{Answer, Exercise, Figure, Form, Kind, Level, Part, kinds};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -129,7 +129,7 @@ fn check_judge(part: &Part, seed: u64) -> Result<(), String> {
 pub fn replay(link: &str) -> Result<(), String> {
     match route::parse(link).map_err(|why| why.to_string())? {
         Route::Lab(scenario) => {
-            let lab = scenario.check().map_err(|why| why.to_string())?;
+            let lab = resolve::check(&scenario).map_err(|why| why.to_string())?;
             let mut world = lab.build(&scenario.settings, scenario.seed).map_err(|why| why.to_string())?;
             scenario.play(&mut *world, None);
             let is_same = scenario.digest == Some(world.digest() as u32);
@@ -273,7 +273,7 @@ fn exercises_match_their_golden_transcripts() {
 #[test]
 fn every_exercise_kind_refers_to_existing_lessons() {
     for kind in chosen_kinds() {
-        let exist = kind.lessons.iter().all(|id| lesson::ids().any(|known| known == *id));
+        let exist = kind.lessons.iter().all(|id| lessons::ids().any(|known| known == *id));
         assert!(exist && !kind.lessons.is_empty(), "{}: {:?}", kind.id, kind.lessons);
     }
 }

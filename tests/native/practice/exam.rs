@@ -1,7 +1,7 @@
 //! Tests for `netsplit exam` and the files that it writes.
 
 use base64::{Engine, engine::general_purpose::STANDARD};
-use netsplit_core::scenario::route::{self, Route};
+use netsplit_catalogue::route::{self, Route};
 use netsplit_practice::plan::Plan;
 use netsplit_practice::{Address, Exam};
 use serde_json::Value;

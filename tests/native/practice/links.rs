@@ -1,8 +1,9 @@
 //! Checks that the run behind a wrong answer shows what the feedback says.
 
-use netsplit_core::scenario::Scenario;
-use netsplit_core::scenario::route::{self, Route};
+use netsplit_catalogue::resolve;
+use netsplit_catalogue::route::{self, Route};
 use netsplit_draw::stage::layout::{LayoutRequest, Viewport};
+use netsplit_engine::scenario::Scenario;
 use netsplit_practice::{Level, kinds};
 use netsplit_sim::{CardForm, Figure, Input, Sim, Trace};
 
@@ -13,7 +14,7 @@ fn shown(kind: &str, level: Level, seed: u64, answer: &[u32]) -> (Scenario, Box<
     assert!(!verdict.is_right);
     let Ok(Route::Lab(run)) = route::parse(&verdict.link) else { panic!("{}", verdict.link) };
     let (mut world, mut trace) =
-        (run.check().unwrap().build(&run.settings, run.seed).unwrap(), Trace::default());
+        (resolve::check(&run).unwrap().build(&run.settings, run.seed).unwrap(), Trace::default());
     run.play(&mut *world, Some(&mut trace));
     (*run, world, trace)
 }

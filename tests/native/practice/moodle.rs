@@ -4,7 +4,7 @@
 
 use super::transcript::near_misses;
 use crate::effort::effort;
-use netsplit_draw::practice::moodle;
+use netsplit_practice::draw::moodle;
 use netsplit_practice::plan::{Item, Plan};
 use netsplit_practice::{Answer, Exam, Form, Level, Part, kinds};
 

@@ -1,7 +1,7 @@
 //! Tests for a reader's progress: answering, resuming and getting suggestions for the next exercise.
 
 use super::transcript::near_misses;
-use netsplit_core::scenario::route::{self, Route};
+use netsplit_catalogue::route::{self, Route};
 use netsplit_practice::progress::{Progress, Reason};
 use netsplit_practice::{Address, Attempt, Draft, Form, Kind, Level, Task, kinds};
 

@@ -6,12 +6,14 @@ use super::transcript::transcript;
 use crate::effort::effort;
 use crate::golden_files;
 use crate::labs::support::{chosen_labs, lab, on_all_cores};
-use netsplit_core::labs::{self, Lab};
-use netsplit_core::scenario::{Scenario, link};
-use netsplit_core::search::schedule::Plan as Schedule;
-use netsplit_core::search::{Search, SearchQuestion};
-use netsplit_draw::practice::{Sheets, html, json, moodle};
+use netsplit_catalogue::scenario::link;
+use netsplit_catalogue::{labs, resolve};
+use netsplit_engine::lab::Lab;
+use netsplit_engine::scenario::Scenario;
+use netsplit_engine::search::SearchQuestion;
+use netsplit_engine::search::schedule::Plan as Schedule;
 use netsplit_kit::script::{kill, run_command, set};
+use netsplit_practice::draw::{Sheets, html, json, moodle};
 use netsplit_practice::kinds::safety::{KINDS, Truth, Variant, behaviour};
 use netsplit_practice::plan::Plan;
 use netsplit_practice::{Address, Attempt, Claim, Exam, Kind, Level, kinds};
@@ -95,7 +97,8 @@ fn attack(variant: &Variant, schedules: u64) -> Option<String> {
     // Naming every setting keeps the search from choosing its own.
     let settings = variant.lab.params().map(|param| (param.key.to_owned(), variant.value(param))).collect();
     let run = link::encode(&Scenario { settings, ..variant.start.clone() });
-    let search = Search::new(&SearchQuestion { run, from_shown: false, any_fault: false, seed: 1 }).unwrap();
+    let search =
+        resolve::search(&SearchQuestion { run, from_shown: false, any_fault: false, seed: 1 }).unwrap();
     let complaint = |number| {
         let failure = search.attempt(number).failure;
         let runs = failure

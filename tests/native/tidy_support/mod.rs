@@ -16,7 +16,7 @@ use std::sync::LazyLock;
 pub struct Source {
     /// The path relative to the project root, such as `crates/sim/src/rng.rs`.
     pub path: String,
-    /// The crate (`sim`), or the module within `core` or the page (`player`). Empty for the files that only tie layers together.
+    /// The crate (`sim`), or the module within the engine, the catalogue or the page (`player`). Empty for the files that only tie layers together.
     pub layer: String,
     /// The path within the layer.
     within: String,
@@ -130,9 +130,12 @@ impl Source {
     pub fn new(path: &str, text: String) -> Source {
         let steps: Vec<&str> = path.split('/').collect();
         let (layer, within) = match steps[..] {
-            ["src", "bin" | "main.rs", ..] | ["crates", "core", "src", "lib.rs"] => ("", &[][..]),
+            ["src", "bin" | "main.rs", ..] | ["crates", "engine" | "catalogue", "src", "lib.rs"] => {
+                ("", &[][..])
+            }
             ["crates", "labs", ref within @ ..] => ("protocols", within),
-            ["crates", "core", "src", layer, ref within @ ..]
+            ["crates", "practice", "src", "draw", ref within @ ..] => ("practice-draw", within),
+            ["crates", "engine" | "catalogue", "src", layer, ref within @ ..]
             | ["crates", layer, "src", ref within @ ..]
             | ["src", layer, ref within @ ..] => (layer.trim_end_matches(".rs"), within),
             _ => ("", &[][..]),
@@ -166,11 +169,12 @@ impl Source {
         self.path.starts_with(&format!("crates/{}/", self.layer))
     }
 
-    /// Returns the top-level modules of `core` and of the page that this file uses, with line numbers.
+    /// Returns the top-level modules of the engine, the catalogue and the page that this file uses in its own
+    /// crate, with line numbers.
     pub fn uses(&self) -> Vec<(usize, String)> {
         let mut uses = Vec::new();
         let own = self.code.match_indices("crate::").filter(|_| !self.is_whole_crate());
-        for (at, root) in own.chain(self.code.match_indices("netsplit_core::")) {
+        for (at, root) in own {
             let line = self.code[..at].matches('\n').count() + 1;
             let rest = &self.code[at + root.len()..];
             uses.extend(lexer::first_segments(rest).into_iter().map(|name| (line, name)));

@@ -6,54 +6,29 @@
 
 mod card;
 mod challenges;
-mod commands;
 pub mod find;
 mod programs;
 pub mod systems;
 
 pub use card::{Card, Contents, Summary, Title};
 pub use challenges::{ChallengeCard, challenges};
-pub use commands::{CommandUsage, RejectedInput, command_usages};
 pub use programs::{PLAYGROUND, Playground, playground};
 
 use crate::languages::{Texts, learn_texts, texts};
 use crate::lazy::{Lazy, LoadError, lazy};
 use card::Lines;
 use netsplit_consensus::{flp, generals, multi_paxos, paxos, pbft, proof_of_stake, proof_of_work, raft, zab};
+use netsplit_engine::lab::Lab;
+use netsplit_engine::scenario::ScenarioError;
 use netsplit_kit::glossary::Word;
-use netsplit_kit::lab::{About, Challenge, Faults, Scene};
 use netsplit_membership::{coordination, detectors, elections, gossip, mutual_exclusion};
-use netsplit_playground::Program;
 use netsplit_replication::{
     chain, consistency, crdt, isr, multi_leader, partitions, primary_backup, quorum, split_brain,
 };
 use netsplit_services::{deployment, load_balancing, messaging, retries, rpc, tracing};
-use netsplit_sim::{ByzantineFault, Config, Factory, Input, Label, NetworkConfig, Param, SettingError, Sim};
 use netsplit_storage::{caches, chord, dfs, mapreduce, placement, shards, streams, swarm};
-use netsplit_text::t;
 use netsplit_time::{broadcast, clock_sync, clocks, snapshots};
 use netsplit_transactions::{acid, atomic_commit, optimistic, saga, spanner};
-
-/// Settings as pairs of key and raw value. A missing key takes the lab's default.
-pub type Settings = Vec<(String, i64)>;
-
-/// Settings that a lab fixes for its protocol, so that the user cannot change them.
-type Fixed = &'static [(&'static str, i64)];
-
-/// A protocol together with its scenarios and glossary.
-pub struct Lab {
-    /// The lab's description and teaching material.
-    pub about: &'static About,
-    protocol: Protocol,
-}
-
-/// The protocol that a lab runs.
-#[derive(Clone, Copy)]
-enum Protocol {
-    BuiltIn(&'static Factory, Fixed),
-    /// A user's own protocol, written in the playground.
-    Program(&'static Program),
-}
 
 /// A lab's entry in the registry.
 struct Entry {
@@ -76,10 +51,11 @@ macro_rules! labs {
     ($($file:ident, $folder:ident: $about:ident $(with $fixed:ident)?;)+) => {
         static LABS: [Entry; [$(stringify!($file)),+].len()] = [$(Entry {
             card: Card::of(&$folder::lab::$about),
-            lab: lazy!($file: &'static Lab = const { &Lab {
-                about: &$folder::lab::$about,
-                protocol: Protocol::BuiltIn(&$folder::lab::FACTORY, [$($folder::lab::$fixed,)? &[]][0]),
-            } }),
+            lab: lazy!($file: &'static Lab = const { &Lab::new(
+                &$folder::lab::$about,
+                &$folder::lab::FACTORY,
+                [$($folder::lab::$fixed,)? &[]][0],
+            ) }),
             texts: texts!($folder),
         }),+];
 
@@ -202,6 +178,17 @@ pub fn find(id: &str) -> Option<&'static Lab> {
     entry(id).map_or_else(|| programs::find(id), |entry| entry.lab.get())
 }
 
+/// Looks up a lab by id.
+///
+/// # Errors
+/// Fails if there is no such lab. The error lists the available labs.
+pub fn find_lab(id: &str) -> Result<&'static Lab, ScenarioError> {
+    find(id).ok_or_else(|| {
+        let known = cards().map(|card| card.id).collect::<Vec<_>>().join(", ");
+        ScenarioError::NoLab(id.chars().take(40).collect(), known)
+    })
+}
+
 /// Loads the lab with the given id, if it exists, along with its translations for the current language.
 ///
 /// # Errors
@@ -234,130 +221,14 @@ impl Card {
     }
 }
 
-impl Lab {
-    /// Returns the lab's card. All playground labs share one card.
-    pub fn card(&self) -> &'static Card {
-        cards().find(|card| card.id == self.about.id).unwrap_or(&PLAYGROUND)
-    }
+/// Returns a lab's card. All playground labs share one card.
+pub fn card_of(lab: &Lab) -> &'static Card {
+    cards().find(|card| card.id == lab.about.id).unwrap_or(&PLAYGROUND)
+}
 
-    /// Returns the program if this is a playground lab. Such a lab's id contains its source code, so use
-    /// [`Lab::card`] for a short id.
-    pub fn program(&self) -> Option<&'static Program> {
-        match self.protocol {
-            Protocol::BuiltIn(..) => None,
-            Protocol::Program(program) => Some(program),
-        }
-    }
-
-    /// Formats a property name for use in a sentence. A program's property names are quoted, because they can
-    /// be sentences themselves.
-    pub fn property_in_sentence(&self, name: &str) -> String {
-        if self.program().is_some() { t!("“{rule}”", rule = name) } else { name.to_owned() }
-    }
-
-    /// Returns the faults under which the lab's properties are guaranteed, given the settings of `world`.
-    pub fn tolerated_faults(&self, world: &dyn Sim) -> Faults {
-        self.program().map_or_else(|| (self.about.fault_model.tolerated)(world), |program| program.faults)
-    }
-
-    /// Returns the lab's glossary, which is empty until the glossaries are loaded.
-    pub fn words(&self) -> &'static [Word] {
-        self.card().words()
-    }
-
-    /// Returns the Byzantine faults that the lab's nodes support.
-    pub fn byzantine_faults(&self) -> &'static [ByzantineFault] {
-        match self.protocol {
-            Protocol::BuiltIn(factory, _) => factory.byzantine_faults,
-            Protocol::Program(_) => &[],
-        }
-    }
-
-    /// Returns the protocol's adjustable parameters, followed by the network's.
-    pub fn params(&self) -> impl Iterator<Item = &'static Param> {
-        let own = match self.protocol {
-            Protocol::BuiltIn(factory, _) => (factory.params)(),
-            Protocol::Program(program) => program.params,
-        };
-        own.iter().filter(|param| !self.is_fixed(param.key)).chain(NetworkConfig::params())
-    }
-
-    /// Returns whether the lab fixes the value of this setting.
-    fn is_fixed(&self, key: &str) -> bool {
-        matches!(self.protocol, Protocol::BuiltIn(_, fixed) if fixed.iter().any(|(fixed, _)| *fixed == key))
-    }
-
-    /// Looks up a parameter by key.
-    ///
-    /// # Errors
-    /// Fails if the lab has no such parameter.
-    pub fn param(&self, key: &str) -> Result<&'static Param, SettingError> {
-        self.params().find(|param| param.key == key).ok_or_else(|| SettingError::unknown(key, self.params()))
-    }
-
-    /// Looks up a scene by id.
-    pub fn scene(&self, id: &str) -> Option<&'static Scene> {
-        self.about.scenes.iter().find(|scene| scene.id == id)
-    }
-
-    /// Looks up a challenge by id.
-    pub fn challenge(&self, id: &str) -> Option<&'static Challenge> {
-        self.about.challenges.iter().find(|challenge| challenge.id == id)
-    }
-
-    /// Returns the static id and title of the scene or challenge with the given id.
-    pub fn titled(&self, id: &str) -> Option<(&'static str, &'static str)> {
-        let scene = self.scene(id).map(|scene| (scene.id, scene.title));
-        scene.or_else(|| self.challenge(id).map(|challenge| (challenge.id, challenge.title)))
-    }
-
-    /// Returns the ids of the milestones that the lab's story can mark, in story order.
-    pub fn milestones(&self) -> Vec<&'static str> {
-        let mut names = Vec::new();
-        for name in self.about.sentences().filter_map(|template| template.milestone).map(Label::id) {
-            if !names.contains(&name) {
-                names.push(name);
-            }
-        }
-        names
-    }
-
-    /// Returns the display name of a milestone, or `id` itself if the milestone is unknown.
-    pub fn milestone_name<'a>(&self, id: &'a str) -> &'a str {
-        let mut labels = self.about.sentences().filter_map(|template| template.milestone);
-        labels.find(|label| label.id() == id).map_or(id, |label| label.text())
-    }
-
-    /// Checks that `input` is valid in the current state of `world`.
-    ///
-    /// # Errors
-    /// Fails if the input changes a fixed setting or the world rejects it.
-    pub fn check(&self, world: &dyn Sim, input: &Input) -> Result<(), RejectedInput> {
-        match input {
-            Input::Set { key, .. } if self.is_fixed(key) => {
-                Err(SettingError::unknown(key, self.params().filter(|param| param.live)).into())
-            }
-            _ => world.check_input(input),
-        }
-        .map_err(|why| RejectedInput::new(why, world))
-    }
-
-    /// Builds a new world at time 0.
-    ///
-    /// # Errors
-    /// Fails if the settings are invalid.
-    pub fn build(&self, settings: &[(String, i64)], seed: u64) -> Result<Box<dyn Sim>, SettingError> {
-        for (key, _) in settings {
-            self.param(key)?;
-        }
-        match self.protocol {
-            Protocol::BuiltIn(factory, fixed) => {
-                let fixed = fixed.iter().map(|(key, value)| ((*key).to_owned(), *value));
-                (factory.build)(&fixed.chain(settings.iter().cloned()).collect::<Settings>(), seed)
-            }
-            Protocol::Program(program) => (program.build)(program, settings, seed),
-        }
-    }
+/// Returns a lab's glossary, which is empty until the glossaries are loaded.
+pub fn words_of(lab: &Lab) -> &'static [Word] {
+    card_of(lab).words()
 }
 
 #[cfg(test)]

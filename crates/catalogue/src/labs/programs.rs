@@ -1,30 +1,28 @@
 //! Labs that run a user's own protocol. In the browser, the interpreter is loaded only when such a lab is
 //! opened.
 
-use super::{Card, Lab, Protocol};
+use super::Card;
 use crate::languages::{self, learn_texts};
 use crate::lazy::{Lazy, LoadError, LoadFuture, lazy};
+use netsplit_engine::lab::{Compression, Lab, PLAYGROUND_ID};
 use netsplit_playground::samples::{EXAMPLES, EXERCISES, Example, Exercise};
-use netsplit_playground::{ID_PREFIX, Program};
+use netsplit_playground::{COMPRESSION, ID_PREFIX, Program};
 use netsplit_text::msg;
 use std::sync::{Mutex, PoisonError};
 
 /// The card shared by all playground labs.
-pub static PLAYGROUND: Card = Card { id: "playground", title: msg!("Playground"), family: None };
+pub static PLAYGROUND: Card = Card { id: PLAYGROUND_ID, title: msg!("Playground"), family: None };
 
 /// The entry point to the playground's lazily loaded code.
 pub struct Playground {
     pub examples: &'static [Example],
     pub exercises: &'static [Exercise],
-    /// Compresses the content of a link.
-    pub(crate) compress: fn(&[u8]) -> Vec<u8>,
-    /// Reverses `compress`. Returns no bytes if the data is damaged or grows too large.
-    pub(crate) decompress: fn(&[u8]) -> Vec<u8>,
+    pub(crate) compression: Compression,
     prepare: fn() -> LoadFuture<()>,
     open: fn(&str) -> Option<&'static Lab>,
 }
 
-static LOADED: Lazy<&'static Playground> = lazy!(playground: &'static Playground = const { &Playground { examples: &EXAMPLES, exercises: &EXERCISES, compress, decompress, prepare, open } });
+static LOADED: Lazy<&'static Playground> = lazy!(playground: &'static Playground = const { &Playground { examples: &EXAMPLES, exercises: &EXERCISES, compression: COMPRESSION, prepare, open } });
 
 /// Returns the playground, if it is loaded.
 pub fn playground() -> Option<&'static Playground> {
@@ -44,16 +42,6 @@ pub(super) fn find(id: &str) -> Option<&'static Lab> {
     (playground()?.open)(id)
 }
 
-fn compress(bytes: &[u8]) -> Vec<u8> {
-    miniz_oxide::deflate::compress_to_vec(bytes, 9)
-}
-
-fn decompress(bytes: &[u8]) -> Vec<u8> {
-    /// Enough for the longest program with the most inputs. A hostile link could grow a thousandfold.
-    const BYTES_MAX: usize = 1_000_000;
-    miniz_oxide::inflate::decompress_to_vec_with_limit(bytes, BYTES_MAX).unwrap_or_default()
-}
-
 fn prepare() -> LoadFuture<()> {
     Box::pin(async {
         // If the translations fail to load, the playground falls back to English.
@@ -68,7 +56,7 @@ fn open(id: &str) -> Option<&'static Lab> {
     let mut labs = LABS.lock().unwrap_or_else(PoisonError::into_inner);
     let known = labs.iter().rev().copied().find(|lab| std::ptr::eq(lab.about, &raw const program.about));
     Some(known.unwrap_or_else(|| {
-        let lab = Box::leak(Box::new(Lab { about: &program.about, protocol: Protocol::Program(program) }));
+        let lab = Box::leak(Box::new(Lab::for_program(&program.about, program)));
         labs.push(lab);
         lab
     }))

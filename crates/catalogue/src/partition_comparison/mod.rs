@@ -7,9 +7,10 @@
 
 mod script;
 
-use crate::labs::{self, Settings};
-use crate::scenario::{Scenario, route};
+use crate::{labs, route};
 use netsplit_checkers::clients::judge_operations;
+use netsplit_engine::lab::Settings;
+use netsplit_engine::scenario::{Scenario, preset};
 use netsplit_kit::model::Model;
 use netsplit_sim::{MS, Micros, Operation, Outcome, PropertyStatus, SharedVec, TimedInput, When};
 use netsplit_text::{msg, shown, t};
@@ -161,7 +162,7 @@ impl Strategy {
         let result = borne(&shown.1);
         // A single counterexample is enough to refute linearizability, so the probes always use the default
         // seed.
-        let probes = Script::probes().filter_map(|script| self.play(&script, route::DEFAULT_SEED));
+        let probes = Script::probes().filter_map(|script| self.play(&script, preset::DEFAULT_SEED));
         let violated = std::iter::once(shown).chain(probes).find(|(_, history)| {
             judge_operations(history, Model::KeyValue, LIMIT).standing == PropertyStatus::Violated
         });

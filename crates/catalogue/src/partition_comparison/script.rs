@@ -2,7 +2,7 @@
 //! inputs.
 
 use super::{ONE, TWO};
-use crate::scenario::Scenario;
+use netsplit_engine::scenario::Scenario;
 use netsplit_kit::script::{cut, heal, run_command};
 use netsplit_sim::{
     Input, MS, Micros, NodeId, Operation, Outcome, RunOutcome, SharedVec, Sim, StoryRecord, TimedInput,

@@ -1,24 +1,14 @@
 //! Writes the URLs of runs, lessons and other pages.
 
-use super::scenarios::{fresh, from_challenge, from_scene};
 use super::{LessonSource, RouteError};
+use crate::labs::find_lab;
 use crate::scenario::link;
-use crate::scenario::scenario::{EVENTS_MAX, Scenario, find_lab};
-use netsplit_sim::When;
+use netsplit_engine::scenario::preset::{fresh, from_challenge, from_scene};
+use netsplit_engine::scenario::{Scenario, payload};
 
 /// Returns the URL of the moment that a scenario shows.
 pub fn address(scenario: &Scenario) -> String {
-    moment_address(&opening(scenario))
-}
-
-/// Encodes a scenario as a link payload. If too many events precede the moment shown, the link points to the
-/// latest moment that can still be opened.
-fn opening(scenario: &Scenario) -> String {
-    if !scenario.is_too_long() {
-        return link::encode(scenario);
-    }
-    let shown = When { events: EVENTS_MAX, ..scenario.shown };
-    link::encode(&Scenario { shown, digest: None, ..scenario.clone() })
+    payload::address(scenario, link::compression_for(scenario))
 }
 
 /// Returns a URL, short enough to type, for the start of a scenario. The run that it opens has only the
@@ -52,11 +42,6 @@ pub fn start_address(scenario: &Scenario) -> Result<String, RouteError> {
         }
     }
     Ok(format!("#/{}?{}", scenario.lab, query.join("&")))
-}
-
-/// Returns the URL for a link payload.
-pub fn moment_address(payload: &str) -> String {
-    format!("#/m/{payload}")
 }
 
 /// Returns the URL of a step in a built-in lesson. `step` is zero-based.
@@ -104,8 +89,8 @@ pub fn notes_address(talk: &str) -> String {
 }
 
 /// Returns the URL that shows two scenarios side by side.
-pub fn comparison_address([left, right]: &[Scenario; 2]) -> String {
-    format!("#/compare/{}/{}", opening(left), opening(right))
+pub fn comparison_address(runs: &[Scenario; 2]) -> String {
+    payload::comparison_address(runs, link::compression_for(&runs[0]))
 }
 
 /// Returns the address of a lab's chapter, relative to Netsplit's page.

@@ -1,23 +1,25 @@
 //! Parses and builds routes, the part of a URL after `#`.
 
 mod addresses;
-mod scenarios;
 
 pub use addresses::{
     address, chapter_address, comparison_address, handout_address, lesson_address, lesson_source_address,
-    moment_address, notes_address, start_address, summaries_address,
+    notes_address, start_address, summaries_address,
 };
-pub use scenarios::{DEFAULT_SEED, from_challenge, from_opening, from_scene, rebind_roles, script, set};
 
-use super::link::{self, LinkError};
-use super::pair;
-use super::playground::{self, UnknownSample};
-use super::scenario::{Scenario, ScenarioError, find_lab};
-use crate::labs::{self, Lab};
+use crate::labs::{self, find_lab};
+use crate::resolve;
+use crate::scenario::link;
+use crate::scenario::playground::{self, UnknownSample};
+use netsplit_engine::lab::{Lab, Settings};
+use netsplit_engine::scenario::payload::LinkError;
+use netsplit_engine::scenario::preset::{
+    DEFAULT_SEED, fresh, from_challenge, from_opening, from_scene, rebind_roles, set,
+};
+use netsplit_engine::scenario::{Scenario, ScenarioError, pair};
 use netsplit_kit::lab::Comparison;
 use netsplit_sim::{Micros, SettingError, When, parse_fixed_point};
 use netsplit_text::t;
-use scenarios::fresh;
 
 /// The page that a URL refers to.
 #[derive(Debug, PartialEq)]
@@ -116,15 +118,6 @@ pub enum RouteError {
     /// The time isn't a valid number of milliseconds.
     #[error("{}", t!("`{found}` isn't a valid time. Use milliseconds, for example `at=1500`", found = .0))]
     Time(String),
-    /// The lab has no such scene.
-    #[error("{}", t!("this lab has no scenario `{id}`. Available scenarios: {known}", id = .0, known = .1))]
-    Scene(String, String),
-    /// The lab has no such challenge.
-    #[error(
-        "{}",
-        t!("this lab has no challenge `{id}`. Available challenges: {known}", id = .0, known = .1)
-    )]
-    Challenge(String, String),
     /// The URL names both a scenario and a challenge.
     #[error("{}", t!("the link names both a scenario and a challenge. Remove one of them"))]
     Both,
@@ -308,14 +301,14 @@ pub fn is_on_this_site(path: &str) -> bool {
 /// Decodes and validates the scenario in a link payload.
 fn shown_in(payload: &str) -> Result<Scenario, RouteError> {
     let scenario = link::decode(payload)?;
-    scenario.check()?;
+    resolve::check(&scenario)?;
     Ok(scenario)
 }
 
 /// Checks that both scenarios are valid and that their labs can be compared.
 fn compared(sides: [Scenario; 2]) -> Result<[Scenario; 2], RouteError> {
-    let [left, right] = [sides[0].check()?, sides[1].check()?];
-    if !left.card().is_comparable(right.card()) {
+    let [left, right] = [resolve::check(&sides[0])?, resolve::check(&sides[1])?];
+    if !labs::card_of(left).is_comparable(labs::card_of(right)) {
         return Err(RouteError::Family(left.about.id.to_owned(), right.about.id.to_owned()));
     }
     Ok(sides)
@@ -330,7 +323,7 @@ fn compare_route(query: &str) -> Result<[Scenario; 2], RouteError> {
     let any = || labs::cards().next().map_or("", |card| card.id);
     let lab = find_lab(named("left").ok_or_else(|| RouteError::Left(any()))?)?;
     let [mut left, mut right] = match (named("comparison"), named("scenario")) {
-        (Some(id), _) => pair::of_comparison(lab, comparison(lab, id)?)?,
+        (Some(id), _) => of_comparison(lab, comparison(lab, id)?)?,
         (None, scene) => {
             let mut left = scene.map_or_else(|| Ok(fresh(lab)), |id| from_scene(lab, id))?;
             if let Some(seed) = named("seed") {
@@ -338,7 +331,7 @@ fn compare_route(query: &str) -> Result<[Scenario; 2], RouteError> {
                 rebind_roles(lab, &mut left);
             }
             let other = named("right").map_or(Ok(lab), find_lab)?;
-            let right = pair::counterpart(&left, other, &[])?.0;
+            let right = pair::counterpart(lab, &left, other, &[])?.0;
             [left, right]
         }
     };
@@ -356,6 +349,19 @@ fn compare_route(query: &str) -> Result<[Scenario; 2], RouteError> {
         }
     }
     compared([left, right])
+}
+
+/// Builds the two runs of a one-click comparison. The comparison's description becomes the left run's
+/// caption.
+///
+/// # Errors
+/// Fails if the scene or the second lab doesn't exist.
+pub fn of_comparison(lab: &'static Lab, comparison: &Comparison) -> Result<[Scenario; 2], RouteError> {
+    let left = from_scene(lab, comparison.scene)?;
+    let other = comparison.with.map_or(Ok(lab), find_lab)?;
+    let changes: Settings = comparison.right.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
+    let (right, _) = pair::counterpart(lab, &left, other, &changes)?;
+    Ok([Scenario { caption: comparison.about.to_owned(), ..left }, right])
 }
 
 fn read_seed(value: &str) -> Result<u64, RouteError> {
@@ -417,7 +423,7 @@ fn lab_route(id: &str, pairs: Vec<(&str, &str)>) -> Result<Scenario, RouteError>
         }
     }
     rebind_roles(lab, &mut scenario);
-    scenario.check()?;
+    resolve::check(&scenario)?;
     Ok(scenario)
 }
 

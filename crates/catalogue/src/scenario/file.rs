@@ -14,17 +14,18 @@
 //! are part of the challenge's setup. With `"given": 3`, only the first three are, and the rest count as the
 //! user's actions.
 
-use super::Goal;
-use super::print::VERSION;
-use super::scenario::{Scenario, ScenarioError, find_lab};
-use super::text::{InputFormat, TextError};
-use crate::labs::Lab;
+use crate::labs::find_lab;
+use crate::resolve;
+use crate::scenario::print::VERSION;
+use netsplit_engine::lab::Lab;
+use netsplit_engine::scenario::text::{InputFormat, TextError};
+use netsplit_engine::scenario::{Goal, Scenario, ScenarioError};
 use netsplit_kit::lab::Aim;
 use netsplit_sim::{Micros, SettingError, TimedInput, When};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
-pub use super::print::write;
+pub use crate::scenario::print::write;
 
 /// An error from reading a scenario file.
 #[derive(Debug, thiserror::Error)]
@@ -151,7 +152,7 @@ pub fn read(text: &str) -> Result<Scenario, FileError> {
         goal,
         is_opening: false,
     };
-    match scenario.check() {
+    match resolve::check(&scenario) {
         Ok(_) => Ok(scenario),
         // Report the input's position in the file, not its position after sorting.
         Err(ScenarioError::Input(place, why)) => Err(ScenarioError::Input(numbers[place - 1], why).into()),

@@ -1,8 +1,9 @@
 //! Writes scenario files as readable JSON, with one input per line (see `scenario::file` for the format).
 //! Only the command line reads these files. The web page writes them too, but has no JSON library.
 
-use super::scenario::{Scenario, ScenarioError};
-use super::text::InputFormat;
+use crate::resolve;
+use netsplit_engine::scenario::text::InputFormat;
+use netsplit_engine::scenario::{Scenario, ScenarioError};
 use netsplit_kit::lab::Aim;
 use netsplit_sim::{When, format_decimal};
 
@@ -14,7 +15,7 @@ pub(super) const VERSION: u32 = 1;
 /// # Errors
 /// Fails if the scenario is not valid for its lab.
 pub fn write(scenario: &Scenario) -> Result<String, ScenarioError> {
-    let lab = scenario.check()?;
+    let lab = resolve::check(scenario)?;
     let world = lab.build(&scenario.settings, scenario.seed)?;
     let names = InputFormat { lab, nodes: world.node_names() };
     let mut config = Vec::new();

@@ -1,9 +1,9 @@
 //! Diagnostics for scenario files: every error with its source position, for use by editors and builds.
 
-use super::dry_run::DryRun;
-use super::file::{self, File, FileError};
-use super::scenario::{ScenarioError, find_lab};
-use super::text::InputFormat;
+use crate::labs::find_lab;
+use crate::scenario::file::{self, File, FileError};
+use netsplit_engine::scenario::text::InputFormat;
+use netsplit_engine::scenario::{DryRun, ScenarioError};
 pub use netsplit_lesson_format::SourcePos;
 use serde::Deserialize;
 use serde_json::value::RawValue;

@@ -147,7 +147,7 @@ mod tests {
             .into_iter()
             .collect::<SharedVec<Operation>>()
         };
-        let model = netsplit_core::labs::all()[0].about.judged.expect("its clients are judged");
+        let model = Model::KeyValue;
         let (fresh, stale) = (run("2"), run("1"));
         let judged = judgement(&fresh, model).expect("it is short");
         assert_eq!(judged.verdict.standing, PropertyStatus::Holds);

@@ -2,7 +2,7 @@
 //! message a node is reacting to, or what was unusual about it.
 
 use super::name;
-use netsplit_core::player::Player;
+use netsplit_engine::player::Player;
 use netsplit_sim::{MessageId, MessageRecord, MessageRole, Operation, Outcome, Trace};
 use netsplit_text::t;
 

@@ -4,7 +4,7 @@ use super::lanes::{self, Mark, MarkSymbol, Stretch, Tint};
 use super::scale::{BOTTOM, CHUNK, Lanes, TOP, chunk_span, tick_label, tick_step};
 use crate::class::class;
 use crate::numbers::px;
-use netsplit_core::player::Player;
+use netsplit_engine::player::Player;
 use netsplit_sim::{Tone, When};
 use std::ops::RangeInclusive;
 use std::rc::Rc;

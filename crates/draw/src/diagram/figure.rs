@@ -6,7 +6,7 @@ use super::piece::{chunk_view, newest};
 use super::scale::{CHUNK, LABEL, Lanes, TOP, View, Window, chunk_span, clamp_scale, first_scale, gutter};
 use super::scene::{ChunkContext, detail, events_between, room};
 use crate::numbers::{milliseconds, px, within};
-use netsplit_core::player::Player;
+use netsplit_engine::player::Player;
 use netsplit_sim::{LogicalClockDisplay, Micros, SortedSet};
 use netsplit_text::tn;
 use std::rc::Rc;

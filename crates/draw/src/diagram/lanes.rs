@@ -1,7 +1,7 @@
 //! Computes the backdrop of the diagram: each lane's roles over time, and the marks for external inputs.
 
 use super::scale::Lanes;
-use netsplit_core::player::describe_input;
+use netsplit_engine::player::describe_input;
 use netsplit_sim::{
     AppearanceChange, Glyph, GlyphShape, Health, Input, Micros, NodeId, Tone, Trace, When, first_index_where,
 };

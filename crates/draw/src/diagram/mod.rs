@@ -14,6 +14,3 @@ pub mod lanes;
 pub mod piece;
 pub mod scale;
 pub mod scene;
-
-#[cfg(test)]
-mod tests;

@@ -5,7 +5,7 @@ use super::scale::{Lanes, Window};
 use super::scene::{Dot, Scene, Segment, Size, Stroke, clock_width};
 use crate::class::class;
 use crate::numbers::px;
-use netsplit_core::player::Player;
+use netsplit_engine::player::Player;
 use std::fmt::Write;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -5,22 +5,20 @@
 //! that figures look the same in programs without style sheet support.
 
 mod ask;
-mod own_run;
 mod still;
 mod style;
 mod write;
 
 pub use ask::{FigureForm, time};
-pub use own_run::own_run_svg;
 pub use still::still;
-pub(super) use style::TOKENS;
-pub(super) use write::escaped;
+pub use style::{DIAGRAM, STAGE, TOKENS};
+pub use write::escaped;
 
 use super::diagram::figure as diagram;
 use super::numbers::{fixed, px};
 use super::stage::figure as stage;
 use super::stage::look::Highlights;
-use netsplit_core::player::Player;
+use netsplit_engine::player::Player;
 use netsplit_sim::{FormattedMs, Micros, SWARM_THRESHOLD};
 use netsplit_text::{t, tn, tr};
 use style::{Element, Pairs, Sheet, get};
@@ -93,12 +91,12 @@ pub struct Figure {
 }
 
 /// One section of a figure, with its CSS class, style sheets, background colour and height.
-struct Part {
-    class: &'static str,
-    sheets: &'static [&'static str],
-    ground: &'static str,
-    drawing: Html,
-    height: f64,
+pub struct Part {
+    pub class: &'static str,
+    pub sheets: &'static [&'static str],
+    pub ground: &'static str,
+    pub drawing: Html,
+    pub height: f64,
 }
 
 /// Renders a figure of the instant that the player shows.
@@ -110,7 +108,7 @@ pub fn svg(player: &Player, how: &FigureOptions) -> Result<Figure, FigureError> 
 }
 
 /// Stacks the parts vertically into one SVG with a title and a description.
-fn assembled(parts: &[Part], how: &FigureOptions, title: &str, about: &str) -> Figure {
+pub fn assembled(parts: &[Part], how: &FigureOptions, title: &str, about: &str) -> Figure {
     let (width, height) = (how.size.0, parts.iter().map(|part| part.height).sum());
     let size = |length: f64| fixed(length * how.scale, if how.scale == 1.0 { 0 } else { 2 });
     let mut out = format!(
@@ -172,7 +170,7 @@ fn title(player: &Player) -> String {
 
 /// Renders a drawing as a standalone SVG in the light theme, with `about` as its description. The drawing is
 /// styled by `sheets` as if it were an element with the given `class`.
-pub(super) fn picture(
+pub fn picture(
     drawing: Html,
     (width, height): (f64, f64),
     (class, sheets): (&'static str, &'static [&'static str]),

@@ -5,7 +5,7 @@ use super::write::escaped;
 use crate::numbers::px;
 use crate::stage::figure::drawing;
 use crate::stage::look::Highlights;
-use netsplit_core::player::Player;
+use netsplit_engine::player::Player;
 use std::fmt::Write;
 use yew::virtual_dom::VNode;
 

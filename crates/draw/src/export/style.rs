@@ -13,8 +13,6 @@ pub const TOKENS: &str = include_str!("../../../../static/style.css");
 pub const STAGE: [&str; 2] = [TOKENS, include_str!("../../../../static/stage.css")];
 /// The diagram's style sheets.
 pub const DIAGRAM: [&str; 2] = [TOKENS, include_str!("../../../../static/panels.css")];
-/// The style sheets for the diagram of a run loaded from a file.
-pub const OWN_DIAGRAM: [&str; 3] = [TOKENS, DIAGRAM[1], include_str!("../../../../static/own_runs.css")];
 
 /// The SVG 1.1 presentation attributes that the sheets use, plus `paint-order`, which `write` emulates.
 const PRESENTATION: [&str; 14] = [

@@ -6,7 +6,7 @@ use super::cut::{DrawnCut, Stroke};
 use super::geometry::{Point, Rect, crossing, length, point_at};
 use super::layout::{Layout, Spot};
 use super::route::Route;
-use netsplit_core::player::CutStroke;
+use netsplit_engine::player::CutStroke;
 use netsplit_sim::{Cut, NodeSet};
 
 /// The distance between the corners of a torn line, and the most that each lies to one side, in px.

@@ -7,7 +7,7 @@ use super::layout::Layout;
 use super::shape::{Align, Shapes, Text, side_class};
 use super::text::Font;
 use crate::numbers::{px, translate};
-use netsplit_core::player::CutStroke;
+use netsplit_engine::player::CutStroke;
 use netsplit_sim::{Cut, CutId, Group, NodeSet};
 use netsplit_text::t;
 

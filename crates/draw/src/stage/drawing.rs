@@ -13,7 +13,7 @@ use super::route::Route;
 use super::shape::{Shapes, Text};
 use super::tokens::{self, Placer, Token, Wanted};
 use super::{groups, links};
-use netsplit_core::player::Player;
+use netsplit_engine::player::Player;
 use netsplit_sim::{
     CardId, Frame, Health, MessageRecord, NodeId, NodeSet, Part, Payload, PayloadContent, Picture, Tone,
 };

@@ -11,7 +11,7 @@ use super::swarm;
 use crate::class::class;
 use crate::describe;
 use crate::numbers::{number, translate};
-use netsplit_core::player::Player;
+use netsplit_engine::player::Player;
 use netsplit_sim::{Cut, Health, NodeSet};
 use netsplit_text::{t, tn};
 use std::rc::Rc;

@@ -3,7 +3,7 @@
 use super::cut_line::CutLine;
 use super::flight::{MessageDot, is_quick, is_shown, message_dot};
 use super::route::Route;
-use netsplit_core::player::Player;
+use netsplit_engine::player::Player;
 use netsplit_sim::{
     DeliveryStatus, LossReason, MessageId, MessageRecord, MessageStyle, Micros, NodeId, SortedMap,
     first_index_where,

@@ -6,7 +6,7 @@ use super::layout::Layout;
 use super::look::Highlights;
 use super::route::Route;
 use super::shape::{Shapes, hue};
-use netsplit_core::player::network_links::is_link_cut;
+use netsplit_engine::player::network_links::is_link_cut;
 use netsplit_sim::{CardId, Figure, Frame, Health, Link, NodeId, Picture};
 
 /// With more lines than this, they are all drawn faintly.

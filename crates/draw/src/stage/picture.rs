@@ -1,7 +1,7 @@
 //! The picture that the stage shows: the protocol's own, with what a lesson or the reader has added to it.
 
 use super::look::Highlights;
-use netsplit_core::player::Player;
+use netsplit_engine::player::Player;
 use netsplit_sim::{CardForm, Figure, NodeId, Part, Picture};
 use netsplit_text::capital;
 use std::rc::Rc;

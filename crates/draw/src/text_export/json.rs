@@ -1,7 +1,6 @@
 //! Exports the trace as JSON.
 
-use netsplit_core::player::Player;
-use netsplit_core::scenario::route;
+use netsplit_engine::player::Player;
 use netsplit_sim::{DeliveryStatus, EventKind, Micros, NodeId};
 use serde_json::{Value, json};
 
@@ -48,8 +47,8 @@ pub fn json(player: &Player) -> String {
         })
     });
     let out = json!({
-        "lab": player.lab().card().id, "seed": player.current_branch().setup.seed, "nodes": names,
-        "link": route::address(&player.to_scenario()),
+        "lab": player.lab().short_id(), "seed": player.current_branch().setup.seed, "nodes": names,
+        "link": player.address(),
         "events": events.collect::<Vec<_>>(), "messages": messages.collect::<Vec<_>>(),
         "story": story.collect::<Vec<_>>(),
     });

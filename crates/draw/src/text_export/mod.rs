@@ -8,18 +8,19 @@ pub use file_name::stem;
 pub use json::json;
 pub use shiviz::{NoVectorClocks, shiviz};
 
-use netsplit_core::player::{Player, stop_slicing};
-use netsplit_core::scenario::{Scenario, ScenarioError};
+use netsplit_engine::lab::Lab;
+use netsplit_engine::player::{Player, stop_slicing};
+use netsplit_engine::scenario::{Scenario, ScenarioError};
 use netsplit_sim::When;
 
 /// Replays a scenario from the start up to its saved instant, keeping every detail, and returns the player.
 ///
 /// # Errors
 /// Fails if the scenario is invalid for its lab.
-pub fn play_scenario(scenario: &Scenario) -> Result<Player, ScenarioError> {
+pub fn play_scenario(lab: &'static Lab, scenario: &Scenario) -> Result<Player, ScenarioError> {
     stop_slicing();
     let start = Scenario { shown: When::default(), digest: None, ..scenario.clone() };
-    let (mut player, _) = Player::from_scenario(&start)?;
+    let (mut player, _) = Player::from_scenario(lab, &start)?;
     player.set_detailed_events_max(u64::MAX);
     player.seek(scenario.shown);
     Ok(player)
@@ -29,5 +30,7 @@ pub fn play_scenario(scenario: &Scenario) -> Result<Player, ScenarioError> {
 /// events.
 pub fn again(player: &Player) -> Option<Player> {
     let forgotten = player.trace().events.first_kept_index() > 0;
-    forgotten.then(|| play_scenario(&player.to_scenario()).expect("what is played can be played again"))
+    forgotten.then(|| {
+        play_scenario(player.lab(), &player.to_scenario()).expect("what is played can be played again")
+    })
 }

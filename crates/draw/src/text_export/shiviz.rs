@@ -3,7 +3,7 @@
 //! `(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`.
 
 use crate::describe;
-use netsplit_core::player::Player;
+use netsplit_engine::player::Player;
 use netsplit_sim::{EventRecord, SWARM_THRESHOLD, SortedMap};
 use netsplit_text::t;
 

@@ -1,4 +1,4 @@
-//! Seeking over several frames, for runs that are slow to compute (see `crates/core/src/player/slices.rs`).
+//! Seeking over several frames, for runs that are slow to compute (see `crates/engine/src/player/slices.rs`).
 
 use super::{AdvanceOutcome, Notice, PANEL_REFRESH_SECONDS, Playback};
 

@@ -1,15 +1,15 @@
 //! The targets that a run can be compared with, and the URL of each comparison.
 
-use crate::labs::Settings;
+use crate::lab::{Lab, Settings};
 use crate::player::Player;
 use crate::scenario::pair::{counterpart, from_start};
-use crate::scenario::{ScenarioError, find_lab, route};
+use crate::scenario::{ScenarioError, payload};
 
 /// The other side of a comparison with the current run.
 #[derive(Clone, Debug, PartialEq)]
 pub enum ComparisonTarget {
-    /// The same run, replayed in the lab that has this id, with these changes to the settings.
-    Lab(&'static str, Settings),
+    /// The same run, replayed in this lab, with these changes to the settings.
+    Lab(&'static Lab, Settings),
     /// Another branch of the same player.
     Branch(usize),
 }
@@ -23,11 +23,11 @@ impl ComparisonTarget {
         let runs = match self {
             ComparisonTarget::Lab(lab, changes) => {
                 let run = player.to_scenario();
-                let (right, _) = counterpart(&run, find_lab(lab)?, changes)?;
+                let (right, _) = counterpart(player.lab(), &run, lab, changes)?;
                 [from_start(&run), right]
             }
             ComparisonTarget::Branch(branch) => player.branch_comparison_scenarios(*branch),
         };
-        Ok(route::comparison_address(&runs))
+        Ok(payload::comparison_address(&runs, player.lab().compression()))
     }
 }

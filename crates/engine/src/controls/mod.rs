@@ -8,7 +8,6 @@ mod catching_up;
 mod cause_replay;
 mod comparison_target;
 mod disk_actions;
-pub mod embed_command;
 mod handle;
 pub mod host_events;
 pub mod keys;
@@ -20,8 +19,6 @@ mod requesting_client;
 mod runs;
 mod screen_reader;
 pub mod search;
-#[cfg(test)]
-mod tests;
 pub mod text_editing;
 
 pub use comparison_target::ComparisonTarget;
@@ -33,6 +30,7 @@ pub use requesting_client::requesting_client;
 pub use runs::{RunController, SingleRun};
 pub use screen_reader::{describe_current_moment, describe_events_since, describe_pruned_history};
 
+use crate::lab::Lab;
 use crate::player::{Cues, Player, Setup, Side, StopReason, in_slices};
 use crate::scenario::{Scenario, ScenarioError};
 use cause_replay::CauseReplay;
@@ -162,13 +160,13 @@ impl Playback {
     ///
     /// # Errors
     /// Fails if the scenario is invalid for its lab.
-    pub fn open(scenario: &Scenario) -> Result<Self, ScenarioError> {
+    pub fn open(lab: &'static Lab, scenario: &Scenario) -> Result<Self, ScenarioError> {
         let mut scenario = scenario.clone();
         if scenario.shown == When::default() {
-            scenario.shown =
-                Setup::from_scenario(scenario.check()?, &scenario).opening_for_reader(&scenario.inputs);
+            scenario.check(lab)?;
+            scenario.shown = Setup::from_scenario(lab, &scenario).opening_for_reader(&scenario.inputs);
         }
-        let (mut player, faithful) = in_slices(|| Player::from_scenario(&scenario))?;
+        let (mut player, faithful) = in_slices(|| Player::from_scenario(lab, &scenario))?;
         let fell_short = Notice::fell_short(&player, scenario.shown.at);
         // A link doesn't record who changed the network. In the playground, a link with network changes
         // usually comes from a student reloading a failing schedule.
@@ -576,6 +574,7 @@ impl Playback {
     /// Fails if the scenario is invalid for its lab.
     pub fn play_scenario_as_new_branch(
         &mut self,
+        lab: &'static Lab,
         run: &Scenario,
         name: String,
         earliest: When,

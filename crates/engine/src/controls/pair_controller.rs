@@ -3,7 +3,7 @@
 use super::{Msg, Notice, PlayerHandle, RunController};
 use crate::player::{ActOutcome, InputOutcome, PlayerPair, Side, StepSize, StopReason};
 use crate::scenario::pair::restart_both;
-use crate::scenario::route;
+use crate::scenario::payload;
 use netsplit_sim::{Input, Micros, When};
 use netsplit_text::{capital, t, tr};
 
@@ -56,12 +56,12 @@ impl RunController for PlayerPair {
             Msg::NewRun => Some(runs[0].seed.wrapping_add(1)),
             _ => return None,
         };
-        let runs = restart_both(&runs, seed).map_err(|why| why.to_string());
+        let runs = restart_both(self.labs(), &runs, seed).map_err(|why| why.to_string());
         Some(runs.and_then(|runs| self.add_runs(&runs).map_err(|why| why.to_string())))
     }
 
     fn url_fragment(&self) -> String {
-        route::comparison_address(&self.scenarios())
+        payload::comparison_address(&self.scenarios(), self.labs()[0].compression())
     }
 }
 

@@ -2,9 +2,9 @@
 //! the code for pairs isn't loaded for a single run.
 
 use super::{Msg, Notice, PlayerHandle};
-use crate::labs::Settings;
+use crate::lab::Settings;
 use crate::player::{ActOutcome, Player, Setup, Side, StepSize, StopReason};
-use crate::scenario::route;
+use crate::scenario::preset;
 use netsplit_sim::{Input, Micros, TimedInput, When};
 
 /// Controls a single run, or two runs in lockstep. A single run counts as the left side and ignores `side`
@@ -98,7 +98,7 @@ impl RunController for SingleRun {
     }
 
     fn url_fragment(&self) -> String {
-        route::address(&self.0.get().to_scenario())
+        self.0.get().address()
     }
 }
 
@@ -113,15 +113,15 @@ fn requested_run(player: &Player, asked: &Msg) -> Option<(Setup, Vec<TimedInput>
         Msg::RestartWithSeed(seed) => another(settings_for_new_run(player), *seed),
         Msg::RestartWithSetting(key, value) => {
             let mut settings = settings_for_new_run(player);
-            route::set(&mut settings, key, *value);
+            preset::set(&mut settings, key, *value);
             another(settings, setup.seed)
         }
         Msg::Opening => {
-            let scenario = route::from_opening(lab).ok()?;
+            let scenario = preset::from_opening(lab).ok()?;
             Some((Setup::from_scenario(lab, &scenario), scenario.inputs))
         }
         Msg::Scene(id) => {
-            let scenario = route::from_scene(lab, id).or_else(|_| route::from_challenge(lab, id)).ok()?;
+            let scenario = preset::from_scene(lab, id).or_else(|_| preset::from_challenge(lab, id)).ok()?;
             Some((Setup::from_scenario(lab, &scenario), scenario.inputs))
         }
         _ => None,
@@ -136,7 +136,7 @@ fn settings_for_new_run(player: &Player) -> Settings {
     let now = player.current_instant().at;
     for pending in branch.inputs.iter().filter(|input| branch.setup.is_opening && input.when.at > now) {
         if let Input::Set { key, value } = &pending.input {
-            route::set(&mut settings, key, *value);
+            preset::set(&mut settings, key, *value);
         }
     }
     settings
@@ -149,5 +149,5 @@ fn scripted_inputs(player: &Player) -> Vec<TimedInput> {
         return branch.inputs[..goal.given as usize].to_vec();
     }
     let Setup { lab, settings, seed, scene, .. } = &branch.setup;
-    route::script(lab, *scene, settings, *seed)
+    preset::script(lab, *scene, settings, *seed)
 }

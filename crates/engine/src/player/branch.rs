@@ -2,7 +2,7 @@
 
 use super::retention::{DETAILED_EVENTS_MAX, RerecordedTraceSection};
 use super::slices::is_slice_over;
-use crate::labs::{Lab, Settings};
+use crate::lab::{Lab, Settings};
 use crate::scenario::{DryRun, Goal, Scenario, has_reached};
 use netsplit_sim::{RunOutcome, SettingError, Sim, TimedInput, Trace, When};
 use netsplit_text::{t, tr};

@@ -29,7 +29,7 @@ impl Player {
             let world = &*self.current_branch().head;
             let mut violations = world.verdicts().into_iter().filter_map(|verdict| verdict.violation);
             if let Some(violation) = violations.find(|found| found.when.events == event) {
-                chain = (program.causes)(program, world, self.trace(), &violation, most);
+                chain = program.causes(world, self.trace(), &violation, most);
             }
         }
         chain.sort_unstable();

@@ -2,7 +2,7 @@
 
 use super::Player;
 use super::retention::replay_inputs_until;
-use crate::labs::Lab;
+use crate::lab::Lab;
 use crate::scenario::{Scenario, ScenarioError};
 use netsplit_sim::{Micros, PropertyStatus, Sim, When};
 use std::cell::Cell;
@@ -57,7 +57,7 @@ impl EditReplayer {
             None => (current, player.is_playing()),
         };
         let whole = Scenario { shown: When::after_all_events_at(until), ..wanted.clone() };
-        let (mut replayed, _) = Player::from_scenario(&whole.replayed_in(lab))?;
+        let (mut replayed, _) = Player::from_scenario(lab, &whole.replayed_in(lab))?;
         (replayed.pace, replayed.cues, replayed.revision) =
             (player.pace, player.cues, player.revision + replayed.revision);
         replayed.injected_faults = std::mem::take(&mut player.injected_faults);

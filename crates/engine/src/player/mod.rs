@@ -37,7 +37,7 @@ pub use slices::{Arrival, in_slices, is_slice_over, start_slice, stop_slicing};
 pub use stats::RunStats;
 pub use wait::WaitCondition;
 
-use crate::labs::{Lab, RejectedInput};
+use crate::lab::{Lab, RejectedInput};
 use netsplit_sim::{
     Frame, Input, MessageRecord, Micros, NodeId, SettingError, Sim, StoryRecord, TimedInput, Trace, When,
 };

@@ -4,6 +4,7 @@
 //! invalid on one side, that run continues without it, but still forks whenever the other side does.
 
 use super::{ActOutcome, Player, Setup, StepSize, StopReason, describe_input};
+use crate::lab::Lab;
 use crate::scenario::pair::{TranslateError, Translation};
 use crate::scenario::text::InputFormat;
 use crate::scenario::{Scenario, ScenarioError};
@@ -61,8 +62,11 @@ impl PlayerPair {
     ///
     /// # Errors
     /// Fails if a scenario is invalid for its lab.
-    pub fn from_scenarios([left, right]: &[Scenario; 2]) -> Result<(Self, bool), ScenarioError> {
-        let (left, right) = (Player::from_scenario(left)?, Player::from_scenario(right)?);
+    pub fn from_scenarios(
+        labs: [&'static Lab; 2],
+        [left, right]: &[Scenario; 2],
+    ) -> Result<(Self, bool), ScenarioError> {
+        let (left, right) = (Player::from_scenario(labs[0], left)?, Player::from_scenario(labs[1], right)?);
         let faithful = left.1 && right.1;
         let pair = PlayerPair { sides: [left.0, right.0].map(|player| Rc::new(RefCell::new(player))) };
         let at = Side::BOTH.map(|side| pair.player(side).destination().at);
@@ -70,6 +74,11 @@ impl PlayerPair {
             pair.seek_both_to_time(at[0].max(at[1]));
         }
         Ok((pair, faithful))
+    }
+
+    /// Returns the labs of both sides.
+    pub fn labs(&self) -> [&'static Lab; 2] {
+        Side::BOTH.map(|side| self.player(side).lab())
     }
 
     /// Returns a shared handle to one side's player, for display.
@@ -250,7 +259,9 @@ impl PlayerPair {
     /// # Errors
     /// Fails if either scenario is invalid. Both players are then left unchanged.
     pub fn add_runs(&self, runs: &[Scenario; 2]) -> Result<(), ScenarioError> {
-        let labs = [runs[0].check()?, runs[1].check()?];
+        let labs = self.labs();
+        runs[0].check(labs[0])?;
+        runs[1].check(labs[1])?;
         for (side, (run, lab)) in Side::BOTH.into_iter().zip(runs.iter().zip(labs)) {
             self.player_mut(side).add_run(Setup::from_scenario(lab, run), run.inputs.clone())?;
         }

@@ -2,8 +2,8 @@
 //! files.
 
 use super::{Branch, Player, Setup, pace};
-use crate::labs::Settings;
-use crate::scenario::{EVENTS_MAX, Scenario, ScenarioError};
+use crate::lab::{Lab, Settings};
+use crate::scenario::{EVENTS_MAX, Scenario, ScenarioError, payload};
 use netsplit_sim::{Input, Micros, PropertyStatus, Verdict, When};
 
 /// How much of a recording is played before its key moment, in seconds of playback.
@@ -32,6 +32,11 @@ impl Player {
         let here = || self.quick_digest().map(|digest| digest as u32);
         let digest = self.catch_up.as_ref().map_or_else(here, |catch_up| catch_up.digest);
         Scenario { shown: self.destination(), digest, ..self.current_branch().scenario() }
+    }
+
+    /// Returns the URL of the instant shown.
+    pub fn address(&self) -> String {
+        payload::address(&self.to_scenario(), self.lab().compression())
     }
 
     /// Returns the settings in effect at the instant shown.
@@ -69,11 +74,13 @@ impl Player {
     /// Fails if the scenario is invalid for its lab. The player is then left unchanged.
     pub fn play_scenario_as_new_branch(
         &mut self,
+        lab: &'static Lab,
         scenario: &Scenario,
         name: String,
         earliest: When,
     ) -> Result<(), ScenarioError> {
-        let setup = Setup { scene: None, ..Setup::from_scenario(scenario.check()?, scenario) };
+        scenario.check(lab)?;
+        let setup = Setup { scene: None, ..Setup::from_scenario(lab, scenario) };
         self.add_run(setup, scenario.inputs.clone())?;
         // A search that starts mid-run begins with a reseed. Earlier inputs belong to the original run.
         let first = scenario.inputs.iter().rposition(|timed| matches!(timed.input, Input::Reseed(_)));
@@ -115,8 +122,8 @@ impl Player {
     ///
     /// # Errors
     /// Fails if the scenario is invalid for its lab.
-    pub fn from_scenario(scenario: &Scenario) -> Result<(Self, bool), ScenarioError> {
-        let lab = scenario.check()?;
+    pub fn from_scenario(lab: &'static Lab, scenario: &Scenario) -> Result<(Self, bool), ScenarioError> {
+        scenario.check(lab)?;
         let setup = Setup::from_scenario(lab, scenario);
         let begins = || setup.initial_playhead_position(&scenario.inputs);
         let shown = if scenario.shown == When::default() { begins() } else { scenario.shown };

@@ -1,6 +1,6 @@
 //! Validates a run's inputs without simulating the run.
 
-use crate::labs::{Lab, RejectedInput, Settings};
+use crate::lab::{Lab, RejectedInput, Settings};
 use netsplit_sim::{Input, SettingError, Sim};
 
 /// A run in which no time passes. It rejects the same inputs as the real run, in the same order.

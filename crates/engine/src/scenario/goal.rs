@@ -1,7 +1,7 @@
 //! Goals, which define what the user has to achieve in a run and in how many actions.
 
-use super::scenario::{Scenario, ScenarioError};
-use crate::labs::Lab;
+use crate::lab::Lab;
+use crate::scenario::{Scenario, ScenarioError};
 use netsplit_kit::lab::Aim;
 use netsplit_sim::{Sim, When};
 use serde::{Deserialize, Serialize};

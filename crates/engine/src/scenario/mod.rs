@@ -1,17 +1,12 @@
-//! Text formats for scenarios (links, files and routes), for inputs, and for transcripts of runs.
+//! Scenarios, and the text formats for their links, their inputs and the transcripts of their runs.
 
 mod dry_run;
-mod exercise_visit;
-pub mod file;
 mod goal;
-pub mod link;
 mod nearest;
 pub mod pair;
-pub mod playground;
-pub mod print;
-pub mod problems;
+pub mod payload;
+pub mod preset;
 mod role_binding;
-pub mod route;
 #[expect(clippy::module_inception, reason = "the scenario is what this folder is about")]
 mod scenario;
 pub mod text;
@@ -19,7 +14,6 @@ pub mod transcript;
 pub mod verdict;
 
 pub use dry_run::DryRun;
-pub use exercise_visit::{Evidence, ExerciseVisit};
 pub use goal::{CAPTION_MAX, Goal};
 pub use role_binding::RoleBinding;
-pub use scenario::{EVENTS_MAX, INPUTS_MAX, Scenario, ScenarioError, find_lab, has_reached};
+pub use scenario::{EVENTS_MAX, INPUTS_MAX, Scenario, ScenarioError, has_reached};

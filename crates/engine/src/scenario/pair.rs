@@ -1,11 +1,8 @@
 //! Derives the second run of a side-by-side comparison from the first.
 
-use super::dry_run::DryRun;
-use super::route::{self, RouteError};
-use super::scenario::{Scenario, ScenarioError, find_lab};
 use super::text::{InputFormat, TextError};
-use crate::labs::{Lab, RejectedInput, Settings};
-use netsplit_kit::lab::Comparison;
+use crate::lab::{Lab, RejectedInput, Settings};
+use crate::scenario::{DryRun, Scenario, ScenarioError, preset};
 use netsplit_sim::{Input, TimedInput, When};
 
 /// An error from translating an input from one run to another.
@@ -65,13 +62,14 @@ impl<'a> Translation<'a> {
     }
 }
 
-/// Derives a matching run in `lab`, with `changes` applied to the settings. The new run starts from time 0
-/// with the same seed and the same inputs at the same times. Also returns the number of inputs that were
-/// dropped because they don't apply to it.
+/// Derives a matching run in `lab` from a run in `here`, with `changes` applied to the settings. The new run
+/// starts from time 0 with the same seed and the same inputs at the same times. Also returns the number of
+/// inputs that were dropped because they don't apply to it.
 ///
 /// # Errors
 /// Fails if either run cannot be built.
 pub fn counterpart(
+    here: &'static Lab,
     run: &Scenario,
     lab: &'static Lab,
     changes: &[(String, i64)],
@@ -79,7 +77,7 @@ pub fn counterpart(
     let changed = |settings: &Settings| {
         let mut settings = known(settings, lab);
         for (key, value) in changes {
-            route::set(&mut settings, key, *value);
+            preset::set(&mut settings, key, *value);
         }
         settings
     };
@@ -96,15 +94,19 @@ pub fn counterpart(
     let asked = inputs.len();
     let scene = run.scene.clone().filter(|_| run.lab == lab.about.id);
     let (lab_id, seed) = (lab.about.id.to_owned(), run.seed);
-    let inputs = fitting(&Scenario { inputs, ..run.clone() }, lab, &settings)?;
+    let inputs = fitting(here, &Scenario { inputs, ..run.clone() }, lab, &settings)?;
     let left_out = asked - inputs.len();
     Ok((Scenario { lab: lab_id, settings, seed, scene, inputs, ..Scenario::default() }, left_out))
 }
 
 /// Returns the inputs of `run` that are valid in `lab` with the given settings, translated and scheduled by
 /// time alone.
-fn fitting(run: &Scenario, lab: &'static Lab, settings: &Settings) -> Result<Vec<TimedInput>, ScenarioError> {
-    let here = find_lab(&run.lab)?;
+fn fitting(
+    here: &'static Lab,
+    run: &Scenario,
+    lab: &'static Lab,
+    settings: &Settings,
+) -> Result<Vec<TimedInput>, ScenarioError> {
     let (world, mut other) = (here.build(&run.settings, run.seed)?, DryRun::new(lab, settings, run.seed)?);
     let nodes = other.world().node_names().to_vec();
     let from = InputFormat { lab: here, nodes: world.node_names() };
@@ -128,6 +130,7 @@ pub fn from_start(run: &Scenario) -> Scenario {
 /// # Errors
 /// Fails if either run cannot be built.
 pub fn restart_both(
+    [left_lab, right_lab]: [&'static Lab; 2],
     [left, right]: &[Scenario; 2],
     seed: Option<u64>,
 ) -> Result<[Scenario; 2], ScenarioError> {
@@ -140,20 +143,7 @@ pub fn restart_both(
         }
     };
     let (mut left, mut right) = (start(left), start(right));
-    left.inputs = route::script(find_lab(&left.lab)?, left.scene.as_deref(), &left.settings, left.seed);
-    right.inputs = fitting(&left, find_lab(&right.lab)?, &right.settings)?;
+    left.inputs = preset::script(left_lab, left.scene.as_deref(), &left.settings, left.seed);
+    right.inputs = fitting(left_lab, &left, right_lab, &right.settings)?;
     Ok([left, right])
-}
-
-/// Builds the two runs of a one-click comparison. The comparison's description becomes the left run's
-/// caption.
-///
-/// # Errors
-/// Fails if the scene or the second lab doesn't exist.
-pub fn of_comparison(lab: &'static Lab, comparison: &Comparison) -> Result<[Scenario; 2], RouteError> {
-    let left = route::from_scene(lab, comparison.scene)?;
-    let other = comparison.with.map_or(Ok(lab), find_lab)?;
-    let changes: Settings = comparison.right.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
-    let (right, _) = counterpart(&left, other, &changes)?;
-    Ok([Scenario { caption: comparison.about.to_owned(), ..left }, right])
 }

@@ -2,11 +2,10 @@
 //! a checksum, in base64url. A playground link contains a whole program, so it is compressed.
 
 use super::Goal;
-use super::scenario::Scenario;
-use crate::labs;
+use crate::lab::Compression;
+use crate::scenario::{EVENTS_MAX, Scenario};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use netsplit_playground::ID_PREFIX;
 use netsplit_sim::{Input, Micros, TimedInput, When};
 use netsplit_text::t;
 use serde::{Deserialize, Serialize};
@@ -75,7 +74,7 @@ struct Body {
 }
 
 /// Encodes a scenario as a link payload.
-pub fn encode(scenario: &Scenario) -> String {
+pub fn encode(scenario: &Scenario, compression: Option<Compression>) -> String {
     let mut last = When::default();
     let inputs = scenario.inputs.iter().map(|stamped| {
         let at = stamped.when.at.saturating_sub(last.at);
@@ -97,8 +96,8 @@ pub fn encode(scenario: &Scenario) -> String {
     let mut bytes = vec![if scenario.goal.is_some() { WITH_GOAL } else { PLAIN }];
     bytes.extend(written(&body));
     bytes.extend(scenario.goal.iter().flat_map(written));
-    if let Some(playground) = labs::playground().filter(|_| scenario.lab.starts_with(ID_PREFIX)) {
-        bytes = (playground.compress)(&bytes);
+    if let Some(compression) = compression {
+        bytes = (compression.compress)(&bytes);
         bytes.insert(0, COMPRESSED);
     }
     encode_with_checksum(bytes)
@@ -141,18 +140,14 @@ pub fn decode_checked(payload: &str) -> Result<Vec<u8>, LinkError> {
     Ok(content.to_vec())
 }
 
-/// Decodes a link payload. Use [`Scenario::check`] to validate the resulting scenario. Until the playground
-/// is loaded, a compressed link yields only a lab id that is enough to [load](labs::load) the playground.
+/// Decodes a link payload. Use [`Scenario::check`] to validate the resulting scenario.
 ///
 /// # Errors
 /// Fails if the payload is empty, too long, corrupt or from a newer version.
-pub fn decode(payload: &str) -> Result<Scenario, LinkError> {
+pub fn decode(payload: &str, compression: Option<Compression>) -> Result<Scenario, LinkError> {
     let mut content = decode_checked(payload)?;
     if content[0] == COMPRESSED {
-        let Some(playground) = labs::playground() else {
-            return Ok(Scenario { lab: ID_PREFIX.to_owned(), ..Scenario::default() });
-        };
-        content = (playground.decompress)(&content[1..]);
+        content = (compression.ok_or(LinkError::Damaged)?.decompress)(&content[1..]);
     }
     let Some((version @ (&PLAIN | &WITH_GOAL), body)) = content.split_first() else {
         return Err(LinkError::Damaged);
@@ -182,6 +177,36 @@ pub fn decode(payload: &str) -> Result<Scenario, LinkError> {
         goal,
         is_opening: false,
     })
+}
+
+/// Returns whether a payload is intact and can only be decoded with a [`Compression`].
+pub fn is_compressed(payload: &str) -> bool {
+    decode_checked(payload).is_ok_and(|content| content[0] == COMPRESSED)
+}
+
+/// Returns the URL of the moment that a scenario shows.
+pub fn address(scenario: &Scenario, compression: Option<Compression>) -> String {
+    moment_address(&opening(scenario, compression))
+}
+
+/// Returns the URL that shows two scenarios side by side.
+pub fn comparison_address([left, right]: &[Scenario; 2], compression: Option<Compression>) -> String {
+    format!("#/compare/{}/{}", opening(left, compression), opening(right, compression))
+}
+
+/// Returns the URL for a link payload.
+pub fn moment_address(payload: &str) -> String {
+    format!("#/m/{payload}")
+}
+
+/// Encodes a scenario as a link payload. If too many events precede the moment shown, the link points to the
+/// latest moment that can still be opened.
+fn opening(scenario: &Scenario, compression: Option<Compression>) -> String {
+    if !scenario.is_too_long() {
+        return encode(scenario, compression);
+    }
+    let shown = When { events: EVENTS_MAX, ..scenario.shown };
+    encode(&Scenario { shown, digest: None, ..scenario.clone() }, compression)
 }
 
 /// Computes a 16-bit checksum to detect mistyped or truncated links.

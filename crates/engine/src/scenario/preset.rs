@@ -1,8 +1,7 @@
-//! Builds the scenarios that routes name: a lab's opening, its scenes and its challenges.
+//! Builds the scenarios that come with a lab: its opening, its scenes and its challenges.
 
-use super::{RouteError, short};
-use crate::labs::{Lab, Settings};
-use crate::scenario::{Goal, RoleBinding, Scenario};
+use crate::lab::{Lab, Settings};
+use crate::scenario::{Goal, RoleBinding, Scenario, ScenarioError};
 use netsplit_sim::{Input, Micros, TimedInput, When};
 
 /// The seed used when a URL doesn't give one. It was chosen because the first minute of its run makes a good
@@ -10,7 +9,7 @@ use netsplit_sim::{Input, Micros, TimedInput, When};
 pub const DEFAULT_SEED: u64 = 1;
 
 /// Returns a scenario with the lab's default settings, the default seed and no inputs.
-pub(super) fn fresh(lab: &Lab) -> Scenario {
+pub fn fresh(lab: &Lab) -> Scenario {
     Scenario { lab: lab.about.id.to_owned(), seed: DEFAULT_SEED, ..Scenario::default() }
 }
 
@@ -18,20 +17,23 @@ pub(super) fn fresh(lab: &Lab) -> Scenario {
 ///
 /// # Errors
 /// Fails if the lab has no such scene.
-pub fn from_scene(lab: &Lab, id: &str) -> Result<Scenario, RouteError> {
-    let scene = lab.scene(id).ok_or_else(|| {
-        let known = lab.about.scenes.iter().map(|scene| scene.id).collect::<Vec<_>>().join(", ");
-        RouteError::Scene(short(id), known)
-    })?;
+pub fn from_scene(lab: &Lab, id: &str) -> Result<Scenario, ScenarioError> {
+    let scene = lab.scene(id).ok_or_else(|| unknown_scene(lab, id))?;
     let run = (scene.settings, scene.seed, scene.script);
     Ok(scripted(lab, scene.id, run))
+}
+
+/// Returns the error for a scene that `lab` doesn't have.
+pub fn unknown_scene(lab: &Lab, id: &str) -> ScenarioError {
+    let known = lab.about.scenes.iter().map(|scene| scene.id).collect::<Vec<_>>().join(", ");
+    ScenarioError::Scene(id.chars().take(40).collect(), known)
 }
 
 /// Builds the scenario that a lab opens with when its URL has no parameters.
 ///
 /// # Errors
 /// Fails if the lab's opening scene doesn't exist.
-pub fn from_opening(lab: &Lab) -> Result<Scenario, RouteError> {
+pub fn from_opening(lab: &Lab) -> Result<Scenario, ScenarioError> {
     let Some(id) = lab.about.opening.scene else { return Ok(fresh(lab)) };
     Ok(Scenario { is_opening: true, ..from_scene(lab, id)? })
 }
@@ -62,10 +64,10 @@ fn timed(script: Vec<(Micros, Input)>) -> Vec<TimedInput> {
 ///
 /// # Errors
 /// Fails if the lab has no such challenge.
-pub fn from_challenge(lab: &Lab, id: &str) -> Result<Scenario, RouteError> {
+pub fn from_challenge(lab: &Lab, id: &str) -> Result<Scenario, ScenarioError> {
     let challenge = lab.challenge(id).ok_or_else(|| {
         let known = lab.about.challenges.iter().map(|challenge| challenge.id).collect::<Vec<_>>().join(", ");
-        RouteError::Challenge(short(id), known)
+        ScenarioError::Challenge(id.chars().take(40).collect(), known)
     })?;
     let run = (challenge.settings, challenge.seed, challenge.script);
     let mut scenario = scripted(lab, challenge.id, run);

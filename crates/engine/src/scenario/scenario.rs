@@ -1,8 +1,8 @@
 //! Scenarios: everything needed to reproduce a run, plus the instant to show.
 
-use super::dry_run::DryRun;
 use super::goal::{CAPTION_MAX, Goal, PAR_MAX};
-use crate::labs::{self, Lab, RejectedInput, Settings};
+use crate::lab::{Lab, RejectedInput, Settings};
+use crate::scenario::DryRun;
 use netsplit_sim::{Input, RunOutcome, SettingError, Sim, TimedInput, Trace, When};
 use netsplit_text::{t, tn};
 
@@ -47,6 +47,15 @@ pub enum ScenarioError {
     /// The lab doesn't exist.
     #[error("{}", t!("there is no lab called `{id}`. Available labs: {known}", id = .0, known = .1))]
     NoLab(String, String),
+    /// The lab has no such scene.
+    #[error("{}", t!("this lab has no scenario `{id}`. Available scenarios: {known}", id = .0, known = .1))]
+    Scene(String, String),
+    /// The lab has no such challenge.
+    #[error(
+        "{}",
+        t!("this lab has no challenge `{id}`. Available challenges: {known}", id = .0, known = .1)
+    )]
+    Challenge(String, String),
     /// A setting is invalid.
     #[error("{}", t!("a setting is wrong: {why}", why = .0))]
     Setting(#[from] SettingError),
@@ -126,7 +135,7 @@ impl Scenario {
         let mut settings = self.settings.clone();
         for stamped in self.inputs.iter().take_while(|stamped| stamped.when <= when) {
             if let Input::Set { key, value } = &stamped.input {
-                super::route::set(&mut settings, key, *value);
+                crate::scenario::preset::set(&mut settings, key, *value);
             }
         }
         settings
@@ -186,12 +195,11 @@ impl Scenario {
         self.shown.events > EVENTS_MAX && self.shown.events != u64::MAX
     }
 
-    /// Validates the scenario and returns its lab.
+    /// Checks that the scenario can be played in `lab`.
     ///
     /// # Errors
-    /// Fails if the lab doesn't exist, a limit is exceeded, or a setting, an input or the goal is invalid.
-    pub fn check(&self) -> Result<&'static Lab, ScenarioError> {
-        let lab = find_lab(&self.lab)?;
+    /// Fails if a limit is exceeded, or a setting, an input or the goal is invalid.
+    pub fn check(&self, lab: &'static Lab) -> Result<(), ScenarioError> {
         if self.inputs.len() > INPUTS_MAX {
             return Err(ScenarioError::Inputs(self.inputs.len()));
         }
@@ -203,7 +211,7 @@ impl Scenario {
         for (number, stamped) in self.inputs.iter().enumerate() {
             run.input(&stamped.input).map_err(|why| ScenarioError::Input(number + 1, why))?;
         }
-        Ok(lab)
+        Ok(())
     }
 }
 
@@ -213,15 +221,4 @@ pub fn has_reached(world: &mut dyn Sim, when: When) -> bool {
     let here = world.when();
     here.at >= when.at
         && (here.events >= when.events || world.next_event_time().is_none_or(|due| due > when.at))
-}
-
-/// Looks up a lab by id.
-///
-/// # Errors
-/// Fails if there is no such lab. The error lists the available labs.
-pub fn find_lab(id: &str) -> Result<&'static Lab, ScenarioError> {
-    labs::find(id).ok_or_else(|| {
-        let known = labs::cards().map(|card| card.id).collect::<Vec<_>>().join(", ");
-        ScenarioError::NoLab(id.chars().take(40).collect(), known)
-    })
 }

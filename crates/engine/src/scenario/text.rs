@@ -10,7 +10,7 @@
 //! `byzantine n1 silent` (one of the lab's Byzantine faults) · `honest n1` · `reseed 7`
 
 use super::nearest::nearest;
-use crate::labs::Lab;
+use crate::lab::Lab;
 use netsplit_sim::{
     CommandCall, DELAY_MAX, DelayDistribution, DelayRule, Input, MS, MessageId, Micros, NodeId, NodeSet,
     SettingError, format_decimal,
@@ -49,7 +49,7 @@ pub enum TextError {
 }
 
 /// The keywords that can start a line. A line can also start with a node's name, followed by a command.
-const ACTIONS: &[&str] = &[
+pub const ACTIONS: &[&str] = &[
     "kill",
     "restart",
     "pause",
@@ -391,55 +391,4 @@ fn ms(line: &str, text: &str, form: &'static str) -> Result<Micros, TextError> {
     let rest: Micros = number(line, &format!("{rest:0<3}"), form)?;
     let time = whole.checked_mul(MS).and_then(|whole| whole.checked_add(rest));
     time.filter(|time| *time <= DELAY_MAX).ok_or_else(wrong)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_input_can_be_written_and_read() {
-        let nodes = ["n1", "n2", "n3", "c1"].map(str::to_owned);
-        let names = InputFormat { lab: crate::labs::all()[0], nodes: &nodes };
-        for line in include_str!("../../../../tests/fuzz/lines.txt").lines() {
-            assert_eq!(names.parse(line).map(|input| names.print(&input)), Ok(line.to_owned()));
-        }
-        let first =
-            |line: &'static str| line.split(' ').next().filter(|word| !nodes.iter().any(|name| name == word));
-        let mut actions: Vec<&str> =
-            include_str!("../../../../tests/fuzz/lines.txt").lines().filter_map(first).collect();
-        actions.push("byzantine"); // Only where nodes lie.
-        actions.sort_unstable();
-        actions.dedup();
-        let mut known = ACTIONS.to_vec();
-        known.sort_unstable();
-        assert_eq!(actions, known, "what can be read is what is offered");
-        let command = "`c1 write to=n3 key=x value=5`";
-        for (line, found, remedy) in [
-            ("kill n9", "`n9`", "n1, n2, n3, c1"),
-            ("n9 write key=x", "`n9`", "n1, n2, n3, c1"),
-            ("heel", "`heel`", "`heal`"),
-            ("", "empty", "`kill n1`"),
-            ("drop n1", "`n1`", "`n1>n2#5`"),
-            ("set loss", "`set loss`", "`set loss 2.5`"),
-            ("byzantine n1 silent", "`byzantine n1 silent`", "Available faults: none"),
-            ("set loss 200", "`loss` is 200%", "0 to 100%"),
-            ("n1", "`n1`", command),
-            ("c1 write value=\"open", "`c1 write value=\"open`", command),
-        ] {
-            let why = names.parse(line).unwrap_err().to_string();
-            assert!(why.contains(found) && why.contains(remedy), "{line}: {why}");
-        }
-    }
-
-    #[test]
-    fn byzantine_faults_are_parsed_by_the_names_that_the_lab_gives_them() {
-        let nodes = ["r0", "r1"].map(str::to_owned);
-        let names = InputFormat { lab: crate::labs::find("pbft").expect("its replicas lie"), nodes: &nodes };
-        for line in ["byzantine r1 two-faced", "honest r1"] {
-            assert_eq!(names.parse(line).map(|input| names.print(&input)), Ok(line.to_owned()));
-        }
-        let why = names.parse("byzantine r1 rude").unwrap_err().to_string();
-        assert!(why.contains("silent, two-faced, other-digest"), "it names the ways: {why}");
-    }
 }

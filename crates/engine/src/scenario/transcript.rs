@@ -2,7 +2,7 @@
 
 use super::text::InputFormat;
 use super::verdict::{describe_causes, describe_missed_deadline};
-use crate::labs::Lab;
+use crate::lab::Lab;
 use netsplit_sim::{
     DeliveryStatus, EventKind, EventRecord, FormattedMs, LossReason, MessageRecord, Micros, PropertyStatus,
     Sim, StoryRecord, Trace, Verdict,

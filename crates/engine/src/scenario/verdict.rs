@@ -1,6 +1,6 @@
 //! The sentences that explain a violated property, on the page and on the command line.
 
-use crate::labs::Lab;
+use crate::lab::Lab;
 use netsplit_sim::{Cause, FormattedMs, Verdict};
 use netsplit_text::{t, tr};
 

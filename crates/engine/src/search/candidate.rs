@@ -1,8 +1,8 @@
 //! A candidate run for the search, made up of its starting point and timed inputs, and any violation that it
 //! causes.
 
-use crate::labs::{Lab, Settings};
-use crate::scenario::{Scenario, link};
+use crate::lab::{Lab, Settings};
+use crate::scenario::{Scenario, payload};
 use netsplit_sim::{
     FormattedMs, Input, Micros, PropertyKind, PropertyStatus, RunOutcome, Sim, TimedInput, Verdict, When,
 };
@@ -247,7 +247,8 @@ impl SearchBase {
 
     /// Recovers a trial from its [link](Self::link).
     pub fn candidate(&self, link: &str, length: Micros) -> Option<Candidate> {
-        let Scenario { settings, mut seed, inputs, .. } = link::decode(link).ok()?;
+        let Scenario { settings, mut seed, inputs, .. } =
+            payload::decode(link, self.lab.compression()).ok()?;
         let mut inputs = inputs.into_iter();
         if let Some(moment) = &self.moment {
             let Input::Reseed(own) = inputs.nth(moment.inputs.len())?.input else { return None };
@@ -283,6 +284,6 @@ impl SearchBase {
             scenario.inputs.push(reseed);
         }
         scenario.inputs.extend(inputs);
-        link::encode(&scenario)
+        payload::encode(&scenario, self.lab.compression())
     }
 }

@@ -7,10 +7,9 @@
 use super::candidate::{Candidate, Moment, Outcome, SearchBase};
 use super::family::{FAMILIES, Family, family_of, is_blind};
 use super::schedule::Plan;
-use crate::labs::{Lab, Settings};
-use crate::scenario::link::{self, LinkError};
-use crate::scenario::route;
-use crate::scenario::{Scenario, ScenarioError};
+use crate::lab::{Lab, Settings, UserProgram};
+use crate::scenario::payload::{self, LinkError};
+use crate::scenario::{Scenario, ScenarioError, preset};
 use netsplit_kit::lab::{Faults, Prologue};
 use netsplit_sim::{Input, Micros, NodeId, Probability, RandomStream, Sim};
 use serde::{Deserialize, Serialize};
@@ -107,10 +106,10 @@ impl Search {
     ///
     /// # Errors
     /// Fails if the query's run cannot be decoded or played.
-    pub fn new(question: &SearchQuestion) -> Result<Self, SearchError> {
-        let mut scenario = link::decode(&question.run)?;
-        let lab = scenario.check()?;
-        if let Some(error) = lab.program().and_then(|program| program.load_error.as_ref()) {
+    pub fn new(lab: &'static Lab, question: &SearchQuestion) -> Result<Self, SearchError> {
+        let mut scenario = payload::decode(&question.run, lab.compression())?;
+        scenario.check(lab)?;
+        if let Some(error) = lab.program().and_then(UserProgram::load_error) {
             return Err(SearchError::Program(error.plain_text(&[])));
         }
         if !question.from_shown {
@@ -280,7 +279,9 @@ impl Search {
         let late =
             |faults| Plan { faults: Faults { network: false, ..faults }, gap: 2 * gap, ..plan.clone() };
         let inputs = match (self.lab().program(), number % 8) {
-            (Some(program), 1) if all.network => late(calm).draw_slow_kinds(&program.handler_names, &mut rng),
+            (Some(program), 1) if all.network => {
+                late(calm).draw_slow_kinds(program.handler_names(), &mut rng)
+            }
             (Some(_), 2) if all.network => late(calm).draw_stragglers(&mut rng),
             (Some(_), 6) if all.network => late(faults).draw_stragglers(&mut rng),
             (Some(_), 3 | 7) => plan.draw_lasting_fault(&mut rng),
@@ -359,7 +360,7 @@ fn assumed(scenario: &Scenario, lab: &Lab) -> Settings {
     for (_, settings) in required.filter(|(rule, _)| is_off(&scenario.settings, lab, rule)) {
         let mut more = assumed.clone();
         for (key, value) in unset(&scenario.settings, settings) {
-            route::set(&mut more, &key, value);
+            preset::set(&mut more, &key, value);
         }
         if lab.build(&[&scenario.settings[..], &more].concat(), scenario.seed).is_ok() {
             assumed = more;

@@ -5,8 +5,7 @@
 use super::explorer::{Failure, Search, SearchError, SearchQuestion};
 use super::family::Shard;
 use super::shrink::Shrinker;
-use crate::lazy::{Lazy, lazy};
-use crate::scenario::link;
+use crate::lab::Lab;
 use serde::{Deserialize, Serialize};
 
 /// A search or shrinking task that can be sent to a worker.
@@ -33,11 +32,10 @@ pub enum Job {
 }
 
 impl Job {
-    /// Returns the id of the lab that must be loaded before the job starts, or `None` if the job's run can't
-    /// be decoded.
-    pub fn lab(&self) -> Option<String> {
+    /// Returns the search that the job belongs to.
+    pub fn question(&self) -> &SearchQuestion {
         let (Job::Search { question, .. } | Job::Shrink { question, .. }) = self;
-        Some(link::decode(&question.run).ok()?.lab)
+        question
     }
 }
 
@@ -89,18 +87,24 @@ trait Task {
     fn reply(&self) -> JobProgress;
 }
 
-/// The lazily loaded function that starts a job.
-pub static BEGIN: Lazy<fn(Job) -> RunningJob> = lazy!(search: fn(Job) -> RunningJob = RunningJob::new);
-
+/// A job that has been started.
 pub struct RunningJob {
     task: Box<dyn Task>,
     over: bool,
 }
 
 impl RunningJob {
-    fn new(job: Job) -> Self {
-        let task = begin(job).unwrap_or_else(|why| Box::new(Refusal(why.to_string())));
-        RunningJob { task, over: false }
+    /// Starts a job in `lab`.
+    ///
+    /// # Errors
+    /// Fails if the job's run cannot be decoded or played.
+    pub fn new(lab: &'static Lab, job: Job) -> Result<Self, SearchError> {
+        Ok(RunningJob { task: begin(lab, job)?, over: false })
+    }
+
+    /// Returns a job that only reports why it can't be run.
+    pub fn refused(why: &SearchError) -> Self {
+        RunningJob { task: Box::new(Refusal(why.to_string())), over: false }
     }
 
     /// Runs steps until the job finishes or `enough` returns `true`. `enough` is called after every step.
@@ -115,14 +119,14 @@ impl RunningJob {
     }
 }
 
-fn begin(job: Job) -> Result<Box<dyn Task>, SearchError> {
+fn begin(lab: &'static Lab, job: Job) -> Result<Box<dyn Task>, SearchError> {
     Ok(match job {
         Job::Search { question, shard, of, runs } => {
-            let search = Search::new(&question)?;
+            let search = Search::new(lab, &question)?;
             let tried = SearchProgress { assumed: search.assumed().clone(), ..SearchProgress::default() };
             Box::new(Part { search, shard: Shard { index: shard, of: of.max(1) }, runs, tried })
         }
-        Job::Shrink { question, failure } => Box::new(Shrinker::new(&Search::new(&question)?, &failure)),
+        Job::Shrink { question, failure } => Box::new(Shrinker::new(&Search::new(lab, &question)?, &failure)),
     })
 }
 

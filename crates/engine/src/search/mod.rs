@@ -11,5 +11,5 @@ pub mod shrink;
 
 pub use explorer::{Attempt, Failure, Search, SearchError, SearchQuestion};
 pub use family::Shard;
-pub use job::{BEGIN, Job, JobProgress, JobUpdate, RunningJob, SearchProgress};
+pub use job::{Job, JobProgress, JobUpdate, RunningJob, SearchProgress};
 pub use shrink::Shrinker;

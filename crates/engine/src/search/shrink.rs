@@ -275,7 +275,7 @@ impl Shrinker {
         });
         let Some((key, value)) = smaller.nth(number) else { return Next::End };
         let mut trial = self.best.clone();
-        crate::scenario::route::set(&mut trial.settings, key, value);
+        crate::scenario::preset::set(&mut trial.settings, key, value);
         self.recast(trial).into()
     }
 

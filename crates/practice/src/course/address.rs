@@ -2,7 +2,8 @@
 
 use super::{Course, SHIPPED, Shipped};
 use crate::plan::excerpt;
-use netsplit_core::scenario::{link, route};
+use netsplit_catalogue::route;
+use netsplit_engine::scenario::payload;
 use netsplit_text::t;
 
 /// The first byte of a link's payload. The rest is the course's file.
@@ -72,7 +73,7 @@ fn named(name: &str) -> Result<Source, String> {
             t!("there is no course called `{name}`. Available courses: {known}", name, known)
         });
     }
-    let bytes = link::decode_checked(name).map_err(|why| why.to_string())?;
+    let bytes = payload::decode_checked(name).map_err(|why| why.to_string())?;
     Ok(Source::Link(String::from_utf8_lossy(&bytes[1..]).into_owned()))
 }
 
@@ -88,6 +89,6 @@ impl Course {
     }
 
     fn payload(&self) -> String {
-        link::encode_with_checksum([&[FORMAT], self.to_string().as_bytes()].concat())
+        payload::encode_with_checksum([&[FORMAT], self.to_string().as_bytes()].concat())
     }
 }

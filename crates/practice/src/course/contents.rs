@@ -3,8 +3,8 @@
 use super::{Activity, Entry, Week, is_challenge};
 use crate::plan::{self, excerpt};
 use crate::{DEFAULT_LEVEL, Level, kinds};
-use netsplit_core::labs::{self, ChallengeCard};
-use netsplit_core::lesson;
+use netsplit_catalogue::labs::{self, ChallengeCard};
+use netsplit_catalogue::lessons;
 use netsplit_lesson_format::Heading;
 use netsplit_text::{t, tr};
 
@@ -19,7 +19,7 @@ pub struct Contents {
 
 impl Contents {
     pub fn load() -> Self {
-        Contents { lessons: lesson::contents(), challenges: labs::challenges() }
+        Contents { lessons: lessons::contents(), challenges: labs::challenges() }
     }
 
     /// Returns every entry that an activity can have.

@@ -13,7 +13,7 @@ pub use shipped::{SHIPPED, Shipped};
 
 use crate::homework::CHALLENGES_MAX;
 use crate::{DEFAULT_LEVEL, Level};
-use netsplit_core::scenario::route::chapter_address;
+use netsplit_catalogue::route::chapter_address;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
 /// The maximum number of weeks in a course.

@@ -3,8 +3,8 @@
 use super::STYLES;
 use super::sheet::sheets_view;
 use super::wording::Sheets;
-use crate::export::escaped;
-use netsplit_practice::Exam;
+use crate::Exam;
+use netsplit_draw::export::escaped;
 use yew::Html;
 use yew::virtual_dom::VNode;
 

@@ -2,9 +2,9 @@
 
 use super::figure::svg;
 use super::wording::blanks;
-use netsplit_practice::figure::Cell;
-use netsplit_practice::plan::Plan;
-use netsplit_practice::{Address, Drag, Exam, Figure, Form, Part, Points, Problem};
+use crate::figure::Cell;
+use crate::plan::Plan;
+use crate::{Address, Drag, Exam, Figure, Form, Part, Points, Problem};
 use serde_json::{Value, json};
 
 /// Serialises the questions and solutions of every variant. `site` is Netsplit's URL, used for links.

@@ -5,9 +5,9 @@ use super::wording::{
     Sheets, alternatives, blanks, boxes, instruction, named_options, part_letter, places, problem_name,
     total, variant_name, written,
 };
+use crate::figure::{Cell, Table};
+use crate::{Address, Exam, Figure, Form, Level, Part, Points, Problem};
 use base64::{Engine, engine::general_purpose::STANDARD};
-use netsplit_practice::figure::{Cell, Table};
-use netsplit_practice::{Address, Exam, Figure, Form, Level, Part, Points, Problem};
 use netsplit_text::t;
 
 /// A Markdown document under construction. Pictures are embedded at the end, so that they don't get in the

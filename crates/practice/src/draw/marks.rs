@@ -1,7 +1,7 @@
 //! Wording shared by the marking page and `netsplit mark`.
 
 use super::wording::part_letter;
-use netsplit_practice::homework::{CommonMistake, Homework};
+use crate::homework::{CommonMistake, Homework};
 use netsplit_text::t;
 
 /// Names the part that students missed, such as `2. Consistent hashing (b)`.

@@ -5,8 +5,8 @@ use super::wording::{
     Sheets, alternatives, blanks, boxes, instruction, named_options, part_letter, places, problem_name,
     total, variant_name, written,
 };
-use crate::class::class;
-use netsplit_practice::{Address, Exam, Form, Level, Part, Points, Problem};
+use crate::{Address, Exam, Form, Level, Part, Points, Problem};
+use netsplit_draw::class::class;
 use netsplit_text::t;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! Wording shared by all the exam formats.
 
-use netsplit_practice::{Answer, Drag, Form, Handle, Level, Part, Points, Problem};
+use crate::{Answer, Drag, Form, Handle, Level, Part, Points, Problem};
 use netsplit_text::t;
 
 /// A kind of exam sheet.

@@ -6,8 +6,8 @@ use super::{Homework, printable};
 use crate::Address;
 use crate::address::{Query, joined};
 use crate::plan::{self, PlanError, TITLE_MAX};
-use netsplit_core::labs;
-use netsplit_core::scenario::route::DEFAULT_SEED;
+use netsplit_catalogue::labs;
+use netsplit_engine::scenario::preset::DEFAULT_SEED;
 use netsplit_text::t;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 

@@ -5,9 +5,11 @@ use super::hash;
 use crate::Claim;
 use crate::plan::{self, POINTS};
 use crate::replay::{RunError, replay};
-use netsplit_core::labs::{self, Lab};
-use netsplit_core::scenario::route::{self, RouteError};
-use netsplit_core::scenario::{Scenario, ScenarioError, link};
+use netsplit_catalogue::labs;
+use netsplit_catalogue::route::{self, RouteError};
+use netsplit_catalogue::scenario::link;
+use netsplit_engine::lab::Lab;
+use netsplit_engine::scenario::{Scenario, ScenarioError, preset};
 use netsplit_kit::lab::Challenge;
 use netsplit_sim::Input;
 use std::fmt;
@@ -41,7 +43,7 @@ impl ChallengeItem {
             let known = crate::address::joined(labs::cards().map(|card| card.id)).replace(',', ", ");
             refuse(ScenarioError::NoLab(plan::excerpt(lab), known).into())
         })?;
-        route::from_challenge(lab, id).map_err(refuse)?;
+        preset::from_challenge(lab, id).map_err(refuse)?;
         let challenge = lab.challenge(id).expect("the challenge has just been opened");
         let points = points.map(|points| plan::parse_number("points", points, POINTS)).transpose()?;
         Ok(ChallengeItem { lab, challenge, points })
@@ -63,7 +65,7 @@ impl ChallengeItem {
     }
 
     fn start(&self) -> Scenario {
-        route::from_challenge(self.lab, self.challenge.id).expect("the challenge belongs to the lab")
+        preset::from_challenge(self.lab, self.challenge.id).expect("the challenge belongs to the lab")
     }
 
     /// Hashes the challenge's start and aim. The par is left out, because the marks don't depend on it.

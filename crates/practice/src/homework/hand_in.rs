@@ -5,7 +5,7 @@ use super::{Homework, printable};
 use crate::Answer;
 use crate::plan::TITLE_MAX;
 use miniz_oxide::{deflate, inflate};
-use netsplit_core::scenario::link::{self, LinkError};
+use netsplit_engine::scenario::payload::{self, LinkError};
 use netsplit_text::t;
 use serde::{Deserialize, Serialize};
 
@@ -106,7 +106,7 @@ impl HandIn {
         let json = serde_json::to_vec(self).expect("a hand-in is plain data");
         let mut bytes = vec![FORMAT];
         bytes.extend(deflate::compress_to_vec(&json, 6));
-        format!("{PREFIX}{}", link::encode_with_checksum(bytes))
+        format!("{PREFIX}{}", payload::encode_with_checksum(bytes))
     }
 
     /// Returns the code of each hand-in in a text, such as an email or a web page.
@@ -124,7 +124,7 @@ impl HandIn {
     }
 
     pub(super) fn decode(code: &str) -> Result<Self, Refusal> {
-        match link::decode_checked(code).as_deref() {
+        match payload::decode_checked(code).as_deref() {
             Ok([FORMAT, packed @ ..]) => {
                 // Thousands of short codes must not unpack to a megabyte each.
                 let limit = JSON_MAX.min(JSON_MAX / 32 + 32 * packed.len());

@@ -1,7 +1,7 @@
 //! Helpers that play a run step by step, and read back what the lab has reported.
 
 use crate::run::Run;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{DeliveryStatus, Input, MS, MessageId, MessageRecord, Micros, NodeId, StoryRecord, Value};
 

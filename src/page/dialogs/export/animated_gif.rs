@@ -3,11 +3,11 @@
 use super::{ExportStatus, field, saved};
 use crate::platform;
 use gloo_timers::future::TimeoutFuture;
-use netsplit_core::controls::PlayerHandle;
-use netsplit_core::player::start_slice;
 use netsplit_draw::export::{self, Figure, FigureForm, FigureOptions, time};
 use netsplit_draw::film::{Film, SECONDS_MAX, SECONDS_MIN, instants};
 use netsplit_draw::text_export::stem;
+use netsplit_engine::controls::PlayerHandle;
+use netsplit_engine::player::start_slice;
 use netsplit_sim::{Micros, format_decimal};
 use netsplit_text::{marked, t, unmarked};
 use std::cell::Cell;
@@ -175,7 +175,7 @@ async fn render_and_save_gif(
 
 /// Renders and encodes the GIF. Returns `None` if the export was cancelled.
 async fn render_gif(
-    mut player: netsplit_core::player::Player,
+    mut player: netsplit_engine::player::Player,
     plan: Plan,
     stop: &Cell<bool>,
     told: &Callback<Option<(usize, usize)>>,

@@ -3,9 +3,9 @@
 use super::{ExportStatus, saved};
 use crate::page::prose::sentence_with_links_view;
 use crate::platform;
-use netsplit_core::controls::PlayerHandle;
 use netsplit_draw::numbers::thousands;
 use netsplit_draw::text_export;
+use netsplit_engine::controls::PlayerHandle;
 use netsplit_text::t;
 use yew::prelude::*;
 

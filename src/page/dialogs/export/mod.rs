@@ -5,10 +5,10 @@ mod logs;
 
 use crate::platform;
 use logs::log_export_view;
-use netsplit_core::controls::PlayerHandle;
-use netsplit_core::lazy::{Lazy, lazy};
+use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_draw::export::{self, Figure, FigureContent, FigureForm};
 use netsplit_draw::text_export::stem;
+use netsplit_engine::controls::PlayerHandle;
 use netsplit_text::{msg, t, tr};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::platform::spawn_local;

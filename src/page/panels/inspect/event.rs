@@ -2,10 +2,10 @@
 
 use super::event_comparison::comparison_event_picker;
 use super::{missing_selection_view, value};
-use netsplit_core::controls::{Msg, Selection};
-use netsplit_core::player::Player;
 use netsplit_draw::describe;
 use netsplit_draw::numbers::{milliseconds, thousands};
+use netsplit_engine::controls::{Msg, Selection};
+use netsplit_engine::player::Player;
 use netsplit_sim::{EventRecord, Value};
 use netsplit_text::t;
 use yew::prelude::*;

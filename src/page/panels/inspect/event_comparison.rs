@@ -1,10 +1,10 @@
 //! Compares two events and explains whether one happened before the other.
 
 use super::{missing_selection_view, value};
-use netsplit_core::controls::{Msg, Selection};
-use netsplit_core::player::Player;
 use netsplit_draw::describe::{self, name};
 use netsplit_draw::relation::{counts, ordered_yet_concurrent, relation, sign, verdict, word};
+use netsplit_engine::controls::{Msg, Selection};
+use netsplit_engine::player::Player;
 use netsplit_sim::{NodeId, Value};
 use netsplit_text::t;
 use web_sys::HtmlSelectElement;

@@ -2,9 +2,9 @@
 //! flight.
 
 use super::{action_button, fields, missing_selection_view};
-use netsplit_core::controls::{Msg, PlayerHandle};
 use netsplit_draw::describe::{fate, name};
 use netsplit_draw::numbers::{milliseconds, number};
+use netsplit_engine::controls::{Msg, PlayerHandle};
 use netsplit_sim::{Input, MS, MessageId, MessageRecord};
 use netsplit_text::{t, tn};
 use web_sys::HtmlInputElement;

@@ -1,10 +1,10 @@
 //! Details of the selected node: its fields and the actions available on it.
 
 use super::{action_button, fields, missing_selection_view};
-use netsplit_core::controls::{Dialog, Msg, disk_actions};
-use netsplit_core::player::Player;
-use netsplit_core::player::network_links::isolate_node_input;
 use netsplit_draw::describe::{name, node_title};
+use netsplit_engine::controls::{Dialog, Msg, disk_actions};
+use netsplit_engine::player::Player;
+use netsplit_engine::player::network_links::isolate_node_input;
 use netsplit_sim::{CommandCall, CommandIssuer, CommandSpec, Health, Input, NodeFrame, NodeId};
 use netsplit_text::{marked, t, tr};
 use yew::prelude::*;

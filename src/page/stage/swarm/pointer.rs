@@ -1,9 +1,9 @@
 //! Pointer and keyboard handling for the swarm stage.
 
-use netsplit_core::controls::{Msg, Selection, Tool};
 use netsplit_draw::stage::cut::{DrawnCut, Stroke};
 use netsplit_draw::stage::geometry::Point;
 use netsplit_draw::stage::swarm::grid::Grid;
+use netsplit_engine::controls::{Msg, Selection, Tool};
 use netsplit_sim::NodeId;
 use std::rc::Rc;
 use web_sys::Element;

@@ -2,7 +2,7 @@
 //! is violated.
 
 use crate::labs::support::{self, lab, on_all_cores, plan, play_on, play_until, schedules_hold};
-use netsplit_core::search::schedule::Plan;
+use netsplit_engine::search::schedule::Plan;
 use netsplit_kit::lab::Participants;
 use netsplit_sim::{CommandCall, Input, MS, Micros, PropertyKind, PropertyStatus, RandomStream, Sim};
 use std::collections::BTreeSet;

@@ -1,7 +1,7 @@
 //! Tests for the scenes of the Raft lab.
 
 use crate::labs::support::{self, Played, lab, play, run};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_sim::{LogCell, Panel, Trace};
 use std::collections::BTreeSet;
 

@@ -1,7 +1,7 @@
 //! Homework links, and the variants that they lead to.
 
 use super::{WEEK_3, class, homework};
-use netsplit_core::scenario::route::{self, Route};
+use netsplit_catalogue::route::{self, Route};
 use netsplit_practice::homework::{Homework, HomeworkAddress, StudentId, Variant};
 use netsplit_practice::{Attempt, Exam, Task};
 use std::collections::BTreeSet;

@@ -1,15 +1,15 @@
 //! Imaginary students, for the tests and the benchmark.
 
-use netsplit_core::player::Player;
-use netsplit_core::scenario::route;
+use netsplit_catalogue::{resolve, route};
+use netsplit_engine::scenario::preset;
 use netsplit_kit::lab::GOAL_TIMEOUT;
 use netsplit_practice::homework::{ChallengeItem, HandIn, Homework, Marking, StudentId, Variant};
 use netsplit_sim::{Input, Micros};
 
 /// Plays a challenge as a person would, and returns the link that *Share* offers afterwards.
 pub fn shared_run(item: &ChallengeItem, actions: &[(Micros, Input)]) -> String {
-    let start = route::from_challenge(item.lab, item.challenge.id).unwrap();
-    let (mut player, _) = Player::from_scenario(&start).unwrap();
+    let start = preset::from_challenge(item.lab, item.challenge.id).unwrap();
+    let (mut player, _) = resolve::player(&start).unwrap();
     for (at, input) in actions {
         player.seek_time(*at);
         player.act(input).unwrap();

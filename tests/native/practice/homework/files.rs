@@ -3,7 +3,7 @@
 use super::class::{file, hand_in, mark};
 use super::{WEEK_3, homework};
 use miniz_oxide::{deflate, inflate};
-use netsplit_core::languages;
+use netsplit_catalogue::languages;
 use netsplit_practice::homework::{Homework, Refusal, csv, scorm};
 use rawzip::{CompressionMethod, ZipArchive, ZipArchiveWriter};
 use serde_json::{Value, json};

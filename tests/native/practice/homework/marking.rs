@@ -4,8 +4,8 @@ use super::class::{file, hand_in, mark};
 use super::{WEEK_3, homework};
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
 use miniz_oxide::{deflate, inflate};
-use netsplit_core::languages;
-use netsplit_core::scenario::link;
+use netsplit_catalogue::languages;
+use netsplit_engine::scenario::payload;
 use netsplit_practice::homework::{HandIn, Homework, Marking, Outcome, Refusal, csv};
 use netsplit_practice::{Level, kinds};
 use serde_json::{Value, json};
@@ -21,7 +21,7 @@ fn totals(marking: &Marking) -> Vec<String> {
 /// Encodes JSON as a hand-in with a valid checksum, as a dishonest student could.
 fn packed(json: &[u8]) -> Vec<u8> {
     let bytes = [vec![1], deflate::compress_to_vec(json, 6)].concat();
-    format!("hand-in={}", link::encode_with_checksum(bytes)).into_bytes()
+    format!("hand-in={}", payload::encode_with_checksum(bytes)).into_bytes()
 }
 
 fn forged(honest: &HandIn, forge: impl FnOnce(&mut Value)) -> Vec<u8> {
@@ -93,7 +93,7 @@ fn a_bad_file_is_listed_with_its_reason_and_spoils_nothing() {
         (packed(b"[1, 2]"), Refusal::Damaged),
         (packed(&vec![b' '; 2 << 20]), Refusal::Damaged),
         (forged(&good, |json| json["id"] = json!(" ")), Refusal::Damaged),
-        (format!("hand-in={}", link::encode_with_checksum(vec![2, 0])).into_bytes(), Refusal::Newer),
+        (format!("hand-in={}", payload::encode_with_checksum(vec![2, 0])).into_bytes(), Refusal::Newer),
         (from(&homework("kinds=elections:2&seed=7&title=Week%202")), Refusal::Foreign("Week 2".to_owned())),
         (from(&Homework { seed: 8, title: String::new(), ..it.clone() }), Refusal::ForeignUntitled),
         (from(&Homework { is_worksheet: true, ..it.clone() }), Refusal::FromWorksheet),

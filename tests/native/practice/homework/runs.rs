@@ -3,7 +3,8 @@
 use super::class::shared_run;
 use super::homework;
 use crate::labs::support::chosen_labs;
-use netsplit_core::scenario::{Scenario, link, route};
+use netsplit_catalogue::scenario::link;
+use netsplit_engine::scenario::{Scenario, payload, preset};
 use netsplit_kit::lab::Aim;
 use netsplit_kit::script::set;
 use netsplit_practice::RunError;
@@ -16,7 +17,7 @@ fn forged(challenge: &str, forge: impl FnOnce(&mut Scenario)) -> Result<usize, R
     let shared = shared_run(&item, &(item.challenge.solution)());
     let mut run = link::decode(shared.rsplit('/').next().unwrap()).unwrap();
     forge(&mut run);
-    item.check(&route::moment_address(&link::encode(&run)))
+    item.check(&payload::moment_address(&link::encode(&run)))
 }
 
 fn append(run: &mut Scenario, at: u64, input: Input) {
@@ -40,7 +41,7 @@ fn a_run_must_start_from_the_challenge_and_leave_its_settings_alone() {
     let changes: [fn(&mut Scenario); 6] = [
         |run| run.seed += 1,
         |run| run.lab = "zab".to_owned(),
-        |run| route::set(&mut run.settings, "vote_once", 0),
+        |run| preset::set(&mut run.settings, "vote_once", 0),
         |run| run.inputs[0].input = Input::Crash(NodeId(4)),
         |run| run.inputs.clear(),
         |run| append(run, 400 * MS, Input::Reseed(3)),

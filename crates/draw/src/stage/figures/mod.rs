@@ -21,7 +21,7 @@ use super::hash_ring;
 use super::layout::{Extent, Layout};
 use super::route::Route;
 use super::shape::Shapes;
-use netsplit_core::player::Player;
+use netsplit_engine::player::Player;
 use netsplit_sim::{Figure, MessageRecord, Picture};
 use netsplit_text::{t, tr};
 

@@ -7,7 +7,7 @@ use super::marks::{Dot, SwarmNodeLook, groups, swarm_messages};
 use super::outline::{self, Pen, is_solid, outline, sign};
 use crate::numbers::{number, px};
 use crate::stage::geometry::{Point, path};
-use netsplit_core::player::Player;
+use netsplit_engine::player::Player;
 use netsplit_sim::{Cut, Frame, Health, MessageRole, Tone};
 use yew::prelude::*;
 

@@ -1,9 +1,9 @@
 //! User-facing descriptions of a search and its results.
 
 use super::{FoundFailure, SearchPhase, SearchRequest, SearchState};
-use crate::labs::{self, Lab};
+use crate::lab::Lab;
 use crate::player::describe_input;
-use crate::scenario::{Scenario, link};
+use crate::scenario::{Scenario, payload};
 use crate::search::Failure;
 use netsplit_sim::{
     DelayDistribution, DelayRule, Input, MS, Micros, NetworkConfig, NodeSet, Param, TimedInput,
@@ -20,16 +20,15 @@ pub fn format_approximate_count(count: u64) -> String {
 }
 
 /// Describes the run being searched: its lab, the rules that are off, and the starting time.
-pub fn describe_searched_run(run: &Scenario, wish: &SearchRequest) -> String {
-    let Some(lab) = labs::find(&run.lab) else { return String::new() };
+pub fn describe_searched_run(lab: &Lab, run: &Scenario, wish: &SearchRequest) -> String {
     let off: Vec<String> = rules_off(lab, run).into_iter().map(|rule| t!("“{rule}”", rule)).collect();
     let rules = match &off[..] {
         [] => None,
         [one] => Some(one.clone()),
         [most @ .., last] => Some(t!("{one} and {other}", one = most.join(", "), other = last)),
     };
+    let has_rules = lab.params().any(|param| param.rule);
     let (lab, time) = (tr(lab.about.title), marked(format_decimal((run.shown.at / 1_000) as i64, 3)));
-    let has_rules = labs::find(&run.lab).is_some_and(|lab| lab.params().any(|param| param.rule));
     match (rules, wish.from_shown) {
         (None, false) if !has_rules => t!("{lab}, from the start", lab),
         (None, true) if !has_rules => t!("{lab}, from {time} s", lab, time),
@@ -57,12 +56,12 @@ fn rules_off(lab: &Lab, run: &Scenario) -> Vec<&'static str> {
 /// Lists the settings that the search changed from the original run while finding or shrinking the failing
 /// schedule. Settings in `assumed` are reported separately.
 pub fn describe_changed_settings(
+    lab: &Lab,
     run: &Scenario,
     failure: &Failure,
     assumed: &[(String, i64)],
 ) -> Vec<String> {
-    let Ok(found) = link::decode(&failure.link) else { return Vec::new() };
-    let Some(lab) = labs::find(&found.lab) else { return Vec::new() };
+    let Ok(found) = payload::decode(&failure.link, lab.compression()) else { return Vec::new() };
     let (before, begins) = (run.settings_at(run.shown), |param: &Param| value(&found.settings, param));
     // A search that starts mid-run continues the original run, so the settings are the same.
     let fresh = !found.inputs.iter().any(|stamped| matches!(stamped.input, Input::Reseed(_)));
@@ -101,9 +100,8 @@ pub fn describe_setting_overrides(lab: &Lab, settings: &[(String, i64)]) -> Opti
 }
 
 /// Describes a failing schedule in one sentence.
-pub fn describe_failure(failure: &Failure) -> String {
-    let lab = link::decode(&failure.link).ok().and_then(|run| labs::find(&run.lab));
-    let property = lab.map_or(failure.property.clone(), |lab| lab.property_in_sentence(&failure.property));
+pub fn describe_failure(lab: &Lab, failure: &Failure) -> String {
+    let property = lab.property_in_sentence(&failure.property);
     let what = &failure.text;
     if failure.inputs == 0 {
         return t!("{property} is violated in an undisturbed run: {what}", property, what);
@@ -133,7 +131,7 @@ pub fn describe_nothing_found(search: &SearchState, title: &str, late: bool) -> 
             "No violation in {n} schedules with faults of any kind ({events} events).",
             events,
         )
-    } else if search.searched_scenario().and_then(|run| labs::find(&run.lab)?.program()).is_some() {
+    } else if search.searched_lab().and_then(Lab::program).is_some() {
         tn!(
             runs,
             "No violation in {n} schedule ({events} events). That's a test, not a proof.",
@@ -201,7 +199,9 @@ pub fn screen_reader_text(search: &SearchState, title: &str) -> Option<String> {
                 "Searching up to {n} schedules for a violation."
             ))
         }
-        SearchPhase::Found(it, _) => Some(t!("Found: {what}", what = describe_failure(&it.failure))),
+        SearchPhase::Found(it, _) => {
+            Some(t!("Found: {what}", what = describe_failure(search.searched_lab()?, &it.failure)))
+        }
         SearchPhase::NothingFound { late } => Some(describe_nothing_found(search, title, *late)),
         SearchPhase::Stopped => Some(describe_stopped(search)),
         SearchPhase::Refused(why) => Some(t!("The search can't be started: {why}", why)),
@@ -210,9 +210,8 @@ pub fn screen_reader_text(search: &SearchState, title: &str) -> Option<String> {
 }
 
 /// Returns the time and description of each input in a failing schedule.
-pub fn describe_failure_inputs(failure: &Failure) -> Vec<(Micros, String)> {
-    let Ok(run) = link::decode(&failure.link) else { return Vec::new() };
-    let Some(lab) = labs::find(&run.lab) else { return Vec::new() };
+pub fn describe_failure_inputs(lab: &Lab, failure: &Failure) -> Vec<(Micros, String)> {
+    let Ok(run) = payload::decode(&failure.link, lab.compression()) else { return Vec::new() };
     let Ok(world) = lab.build(&run.settings, run.seed) else { return Vec::new() };
     // Inputs from before the search's starting point aren't part of the schedule.
     let first = run.inputs.len().saturating_sub(failure.inputs as usize);

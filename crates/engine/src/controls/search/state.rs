@@ -2,8 +2,9 @@
 //! controls the workers by following each [`WorkerInstruction`] that is returned.
 
 use super::describe;
+use crate::lab::{Lab, UserProgram};
 use crate::player::Player;
-use crate::scenario::{Scenario, link};
+use crate::scenario::{Scenario, payload};
 use crate::search::{Failure, Job, JobProgress, JobUpdate, SearchProgress, SearchQuestion};
 use netsplit_sim::{Micros, NetworkConfig, When};
 
@@ -136,6 +137,8 @@ pub struct SearchState {
     pub copied: bool,
     /// The question and options that the search was started with.
     begun: Option<(SearchQuestion, SearchRequest)>,
+    /// The lab being searched. The player moves on to another lab when the user edits a program.
+    lab: Option<&'static Lab>,
     parts: Vec<SearchProgress>,
     over: Vec<bool>,
 }
@@ -150,7 +153,7 @@ impl SearchState {
         }
         let mut run = player.scenario_without_injected_faults();
         // An exercise is always marked on the default network.
-        if player.lab().program().is_some_and(|program| program.exercise.is_some()) {
+        if player.lab().program().is_some_and(UserProgram::is_exercise) {
             run.settings = run.settings_at(run.shown);
             run.settings.retain(|(key, _)| !NetworkConfig::has_setting(key));
             run.inputs.clear();
@@ -159,10 +162,15 @@ impl SearchState {
     }
 
     /// Starts a search of `scenario` in `parts` pieces. Returns one job per shard.
-    pub fn start_and_create_jobs(&mut self, scenario: &Scenario, parts: usize) -> Vec<Job> {
+    pub fn start_and_create_jobs(
+        &mut self,
+        lab: &'static Lab,
+        scenario: &Scenario,
+        parts: usize,
+    ) -> Vec<Job> {
         let wish = self.form.clone();
         let question = SearchQuestion {
-            run: link::encode(scenario),
+            run: payload::encode(scenario, lab.compression()),
             from_shown: wish.from_shown,
             any_fault: wish.any_fault,
             seed: wish.seed,
@@ -172,6 +180,7 @@ impl SearchState {
         let jobs = (0..of).map(job).collect();
         self.parts = vec![SearchProgress::default(); parts];
         self.over = vec![false; parts];
+        self.lab = Some(lab);
         self.begun = Some((question, wish));
         (self.phase, self.seconds, self.copied) = (SearchPhase::Searching, 0.0, false);
         jobs
@@ -187,9 +196,14 @@ impl SearchState {
         self.begun.as_ref().map_or(&self.form, |(_, wish)| wish)
     }
 
+    /// Returns the lab being searched.
+    pub fn searched_lab(&self) -> Option<&'static Lab> {
+        self.lab
+    }
+
     /// Returns the run being searched.
     pub fn searched_scenario(&self) -> Option<Scenario> {
-        link::decode(&self.begun.as_ref()?.0.run).ok()
+        payload::decode(&self.begun.as_ref()?.0.run, self.lab?.compression()).ok()
     }
 
     /// Returns the shortest failing schedule found so far.
@@ -238,8 +252,10 @@ impl SearchState {
                 self.conclude()
             }
             (JobProgress::Shrunk { best, first, tried }, SearchPhase::Shrinking(found)) => {
-                if best != found.failure {
-                    found.steps = describe::describe_failure_inputs(&best);
+                if let Some(lab) = self.lab
+                    && best != found.failure
+                {
+                    found.steps = describe::describe_failure_inputs(lab, &best);
                 }
                 (found.failure, found.first, found.tried) = (best, first, tried);
                 if !update.over {
@@ -298,9 +314,11 @@ impl SearchState {
         if !parts().all(|(part, over)| *over || part.next > failure.run) {
             return WorkerInstruction::Continue;
         }
-        let Some((question, _)) = self.begun.clone() else { return WorkerInstruction::Stop };
+        let Some(((question, _), lab)) = self.begun.clone().zip(self.lab) else {
+            return WorkerInstruction::Stop;
+        };
         let job = Job::Shrink { question, failure: failure.clone() };
-        let (first, steps) = (failure.inputs, describe::describe_failure_inputs(&failure));
+        let (first, steps) = (failure.inputs, describe::describe_failure_inputs(lab, &failure));
         self.phase = SearchPhase::Shrinking(FoundFailure { failure, first, tried: 0, steps });
         WorkerInstruction::Shrink(Box::new(job))
     }
@@ -309,138 +327,5 @@ impl SearchState {
     pub fn replay_start_instant(&self) -> When {
         let from_shown = self.request().from_shown;
         self.searched_scenario().filter(|_| from_shown).map_or(When::after_all_events_at(0), |run| run.shown)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::labs;
-    use crate::player::{Player, Setup};
-    use crate::search::{BEGIN, RunningJob};
-
-    /// Returns a run of the first lab with `rule` turned off.
-    fn without(rule: &str) -> Scenario {
-        let settings = vec![(rule.to_owned(), 0)];
-        Scenario { lab: labs::all()[0].about.id.to_owned(), settings, seed: 7, ..Scenario::default() }
-    }
-
-    /// Starts a job. Outside the browser, the search code is always loaded.
-    fn start(job: Job) -> RunningJob {
-        BEGIN.get().expect("what begins jobs is there")(job)
-    }
-
-    /// Runs a search in which each shard takes its turn. The number of steps per turn increases by `haste` from
-    /// one shard to the next. Returns when the search ends or a failure needs shrinking.
-    fn searched(
-        run: &Scenario,
-        wish: SearchRequest,
-        parts: usize,
-        haste: usize,
-    ) -> (SearchState, Option<Job>) {
-        let mut search = SearchState { form: wish, ..SearchState::default() };
-        let mut sessions: Vec<RunningJob> =
-            search.start_and_create_jobs(run, parts).into_iter().map(start).collect();
-        loop {
-            for (part, session) in sessions.iter_mut().enumerate() {
-                let mut steps = 1 + part * haste;
-                let update = session.work(|| {
-                    steps -= 1;
-                    steps == 0
-                });
-                match search.on_worker_update(part, update) {
-                    WorkerInstruction::Continue => {}
-                    WorkerInstruction::Shrink(job) => return (search, Some(*job)),
-                    WorkerInstruction::Stop => return (search, None),
-                }
-            }
-        }
-    }
-
-    fn wish(runs: u64) -> SearchRequest {
-        SearchRequest { runs, ..SearchRequest::default() }
-    }
-
-    #[test]
-    fn the_failure_found_does_not_depend_on_the_number_of_workers() {
-        for rule in ["vote_log_check", "vote_once"] {
-            let find =
-                |parts, haste| searched(&without(rule), wish(2_000), parts, haste).0.found_failure().cloned();
-            let alone = find(1, 0).expect("the absence of the rule shows");
-            for (parts, haste) in [(2, 0), (2, 7), (3, 1), (8, 3)] {
-                assert_eq!(find(parts, haste).as_ref(), Some(&alone), "{parts} parts");
-            }
-        }
-    }
-
-    #[test]
-    fn a_failure_is_shrunk_and_can_be_replayed() {
-        let (mut search, job) = searched(&without("vote_once"), wish(2_000), 2, 0);
-        let mut session = start(job.expect("the absence of the rule shows"));
-        let first = search.found_failure().expect("something was found").first;
-        while search.on_worker_update(0, session.work(|| true)) == WorkerInstruction::Continue {}
-        let SearchPhase::Found(found, true) = &search.phase else { panic!("{:?}", search.phase) };
-        assert!(found.failure.inputs <= first && found.failure.inputs as usize == found.steps.len());
-        let run = link::decode(&found.failure.link).expect("the link can be read");
-        let mut player =
-            Player::new(Setup::new(labs::all()[0], Vec::new(), 7)).expect("the lab's own settings are valid");
-        player
-            .play_scenario_as_new_branch(&run, "Broken".to_owned(), search.replay_start_instant())
-            .expect("the run fits its lab");
-        assert!(player.current_instant() < run.shown && player.current_branch().name == "Broken");
-        assert_eq!(player.recording_end(), run.shown);
-        while player.is_playing() {
-            player.advance_by_real_seconds(0.1);
-        }
-        assert_eq!((player.current_instant(), player.world().violation_count()), (run.shown, 1));
-        assert!(player.undo() && player.branches().len() == 1);
-    }
-
-    #[test]
-    fn a_search_with_all_rules_on_finishes_without_a_failure() {
-        let run = Scenario { settings: Vec::new(), ..without("vote_once") };
-        let (search, job) = searched(&run, wish(50), 3, 1);
-        assert_eq!(
-            (job, search.schedule_and_event_counts().0, &search.phase),
-            (None, 50, &SearchPhase::NothingFound { late: false })
-        );
-        assert_eq!(search.progress_percent(), 100);
-    }
-
-    #[test]
-    fn a_search_stops_at_its_time_limit_or_when_cancelled() {
-        let mut search =
-            SearchState { form: SearchRequest { seconds: 10, ..wish(50) }, ..SearchState::default() };
-        search.start_and_create_jobs(&without("vote_once"), 1);
-        assert_eq!(
-            (search.on_time_passed(5.0), search.progress_percent()),
-            (WorkerInstruction::Continue, 50)
-        );
-        assert_eq!(
-            (search.on_time_passed(10.0), &search.phase),
-            (WorkerInstruction::Stop, &SearchPhase::NothingFound { late: true })
-        );
-        search.start_and_create_jobs(&without("vote_once"), 1);
-        search.cancel();
-        assert_eq!(search.phase, SearchPhase::Stopped);
-        let late = JobUpdate {
-            reply: JobProgress::SearchProgress(SearchProgress { runs: 9, ..SearchProgress::default() }),
-            over: true,
-        };
-        assert_eq!(
-            (search.on_worker_update(0, late), search.phase),
-            (WorkerInstruction::Continue, SearchPhase::Stopped)
-        );
-    }
-
-    #[test]
-    fn a_search_of_an_unknown_lab_is_refused_with_a_reason() {
-        let run = Scenario { lab: "nowhere".to_owned(), ..without("vote_once") };
-        let (search, _) = searched(&run, wish(50), 1, 0);
-        assert!(
-            matches!(&search.phase, SearchPhase::Refused(why) if why.contains("nowhere")),
-            "{:?}",
-            search.phase
-        );
     }
 }

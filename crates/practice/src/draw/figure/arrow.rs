@@ -1,7 +1,7 @@
 //! Straight and curved arrows.
 
 use super::Point;
-use crate::numbers::px;
+use netsplit_draw::numbers::px;
 use yew::prelude::*;
 
 /// The length of an arrowhead, in px.

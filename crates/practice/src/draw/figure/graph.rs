@@ -2,7 +2,7 @@
 
 use super::arrow::Arrow;
 use super::{Marks, Point, disc, on_circle};
-use netsplit_practice::figure::Graph;
+use crate::figure::Graph;
 use yew::prelude::*;
 
 const SIDE: f64 = 200.0;

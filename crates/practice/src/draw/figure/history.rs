@@ -2,9 +2,9 @@
 
 use super::axes::Axes;
 use super::{Marks, Point, label, line};
-use crate::numbers::px;
-use netsplit_practice::Handle;
-use netsplit_practice::figure::{Bar, History};
+use crate::Handle;
+use crate::figure::{Bar, History};
+use netsplit_draw::numbers::px;
 use yew::prelude::*;
 
 /// The smallest tick spacing at which the shortest bar still has room for its label, in px.

@@ -9,10 +9,10 @@ mod ring;
 mod space_time;
 mod table;
 
-use crate::class::class;
-use crate::export::picture;
-use crate::numbers::px;
-use netsplit_practice::{Drag, Figure};
+use crate::{Drag, Figure};
+use netsplit_draw::class::class;
+use netsplit_draw::export::picture;
+use netsplit_draw::numbers::px;
 use yew::prelude::*;
 
 /// The width of a figure on paper and on large screens, in px.

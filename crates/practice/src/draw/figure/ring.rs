@@ -1,8 +1,8 @@
 //! A hash ring, with the nodes drawn outside the circle and the keys inside it.
 
 use super::{Marks, Point, label, line, on_circle};
-use crate::numbers::px;
-use netsplit_practice::figure::Ring;
+use crate::figure::Ring;
+use netsplit_draw::numbers::px;
 use netsplit_text::t;
 use yew::prelude::*;
 

@@ -3,7 +3,7 @@
 use super::arrow::Arrow;
 use super::axes::Axes;
 use super::{Marks, Point, disc, label};
-use netsplit_practice::figure::{Event, SpaceTime};
+use crate::figure::{Event, SpaceTime};
 use yew::prelude::*;
 
 const RADIUS: f64 = 14.0;
@@ -107,8 +107,8 @@ fn notes(event: &Event, is_before: bool, marks: &Marks, axes: &Axes) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::practice::figure::{NARROW, WIDE};
-    use netsplit_practice::{Figure, Level, kinds};
+    use crate::draw::figure::{NARROW, WIDE};
+    use crate::{Figure, Level, kinds};
 
     #[test]
     fn no_arrow_touches_an_event_that_it_only_passes() {

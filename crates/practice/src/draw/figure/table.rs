@@ -1,7 +1,7 @@
 //! A table.
 
 use super::Marks;
-use netsplit_practice::figure::{Cell, Table};
+use crate::figure::{Cell, Table};
 use yew::prelude::*;
 
 /// The number of shading colours in the style sheet.

@@ -4,10 +4,10 @@
 //! numbers always get a field each, and the question says which of the right combinations to give.
 
 use super::{paragraph, patterns};
-use crate::export::escaped;
-use crate::practice::html::markup;
-use crate::practice::wording::{are_numbered, blanks, named_options, places, short_answer};
-use netsplit_practice::{Answer, Form, Level, Part};
+use crate::draw::html::markup;
+use crate::draw::wording::{are_numbered, blanks, named_options, places, short_answer};
+use crate::{Answer, Form, Level, Part};
+use netsplit_draw::export::escaped;
 use netsplit_text::t;
 use yew::html;
 

@@ -7,10 +7,10 @@ mod patterns;
 use super::figure::{Marks, WIDE, figure_view, svg};
 use super::html::markup;
 use super::wording::{part_letter, problem_name, variant_name};
-use crate::export::escaped;
+use crate::{Address, Exam, Figure, Form, Part, Points, Problem};
 use base64::{Engine, engine::general_purpose::STANDARD};
 use fields::Peers;
-use netsplit_practice::{Address, Exam, Figure, Form, Part, Points, Problem};
+use netsplit_draw::export::escaped;
 use netsplit_text::t;
 use yew::html;
 

@@ -4,8 +4,8 @@
 //! the order 3, 1, 2 with any separators. It would also accept 1, 2, 3, 1, 2, 3, which is why patterns that refuse
 //! surplus items come first.
 
-use crate::practice::wording::{are_distinct, are_numbered, short_names};
-use netsplit_practice::{Answer, Form};
+use crate::draw::wording::{are_distinct, are_numbered, short_names};
+use crate::{Answer, Form};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 

@@ -5,7 +5,7 @@ use crate::figure::{Cell, Figure, Table};
 use crate::kinds::logs;
 use crate::kinds::scripted::lose;
 use crate::run::Run;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_kit::script::{cut, kill, run_command};
 use netsplit_sim::{Input, MS, Micros, NodeId, When};
 use netsplit_text::t;

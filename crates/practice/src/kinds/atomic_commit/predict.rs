@@ -5,7 +5,7 @@ use super::rule::{self, Bank, Fate, Protocol, Record, State};
 use crate::kinds::selection::{except, first_mistake, names, select, verdict};
 use crate::words::list;
 use crate::{Form, Part};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_kit::script::restart;
 use netsplit_text::t;
 use std::rc::Rc;

@@ -9,7 +9,7 @@ use crate::kinds::selection::{answer, names};
 use crate::kinds::space_time::vector_text;
 use crate::words::list;
 use crate::{Exercise, Form, Part};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_sim::StoryRecord;
 use netsplit_text::t;
 

@@ -8,7 +8,7 @@ use crate::kinds::scripted::{command, deliver, lines_of};
 use crate::kinds::selection::except;
 use crate::kinds::space_time::vector_text;
 use crate::run::Run;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_sim::{Input, MS, StoryRecord, Value};
 use netsplit_text::t;
 

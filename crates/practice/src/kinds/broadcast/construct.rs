@@ -9,7 +9,7 @@ use crate::kinds::selection::{names, selected};
 use crate::kinds::space_time::vector_text;
 use crate::words::list;
 use crate::{Answer, Exercise, Form, Part};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_text::t;
 
 #[derive(Clone)]

@@ -7,7 +7,7 @@ use crate::dice::Dice;
 use crate::kinds::finding::{Finding, Question};
 use crate::kinds::selection::{names, select};
 use crate::{Exercise, Part};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_text::t;
 
 pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {

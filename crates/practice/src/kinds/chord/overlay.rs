@@ -4,7 +4,7 @@ use super::rule::{BITS, Ring, SIZE, change, entry, first_change, start};
 use crate::kinds::finding::Finding;
 use crate::kinds::scripted::{DELAY, lines};
 use crate::run::Run;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_kit::script::run_command;
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::{Figure, MS, Micros, NodeId, Value};

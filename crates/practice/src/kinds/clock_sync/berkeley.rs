@@ -8,7 +8,7 @@ use crate::kinds::finding::{Finding, Question, boxes};
 use crate::kinds::scripted::{advance_to, command, deliver_next, duration_setting, skew};
 use crate::run::Run;
 use crate::words::list;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_sim::Input;
 use netsplit_text::t;
 

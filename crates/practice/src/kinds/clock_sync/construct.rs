@@ -6,7 +6,7 @@ use crate::kinds::finding::{Extreme, Finding, Question, boxes};
 use crate::kinds::scripted::{command, lines, micros, skew};
 use crate::run::Run;
 use crate::{Exercise, Part};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_sim::{FormattedMs, Value};
 use netsplit_text::t;
 

@@ -8,7 +8,7 @@ use crate::kinds::selection::names;
 use crate::run::Run;
 use crate::words::list;
 use crate::{Exercise, Form, Part};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_sim::{MS, Panel, Value};
 use netsplit_text::t;
 

@@ -5,7 +5,7 @@ use crate::kinds::scripted::{
     advance_to, command, deliver_next, duration_setting, numbers_in, rounded, skew,
 };
 use crate::run::Run;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_sim::{Input, Micros, Value};
 
 const SERVER: usize = 0;

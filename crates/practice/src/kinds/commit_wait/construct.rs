@@ -5,7 +5,7 @@ use crate::Part;
 use crate::dice::Dice;
 use crate::kinds::finding::{Extreme, Finding, Question, boxes};
 use crate::kinds::scripted::{advance_to, command, micros, number, rounded};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_kit::script::kill;
 use netsplit_sim::{FormattedMs, MS};
 use netsplit_text::t;

@@ -6,7 +6,7 @@ use crate::dice::Dice;
 use crate::kinds::finding::{Finding, Question, boxes};
 use crate::kinds::scripted::{number, numbers_in};
 use crate::run::Run;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_sim::{MS, StoryRecord};
 use netsplit_text::t;
 

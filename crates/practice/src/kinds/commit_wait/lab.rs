@@ -3,7 +3,7 @@
 use crate::dice::Dice;
 use crate::kinds::scripted::{advance_to, command, duration_setting, lines, micros};
 use crate::run::Run;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_sim::{Input, MS, StoryRecord};
 
 pub const SHARD_A: usize = 0;

@@ -7,7 +7,7 @@ use crate::kinds::finding::{Finding, Question, boxes};
 use crate::kinds::scripted::{advance_to, command, lines_of, micros, number};
 use crate::kinds::selection::{names, sample, select};
 use crate::run::Run;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, NodeId};
 use netsplit_text::t;
 

@@ -6,7 +6,7 @@ use crate::kinds::logs::history::History;
 use crate::kinds::logs::raft::{MAJORITY, SERVERS, Server};
 use crate::kinds::selection::except;
 use crate::words::list;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_text::t;
 
 #[derive(Clone)]

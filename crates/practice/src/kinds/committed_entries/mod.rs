@@ -10,8 +10,8 @@ use super::logs::raft::{MAJORITY, Server};
 use crate::dice::Dice;
 use crate::{Exercise, Kind, Level};
 use leadership::Leadership;
-use netsplit_core::labs::Lab;
-use netsplit_core::scenario::Evidence;
+use netsplit_catalogue::scenario::Evidence;
+use netsplit_engine::lab::Lab;
 use netsplit_text::{msg, t};
 
 pub static KIND: Kind = Kind {

@@ -5,7 +5,7 @@ use crate::kinds::selection::selected;
 use crate::kinds::space_time::{Diagram, Event, Message, PROCESSES, Played, extra_message};
 use crate::words::list;
 use crate::{Answer, Exercise, Form, Part, Verdict};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_sim::Causality::{After, Before, Concurrent};
 use netsplit_text::t;
 use std::ops::RangeInclusive;

@@ -8,7 +8,7 @@ use super::space_time::{Diagram, Event, Played};
 use crate::dice::Dice;
 use crate::{Exercise, Kind, Level};
 use evidence::Evidence;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_sim::Causality;
 use netsplit_text::{msg, t};
 use relate::Question;
@@ -35,7 +35,7 @@ pub static KIND: Kind = Kind {
         msg!("If a → b, then a has the smaller Lamport timestamp. The converse is false."),
     ],
     labs: &["clocks"],
-    evidence: netsplit_core::scenario::Evidence::Stage,
+    evidence: netsplit_catalogue::scenario::Evidence::Stage,
     lessons: &["before"],
     generate,
 };

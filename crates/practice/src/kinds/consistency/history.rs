@@ -5,7 +5,7 @@ use crate::dice::Dice;
 use crate::figure::{Bar, Figure, History};
 use crate::run::Run;
 use netsplit_checkers::consistency_board::Consistency;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId, NodeSet, Outcome};
 use netsplit_text::t;

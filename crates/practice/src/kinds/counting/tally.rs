@@ -4,7 +4,7 @@ use super::rule::{Case, Protocol};
 use crate::kinds::finding::Finding;
 use crate::kinds::scripted::{DELAY, NEVER, in_lockstep, lines};
 use crate::run::Run;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_kit::script::{kill, run_command};
 use netsplit_sim::{MS, Micros, NodeId, When};
 use std::collections::BTreeMap;

@@ -8,7 +8,7 @@ use crate::kinds::scripted::{lines, number};
 use crate::kinds::selection::names;
 use crate::kinds::space_time::{Diagram, Event, Message};
 use crate::run::Run;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_text::t;
 
 /// The number of events that a cut contains from each bank.

@@ -3,7 +3,7 @@
 use crate::dice::Dice;
 use crate::kinds::scripted::{command, deliver_next};
 use crate::run::Run;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_sim::{Input, MS};
 use netsplit_text::t;
 

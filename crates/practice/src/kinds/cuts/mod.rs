@@ -8,8 +8,8 @@ mod snapshot;
 use crate::dice::Dice;
 use crate::{Exercise, Kind, Level};
 use history::History;
-use netsplit_core::labs::Lab;
-use netsplit_core::scenario::Evidence;
+use netsplit_catalogue::scenario::Evidence;
+use netsplit_engine::lab::Lab;
 use netsplit_text::{msg, t};
 
 pub static KIND: Kind = Kind {

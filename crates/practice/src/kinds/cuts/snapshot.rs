@@ -8,7 +8,7 @@ use crate::kinds::scripted::{command, lines, lines_of, number};
 use crate::kinds::selection::{except, names, select};
 use crate::kinds::space_time::PROCESSES;
 use crate::{Exercise, Form, Part};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_sim::MS;
 use netsplit_text::t;
 

@@ -7,7 +7,7 @@ use crate::kinds::logs::{DELAY, NEVER, position, rows, settle, story, verdict};
 use crate::kinds::selection::names;
 use crate::run::Run;
 use crate::{Figure, Verdict};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_kit::script::{cut, kill, restart, run_command, set};
 use netsplit_sim::{NodeId, Value};
 use netsplit_text::t;

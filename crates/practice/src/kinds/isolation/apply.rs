@@ -4,14 +4,12 @@ use super::levels::{execute, first_blocked};
 use super::programs::any_row;
 use super::sentences::{self, name};
 use crate::dice::Dice;
-use crate::kinds::schedule::Statement::{Commit, Read, Write};
-use crate::kinds::schedule::{
-    Effect, Setup, Statement, Step, Tx, interleave, names, search, table, transactions,
-};
+use crate::kinds::schedule::Statement::{self, Commit, Read, Write};
+use crate::kinds::schedule::{Effect, Setup, Step, Tx, interleave, names, search, table, transactions};
 use crate::kinds::selection::select;
 use crate::words::list;
 use crate::{Answer, Exercise, Form, Part};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_kit::transactions::Level as Isolation;
 use netsplit_text::t;
 use std::rc::Rc;

@@ -12,7 +12,7 @@ use crate::kinds::schedule::{
     table, with_commits,
 };
 use crate::{Answer, Exercise, Verdict};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_kit::transactions::Level as Isolation;
 use netsplit_text::t;
 

@@ -11,7 +11,7 @@ use crate::kinds::schedule::{Effect, Played, Setup, Step, interleave, is_interle
 use crate::kinds::selection::{first_mistake, select};
 use crate::words::list;
 use crate::{Answer, Exercise, Form, Part};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_kit::transactions::Level as Isolation;
 use netsplit_text::t;
 use std::rc::Rc;

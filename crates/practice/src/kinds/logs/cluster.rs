@@ -8,7 +8,7 @@ use crate::kinds::selection::{except, names};
 use crate::run::Run;
 use crate::words::list;
 use crate::{Figure, Verdict};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_kit::script::{cut, heal, kill, restart, run_command};
 use netsplit_sim::{Micros, NodeId, StoryRecord};
 use netsplit_text::t;

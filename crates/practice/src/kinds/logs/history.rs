@@ -4,7 +4,7 @@
 use super::cluster::Cluster;
 use super::raft::{Logs, Server};
 use crate::dice::Dice;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 
 /// The terms so far, and the logs that they are expected to produce.
 #[derive(Default)]

@@ -5,7 +5,7 @@ use super::played::Played;
 use crate::dice::Dice;
 use crate::figure::{Figure, Table};
 use crate::{Answer, Form, Part, Verdict};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_text::t;
 use std::rc::Rc;
 

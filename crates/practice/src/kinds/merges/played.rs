@@ -4,7 +4,7 @@
 use super::history::{Counter, DEVICES, Device, Step, Update};
 use crate::Verdict;
 use crate::run::Run;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_kit::script::{cut, heal, run_command};
 use netsplit_sim::{MS, Micros, NodeId, Value};
 

@@ -7,7 +7,7 @@ use crate::dice::Dice;
 use crate::kinds::selection::select;
 use crate::words::list;
 use crate::{Answer, Form, Part, Verdict};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_text::t;
 use std::rc::Rc;
 

@@ -8,7 +8,7 @@ use crate::figure::{Figure, Table};
 use crate::kinds::selection::{first_mistake, select};
 use crate::words::list;
 use crate::{Answer, Form, Part, Verdict};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_text::t;
 use std::rc::Rc;
 

@@ -8,7 +8,7 @@ use crate::kinds::scripted::{command, lines};
 use crate::kinds::selection::sample;
 use crate::run::Run;
 use crate::words::list;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_sim::{MS, NodeId, Value};
 use netsplit_text::t;
 

@@ -9,8 +9,8 @@ use crate::kinds::scripted::duration_setting;
 use crate::run::Run;
 use crate::{Exercise, Kind, Level};
 use costs::Algorithm;
-use netsplit_core::labs::Lab;
-use netsplit_core::scenario::Evidence;
+use netsplit_catalogue::scenario::Evidence;
+use netsplit_engine::lab::Lab;
 use netsplit_text::{msg, t};
 use requests::Requests;
 

@@ -8,7 +8,7 @@ use crate::figure::Table;
 use crate::kinds::scripted::{command, deliver_next};
 use crate::kinds::selection::except;
 use crate::run::Run;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_sim::{Input, MS};
 use netsplit_text::t;
 

@@ -4,7 +4,7 @@ use super::rule::{Phase, Proposal, Step, VALUES, choice, decision, name};
 use crate::kinds::finding::Finding;
 use crate::kinds::scripted::{DELAY, NEVER, deliver, lines, lines_of};
 use crate::run::Run;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MessageId, MessageRecord, NodeId, StoryRecord, Value};
 use netsplit_text::t;

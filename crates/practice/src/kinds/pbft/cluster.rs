@@ -2,7 +2,7 @@
 
 use crate::kinds::scripted::{DELAY, NEVER, in_lockstep};
 use crate::run::Run;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{DeliveryStatus, Input, NodeId, Tone, When};
 

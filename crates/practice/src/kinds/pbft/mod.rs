@@ -7,8 +7,8 @@ mod view_change;
 
 use crate::dice::Dice;
 use crate::{Exercise, Kind, Level};
-use netsplit_core::labs::Lab;
-use netsplit_core::scenario::Evidence;
+use netsplit_catalogue::scenario::Evidence;
+use netsplit_engine::lab::Lab;
 use netsplit_text::msg;
 
 pub static KIND: Kind = Kind {

@@ -9,7 +9,7 @@ use crate::kinds::finding::{Finding, Question};
 use crate::kinds::scripted::{DELAY, lines_of, lose};
 use crate::kinds::selection::{answer, except, sample};
 use crate::run::Run;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_text::t;
 
 #[derive(Clone)]

@@ -8,7 +8,7 @@ use crate::kinds::selection::{except, sample};
 use crate::run::Run;
 use crate::words::list;
 use crate::{Exercise, Part};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_kit::script::{kill, run_command};
 use netsplit_sim::{Input, NodeId, When};
 use netsplit_text::{t, tn};

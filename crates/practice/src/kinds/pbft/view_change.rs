@@ -10,7 +10,7 @@ use crate::kinds::selection::{answer, except, sample, selected, subsets};
 use crate::run::Run;
 use crate::words::list;
 use crate::{Exercise, Form, Part};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_kit::script::run_command;
 use netsplit_sim::Value;
 use netsplit_text::t;

@@ -5,7 +5,7 @@ use super::rule::{Quorums, Replicas, Situation};
 use crate::Verdict;
 use crate::run::Run;
 use crate::words::list;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_kit::script::{cut, heal, kill, run_command, set};
 use netsplit_sim::{MS, Micros, NodeId, Outcome, Value};
 

@@ -3,7 +3,7 @@
 
 use super::rule::{Key, Point, Ring, SIZE, key_names, name};
 use crate::run::Run;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{MS, Micros, NodeId, Value};
 

@@ -3,7 +3,7 @@
 use super::rule::{Fault, Faults, Outcome, Semantics};
 use crate::kinds::scripted::{DELAY, command, in_lockstep, lines, lose};
 use crate::run::Run;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_kit::script::{kill, restart};
 use netsplit_sim::{MS, Micros, NodeId, When};
 

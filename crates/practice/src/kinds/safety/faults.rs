@@ -2,8 +2,9 @@
 //! that the search observes.
 
 use super::variant::Variant;
-use netsplit_core::scenario::Scenario;
-use netsplit_core::scenario::text::InputFormat;
+use netsplit_catalogue::resolve;
+use netsplit_engine::scenario::Scenario;
+use netsplit_engine::scenario::text::InputFormat;
 use netsplit_kit::lab::{Faults, Participants, SLIGHT_DRIFT};
 use netsplit_sim::{Input, NodeId, Param, TimedInput};
 use netsplit_text::{t, tr};
@@ -59,7 +60,7 @@ impl Variant {
             });
             given.chain(initial).chain(later).try_for_each(|value| self.admit_setting(param, value))?;
         }
-        run.check().map_err(|why| t!("This run can't be played: {why}.", why))?;
+        resolve::check(&run).map_err(|why| t!("This run can't be played: {why}.", why))?;
         self.admit_faults(&run.inputs)
     }
 

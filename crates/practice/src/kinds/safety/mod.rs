@@ -13,8 +13,8 @@ pub use variant::{Truth, Variant};
 
 use crate::dice::Dice;
 use crate::{Exercise, Kind, Level};
-use netsplit_core::labs::Lab;
-use netsplit_core::scenario::Evidence;
+use netsplit_catalogue::scenario::Evidence;
+use netsplit_engine::lab::Lab;
 use netsplit_text::{msg, t, tr};
 
 /// The title that all these kinds share.

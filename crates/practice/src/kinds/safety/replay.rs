@@ -2,7 +2,7 @@
 
 use super::variant::Variant;
 use crate::replay::{EVENTS_MAX, play_bounded};
-use netsplit_core::scenario::Scenario;
+use netsplit_engine::scenario::Scenario;
 use netsplit_sim::{
     EventKind, FormattedMs, MS, Micros, PropertyKind, PropertyStatus, StoryRecord, Trace, When,
 };

@@ -1,8 +1,9 @@
 //! The variants of a lab that an exercise can ask about.
 
 use super::safe_variants::{SAFE_VARIANTS, SafeVariant};
-use netsplit_core::labs::Lab;
-use netsplit_core::scenario::{Scenario, link, route};
+use netsplit_catalogue::scenario::link;
+use netsplit_engine::lab::Lab;
+use netsplit_engine::scenario::{Scenario, preset};
 use netsplit_kit::lab::Aim;
 use netsplit_sim::{Config, NetworkConfig, Param, PropertyDescription, Sim, TimedInput, When};
 use std::rc::Rc;
@@ -51,11 +52,11 @@ fn authored(lab: &Lab) -> impl Iterator<Item = (&'static str, Scenario)> {
     let scenes = lab.about.scenes.iter().filter_map(|scene| {
         let Aim::Violate(property) = scene.point else { return None };
         let shown = When::after_all_events_at(scene.until);
-        Some((property, Scenario { shown, scene: None, ..route::from_scene(lab, scene.id).ok()? }))
+        Some((property, Scenario { shown, scene: None, ..preset::from_scene(lab, scene.id).ok()? }))
     });
     let challenges = lab.about.challenges.iter().filter_map(|challenge| {
         let Aim::Violate(property) = challenge.aim else { return None };
-        let mut run = Scenario { scene: None, goal: None, ..route::from_challenge(lab, challenge.id).ok()? };
+        let mut run = Scenario { scene: None, goal: None, ..preset::from_challenge(lab, challenge.id).ok()? };
         let timed = |(at, input)| TimedInput { when: When::after_all_events_at(at), input };
         run.inputs.extend((challenge.solution)().into_iter().map(timed));
         Some((property, run))
@@ -76,7 +77,7 @@ impl Variant {
             let like = recorded(lab).find(|(rule, ..)| *rule == changes[0].0);
             let mut run = like.map(|(.., run)| run).unwrap_or_default();
             for (key, value) in &changes {
-                route::set(&mut run.settings, key, *value);
+                preset::set(&mut run.settings, key, *value);
             }
             let variant = Variant::new(lab, &run, safe.property, Truth::Safe(safe.argument))?;
             Some(Variant { causes: changes.iter().map(|(key, _)| *key).collect(), ..variant })

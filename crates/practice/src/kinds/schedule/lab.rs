@@ -3,7 +3,7 @@
 use super::{Statement, Step, Tx, transactions};
 use crate::exercise::Verdict;
 use crate::run::Run;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_kit::script::run_command;
 use netsplit_kit::transactions::Level as Isolation;
 use netsplit_sim::{Input, MS, Micros, NodeId, Operation, Outcome, Panel, StoryRecord, Value, When};

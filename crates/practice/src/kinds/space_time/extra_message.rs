@@ -5,7 +5,7 @@ use super::{Diagram, Event, Message, Played};
 use crate::kinds::selection::{select, selected};
 use crate::words::list;
 use crate::{Answer, Form, Judge, Verdict};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_text::{t, tn};
 use std::rc::Rc;
 

@@ -3,7 +3,7 @@
 use super::{Clock, Diagram, Event};
 use crate::Verdict;
 use crate::run::Run;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Causality, EventRecord, Input, MS, NodeId, When};
 

@@ -11,7 +11,7 @@ use crate::dice::Dice;
 use crate::figure::{Cell, Figure, Table};
 use crate::kinds::selection::{first_mistake, select, verdict};
 use crate::{Exercise, Form, Part, Verdict};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_sim::NodeId;
 use netsplit_text::t;
 use std::rc::Rc;

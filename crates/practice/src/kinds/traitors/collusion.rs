@@ -7,7 +7,7 @@ use crate::dice::Dice;
 use crate::kinds::selection::{sample, selected, verdict};
 use crate::words::list;
 use crate::{Answer, Exercise, Form, Part, Verdict};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_sim::NodeId;
 use netsplit_text::{t, tn};
 use std::rc::Rc;

@@ -8,7 +8,7 @@ use crate::figure::{Cell, Figure, Table};
 use crate::kinds::selection::{first_mistake, sample, select, selected, verdict};
 use crate::words::list;
 use crate::{Exercise, Form, Part};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_sim::NodeId;
 use netsplit_text::t;
 use std::rc::Rc;

@@ -3,7 +3,7 @@
 use super::rule::Army;
 use crate::run::Run;
 use crate::words::list;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, NodeId, Value};
 use netsplit_text::t;

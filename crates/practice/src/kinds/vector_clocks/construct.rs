@@ -5,7 +5,7 @@ use crate::kinds::space_time::{
     Clock, Diagram, Event, Message, PROCESSES, Played, extra_message, vector_text,
 };
 use crate::{Answer, Exercise, Form, Part, Verdict};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_text::t;
 use std::rc::Rc;
 

@@ -8,7 +8,7 @@ use crate::stage::geometry::{Point, Rect};
 use crate::stage::layout::Layout;
 use crate::stage::route::Route;
 use crate::stage::text::Font;
-use netsplit_core::player::Player;
+use netsplit_engine::player::Player;
 use netsplit_sim::{
     DeliveryStatus, EventKind, EventRecord, Figure, LogicalClock, LogicalClockDisplay, MessageRecord, Micros,
     NodeId, Picture,

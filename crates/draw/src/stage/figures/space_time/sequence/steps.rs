@@ -7,7 +7,7 @@ use crate::numbers::within;
 use crate::stage::geometry::Point;
 use crate::stage::layout::Layout;
 use crate::stage::route::Route;
-use netsplit_core::player::Player;
+use netsplit_engine::player::Player;
 use netsplit_sim::{
     EventKind, Figure, Health, Inbox, MessageRecord, Micros, NodeId, Note, PhaseBand, Picture,
     SequenceDiagram, first_index_where,

@@ -1,0 +1,29 @@
+//! Encodes and decodes the link [`payload`] of any lab. Only the playground's links are compressed.
+
+use crate::labs;
+use netsplit_engine::lab::Compression;
+use netsplit_engine::scenario::Scenario;
+use netsplit_engine::scenario::payload::{self, LinkError};
+use netsplit_playground::ID_PREFIX;
+
+/// Encodes a scenario as a link payload.
+pub fn encode(scenario: &Scenario) -> String {
+    payload::encode(scenario, compression_for(scenario))
+}
+
+/// Decodes a link payload without validating its scenario. Until the playground is loaded, a compressed link
+/// yields only a lab id that is enough to [load](labs::load) the playground.
+///
+/// # Errors
+/// Fails if the payload is empty, too long, corrupt or from a newer version.
+pub fn decode(text: &str) -> Result<Scenario, LinkError> {
+    let compression = labs::playground().map(|playground| playground.compression);
+    if compression.is_none() && payload::is_compressed(text) {
+        return Ok(Scenario { lab: ID_PREFIX.to_owned(), ..Scenario::default() });
+    }
+    payload::decode(text, compression)
+}
+
+pub(crate) fn compression_for(scenario: &Scenario) -> Option<Compression> {
+    scenario.lab.starts_with(ID_PREFIX).then_some(labs::playground()?.compression)
+}

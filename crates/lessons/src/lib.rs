@@ -1,0 +1,23 @@
+//! Lessons, which play on a live run that the reader can interfere with at any time. The `netsplit-lesson-format`
+//! crate defines the format, and this crate interprets its roles, milestones and inputs.
+
+pub mod check;
+pub mod embed_command;
+mod guide;
+pub mod handout;
+pub mod line;
+mod moves;
+mod open;
+mod pacing;
+pub mod progress;
+mod question;
+mod roles;
+mod said;
+pub mod transcript;
+
+pub use guide::{Answer, Guide, OffScript, State};
+pub use moves::ActionError;
+pub use open::{OpenError, player};
+pub use pacing::Preview;
+pub use roles::{RoleNotHeld, word};
+pub use said::{Said, Speech, plain, section_text};

@@ -1,0 +1,5 @@
+//! The tests of the drawings that need a real lab.
+
+mod diagram;
+mod experiments;
+mod swarm;

@@ -1,0 +1,8 @@
+//! The tests of the engine that need a real lab.
+
+mod achievement;
+mod input_text;
+mod playback;
+mod role_binding;
+mod schedule;
+mod search_state;
