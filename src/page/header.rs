@@ -5,7 +5,7 @@ use super::language::language_picker_view;
 use super::menu::Menu;
 use super::theme;
 use crate::platform;
-use netsplit_catalogue::scenario::ExerciseVisit;
+use netsplit_catalogue::route::ExerciseVisit;
 use netsplit_draw::icons::{self, icon, logo};
 use netsplit_text::t;
 use yew::prelude::*;

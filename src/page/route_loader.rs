@@ -4,8 +4,7 @@ use super::exercise_pages::PREPARE_EXERCISES;
 use super::lesson::{LOAD_LESSON, OPEN_LESSON};
 use super::playground::FETCH_CODE;
 use netsplit_catalogue::lazy::LoadError;
-use netsplit_catalogue::route::{self, Route};
-use netsplit_catalogue::scenario::playground;
+use netsplit_catalogue::route::{self, Route, playground};
 use netsplit_catalogue::{labs, languages};
 
 /// The result of resolving an address.

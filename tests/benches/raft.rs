@@ -1,8 +1,7 @@
 //! Benchmarks the simulator on an idle and a busy five-node Raft cluster: `cargo bench`.
 
 use criterion::{BatchSize, Criterion, Throughput, criterion_group, criterion_main};
-use netsplit_catalogue::scenario::link;
-use netsplit_catalogue::{labs, resolve};
+use netsplit_catalogue::{labs, link, resolve};
 use netsplit_consensus::raft::{Config, Raft};
 use netsplit_engine::player::{Player, Setup};
 use netsplit_engine::scenario::Scenario;

@@ -3,10 +3,9 @@
 //! Input must never cause a panic. Anything that parses must survive a round trip through writing and
 //! parsing, and anything that passes validation must open and run.
 
+use netsplit_catalogue::file::problems::problems;
 use netsplit_catalogue::route::{self, Route};
-use netsplit_catalogue::scenario::problems::problems;
-use netsplit_catalogue::scenario::{file, link};
-use netsplit_catalogue::{labs, resolve};
+use netsplit_catalogue::{file, labs, link, resolve};
 use netsplit_checkers::linearizability::{self, Judged};
 use netsplit_checkers::{events, sequential, sessions};
 use netsplit_engine::lab::Lab;

@@ -2,8 +2,7 @@
 
 use crate::labs::support::chosen_labs;
 use netsplit_catalogue::labs::find;
-use netsplit_catalogue::scenario::{file, link};
-use netsplit_catalogue::{resolve, route};
+use netsplit_catalogue::{file, link, resolve, route};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::player::{Player, StopReason};
 use netsplit_engine::scenario::{Goal, Scenario, preset};

@@ -60,7 +60,7 @@ fn results_are_in_the_chosen_language() {
 fn rejection(lab: &str, action: &str) -> Option<String> {
     let file =
         serde_json::json!({ "version": 1, "lab": lab, "seed": 1, "inputs": [{ "at_ms": 1, "do": action }] });
-    netsplit_catalogue::scenario::file::read(&file.to_string()).err().map(|why| why.to_string())
+    netsplit_catalogue::file::read(&file.to_string()).err().map(|why| why.to_string())
 }
 
 #[test]

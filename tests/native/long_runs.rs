@@ -1,7 +1,7 @@
 //! Tests for runs so long that their early details are discarded. Every instant must remain reachable.
 
+use netsplit_catalogue::link::{decode, encode};
 use netsplit_catalogue::route::{self, Route};
-use netsplit_catalogue::scenario::link::{decode, encode};
 use netsplit_catalogue::{labs, resolve};
 use netsplit_engine::controls::{AdvanceOutcome, Msg, Notice, Playback};
 use netsplit_engine::player::{

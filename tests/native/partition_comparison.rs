@@ -4,9 +4,8 @@
 use netsplit_catalogue::partition_comparison::{
     Answer, ONE, PartitionResult, STRATEGIES, Strategy, WritesOutcome,
 };
-use netsplit_catalogue::resolve;
 use netsplit_catalogue::route::{self, Route};
-use netsplit_catalogue::scenario::file;
+use netsplit_catalogue::{file, resolve};
 use netsplit_checkers::clients::judge_operations;
 use netsplit_engine::scenario::Scenario;
 use netsplit_kit::model::Model;

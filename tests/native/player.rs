@@ -1,7 +1,7 @@
 //! Tests for the player: seeking, branching, undoing and sharing must all reproduce the same worlds.
 
+use netsplit_catalogue::link::{decode, encode};
 use netsplit_catalogue::route::{self, Route};
-use netsplit_catalogue::scenario::link::{decode, encode};
 use netsplit_catalogue::{labs, resolve};
 use netsplit_engine::player::{ActOutcome, Player, Setup, SpeedMode, StepSize};
 use netsplit_engine::scenario::Scenario;

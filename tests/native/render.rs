@@ -3,8 +3,7 @@
 
 use crate::golden_files;
 use crate::wordless::speak_without_words;
-use netsplit_catalogue::resolve;
-use netsplit_catalogue::scenario::file;
+use netsplit_catalogue::{file, resolve};
 use netsplit_draw::export::{FigureContent, FigureOptions, still, svg};
 use netsplit_engine::player::Player;
 use netsplit_engine::scenario::preset;

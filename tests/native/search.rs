@@ -1,8 +1,7 @@
 //! Tests for the fault search itself. The tests that search for violations with a lab's rules switched off
 //! are in `tests/native/labs`.
 
-use netsplit_catalogue::resolve;
-use netsplit_catalogue::scenario::link;
+use netsplit_catalogue::{link, resolve};
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::search::{Failure, Search, SearchQuestion, Shard, Shrinker};
 use netsplit_sim::{Input, MS, NodeId, TimedInput, When};

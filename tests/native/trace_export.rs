@@ -2,8 +2,7 @@
 
 use crate::golden_files;
 use netsplit_catalogue::labs::find_lab;
-use netsplit_catalogue::scenario::file;
-use netsplit_catalogue::{resolve, route};
+use netsplit_catalogue::{file, resolve, route};
 use netsplit_draw::text_export::{self, NoVectorClocks};
 use netsplit_engine::player::Player;
 use netsplit_engine::scenario::{Scenario, preset};

@@ -1,11 +1,12 @@
 //! The labs, lessons and languages that Netsplit ships, loaded on demand. Links, URLs and scenario files name
 //! a lab by its id, so they are read here too.
 
+pub mod file;
 pub mod labs;
 pub mod languages;
 pub mod lazy;
 pub mod lessons;
+pub mod link;
 pub mod partition_comparison;
 pub mod resolve;
 pub mod route;
-pub mod scenario;

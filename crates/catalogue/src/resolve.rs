@@ -2,7 +2,7 @@
 
 use crate::labs::find_lab;
 use crate::lazy::{Lazy, lazy};
-use crate::scenario::link;
+use crate::link;
 use netsplit_engine::controls::Playback;
 use netsplit_engine::lab::Lab;
 use netsplit_engine::player::{Player, PlayerPair};

@@ -3,7 +3,7 @@
 use super::dice::Dice;
 use super::exercise::Exercise;
 use netsplit_catalogue::labs;
-use netsplit_catalogue::scenario::Evidence;
+use netsplit_catalogue::route::Evidence;
 use netsplit_engine::lab::Lab;
 use netsplit_text::{t, tr};
 

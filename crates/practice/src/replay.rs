@@ -1,8 +1,7 @@
 //! Replays the runs that students give as answers. Their links come from outside, so nothing in them is
 //! believed, and the amount of work is limited.
 
-use netsplit_catalogue::resolve;
-use netsplit_catalogue::scenario::link;
+use netsplit_catalogue::{link, resolve};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::payload::LinkError;
 use netsplit_engine::scenario::{Scenario, ScenarioError};

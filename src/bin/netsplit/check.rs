@@ -1,10 +1,9 @@
 //! `netsplit check`.
 
 use crate::say::complain;
-use netsplit_catalogue::resolve;
+use netsplit_catalogue::file::problems::{SourcePos, problems};
 use netsplit_catalogue::route::{self, Route};
-use netsplit_catalogue::scenario::file;
-use netsplit_catalogue::scenario::problems::{SourcePos, problems};
+use netsplit_catalogue::{file, resolve};
 use netsplit_engine::scenario::Scenario;
 use netsplit_lesson_format::Lesson;
 use netsplit_lessons::check::{Finding, findings};

@@ -2,9 +2,8 @@
 
 use crate::playground::{is_protocol, read_protocol};
 use netsplit_catalogue::labs::find_lab;
-use netsplit_catalogue::resolve;
 use netsplit_catalogue::route::{self, Route};
-use netsplit_catalogue::scenario::file;
+use netsplit_catalogue::{file, resolve};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::{Scenario, preset};
 use netsplit_sim::{FormattedMs, MS, Micros, Sim, TimedInput, When};

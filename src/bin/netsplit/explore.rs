@@ -3,8 +3,7 @@
 use crate::common::Source;
 use crate::progress;
 use netsplit_catalogue::labs::find_lab;
-use netsplit_catalogue::scenario::{file, link};
-use netsplit_catalogue::{resolve, route};
+use netsplit_catalogue::{file, link, resolve, route};
 use netsplit_engine::controls::search::{PROGRAM_RUNS, SCHEDULES_TO_PASS, SearchRequest};
 use netsplit_engine::scenario::text::InputFormat;
 use netsplit_engine::scenario::verdict::describe_causes;

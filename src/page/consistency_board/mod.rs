@@ -11,8 +11,7 @@ use super::header::{back_to_exercise, page_header};
 use crate::platform::{self, SizeObserver};
 use gloo_timers::callback::Timeout;
 use netsplit_catalogue::lazy::{Lazy, lazy};
-use netsplit_catalogue::route::Route;
-use netsplit_catalogue::scenario::ExerciseVisit;
+use netsplit_catalogue::route::{ExerciseVisit, Route};
 use netsplit_checkers::consistency_board::{
     self, Board, BoardOperation, Consistency, EDGES, ForbiddenPart, Judged, Step,
 };

@@ -14,7 +14,7 @@ use super::presentation::{ConnectToNotesWindow, NotesEvent, Presentation};
 use super::{panels, search};
 use crate::platform;
 use netsplit_catalogue::lazy::{Lazy, LoadError, lazy};
-use netsplit_catalogue::scenario::{Evidence, ExerciseVisit};
+use netsplit_catalogue::route::{Evidence, ExerciseVisit};
 use netsplit_draw::class::class;
 use netsplit_engine::controls::{Msg, Notice, Playback};
 use netsplit_sim::NodeId;

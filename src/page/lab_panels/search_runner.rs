@@ -5,8 +5,9 @@ use crate::page::panels::BREAK_IT;
 use crate::page::search::{SearchWorkers, WorkerUpdate};
 use crate::page::solved_challenges::mark_solved;
 use crate::platform;
+use netsplit_catalogue::file::print;
 use netsplit_catalogue::labs::find_lab;
-use netsplit_catalogue::scenario::{link, print};
+use netsplit_catalogue::link;
 use netsplit_engine::controls::search::describe::{failure_branch_name, screen_reader_text};
 use netsplit_engine::controls::search::{
     PROGRAM_RUNS, SearchCardAction, SearchPhase, SearchRequest, SearchState, WorkerInstruction,

@@ -8,7 +8,7 @@ use crate::page::memo::{memo_view, memo_view_by_version};
 use crate::page::panels::{self, TabbedPanels};
 use crate::page::run_header::{RunHeader, RunPage, run_header_view};
 use crate::page::search::search_card_view;
-use netsplit_catalogue::scenario::{Evidence, ExerciseVisit};
+use netsplit_catalogue::route::{Evidence, ExerciseVisit};
 use netsplit_draw::icons::{self, icon};
 use netsplit_engine::controls::{LessonAction, Msg, Playback};
 use netsplit_engine::player::{Player, Side};

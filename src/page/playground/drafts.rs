@@ -2,7 +2,7 @@
 //! draft, so opening other code never overwrites earlier work.
 
 use crate::platform;
-use netsplit_catalogue::scenario::playground::code_parameter;
+use netsplit_catalogue::route::playground::code_parameter;
 use netsplit_playground::Program;
 
 /// The storage key for the list of draft numbers, most recently edited first.

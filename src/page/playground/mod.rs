@@ -12,7 +12,7 @@ pub use workbench::WorkbenchProps;
 use crate::platform;
 use netsplit_catalogue::lazy::{Lazy, LoadError, LoadFuture, lazy};
 use netsplit_catalogue::route::is_on_this_site;
-use netsplit_catalogue::scenario::playground::code_parameter;
+use netsplit_catalogue::route::playground::code_parameter;
 use netsplit_playground::samples::{self, EXAMPLES};
 use netsplit_text::t;
 use workbench::Workbench;

@@ -2,7 +2,7 @@
 //! and a verdict.
 
 use super::answer_form::{Edit, controls_view, hint};
-use netsplit_catalogue::scenario::ExerciseVisit;
+use netsplit_catalogue::route::ExerciseVisit;
 use netsplit_draw::class::class;
 use netsplit_practice::draw::part_letter;
 use netsplit_practice::{Draft, Level, Part, PartState};

@@ -4,7 +4,7 @@
 use super::answer_form::Edit;
 use crate::platform;
 use gloo_timers::callback::Timeout;
-use netsplit_catalogue::scenario::{Evidence, ExerciseVisit};
+use netsplit_catalogue::route::{Evidence, ExerciseVisit};
 use netsplit_practice::Claim;
 use netsplit_text::t;
 use std::cell::RefCell;

@@ -1,8 +1,7 @@
 //! Tests how the search card coordinates its workers.
 
-use netsplit_catalogue::labs;
 use netsplit_catalogue::resolve::BEGIN;
-use netsplit_catalogue::scenario::link;
+use netsplit_catalogue::{labs, link};
 use netsplit_engine::controls::search::{SearchPhase, SearchRequest, SearchState, WorkerInstruction};
 use netsplit_engine::player::{Player, Setup};
 use netsplit_engine::scenario::Scenario;

@@ -4,11 +4,10 @@ use crate::labs::fault_script::{assert_outcome, play_script};
 use crate::labs::leaders::scripted;
 use crate::labs::support::{Played, lab, measured, play_until, played, told_in_file, world};
 use netsplit_engine::scenario::Scenario;
-use netsplit_catalogue::scenario::link;
+use netsplit_catalogue::{link, resolve};
 use netsplit_engine::search::SearchQuestion;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_sim::{MS, Part};
-use netsplit_catalogue::resolve;
 
 fn scene(id: &str) -> Played {
     played(lab("clock-sync"), id)

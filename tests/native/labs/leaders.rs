@@ -4,7 +4,7 @@ use crate::golden_files;
 use crate::labs::support::{Played, lab};
 use netsplit_engine::player::{Player, Setup};
 use netsplit_engine::scenario::{Scenario, preset};
-use netsplit_catalogue::scenario::file;
+use netsplit_catalogue::file;
 use netsplit_sim::{MS, PropertyStatus, Trace, When};
 use serde_json::{Map, Value, json};
 

@@ -1,7 +1,7 @@
 //! Tests for the scenes of the proof-of-stake lab.
 
 use crate::labs::support::{Played, lab, played, run, told_in_file};
-use netsplit_catalogue::scenario::file;
+use netsplit_catalogue::file;
 use netsplit_sim::{Input, Trace};
 
 fn scene(id: &str) -> Played {

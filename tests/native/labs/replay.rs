@@ -17,7 +17,7 @@ pub fn typed(setup: &str, inputs: &str, until_ms: u64) -> Played {
 
 /// Plays a scenario file up to the moment that it shows.
 pub fn replay_file(file: &str) -> Played {
-    let scenario = netsplit_catalogue::scenario::file::read(file).expect("the file is a scenario");
+    let scenario = netsplit_catalogue::file::read(file).expect("the file is a scenario");
     let (lab, mut trace) = (lab(&scenario.lab), Trace::default());
     let mut world = lab.build(&scenario.settings, scenario.seed).expect("the settings are valid");
     scenario.play(&mut *world, Some(&mut trace));

@@ -17,7 +17,7 @@ use netsplit_kit::lab::Faults;
 use netsplit_kit::script::{cut, heal, set};
 use netsplit_engine::lab::{Lab, Settings};
 use netsplit_engine::scenario::Scenario;
-use netsplit_catalogue::scenario::link;
+use netsplit_catalogue::link;
 use netsplit_sim::{Input, Micros, NodeId, Param, PropertyKind, PropertyStatus, RandomStream, RunOutcome, Sim, TimedInput, When};
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};

@@ -112,7 +112,7 @@ type TimedFacts = Vec<(u64, Vec<String>)>;
 
 /// Plays a scenario file up to `until_ms`. Returns the world and the story lines with the given ID.
 pub fn told_in_file(written: &str, until_ms: u64, id: &str) -> (Box<dyn Sim>, TimedFacts) {
-    let mut scenario = netsplit_catalogue::scenario::file::read(written).expect("the file is a scenario");
+    let mut scenario = netsplit_catalogue::file::read(written).expect("the file is a scenario");
     scenario.shown = When::after_all_events_at(until_ms * 1000);
     let mut world = lab(&scenario.lab).build(&scenario.settings, scenario.seed).expect("the settings can be");
     let mut trace = Trace::default();

@@ -1,7 +1,7 @@
 //! Random schedules, either inside a lab's fault model or far outside it.
 
 use super::judge::Judge;
-use netsplit_catalogue::scenario::link;
+use netsplit_catalogue::link;
 use netsplit_engine::lab::{Lab, Settings};
 use netsplit_engine::scenario::text::InputFormat;
 use netsplit_engine::scenario::{Scenario, preset};

@@ -2,8 +2,7 @@
 
 use super::compare_and_set::REGISTER;
 use super::{command, scripted, search};
-use netsplit_catalogue::resolve;
-use netsplit_catalogue::scenario::link;
+use netsplit_catalogue::{link, resolve};
 use netsplit_draw::describe;
 use netsplit_engine::scenario::Scenario;
 use netsplit_sim::Input;

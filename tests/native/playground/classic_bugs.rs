@@ -1,7 +1,7 @@
 //! Plants classic bugs in a complete Raft, which the search must find.
 
 use super::{first_failure, lab, search};
-use netsplit_catalogue::scenario::link;
+use netsplit_catalogue::link;
 
 const RAFT: &str = include_str!("raft.js");
 

@@ -2,8 +2,7 @@
 
 use super::{first_failure, search};
 use crate::effort::effort;
-use netsplit_catalogue::resolve;
-use netsplit_catalogue::scenario::link;
+use netsplit_catalogue::{link, resolve};
 use netsplit_draw::describe;
 use netsplit_engine::player::describe_input;
 use netsplit_engine::scenario::Scenario;

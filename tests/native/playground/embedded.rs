@@ -3,8 +3,8 @@
 
 use super::{lab, scenario};
 use netsplit_catalogue::resolve;
+use netsplit_catalogue::route::playground::code_parameter;
 use netsplit_catalogue::route::{self, Route};
-use netsplit_catalogue::scenario::playground::code_parameter;
 use netsplit_engine::controls::Msg;
 use netsplit_lessons::embed_command::{EmbedCommandAction, interpret_embed_command};
 

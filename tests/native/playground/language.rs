@@ -1,8 +1,7 @@
 //! Tests for what the playground's JavaScript accepts and rejects.
 
 use super::{field, first_failure, lab, run, scenario, search, status};
-use netsplit_catalogue::resolve;
-use netsplit_catalogue::scenario::link;
+use netsplit_catalogue::{link, resolve};
 use netsplit_engine::search::SearchQuestion;
 use netsplit_playground::{Mistake, Program};
 use netsplit_sim::{CommandCall, Input, MS, NodeId, PropertyStatus, When};

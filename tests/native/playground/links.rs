@@ -1,8 +1,7 @@
 //! Tests for links that contain a program.
 
 use super::{lab, scenario, scripted};
-use netsplit_catalogue::scenario::link;
-use netsplit_catalogue::{resolve, route};
+use netsplit_catalogue::{link, resolve, route};
 use netsplit_engine::controls::Notice;
 use netsplit_engine::player::{start_slice, stop_slicing};
 use netsplit_engine::scenario::Scenario;

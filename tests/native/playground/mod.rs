@@ -22,8 +22,7 @@ mod state;
 mod timers;
 mod vocabulary;
 
-use netsplit_catalogue::scenario::link;
-use netsplit_catalogue::{labs, resolve};
+use netsplit_catalogue::{labs, link, resolve};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::search::{Failure, Search, SearchQuestion};

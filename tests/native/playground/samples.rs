@@ -2,8 +2,7 @@
 
 use super::{first_failure, lab, run, search};
 use crate::effort::effort;
-use netsplit_catalogue::resolve;
-use netsplit_catalogue::scenario::link;
+use netsplit_catalogue::{link, resolve};
 use netsplit_draw::describe;
 use netsplit_engine::controls::Notice;
 use netsplit_engine::search::Shrinker;

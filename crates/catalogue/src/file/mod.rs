@@ -14,9 +14,12 @@
 //! are part of the challenge's setup. With `"given": 3`, only the first three are, and the rest count as the
 //! user's actions.
 
+pub mod print;
+pub mod problems;
+
+use crate::file::print::VERSION;
 use crate::labs::find_lab;
 use crate::resolve;
-use crate::scenario::print::VERSION;
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::text::{InputFormat, TextError};
 use netsplit_engine::scenario::{Goal, Scenario, ScenarioError};
@@ -25,7 +28,7 @@ use netsplit_sim::{Micros, SettingError, TimedInput, When};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
-pub use crate::scenario::print::write;
+pub use crate::file::print::write;
 
 /// An error from reading a scenario file.
 #[derive(Debug, thiserror::Error)]
@@ -58,19 +61,19 @@ pub enum FileError {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct File {
+struct File {
     version: u32,
-    pub(super) lab: String,
+    lab: String,
     #[serde(default)]
-    pub(super) config: BTreeMap<String, String>,
+    config: BTreeMap<String, String>,
     #[serde(default)]
-    pub(super) seed: u64,
+    seed: u64,
     #[serde(default)]
     scene: Option<String>,
     #[serde(default)]
-    pub(super) inputs: Vec<FileInput>,
+    inputs: Vec<FileInput>,
     #[serde(default)]
-    pub(super) show: Option<Instant>,
+    show: Option<Instant>,
     #[serde(default)]
     caption: String,
     #[serde(default)]
@@ -103,7 +106,7 @@ impl FileGoal {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct FileInput {
+struct FileInput {
     at_ms: f64,
     #[serde(default)]
     after: Option<u64>,
@@ -113,7 +116,7 @@ pub(super) struct FileInput {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Instant {
+struct Instant {
     at_ms: f64,
     #[serde(default)]
     after: Option<u64>,
@@ -161,19 +164,19 @@ pub fn read(text: &str) -> Result<Scenario, FileError> {
 }
 
 /// Parses a file, checking only its structure and version.
-pub(super) fn parse(text: &str) -> Result<File, FileError> {
+fn parse(text: &str) -> Result<File, FileError> {
     let file: File = serde_json::from_str(text)?;
     if file.version == VERSION { Ok(file) } else { Err(FileError::Version(file.version)) }
 }
 
 /// Parses a setting's text into its raw value.
-pub(super) fn setting(lab: &Lab, key: &str, value: &str) -> Result<i64, FileError> {
+fn setting(lab: &Lab, key: &str, value: &str) -> Result<i64, FileError> {
     Ok(lab.param(key)?.parse(value)?)
 }
 
 impl FileInput {
     /// Parses the input. `number` is its position in the file, for error messages.
-    pub(super) fn read(&self, number: usize, names: &InputFormat<'_>) -> Result<TimedInput, FileError> {
+    fn read(&self, number: usize, names: &InputFormat<'_>) -> Result<TimedInput, FileError> {
         let input = names.parse(&self.what).map_err(|why| FileError::Input(number, why))?;
         let when = instant(self.at_ms, self.after).ok_or(FileError::Time(number, self.at_ms))?;
         Ok(TimedInput { when, input })
@@ -182,7 +185,7 @@ impl FileInput {
 
 impl Instant {
     /// Converts to the instant that the scenario should show.
-    pub(super) fn read(&self) -> Result<When, FileError> {
+    fn read(&self) -> Result<When, FileError> {
         instant(self.at_ms, self.after).ok_or(FileError::Show(self.at_ms))
     }
 }

@@ -1,4 +1,4 @@
-//! Writes scenario files as readable JSON, with one input per line (see `scenario::file` for the format).
+//! Writes scenario files as readable JSON, with one input per line (see [`super`] for the format).
 //! Only the command line reads these files. The web page writes them too, but has no JSON library.
 
 use crate::resolve;
@@ -81,7 +81,7 @@ mod tests {
 
     #[test]
     fn a_scenario_survives_writing_and_reading() {
-        use crate::scenario::file;
+        use crate::file;
         let lab = crate::labs::all()[0].about.id;
         let text = format!(
             r#"{{ "version": 1, "lab": "{lab}", "config": {{ "servers": "3", "loss": "2.5" }}, "seed": 7,

@@ -1,7 +1,7 @@
 //! Diagnostics for scenario files: every error with its source position, for use by editors and builds.
 
+use crate::file::{self, File, FileError};
 use crate::labs::find_lab;
-use crate::scenario::file::{self, File, FileError};
 use netsplit_engine::scenario::text::InputFormat;
 use netsplit_engine::scenario::{DryRun, ScenarioError};
 pub use netsplit_lesson_format::SourcePos;

@@ -2,7 +2,7 @@
 
 use super::{LessonSource, RouteError};
 use crate::labs::find_lab;
-use crate::scenario::link;
+use crate::link;
 use netsplit_engine::scenario::preset::{fresh, from_challenge, from_scene};
 use netsplit_engine::scenario::{Scenario, payload};
 

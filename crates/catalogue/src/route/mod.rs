@@ -1,16 +1,18 @@
 //! Parses and builds routes, the part of a URL after `#`.
 
 mod addresses;
+mod exercise_visit;
+pub mod playground;
 
 pub use addresses::{
     address, chapter_address, comparison_address, handout_address, lesson_address, lesson_source_address,
     notes_address, start_address, summaries_address,
 };
+pub use exercise_visit::{Evidence, ExerciseVisit};
 
 use crate::labs::{self, find_lab};
-use crate::resolve;
-use crate::scenario::link;
-use crate::scenario::playground::{self, UnknownSample};
+use crate::route::playground::UnknownSample;
+use crate::{link, resolve};
 use netsplit_engine::lab::{Lab, Settings};
 use netsplit_engine::scenario::payload::LinkError;
 use netsplit_engine::scenario::preset::{

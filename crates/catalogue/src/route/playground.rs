@@ -19,7 +19,7 @@ pub struct UnknownSample {
 
 /// Removes the parameters that select the source code from `pairs`, and returns the id of the corresponding
 /// lab.
-pub(crate) fn take_lab_id(pairs: &mut Vec<(&str, &str)>) -> Result<String, UnknownSample> {
+pub(super) fn take_lab_id(pairs: &mut Vec<(&str, &str)>) -> Result<String, UnknownSample> {
     let [example, exercise, code] =
         SOURCE_KEYS.map(|wanted| pairs.iter().find(|(key, _)| *key == wanted).map(|(_, value)| *value));
     pairs.retain(|(key, _)| !SOURCE_KEYS.contains(key));

@@ -581,7 +581,7 @@ impl Playback {
     ) -> Result<(), ScenarioError> {
         self.clear_selection();
         let before = self.player().node_names().len();
-        self.player_mut().play_scenario_as_new_branch(run, name, earliest)?;
+        self.player_mut().play_scenario_as_new_branch(lab, run, name, earliest)?;
         if self.player().node_names().len() < before {
             let why = t!("This replay leaves out the nodes that play no part in the problem.");
             self.notice = Some(Notice::Explanation(why.to_owned()));

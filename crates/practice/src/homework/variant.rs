@@ -5,8 +5,8 @@ use super::student::StudentId;
 use super::{Homework, hash};
 use crate::address::joined;
 use crate::{Exercise, Form, Part, Problem};
+use netsplit_catalogue::link;
 use netsplit_catalogue::route::{self, Route};
-use netsplit_catalogue::scenario::link;
 use netsplit_engine::scenario::Scenario;
 
 /// The tasks of a homework as one student sees them.

@@ -10,7 +10,7 @@ use crate::dice::Dice;
 use crate::words::list;
 use crate::{Exercise, Kind, Level, Part};
 use crash::Crash;
-use netsplit_catalogue::scenario::Evidence;
+use netsplit_catalogue::route::Evidence;
 use netsplit_engine::lab::Lab;
 use netsplit_text::{msg, t};
 use rule::{Bank, Protocol, State};

@@ -8,7 +8,7 @@ use super::selection::{answer, except, sample, select, selected, subsets};
 use crate::dice::Dice;
 use crate::words::list;
 use crate::{Exercise, Figure, Form, Kind, Level, Part, figure};
-use netsplit_catalogue::scenario::Evidence;
+use netsplit_catalogue::route::Evidence;
 use netsplit_engine::lab::Lab;
 use netsplit_text::{msg, t};
 use overlay::{Overlay, RINGS};

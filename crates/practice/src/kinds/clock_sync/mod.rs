@@ -7,7 +7,7 @@ mod lab;
 
 use crate::dice::Dice;
 use crate::{Exercise, Kind, Level};
-use netsplit_catalogue::scenario::Evidence;
+use netsplit_catalogue::route::Evidence;
 use netsplit_engine::lab::Lab;
 use netsplit_text::msg;
 

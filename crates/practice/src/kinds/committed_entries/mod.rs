@@ -10,7 +10,7 @@ use super::logs::raft::{MAJORITY, Server};
 use crate::dice::Dice;
 use crate::{Exercise, Kind, Level};
 use leadership::Leadership;
-use netsplit_catalogue::scenario::Evidence;
+use netsplit_catalogue::route::Evidence;
 use netsplit_engine::lab::Lab;
 use netsplit_text::{msg, t};
 

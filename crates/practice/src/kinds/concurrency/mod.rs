@@ -35,7 +35,7 @@ pub static KIND: Kind = Kind {
         msg!("If a → b, then a has the smaller Lamport timestamp. The converse is false."),
     ],
     labs: &["clocks"],
-    evidence: netsplit_catalogue::scenario::Evidence::Stage,
+    evidence: netsplit_catalogue::route::Evidence::Stage,
     lessons: &["before"],
     generate,
 };

@@ -10,7 +10,7 @@ use crate::dice::Dice;
 use crate::{Exercise, Kind, Level};
 use checker::Check;
 use history::{Operation, Workload, figure};
-use netsplit_catalogue::scenario::Evidence;
+use netsplit_catalogue::route::Evidence;
 use netsplit_checkers::consistency_board::Consistency;
 use netsplit_engine::lab::Lab;
 use netsplit_text::{msg, t};

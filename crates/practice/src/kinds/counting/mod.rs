@@ -7,7 +7,7 @@ use super::finding::{Question, boxes};
 use super::selection::names;
 use crate::dice::Dice;
 use crate::{Answer, Exercise, Kind, Level, Part};
-use netsplit_catalogue::scenario::Evidence;
+use netsplit_catalogue::route::Evidence;
 use netsplit_engine::lab::Lab;
 use netsplit_text::{msg, t, tn};
 use rule::{Case, Protocol, sum};

@@ -8,7 +8,7 @@ mod snapshot;
 use crate::dice::Dice;
 use crate::{Exercise, Kind, Level};
 use history::History;
-use netsplit_catalogue::scenario::Evidence;
+use netsplit_catalogue::route::Evidence;
 use netsplit_engine::lab::Lab;
 use netsplit_text::{msg, t};
 

@@ -12,7 +12,7 @@ use crate::figure::{Figure, Table};
 use crate::{Exercise, Kind, Level};
 use counter::Merge;
 use history::{DEVICES, Device, ITEMS, Step, TITLES, Update, replicas};
-use netsplit_catalogue::scenario::Evidence;
+use netsplit_catalogue::route::Evidence;
 use netsplit_engine::lab::Lab;
 use netsplit_text::{msg, t};
 

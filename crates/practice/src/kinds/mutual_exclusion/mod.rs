@@ -9,7 +9,7 @@ use crate::kinds::scripted::duration_setting;
 use crate::run::Run;
 use crate::{Exercise, Kind, Level};
 use costs::Algorithm;
-use netsplit_catalogue::scenario::Evidence;
+use netsplit_catalogue::route::Evidence;
 use netsplit_engine::lab::Lab;
 use netsplit_text::{msg, t};
 use requests::Requests;

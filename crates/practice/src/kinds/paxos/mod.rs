@@ -9,7 +9,7 @@ use crate::dice::Dice;
 use crate::figure::Table;
 use crate::words::list;
 use crate::{Exercise, Figure, Form, Kind, Level, Part};
-use netsplit_catalogue::scenario::Evidence;
+use netsplit_catalogue::route::Evidence;
 use netsplit_engine::lab::Lab;
 use netsplit_text::{msg, t, tn};
 use rule::{ACCEPTORS, MAJORITY, Outcome, Phase, Step, VALUES, choice, decision, names};

@@ -9,7 +9,7 @@ use super::selection::sample;
 use crate::dice::Dice;
 use crate::figure::{Cell, Table};
 use crate::{Exercise, Figure, Kind, Level, Part};
-use netsplit_catalogue::scenario::Evidence;
+use netsplit_catalogue::route::Evidence;
 use netsplit_engine::lab::Lab;
 use netsplit_text::{msg, t};
 use rule::{Quorums, Replicas, Situation};

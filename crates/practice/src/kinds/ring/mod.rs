@@ -11,7 +11,7 @@ use crate::figure::{Cell, Figure, Table};
 use crate::{Exercise, Kind, Level};
 use cluster::Cluster;
 use construct::Goals;
-use netsplit_catalogue::scenario::Evidence;
+use netsplit_catalogue::route::Evidence;
 use netsplit_engine::lab::Lab;
 use netsplit_sim::NodeId;
 use netsplit_text::{msg, t};

@@ -10,7 +10,7 @@ use crate::figure::Table;
 use crate::words::list;
 use crate::{Answer, Exercise, Figure, Form, Kind, Level, Part};
 use calls::Calls;
-use netsplit_catalogue::scenario::Evidence;
+use netsplit_catalogue::route::Evidence;
 use netsplit_engine::lab::Lab;
 use netsplit_text::{msg, t};
 use rule::Semantics::{AtLeastOnce, AtMostOnce, ByKey, Maybe};

@@ -60,7 +60,7 @@ impl Variant {
             });
             given.chain(initial).chain(later).try_for_each(|value| self.admit_setting(param, value))?;
         }
-        resolve::check(&run).map_err(|why| t!("This run can't be played: {why}.", why))?;
+        resolve::check(run).map_err(|why| t!("This run can't be played: {why}.", why))?;
         self.admit_faults(&run.inputs)
     }
 

@@ -13,7 +13,7 @@ pub use variant::{Truth, Variant};
 
 use crate::dice::Dice;
 use crate::{Exercise, Kind, Level};
-use netsplit_catalogue::scenario::Evidence;
+use netsplit_catalogue::route::Evidence;
 use netsplit_engine::lab::Lab;
 use netsplit_text::{msg, t, tr};
 

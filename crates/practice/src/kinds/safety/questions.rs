@@ -7,7 +7,7 @@ use crate::kinds::selection::verdict;
 use crate::run::link_to;
 use crate::words::list;
 use crate::{Answer, Claim, Form, Level, Part, Verdict};
-use netsplit_catalogue::scenario::link;
+use netsplit_catalogue::link;
 use netsplit_engine::scenario::Scenario;
 use netsplit_kit::lab::Participants;
 use netsplit_sim::{Param, Unit, When};

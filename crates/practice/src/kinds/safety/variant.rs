@@ -1,7 +1,7 @@
 //! The variants of a lab that an exercise can ask about.
 
 use super::safe_variants::{SAFE_VARIANTS, SafeVariant};
-use netsplit_catalogue::scenario::link;
+use netsplit_catalogue::link;
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::{Scenario, preset};
 use netsplit_kit::lab::Aim;

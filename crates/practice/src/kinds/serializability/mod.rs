@@ -11,7 +11,7 @@ mod recognise;
 use super::schedule::{self, Played, ROWS, Setup, Statement, Step, is_sensible, with_commits};
 use crate::dice::Dice;
 use crate::{Exercise, Figure, Kind, Level};
-use netsplit_catalogue::scenario::Evidence;
+use netsplit_catalogue::route::Evidence;
 use netsplit_engine::lab::Lab;
 use netsplit_kit::transactions::Level as Isolation;
 use netsplit_text::{msg, t};

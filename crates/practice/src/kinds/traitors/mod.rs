@@ -9,7 +9,7 @@ mod siege;
 
 use crate::dice::Dice;
 use crate::{Exercise, Kind, Level};
-use netsplit_catalogue::scenario::Evidence;
+use netsplit_catalogue::route::Evidence;
 use netsplit_engine::lab::Lab;
 use netsplit_text::msg;
 

@@ -7,7 +7,7 @@ use super::selection::sample;
 use super::space_time::{Clock, Diagram, Event, PROCESSES, Played, vector_text};
 use crate::dice::Dice;
 use crate::{Exercise, Kind, Level};
-use netsplit_catalogue::scenario::Evidence;
+use netsplit_catalogue::route::Evidence;
 use netsplit_engine::lab::Lab;
 use netsplit_text::{msg, t};
 use std::cmp::Ordering;
