@@ -30,7 +30,7 @@ struct Entry {
 fn entries() -> Vec<Entry> {
     let mut entries: SortedMap<[String; 2], Entry> = SortedMap::default();
     for lab in labs::cards() {
-        for (word, about) in labs::words_of(lab) {
+        for (word, about) in lab.words() {
             let key = [plain(head(word)), word.to_lowercase()];
             if let Some(entry) = entries.get_mut(&key) {
                 entry.labs.push(lab);

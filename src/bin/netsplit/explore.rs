@@ -141,7 +141,7 @@ fn limits(search: &Search, args: &Args) -> (u64, Option<f64>) {
     let (runs, seconds) = match (args.runs, search.lab().program()) {
         (Some(runs), _) => (runs, None),
         (None, None) => (page.runs, None),
-        (None, Some(program)) if program.exercise.is_some() => (SCHEDULES_TO_PASS, None),
+        (None, Some(program)) if program.is_exercise() => (SCHEDULES_TO_PASS, None),
         (None, Some(_)) => (PROGRAM_RUNS, Some(page.seconds as f64)),
     };
     (runs, args.seconds.or(seconds))

@@ -12,7 +12,6 @@ use super::lesson::progress;
 use crate::platform;
 use card::{Topic, all_topics, topic_card_view};
 use netsplit_catalogue::lazy::{Lazy, lazy};
-use netsplit_catalogue::lessons;
 use netsplit_catalogue::route::{self, Route};
 use netsplit_text::{msg, t, tn, tr};
 use std::rc::Rc;
@@ -56,7 +55,7 @@ fn Map() -> Html {
                         </p>
                         <p class="buttons">
                             { begin() }
-                            <a class="btn" href="#/lessons">{ tn!(lessons::ids().count() as u64, "See {n} lesson", "See all {n} lessons") }</a>
+                            <a class="btn" href="#/lessons">{ tn!(netsplit_catalogue::lessons::ids().count() as u64, "See {n} lesson", "See all {n} lessons") }</a>
                         </p>
                     </div>
                     <div class="hero-place"><HomePageDemo /></div>
@@ -82,7 +81,7 @@ fn Map() -> Html {
 /// lesson.
 fn begin() -> Html {
     let begun = progress::latest_unfinished_lesson().and_then(|(id, step)| {
-        let heading = lessons::contents().into_iter().find(|lesson| lesson.id == id)?;
+        let heading = netsplit_catalogue::lessons::contents().into_iter().find(|lesson| lesson.id == id)?;
         let label = t!(
             "Continue “{title}”, step {step} of {steps}",
             title = heading.title,
@@ -92,7 +91,7 @@ fn begin() -> Html {
         Some((route::lesson_address(&id, step - 1), label))
     });
     let first = || {
-        let first = lessons::ids().next().unwrap_or_default();
+        let first = netsplit_catalogue::lessons::ids().next().unwrap_or_default();
         (route::lesson_address(first, 0), t!("Start the first lesson").to_owned())
     };
     let (href, label) = begun.unwrap_or_else(first);

@@ -66,9 +66,9 @@ fn imported_happens_before_matches_the_original_vector_clocks() {
             shown: When { at: u64::MAX, events: 250 },
             ..Scenario::default()
         };
-        let lab = find_lab(&scenario.lab).expect("it exists");
+        let found = find_lab(&scenario.lab).expect("it exists");
         let player = text_export::play_scenario(
-            lab,
+            found,
             &Scenario { shown: When { at: 5_000_000, ..scenario.shown }, ..scenario },
         )
         .unwrap();

@@ -5,7 +5,7 @@ use super::hash;
 use crate::Claim;
 use crate::plan::{self, POINTS};
 use crate::replay::{RunError, replay};
-use netsplit_catalogue::route::{self, RouteError};
+use netsplit_catalogue::route;
 use netsplit_catalogue::{labs, link};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::{Scenario, ScenarioError, preset};
@@ -35,12 +35,12 @@ impl ChallengeItem {
         let (name, points) =
             entry.split_once(':').map_or((entry, None), |(name, points)| (name, Some(points)));
         let (lab, id) = name.split_once('/').ok_or_else(|| HomeworkError::Syntax(plan::excerpt(entry)))?;
-        let refuse = |why: RouteError| HomeworkError::Challenge(plan::excerpt(name), why.to_string());
+        let refuse = |why: ScenarioError| HomeworkError::Challenge(plan::excerpt(name), why.to_string());
         // Looking at the cards first keeps out playground programs, which `labs::find` would run.
         let card = labs::cards().find(|card| card.id == labs::id_for(lab));
         let lab = card.and_then(|card| labs::find(card.id)).ok_or_else(|| {
             let known = crate::address::joined(labs::cards().map(|card| card.id)).replace(',', ", ");
-            refuse(ScenarioError::NoLab(plan::excerpt(lab), known).into())
+            refuse(ScenarioError::NoLab(plan::excerpt(lab), known))
         })?;
         preset::from_challenge(lab, id).map_err(refuse)?;
         let challenge = lab.challenge(id).expect("the challenge has just been opened");
