@@ -23,7 +23,8 @@ function take(file, needed = []) {
 
 // Creates the loader for a part. The loader reports success or failure by calling `callback`, an index into the module's function table,
 // with `argument`.
+// biome-ignore lint/correctness/noUnusedVariables: the lines that the build appends call it.
 const part = (own, ...needed) => async (callback, argument) => {
-  const came = await take(own, needed).then(() => true, (error) => (console.error(error), false));
+  const came = await take(own, needed).then(() => true, (error) => { console.error(error); return false; });
   initSync().__indirect_function_table.get(callback)(argument, came);
 };

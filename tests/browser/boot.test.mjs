@@ -14,7 +14,7 @@ pageTest(
   { problems: /wasm|Failed to (fetch|load)|ERR_FAILED|NetworkError/i },
   async ({ page }) => {
     await page.route(/\.wasm$/, (route) => route.abort());
-    await page.goto(page.url().replace(/#.*/, "") + "?again");
+    await page.goto(`${page.url().replace(/#.*/, "")}?again`);
     await page.getByRole("alert").getByText("Netsplit could not start").waitFor();
   },
 );

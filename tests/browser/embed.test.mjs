@@ -1,7 +1,7 @@
 // Tests labs embedded in other sites against docs/embedding.md.
 import { test } from "node:test";
 import { LIMIT, QUICK, THOROUGH, assert, axe, hostTest, launch, newPage, pageTest, serve } from "./support/lib.mjs";
-import { boxOf, button, dialog, eventually, frames, fromMenu, seek, state } from "./support/lab.mjs";
+import { boxOf, dialog, eventually, frames, fromMenu, seek, state } from "./support/lab.mjs";
 
 const page10 = `<!doctype html><html lang="en"><head><title>Ten</title><meta name="viewport" content="width=device-width">
 <link rel="icon" href="data:,"><script type="module" src="/netsplit.js"></script></head><body><h1>Ten labs</h1>
@@ -376,7 +376,7 @@ hostTest("an embedded custom lesson can be finished with the keyboard", one('les
     assert.equal(await lesson.getAttribute("data-steps"), "2");
     await eventually("it is over", async () => {
       // Check and focus in a single call: once the lesson is over, Enter would follow a link to another page.
-      const over = await lesson.evaluate((lesson) => (lesson.querySelector("button.primary")?.focus(), lesson.dataset.state === "over"));
+      const over = await lesson.evaluate((lesson) => { lesson.querySelector("button.primary")?.focus(); return lesson.dataset.state === "over"; });
       if (!over) await page.keyboard.press("Enter");
       return over;
     });

@@ -17,7 +17,7 @@ pageTest("the epidemic curves grow, match the stage and return to earlier values
   assert.equal(await panel.locator('[data-item="place"]').getByText("log₂ n + ln n").count(), 2, "its name, and its title");
   await seek(page, 1_500);
   const late = { shown: await curves(panel), drawn: await lengths(panel) };
-  late.drawn.forEach((length, i) => assert.ok(length > early.drawn[i], `curve ${i}: ${early.drawn[i]} px, then ${length} px`));
+  for (const [i, length] of late.drawn.entries()) assert.ok(length > early.drawn[i], `curve ${i}: ${early.drawn[i]} px, then ${length} px`);
   for (const role of ["susceptible", "infective", "removed"]) {
     assert.equal(late.shown[role], await count(page, role), `${role}: the curve and the stage`);
   }

@@ -99,7 +99,7 @@ for (const size of ["laptop", "phone"]) {
     const place = () => page.locator(".hero-place").evaluate((one) => one.getBoundingClientRect().height);
     let arrive;
     const held = new Promise((resolve) => { arrive = resolve; });
-    await page.route(/-raft\.wasm$/, async (route) => (await held, route.continue()));
+    await page.route(/-raft\.wasm$/, async (route) => { await held; return route.continue(); });
     await page.goto(url("?again"), { waitUntil: "commit" });
     await page.getByRole("heading", { level: 1 }).waitFor();
     const before = await place();

@@ -52,7 +52,7 @@ for (const size of ["laptop", "phone"]) {
   pageTest(`the placeholder shows nodes within 4 px of their final positions, on a ${size}`, { size }, async ({ page, url }) => {
     let arrive;
     const held = new Promise((resolve) => { arrive = resolve; });
-    await page.route(/-raft\.wasm$/, async (route) => (await held, route.continue()));
+    await page.route(/-raft\.wasm$/, async (route) => { await held; return route.continue(); });
     await page.goto("about:blank");
     await page.goto(url("#/raft"), { waitUntil: "commit" });
     const still = page.locator(".still .seat");

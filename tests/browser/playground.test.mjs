@@ -290,7 +290,7 @@ hostTest("action links run in order while an embed loads, and resume a run after
   <a data-netsplit="mine" data-do="cut n2">Cut</a> <a data-netsplit="mine" data-do="kill n4">Crash</a> <a data-netsplit="mine" data-do="heal">Repair</a>`),
 { files: { "/mine.js": TAKEOVER }, size: "phone", touch: true }, async ({ page }) => {
   await button(page, "Play").waitFor();
-  await page.evaluate(() => document.querySelectorAll("[data-do]").forEach((link) => link.click()));
+  await page.evaluate(() => { for (const link of document.querySelectorAll("[data-do]")) link.click(); });
   await status(page, "n4", "crashed");
   await page.locator("[data-cut]").waitFor({ state: "detached" });
   await page.evaluate(async () => {

@@ -1,5 +1,5 @@
 import { SIZES, assert, axe, pageTest, ready } from "./support/lib.mjs";
-import { button, eventually, frames, hurry, lab, node, seek, select, stage, state, status } from "./support/lab.mjs";
+import { button, eventually, frames, hurry, node, seek, select, state, status } from "./support/lab.mjs";
 
 const card = (page) => page.getByRole("region", { name: "Lesson" });
 const stands = (page) => card(page).evaluate(({ dataset }) => ({ ...dataset }));

@@ -24,6 +24,7 @@ test("the sandbox imports nothing and can't grow", () => {
 });
 
 test("a program takes the same steps whatever the sandbox ran before", () => {
+  // biome-ignore lint/suspicious/noTemplateCurlyInString: the string is a program's source.
   const source = "export const nodes = 1; const table = {}; for (let i = 0; i < 300; i++) table[`k${i}`] = new Map([[{}, i]]);";
   const [fresh, used] = [0, 1].map(() => new WebAssembly.Instance(module).exports);
   load(used, "export const nodes = 2; (function deep(n) { return n && deep(n - 1) + JSON.stringify([n]); })(100);");

@@ -15,7 +15,7 @@ const FUNCTION_NAMES = 1;
 export function withPlacesAsNames(binary, count) {
   const bodies = bodiesOf(Buffer.from(binary));
   const names = [];
-  bestOrder(bodies).forEach((body, place) => (names[body] = String(place).padStart(6, "0")));
+  for (const [place, body] of bestOrder(bodies).entries()) names[body] = String(place).padStart(6, "0");
   const entries = names.flatMap((name, body) => [...number(count - bodies.length + body), ...text(name)]);
   const section = [...text("name"), FUNCTION_NAMES, ...sized([...number(names.length), ...entries])];
   return Buffer.concat([binary, Buffer.from([0, ...sized(section)])]);

@@ -40,7 +40,7 @@ export async function serve({ port = 0, hostPages = {}, files = {}, dist = () =>
   });
   await new Promise((resolve, reject) => server.once("error", reject).listen(port, "127.0.0.1", resolve));
   const url = `http://127.0.0.1:${server.address().port}`;
-  const close = () => new Promise((resolve) => (server.close(resolve), server.closeAllConnections()));
+  const close = () => new Promise((resolve) => { server.close(resolve); server.closeAllConnections(); });
   return { url, close };
 }
 

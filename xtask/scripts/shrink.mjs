@@ -2,7 +2,7 @@
 // Uses one worker per core instead of one per module, because binaryen takes two seconds to start.
 import { readFileSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
-import { Worker, isMainThread, parentPort, workerData } from "node:worker_threads";
+import { Worker, isMainThread, workerData } from "node:worker_threads";
 import { withPlacesAsNames } from "./order.mjs";
 
 // Matches the functions that the main module imports from the script. Their names end in hashes, which gzip can't compress.

@@ -15,7 +15,7 @@ function Page() {
         <label>
           Servers: <input type="number" min={1} max={9} value={servers} onChange={(event) => setServers(event.target.valueAsNumber || 5)} />
         </label>{" "}
-        <button disabled={!lab} onClick={() => lab?.input("kill leader").catch(() => {})}>
+        <button type="button" disabled={!lab} onClick={() => lab?.input("kill leader").catch(() => {})}>
           Kill the leader
         </button>
       </p>
@@ -32,4 +32,4 @@ function Page() {
   );
 }
 
-createRoot(document.getElementById("root")!).render(<Page />);
+createRoot(document.getElementById("root") as HTMLElement).render(<Page />);

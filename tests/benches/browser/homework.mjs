@@ -10,7 +10,7 @@ import { serve } from "../../../xtask/scripts/server.mjs";
 // Measures the time from dropping the files until all are marked, and the longest wait for a frame on the way.
 const mark = (texts) => {
   const dataTransfer = new DataTransfer();
-  texts.forEach((text, index) => dataTransfer.items.add(new File([text], `${index}.txt`)));
+  for (const [index, text] of texts.entries()) dataTransfer.items.add(new File([text], `${index}.txt`));
   const start = performance.now();
   document.querySelector("main").dispatchEvent(new DragEvent("drop", { dataTransfer, cancelable: true, bubbles: true }));
   return new Promise((done) => {

@@ -49,7 +49,7 @@ function prepare(patience) {
   addEventListener("unhandledrejection", ({ reason }) => complaints.push(String(reason)));
   document.addEventListener("securitypolicyviolation", ({ violatedDirective, blockedURI }) => complaints.push(`${violatedDirective} blocked ${blockedURI}`));
   const { error } = console;
-  console.error = (...words) => (complaints.push(words.join(" ")), error(...words));
+  console.error = (...words) => { complaints.push(words.join(" ")); error(...words); };
   // Polls `ask` until it returns a truthy value, and returns that value.
   const until = async (what, ask) => {
     for (const end = performance.now() + patience; ; ) {

@@ -20,10 +20,10 @@ const shards = ["shard-a", "shard-b"];
 for (const p of ["coordinator", ...shards]) log(p, "Initialization Complete");
 for (const tx of [1, 2]) {
   const asks = shards.map((s) => log("coordinator", `INFO Asking ${s} to prepare tx ${tx}`)),
-    end = tx == 1 ? "commit" : "abort";
+    end = tx === 1 ? "commit" : "abort";
   const votes = shards.map((s, i) => {
     log(s, `INFO Got prepare for tx ${tx}`, asks[i]);
-    const no = tx == 2 && i;
+    const no = tx === 2 && i;
     if (no) log(s, "WARNING Row is locked");
     return log(s, `INFO Voting ${no ? "no" : "yes"} on tx ${tx}`);
   });
@@ -77,17 +77,17 @@ for (let left = 30; left || open.some(Boolean);) {
     const f = ["read", "write", "cas"][int(3)],
       a = int(3),
       b = int(3),
-      n = (open[c] = { f, a, b, v: f == "read" ? "nil" : f == "write" ? a : `[${a} ${b}]` });
+      n = (open[c] = { f, a, b, v: f === "read" ? "nil" : f === "write" ? a : `[${a} ${b}]` });
     put("invoke", c, n, n.v);
   } else if (!o.done) {
     o.done = true;
-    if (o.f == "read") o.v = store[k] ?? "nil";
-    else if (o.f == "write") store[k] = o.a;
+    if (o.f === "read") o.v = store[k] ?? "nil";
+    else if (o.f === "write") store[k] = o.a;
     else if (!(k in store)) o.e = '[:key-does-not-exist "no such key"]';
-    else if (store[k] != o.a) o.e = `[:precondition-failed "wanted ${o.a}, found ${store[k]}"]`;
+    else if (store[k] !== o.a) o.e = `[:precondition-failed "wanted ${o.a}, found ${store[k]}"]`;
     else store[k] = o.b;
   } else {
-    if (o.f != "read" && int(7) == 0) {
+    if (o.f !== "read" && int(7) === 0) {
       put("info", c, o, o.v, ":net-timeout");
       ids[c] += 4;
     } else put(o.e ? "fail" : "ok", c, o, o.v, o.e);

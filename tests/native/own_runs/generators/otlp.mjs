@@ -22,7 +22,7 @@ const time = (s, ms) => [1767225600, Math.round((100 + ms + SKEW[s]) * 1e6) + 13
 function span(parent, [s, name, kind, from, to, kids = [], error]) {
   const sp = tracers[s].startSpan(
     name,
-    { kind, startTime: time(s, from), attributes: kind == K.SERVER ? { "http.response.status_code": error ? 502 : 200 } : {} },
+    { kind, startTime: time(s, from), attributes: kind === K.SERVER ? { "http.response.status_code": error ? 502 : 200 } : {} },
     parent,
   );
   for (const k of kids) span(trace.setSpan(ROOT_CONTEXT, sp), k);
@@ -75,7 +75,7 @@ const call = (a, b, name, from, to, kids, error) => [
       ]),
     ],
   ],
-].forEach((t) => span(ROOT_CONTEXT, t));
+].forEach((t) => { span(ROOT_CONTEXT, t); });
 await new Promise((r) => setTimeout(r, 50));
 const bodies = [],
   server = http.createServer(async (q, a) => {
@@ -87,9 +87,9 @@ const bodies = [],
 await new Promise((r) => server.listen(0, "127.0.0.1", r));
 const exporter = new OTLPTraceExporter({ url: `http://127.0.0.1:${server.address().port}/v1/traces` }),
   all = memory.getFinishedSpans();
-for (const part of [all, ...Object.keys(SKEW).map((s) => all.filter((x) => x.resource.attributes["service.name"] == s))])
+for (const part of [all, ...Object.keys(SKEW).map((s) => all.filter((x) => x.resource.attributes["service.name"] === s))])
   await new Promise((r) => exporter.export(part, r));
-fs.writeFileSync("otlp.json", bodies[0] + "\n");
-fs.writeFileSync("otlp.jsonl", bodies.slice(1).join("\n") + "\n");
+fs.writeFileSync("otlp.json", `${bodies[0]}\n`);
+fs.writeFileSync("otlp.jsonl", `${bodies.slice(1).join("\n")}\n`);
 console.log(all.length, "spans");
 process.exit(0);

@@ -31,17 +31,17 @@ export const STYLES = {
     ask: (s, p) => `-> S${p} Asking for vote at T${s.term}`,
     grant: (s, p) => `Giving vote to S${p} at T${s.term}`,
     deny: (s, p, why) => `No vote for S${p} at T${s.term}: ${why}`,
-    got: (s, p, m) => `<- S${p} Vote arrived (T${m.asked})`,
+    got: (_s, p, m) => `<- S${p} Vote arrived (T${m.asked})`,
     lead: (s) => `Has a majority for T${s.term} (${s.votes.size}), converting to Leader`,
     down: (s, old) => `Saw a newer term (${s.term} > ${old}), converting to Follower`,
     start: (s, c, i) => `New command ${c} at index ${i}, T${s.term}`,
-    send: (s, p, m) => `-> S${p} AppendEntries T:${m.term} PLI:${m.prev} PLT:${m.prevTerm} LC:${m.commit} ${ents(m.es)}`,
+    send: (_s, p, m) => `-> S${p} AppendEntries T:${m.term} PLI:${m.prev} PLT:${m.prevTerm} LC:${m.commit} ${ents(m.es)}`,
     take: (s, p, m) => `<- S${p} Took ${m.es.length} entries after ${m.prev}, last index now ${s.log.length - 1}`,
-    refuse: (s, p, why) => `<- S${p} Refusing AppendEntries: ${why}`,
+    refuse: (_s, p, why) => `<- S${p} Refusing AppendEntries: ${why}`,
     ack: (s, p, m) => `<- S${p} Append ${m.ok ? "ok" : "refused"}, NI:${s.next[p]} MI:${s.match[p]}`,
     commit: (s) => `Advancing commitIndex to ${s.commit}`,
-    apply: (s, i, c) => `Applying command ${c} at index ${i}`,
-    test: (s, w) => w,
+    apply: (_s, i, c) => `Applying command ${c} at index ${i}`,
+    test: (_s, w) => w,
   },
   termColumn: {
     head: (t, k, s) => `${pad(t, 6)} T${pad(s.term, 4)} ${k} S${s.id} `,
@@ -49,19 +49,19 @@ export const STYLES = {
     boot: (s) => `Loaded state, VotedFor=${s.vote}, LastIdx=${s.log.length - 1}`,
     cand: (s, was) => `${was}->Candidate, going for T${s.term}`,
     ask: (s, p) => `-> S${p}, RequestVote, Last=[${s.log.length - 1}]T${s.log.at(-1).term}`,
-    grant: (s, p) => `-> S${p}, Vote given`,
-    deny: (s, p, why) => `-> S${p}, Vote refused, ${why}`,
-    got: (s, p, m) => `<- S${p}, RequestVote reply, T${m.term}, granted=true`,
+    grant: (_s, p) => `-> S${p}, Vote given`,
+    deny: (_s, p, why) => `-> S${p}, Vote refused, ${why}`,
+    got: (_s, p, m) => `<- S${p}, RequestVote reply, T${m.term}, granted=true`,
     lead: (s) => `Now Leader in T${s.term}`,
     down: (s, old, was) => `${was}->Follower, T${old}->T${s.term}`,
     start: (s, c, i) => `Leader takes cmd ${c} as [${i}]T${s.term}`,
-    send: (s, p, m) => `-> S${p}, Append, Prev=[${m.prev}]T${m.prevTerm}, Len=${m.es.length}, LeaderCommit=${m.commit}`,
+    send: (_s, p, m) => `-> S${p}, Append, Prev=[${m.prev}]T${m.prevTerm}, Len=${m.es.length}, LeaderCommit=${m.commit}`,
     take: (s, p, m) => `<- S${p}, Stored (${m.prev}, ${m.prev + m.es.length}], LastIdx=${s.log.length - 1}`,
-    refuse: (s, p, why) => `<- S${p}, Append refused, ${why}`,
+    refuse: (_s, p, why) => `<- S${p}, Append refused, ${why}`,
     ack: (s, p, m) => `<- S${p}, Append reply, ok=${m.ok}, Next=${s.next[p]}`,
     commit: (s, old) => `${s.role} moves the commit index ${old}->${s.commit}`,
-    apply: (s, i, c) => `Apply [${i}], cmd=${c}`,
-    test: (s, w) => `tester: ${w}`,
+    apply: (_s, i, c) => `Apply [${i}], cmd=${c}`,
+    test: (_s, w) => `tester: ${w}`,
   },
   nodeFirst: {
     head: (t, k, s) => `${pad(t, 6)} S${s.id} ${k} `,
@@ -69,39 +69,39 @@ export const STYLES = {
     cand: (s) => `timed out, starting election for term ${s.term}`,
     ask: (s, p) => `sending RequestVote to S${p} term=${s.term}`,
     grant: (s, p) => `voted for S${p} in term ${s.term}`,
-    deny: (s, p, why) => `won't vote for S${p} (${why})`,
-    got: (s, p) => `received vote from S${p}`,
+    deny: (_s, p, why) => `won't vote for S${p} (${why})`,
+    got: (_s, p) => `received vote from S${p}`,
     lead: (s) => `won the election, became leader term=${s.term}`,
     down: (s, old) => `steps down to follower, term ${old} -> ${s.term}`,
-    start: (s, c, i) => `Start(${c}) index=${i}`,
-    send: (s, p, m) =>
+    start: (_s, c, i) => `Start(${c}) index=${i}`,
+    send: (_s, p, m) =>
       `sending ${m.es.length ? "AppendEntries" : "heartbeat"} to S${p} prevLogIndex=${m.prev} n=${m.es.length} leaderCommit=${m.commit}`,
-    take: (s, p, m) => `received AppendEntries from S${p} prevLogIndex=${m.prev} n=${m.es.length} leaderCommit=${m.commit}`,
-    refuse: (s, p, why) => `rejected AppendEntries from S${p} (${why})`,
+    take: (_s, p, m) => `received AppendEntries from S${p} prevLogIndex=${m.prev} n=${m.es.length} leaderCommit=${m.commit}`,
+    refuse: (_s, p, why) => `rejected AppendEntries from S${p} (${why})`,
     ack: (s, p, m) => `reply from S${p} success=${m.ok} nextIndex=${s.next[p]}`,
     commit: (s) => `set commitIndex=${s.commit}`,
-    apply: (s, i, c) => `applied index=${i} command=${c}`,
-    test: (s, w) => w,
+    apply: (_s, i, c) => `applied index=${i} command=${c}`,
+    test: (_s, w) => w,
   },
   roleTag: {
     head: (t, k, s) => `${pad(t, 6)} ${k} S${s.id} [${s.role} T${s.term}] `,
     topic: { cand: "ROLE", lead: "ROLE", down: "ROLE", boot: "INFO" },
     boot: (s) => `boot with log ${ents(s.log.slice(1).slice(-4))}`,
     cand: () => `no word from a leader, campaigning`,
-    ask: (s, p) => `ask S${p} for a vote`,
-    grant: (s, p) => `grant vote to S${p}`,
-    deny: (s, p, why) => `deny S${p}, ${why}`,
-    got: (s, p) => `got a yes from S${p}`,
+    ask: (_s, p) => `ask S${p} for a vote`,
+    grant: (_s, p) => `grant vote to S${p}`,
+    deny: (_s, p, why) => `deny S${p}, ${why}`,
+    got: (_s, p) => `got a yes from S${p}`,
     lead: (s) => `elected with ${s.votes.size} votes`,
-    down: (s, old) => `back to follower, my term was ${old}`,
-    start: (s, c, i) => `client gave me ${c}, goes to slot ${i}`,
-    send: (s, p, m) => `send AE to S${p} prev ${m.prev}/${m.prevTerm} entries ${ents(m.es)}`,
-    take: (s, p, m) => `recv AE from S${p}, log has ${s.log.length - 1} entries`,
-    refuse: (s, p, why) => `recv AE from S${p}, bad: ${why}`,
+    down: (_s, old) => `back to follower, my term was ${old}`,
+    start: (_s, c, i) => `client gave me ${c}, goes to slot ${i}`,
+    send: (_s, p, m) => `send AE to S${p} prev ${m.prev}/${m.prevTerm} entries ${ents(m.es)}`,
+    take: (s, p, _m) => `recv AE from S${p}, log has ${s.log.length - 1} entries`,
+    refuse: (_s, p, why) => `recv AE from S${p}, bad: ${why}`,
     ack: (s, p, m) => `AE reply from S${p} {${m.term} ${m.ok}} match ${s.match[p]}`,
     commit: (s, old) => `commit index from ${old} to ${s.commit} (entry of term ${s.log[s.commit].term})`,
-    apply: (s, i, c) => `apply idx ${i} cmd ${c}`,
-    test: (s, w) => w,
+    apply: (_s, i, c) => `apply idx ${i} cmd ${c}`,
+    test: (_s, w) => w,
   },
 };
 export function run({ seed, style, bug, tests, max = 600 }) {
@@ -135,9 +135,9 @@ export function run({ seed, style, bug, tests, max = 600 }) {
       queue.splice(i, 0, { t, f });
     };
     const say = (s, k, ...a) => out.push(W.head(now, W.topic?.[k] ?? TOPIC[k], s) + W[k](s, ...a));
-    const peers = (s) => nodes.map((n) => n.id).filter((p) => p != s.id);
+    const peers = (s) => nodes.map((n) => n.id).filter((p) => p !== s.id);
     const send = (s, p, m) => {
-      if (m.k == "ask" || m.k == "append") rpcs++;
+      if (m.k === "ask" || m.k === "append") rpcs++;
       if (!s.linked || rnd() < (test.loss ?? 0)) return;
       at(rnd() < (test.late ?? 0) ? ms(60, test.latest ?? 250) : ms(0.3, test.delay ?? 3), () => {
         const r = nodes[p];
@@ -147,7 +147,7 @@ export function run({ seed, style, bug, tests, max = 600 }) {
     const arm = (s) => {
       const mine = ++s.timer;
       at(ms(300, 500), () => {
-        if (s.up && s.timer == mine && s.role != "Leader") campaign(s);
+        if (s.up && s.timer === mine && s.role !== "Leader") campaign(s);
       });
     };
     const boot = (id) => {
@@ -162,7 +162,7 @@ export function run({ seed, style, bug, tests, max = 600 }) {
           applied: 0,
           term: old?.term ?? 0,
           log: old?.log ?? [{ term: 0 }],
-          vote: bug == "forget-vote" ? -1 : (old?.vote ?? -1),
+          vote: bug === "forget-vote" ? -1 : (old?.vote ?? -1),
         });
       say(s, "boot");
       arm(s);
@@ -189,14 +189,14 @@ export function run({ seed, style, bug, tests, max = 600 }) {
       }
     };
     const beat = (s, term) => {
-      if (s.up && s.role == "Leader" && s.term == term) {
+      if (s.up && s.role === "Leader" && s.term === term) {
         replicate(s);
         at(ms(150, 152), () => beat(s, term));
       }
     };
     const commit = (s, to) => {
       const old = s.commit;
-      if (to == old) return;
+      if (to === old) return;
       s.commit = to;
       say(s, "commit", old);
       if (to < old)
@@ -212,7 +212,7 @@ export function run({ seed, style, bug, tests, max = 600 }) {
         say(s, "apply", i, c);
         const first = applied.get(i);
         if (!first) applied.set(i, { c, id: s.id, line: out.length });
-        else if (first.c != c) {
+        else if (first.c !== c) {
           found.push({
             kind: "apply",
             lines: [first.line, out.length],
@@ -230,17 +230,17 @@ export function run({ seed, style, bug, tests, max = 600 }) {
         s.vote = -1;
         s.role = "Follower";
         say(s, "down", old, was);
-        if (was == "Leader") arm(s);
+        if (was === "Leader") arm(s);
       }
       const last = s.log.length - 1,
         lastTerm = s.log[last].term;
-      if (m.k == "ask") {
+      if (m.k === "ask") {
         const why =
           m.term < s.term
             ? "old term"
-            : s.vote != -1 && s.vote != p
+            : s.vote !== -1 && s.vote !== p
               ? `already voted for S${s.vote}`
-              : m.lastTerm < lastTerm || (m.lastTerm == lastTerm && m.last < last)
+              : m.lastTerm < lastTerm || (m.lastTerm === lastTerm && m.last < last)
                 ? "log is behind mine"
                 : "";
         if (why) say(s, "deny", p, why);
@@ -250,8 +250,8 @@ export function run({ seed, style, bug, tests, max = 600 }) {
           arm(s);
         }
         send(s, p, { k: "vote", term: s.term, asked: m.term, ok: !why });
-      } else if (m.k == "vote") {
-        if (!m.ok || s.role != "Candidate" || m.asked != s.term) return;
+      } else if (m.k === "vote") {
+        if (!m.ok || s.role !== "Candidate" || m.asked !== s.term) return;
         s.votes.add(p);
         say(s, "got", p, m);
         if (s.votes.size * 2 <= N) return;
@@ -269,18 +269,18 @@ export function run({ seed, style, bug, tests, max = 600 }) {
             text: `S${first.id} and S${s.id} both lead term ${term}`,
           });
           at(ms(100, 200), () => {
-            if (nodes.filter((n) => n.up && n.role == "Leader" && n.term == term).length > 1)
+            if (nodes.filter((n) => n.up && n.role === "Leader" && n.term === term).length > 1)
               error ??= `    config.go:461: term ${term} has 2 (>1) leaders`;
           });
         }
         beat(s, term);
-      } else if (m.k == "append") {
+      } else if (m.k === "append") {
         const reply = (ok, hint) => send(s, p, { k: "ack", term: s.term, asked: m.term, ok, hint });
         if (m.term < s.term) {
           say(s, "refuse", p, "old term");
           return reply(false, 1);
         }
-        if (s.role == "Candidate") {
+        if (s.role === "Candidate") {
           s.role = "Follower";
           say(s, "down", s.term, "Candidate");
         }
@@ -288,7 +288,7 @@ export function run({ seed, style, bug, tests, max = 600 }) {
         if (s.log[m.prev]?.term !== m.prevTerm) {
           say(s, "refuse", p, `no match at ${m.prev}`);
           let h = Math.min(m.prev, last + 1);
-          while (h > 1 && h <= last && s.log[h - 1].term == s.log[h].term) h--;
+          while (h > 1 && h <= last && s.log[h - 1].term === s.log[h].term) h--;
           return reply(false, h);
         }
         m.es.forEach((e, j) => {
@@ -300,14 +300,14 @@ export function run({ seed, style, bug, tests, max = 600 }) {
         });
         say(s, "take", p, m);
         const to = Math.min(m.commit, m.prev + m.es.length);
-        commit(s, bug == "no-max" ? to : Math.max(s.commit, to));
+        commit(s, bug === "no-max" ? to : Math.max(s.commit, to));
         reply(true, m.prev + m.es.length);
-      } else if (s.role == "Leader" && m.asked == s.term) {
+      } else if (s.role === "Leader" && m.asked === s.term) {
         if (m.ok) s.match[p] = Math.max(s.match[p], m.hint);
         s.next[p] = Math.min(last + 1, m.ok ? s.match[p] + 1 : Math.max(s.match[p] + 1, m.hint));
         say(s, "ack", p, m);
         for (let i = last; i > s.commit; i--)
-          if ((bug == "old-terms" || s.log[i].term == s.term) && (1 + peers(s).filter((q) => s.match[q] >= i).length) * 2 > N)
+          if ((bug === "old-terms" || s.log[i].term === s.term) && (1 + peers(s).filter((q) => s.match[q] >= i).length) * 2 > N)
             return commit(s, i);
       }
     };
@@ -317,7 +317,7 @@ export function run({ seed, style, bug, tests, max = 600 }) {
       ms,
       nodes,
       lines: () => out.length,
-      leader: () => nodes.filter((s) => s.up && s.linked && s.role == "Leader").sort((a, b) => b.term - a.term)[0],
+      leader: () => nodes.filter((s) => s.up && s.linked && s.role === "Leader").sort((a, b) => b.term - a.term)[0],
       start(s, eager = true) {
         if (!s) return;
         const cmd = int(100, 9999);
@@ -430,7 +430,7 @@ export const TESTS = {
         T.restart(a);
         while (!T.leader()) {
           yield T.ms(20, 60);
-          const v = T.nodes.find((s) => s.role == "Follower" && s.vote >= 0 && s.term > a.term);
+          const v = T.nodes.find((s) => s.role === "Follower" && s.vote >= 0 && s.term > a.term);
           if (v) {
             T.crash(v);
             T.restart(v);
@@ -477,12 +477,12 @@ const LOGS = {
     style: "termColumn",
     bug: "forget-vote",
     tests: [TESTS.bounce],
-    good: (r) => r.failed && r.found.length == 1 && r.found[0].kind == "two-leaders",
+    good: (r) => r.failed && r.found.length === 1 && r.found[0].kind === "two-leaders",
   },
-  "commit-back": { style: "nodeFirst", bug: "no-max", tests: [TESTS.unreliable], good: (r) => r.found.length == 1 },
+  "commit-back": { style: "nodeFirst", bug: "no-max", tests: [TESTS.unreliable], good: (r) => r.found.length === 1 },
   figure8: { style: "roleTag", bug: "old-terms", tests: [TESTS.figure8], good: (r) => r.failed },
 };
-if (process.argv[1] && import.meta.url == pathToFileURL(process.argv[1]).href) {
+if (process.argv[1] && import.meta.url === pathToFileURL(process.argv[1]).href) {
   const log = LOGS[process.argv[2]];
   for (let seed = +(process.argv[3] ?? 1); seed < 5000; seed++) {
     // the first seed that shows the bug in 200 to 600 lines

@@ -1,4 +1,5 @@
 // Connects a Netsplit homework, which runs in a frame, to the SCORM 1.2 API of a learning management system (LMS).
+// biome-ignore lint/suspicious/noRedundantUseStrict: this is a classic script, not a module.
 "use strict";
 
 // How long to wait for further answers before asking the LMS to store them, in ms.
