@@ -1,5 +1,6 @@
 //! `cargo xtask`: the project's own commands. Each command first installs any missing tools that it needs.
 
+mod browsers;
 mod bundles;
 mod chapter_html;
 mod chapters;

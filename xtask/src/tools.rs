@@ -1,5 +1,6 @@
 //! Installs missing tools at their pinned versions. Each command asks only for the tools that it uses.
 
+use crate::browsers::Browsers;
 use crate::run::{cargo, command, npm, output_of, root, run, shown, step};
 use crate::{Outcome, failed};
 use std::path::PathBuf;
@@ -47,7 +48,7 @@ pub fn setup() -> Outcome {
     wasm_target()?;
     wasm_bindgen()?;
     for_publishing()?;
-    browsers(Browsers::All)?;
+    Browsers::All.install()?;
     mdbook_and_trunk()?;
     println!("set-up complete");
     Ok(())
@@ -113,7 +114,7 @@ fn say(what: &str, why: &str, command: &Command) {
     println!("\nset-up: {what} is missing ({why}); installing with: {}", shown(command));
 }
 
-fn install(what: &str, why: &str, command: Command) -> Outcome {
+pub fn install(what: &str, why: &str, command: Command) -> Outcome {
     say(what, why, &command);
     step(&format!("install {what}"), command)
 }
@@ -191,7 +192,7 @@ fn splitter() -> Outcome {
 }
 
 /// Installs the npm packages that a folder's `package-lock.json` pins.
-fn node_packages(folder: &str, why: &str) -> Outcome {
+pub fn node_packages(folder: &str, why: &str) -> Outcome {
     node()?;
     let stamp_path = root().join(folder).join("node_modules/.netsplit-lock");
     let lock = std::fs::read(root().join(folder).join("package-lock.json")).unwrap_or_default();
@@ -225,96 +226,7 @@ pub fn node() -> Outcome {
     Ok(())
 }
 
-/// The browsers that a test run needs.
-#[derive(Clone, Copy, PartialEq)]
-pub enum Browsers {
-    Chromium,
-    /// Chromium, plus Firefox and WebKit if apt can install them. If it can't, their tests are skipped.
-    All,
-}
-
-/// Installs Playwright and the browsers. Returns the path of Chromium, or `None` for Playwright's own copy.
-pub fn browsers(wanted: Browsers) -> Outcome<Option<PathBuf>> {
-    node_packages("tests/browser", "Playwright and axe drive the browser tests")?;
-    let named = std::env::var_os("CHROMIUM").map(PathBuf::from);
-    if let Some(path) = named.as_ref().filter(|path| !path.is_file()) {
-        return failed(format!("CHROMIUM names {}, which is not a file", path.display()));
-    }
-    let chromium = named.or_else(installed_chromium);
-    if on_path("apt-get").is_some() {
-        let others =
-            ENGINES.into_iter().filter(|(program, _)| wanted == Browsers::All && on_path(program).is_none());
-        let others: Vec<&str> = others.map(|(_, package)| package).collect();
-        // Some distributions lack one of the packages. For example, Ubuntu ships Firefox as a snap.
-        if packages(&others).is_err() {
-            for package in others.into_iter().filter(|package| packages(&[package]).is_err()) {
-                println!("{package} can't be installed here, so the tests that need it are skipped.");
-            }
-        }
-        // Some distributions have no headless package.
-        if chromium.is_none() && packages(&[HEADLESS_CHROMIUM]).is_err() {
-            packages(&["chromium"])?;
-        }
-        return match chromium.or_else(installed_chromium) {
-            Some(path) => Ok(Some(path)),
-            None => failed("apt-get installed no chromium. Install one and name it in CHROMIUM"),
-        };
-    }
-    if chromium.is_none() {
-        let mut add = command("node");
-        add.args(["tests/browser/node_modules/playwright-core/cli.js", "install", "chromium"]);
-        install("chromium", TESTED_IN, add)?;
-    }
-    Ok(chromium)
-}
-
-const TESTED_IN: &str = "the browser tests run in it";
-
-/// Debian's headless Chromium package, which cuts the tests' running time by a quarter.
-const HEADLESS_CHROMIUM: &str = "chromium-headless-shell";
-
-/// The programs needed to run the tours in Firefox and WebKit, each with its Debian package.
-const ENGINES: [(&str, &str); 3] =
-    [("firefox-esr", "firefox-esr"), ("WebKitWebDriver", "webkit2gtk-driver"), ("Xvfb", "xvfb")];
-
-fn packages(missing: &[&str]) -> Outcome {
-    if missing.is_empty() {
-        return Ok(());
-    }
-    install("the list of packages", TESTED_IN, as_root(&["apt-get", "update", "-qq"])?)?;
-    let add = [&["apt-get", "install", "-y", "-qq", "--no-install-recommends"], missing].concat();
-    install(&missing.join(", "), TESTED_IN, as_root(&add)?)
-}
-
-pub fn installed_chromium() -> Option<PathBuf> {
-    let fixed = [
-        "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
-        "/Applications/Chromium.app/Contents/MacOS/Chromium",
-        r"C:\Program Files\Google\Chrome\Application\chrome.exe",
-    ];
-    let named = [HEADLESS_CHROMIUM, "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
-    named
-        .into_iter()
-        .find_map(on_path)
-        .or_else(|| fixed.into_iter().map(PathBuf::from).find(|path| path.is_file()))
-}
-
-fn on_path(program: &str) -> Option<PathBuf> {
+pub fn on_path(program: &str) -> Option<PathBuf> {
     let path = std::env::var_os("PATH")?;
     std::env::split_paths(&path).map(|folder| folder.join(program)).find(|file| file.is_file())
-}
-
-/// Creates a command that runs as root, using sudo unless the user is already root.
-fn as_root(words: &[&str]) -> Outcome<Command> {
-    let mut id = command("id");
-    id.arg("-u");
-    let is_root = output_of(id).as_deref() == Some("0");
-    let words = match (is_root, on_path("sudo")) {
-        (true, _) => words.to_vec(),
-        (false, Some(_)) => [&["sudo"], words].concat(),
-        (false, None) => return failed(format!("root is needed. As root, run: {}", words.join(" "))),
-    };
-    let mut command = command(words[0]);
-    command.args(&words[1..]).env("DEBIAN_FRONTEND", "noninteractive");
-    Ok(command)
 }

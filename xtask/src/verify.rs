@@ -4,10 +4,10 @@
 //! the page. The slow tier adds the lints, the published build, the other browsers, and the few native tests that
 //! are marked `#[ignore]`.
 
+use crate::browsers::Browsers;
 use crate::page::{self, Profile};
 use crate::run::{cargo, command, in_parallel, root, step, step_with_last_line, timings};
-use crate::tools::{self, Browsers};
-use crate::{Failure, Outcome, web};
+use crate::{Failure, Outcome, tools, web};
 use std::process::Command;
 use std::sync::mpsc;
 use std::time::{Instant, UNIX_EPOCH};
@@ -19,6 +19,13 @@ const SEED: &str = "NETSPLIT_SEED";
 
 /// `cargo xtask test [OPTIONS]`
 pub fn test(options: &[&str]) -> Outcome {
+    match options {
+        [] => Browsers::Chromium.install_if_interactive()?,
+        ["--full"] | ["--only", "slow" | "browser"] | ["--engine", _] => {
+            Browsers::All.install_if_interactive()?
+        }
+        _ => {}
+    }
     let began = Instant::now();
     let summary = match options {
         [] => quick_tier()?,
@@ -42,7 +49,7 @@ fn quick_tier() -> Outcome<String> {
     let in_browser = || {
         // Use a different folder from `serve`, which might be running.
         let folder = root().join("target/tested-page");
-        in_parallel(|| tools::browsers(Browsers::Chromium), || page::make(&folder, Profile::Serve))?;
+        in_parallel(|| Browsers::Chromium.install(), || page::make(&folder, Profile::Serve))?;
         // The browser tests compare the page with the command-line tool. If the tool fails to build, the
         // other thread reports why.
         if is_built.recv().is_err() {
@@ -127,7 +134,7 @@ fn native(on_built: impl FnOnce()) -> Outcome {
 
 /// Builds the published page and the Trunk version, while installing the tools that their tests need.
 fn build_pages() -> Outcome {
-    let install = || tools::browsers(Browsers::All).and_then(|_| tools::mdbook_and_trunk());
+    let install = || Browsers::All.install().and_then(|_| tools::mdbook_and_trunk());
     in_parallel(install, web::build)?;
     web::build_with_trunk()
 }
@@ -160,7 +167,7 @@ pub fn shots(routes: &[&str]) -> Outcome {
 fn browser_script(script: &str, browsers: Browsers) -> Outcome<Command> {
     let mut node = command("node");
     node.arg(script);
-    if let Some(chromium) = tools::browsers(browsers)? {
+    if let Some(chromium) = browsers.install()? {
         node.env("CHROMIUM", chromium);
     }
     Ok(node)

@@ -1,0 +1,148 @@
+//! Finds or installs the browsers for the tests. A browser that is already there comes first, then one that
+//! needs no `sudo`. Nothing runs with `sudo` unless the user agrees.
+
+use crate::run::{command, output_of, root};
+use crate::tools::{install, node_packages, on_path};
+use crate::{Outcome, failed};
+use std::io::{IsTerminal, stdin};
+use std::path::PathBuf;
+use std::process::Command;
+use std::sync::{Once, OnceLock};
+
+const WHY: &str = "the browser tests run in it";
+/// The environment variable that answers the question about `sudo` in advance, with `yes` or `no`.
+const SUDO: &str = "NETSPLIT_SUDO";
+/// Debian's headless Chromium package, which cuts the tests' running time by a quarter.
+const HEADLESS_CHROMIUM: &str = "chromium-headless-shell";
+/// The programs needed to run the tours in Firefox and WebKit, each with its Debian package.
+const ENGINES: [(&str, &str); 3] =
+    [("firefox-esr", "firefox-esr"), ("WebKitWebDriver", "webkit2gtk-driver"), ("Xvfb", "xvfb")];
+
+/// The browsers that a test run needs.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Browsers {
+    Chromium,
+    /// Chromium, plus Firefox and WebKit if apt can install them. If it can't, their tests are skipped.
+    All,
+}
+
+impl Browsers {
+    /// Installs Playwright and the browsers. Returns the path of Chromium, or `None` for Playwright's own copy.
+    pub fn install(self) -> Outcome<Option<PathBuf>> {
+        static OTHERS: Once = Once::new();
+        node_packages("tests/browser", "Playwright and axe drive the browser tests")?;
+        let chromium = chromium()?;
+        if self == Self::All {
+            OTHERS.call_once(other_engines);
+        }
+        Ok(chromium)
+    }
+
+    /// Installs the browsers now if that might ask a question, which a build's output would bury later.
+    pub fn install_if_interactive(self) -> Outcome {
+        if stdin().is_terminal() && !is_root() {
+            self.install()?;
+        }
+        Ok(())
+    }
+}
+
+fn chromium() -> Outcome<Option<PathBuf>> {
+    let named = std::env::var_os("CHROMIUM").map(PathBuf::from);
+    if let Some(path) = named.as_ref().filter(|path| !path.is_file()) {
+        return failed(format!("CHROMIUM names {}, which is not a file", path.display()));
+    }
+    if let Some(path) = named.or_else(system_chromium) {
+        return Ok(Some(path));
+    }
+    // Root needs no `sudo`, and apt also brings the system libraries that a fresh container lacks.
+    let installers = if is_root() { [from_apt, from_playwright] } else { [from_playwright, from_apt] };
+    if playwrights_chromium_starts() || installers.iter().any(|installer| installer()) {
+        return Ok(system_chromium());
+    }
+    failed("cannot install Chromium. Install Chromium or Chrome yourself, or set CHROMIUM to its path")
+}
+
+fn system_chromium() -> Option<PathBuf> {
+    let fixed = [
+        "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
+        "/Applications/Chromium.app/Contents/MacOS/Chromium",
+        r"C:\Program Files\Google\Chrome\Application\chrome.exe",
+    ];
+    let named = [HEADLESS_CHROMIUM, "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
+    named
+        .into_iter()
+        .find_map(on_path)
+        .or_else(|| fixed.into_iter().map(PathBuf::from).find(|path| path.is_file()))
+}
+
+/// Launches Playwright's copy, because a copy that exists can still lack its system libraries.
+fn playwrights_chromium_starts() -> bool {
+    let mut probe = command("node");
+    probe.args(["--eval", "require('playwright-core').chromium.launch().then((browser) => browser.close())"]);
+    probe.current_dir(root().join("tests/browser"));
+    output_of(probe).is_some()
+}
+
+fn from_playwright() -> bool {
+    let mut add = command("node");
+    add.args(["tests/browser/node_modules/playwright-core/cli.js", "install", "--only-shell", "chromium"]);
+    install("chromium", WHY, add).is_ok() && playwrights_chromium_starts()
+}
+
+fn from_apt() -> bool {
+    // Some distributions have no headless package.
+    (apt(&[HEADLESS_CHROMIUM]) || apt(&["chromium"])) && system_chromium().is_some()
+}
+
+fn other_engines() {
+    let missing = ENGINES.into_iter().filter(|(program, _)| on_path(program).is_none());
+    let missing: Vec<&str> = missing.map(|(_, package)| package).collect();
+    if missing.is_empty() || apt(&missing) {
+        return;
+    }
+    // Some distributions lack one of the packages. For example, Ubuntu ships Firefox as a snap.
+    for package in missing.into_iter().filter(|package| !apt(&[package])) {
+        println!("set-up: {package} isn't installed, so the tests that need it are skipped.");
+    }
+}
+
+/// Installs Debian packages, and returns whether that worked.
+fn apt(packages: &[&str]) -> bool {
+    static IS_ALLOWED: OnceLock<bool> = OnceLock::new();
+    let names = packages.join(" ");
+    let add = [&["install", "-y", "--no-install-recommends"], packages].concat();
+    on_path("apt-get").is_some()
+        && *IS_ALLOWED.get_or_init(|| is_root() || ask_for_sudo(&names))
+        && install("the list of packages", WHY, apt_get(&["update"])).is_ok()
+        && install(&names, WHY, apt_get(&add)).is_ok()
+}
+
+fn apt_get(args: &[&str]) -> Command {
+    let words: &[&str] = if is_root() { &["apt-get"] } else { &["sudo", "apt-get"] };
+    let mut apt = command(words[0]);
+    apt.args(&words[1..]).arg("-qq").args(args).env("DEBIAN_FRONTEND", "noninteractive");
+    apt
+}
+
+fn ask_for_sudo(packages: &str) -> bool {
+    println!("\nset-up: the browser tests need this command, run as root: apt-get install {packages}");
+    if on_path("sudo").is_none() {
+        return false;
+    }
+    let answer = std::env::var(SUDO).unwrap_or_else(|_| {
+        if !stdin().is_terminal() {
+            println!("There is no terminal to ask in. To allow sudo, set {SUDO}=yes.");
+            return String::new();
+        }
+        eprint!("Use sudo to install the missing browsers? [y/N] ");
+        stdin().lines().next().and_then(Result::ok).unwrap_or_default()
+    });
+    matches!(answer.trim().to_lowercase().as_str(), "y" | "yes")
+}
+
+fn is_root() -> bool {
+    let mut id = command("id");
+    id.arg("-u");
+    output_of(id).as_deref() == Some("0")
+}
