@@ -27,6 +27,7 @@ cargo xtask <command>
   test --only browser           Build the published page and run all the browser tests
   test --only slow              Run only the steps that --full adds
   test --engine firefox|webkit  Run the browser tests in Firefox, or the tour in WebKit
+  format                        Format the Rust, JavaScript and CSS
   check                         Check formatting, run the lints and build the documentation
   build                         Build the published page in dist/, for any static host
   package                       Build an npm package and a zip archive in target/packages/
@@ -78,6 +79,7 @@ fn dispatch(args: &[&str]) -> Outcome {
         ["package"] => web::package(),
         ["lesson", file, rest @ ..] => web::lesson(file, rest),
         ["test", options @ ..] => verify::test(options),
+        ["format"] => verify::reformat(),
         ["check"] => verify::check(),
         ["setup"] => tools::setup(),
         ["new-lab", path] => new_lab::new_lab(path),

@@ -5,6 +5,7 @@ use crate::run::{cargo, command, npm, output_of, root, run, shown, step};
 use crate::{Outcome, failed};
 use std::path::PathBuf;
 use std::process::Command;
+use std::sync::Mutex;
 
 /// The splitter's crate. Its version must be compatible with that of `wasm_split_helpers` in Cargo.lock.
 const SPLITTER: &str = "wasm_split_cli_support";
@@ -71,8 +72,20 @@ pub fn wasm_bindgen() -> Outcome {
 
 /// Installs the tools that split and shrink the published page.
 pub fn for_publishing() -> Outcome {
-    node_packages("xtask/scripts", "binaryen and esbuild shrink the published page")?;
+    script_packages()?;
     splitter()
+}
+
+/// Installs Biome, and returns the command that runs it.
+pub fn biome(args: &[&str]) -> Outcome<Command> {
+    script_packages()?;
+    let mut biome = command("node");
+    biome.arg("xtask/scripts/node_modules/@biomejs/biome/bin/biome").args(args);
+    Ok(biome)
+}
+
+fn script_packages() -> Outcome {
+    node_packages("xtask/scripts", "Biome checks JavaScript and CSS; binaryen and esbuild shrink the page")
 }
 
 /// A program from crates.io, with the options to pass to `cargo install`.
@@ -193,6 +206,9 @@ fn splitter() -> Outcome {
 
 /// Installs the npm packages that a folder's `package-lock.json` pins.
 pub fn node_packages(folder: &str, why: &str) -> Outcome {
+    // Parallel steps can ask for the same folder, which `npm ci` empties first.
+    static INSTALLING: Mutex<()> = Mutex::new(());
+    let _guard = INSTALLING.lock().expect("no step panics");
     node()?;
     let stamp_path = root().join(folder).join("node_modules/.netsplit-lock");
     let lock = std::fs::read(root().join(folder).join("package-lock.json")).unwrap_or_default();

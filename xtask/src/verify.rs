@@ -101,11 +101,20 @@ pub fn check() -> Outcome {
 
 fn format() -> Outcome {
     tools::rustfmt()?;
-    step("format", cargo(&["fmt", "--all", "--check"]))
+    step("format", cargo(&["fmt", "--all", "--check"]))?;
+    step("format of JavaScript and CSS", tools::biome(&["format"])?)
 }
 
-/// Runs Clippy. The page also compiles natively, so one run with all features covers both programs.
+/// `cargo xtask format`
+pub fn reformat() -> Outcome {
+    tools::rustfmt()?;
+    step("formatting Rust", cargo(&["fmt", "--all"]))?;
+    step("formatting JavaScript and CSS", tools::biome(&["format", "--write"])?)
+}
+
+/// Runs Biome and Clippy. The page also compiles natively, so one run with all features covers both programs.
 fn lints() -> Outcome {
+    step("lints of JavaScript and CSS", tools::biome(&["lint", "--error-on-warnings"])?)?;
     tools::clippy()?;
     let mut lints = cargo(&["clippy", "--locked", "--workspace", "--all-targets", "--all-features"]);
     lints.args(["--", "-D", "warnings"]);
