@@ -169,7 +169,7 @@ fn cargo_tool(krate: &str, version: &str, why: &str, more: &[&str]) -> Outcome {
 }
 
 /// Returns the version that a program reports, parsed from output such as `trunk 0.21.14` or `mdbook v0.5.4`.
-fn installed(program: &str) -> Option<String> {
+pub fn installed(program: &str) -> Option<String> {
     let mut probe = command(program);
     probe.arg("--version");
     Some(output_of(probe)?.split_whitespace().nth(1)?.trim_start_matches('v').to_owned())

@@ -96,7 +96,17 @@ fn thorough() -> Outcome {
 pub fn check() -> Outcome {
     format()?;
     lints()?;
-    docs()
+    docs()?;
+    dependencies()
+}
+
+/// Runs cargo-deny if it is installed. It takes minutes to compile and needs the internet, so no tier requires it.
+fn dependencies() -> Outcome {
+    if tools::installed("cargo-deny").is_none() {
+        println!("\nThe dependencies weren't checked. For that, run: cargo install --locked cargo-deny");
+        return Ok(());
+    }
+    step("dependencies", cargo(&["deny", "--locked", "--workspace", "check"]))
 }
 
 fn format() -> Outcome {
