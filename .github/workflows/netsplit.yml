@@ -1,12 +1,13 @@
 # Tests every change, and `main` thoroughly once a week.
 # `main` is published as the website (Settings → Pages → Source: GitHub Actions); a tag `v1.2.3` becomes a release
-# with the npm package and the zip archive.
+# with the npm package, the zip archive and the command line (docs/releasing.md).
 name: Netsplit
 on:
   push:
     branches: [main]
     tags: ["v*"]
   pull_request:
+  workflow_dispatch:
   schedule:
     - cron: "17 2 * * 1"
 
@@ -45,6 +46,54 @@ jobs:
         with:
           path: dist
 
+  crates:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+      - run: rustup toolchain install
+      - uses: Swatinem/rust-cache@6323deb102c322ba6fcbdcafc7e3dddab59af2b6 # v2.9.2
+      - run: cargo install --locked cargo-deny@0.19.0
+      - run: cargo deny --locked --workspace check
+      - run: cargo publish --locked --workspace --dry-run
+
+  binaries:
+    # The weekly run finds a broken build before a release does.
+    if: github.ref_type == 'tag' || github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          # Not the latest, because a binary needs a glibc at least as new as the one that it was built with.
+          - { runner: ubuntu-24.04, platform: linux-x86_64 }
+          - { runner: macos-latest, platform: macos-arm64 }
+          - { runner: windows-latest, platform: windows-x86_64 }
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 90
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v6
+      - run: rustup toolchain install
+      - run: cargo install --locked --path . --root target/installed
+      - name: Run a lab and a playground program
+        run: |
+          target/installed/bin/netsplit run raft --seed 42 --until 10s
+          target/installed/bin/netsplit run static/playground/examples/ping.js
+      - name: Make the archive
+        run: |
+          name="netsplit-cli-$(target/installed/bin/netsplit --version | cut -d ' ' -f 2)-${{ matrix.platform }}"
+          mkdir "target/$name"
+          cp target/installed/bin/* LICENSE-* static/playground/licences.txt "target/$name"
+          cd target
+          if [ "$RUNNER_OS" = Windows ]; then 7z a "../$name.zip" "$name"; else tar czf "../$name.tar.gz" "$name"; fi
+      - uses: actions/upload-artifact@v7
+        with:
+          name: packages-${{ matrix.platform }}
+          path: netsplit-cli-*
+          if-no-files-found: error
+
   page:
     needs: test
     if: github.ref == 'refs/heads/main'
@@ -60,16 +109,25 @@ jobs:
         uses: actions/deploy-pages@v5
 
   release:
-    needs: test
+    needs: [test, crates, binaries]
     if: startsWith(github.ref, 'refs/tags/v')
     runs-on: ubuntu-latest
     permissions:
       contents: write
     steps:
+      - uses: actions/checkout@v6
       - uses: actions/download-artifact@v8
         with:
-          name: packages
-      - run: gh release create "$GITHUB_REF_NAME" netsplit-* --generate-notes
+          pattern: packages*
+          merge-multiple: true
+      - name: Check that the packages and the changelog have the tag's version
+        run: |
+          version="${GITHUB_REF_NAME#v}"
+          test -f "netsplit-$version.tgz"
+          awk -v version="$version" '/^## / { found = $2 == version; next } found' docs/CHANGELOG.md > notes.md
+          test -s notes.md
+      - run: sha256sum netsplit-* > SHA256SUMS
+      - run: gh release create "$GITHUB_REF_NAME" netsplit-* SHA256SUMS --notes-file notes.md
         env:
           GH_REPO: ${{ github.repository }}
           GH_TOKEN: ${{ github.token }}
