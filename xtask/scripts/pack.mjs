@@ -2,8 +2,8 @@
 // target/packages/, beside the unpacked folder.
 // Usage: node xtask/scripts/pack.mjs
 import { execFileSync } from "node:child_process";
-import { cpSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { basename, join, sep } from "node:path";
+import { cpSync, existsSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { basename, join, posix, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { zipSync } from "fflate";
 
@@ -13,7 +13,10 @@ const FOLDER = join(OUT, "netsplit");
 // The entries that go into the zip archive; the rest are only for npm.
 const BY_HAND = ["README.md", "LICENSE-APACHE", "LICENSE-MIT", "docs", "netsplit"];
 // Documents about developing Netsplit itself, which the package leaves out.
-const FOR_DEVELOPERS = ["CONTRIBUTING.md", "architecture.md", "benchmarks.md", "pictures"];
+const FOR_DEVELOPERS = ["CONTRIBUTING.md", "architecture.md", "benchmarks.md", "releasing.md", "pictures"];
+
+// Returns a value from `[workspace.package]`, or undefined if it is empty.
+const setting = (name) => readFileSync(join(ROOT, "Cargo.toml"), "utf8").match(new RegExp(`^${name} = "(.+)"$`, "m"))?.[1];
 
 // Assembles the package and returns its folder.
 export function pack() {
@@ -23,14 +26,28 @@ export function pack() {
   cpSync(join(ROOT, "docs"), join(FOLDER, "docs"), { recursive: true, filter: (path) => !FOR_DEVELOPERS.includes(basename(path)) });
   for (const licence of ["LICENSE-APACHE", "LICENSE-MIT"]) cpSync(join(ROOT, licence), join(FOLDER, licence));
 
-  const [, version] = readFileSync(join(ROOT, "Cargo.toml"), "utf8").match(/^version = "(.+)"$/m);
+  const [version, repository, homepage] = ["version", "repository", "homepage"].map(setting);
+  redirectLinks(repository && `${repository}/blob/v${version}`);
   const about = JSON.parse(readFileSync(join(FOLDER, "package.json"), "utf8"));
-  writeFileSync(join(FOLDER, "package.json"), `${JSON.stringify({ ...about, version }, null, 2)}\n`);
+  writeFileSync(join(FOLDER, "package.json"), `${JSON.stringify({ ...about, version, repository, homepage }, null, 2)}\n`);
   execFileSync("npm", ["pack", "--silent", "--pack-destination", OUT], { cwd: FOLDER, shell: process.platform === "win32" });
 
   const name = `netsplit-${version}`;
   writeFileSync(join(OUT, `${name}.zip`), zipSync(copied(name)));
   return FOLDER;
+}
+
+// The guides link to some files that the package leaves out. Points those links at `source`, or keeps only their text if there is no repository.
+function redirectLinks(source) {
+  const docs = join(FOLDER, "docs");
+  const redirected = (link, text, path, anchor) => {
+    if (existsSync(join(docs, path)) || !existsSync(join(ROOT, "docs", path))) return link;
+    return source ? `[${text}](${source}/${posix.join("docs", path)}${anchor})` : text;
+  };
+  for (const name of readdirSync(docs).filter((name) => name.endsWith(".md"))) {
+    const guide = join(docs, name);
+    writeFileSync(guide, readFileSync(guide, "utf8").replace(/\[([^[\]]+)\]\(([\w./-]+)([^)]*)\)/g, redirected));
+  }
 }
 
 // Returns the contents of the zip archive's files, keyed by path.

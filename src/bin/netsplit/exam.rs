@@ -91,9 +91,12 @@ pub struct Args {
     #[arg(long, short, value_name = "FOLDER", requires = "kinds")]
     output: Option<PathBuf>,
     /// URL of the Netsplit site that your students use; links in the output will start with it.
-    #[arg(long, value_name = "URL", default_value = "", hide_default_value = true, requires = "kinds")]
+    #[arg(long, value_name = "URL", default_value = SITE, hide_default_value = SITE.is_empty(), requires = "kinds")]
     site: String,
 }
+
+/// The address of the public site, or an empty string if there is none.
+const SITE: &str = env!("CARGO_PKG_HOMEPAGE");
 
 #[derive(Clone, Copy, clap::ValueEnum)]
 enum Format {
