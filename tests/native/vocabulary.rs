@@ -25,7 +25,7 @@ fn every_listed_lab_uses_the_standard_terms_of_its_topic() {
         assert!(!text.is_empty(), "there is no protocol in a folder {folder}");
         // Include the glossary, because definitions shared between labs live outside the lab's folder.
         let id = if folder == "atomic_commit" { "two-phase-commit" } else { &folder.replace('_', "-") };
-        for (term, definition) in labs::find(id).expect("a lab is called like its folder").words() {
+        for (term, definition) in labs::words_of(labs::find(id).expect("a lab is called like its folder")) {
             text.extend([term.to_lowercase(), definition.to_lowercase()]);
         }
         let said = |term: &&str| text.iter().any(|text| says(text, &term.to_lowercase()));

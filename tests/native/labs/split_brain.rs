@@ -260,7 +260,8 @@ fn a_constant_clock_offset_far_beyond_epsilon_is_harmless() {
     let skews = ["skew w1 offset=-5000 drift=0", "skew r1 offset=60000 drift=0", "skew r2 offset=60000 drift=0"];
     let played = leaders::scripted("split-brain", "", 1, &skews.map(|skew| (0, skew)), 30_000);
     assert!(played.violated().is_empty() && played.milestones("deposit") > 10);
-    let (_, epsilon) = lab("split-brain").words().iter().find(|(word, _)| *word == "ε").expect("it is defined");
+    let (_, epsilon) =
+        netsplit_catalogue::labs::words_of(lab("split-brain")).iter().find(|(word, _)| *word == "ε").expect("it is defined");
     assert!(epsilon.contains("during one lease"));
 }
 
