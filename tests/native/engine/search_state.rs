@@ -21,7 +21,8 @@ fn start(job: Job) -> RunningJob {
 /// Runs a search in which each shard takes its turn. The number of steps per turn increases by `haste` from
 /// one shard to the next. Returns when the search ends or a failure needs shrinking.
 fn searched(run: &Scenario, wish: SearchRequest, parts: usize, haste: usize) -> (SearchState, Option<Job>) {
-    let mut search = SearchState { form: wish, ..SearchState::default() };
+    let mut search = SearchState::default();
+    search.form = wish;
     let mut sessions: Vec<RunningJob> =
         search.start_and_create_jobs(labs::all()[0], run, parts).into_iter().map(start).collect();
     loop {
@@ -92,8 +93,8 @@ fn a_search_with_all_rules_on_finishes_without_a_failure() {
 
 #[test]
 fn a_search_stops_at_its_time_limit_or_when_cancelled() {
-    let mut search =
-        SearchState { form: SearchRequest { seconds: 10, ..wish(50) }, ..SearchState::default() };
+    let mut search = SearchState::default();
+    search.form = SearchRequest { seconds: 10, ..wish(50) };
     search.start_and_create_jobs(labs::all()[0], &without("vote_once"), 1);
     assert_eq!((search.on_time_passed(5.0), search.progress_percent()), (WorkerInstruction::Continue, 50));
     assert_eq!(
