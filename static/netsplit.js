@@ -116,7 +116,7 @@ const FRAME = sheet(`
 // The default heights in pixels. A lesson is taller because its text goes below the stage.
 const HEIGHT = "420";
 const LESSON_HEIGHT = "560";
-// On a phone, a picture is arranged from top to bottom and needs this much more. tests/native/labs/stage.rs checks that it fits.
+// On a phone, a picture is arranged from top to bottom and needs this much more. tests/labs/stage.rs checks that it fits.
 const PHONE_EXTRA = 220;
 // Attributes that aren't lab parameters. `OURS` belong to this element, and `HTML` to HTML or a framework.
 const OURS = new Set(["lab", "protocol", "lesson", "step", "moment", "theme", "controls", "autoplay", "loop", "height"]);

@@ -1,42 +1,31 @@
-//! Compiles the lessons and the message catalogues in `static`, so that the page needs no parser for either.
+//! Compiles the labs' lessons and the message catalogues in `static`, so that the page needs no parser for either.
 //! A malformed file fails the build, and the error gives the position of the mistake.
 
+use netsplit_lab_folders::{LESSON_ORDER, LessonFile, REGISTRY, root};
 use netsplit_lesson_format::{Heading, Lesson};
+use std::{env, fs};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
-use std::{env, fs};
-
-/// The folder that holds the English lessons, a subfolder for each other language, and `contents.txt`. That
-/// file lists the lessons in order, and marks those on the ninety-minute path with ` exam`.
-const LESSONS: &str = "../../static/lessons";
 
 /// The folder of message catalogues, such as `de.po`.
 const LANGUAGES: &str = "../../static/languages";
 
-/// The folder that holds one crate per group of protocols. Each crate's `src` has one folder per protocol.
-const PROTOCOLS: &str = "../labs";
-
 fn main() {
-    // Adding a protocol changes the list of labs. Editing an existing protocol doesn't affect this script's
-    // output.
-    for path in [LESSONS, LANGUAGES, "src/labs/mod.rs"] {
-        println!("cargo::rerun-if-changed={path}");
+    let files = netsplit_lab_folders::lessons();
+    // Of a lab's folder, only `lessons` is watched, so that editing its code doesn't run this script again.
+    let lists = [root().join(REGISTRY), root().join(LESSON_ORDER), PathBuf::from(LANGUAGES)];
+    for path in lists.iter().map(PathBuf::as_path).chain(files.iter().filter_map(|file| file.path.parent())) {
+        println!("cargo::rerun-if-changed={}", path.display());
     }
-    let contents = read(&Path::new(LESSONS).join("contents.txt"));
-    let ids: Vec<&str> = contents.lines().filter_map(|line| line.split(' ').next()).collect();
-    write("lessons.rs", lessons(&ids, Path::new(LESSONS), ""));
-    write("contents", headings(&ids, |id| Path::new(LESSONS).join(id)));
-    let protocols = protocols();
+    write("lessons.rs", lessons(&files, "", |file| Some(file.path.clone())));
+    write("contents", headings(&files, |_| None));
+    let protocols = netsplit_lab_folders::labs().into_iter().map(|lab| lab.name).collect();
     for catalogue in catalogues() {
         let code =
             catalogue.file_stem().and_then(|stem| stem.to_str()).expect("a catalogue is called by its code");
-        let folder = Path::new(LESSONS).join(code);
-        let there: Vec<&str> =
-            ids.iter().copied().filter(|id| folder.join(id).with_extension("md").exists()).collect();
-        write(&format!("lessons-{code}.rs"), lessons(&there, &folder, code));
-        let file = |id: &str| if there.contains(&id) { folder.join(id) } else { Path::new(LESSONS).join(id) };
-        write(&format!("contents-{code}"), headings(&ids, file));
+        write(&format!("lessons-{code}.rs"), lessons(&files, code, |file| file.translation(code)));
+        write(&format!("contents-{code}"), headings(&files, |file| file.translation(code)));
         write(&format!("parts-{code}.rs"), parts(code, &catalogue, &protocols));
     }
 }
@@ -62,22 +51,22 @@ fn catalogues() -> Vec<PathBuf> {
     catalogues
 }
 
-/// Returns the lessons in a folder as Rust source for a list of ids and bytes.
-fn lessons(ids: &[&str], folder: &Path, code: &str) -> String {
+/// Returns the lessons for which `path` finds a file, as Rust source for a list of ids and bytes.
+fn lessons(files: &[LessonFile], code: &str, path: impl Fn(&LessonFile) -> Option<PathBuf>) -> String {
     let mut list = String::from("&[\n");
-    for id in ids {
+    for (id, path) in files.iter().filter_map(|file| Some((&file.id, path(file)?))) {
         let name = format!("{code}{id}");
-        write(&name, compiled(&lesson(&folder.join(id).with_extension("md"))));
+        write(&name, compiled(&lesson(&path)));
         let compiled = out().join(name).display().to_string();
         writeln!(list, "    ({id:?}, include_bytes!({compiled:?})),").expect("a text can be written");
     }
     list + "]"
 }
 
-/// The compiled table of contents. `file` maps a lesson's id to its path without the extension.
-fn headings(ids: &[&str], file: impl Fn(&str) -> PathBuf) -> Vec<u8> {
-    let heading = |id: &&str| Heading::of(id, &lesson(&file(id).with_extension("md")));
-    compiled(&ids.iter().map(heading).collect::<Vec<_>>())
+/// The compiled table of contents. A lesson without a translation appears in English.
+fn headings(files: &[LessonFile], translation: impl Fn(&LessonFile) -> Option<PathBuf>) -> Vec<u8> {
+    let heading = |file: &LessonFile| Heading::of(&file.id, &lesson(translation(file).as_ref().unwrap_or(&file.path)));
+    compiled(&files.iter().map(heading).collect::<Vec<_>>())
 }
 
 fn compiled(data: &impl serde::Serialize) -> Vec<u8> {
@@ -94,17 +83,6 @@ fn lesson(file: &Path) -> Lesson {
         .collect();
     assert!(problems.is_empty(), "\n{}\n", problems.join("\n"));
     lesson
-}
-
-/// Returns the folder names of all protocols.
-fn protocols() -> BTreeSet<String> {
-    let folders = |path: &Path| {
-        let entries = fs::read_dir(path).unwrap_or_else(|why| panic!("{}: {why}", path.display()));
-        entries.flatten().map(|entry| entry.path()).filter(|path| path.is_dir()).collect::<Vec<_>>()
-    };
-    let groups = folders(Path::new(PROTOCOLS));
-    let protocols = groups.iter().flat_map(|group| folders(&group.join("src")));
-    protocols.filter_map(|folder| Some(folder.file_name()?.to_str()?.to_owned())).collect()
 }
 
 /// Returns the names of the downloads that need a source file's strings. A protocol's strings are downloaded

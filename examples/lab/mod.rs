@@ -14,6 +14,10 @@ mod receiver;
 mod sender;
 pub mod story;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use disk::Disk;
 pub use message::Message;
 pub use parameters::Config;

@@ -1,6 +1,9 @@
 //! Tests that each scenario of the alternating bit protocol shows what its description says.
 
-use super::support::{Played, lab, played};
+use netsplit_test_support::runs::{Played, lab, played};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 fn scene(id: &str) -> Played {
     played(lab("alternating-bit"), id)

@@ -3,7 +3,7 @@ import { SIZES, THOROUGH, assert, axe, pageTest, sample } from "./support/lib.mj
 import { boxOf, button, eventually, hurry, node, state } from "./support/lab.mjs";
 import { nativeText, onThePage } from "./support/native.mjs";
 
-const contents = readFileSync(new URL("../../static/lessons/contents.txt", import.meta.url), "utf8");
+const contents = readFileSync(new URL("../../crates/labs/lessons.txt", import.meta.url), "utf8");
 const lessons = contents.trim().split("\n").map((line) => line.split(" ")[0]);
 
 const card = (page) => page.getByRole("region", { name: "Lesson" });

@@ -22,7 +22,7 @@ async function playUntil(page, ms) {
 // The property that a lab's first scenario gives up by design. Its violation doesn't pause the run.
 const GIVEN_UP = { partitions: "Availability" };
 
-// Only the first scenario of each lab; tests/native/labs/every.rs plays them all.
+// Only the first scenario of each lab; tests/labs/scenes.rs plays them all.
 for (const { id, scenarios: [scene] } of sample(native("list"), 3)) {
   pageTest(`${id}: the scenario "${scene.title}" plays to its end as it does natively`, { route: `#/${id}` }, async ({ page }) => {
     const run = native("run", id, "--scenario", scene.id);

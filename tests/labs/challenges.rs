@@ -1,8 +1,7 @@
 //! Tests that every challenge can be solved exactly at par, and that no step of a solution can be left out.
 
-use crate::labs::support::chosen_labs;
-use netsplit_catalogue::labs::find;
 use netsplit_catalogue::{file, link, resolve, route};
+use netsplit_catalogue::labs::find;
 use netsplit_engine::lab::Lab;
 use netsplit_engine::player::{Player, StopReason};
 use netsplit_engine::scenario::{Goal, Scenario, preset};
@@ -43,27 +42,20 @@ fn play(lab: &'static Lab, challenge: &Challenge, actions: &[(Micros, Input)]) -
     player.goal_progress()?.reached.map(|(_, actions)| actions)
 }
 
-#[test]
-fn every_lab_has_challenges_sorted_by_par() {
-    assert_eq!(raft().about.challenges.len(), 5);
-    for lab in chosen_labs() {
-        let challenges = lab.about.challenges;
-        assert!(!challenges.is_empty(), "{} has none", lab.about.id);
-        assert!(challenges.is_sorted_by_key(Challenge::par), "{}", lab.about.id);
-        let scenes = lab.about.scenes.iter().map(|scene| scene.id);
-        let ids: Vec<&str> = scenes.chain(challenges.iter().map(|challenge| challenge.id)).collect();
-        assert_eq!(ids.iter().collect::<BTreeSet<_>>().len(), ids.len(), "ids are unique: {ids:?}");
-        for challenge in challenges {
-            assert!(challenge.caption.chars().count() <= 280, "{}", challenge.id);
-        }
+pub fn the_lab_has_challenges_sorted_by_par(lab: &'static Lab) {
+    let challenges = lab.about.challenges;
+    assert!(!challenges.is_empty(), "{} has none", lab.about.id);
+    assert!(challenges.is_sorted_by_key(Challenge::par), "{}", lab.about.id);
+    let scenes = lab.about.scenes.iter().map(|scene| scene.id);
+    let ids: Vec<&str> = scenes.chain(challenges.iter().map(|challenge| challenge.id)).collect();
+    assert_eq!(ids.iter().collect::<BTreeSet<_>>().len(), ids.len(), "ids are unique: {ids:?}");
+    for challenge in challenges {
+        assert!(challenge.caption.chars().count() <= 280, "{}", challenge.id);
     }
 }
 
-#[test]
-fn each_solution_reaches_the_goal_and_needs_all_its_actions() {
-    for (lab, challenge) in
-        chosen_labs().into_iter().flat_map(|lab| lab.about.challenges.iter().map(move |it| (lab, it)))
-    {
+pub fn each_solution_reaches_the_goal_and_needs_all_its_actions(lab: &'static Lab) {
+    for challenge in lab.about.challenges {
         let solution = (challenge.solution)();
         for left_out in 0..1_u32 << solution.len() {
             let kept = solution.iter().enumerate().filter(|(i, _)| left_out >> i & 1 == 0);
@@ -104,16 +96,17 @@ fn the_shrinker_matches_but_does_not_beat_par_in_three_raft_challenges() {
         let par = u32::from(challenge.par());
         let found = search.attempt(run).failure.filter(aimed).expect("it is found");
         assert_eq!(shortest(found), par, "{id}");
-        let others = (0..crate::effort::effort(300, 3_000))
+        let others = (0..netsplit_test_support::effort::effort(300, 3_000))
             .filter_map(|run| search.attempt(run).failure)
             .filter(aimed);
-        let others = others.take(crate::effort::effort(2, 8));
+        let others = others.take(netsplit_test_support::effort::effort(2, 8));
         assert!(others.map(shortest).all(|inputs| inputs >= par), "{id} can be done with less");
     }
 }
 
 #[test]
 fn playing_stops_where_the_goal_is_reached() {
+    assert_eq!(raft().about.challenges.len(), 5);
     for challenge in raft().about.challenges {
         let scenario = preset::from_challenge(raft(), challenge.id).expect("the challenge exists");
         let (mut player, _) = resolve::player(&scenario).expect("a challenge can be opened");
@@ -270,6 +263,6 @@ fn the_list_of_pars_is_up_to_date() {
         lab.about.challenges.iter().map(line).collect::<String>()
     };
     let pars: String = netsplit_catalogue::labs::all().into_iter().map(lines).collect();
-    let differs = crate::golden_files::difference("crates/catalogue/src/labs/pars.txt", &pars);
-    crate::golden_files::assert_unchanged(differs.as_slice(), "challenges");
+    let differs = netsplit_test_support::golden_files::difference("crates/catalogue/src/labs/pars.txt", &pars);
+    netsplit_test_support::golden_files::assert_unchanged(differs.as_slice());
 }

@@ -1,7 +1,7 @@
 //! Plays short scripts of faults, and compares the verdicts and the broken assumptions with the expected ones.
 
-use super::leaders::scripted;
-use super::support::Played;
+use crate::replay::scripted;
+use netsplit_test_support::runs::Played;
 
 /// Plays a script such as `10 wipe n1; 20 restart n1; 500`. Its last entry is the end time, in ms.
 pub fn play_script(lab: &str, settings: &str, script: &str) -> Played {

@@ -1,10 +1,11 @@
 //! Checks that the language never affects a simulation, and that translated scenes contain no English.
 
-use netsplit_catalogue::{labs, languages};
-use netsplit_engine::lab::{Lab, Settings};
+use netsplit_catalogue::languages;
+use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::transcript;
 use netsplit_kit::lab::Scene;
-use netsplit_sim::{Frame, InspectorField, RunOutcome, Trace, When};
+use netsplit_sim::{Frame, InspectorField};
+use netsplit_test_support::runs::{Played, self};
 
 /// Common English words that shouldn't appear in translated text.
 const ENGLISH: &[&str] = &[
@@ -26,17 +27,7 @@ struct End {
 }
 
 fn play(lab: &'static Lab, scene: &'static Scene) -> End {
-    let settings: Settings = scene.settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
-    let mut world = lab.build(&settings, scene.seed).expect("a scene's settings can be");
-    let mut trace = Trace::default();
-    let run = |world: &mut dyn netsplit_sim::Sim, until, trace: &mut Trace| {
-        while world.run(When::after_all_events_at(until), Some(trace)) == RunOutcome::Violated {}
-    };
-    for (at, input) in (scene.script)() {
-        run(&mut *world, at, &mut trace);
-        world.apply_input(&input, Some(&mut trace)).expect("a scene's inputs can be");
-    }
-    run(&mut *world, scene.until, &mut trace);
+    let Played { world, trace, .. } = runs::play(lab, scene);
     let names = world.node_names();
     End {
         digest: world.digest(),
@@ -81,15 +72,12 @@ fn tells_all(End { transcript, told, .. }: &End) -> bool {
     told.iter().try_fold(transcript.as_str(), |rest, line| Some(rest.split_once(line)?.1)).is_some()
 }
 
-#[test]
-fn every_scene_runs_the_same_in_every_language_with_no_common_english_words() {
-    let scenes =
-        || labs::all().into_iter().flat_map(|lab| lab.about.scenes.iter().map(move |scene| (lab, scene)));
-    let english: Vec<End> = scenes().map(|(lab, scene)| play(lab, scene)).collect();
+pub fn every_scene_runs_the_same_in_every_language_with_no_common_english_words(lab: &'static Lab) {
+    let english: Vec<End> = lab.about.scenes.iter().map(|scene| play(lab, scene)).collect();
     for (code, _) in languages::names().skip(1) {
         languages::learn_at_once(code);
         let mut complaints = Vec::new();
-        for ((lab, scene), wanted) in scenes().zip(&english) {
+        for (scene, wanted) in lab.about.scenes.iter().zip(&english) {
             let name = format!("{code}: {} {}", lab.about.id, scene.id);
             let played = play(lab, scene);
             assert!(tells_all(&played) && tells_all(wanted), "{name}");

@@ -1,40 +1,19 @@
 //! Regression tests for Raft, Multi-Paxos and Zab, and tests of their shared Liveness property.
 
-use crate::golden_files;
-use crate::labs::support::{Played, lab};
+use netsplit_test_support::runs::{Played, lab};
+use crate::replay::{case_text, replay_until, scripted};
+use netsplit_catalogue::file;
 use netsplit_engine::player::{Player, Setup};
 use netsplit_engine::scenario::{Scenario, preset};
-use netsplit_catalogue::file;
-use netsplit_sim::{MS, PropertyStatus, Trace, When};
-use serde_json::{Map, Value, json};
-
-/// Plays a scenario up to `until` ms.
-fn play(mut scenario: Scenario, until: u64) -> Played {
-    let (lab, mut trace) = (lab(&scenario.lab), Trace::default());
-    let mut world = lab.build(&scenario.settings, scenario.seed).expect("the settings can be");
-    scenario.shown = When::after_all_events_at(until * MS);
-    scenario.play(&mut *world, Some(&mut trace));
-    // The scene is a placeholder that these tests never read.
-    Played { scene: &lab.about.scenes[0], world, trace }
-}
+use netsplit_sim::PropertyStatus;
 
 fn case(name: &str) -> Scenario {
-    file::read(&golden_files::text(&format!("tests/cases/{name}.json"))).expect("the case can be read")
+    file::read(&case_text(name)).expect("the case can be read")
 }
 
 fn with(mut scenario: Scenario, key: &str, value: i64) -> Scenario {
     scenario.settings.push((key.to_owned(), value));
     scenario
-}
-
-/// Builds and plays a scenario from command-line settings (`servers=3 rate=0`) and timed inputs. Times are in
-/// ms.
-pub fn scripted(lab: &str, settings: &str, seed: u64, inputs: &[(u64, &str)], until: u64) -> Played {
-    let pairs = settings.split_whitespace().filter_map(|setting| setting.split_once('='));
-    let config: Map<String, Value> = pairs.map(|(key, value)| (key.to_owned(), value.into())).collect();
-    let inputs: Vec<Value> = inputs.iter().map(|(at, input)| json!({ "at_ms": at, "do": input })).collect();
-    let text = json!({ "version": 1, "lab": lab, "config": config, "seed": seed, "inputs": inputs });
-    play(file::read(&text.to_string()).expect("the scenario can be read"), until)
 }
 
 fn values(played: &Played, client: u16) -> Vec<String> {
@@ -48,12 +27,12 @@ fn liveness(played: &Played) -> Option<PropertyStatus> {
 
 #[test]
 fn a_raft_leader_without_a_quorum_steps_down() {
-    let played = play(case("raft-quorum-loss-prevote"), 6_000);
+    let played = replay_until(case("raft-quorum-loss-prevote"), 6_000);
     let stepped_down = played.told("raft.lost-quorum");
     assert!(matches!(stepped_down[..], [(850..=1_000, _)]), "{stepped_down:?}");
     assert_eq!((played.role(2), played.milestones("client answered")), ("leader", 2));
 
-    let stuck = play(with(case("raft-quorum-loss-prevote"), "check_quorum", 2), 6_000);
+    let stuck = replay_until(with(case("raft-quorum-loss-prevote"), "check_quorum", 2), 6_000);
     assert_eq!((stuck.role(0), stuck.milestones("client answered")), ("leader", 1));
 }
 
@@ -141,7 +120,7 @@ fn a_rejected_snapshot_does_not_count_as_installed() {
 
 #[test]
 fn one_failed_link_keeps_multi_paxos_leaders_alternating() {
-    let played = play(case("multipaxos-one-link-endless"), 20_000);
+    let played = replay_until(case("multipaxos-one-link-endless"), 20_000);
     let late = played.told("multi-paxos.steps-down").into_iter().filter(|(at, _)| *at > 15_000);
     assert!(late.count() > 10 && played.violated().is_empty());
 }
@@ -160,7 +139,7 @@ fn a_multi_paxos_server_finds_out_that_it_has_become_the_only_member() {
 
 #[test]
 fn zab_replaces_a_leader_that_receives_no_messages() {
-    let played = play(Scenario { seed: 1, ..case("zab-deaf-leader") }, 3_000);
+    let played = replay_until(Scenario { seed: 1, ..case("zab-deaf-leader") }, 3_000);
     let elected = played.told("zab.leads");
     assert!(matches!(elected[..], [_, (600..=1_100, _)]), "{elected:?}");
     assert_eq!(played.milestones("client answered"), 2);
@@ -168,19 +147,19 @@ fn zab_replaces_a_leader_that_receives_no_messages() {
 
 #[test]
 fn a_zab_server_catches_up_with_its_client() {
-    let played = play(case("zab-reads-before-own-write"), 3_000);
+    let played = replay_until(case("zab-reads-before-own-write"), 3_000);
     assert_eq!((values(&played, 3), played.violated()), (vec!["2".to_owned()], vec![]));
 
-    let broken = play(with(case("zab-reads-before-own-write"), "session_zxid", 0), 3_000);
+    let broken = replay_until(with(case("zab-reads-before-own-write"), "session_zxid", 0), 3_000);
     assert_eq!((values(&broken, 3), broken.violated()), (vec!["1".to_owned()], vec!["FIFO Client Order"]));
 }
 
 #[test]
 fn a_deposed_zab_leader_answers_no_sync() {
-    let played = play(case("zab-sync-stale"), 4_000);
+    let played = replay_until(case("zab-sync-stale"), 4_000);
     assert_eq!((values(&played, 6), played.violated()), (vec![], vec![]));
 
-    let broken = play(with(case("zab-sync-stale"), "confirm_sync", 0), 4_000);
+    let broken = replay_until(with(case("zab-sync-stale"), "confirm_sync", 0), 4_000);
     assert_eq!((values(&broken, 6), broken.violated()), (vec!["1".to_owned()], vec!["Linearizability"]));
 }
 

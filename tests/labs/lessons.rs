@@ -1,29 +1,26 @@
 //! Plays every lesson from start to finish and compares it with its golden transcript.
-//!
-//! `UPDATE_GOLDEN=1 cargo test --test all lessons` regenerates the transcripts. Review the diff before
-//! committing.
 
-use crate::golden_files;
-use crate::labs::support::chosen_labs;
-use crate::wordless::speak_without_words;
 use netsplit_catalogue::{languages, lessons, route};
+use netsplit_engine::lab::Lab;
 use netsplit_engine::player::Player;
+use netsplit_lab_folders::{folder_of, root};
 use netsplit_lesson_format::{Action as Told, Answers, Block, Inline, Lesson, Question};
 use netsplit_lessons::{Guide, State, check, handout, transcript};
+use netsplit_test_support::golden_files;
+use netsplit_test_support::wordless::speak_without_words;
 use std::path::PathBuf;
 use std::rc::Rc;
 
 /// The duration of one animation frame, in seconds.
 const FRAME: f64 = 1.0 / 60.0;
 
-/// Returns the IDs of all lessons, restricted to the labs in `LABS` if that is set.
-fn chosen_lessons() -> impl Iterator<Item = &'static str> {
-    let is_chosen = |lesson: &Lesson| chosen_labs().iter().any(|lab| lab.about.id == lesson.lab);
-    lessons::ids().filter(move |id| is_chosen(&lessons::find(id).expect("it was compiled")))
+/// Returns the IDs of a lab's lessons.
+fn lessons_of(lab: &'static Lab) -> impl Iterator<Item = &'static str> {
+    lessons::ids().filter(move |id| lessons::find(id).expect("it was compiled").lab == lab.about.id)
 }
 
-fn folder(name: &str) -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(name)
+fn golden_path(lab: &Lab, id: &str) -> PathBuf {
+    folder_of(lab.about.id).path.join(format!("golden/lesson-{id}.txt"))
 }
 
 /// Removes everything from `words` except the references to nodes.
@@ -61,39 +58,36 @@ fn blanked(mut lesson: Lesson) -> Lesson {
     lesson
 }
 
-#[test]
-fn every_lesson_matches_its_golden_transcript() {
+pub fn every_lesson_matches_its_golden_transcript(lab: &'static Lab) {
     speak_without_words();
     let mut differ = Vec::new();
-    for id in chosen_lessons() {
+    for id in lessons_of(lab) {
         let lesson = lessons::find(id).expect("it was compiled");
         let player = netsplit_lessons::player(&lesson).unwrap_or_else(|why| panic!("{id}: {why}"));
         let written = transcript::print(blanked(lesson), player);
         assert!(!written.contains("STUCK"), "{id}:\n{written}");
         let lines: Vec<&str> = written.lines().map(str::trim_end).collect();
         differ.extend(golden_files::difference(
-            &format!("tests/golden/lesson-{id}.txt"),
+            golden_path(lab, id),
             &(lines.join("\n") + "\n"),
         ));
     }
-    golden_files::assert_unchanged(&differ, "lessons");
+    golden_files::assert_unchanged(&differ);
 }
 
-#[test]
-fn every_lesson_is_in_the_table_of_contents() {
-    let files = std::fs::read_dir(folder("static/lessons")).expect("the folder can be read");
+pub fn every_lesson_is_in_the_table_of_contents(lab: &'static Lab) {
+    let files = std::fs::read_dir(folder_of(lab.about.id).lessons()).into_iter().flatten();
     let names = files.map(|file| file.expect("the folder can be read").path());
     let lessons = names.filter(|path| path.extension().is_some_and(|extension| extension == "md"));
     for path in lessons {
         let id = path.file_stem().and_then(|stem| stem.to_str()).expect("lessons are named in plain letters");
-        assert!(lessons::find(id).is_some(), "{id} is not in static/lessons/contents.txt");
+        assert!(lessons::find(id).is_some(), "{id} is not in crates/labs/lessons.txt");
     }
 }
 
-#[test]
-fn every_lesson_passes_the_lesson_checker() {
-    for id in chosen_lessons() {
-        let path = folder("static/lessons").join(format!("{id}.md"));
+pub fn every_lesson_passes_the_lesson_checker(lab: &'static Lab) {
+    for id in lessons_of(lab) {
+        let path = folder_of(lab.about.id).lessons().join(format!("{id}.md"));
         let text = std::fs::read_to_string(&path).expect("a lesson can be read");
         assert_eq!(check::findings(&text), [], "{id}");
     }
@@ -101,15 +95,13 @@ fn every_lesson_passes_the_lesson_checker() {
 
 #[test]
 fn the_example_in_the_authors_guide_passes_the_lesson_checker() {
-    let guide = std::fs::read_to_string(folder("docs/lessons.md")).expect("the guide can be read");
+    let guide = std::fs::read_to_string(root().join("docs/lessons.md")).expect("the guide can be read");
     let example = guide.split("````markdown\n").nth(1).and_then(|rest| rest.split("````").next());
     assert_eq!(check::findings(example.expect("it has an example")), []);
 }
 
-#[test]
-#[ignore = "slow: `cargo xtask test --full` runs it"]
-fn every_handout_has_all_steps_questions_and_answers_of_its_lesson() {
-    for id in chosen_lessons() {
+pub fn every_handout_has_all_steps_questions_and_answers_of_its_lesson(lab: &'static Lab) {
+    for id in lessons_of(lab) {
         let lesson = lessons::find(id).expect("it was compiled");
         let steps = lesson.steps.len();
         let questions = lesson.steps.iter().flat_map(|step| &step.moves);
@@ -122,7 +114,7 @@ fn every_handout_has_all_steps_questions_and_answers_of_its_lesson() {
         assert_eq!(asked.len(), questions, "{id}");
         assert!(asked.iter().all(|asked| !asked.answer.told.is_empty()), "{id}: each has its answer");
         // The handout must end in the same state as the golden transcript.
-        let golden = std::fs::read_to_string(folder("tests/golden").join(format!("lesson-{id}.txt")));
+        let golden = std::fs::read_to_string(golden_path(lab, id));
         let last = left(&sheets[steps - 1]).1;
         let last = format!("digest {last:016x}");
         assert!(golden.is_ok_and(|golden| golden.contains(&last)), "{id}: {last}");
@@ -163,11 +155,10 @@ fn watch(guide: &mut Guide, player: &mut Player, place: &str) -> f64 {
     longest
 }
 
-#[test]
-fn lessons_show_text_before_playing_and_new_text_at_least_every_5_seconds() {
+pub fn lessons_show_text_before_playing_and_new_text_at_least_every_5_seconds(lab: &'static Lab) {
     let mut silent = Vec::new();
     // Skip `rumours`, which has ten thousand nodes and takes minutes to play.
-    for id in chosen_lessons().filter(|id| *id != "rumours") {
+    for id in lessons_of(lab).filter(|id| *id != "rumours") {
         let lesson = lessons::find(id).expect("it was compiled");
         let mut player = netsplit_lessons::player(&lesson).expect("it can be played");
         let mut guide = Guide::begin(Rc::new(lesson), &mut player);
@@ -186,11 +177,10 @@ fn lessons_show_text_before_playing_and_new_text_at_least_every_5_seconds() {
     assert!(silent.is_empty(), "{silent:#?}");
 }
 
-#[test]
-fn every_lesson_has_its_terms_and_a_summary_in_every_language() {
+pub fn every_lesson_has_its_terms_and_a_summary_in_every_language(lab: &'static Lab) {
     for (code, _) in languages::names() {
         languages::learn_at_once(code);
-        for id in chosen_lessons() {
+        for id in lessons_of(lab) {
             let lesson = lessons::find(id).expect("it was compiled");
             assert!(!lesson.terms.is_empty(), "{code}: {id} has no line `terms:`");
             assert!(lesson.summary.is_some(), "{code}: {id} has no summary");
@@ -198,14 +188,13 @@ fn every_lesson_has_its_terms_and_a_summary_in_every_language() {
     }
 }
 
-#[test]
-fn translated_lessons_have_the_same_steps_and_states_as_the_english_ones() {
-    let english: Vec<_> = chosen_lessons().map(|id| (id, course(id), lessons::find(id))).collect();
+pub fn translated_lessons_have_the_same_steps_and_states_as_the_english_ones(lab: &'static Lab) {
+    let english: Vec<_> = lessons_of(lab).map(|id| (id, course(id), lessons::find(id))).collect();
     for (code, _) in languages::names().skip(1) {
-        let folder = folder("static/lessons").join(code);
+        let folder = folder_of(lab.about.id).lessons().join(code);
         languages::learn_at_once(code);
         for (id, wanted, original) in &english {
-            assert_ne!(&lessons::find(id), original, "{code}: static/lessons/{code}/{id}.md is missing");
+            assert_ne!(&lessons::find(id), original, "{code}: lessons/{code}/{id}.md is missing");
             assert_eq!(&course(id), wanted, "{code}: {id}");
             let text =
                 std::fs::read_to_string(folder.join(id).with_extension("md")).expect("it was compiled");

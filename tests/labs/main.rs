@@ -1,3 +1,36 @@
-//! Tests for the labs, with one module per lab. `every` and `rules` hold the tests that apply to all labs.
+//! The labs' tests. `cargo test --test labs paxos::` runs those of one lab: the `tests.rs` in its folder, and the
+//! checks in `every.rs`. The modules here hold those checks, helpers, and tests that involve several labs.
 
-automod::dir!(pub "tests/native/labs");
+#[macro_use]
+mod every;
+
+mod challenges;
+mod chapters;
+mod consensus;
+mod disks;
+mod fault_script;
+mod glossary;
+mod languages;
+mod leaders;
+mod lessons;
+mod outside;
+mod pictures;
+mod record;
+mod replay;
+mod rules;
+mod scenes;
+mod sequences;
+mod settings;
+mod stage;
+mod verdicts;
+mod vocabulary;
+
+use every::TestPlan;
+use netsplit_engine::lab::Lab;
+
+// A module for each lab, and `PLANS`.
+include!(concat!(env!("OUT_DIR"), "/labs.rs"));
+
+fn plan_of(lab: &Lab) -> &'static TestPlan {
+    &PLANS.iter().find(|(id, _)| *id == lab.about.id).expect("build.rs lists every lab").1
+}

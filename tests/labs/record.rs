@@ -1,6 +1,6 @@
 //! Formats a run for a golden file: the inputs and their effects. Story lines appear as IDs rather than text.
 
-use crate::wordless::WORDS;
+use netsplit_test_support::wordless::WORDS;
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::text::InputFormat;
 use netsplit_sim::{DeliveryStatus, EventKind, EventRecord, MessageRecord, MessageRole, StoryLine, StoryRecord, Trace, Value, Verdict};
@@ -11,7 +11,7 @@ use std::fmt::Write;
 /// are only counted.
 const OFTEN: usize = 8;
 
-/// Returns the transcript of a run that was played [without words](crate::wordless).
+/// Returns the transcript of a run that was played [without words](netsplit_test_support::wordless).
 pub fn record(lab: &Lab, trace: &Trace, names: &[String], verdicts: &[Verdict]) -> String {
     let mut record = Record { trace, names, routine: 0, seen: BTreeMap::new(), out: "boot\n".to_owned() };
     let inputs = InputFormat { lab, nodes: names };

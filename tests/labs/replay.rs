@@ -1,8 +1,11 @@
 //! Plays short runs whose settings and inputs are written as a person would type them.
 
-use super::support::{Played, lab};
-use netsplit_sim::{Cause, Trace, Verdict};
-use serde_json::{Map, json};
+use netsplit_catalogue::file;
+use netsplit_engine::scenario::Scenario;
+use netsplit_lab_folders::LabFolder;
+use netsplit_sim::{Cause, MS, Trace, Verdict, When};
+use serde_json::{Map, Value, json};
+use netsplit_test_support::runs::{Played, lab};
 
 /// Plays a run such as `typed("rpc rate=0", "100 ann pay; 300 wipe payment", 400)`. Times are in ms.
 pub fn typed(setup: &str, inputs: &str, until_ms: u64) -> Played {
@@ -16,8 +19,11 @@ pub fn typed(setup: &str, inputs: &str, until_ms: u64) -> Played {
 }
 
 /// Plays a scenario file up to the moment that it shows.
-pub fn replay_file(file: &str) -> Played {
-    let scenario = netsplit_catalogue::file::read(file).expect("the file is a scenario");
+pub fn replay_file(text: &str) -> Played {
+    replay_scenario(&file::read(text).expect("the file is a scenario"))
+}
+
+fn replay_scenario(scenario: &Scenario) -> Played {
     let (lab, mut trace) = (lab(&scenario.lab), Trace::default());
     let mut world = lab.build(&scenario.settings, scenario.seed).expect("the settings are valid");
     scenario.play(&mut *world, Some(&mut trace));
@@ -45,4 +51,32 @@ pub fn replay(lab: &str, settings: &str, inputs: &str, until_ms: u64) -> Played 
 pub fn violated_at(played: &Played, property: &str) -> Option<u64> {
     let verdict = played.world.verdicts().into_iter().find(|verdict| verdict.property.label.id() == property);
     Some(verdict.expect("the lab has this property").violation?.when.at / 1000)
+}
+
+/// Plays a scenario up to `until` ms.
+pub fn replay_until(scenario: Scenario, until: u64) -> Played {
+    replay_scenario(&Scenario { shown: When::after_all_events_at(until * MS), ..scenario })
+}
+
+/// Builds and plays a scenario from command-line settings (`servers=3 rate=0`) and timed inputs. Times are in
+/// ms.
+pub fn scripted(lab: &str, settings: &str, seed: u64, inputs: &[(u64, &str)], until: u64) -> Played {
+    let pairs = settings.split_whitespace().filter_map(|setting| setting.split_once('='));
+    let config: Map<String, Value> = pairs.map(|(key, value)| (key.to_owned(), value.into())).collect();
+    let inputs: Vec<Value> = inputs.iter().map(|(at, input)| json!({ "at_ms": at, "do": input })).collect();
+    let text = json!({ "version": 1, "lab": lab, "config": config, "seed": seed, "inputs": inputs });
+    replay_until(file::read(&text.to_string()).expect("the scenario can be read"), until)
+}
+
+/// Returns the kinds of cause that are given for the run's violations.
+pub fn all_causes(played: &Played) -> Vec<&'static str> {
+    let mut kinds: Vec<_> = played.world.verdicts().iter().flat_map(|it| &it.causes).map(Cause::kind).collect();
+    kinds.dedup();
+    kinds
+}
+
+/// Returns the text of a scenario file from the `cases` of whichever lab has it.
+pub fn case_text(name: &str) -> String {
+    let read = |lab: &LabFolder| std::fs::read_to_string(lab.path.join(format!("cases/{name}.json"))).ok();
+    netsplit_lab_folders::labs().iter().find_map(read).unwrap_or_else(|| panic!("no lab has the case {name}"))
 }

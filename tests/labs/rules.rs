@@ -3,17 +3,17 @@
 //!
 //! The counterexamples are stored as links in the file `FOUND`, where exercises use them too, and are replayed
 //! on every test run.
-//! `UPDATE_GOLDEN=1 cargo test --test all labs::rules` searches again wherever one is missing or out of date.
+//! `UPDATE_GOLDEN=1 cargo test --test labs rules` searches again wherever one is missing or out of date.
 //! If the search finds nothing with a rule off, either the rule is unnecessary or a property is missing.
 
-use super::support::{chosen_labs, on_all_cores, schedules_or};
-use crate::effort::{effort, first_seed};
-use crate::golden_files;
-use netsplit_engine::search::{Failure, Search, SearchQuestion, Shard, Shrinker};
-use netsplit_catalogue::{labs, resolve, link};
+use netsplit_catalogue::{labs, link, resolve};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::Scenario;
+use netsplit_engine::search::{Failure, Search, SearchQuestion, Shard, Shrinker};
 use netsplit_sim::PropertyStatus;
+use netsplit_test_support::golden_files;
+use netsplit_test_support::effort::{effort, first_seed};
+use netsplit_test_support::runs::{on_all_cores, schedules_or};
 use std::collections::BTreeMap;
 use std::sync::Mutex;
 
@@ -97,20 +97,17 @@ fn every_rule_has_a_recorded_run_that_violates_a_property_without_it() {
     });
     let text: String = lines.into_inner().expect("no thread panics").into_values().collect();
     let differ = golden_files::difference(FOUND, &text);
-    golden_files::assert_unchanged(&Vec::from_iter(differ), "labs::rules");
+    golden_files::assert_unchanged(&Vec::from_iter(differ));
 }
 
 /// The number of parts that the cores share out.
 const SHARDS: u64 = 4;
 
-#[test]
-fn the_search_finds_no_violation_in_any_lab_with_all_rules_on() {
-    for lab in chosen_labs() {
-        on_all_cores(SHARDS, |index| {
-            let search = search(lab, None, first_seed());
-            let mut attempts = Shard { index, of: SHARDS }.schedules(0..schedules_or(effort(150, 20_000))).map(|run| search.attempt(run));
-            let wrong = attempts.find(|attempt| attempt.failure.is_some() || attempt.stuck);
-            assert!(wrong.is_none(), "{}: {wrong:?}", lab.about.id);
-        });
-    }
+pub fn the_search_finds_no_violation_with_all_rules_on(lab: &'static Lab) {
+    on_all_cores(SHARDS, |index| {
+        let search = search(lab, None, first_seed());
+        let mut attempts = Shard { index, of: SHARDS }.schedules(0..schedules_or(effort(150, 20_000))).map(|run| search.attempt(run));
+        let wrong = attempts.find(|attempt| attempt.failure.is_some() || attempt.stuck);
+        assert!(wrong.is_none(), "{}: {wrong:?}", lab.about.id);
+    });
 }

@@ -1,34 +1,42 @@
-//! Tests that apply to every lab, such as comparing each scene with its recorded transcript.
-//!
-//! `UPDATE_GOLDEN=1 cargo test --test all labs::every` regenerates the transcripts. Review the diff before
-//! committing.
+//! Checks a lab's scenes, its opening and how the player treats them.
 
-use super::record::record;
-use super::support::{chosen_labs, play, world};
-use crate::golden_files;
-use crate::wordless::speak_without_words;
+use netsplit_catalogue::{resolve, route};
+use netsplit_engine::controls::{AdvanceOutcome, Msg, Notice, Playback};
+use netsplit_engine::lab::Lab;
+use netsplit_engine::player::{Player, SCENE_SECONDS, Setup, Side, SpeedMode, StopReason};
+use netsplit_engine::scenario::preset;
 use netsplit_kit::experiment::Plan;
 use netsplit_kit::lab::{Aim, Participants};
-use netsplit_engine::lab::Lab;
-use netsplit_engine::controls::{AdvanceOutcome, Msg, Notice, Playback};
-use netsplit_engine::player::{Player, SCENE_SECONDS, Setup, Side, SpeedMode, StopReason};
-use netsplit_catalogue::{route, resolve};
+use netsplit_lab_folders::folder_of;
 use netsplit_sim::{Input, MS, Micros, NodeId, PropertyStatus, RunOutcome, When};
-use netsplit_engine::scenario::preset;
+use netsplit_test_support::golden_files;
+use netsplit_test_support::runs::{Played, play, world};
+use netsplit_test_support::wordless::speak_without_words;
+use super::record::record;
 
-#[test]
-fn every_scene_matches_its_golden_transcript() {
+pub fn every_scene_matches_its_golden_transcript_and_is_the_same_without_a_trace(lab: &'static Lab) {
     speak_without_words();
     let mut differ = Vec::new();
-    for lab in chosen_labs() {
-        for scene in lab.about.scenes {
-            let played = play(lab, scene);
-            let text = record(lab, &played.trace, played.world.node_names(), &played.world.verdicts());
-            differ
-                .extend(golden_files::difference(&format!("tests/golden/{}-{}.txt", lab.about.id, scene.id), &text));
-        }
+    for scene in lab.about.scenes {
+        let played = play(lab, scene);
+        assert_tracing_and_forking_change_nothing(lab, &played);
+        let text = record(lab, &played.trace, played.world.node_names(), &played.world.verdicts());
+        differ
+            .extend(golden_files::difference(folder_of(lab.about.id).transcript(scene.id), &text));
     }
-    golden_files::assert_unchanged(&differ, "labs::every");
+    golden_files::assert_unchanged(&differ);
+}
+
+fn assert_tracing_and_forking_change_nothing(lab: &Lab, played: &Played) {
+    let scene = played.scene;
+    let mut world = world(lab, scene.settings, scene.seed);
+    for (at, input) in (scene.script)() {
+        while world.run(When::after_all_events_at(at), None) == RunOutcome::Violated {}
+        world.apply_input(&input, None).expect("a scene's inputs can be");
+        world = world.fork();
+    }
+    while world.run(When::after_all_events_at(scene.until), None) == RunOutcome::Violated {}
+    assert_eq!(world.digest(), played.world.digest(), "{}: {}", lab.about.id, scene.id);
 }
 
 /// The maximum time that a newly opened lab can take to show any activity, in seconds.
@@ -55,60 +63,43 @@ fn opened(lab: &Lab) -> Playback {
     resolve::playback(&opening).expect("it can be opened")
 }
 
-#[test]
-fn every_lab_shows_a_non_routine_message_within_three_seconds() {
-    let mut dull = Vec::new();
-    for lab in chosen_labs() {
-        let playback = opened(lab);
-        let mut player = playback.player_mut();
-        let happens =
-            |player: &Player| player.messages_in_flight(0).iter().any(|(_, message)| !message.style.routine);
-        let watched = watch(&mut player, 10_000 * MS, happens);
-        if watched > ALIVE {
-            dull.push(format!("{}: {watched:.1} s, until {}", lab.about.id, player.current_instant()));
-        }
-    }
-    assert!(dull.is_empty(), "nothing happens for long:\n{}", dull.join("\n"));
+pub fn the_lab_shows_a_non_routine_message_within_three_seconds(lab: &'static Lab) {
+    let playback = opened(lab);
+    let mut player = playback.player_mut();
+    let happens =
+        |player: &Player| player.messages_in_flight(0).iter().any(|(_, message)| !message.style.routine);
+    let watched = watch(&mut player, 10_000 * MS, happens);
+    assert!(watched <= ALIVE, "nothing happens for {watched:.1} s, until {}", player.current_instant());
 }
 
 /// With `--nocapture`, this prints how long each lab takes to reach its subject.
-#[test]
-fn every_lab_opens_on_its_subject() {
-    let mut late = Vec::new();
-    for lab in chosen_labs() {
-        let (id, subject, playback) = (lab.about.id, lab.about.opening.subject, opened(lab));
-        let mut player = playback.player_mut();
-        let first = player.story_line_count_at_playhead();
-        let told = |player: &Player| {
-            let mut lines =
-                player.trace().story.iter_from(first).take(player.story_line_count_at_playhead() - first);
-            lines.any(|told| told.line.has_id_or_milestone(subject))
-        };
-        let watched = watch(&mut player, 60_000 * MS, told);
-        println!("{id}: {subject} after {watched:.1} s");
-        if watched > POINT || !told(&player) {
-            late.push(id);
-        }
-    }
-    assert!(late.is_empty(), "too late, or never: {late:?}");
+pub fn the_lab_opens_on_its_subject(lab: &'static Lab) {
+    let (id, subject, playback) = (lab.about.id, lab.about.opening.subject, opened(lab));
+    let mut player = playback.player_mut();
+    let first = player.story_line_count_at_playhead();
+    let told = |player: &Player| {
+        let mut lines =
+            player.trace().story.iter_from(first).take(player.story_line_count_at_playhead() - first);
+        lines.any(|told| told.line.has_id_or_milestone(subject))
+    };
+    let watched = watch(&mut player, 60_000 * MS, told);
+    println!("{id}: {subject} after {watched:.1} s");
+    assert!(watched <= POINT && told(&player), "the subject comes too late, or never");
 }
 
-#[test]
-fn a_lab_does_not_pause_at_the_end_of_its_opening_scene() {
-    for lab in chosen_labs() {
-        let Some(scene) = lab.about.opening.scene.and_then(|id| lab.scene(id)) else { continue };
-        let playback = opened(lab);
-        let mut player = playback.player_mut();
-        watch(&mut player, scene.until + MS, |player| {
-            assert_eq!(player.cue_here(), None, "{} pauses", lab.about.id);
-            false
-        });
-    }
+pub fn a_lab_does_not_pause_at_the_end_of_its_opening_scene(lab: &'static Lab) {
+    let Some(scene) = lab.about.opening.scene.and_then(|id| lab.scene(id)) else { return };
+    let playback = opened(lab);
+    let mut player = playback.player_mut();
+    watch(&mut player, scene.until + MS, |player| {
+        assert_eq!(player.cue_here(), None, "{} pauses", lab.about.id);
+        false
+    });
 }
 
 #[test]
 fn a_new_run_during_the_opening_scene_restores_the_request_rate() {
-    let mut playback = opened(super::support::lab("placement"));
+    let mut playback = opened(netsplit_test_support::runs::lab("placement"));
     assert_eq!(playback.player().world().setting("rate"), Some(0));
     playback.handle_msg(Side::Left, Msg::NewRun);
     assert!(playback.player().world().setting("rate") > Some(0));
@@ -117,35 +108,32 @@ fn a_new_run_during_the_opening_scene_restores_the_request_rate() {
 /// The maximum time that a newly opened scene can take to show its main point, in seconds.
 const POINT: f64 = 10.0;
 
-#[test]
-fn every_scene_reaches_its_key_moment_within_ten_seconds() {
+pub fn every_scene_reaches_its_key_moment_within_ten_seconds(lab: &'static Lab) {
     let mut late = Vec::new();
-    for lab in chosen_labs() {
-        for scene in lab.about.scenes {
-            let scenario = preset::from_scene(lab, scene.id).expect("it is the lab's");
-            let (mut player, _) = resolve::player(&scenario).expect("a scene can be opened");
-            let first = player.story_line_count_at_playhead();
-            let come = |player: &Player| match scene.point {
-                Aim::Reach(name) => {
-                    let told = player
-                        .trace()
-                        .story
-                        .iter_from(first)
-                        .take(player.story_line_count_at_playhead() - first);
-                    told.map(|told| &told.line).any(|line| line.has_id_or_milestone(name))
-                }
-                Aim::Violate(name) => {
-                    let verdicts = player.world().verdicts();
-                    let violated =
-                        verdicts.iter().filter(|verdict| verdict.standing == PropertyStatus::Violated);
-                    violated.map(|verdict| verdict.property.label.id()).any(|property| property == name)
-                }
-            };
-            let watched = watch(&mut player, scene.until, come);
-            if !come(&player) || watched > POINT {
-                let point = scene.point.name();
-                late.push(format!("{} {}: {point} after {watched:.1} s", lab.about.id, scene.id));
+    for scene in lab.about.scenes {
+        let scenario = preset::from_scene(lab, scene.id).expect("it is the lab's");
+        let (mut player, _) = resolve::player(&scenario).expect("a scene can be opened");
+        let first = player.story_line_count_at_playhead();
+        let come = |player: &Player| match scene.point {
+            Aim::Reach(name) => {
+                let told = player
+                    .trace()
+                    .story
+                    .iter_from(first)
+                    .take(player.story_line_count_at_playhead() - first);
+                told.map(|told| &told.line).any(|line| line.has_id_or_milestone(name))
             }
+            Aim::Violate(name) => {
+                let verdicts = player.world().verdicts();
+                let violated =
+                    verdicts.iter().filter(|verdict| verdict.standing == PropertyStatus::Violated);
+                violated.map(|verdict| verdict.property.label.id()).any(|property| property == name)
+            }
+        };
+        let watched = watch(&mut player, scene.until, come);
+        if !come(&player) || watched > POINT {
+            let point = scene.point.name();
+            late.push(format!("{} {}: {point} after {watched:.1} s", lab.about.id, scene.id));
         }
     }
     assert!(late.is_empty(), "too late, or never; change `opens` or the script:\n{}", late.join("\n"));
@@ -167,128 +155,98 @@ fn watch_to_a_pause(playback: &mut Playback, mut look: impl FnMut(&Player, f64))
     seconds
 }
 
-#[test]
-fn every_scene_starts_before_its_fault_runs_long_enough_and_pauses() {
+pub fn every_scene_starts_before_its_fault_runs_long_enough_and_pauses(lab: &'static Lab) {
     let mut wrong = Vec::new();
-    for lab in chosen_labs() {
-        for scene in lab.about.scenes {
-            let scenario = preset::from_scene(lab, scene.id).expect("it is the lab's");
-            let mut playback = resolve::playback(&scenario).expect("a scene can be opened");
-            let is_fault =
-                |input: &Input| matches!(input, Input::Crash(_) | Input::Pause(_) | Input::Cut { .. });
-            let fault = (scene.script)().into_iter().find(|(at, input)| *at > 0 && is_fault(input));
-            let mut calm = 0.0;
-            let seconds = watch_to_a_pause(&mut playback, |player, seconds| {
-                if fault.as_ref().is_some_and(|(at, _)| player.current_instant().at < *at) {
-                    calm = seconds;
-                }
-            });
-            if fault.is_some() && calm < 1.0 {
-                wrong.push(format!("{} {}: its first fault comes after {calm:.1} s", lab.about.id, scene.id));
+    for scene in lab.about.scenes {
+        let scenario = preset::from_scene(lab, scene.id).expect("it is the lab's");
+        let mut playback = resolve::playback(&scenario).expect("a scene can be opened");
+        let is_fault =
+            |input: &Input| matches!(input, Input::Crash(_) | Input::Pause(_) | Input::Cut { .. });
+        let fault = (scene.script)().into_iter().find(|(at, input)| *at > 0 && is_fault(input));
+        let mut calm = 0.0;
+        let seconds = watch_to_a_pause(&mut playback, |player, seconds| {
+            if fault.as_ref().is_some_and(|(at, _)| player.current_instant().at < *at) {
+                calm = seconds;
             }
-            let ended = playback.notice == Some(Notice::SceneEnd)
-                && playback.player().current_instant().at == scene.until;
-            if !ended || seconds < 0.8 * SCENE_SECONDS {
-                wrong.push(format!(
-                    "{} {}: {:?} after {seconds:.1} s",
-                    lab.about.id, scene.id, playback.notice
-                ));
-            }
-            playback.handle_msg(Side::Left, Msg::TogglePlay);
-            playback.advance_by_real_seconds(0.1, || 0.0);
-            playback.refresh_after_change();
-            assert!(
-                playback.player().current_instant().at > scene.until
-                    && playback.notice != Some(Notice::SceneEnd)
-            );
+        });
+        if fault.is_some() && calm < 1.0 {
+            wrong.push(format!("{} {}: its first fault comes after {calm:.1} s", lab.about.id, scene.id));
         }
+        let ended = playback.notice == Some(Notice::SceneEnd)
+            && playback.player().current_instant().at == scene.until;
+        if !ended || seconds < 0.8 * SCENE_SECONDS {
+            wrong.push(format!(
+                "{} {}: {:?} after {seconds:.1} s",
+                lab.about.id, scene.id, playback.notice
+            ));
+        }
+        playback.handle_msg(Side::Left, Msg::TogglePlay);
+        playback.advance_by_real_seconds(0.1, || 0.0);
+        playback.refresh_after_change();
+        assert!(
+            playback.player().current_instant().at > scene.until
+                && playback.notice != Some(Notice::SceneEnd)
+        );
     }
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
 }
 
-#[test]
-fn every_challenge_pauses_for_the_reader_and_can_be_won_from_there() {
-    for lab in chosen_labs() {
-        for challenge in lab.about.challenges {
-            let name = format!("{} {}", lab.about.id, challenge.id);
-            let scenario = preset::from_challenge(lab, challenge.id).expect("it is the lab's");
-            let mut playback = resolve::playback(&scenario).expect("a challenge can be opened");
-            watch_to_a_pause(&mut playback, |_, _| {});
-            assert_eq!(playback.notice, Some(Notice::ReadersTurn), "{name}");
-            let solution = (challenge.solution)();
-            assert_eq!(playback.player().current_instant().at, solution[0].0, "{name}");
-            let mut is_violation_shown = false;
-            for (at, input) in solution {
-                playback.handle_msg(Side::Left, Msg::SeekTime(at));
-                playback.handle_msg(Side::Left, Msg::Act(input));
-                is_violation_shown |= matches!(playback.notice, Some(Notice::Violation { .. }));
-            }
-            let says_to_play = playback.notice == Some(Notice::ReadersTurn);
-            assert_eq!(says_to_play, !is_violation_shown, "{name}: only a violation replaces the hint to press Play");
-            playback.handle_msg(Side::Left, Msg::Pace(SpeedMode::Fixed(0.0)));
-            for _ in 0..30 {
-                // A violation of another property pauses playback, so resume it.
-                playback.set_playing(true);
-                playback.advance_by_real_seconds(0.1, || 0.0);
-                playback.refresh_after_change();
-            }
-            assert!(playback.player().goal_progress().is_some_and(|now| now.reached.is_some()), "{name}");
+pub fn every_challenge_pauses_for_the_reader_and_can_be_won_from_there(lab: &'static Lab) {
+    for challenge in lab.about.challenges {
+        let name = format!("{} {}", lab.about.id, challenge.id);
+        let scenario = preset::from_challenge(lab, challenge.id).expect("it is the lab's");
+        let mut playback = resolve::playback(&scenario).expect("a challenge can be opened");
+        watch_to_a_pause(&mut playback, |_, _| {});
+        assert_eq!(playback.notice, Some(Notice::ReadersTurn), "{name}");
+        let solution = (challenge.solution)();
+        assert_eq!(playback.player().current_instant().at, solution[0].0, "{name}");
+        let mut is_violation_shown = false;
+        for (at, input) in solution {
+            playback.handle_msg(Side::Left, Msg::SeekTime(at));
+            playback.handle_msg(Side::Left, Msg::Act(input));
+            is_violation_shown |= matches!(playback.notice, Some(Notice::Violation { .. }));
         }
+        let says_to_play = playback.notice == Some(Notice::ReadersTurn);
+        assert_eq!(says_to_play, !is_violation_shown, "{name}: only a violation replaces the hint to press Play");
+        playback.handle_msg(Side::Left, Msg::Pace(SpeedMode::Fixed(0.0)));
+        for _ in 0..30 {
+            // A violation of another property pauses playback, so resume it.
+            playback.set_playing(true);
+            playback.advance_by_real_seconds(0.1, || 0.0);
+            playback.refresh_after_change();
+        }
+        assert!(playback.player().goal_progress().is_some_and(|now| now.reached.is_some()), "{name}");
     }
 }
 
-#[test]
-fn undo_restores_the_previous_frame() {
-    for lab in chosen_labs() {
-        let mut player = Player::new(Setup::new(lab, Vec::new(), 1)).expect("a lab's own settings can be");
-        // Test at the start and at the first snapshot, where no events need to be replayed.
-        for events in [0, 1_000] {
-            player.seek_time(20_000 * MS);
-            player.seek(player.instant_after_event(events).unwrap_or_default());
-            let before = player.world().frame();
-            assert!(player.frame().nodes == before.nodes, "{} at {}", lab.about.id, player.current_instant());
-            player.act(&Input::Crash(NodeId(0))).expect("it can be done");
-            player.undo();
-            assert!(player.frame().nodes == before.nodes, "{} at {}", lab.about.id, player.current_instant());
-        }
+pub fn undo_restores_the_previous_frame(lab: &'static Lab) {
+    let mut player = Player::new(Setup::new(lab, Vec::new(), 1)).expect("a lab's own settings can be");
+    // Test at the start and at the first snapshot, where no events need to be replayed.
+    for events in [0, 1_000] {
+        player.seek_time(20_000 * MS);
+        player.seek(player.instant_after_event(events).unwrap_or_default());
+        let before = player.world().frame();
+        assert!(player.frame().nodes == before.nodes, "{} at {}", lab.about.id, player.current_instant());
+        player.act(&Input::Crash(NodeId(0))).expect("it can be done");
+        player.undo();
+        assert!(player.frame().nodes == before.nodes, "{} at {}", lab.about.id, player.current_instant());
     }
 }
 
-#[test]
-fn tracing_and_forking_do_not_change_a_run() {
-    for lab in chosen_labs() {
-        for scene in lab.about.scenes {
-            let played = play(lab, scene);
-            let mut world = world(lab, scene.settings, scene.seed);
-            for (at, input) in (scene.script)() {
-                while world.run(When::after_all_events_at(at), None) == RunOutcome::Violated {}
-                world.apply_input(&input, None).expect("a scene's inputs can be");
-                world = world.fork();
-            }
-            while world.run(When::after_all_events_at(scene.until), None) == RunOutcome::Violated {}
-            assert_eq!(world.digest(), played.world.digest(), "{}: {}", lab.about.id, scene.id);
-        }
-    }
-}
-
-#[test]
-fn trials_depend_on_nothing_but_their_number() {
-    for experiment in chosen_labs().into_iter().flat_map(|lab| lab.about.experiments) {
+pub fn trials_depend_on_nothing_but_their_number(lab: &'static Lab) {
+    for experiment in lab.about.experiments {
         let plan = Plan::new(experiment);
         // A thorough run does one trial at each point, plus a second trial at the first point.
-        let trials = crate::effort::effort(2, plan.points().len() as u64 + 1);
+        let trials = netsplit_test_support::effort::effort(2, plan.points().len() as u64 + 1);
         let forwards: Vec<_> = (0..trials).map(|number| plan.run(number)).collect();
         let backwards: Vec<_> = (0..trials).rev().map(|number| plan.run(number)).collect();
         assert!(forwards.iter().eq(backwards.iter().rev()), "{}", experiment.about.id);
     }
 }
 
-#[test]
-fn fault_models_target_only_roles_that_exist() {
-    for lab in chosen_labs() {
-        let cast = Participants::of(&*world(lab, &[], 1));
-        for role in lab.about.fault_model.targets {
-            assert!(!cast.with(role).is_empty(), "{}: nobody is called `{role}`", lab.about.id);
-        }
+pub fn fault_models_target_only_roles_that_exist(lab: &'static Lab) {
+    let cast = Participants::of(&*world(lab, &[], 1));
+    for role in lab.about.fault_model.targets {
+        assert!(!cast.with(role).is_empty(), "{}: nobody is called `{role}`", lab.about.id);
     }
 }

@@ -3,22 +3,20 @@
 //!
 //! `NETSPLIT_SEQUENCES` sets the number of sequences per lab.
 
-use super::support::{chosen_labs, on_all_cores};
-use netsplit_engine::search::schedule::Plan;
-use netsplit_engine::search::SearchQuestion;
-use netsplit_kit::lab::Faults;
-use netsplit_engine::lab::{Lab, Settings};
-use netsplit_engine::controls::{Msg, Notice, Playback};
-use netsplit_engine::player::{Player, Setup, Side, SpeedMode};
-use netsplit_engine::scenario::pair::{counterpart, from_start};
-use netsplit_catalogue::route::{self, Route};
-use netsplit_engine::scenario::{Scenario, preset};
 use netsplit_catalogue::{file, link, resolve};
+use netsplit_catalogue::route::{Route, self};
+use netsplit_engine::controls::{Msg, Notice, Playback};
+use netsplit_engine::lab::{Lab, Settings};
+use netsplit_engine::player::{Player, Setup, Side, SpeedMode};
+use netsplit_engine::scenario::{Scenario, preset};
+use netsplit_engine::scenario::pair::{counterpart, from_start};
+use netsplit_engine::search::SearchQuestion;
+use netsplit_engine::search::schedule::Plan;
+use netsplit_kit::lab::Faults;
 use netsplit_sim::{Input, MS, NodeId, Param, RandomStream, Unit, When};
 use proptest::prelude::*;
-use proptest::test_runner::{RngAlgorithm, TestError, TestRng, TestRunner};
+use proptest::test_runner::{RngAlgorithm, TestRng, TestRunner};
 use std::collections::BTreeMap;
-use std::sync::Mutex;
 
 type Outcome = Result<(), TestCaseError>;
 
@@ -377,13 +375,10 @@ fn try_sequence(lab: &'static Lab, steps: &[Step]) -> Outcome {
     viewer.use_it()
 }
 
-#[test]
-fn random_sequences_of_user_actions_can_be_undone_and_shared() {
+pub fn random_sequences_of_user_actions_can_be_undone_and_shared(lab: &'static Lab) {
     let cases = std::env::var("NETSPLIT_SEQUENCES").ok();
     let cases = cases.map_or(16, |text| text.parse().expect("NETSPLIT_SEQUENCES is a number"));
-    let (all, failed) = (chosen_labs(), Mutex::new(Vec::new()));
-    on_all_cores(all.len() as u64, |number| {
-        let lab = all[number as usize];
+    let number = netsplit_catalogue::labs::all().iter().position(|other| other.about.id == lab.about.id).expect("it is listed");
         let (failure_persistence, max_shrink_iters) = (None, 4_000);
         let config =
             ProptestConfig { cases, failure_persistence, max_shrink_iters, ..ProptestConfig::default() };
@@ -391,14 +386,5 @@ fn random_sequences_of_user_actions_can_be_undone_and_shared() {
         let rng = TestRng::from_seed(RngAlgorithm::ChaCha, &[number as u8; 32]);
         let steps = prop::collection::vec(step(), 1..30);
         let tried = TestRunner::new_with_rng(config, rng).run(&steps, |steps| try_sequence(lab, &steps));
-        match tried {
-            Ok(()) => {}
-            Err(TestError::Fail(why, steps)) => {
-                failed.lock().expect("no thread panics").push(format!("{}: {why}\n{steps:?}", lab.about.id));
-            }
-            Err(other) => panic!("{}: {other}", lab.about.id),
-        }
-    });
-    let failed = failed.into_inner().expect("no thread panics");
-    assert!(failed.is_empty(), "{}", failed.join("\n\n"));
+    tried.unwrap_or_else(|failure| panic!("{failure}"));
 }

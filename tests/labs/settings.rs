@@ -2,23 +2,24 @@
 //! stuck run or a violation whose cause the lab doesn't name. The search varies only faults, so it can't find
 //! a deadline that was computed without regard to a setting.
 //!
-//! `NETSPLIT_SETTINGS=2000 LABS=gossip cargo test --test all labs::settings` tries more runs. Each failure
+//! `NETSPLIT_SETTINGS=2000 cargo test --test labs gossip::settings -- --ignored` tries more runs. Each failure
 //! includes a link.
 
-use super::support::{assert_says, chosen_labs, lab, on_all_cores, scripted, world};
-use crate::effort::effort;
+use crate::plan_of;
+use netsplit_catalogue::link;
+use netsplit_checkers::sequential;
+use netsplit_checkers::clients::judge_operations;
 use netsplit_checkers::history::History;
 use netsplit_checkers::linearizability::Judged;
-use netsplit_engine::search::schedule::Plan;
-use netsplit_checkers::sessions::{self, Guarantee, GuaranteeVerdict};
-use netsplit_checkers::clients::judge_operations;
-use netsplit_checkers::sequential;
-use netsplit_kit::lab::Faults;
-use netsplit_kit::script::{cut, heal, set};
+use netsplit_checkers::sessions::{Guarantee, GuaranteeVerdict, self};
 use netsplit_engine::lab::{Lab, Settings};
 use netsplit_engine::scenario::Scenario;
-use netsplit_catalogue::link;
+use netsplit_engine::search::schedule::Plan;
+use netsplit_kit::lab::Faults;
+use netsplit_kit::script::{cut, heal, set};
 use netsplit_sim::{Input, Micros, NodeId, Param, PropertyKind, PropertyStatus, RandomStream, RunOutcome, Sim, TimedInput, When};
+use netsplit_test_support::effort::effort;
+use netsplit_test_support::runs::{assert_says, lab, on_all_cores, scripted, world};
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Mutex;
@@ -147,12 +148,8 @@ impl Trial<'_> {
         let calm = deadlines.max().unwrap_or(length / 2);
         let inputs = self.schedule(&*world).into_iter().map(|(at, input)| (at, Some(input)));
         let looks = (0..=LOOKS).map(|look| (length + calm + calm * look / LOOKS, None));
-        let events = match self.lab.about.id {
-            // In these labs, the cost of an event grows with the length of the note or chain.
-            "crdt" | "proof-of-work" | "proof-of-stake" => effort(2_000, 8_000),
-            "flp" | "pbft" => effort(8_000, 200_000),
-            _ => effort(30_000, 200_000),
-        };
+        let (usual, thorough) = plan_of(self.lab).events_with_random_settings;
+        let events = effort(usual, thorough);
         for (at, input) in inputs.chain(looks) {
             while world.run(When { at, events }, None) == RunOutcome::Violated {}
             if let Some((what, text)) = Self::unannounced(&*world) {
@@ -246,30 +243,26 @@ fn disagreement(lab: &Lab, world: &dyn Sim) -> Option<(String, String)> {
     })
 }
 
-#[test]
-#[ignore = "slow: `cargo xtask test --full` runs it"]
-fn sampled_settings_cause_no_violation_that_the_lab_does_not_announce() {
+pub fn sampled_settings_cause_no_violation_that_the_lab_does_not_announce(lab: &'static Lab) {
     let set = std::env::var("NETSPLIT_SETTINGS").ok();
     let runs = set.map_or(effort(40, 600), |text| text.parse().expect("NETSPLIT_SETTINGS is a number"));
     let findings = Mutex::new(BTreeMap::<_, Vec<String>>::new());
-    for lab in chosen_labs() {
-        on_all_cores(runs, |seed| {
-            let settings = draw_settings(lab, seed, &mut RandomStream::new(seed, NodeId(0)));
-            for is_faulty in [false, true] {
-                let mut trial = Trial { lab, settings: settings.clone(), seed, is_faulty };
-                if let Some(found) = trial.play() {
-                    let Finding { what, details } = trial.simplify(found);
-                    findings
-                        .lock()
-                        .expect("no thread panics")
-                        .entry((lab.about.id, what))
-                        .or_default()
-                        .push(details);
-                    break;
-                }
+    on_all_cores(runs, |seed| {
+        let settings = draw_settings(lab, seed, &mut RandomStream::new(seed, NodeId(0)));
+        for is_faulty in [false, true] {
+            let mut trial = Trial { lab, settings: settings.clone(), seed, is_faulty };
+            if let Some(found) = trial.play() {
+                let Finding { what, details } = trial.simplify(found);
+                findings
+                    .lock()
+                    .expect("no thread panics")
+                    .entry((lab.about.id, what))
+                    .or_default()
+                    .push(details);
+                break;
             }
-        });
-    }
+        }
+    });
     let mut report = String::new();
     for ((lab, what), mut cases) in findings.into_inner().expect("no thread panics") {
         cases.sort_by_key(|case| (case.find(" faults"), case.clone()));

@@ -1,10 +1,7 @@
 //! Tests of what the stage draws, for every lab and at every size.
 
-use super::support::chosen_labs;
-use crate::effort::effort;
+use crate::plan_of;
 use netsplit_catalogue::{labs, lessons, resolve};
-use netsplit_engine::lab::Lab;
-use netsplit_engine::player::{Player, Setup};
 use netsplit_draw::stage::cuts::{Cuts, CutsRequest};
 use netsplit_draw::stage::drawing::{Attention, Drawing, Stage};
 use netsplit_draw::stage::geometry::{Point, Rect};
@@ -13,9 +10,12 @@ use netsplit_draw::stage::look::Highlights;
 use netsplit_draw::stage::picture::staged;
 use netsplit_draw::stage::route::Route;
 use netsplit_draw::stage::shape::Shapes;
+use netsplit_engine::lab::Lab;
+use netsplit_engine::player::{Player, Setup};
+use netsplit_engine::scenario::preset;
 use netsplit_kit::lab::Scene;
 use netsplit_sim::{Input, MS, NodeId, NodeSet, When};
-use netsplit_engine::scenario::preset;
+use netsplit_test_support::effort::effort;
 use std::collections::BTreeSet;
 
 /// The stage's size in a laptop's window, on a projector and on a phone.
@@ -69,41 +69,35 @@ fn raft(settings: &[(&str, i64)]) -> Player {
     player
 }
 
-#[test]
-fn the_layout_does_not_shift_during_a_scene() {
+pub fn the_layout_does_not_shift_during_a_scene(lab: &'static Lab) {
     let (mut wrong, light) = (BTreeSet::new(), Highlights::default());
-    for lab in chosen_labs() {
-        for (scene, mut player) in drawn_scenes(lab) {
-            let first = request(&player, SIZES[0], &light);
-            for step in 1..=40 {
-                player.seek_time(scene.until * step / 40);
-                if request(&player, SIZES[0], &light) != first {
-                    wrong.insert(format!("{} {}: a card changes its size or its place", lab.about.id, scene.id));
-                }
+    for (scene, mut player) in drawn_scenes(lab) {
+        let first = request(&player, SIZES[0], &light);
+        for step in 1..=40 {
+            player.seek_time(scene.until * step / 40);
+            if request(&player, SIZES[0], &light) != first {
+                wrong.insert(format!("{} {}: a card changes its size or its place", lab.about.id, scene.id));
             }
         }
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
-#[test]
-fn no_text_overlaps_other_text_or_leaves_the_stage() {
+pub fn no_text_overlaps_other_text_or_leaves_the_stage(lab: &'static Lab) {
     let mut wrong = BTreeSet::new();
-    for lab in chosen_labs() {
-        for (nth, (scene, mut player)) in drawn_scenes(lab).enumerate() {
-            let light = Highlights { vector_clocks: nth % 4 == 3, ..Highlights::default() };
-            let size = SIZES[(nth + 2) % 3];
-            let (layout, steps) = (request(&player, size, &light).arrange(), effort(5, 60));
-            for step in 1..=steps {
-                player.seek_time(scene.opens + scene.until.saturating_sub(scene.opens) * step / (steps + 1));
-                let texts = texts(&draw(&player, &layout, &light));
-                let place = format!("{} {} on {size:?}", lab.about.id, scene.id);
-                for (nth, (text, bounds)) in texts.iter().enumerate() {
-                    let hit = texts[..nth].iter().find(|(_, other)| bounds.inflated(-1.0).overlaps(other));
-                    wrong.extend(hit.map(|(other, _)| format!("{place}: `{text}` overlaps `{other}`")));
-                    if !bounds.inflated(-0.5).inside(layout.size) {
-                        wrong.insert(format!("{place}: `{text}` leaves the stage"));
-                    }
+    for (nth, (scene, mut player)) in drawn_scenes(lab).enumerate() {
+        let light = Highlights { vector_clocks: nth % 4 == 3, ..Highlights::default() };
+        let size = SIZES[(nth + 2) % 3];
+        let (layout, steps) = (request(&player, size, &light).arrange(), effort(5, 60));
+        for step in 1..=steps {
+            player.seek_time(scene.opens + scene.until.saturating_sub(scene.opens) * step / (steps + 1));
+            let texts = texts(&draw(&player, &layout, &light));
+            let place = format!("{} {} on {size:?}", lab.about.id, scene.id);
+            for (nth, (text, bounds)) in texts.iter().enumerate() {
+                let hit = texts[..nth].iter().find(|(_, other)| bounds.inflated(-1.0).overlaps(other));
+                wrong.extend(hit.map(|(other, _)| format!("{place}: `{text}` overlaps `{other}`")));
+                if !bounds.inflated(-0.5).inside(layout.size) {
+                    wrong.insert(format!("{place}: `{text}` leaves the stage"));
                 }
             }
         }
@@ -111,64 +105,40 @@ fn no_text_overlaps_other_text_or_leaves_the_stage() {
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
-#[test]
-fn every_lab_opens_in_full_detail_at_every_size() {
-    for lab in chosen_labs() {
-        let (player, _) = resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid");
-        for size in SIZES {
-            assert_eq!(layout(&player, size).detail, Detail::Full, "{} on {size:?}", lab.about.id);
-        }
+pub fn the_lab_opens_in_full_detail_at_every_size(lab: &'static Lab) {
+    let (player, _) = resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid");
+    for size in SIZES {
+        assert_eq!(layout(&player, size).detail, Detail::Full, "{} on {size:?}", lab.about.id);
     }
 }
 
-#[test]
-fn every_small_lab_shows_vector_clocks_on_its_cards_even_on_a_phone() {
+pub fn a_small_lab_shows_vector_clocks_on_its_cards_even_on_a_phone(lab: &'static Lab) {
     let light = Highlights { vector_clocks: true, ..Highlights::default() };
-    let hides_them = |lab: &&'static Lab| {
         let (player, _) = resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid");
         // The key to the colours and a warning take some of the stage's height.
-        player.node_names().len() <= 7 && request(&player, (390.0, 445.0), &light).arrange().detail > Detail::Clock
-    };
-    let wrong: Vec<_> = chosen_labs().into_iter().filter(hides_them).map(|lab| lab.about.id).collect();
-    assert!(wrong.is_empty(), "{wrong:?}");
+        let detail = request(&player, (390.0, 445.0), &light).arrange().detail;
+    assert!(player.node_names().len() > 7 || detail <= Detail::Clock, "{detail:?}");
 }
 
-#[test]
-fn every_lab_keeps_its_figures_and_the_contents_of_its_cards_in_a_phones_embed() {
-    let mut wrong = Vec::new();
-    for lab in chosen_labs() {
-        let (player, _) = resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid");
-        let detail = layout(&player, PHONE_EMBED).detail;
-        wrong.extend((detail > Detail::Compact).then_some((lab.about.id, detail)));
-    }
-    assert!(wrong.is_empty(), "{wrong:?}");
+pub fn the_lab_keeps_its_figures_and_the_contents_of_its_cards_in_a_phones_embed(lab: &'static Lab) {
+    let (player, _) = resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid");
+    let detail = layout(&player, PHONE_EMBED).detail;
+    assert!(detail <= Detail::Compact, "{detail:?}");
 }
 
-#[test]
-fn every_lab_keeps_its_subject_in_a_low_embed() {
-    let mut wrong = Vec::new();
-    for lab in chosen_labs() {
-        let (player, _) = resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid");
-        let least = match lab.about.id {
-            // A figure shows the subject.
-            "pbft" | "flp" | "proof-of-work" | "consistency" | "elections" | "tracing" => Detail::Header,
-            // The subject needs more than the first part of each card.
-            "acid" | "broadcast" | "spanner" | "three-phase-commit" => Detail::Full,
-            _ => Detail::Compact,
-        };
-        let details = LOW_EMBEDS.map(|size| layout(&player, size).detail);
-        wrong.extend(details.iter().any(|detail| *detail > least).then_some((lab.about.id, details)));
-    }
-    assert!(wrong.is_empty(), "{wrong:?}");
+pub fn the_lab_keeps_its_subject_in_a_low_embed(lab: &'static Lab) {
+    let (player, _) = resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid");
+    let least = plan_of(lab).low_embed_detail;
+    let details = LOW_EMBEDS.map(|size| layout(&player, size).detail);
+    assert!(details.iter().all(|detail| *detail <= least), "{details:?}");
 }
 
-#[test]
-fn every_lesson_keeps_its_figures_and_the_contents_of_its_cards_on_a_phone() {
+pub fn every_lesson_keeps_its_figures_and_the_contents_of_its_cards_on_a_phone(lab: &'static Lab) {
     let mut wrong = Vec::new();
     // Skip `rumours`, which has ten thousand nodes and takes long to play.
     for id in lessons::ids().filter(|id| *id != "rumours") {
         let lesson = lessons::find(id).expect("it was compiled");
-        if chosen_labs().iter().all(|lab| lab.about.id != lesson.lab) {
+        if lab.about.id != lesson.lab {
             continue;
         }
         let mut player = netsplit_lessons::player(&lesson).expect("it can be played");
@@ -182,25 +152,22 @@ fn every_lesson_keeps_its_figures_and_the_contents_of_its_cards_on_a_phone() {
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
-#[test]
-fn links_join_only_kinds_of_node_that_exchange_messages() {
+pub fn links_join_only_kinds_of_node_that_exchange_messages(lab: &'static Lab) {
     let mut wrong = Vec::new();
-    for lab in chosen_labs() {
-        let (mut drawn, mut used) = (BTreeSet::new(), BTreeSet::new());
-        for (scene, mut player) in drawn_scenes(lab) {
-            let frame = player.frame();
-            let kinds = |a: u16, b: u16| {
-                let kind = |node: u16| frame.nodes.get(usize::from(node)).map(|node| node.kind);
-                Some(BTreeSet::from([kind(a)?, kind(b)?]))
-            };
-            let picture = staged(&player, &Highlights::default());
-            drawn.extend(picture.links.iter().filter_map(|link| kinds(link.ends.0.0, link.ends.1.0)));
-            player.seek_time(scene.until);
-            let sent = player.trace().messages.iter().filter(|message| message.name.from != message.name.to);
-            used.extend(sent.filter_map(|message| kinds(message.name.from.0, message.name.to.0)));
-        }
-        wrong.extend(drawn.difference(&used).map(|kinds| format!("{}: {kinds:?}", lab.about.id)));
+    let (mut drawn, mut used) = (BTreeSet::new(), BTreeSet::new());
+    for (scene, mut player) in drawn_scenes(lab) {
+        let frame = player.frame();
+        let kinds = |a: u16, b: u16| {
+            let kind = |node: u16| frame.nodes.get(usize::from(node)).map(|node| node.kind);
+            Some(BTreeSet::from([kind(a)?, kind(b)?]))
+        };
+        let picture = staged(&player, &Highlights::default());
+        drawn.extend(picture.links.iter().filter_map(|link| kinds(link.ends.0.0, link.ends.1.0)));
+        player.seek_time(scene.until);
+        let sent = player.trace().messages.iter().filter(|message| message.name.from != message.name.to);
+        used.extend(sent.filter_map(|message| kinds(message.name.from.0, message.name.to.0)));
     }
+    wrong.extend(drawn.difference(&used).map(|kinds| format!("{}: {kinds:?}", lab.about.id)));
     assert!(wrong.is_empty(), "in no scene do these talk; remove their link:\n{}", wrong.join("\n"));
 }
 
@@ -357,22 +324,19 @@ fn a_cuts_line_crosses_every_link_between_its_sides_however_the_nodes_are_divide
     }
 }
 
-#[test]
-fn the_button_that_heals_a_partition_covers_no_card_on_a_phone() {
+pub fn the_button_that_heals_a_partition_covers_no_card_on_a_phone(lab: &'static Lab) {
     let mut wrong = Vec::new();
-    for lab in chosen_labs() {
-        let (mut player, _) = resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid");
-        let (nodes, layouts) = (player.node_names().len(), [PHONE_EMBED, PHONE_LESSON].map(|size| layout(&player, size)));
-        for alone in (0..nodes).step_by(nodes.div_ceil(effort(3, 12))) {
-            let side = |is_alone| (0..nodes).filter(|node| (*node == alone) == is_alone).map(NodeId::from).collect::<NodeSet>();
-            player.act(&Input::Cut { sides: vec![side(true), side(false)], one_way: false }).expect("a cut");
-            for layout in &layouts {
-                let buttons = draw(&player, layout, &Highlights::default()).1.buttons;
-                let is_covered = layout.shown().any(|(_, spot)| buttons.iter().any(|button| spot.body.overlaps(button)));
-                wrong.extend(is_covered.then_some((lab.about.id, alone, layout.size)));
-            }
-            player.undo();
+    let (mut player, _) = resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid");
+    let (nodes, layouts) = (player.node_names().len(), [PHONE_EMBED, PHONE_LESSON].map(|size| layout(&player, size)));
+    for alone in (0..nodes).step_by(nodes.div_ceil(effort(3, 12))) {
+        let side = |is_alone| (0..nodes).filter(|node| (*node == alone) == is_alone).map(NodeId::from).collect::<NodeSet>();
+        player.act(&Input::Cut { sides: vec![side(true), side(false)], one_way: false }).expect("a cut");
+        for layout in &layouts {
+            let buttons = draw(&player, layout, &Highlights::default()).1.buttons;
+            let is_covered = layout.shown().any(|(_, spot)| buttons.iter().any(|button| spot.body.overlaps(button)));
+            wrong.extend(is_covered.then_some((lab.about.id, alone, layout.size)));
         }
+        player.undo();
     }
     assert!(wrong.is_empty(), "{wrong:?}");
 }
@@ -399,21 +363,18 @@ fn the_line_that_was_drawn_is_shown_and_each_side_says_whether_it_has_a_majority
     assert!(["1 of 5: no majority", "4 of 5: a majority"].iter().all(|side| words.iter().any(|text| text == side)));
 }
 
-#[test]
-fn an_instant_looks_the_same_whether_it_was_played_or_sought() {
-    for lab in chosen_labs() {
-        let Some((scene, mut played)) = drawn_scenes(lab).next() else {
-            continue;
-        };
-        let (layout, light) = (layout(&played, SIZES[0]), Highlights::default());
-        let mut look = |step: u64| {
-            played.seek_time(scene.until * step / 24);
-            let (drawing, _) = draw(&played, &layout, &light);
-            (drawing.cards, drawing.backdrop)
-        };
-        let forwards: Vec<_> = (0..24).map(&mut look).collect();
-        for step in (0..24).rev().step_by(3) {
-            assert!(look(step) == forwards[step as usize], "{} at step {step}", lab.about.id);
-        }
+pub fn an_instant_looks_the_same_whether_it_was_played_or_sought(lab: &'static Lab) {
+    let Some((scene, mut played)) = drawn_scenes(lab).next() else {
+        return;
+    };
+    let (layout, light) = (layout(&played, SIZES[0]), Highlights::default());
+    let mut look = |step: u64| {
+        played.seek_time(scene.until * step / 24);
+        let (drawing, _) = draw(&played, &layout, &light);
+        (drawing.cards, drawing.backdrop)
+    };
+    let forwards: Vec<_> = (0..24).map(&mut look).collect();
+    for step in (0..24).rev().step_by(3) {
+        assert!(look(step) == forwards[step as usize], "{} at step {step}", lab.about.id);
     }
 }

@@ -1,7 +1,9 @@
-//! Checks that each lab uses the standard terms of its topic, as listed in `vocabulary.txt`.
+//! Checks that a lab uses the standard terms of its topic, as listed in its `vocabulary.txt`.
 
-use netsplit_catalogue::labs;
-use netsplit_wording::{messages, sources};
+use netsplit_engine::lab::Lab;
+use netsplit_lab_folders::folder_of;
+use netsplit_test_support::golden_files;
+use netsplit_test_support::strings::strings;
 
 /// Returns whether `text` contains `term` as a whole word or phrase, allowing a plural `s`.
 fn says(text: &str, term: &str) -> bool {
@@ -13,23 +15,25 @@ fn says(text: &str, term: &str) -> bool {
     })
 }
 
-#[test]
-fn every_listed_lab_uses_the_standard_terms_of_its_topic() {
-    let messages = messages(&sources());
-    let mut missing = Vec::new();
-    for line in include_str!("vocabulary.txt").lines().filter(|line| !line.starts_with('#')) {
-        let (folder, terms) = line.split_once(": ").expect("a folder and its terms");
-        let inside = format!("/{folder}/");
-        let own = messages.iter().filter(|message| message.files.iter().any(|file| file.contains(&inside)));
-        let mut text: Vec<String> = own.map(|message| message.text.to_lowercase()).collect();
-        assert!(!text.is_empty(), "there is no protocol in a folder {folder}");
-        // Include the glossary, because definitions shared between labs live outside the lab's folder.
-        let id = if folder == "atomic_commit" { "two-phase-commit" } else { &folder.replace('_', "-") };
-        for (term, definition) in labs::words_of(labs::find(id).expect("a lab is called like its folder")) {
-            text.extend([term.to_lowercase(), definition.to_lowercase()]);
-        }
-        let said = |term: &&str| text.iter().any(|text| says(text, &term.to_lowercase()));
-        missing.extend(terms.split("; ").filter(|term| !said(term)).map(|term| format!("{folder}: {term}")));
+pub fn the_lab_uses_the_standard_terms_of_its_topic(lab: &'static Lab) {
+    let folder = folder_of(lab.about.id);
+    let inside = format!("/{}/", folder.name);
+    let own = strings().filter(|string| string.file.contains(&inside));
+    let mut text: Vec<String> = own.map(|string| string.text.to_lowercase()).collect();
+    assert!(!text.is_empty(), "there is no text in {inside}");
+    // Include the glossary, because definitions shared between labs live outside the lab's folder.
+    for (term, definition) in netsplit_catalogue::labs::words_of(lab) {
+        text.extend([term.to_lowercase(), definition.to_lowercase()]);
     }
-    assert!(missing.is_empty(), "these words are never said:\n{}", missing.join("\n"));
+    let terms = golden_files::text(folder.path.join("vocabulary.txt"));
+    let is_said = |term: &str| text.iter().any(|text| says(text, &term.to_lowercase()));
+    let missing: Vec<&str> = terms.lines().filter(|term| !is_said(term)).collect();
+    assert!(missing.is_empty(), "these words are never said: {missing:?}");
+}
+
+pub fn the_labs_terms_and_papers_are_listed(lab: &'static Lab) {
+    let folder = folder_of(lab.about.id);
+    assert!(folder.path.join("vocabulary.txt").exists(), "list the terms of an exam in vocabulary.txt");
+    let (papers, link) = ("crates/labs/README.md", format!("/src/{})", folder.name));
+    assert!(golden_files::text(papers).contains(&link), "add the lab's papers to {papers}");
 }

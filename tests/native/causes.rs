@@ -1,7 +1,7 @@
 //! Tests that a run names its broken assumptions and the cause of each violation, wherever it is shown.
 
 use crate::command_line::stdout;
-use crate::labs::support::{assert_says, lab, scripted};
+use netsplit_test_support::runs::{assert_says, lab, scripted};
 use netsplit_engine::controls::host_events::{EmbedHostEvent, EmbedHostReporter};
 use netsplit_engine::controls::{Msg, Notice, Playback};
 use netsplit_engine::player::{Player, Setup, Side};
@@ -25,7 +25,7 @@ fn first_violated(report: &Value) -> &Value {
 fn the_command_line_tells_assumptions_rules_and_settings_apart() {
     let runs: [(&[&str], _, _); 3] = [
         (&["raft", "--scenario", "wiped-disk"], "assumption", 1),
-        (&["tests/cases/spanner-new-then-old.json"], "rule", 0),
+        (&["crates/labs/transactions/src/spanner/cases/spanner-new-then-old.json"], "rule", 0),
         (&["#/partitions"], "setting", 0),
     ];
     for (arguments, kind, assumptions) in runs {
@@ -43,7 +43,7 @@ fn the_command_line_tells_assumptions_rules_and_settings_apart() {
 
 #[test]
 fn a_missed_deadline_has_a_time_and_a_reason() {
-    let found = crate::golden_files::text("crates/practice/src/kinds/safety/counterexamples.txt");
+    let found = netsplit_test_support::golden_files::text("crates/practice/src/kinds/safety/counterexamples.txt");
     let line = found.lines().find(|line| line.contains(": Every Transaction Finishes,"));
     let link = line.and_then(|line| line.rsplit(' ').next()).expect("a rule prevents deadlock");
     let report = report(&[link]);

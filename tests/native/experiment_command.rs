@@ -48,7 +48,7 @@ fn split_votes_and_election_times_match_the_published_figures() {
 /// In every experiment's tables, cells are separated and numeric columns are right-aligned.
 #[test]
 fn tables_line_up() {
-    let trials = crate::effort::effort(1, 3);
+    let trials = netsplit_test_support::effort::effort(1, 3);
     let listed = json("list --json");
     for id in listed.as_array().expect("a list").iter().filter_map(|one| one["id"].as_str()) {
         let text = String::from_utf8(netsplit(&format!("{id} --trials {trials}")).stdout).expect("text");

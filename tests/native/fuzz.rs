@@ -10,7 +10,7 @@
 #[path = "../fuzz/bodies.rs"]
 mod bodies;
 
-use crate::effort::effort;
+use netsplit_test_support::effort::effort;
 use netsplit_checkers::events;
 use netsplit_kit::model::Model;
 use netsplit_sim::{NodeId, RandomStream};

@@ -1,27 +1,18 @@
-//! The tests that don't need a browser. Each topic has its own file, and the lab tests have their own folder.
+//! The tests that don't need a browser. Each topic has its own file, and the labs' tests are in `tests/labs`.
 
 mod causes;
-mod challenges;
-mod chapters;
 mod check_command;
 mod command_line;
 mod consistency_board;
 mod drawing;
-mod effort;
 mod engine;
 mod experiment_command;
 mod fuzz;
-mod glossary;
-mod golden_files;
 mod histories;
 mod judge;
 mod judge_command;
-mod labs;
-mod languages;
 mod lesson_guide;
-mod lessons;
 mod long_runs;
-mod outside;
 mod own_runs;
 mod partition_comparison;
 mod player;
@@ -39,5 +30,3 @@ mod toy_protocol;
 mod trace_export;
 mod transactions;
 mod translations;
-mod vocabulary;
-mod wordless;

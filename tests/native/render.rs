@@ -1,12 +1,10 @@
 //! Checks that exported figures are well formed, self-contained, structurally identical in both themes and
 //! within the page bounds.
 
-use crate::golden_files;
-use crate::wordless::speak_without_words;
 use netsplit_catalogue::{file, resolve};
-use netsplit_draw::export::{FigureContent, FigureOptions, still, svg};
-use netsplit_engine::player::Player;
-use netsplit_engine::scenario::preset;
+use netsplit_draw::export::{FigureContent, FigureOptions, svg};
+use netsplit_test_support::golden_files;
+use netsplit_test_support::wordless::speak_without_words;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::process::{Command, Output};
@@ -65,7 +63,7 @@ fn the_figure_of_a_partition_matches_its_golden_structure() {
         FigureOptions { what: FigureContent::Stage, size, scale: 1.0, dark: false, big: false, span: None };
     let drawn = svg(&player, &how).expect("a stage can be drawn").svg;
     let differs = golden_files::difference("tests/golden/figure-split.txt", &structure(&drawn));
-    golden_files::assert_unchanged(differs.as_slice(), "render");
+    golden_files::assert_unchanged(differs.as_slice());
 }
 
 /// Figures must display correctly in programs that don't support style sheets or scripts and don't have the
@@ -240,133 +238,4 @@ fn a_figure_of_1000_nodes_has_a_description_and_stays_under_400_kb() {
     assert!(said.is_some_and(|text| text.starts_with("1,000 nodes: ")), "{said:?}");
     let drawn = svg.matches('a').count();
     assert!(!svg.contains("var(") && drawn > 1_000 && svg.len() < 400_000, "{drawn} {}", svg.len());
-}
-
-/// Checks the placeholder images that an embed shows until it starts (`static/netsplit.js`).
-/// `UPDATE_GOLDEN=1 cargo test --test all render` regenerates them.
-#[test]
-fn the_embed_placeholders_of_every_lab_are_up_to_date() {
-    let mut differ = Vec::new();
-    for lab in netsplit_catalogue::labs::all() {
-        let id = lab.about.id;
-        for (name, [width, height]) in
-            [(id.to_owned(), ["720", "330"]), (format!("{id}-narrow"), ["360", "520"])]
-        {
-            for theme in ["light", "dark"] {
-                let drawn = figure(&[
-                    &format!("#/{id}"),
-                    "--at=1s",
-                    "--width",
-                    width,
-                    "--height",
-                    height,
-                    "--theme",
-                    theme,
-                ]);
-                differ
-                    .extend(golden_files::difference(&format!("static/figures/{name}-{theme}.svg"), &drawn));
-            }
-        }
-    }
-    golden_files::assert_unchanged(&differ, "render");
-}
-
-/// Checks the placeholder images of the stage that the page shows while it loads (`static/boot.js`).
-/// `UPDATE_GOLDEN=1 cargo test --test all render` regenerates them.
-#[test]
-fn the_page_placeholders_of_every_lab_are_up_to_date() {
-    // The stage's size on a 1440 × 900 desktop and a 390 × 844 phone, with the insets that the page's
-    // controls cover.
-    let shapes = [("wide", (1108.0, 594.0), (8.0, 8.0)), ("tall", (390.0, 544.0), (8.0, 8.0))];
-    let mut differ = Vec::new();
-    for lab in netsplit_catalogue::labs::all() {
-        let opening = preset::from_opening(lab).expect("it opens on a scene that it has");
-        let playback = resolve::playback(&opening).expect("it can be opened");
-        let player = playback.player();
-        for (shape, size, insets) in shapes {
-            let path = format!("static/stills/{}-{shape}.svg", lab.about.id);
-            differ.extend(golden_files::difference(&path, &still(&player, size, insets)));
-        }
-    }
-    golden_files::assert_unchanged(&differ, "render");
-}
-
-/// The topics whose thumbnail would look like another's if it showed the lab's opening. Each has a scenario
-/// and a time in ms to show instead.
-const OWN_THUMBNAILS: [(&str, &str, u64); 2] = [
-    (
-        "distributed-systems",
-        r#"{"version": 1, "lab": "quorum", "seed": 1,
-            "config": {"rate": "0", "nodes": "2", "clients": "2", "n": "2", "r": "1", "w": "1",
-                "read_first": "off", "anti_entropy": "off"},
-            "inputs": [{"at_ms": 0, "do": "cut c1 n1 | c2 n2"},
-                {"at_ms": 10, "do": "c1 write to=n1 key=plan value=Zoo"},
-                {"at_ms": 20, "do": "c2 write to=n2 key=plan value=Bar"}]}"#,
-        300,
-    ),
-    (
-        "three-phase-commit",
-        r#"{"version": 1, "lab": "three-phase-commit", "seed": 1,
-            "config": {"rate": "0", "delay_min": "20", "delay_max": "20"},
-            "inputs": [{"at_ms": 100, "do": "tm transfer from=p1 to=p2 amount=30"}]}"#,
-        173,
-    ),
-];
-
-/// Checks the thumbnails on the home page (`src/page/catalogue/thumbnail.rs`).
-/// `UPDATE_GOLDEN=1 cargo test --test all render` regenerates them.
-#[test]
-fn the_catalogue_thumbnail_of_every_topic_is_up_to_date() {
-    let mut differ = Vec::new();
-    for (topic, written, at_ms) in OWN_THUMBNAILS {
-        let mut scenario = file::read(written).expect("the scenario can be read");
-        scenario.shown = netsplit_sim::When::after_all_events_at(at_ms * netsplit_sim::MS);
-        let (player, _) = resolve::player(&scenario).expect("it can be played");
-        differ.extend(thumbnail_differences(topic, &player));
-    }
-    for lab in netsplit_catalogue::labs::all() {
-        if OWN_THUMBNAILS.iter().any(|(topic, ..)| *topic == lab.about.id) {
-            continue;
-        }
-        let opening = preset::from_opening(lab).expect("it opens on a scene that it has");
-        let playback = resolve::playback(&opening).expect("it can be opened");
-        let mut player = playback.player_mut();
-        play_to_a_telling_instant(&mut player, lab.about.opening.subject);
-        differ.extend(thumbnail_differences(lab.about.id, &player));
-    }
-    golden_files::assert_unchanged(&differ, "render");
-}
-
-fn thumbnail_differences(topic: &str, player: &Player) -> Vec<String> {
-    let differs = |(theme, dark): (&str, bool)| {
-        // The proportions are those of `.thumbnail` in `static/map.css`.
-        let size = (720.0, 450.0);
-        let how =
-            FigureOptions { what: FigureContent::Stage, size, scale: 1.0, dark, big: false, span: None };
-        let drawn = svg(player, &how).expect("a stage can be drawn").svg;
-        golden_files::difference(&format!("static/thumbnails/{topic}-{theme}.svg"), &drawn)
-    };
-    [("light", false), ("dark", true)].into_iter().filter_map(differs).collect()
-}
-
-/// Plays a lab's opening until its subject has happened, but for at least five seconds, so that the picture
-/// has filled up.
-fn play_to_a_telling_instant(player: &mut Player, subject: &str) {
-    const FRAMES_PER_SECOND: u32 = 30;
-    let first = player.story_line_count_at_playhead();
-    for frame in 1..=10 * FRAMES_PER_SECOND {
-        // A violation pauses playback, so resume it.
-        player.set_playing(true);
-        player.advance_by_real_seconds(1.0 / f64::from(FRAMES_PER_SECOND));
-        let count = player.story_line_count_at_playhead() - first;
-        let has_happened = player
-            .trace()
-            .story
-            .iter_from(first)
-            .take(count)
-            .any(|told| told.line.has_id_or_milestone(subject));
-        if has_happened && frame >= 5 * FRAMES_PER_SECOND {
-            return;
-        }
-    }
 }

@@ -1,5 +1,5 @@
 //! Tests for the fault search itself. The tests that search for violations with a lab's rules switched off
-//! are in `tests/native/labs`.
+//! are in `tests/labs`.
 
 use netsplit_catalogue::{link, resolve};
 use netsplit_engine::scenario::Scenario;

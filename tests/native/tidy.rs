@@ -245,7 +245,7 @@ fn comments_contain_no_long_quotations() {
 /// These crates have `test = false`, so a test inside them would never run.
 #[test]
 fn crates_without_a_test_target_contain_no_tests() {
-    let why = "this crate's tests belong in tests/native";
+    let why = "this crate's tests belong in a lab's tests.rs, or in tests/native";
     report(&scan(
         &["", "protocols", "playground", "own-runs", "own-runs-draw", "page", "platform"],
         why,
@@ -255,7 +255,7 @@ fn crates_without_a_test_target_contain_no_tests() {
 
 #[test]
 fn guides_use_no_page_relative_path_to_netsplit_and_no_unpublished_address() {
-    let root = netsplit_wording::root();
+    let root = netsplit_lab_folders::root();
     let files = ["docs", "xtask/npm"]
         .into_iter()
         .flat_map(|folder| root.join(folder).read_dir().expect("the folder exists"));

@@ -1,6 +1,6 @@
 //! Tests for text exports: the trace as JSON and as a ShiViz log.
 
-use crate::golden_files;
+use netsplit_test_support::golden_files;
 use netsplit_catalogue::labs::find_lab;
 use netsplit_catalogue::{file, resolve, route};
 use netsplit_draw::text_export::{self, NoVectorClocks};
@@ -155,9 +155,7 @@ fn the_documentation_shows_a_real_log() {
     let real = written.windows(shown.len()).find(is_shown).expect("the log has these clocks");
     let now = doc.replace(example, &format!("{}\n", real.join("\n")));
     golden_files::assert_unchanged(
-        golden_files::difference("docs/traces.md", &now).as_slice(),
-        "trace_export",
-    );
+        golden_files::difference("docs/traces.md", &now).as_slice());
     let json = text_export::json(&text_export::play_scenario(lab, &scenario).expect("it fits its lab"));
     let trace: serde_json::Value = serde_json::from_str(&json).expect("JSON");
     for list in ["events", "messages", "story"] {

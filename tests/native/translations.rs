@@ -1,16 +1,22 @@
 //! Checks that all user-visible text is marked for translation and that every catalogue in `static/languages` is
-//! complete. `UPDATE_GOLDEN=1 cargo test --test all translations` updates the catalogues.
+//! complete. `UPDATE_GOLDEN=1 cargo test --test all translations -- --include-ignored` updates the catalogues.
 
-use crate::golden_files;
 use netsplit_catalogue::{labs, languages};
+use netsplit_lab_folders::root;
+use netsplit_test_support::golden_files;
+use netsplit_test_support::strings::strings;
 use netsplit_text::spoken;
+use netsplit_wording::{Message, Source, holes, messages, sources, unmarked};
 use netsplit_wording::catalogue::{print, template, updated};
-use netsplit_wording::{Message, Source, holes, messages, root, sources, unmarked};
+use polib::po_file;
 use polib::catalog::Catalog;
 use polib::message::MessageView;
-use polib::po_file;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
+
+/// Extracting the messages takes seconds, so the tests share them.
+static MESSAGES: LazyLock<Vec<Message>> = LazyLock::new(|| messages(&sources()));
 
 fn catalogues() -> Vec<(&'static str, PathBuf)> {
     let file = |code: &'static str| (code, root().join("static/languages").join(code).with_extension("po"));
@@ -22,9 +28,10 @@ fn report(complaints: &[String]) {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn the_template_lists_every_message() {
-    let wanted = messages(&sources());
-    let template = po_file::parse_from_reader(template(&wanted).as_bytes()).expect("it is a PO file");
+    let wanted = &*MESSAGES;
+    let template = po_file::parse_from_reader(template(wanted).as_bytes()).expect("it is a PO file");
     assert_eq!(template.count(), wanted.len());
     assert!(wanted.iter().all(|message| find(&template, message).is_some_and(|it| !it.is_translated())));
 }
@@ -61,17 +68,18 @@ type Rule = fn(u64) -> usize;
 const RULES: &[(&str, Rule)] = &[("(n != 1)", |n| usize::from(n != 1))];
 
 #[test]
+#[ignore = "only needed to ship a lab: `cargo xtask test --full` runs it"]
 fn every_catalogue_is_complete() {
     let mut complaints = Vec::new();
-    let wanted = messages(&sources());
+    let wanted = &*MESSAGES;
     for (code, file) in catalogues() {
         let mut known = read(&file);
         let rule = known.metadata.plural_rules.clone();
         if golden_files::is_updating() {
-            known = updated(&known, &wanted, &BTreeMap::new());
+            known = updated(&known, wanted, &BTreeMap::new());
             std::fs::write(&file, print(&known)).expect("languages can be written");
         }
-        for message in &wanted {
+        for message in wanted {
             let found = find(&known, message);
             if let Some(wrong) = wrong_with(message, found, rule.nplurals) {
                 complaints.push(format!("{code}.po: {:?} ({}) {wrong}", message.text, message.files[0]));
@@ -105,7 +113,7 @@ fn every_catalogue_is_complete() {
     }
     assert!(
         complaints.is_empty(),
-        "\n{}\n{} in all; UPDATE_GOLDEN=1 cargo test --test all translations puts in what is missing, to be translated\n",
+        "\n{}\n{} in all; UPDATE_GOLDEN=1 cargo test --test all translations -- --include-ignored puts in what is missing, to be translated\n",
         complaints.join("\n"),
         complaints.len()
     );
@@ -128,7 +136,7 @@ fn the_source_scan_finds_no_text_that_is_not_marked_for_translation() {
 /// Every user-visible string that a lab declares is extracted from the sources as a message.
 #[test]
 fn every_text_that_a_lab_declares_is_extracted_for_translation() {
-    let known: BTreeSet<String> = messages(&sources()).into_iter().map(|message| message.text).collect();
+    let known: BTreeSet<String> = strings().map(|string| string.text.clone()).collect();
     let mut texts: Vec<&str> = Vec::new();
     for lab in labs::all() {
         let about = lab.about;

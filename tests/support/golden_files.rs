@@ -1,30 +1,29 @@
 //! Helpers for golden files, such as transcripts, figures and message lists.
 
-use std::path::PathBuf;
+use netsplit_lab_folders::root;
+use std::path::Path;
 
 /// Returns whether golden files should be regenerated, which is the case when `UPDATE_GOLDEN` is set.
 pub fn is_updating() -> bool {
     std::env::var_os("UPDATE_GOLDEN").is_some()
 }
 
-/// Reads the golden file at `path`, relative to the crate root. Returns an empty string if the file is
+/// Reads the golden file at `path`, relative to the workspace root. Returns an empty string if the file is
 /// missing.
-pub fn text(path: &str) -> String {
-    std::fs::read_to_string(place(path)).unwrap_or_default()
-}
-
-fn place(path: &str) -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(path)
+pub fn text(path: impl AsRef<Path>) -> String {
+    std::fs::read_to_string(root().join(path)).unwrap_or_default()
 }
 
 /// Compares `now` with the golden file at `path` and describes the first difference, if any. With
 /// `UPDATE_GOLDEN` set, overwrites the file instead.
-pub fn difference(path: &str, now: &str) -> Option<String> {
+pub fn difference(path: impl AsRef<Path>, now: &str) -> Option<String> {
+    let (file, path) = (root().join(&path), path.as_ref().display());
     if is_updating() {
-        std::fs::write(place(path), now).unwrap_or_else(|why| panic!("{path} cannot be written: {why}"));
+        let made = file.parent().map_or(Ok(()), std::fs::create_dir_all);
+        made.and_then(|()| std::fs::write(&file, now)).unwrap_or_else(|why| panic!("{path} cannot be written: {why}"));
         return None;
     }
-    let then = text(path);
+    let then = text(file);
     if then == now {
         return None;
     }
@@ -46,10 +45,16 @@ fn short(line: &str) -> String {
 }
 
 /// Fails if there are any differences, and prints the command that updates the golden files.
-pub fn assert_unchanged(differences: &[String], tests: &str) {
+pub fn assert_unchanged(differences: &[String]) {
+    // Cargo names a test program like `labs-1a2b3c`.
+    let program = std::env::current_exe().unwrap_or_default();
+    let program = program.file_name().and_then(|name| name.to_str()?.split('-').next()).unwrap_or_default();
+    // The harness names each thread after its test.
+    let thread = std::thread::current();
+    let test = thread.name().unwrap_or_default();
     assert!(
         differences.is_empty(),
-        "{}\nIf the change is intended, update the files: UPDATE_GOLDEN=1 cargo test --test all {tests}",
+        "{}\nIf the change is intended, update the files: UPDATE_GOLDEN=1 cargo test --test {program} {test} -- --include-ignored",
         differences.join("\n")
     );
 }

@@ -1,8 +1,9 @@
 //! A pseudo-language for golden files, which renders each message as just its arguments. Rewording a message
 //! therefore never changes a golden file.
 
+use crate::strings::strings;
 use netsplit_text::{Catalogue, key, learn, one_or_more, speak, write_part};
-use netsplit_wording::{holes, messages, sources};
+use netsplit_wording::holes;
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
@@ -15,7 +16,7 @@ static WORDLESS: Catalogue = Catalogue { code: "zxx", form: one_or_more, marks: 
 pub fn speak_without_words() {
     static TEXTS: OnceLock<Vec<u8>> = OnceLock::new();
     let texts = TEXTS.get_or_init(|| {
-        let known = messages(&sources()).into_iter().map(|message| {
+        let known = strings().map(|message| {
             let holes: Vec<String> =
                 holes(&message.text).into_iter().map(|hole| format!("{{{hole}}}")).collect();
             let said = if holes.is_empty() { WORDS.to_owned() } else { holes.join(" ") };

@@ -1,27 +1,28 @@
-//! Writes the chapters in `static/chapters` as plain HTML, so that each has its own address and can be read,
+//! Writes the labs' chapters as plain HTML, so that each has its own address and can be read,
 //! indexed and printed without the program.
 
-use crate::chapter_html::{self, Book};
-use crate::files::{entries, make_folder, read, read_text, write};
-use crate::run::root;
 use crate::{Failure, Outcome, failed};
+use crate::chapter_html::{Book, self};
+use crate::files::{make_folder, read, read_text, write};
+use crate::run::root;
+use netsplit_lab_folders::{LessonFile, chapter_still, labs};
 use netsplit_lesson_format::{Chapter, Heading, Problem, read_chapter};
 use std::path::{Path, PathBuf};
 
-/// The name of the chapters' folder, both in `static` and in the page's folder.
+/// The name of the chapters' folder, both in the page's folder and in `static`, which has their styles and script.
 pub const FOLDER: &str = "chapters";
 
 /// Writes the chapters into the page's folder. Without `has_live_labs`, the figures are stills.
 pub fn write_into(page: &Path, has_live_labs: bool) -> Outcome {
     let (source, folder) = (root().join("static").join(FOLDER), page.join(FOLDER));
     let lessons = lessons()?;
-    let files = entries(&source)?.into_iter().filter(|file| file.extension().is_some_and(|end| end == "md"));
+    let files = labs().into_iter().map(|lab| lab.chapter()).filter(|file| file.exists());
     let mut chapters = files.map(|file| chapter(&file)).collect::<Outcome<Vec<_>>>()?;
     chapters.sort_by_key(|chapter| lessons.iter().position(|lesson| chapter_html::teaches(lesson, chapter)));
     let book = Book { chapters, lessons, has_live_labs };
     make_folder(&folder)?;
     for (index, chapter) in book.chapters.iter().enumerate() {
-        let still = |number| read_text(&root().join(chapter.still_path(number)));
+        let still = |number| read_text(&chapter_still(&chapter.lab, number));
         let stills = (1..=chapter.figures().count()).map(still).collect::<Outcome<Vec<_>>>()?;
         write(&folder.join(&chapter.lab).with_extension("html"), book.chapter_page(index, &stills))?;
     }
@@ -51,11 +52,9 @@ fn chapter(file: &Path) -> Outcome<Chapter> {
 
 /// Returns the built-in lessons in teaching order. The chapters follow the same order.
 fn lessons() -> Outcome<Vec<Heading>> {
-    let folder = root().join("static/lessons");
-    let heading = |id: &str| {
-        let (lesson, _) = netsplit_lesson_format::read(&read_text(&folder.join(id).with_extension("md"))?);
-        Ok(Heading::of(id, &lesson))
+    let heading = |file: &LessonFile| {
+        let (lesson, _) = netsplit_lesson_format::read(&read_text(&file.path)?);
+        Ok(Heading::of(&file.id, &lesson))
     };
-    let contents = read_text(&folder.join("contents.txt"))?;
-    contents.lines().filter_map(|line| line.split(' ').next()).map(heading).collect()
+    netsplit_lab_folders::lessons().iter().map(heading).collect()
 }

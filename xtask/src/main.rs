@@ -9,6 +9,7 @@ mod modules;
 mod new_lab;
 mod offline;
 mod page;
+mod pictures;
 mod run;
 mod tools;
 mod verify;
@@ -34,6 +35,7 @@ cargo xtask <command>
   shots [ROUTE…]                Save screenshots in two themes and three sizes to target/shots/
   lesson FILE [--port N]        Preview a lesson, and reload it whenever the file changes
   new-lab GROUP/NAME            Start a new protocol from a small working template
+  pictures                      Redraw the labs' thumbnails, placeholders and stills in static/generated/
   reword OLD NEW                Change an English string everywhere and mark its translations for review
   reword FILE                   Do the same for a file with pairs of lines: `- old text`, `+ new text`
   template                      Write target/messages.pot, the starting point for a new translation
@@ -83,6 +85,7 @@ fn dispatch(args: &[&str]) -> Outcome {
         ["check"] => verify::check(),
         ["setup"] => tools::setup(),
         ["new-lab", path] => new_lab::new_lab(path),
+        ["pictures"] => pictures::draw(),
         ["reword", ..] | ["template"] => wording(args),
         ["shots", routes @ ..] => verify::shots(routes),
         [] | ["help" | "--help" | "-h"] => {

@@ -4,10 +4,10 @@
 //! The linked module is split first. Then wasm-bindgen processes the main module, and the other modules are
 //! copied next to it.
 
+use crate::{Outcome, failed};
 use crate::bundles::bundle;
 use crate::files::{cannot, entries, make_folder, read, read_text, write};
 use crate::run::{command, output_of, root, run};
-use crate::{Outcome, failed};
 use std::hash::Hasher;
 use std::path::{Path, PathBuf};
 
@@ -61,7 +61,7 @@ pub fn place_whole(linked: &Path, work: &Path, page: &Path) -> Outcome<Modules> 
     write(&page.join(format!("{name}_bg.wasm")), read(&module)?)?;
     let script = read_text(&script)?.replace(MAIN_MODULE, &format!("{name}_bg.wasm"));
     write(&page.join(format!("{name}.js")), script)?;
-    Ok(Modules { name, parts: Vec::new(), labs: labs()? })
+    Ok(Modules { name, parts: Vec::new(), labs: labs() })
 }
 
 /// Runs wasm-bindgen, which generates the JavaScript glue and a matching module.
@@ -112,7 +112,7 @@ pub fn place(linked: &Path, work: &Path, page: &Path) -> Outcome<Modules> {
     write(&page.join(format!("{name}.js")), script.replace(MAIN_MODULE, &format!("{name}_bg.wasm")))?;
     let script = read_text(&root().join("static/modules.js"))?.replace("{module}", &name);
     write(&page.join(format!("{name}-modules.js")), script + &loads)?;
-    Ok(Modules { name, parts, labs: labs()? })
+    Ok(Modules { name, parts, labs: labs() })
 }
 
 /// Splits the linked module into files in `work`. Returns the shared chunks that remain separate files.
@@ -142,7 +142,7 @@ fn split(linked: &Path, work: &Path) -> Outcome<Vec<Shared>> {
         with_panels,
         afterwards,
         mut alone,
-    } = plan(shared, &labs()?);
+    } = plan(shared, &labs());
     merge(work, &[&[(MAIN, IMPORTED)], &names(&with_main)[..]].concat())?;
     for (name, pieces) in [
         (HOME, with_home),
@@ -367,30 +367,18 @@ fn embed_script(script: &str, modules: &Modules, lessons: &[String], styles: &st
 /// Returns the id of each built-in lesson with its lab's id, such as `leader-election:raft`.
 fn lessons() -> Outcome<Vec<String>> {
     let mut lessons = Vec::new();
-    for file in entries(&root().join("static/lessons"))?.iter().filter(|file| file.extension().is_some()) {
-        let text = read_text(file)?;
+    for file in netsplit_lab_folders::lessons() {
+        let text = read_text(&file.path)?;
         let lab = text.lines().find_map(|line| line.strip_prefix("lab: "));
-        lessons.extend(lab.map(|lab| format!("{}:{lab}", stem(file))));
+        lessons.extend(lab.map(|lab| format!("{}:{lab}", file.id)));
     }
     lessons.sort();
     Ok(lessons)
 }
 
-/// Returns the ids of all labs in order, read from the registry (crates/catalogue/src/labs/mod.rs), whose lines
-/// look like `two_phase_commit, atomic_commit: …`.
-fn labs() -> Outcome<Vec<String>> {
-    let labs = labs_in(&read_text(&root().join("crates/catalogue/src/labs/mod.rs"))?);
-    if labs.is_empty() {
-        failed("crates/catalogue/src/labs/mod.rs lists no labs as xtask/src/modules.rs expects it")
-    } else {
-        Ok(labs)
-    }
-}
-
-fn labs_in(registry: &str) -> Vec<String> {
-    let list =
-        registry.split("\nlabs! {\n").nth(1).and_then(|rest| rest.split("\n}").next()).unwrap_or_default();
-    list.lines().filter_map(|line| Some(line.split_once(',')?.0.trim().replace('_', "-"))).collect()
+/// Returns the ids of all labs in order.
+fn labs() -> Vec<String> {
+    netsplit_lab_folders::labs().into_iter().map(|lab| lab.id).collect()
 }
 
 /// Returns a part's name as declared in `lazy!`. Shared chunks keep the splitter's name.
@@ -420,13 +408,6 @@ mod tests {
             embed_script(script, &modules, &["election:a".into()], "style-2.css"),
             r#"{ module: "./x-1.js", wasm: "./x-1_bg.wasm", parts: "raft desk", styles: "style-2.css lesson.css embed.css", pictures: "a b", lessons: "election:a" }"#
         );
-    }
-
-    #[test]
-    fn the_registry_is_read() {
-        let registry = "macro {\n}\n\nlabs! {\n    raft, raft: ABOUT;\n    two_phase_commit, atomic_commit: A with B;\n}\n";
-        assert_eq!(labs_in(registry), ["raft", "two-phase-commit"]);
-        assert!(labs().is_ok_and(|labs| labs.len() > 6));
     }
 
     #[test]

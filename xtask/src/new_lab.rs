@@ -1,8 +1,9 @@
 //! `cargo xtask new-lab group/name`: copies the sample in examples/lab into place and registers the new lab.
 
-use crate::files::{cannot, entries, make_folder, read_text, write};
-use crate::run::{cargo, root, step};
 use crate::{Failure, Outcome, failed};
+use crate::files::{entries, make_folder, read_text, write};
+use crate::run::{cargo, root, step};
+use netsplit_lab_folders::{REGISTRY, labs};
 use std::path::Path;
 
 /// The new lab's location, such as the group `consensus` and the name `paxos`.
@@ -22,20 +23,23 @@ pub fn new_lab(path: &str) -> Outcome {
         let groups = groups.collect::<Vec<_>>().join(", ");
         return failed(format!("there is no group `{}`: choose one of {groups}", place.group));
     }
-    let tests = root().join(format!("tests/native/labs/{}.rs", place.name));
-    if let Some(there) = [&folder, &tests].into_iter().find(|path| path.exists()) {
-        return failed(format!("{} already exists: choose another name", there.display()));
+    if let Some(lab) = labs().iter().find(|lab| lab.name == place.name || lab.id == place.id()) {
+        return failed(format!("{} has a lab of that name: choose another name", lab.path.display()));
+    }
+    if folder.exists() {
+        return failed(format!("{} already exists: choose another name", folder.display()));
     }
     copy(&root().join("examples/lab"), &folder, &place)?;
-    std::fs::rename(folder.join("tests.rs"), &tests).map_err(|error| cannot("write", &tests, &error))?;
     change(&group.join("lib.rs"), |text| Some(with_module(text, place.name)))?;
-    change(&root().join("crates/catalogue/src/labs/mod.rs"), |text| place.entered(text))?;
+    change(&root().join(REGISTRY), |text| place.entered(text))?;
     step("format", cargo(&["fmt", "--all"]))?;
     println!(
         "\nThe new lab is in {}. It runs the alternating bit protocol until you change it. Try it:",
         folder.display()
     );
     println!("  cargo run --profile quick -- run {} --scenario lost-ack --transcript", place.id());
+    println!("Record its transcripts and run its tests:");
+    println!("  UPDATE_GOLDEN=1 cargo test --test labs {}::", place.name);
     println!("\"Adding a protocol\" in docs/CONTRIBUTING.md explains its files.");
     Ok(())
 }
@@ -107,7 +111,7 @@ mod tests {
     fn a_new_lab_is_entered_where_the_others_are() {
         let place = Place::read("consensus/multi_paxos").unwrap_or_else(|_| panic!("it is a place"));
         assert!(Place::read("paxos").is_err() && Place::read("consensus/Multi-Paxos").is_err());
-        let registry = std::fs::read_to_string(root().join("crates/catalogue/src/labs/mod.rs"))
+        let registry = std::fs::read_to_string(root().join(REGISTRY))
             .expect("there is a registry");
         let entered = place.entered(&registry).expect("it is as expected");
         assert!(entered.contains("use netsplit_consensus::multi_paxos;"));

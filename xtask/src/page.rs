@@ -45,6 +45,7 @@ pub fn make(folder: &Path, profile: Profile) -> Outcome {
     modules::tell_embed(&fresh, &modules, &styles)?;
     write(&fresh.join("index.html"), text)?;
     chapters::write_into(&fresh, true)?;
+    crate::pictures::fill_gaps(&fresh)?;
     if profile == Profile::Web {
         shrink(&fresh)?;
     }

@@ -1,8 +1,9 @@
 //! Building and serving the page.
 
-use crate::page::{self, Profile};
-use crate::run::{command, root, step};
 use crate::{Failure, Outcome, failed, offline, tools};
+use crate::page::{Profile, self};
+use crate::run::{command, root, step};
+use netsplit_lab_folders::is_for_tests;
 use std::net::TcpListener;
 use std::path::PathBuf;
 use std::process::Stdio;
@@ -79,7 +80,7 @@ fn newest() -> Option<SystemTime> {
     while let Some(path) = paths.pop() {
         newest = newest.max(path.metadata().and_then(|data| data.modified()).ok());
         let entries = std::fs::read_dir(path).into_iter().flatten().flatten().map(|entry| entry.path());
-        paths.extend(entries.filter(|path| !path.ends_with("node_modules")));
+        paths.extend(entries.filter(|path| !path.ends_with("node_modules") && !is_for_tests(path)));
     }
     newest
 }

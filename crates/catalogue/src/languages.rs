@@ -1,5 +1,5 @@
 //! Translations. Each language other than English needs a line in this file, a catalogue at
-//! `static/languages/<code>.po` and lessons in `static/lessons/<code>`. `build.rs` compiles the catalogue and
+//! `static/languages/<code>.po` and lessons in each lab's `lessons/<code>`. `build.rs` compiles the catalogue and
 //! the lessons. In the browser, translations are loaded on demand, with separate files for the lessons, the
 //! interface, each protocol and the descriptions of unloaded labs.
 

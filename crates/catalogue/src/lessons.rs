@@ -18,7 +18,7 @@ pub fn ids() -> impl Iterator<Item = &'static str> {
 
 /// Returns each built-in lesson's id and whether the lesson is part of the ninety-minute exam revision path.
 pub fn listed() -> impl Iterator<Item = (&'static str, bool)> {
-    let lines = include_str!("../../../static/lessons/contents.txt").lines();
+    let lines = include_str!("../../labs/lessons.txt").lines();
     lines.map(|line| line.split_once(' ').map_or((line, false), |(id, _)| (id, true)))
 }
 

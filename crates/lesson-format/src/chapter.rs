@@ -120,11 +120,6 @@ impl Chapter {
             _ => None,
         })
     }
-
-    /// Returns the path of a figure's still in the repository. Figures are numbered from 1.
-    pub fn still_path(&self, number: usize) -> String {
-        format!("static/chapters/stills/{}-{number}.svg", self.lab)
-    }
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! The thumbnail on a card: the lab's own stage, as `tests/native/render.rs` has drawn it.
+//! The thumbnail on a card: the lab's own stage, as `cargo xtask pictures` has drawn it.
 
 use yew::prelude::*;
 

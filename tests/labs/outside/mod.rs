@@ -1,6 +1,6 @@
 //! Tests the labs' checks from outside: do they fail on bad runs, and only on bad runs?
 //!
-//! `NETSPLIT_SCHEDULES=2000 LABS=raft cargo test --test all outside:: -- --ignored` tries more runs, and
+//! `NETSPLIT_SCHEDULES=2000 cargo test --test labs raft::outside -- --ignored` tries more runs, and
 //! `NETSPLIT_SEED` tries other ones. Each failure comes with a shrunk link for `netsplit run`.
 
 mod judge;
@@ -16,11 +16,11 @@ mod storage;
 mod time;
 mod transactions;
 
-use crate::effort::{effort, first_seed};
-use crate::labs::support::{chosen_labs, on_all_cores, schedules, schedules_or};
 use judge::{Judge, Ruling};
 use netsplit_engine::lab::Lab;
 use netsplit_sim::{Cause, PropertyStatus, Trace, Verdict};
+use netsplit_test_support::effort::{effort, first_seed};
+use netsplit_test_support::runs::{on_all_cores, schedules, schedules_or};
 use schedule::{Run, Schedule};
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -44,35 +44,28 @@ fn judge_of(lab: &Lab) -> &'static Judge {
 /// What is wrong with a run's verdicts: the kind of fault, and the details.
 type Complaint = (String, String);
 
-#[test]
-#[ignore = "slow: `cargo xtask test --full` runs it"]
-fn on_hostile_runs_the_checks_agree_with_an_outside_judge_and_every_violation_has_a_cause() {
-    let mut report = String::new();
-    for lab in chosen_labs() {
-        let (id, judge, broken) = (lab.about.id, judge_of(lab), AtomicU64::new(0));
-        report += &try_schedules(lab, schedules(), Schedule::hostile, |schedule| {
-            let run = schedule.play(judge.reads_trace.then(Trace::default));
-            let rulings = judge.rule.map(|rule| rule(&run)).unwrap_or_default();
-            broken
-                .fetch_add(rulings.iter().any(|ruling| matches!(ruling, Ruling::Broken(..))).into(), Relaxed);
-            let verdicts = run.world.verdicts();
-            let disagreements = rulings.iter().filter_map(|ruling| disagreement(ruling, &verdicts, &run));
-            disagreements
-                .chain(verdicts.iter().filter_map(|verdict| badly_explained(verdict, &run)))
-                .collect()
-        });
-        let broken = broken.into_inner();
-        println!("{id}: the judge found {broken} of {} runs broken", schedules());
-        if broken == 0 && !can_find_fault(lab, judge) {
-            report += &format!("\n{id}: the judge found nothing, so it proves nothing");
-        }
+pub fn on_hostile_runs_the_checks_agree_with_an_outside_judge_and_every_violation_has_a_cause(lab: &'static Lab) {
+    let (id, judge, broken) = (lab.about.id, judge_of(lab), AtomicU64::new(0));
+    let mut report = try_schedules(lab, schedules(), Schedule::hostile, |schedule| {
+        let run = schedule.play(judge.reads_trace.then(Trace::default));
+        let rulings = judge.rule.map(|rule| rule(&run)).unwrap_or_default();
+        broken
+            .fetch_add(rulings.iter().any(|ruling| matches!(ruling, Ruling::Broken(..))).into(), Relaxed);
+        let verdicts = run.world.verdicts();
+        let disagreements = rulings.iter().filter_map(|ruling| disagreement(ruling, &verdicts, &run));
+        disagreements
+            .chain(verdicts.iter().filter_map(|verdict| badly_explained(verdict, &run)))
+            .collect()
+    });
+    let broken = broken.into_inner();
+    println!("{id}: the judge found {broken} of {} runs broken", schedules());
+    if broken == 0 && !can_find_fault(lab, judge) {
+        report += &format!("\n{id}: the judge found nothing, so it proves nothing");
     }
     assert!(report.is_empty(), "{report}");
 }
 
-#[test]
-#[ignore = "slow: `cargo xtask test --full` runs it"]
-fn within_the_fault_model_no_lab_is_accused_although_clients_die() {
+pub fn within_the_fault_model_the_lab_is_not_accused_although_clients_die(lab: &'static Lab) {
     let accusations = |schedule: &Schedule| {
         let run = schedule.play(None);
         let is_given_up =
@@ -85,10 +78,7 @@ fn within_the_fault_model_no_lab_is_accused_although_clients_die() {
             .chain(assumptions.map(|line| (line.id.to_owned(), line.plain_text(run.world.node_names()))))
             .collect()
     };
-    let labs = chosen_labs().into_iter();
-    let report: String = labs
-        .map(|lab| try_schedules(lab, schedules_or(effort(40, 1_000)), Schedule::tolerated, accusations))
-        .collect();
+    let report = try_schedules(lab, schedules_or(effort(40, 1_000)), Schedule::tolerated, accusations);
     assert!(report.is_empty(), "{report}");
 }
 

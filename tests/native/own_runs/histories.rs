@@ -1,7 +1,7 @@
 //! Tests for importing client histories.
 
 use super::{file, findings, read, run};
-use crate::effort::effort;
+use netsplit_test_support::effort::effort;
 use netsplit_checkers::consistency_board::{self, Consistency, Judged};
 use netsplit_own_runs::{CheckStatus, Outcome};
 use netsplit_sim::{NodeId, RandomStream};

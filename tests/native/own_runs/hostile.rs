@@ -2,7 +2,7 @@
 //! searched and drawn.
 
 use super::{file, read};
-use crate::effort::effort;
+use netsplit_test_support::effort::effort;
 use netsplit_draw::export::{FigureContent, FigureOptions};
 use netsplit_own_runs::{Cone, EXAMPLES, ImportError, Pattern, counterpart};
 use netsplit_own_runs_draw::stage;

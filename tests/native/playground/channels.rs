@@ -1,7 +1,7 @@
 //! Tests for reliable FIFO channels.
 
 use super::{field, first_failure, run_with, search};
-use crate::effort::effort;
+use netsplit_test_support::effort::effort;
 use netsplit_sim::{Input, MS, MessageId, NodeId, NodeSet};
 
 const FIFO: &str = "\nexport const channels = 'fifo';";

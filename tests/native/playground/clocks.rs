@@ -1,7 +1,7 @@
 //! Tests for the clocks that properties see, and for drift and jumps as faults.
 
 use super::{first_failure, lab, run_with, search, status};
-use crate::effort::effort;
+use netsplit_test_support::effort::effort;
 use netsplit_playground::Program;
 use netsplit_sim::{Input, MS, NodeId, PropertyStatus};
 

@@ -1,7 +1,7 @@
 //! Tests for compare-and-set in the linearizability check.
 
 use super::{command, first_failure, run_with, search, status};
-use crate::effort::effort;
+use netsplit_test_support::effort::effort;
 use netsplit_checkers::events::{self, FailedCas};
 use netsplit_kit::model::{Answer, Call, Datum, Model};
 use netsplit_sim::PropertyStatus;

@@ -1,7 +1,7 @@
 //! Tests that the search finds common student mistakes in leader election, and that the page explains them.
 
 use super::{first_failure, search};
-use crate::effort::effort;
+use netsplit_test_support::effort::effort;
 use netsplit_catalogue::{link, resolve};
 use netsplit_draw::describe;
 use netsplit_engine::player::describe_input;

@@ -2,7 +2,7 @@
 
 use super::compare_and_set::REGISTER;
 use super::{command, field, first_failure, run, run_with, search};
-use crate::effort::effort;
+use netsplit_test_support::effort::effort;
 use netsplit_playground::Mistake;
 use netsplit_sim::{Input, MS, Panel, Sim};
 

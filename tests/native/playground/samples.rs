@@ -1,7 +1,7 @@
 //! Checks that the examples are correct and that the search marks the exercises fairly.
 
 use super::{first_failure, lab, run, search};
-use crate::effort::effort;
+use netsplit_test_support::effort::effort;
 use netsplit_catalogue::{link, resolve};
 use netsplit_draw::describe;
 use netsplit_engine::controls::Notice;

@@ -1,7 +1,7 @@
 //! Checks that a program can use the whole vocabulary of pictures, and that no value makes the stage fail.
 
 use super::{lab, run};
-use crate::effort::effort;
+use netsplit_test_support::effort::effort;
 use netsplit_draw::stage::cuts::Cuts;
 use netsplit_draw::stage::drawing::{Attention, Stage};
 use netsplit_draw::stage::layout::{LayoutRequest, Viewport};

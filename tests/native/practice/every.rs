@@ -2,8 +2,8 @@
 //! `SEEDS=10000` sets the number of seeds.
 
 use super::transcript::{near_misses, question, transcript};
-use crate::effort::effort;
-use crate::golden_files;
+use netsplit_test_support::effort::effort;
+use netsplit_test_support::golden_files;
 use netsplit_catalogue::route::{self, Route};
 use netsplit_catalogue::{languages, lessons, resolve};
 use netsplit_practice::{Answer, Exercise, Figure, Form, Kind, Level, Part, kinds};
@@ -265,9 +265,9 @@ fn exercises_accept_the_same_answers_in_every_language() {
 #[test]
 fn exercises_match_their_golden_transcripts() {
     let difference = |kind: &Kind| {
-        golden_files::difference(&format!("tests/golden/practice/{}.txt", kind.id), &transcript(kind, 1))
+        golden_files::difference(format!("tests/golden/practice/{}.txt", kind.id), &transcript(kind, 1))
     };
-    golden_files::assert_unchanged(&chosen_kinds().filter_map(difference).collect::<Vec<_>>(), "practice");
+    golden_files::assert_unchanged(&chosen_kinds().filter_map(difference).collect::<Vec<_>>());
 }
 
 #[test]

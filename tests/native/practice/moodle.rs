@@ -3,7 +3,7 @@
 //! `multianswer` and the grading of `multichoice`.
 
 use super::transcript::near_misses;
-use crate::effort::effort;
+use netsplit_test_support::effort::effort;
 use netsplit_practice::draw::moodle;
 use netsplit_practice::plan::{Item, Plan};
 use netsplit_practice::{Answer, Exam, Form, Level, Part, kinds};

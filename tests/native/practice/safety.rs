@@ -3,9 +3,9 @@
 
 use super::every::replay;
 use super::transcript::transcript;
-use crate::effort::effort;
-use crate::golden_files;
-use crate::labs::support::{chosen_labs, lab, on_all_cores};
+use netsplit_test_support::effort::effort;
+use netsplit_test_support::golden_files;
+use netsplit_test_support::runs::{chosen_labs, lab, on_all_cores};
 use netsplit_catalogue::{labs, link, resolve};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::Scenario;
@@ -274,12 +274,10 @@ fn an_answer_with_a_run_survives_saving_and_reaches_every_export() {
 fn safety_exercises_match_their_golden_transcripts() {
     let difference = |id: &str| {
         golden_files::difference(
-            &format!("tests/golden/practice/safety-{id}.txt"),
+            format!("tests/golden/practice/safety-{id}.txt"),
             &transcript(kind_of(lab(id)), 1),
         )
     };
     golden_files::assert_unchanged(
-        &["raft", "two-phase-commit"].into_iter().filter_map(difference).collect::<Vec<_>>(),
-        "practice",
-    );
+        &["raft", "two-phase-commit"].into_iter().filter_map(difference).collect::<Vec<_>>());
 }

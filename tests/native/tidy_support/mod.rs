@@ -133,6 +133,7 @@ impl Source {
             ["src", "bin" | "main.rs", ..] | ["crates", "engine" | "catalogue", "src", "lib.rs"] => {
                 ("", &[][..])
             }
+            ["crates", "labs", _, "src", _, "tests.rs" | "tests", ..] => ("lab tests", &[][..]),
             ["crates", "labs", ref within @ ..] => ("protocols", within),
             ["crates", "practice", "src", "draw", ref within @ ..] => ("practice-draw", within),
             ["crates", "engine" | "catalogue", "src", layer, ref within @ ..]

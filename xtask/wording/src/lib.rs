@@ -15,5 +15,5 @@ pub use extract::{Message, messages};
 pub use holes::{holes, pieces};
 pub use layout::wrap;
 pub use mentions::{mentions, replace_quoted};
-pub use source::{Source, root, sources};
+pub use source::{Source, source_texts, sources};
 pub use unmarked::unmarked;

@@ -1,15 +1,14 @@
 //! `cargo xtask reword`: changes English strings in the source and updates everything that refers to them.
 
-use netsplit_wording::catalogue::{self, Key};
-use netsplit_wording::{
-    Change, Source, mentions, messages, pieces, read, replace_quoted, reword, root, sources, wrap,
-};
+use netsplit_lab_folders::{PICTURES, is_for_tests, root};
+use netsplit_wording::{Change, Source, mentions, messages, pieces, read, replace_quoted, reword, sources, wrap};
+use netsplit_wording::catalogue::{Key, self};
 use polib::po_file;
+use std::{env, fs};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode, Stdio};
-use std::{env, fs};
 
 const USAGE: &str = "\
 cargo xtask reword \"old text\" \"new text\"
@@ -17,31 +16,23 @@ cargo xtask reword FILE    a list: a line `- old text`, after it a line `+ new t
 
 const TEMPLATE: &str = "target/messages.pot";
 
-/// The folders and extensions of test files, which find elements by their user-facing text.
-const LOOKING: &[(&str, &str)] = &[("tests", "rs"), ("tests", "mjs")];
-
 /// The files in which mentions of a string must be updated by hand. In a script, for example, `"Enter"` might
 /// be a key rather than a button.
 const MENTIONING: &[(&str, &str)] = &[
     ("src", "rs"),
     ("crates", "rs"),
     ("static", "js"),
-    ("static/lessons", "md"),
-    ("static/chapters", "md"),
+    ("crates/labs", "md"),
     ("docs", "md"),
     ("examples", "md"),
     ("examples", "html"),
 ];
 
-/// The lab pictures that the tests generate. They contain user-facing text.
-const PICTURES: &[(&str, &str)] =
-    &[("static/figures", "svg"), ("static/stills", "svg"), ("static/chapters/stills", "svg")];
-
 /// A document containing a test-generated log that quotes sentences from the story.
 const LOG: &str = "docs/traces.md";
 
 /// The test command that regenerates the pictures and the log.
-const WRITE: &str = "cargo test --quiet --test all -- render chapters:: trace_export::";
+const WRITE: &str = "cargo test --quiet --test all --test labs -- --include-ignored pictures:: trace_export::";
 
 fn main() -> ExitCode {
     let args: Vec<String> = env::args().skip(1).collect();
@@ -127,7 +118,7 @@ fn languages(reworded: &BTreeMap<Key, Key>) -> Result<(), String> {
 /// referring to the id.
 fn follow(changes: &[Change], ids: &BTreeSet<String>) -> Result<(), String> {
     let texts: Vec<Change> = changes.iter().filter(|change| !ids.contains(&change.old)).cloned().collect();
-    for file in files_in(LOOKING) {
+    for file in test_files() {
         if let Some(changed) = replace_quoted(&read_text(&file)?, &texts) {
             write(&file, &changed)?;
             println!("{} looks for the new text", shown(&file));
@@ -139,8 +130,9 @@ fn follow(changes: &[Change], ids: &BTreeSet<String>) -> Result<(), String> {
 /// Lists the remaining mentions of the old strings, which need to be checked by hand.
 fn list(changes: &[Change], ids: &BTreeSet<String>) -> Result<(), String> {
     let mut left = String::new();
-    for (places, ids) in [(LOOKING, ids), (MENTIONING, &BTreeSet::new())] {
-        for file in files_in(places) {
+    let others = files_in(MENTIONING).filter(|file| !is_for_tests(file)).collect();
+    for (files, ids) in [(test_files(), ids), (others, &BTreeSet::new())] {
+        for file in files {
             for (line, said) in mentions(&read_text(&file)?, changes, ids) {
                 left += &format!("\n  {}:{line}: {}", shown(&file), said.trim());
             }
@@ -158,7 +150,7 @@ fn draw(changes: &[Change]) -> Result<(), String> {
         let text = fs::read_to_string(file).unwrap_or_default();
         changes.iter().any(|change| stands_in(&change.old, &text))
     };
-    if !files_in(PICTURES).chain([root().join(LOG)]).any(shows) {
+    if !files_in(&[(PICTURES, "svg")]).chain([root().join(LOG)]).any(shows) {
         return Ok(());
     }
     println!("The old text appears in pictures or in {LOG}. Regenerating them: {WRITE}");
@@ -180,6 +172,12 @@ fn stands_in(text: &str, file: &str) -> bool {
 
 fn read_text(file: &Path) -> Result<String, String> {
     fs::read_to_string(file).map_err(|why| format!("{}: {why}", file.display()))
+}
+
+/// Returns the test files, which find elements by their user-facing text.
+fn test_files() -> Vec<PathBuf> {
+    let in_crates = files_in(&[("crates", "rs")]).filter(|file| is_for_tests(file));
+    files_in(&[("tests", "rs"), ("tests", "mjs")]).chain(in_crates).collect()
 }
 
 /// Returns the files that match any of the `(folder, extension)` pairs.

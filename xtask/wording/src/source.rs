@@ -1,5 +1,6 @@
 //! Tokenises source files and finds their string literals.
 
+use netsplit_lab_folders::{is_for_tests, root};
 use proc_macro2::{TokenStream, TokenTree};
 use std::fs;
 use std::ops::Range;
@@ -8,11 +9,6 @@ use std::path::{Path, PathBuf};
 /// The folders that contain translatable text.
 const SPEAKING: &[&str] = &["crates", "src"];
 const SILENT: &[&str] = &["crates/text", "crates/catalogue/build.rs"];
-
-/// Returns the workspace's root folder.
-pub fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("xtask/wording is inside the workspace")
-}
 
 /// A source file.
 #[derive(Debug)]
@@ -39,6 +35,11 @@ pub struct Literal {
 
 /// Returns every Rust file that can contain translatable text, sorted by path.
 pub fn sources() -> Vec<Source> {
+    source_texts().into_iter().map(|(path, code)| Source::new(path, code)).collect()
+}
+
+/// Returns the path and the code of each of the [`sources`], without the slow step of tokenising them.
+pub fn source_texts() -> Vec<(String, String)> {
     let mut files = Vec::new();
     for folder in SPEAKING {
         rust_files(&root().join(folder), &mut files);
@@ -47,14 +48,14 @@ pub fn sources() -> Vec<Source> {
     files
         .into_iter()
         .filter(|file| !SILENT.iter().any(|silent| file.starts_with(root().join(silent))))
-        .map(|file| source(&file))
+        .map(|file| read(&file))
         .collect()
 }
 
-fn source(file: &Path) -> Source {
+fn read(file: &Path) -> (String, String) {
     let path = file.strip_prefix(root()).expect("it is the project's").display().to_string();
     let code = fs::read_to_string(file).unwrap_or_else(|why| panic!("{path}: {why}"));
-    Source::new(path, code)
+    (path, code)
 }
 
 impl Source {
@@ -73,7 +74,7 @@ fn rust_files(folder: &Path, files: &mut Vec<PathBuf>) {
         if path.is_dir() {
             rust_files(&path, files);
         } else if path.extension().is_some_and(|end| end == "rs")
-            && path.file_stem().is_none_or(|name| name != "tests")
+            && !is_for_tests(&path)
         {
             files.push(path);
         }

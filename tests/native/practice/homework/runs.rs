@@ -2,7 +2,7 @@
 
 use super::class::shared_run;
 use super::homework;
-use crate::labs::support::chosen_labs;
+use netsplit_test_support::runs::chosen_labs;
 use netsplit_catalogue::link;
 use netsplit_engine::scenario::{Scenario, payload, preset};
 use netsplit_kit::lab::Aim;

@@ -22,6 +22,10 @@ mod properties;
 pub mod story;
 mod valence;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use message::{Message, Value, Vote};
 pub use parameters::Config;
 pub use process::{Disk, Process};

@@ -1,9 +1,18 @@
 //! Tests for the scenes of the FLP lab, which shows the impossibility of consensus.
 
-use crate::labs::support::{Played, lab, played, run, told_in_file, world};
+use netsplit_test_support::runs::{Played, lab, played, run, told_in_file, world};
 use netsplit_consensus::flp::{Config, Outcomes, Process, valence};
 use netsplit_sim::{DeliveryStatus, Input, MS, MessageId, NetworkConfig, NodeId, Panel, RandomStream, Sim, Trace, When, World};
 use std::collections::{BTreeMap, BTreeSet};
+use crate::every::TestPlan;
+use netsplit_draw::stage::layout::Detail;
+
+pub const PLAN: TestPlan = TestPlan {
+    // A figure shows the subject.
+    low_embed_detail: Detail::Header,
+    events_with_random_settings: (8_000, 200_000),
+    ..TestPlan::DEFAULT
+};
 
 fn scene(id: &str) -> Played {
     played(lab("flp"), id)
@@ -67,7 +76,7 @@ fn the_scenes_with_five_processes_differ_in_their_start() {
 
 #[test]
 fn a_message_that_arrived_early_counts_towards_the_valence() {
-    let (world, told) = told_in_file(include_str!("../../cases/flp-valence.json"), 500, "flp.only-one");
+    let (world, told) = told_in_file(include_str!("cases/flp-valence.json"), 500, "flp.only-one");
     assert_eq!(can_come_out(&*world), ["possible", "no longer possible"]);
     assert_eq!(told, [(400, vec!["0".to_owned()])]);
 }

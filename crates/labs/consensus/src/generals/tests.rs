@@ -1,6 +1,9 @@
 //! Tests for the scenes of the Byzantine generals lab.
 
-use crate::labs::support::{Played, lab, measured, played, told_in_file};
+use netsplit_test_support::runs::{Played, lab, measured, played, told_in_file};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 fn scene(id: &str) -> Played {
     played(lab("generals"), id)
@@ -43,7 +46,7 @@ fn signed_messages_need_three_rounds_to_tolerate_two_traitors() {
     let played = scene("one-round-short");
     assert_eq!(played.violated(), ["IC1"]);
     assert_eq!(played.facts("generals.withholds"), [["L3", "L2"]]);
-    let two_rounds = include_str!("../../cases/generals-sm1-collusion.json");
+    let two_rounds = include_str!("cases/generals-sm1-collusion.json");
     let three_rounds = two_rounds.replace(r#""traitors":"1""#, r#""traitors":"2""#);
     for (case, violations, retreating) in
         [(two_rounds, 1, &["L1", "L3"][..]), (&three_rounds, 0, &["L1", "L2", "L3"])]

@@ -1,6 +1,9 @@
 //! Tests for the scenes of the Multi-Paxos lab.
 
-use crate::labs::support::{Played, lab, play, played};
+use netsplit_test_support::runs::{Played, lab, play, played};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 fn scene(id: &str) -> Played {
     played(lab("multi-paxos"), id)

@@ -1,7 +1,10 @@
 //! Tests for the scenes of the Paxos lab.
 
-use crate::labs::support::{Played, lab, measured, played, told_in_file};
+use netsplit_test_support::runs::{Played, lab, measured, played, told_in_file};
 use netsplit_sim::{Part, PropertyStatus};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 fn scene(id: &str) -> Played {
     played(lab("paxos"), id)
@@ -49,7 +52,7 @@ fn a_learner_that_missed_the_choice_asks_for_a_proposal() {
     let played = scene("missed");
     assert_eq!(played.facts("paxos.learns"), [["l2", "debit 500"], ["l1", "debit 500"]]);
     assert_eq!((played.milestones("learner asks"), played.milestones("chosen")), (1, 2));
-    let case = include_str!("../../cases/paxos-learner-never-learns.json");
+    let case = include_str!("cases/paxos-learner-never-learns.json");
     let (world, learned) = told_in_file(case, 60_000, "paxos.learns");
     assert_eq!(learned.last(), Some(&(1_400, vec!["l1".to_owned(), "debit 500".to_owned()])));
     assert!(world.verdicts().iter().all(|verdict| verdict.standing == PropertyStatus::Holds));

@@ -1,12 +1,21 @@
 //! Tests for Practical Byzantine Fault Tolerance: agreement despite Byzantine replicas.
 
-use crate::labs::support::{self, Measured, Played, lab, measured, played, schedule, schedules_hold, told_in_file, world};
+use netsplit_test_support::runs::{self, Measured, Played, lab, measured, played, schedule, schedules_hold, told_in_file, world};
 use netsplit_engine::search::schedule::Plan;
 use netsplit_kit::lab::Faults;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::byzantine;
 use netsplit_consensus::pbft::byzantine::{BYZANTINE_FAULTS, SLOW, TWO_REQUESTS};
 use netsplit_sim::{Input, MS, Micros, NodeId, RandomStream, Sim, Trace};
+use crate::every::TestPlan;
+use netsplit_draw::stage::layout::Detail;
+
+pub const PLAN: TestPlan = TestPlan {
+    // A figure shows the subject.
+    low_embed_detail: Detail::Header,
+    events_with_random_settings: (8_000, 200_000),
+    ..TestPlan::DEFAULT
+};
 
 const SECOND: Micros = 1_000 * MS;
 
@@ -122,7 +131,7 @@ fn a_slow_primary_is_never_suspected() {
         world
             .apply_input(&byzantine(NodeId(0), &SLOW, BYZANTINE_FAULTS), Some(&mut trace))
             .expect("r0 can stall");
-        support::run(&mut *world, 20 * SECOND, &mut trace);
+        runs::run(&mut *world, 20 * SECOND, &mut trace);
         assert!(
             !trace.story.iter().any(|told| told.line.has_id_or_milestone("primary suspected")),
             "seed {seed}"
@@ -170,7 +179,7 @@ fn the_number_of_messages_per_request_matches_figure_1() {
 /// Returns a random fault schedule in which `f` replicas are Byzantine for the whole run, with varying
 /// behaviour.
 fn lies_and_faults(world: &dyn Sim, f: i64, seed: u64) -> Vec<(Micros, Input)> {
-    let plan = support::plan(lab("pbft"), world, 8 * SECOND, 150 * MS);
+    let plan = runs::plan(lab("pbft"), world, 8 * SECOND, 150 * MS);
     let plan = Plan { faults: Faults { liars: 0, ..plan.faults }, ..plan };
     let mut inputs = schedule(&plan, seed);
     let mut rng = RandomStream::new(seed, NodeId(u16::MAX - 1));

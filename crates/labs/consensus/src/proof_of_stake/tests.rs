@@ -1,8 +1,15 @@
 //! Tests for the scenes of the proof-of-stake lab.
 
-use crate::labs::support::{Played, lab, played, run, told_in_file};
+use netsplit_test_support::runs::{Played, lab, played, run, told_in_file};
 use netsplit_catalogue::file;
 use netsplit_sim::{Input, Trace};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan {
+    // The cost of an event grows with the length of the chain.
+    events_with_random_settings: (2_000, 8_000),
+    ..TestPlan::DEFAULT
+};
 
 fn scene(id: &str) -> Played {
     played(lab("proof-of-stake"), id)
@@ -54,7 +61,7 @@ fn a_surround_vote_is_slashed_without_any_double_vote() {
 /// remaining stake.
 #[test]
 fn slashed_validators_neither_vote_nor_propose() {
-    let case = include_str!("../../cases/pos-slashed-votes-still-count.json");
+    let case = include_str!("cases/pos-slashed-votes-still-count.json");
     let told = |id| told_in_file(case, 20_000, id).1;
     let finalized = told("proof-of-stake.finalizes");
     let highest = |until: u64| {
@@ -75,7 +82,7 @@ fn slashed_validators_neither_vote_nor_propose() {
 /// the remaining stake.
 #[test]
 fn slashed_stake_is_not_part_of_the_total() {
-    let case = include_str!("../../cases/pos-slashed-votes-still-count.json").replace("kill v7", "heal");
+    let case = include_str!("cases/pos-slashed-votes-still-count.json").replace("kill v7", "heal");
     let (_, finalized) = told_in_file(&case, 8_000, "proof-of-stake.finalizes");
     assert!(finalized.iter().any(|(at, _)| *at > 7_000));
 }
@@ -108,7 +115,7 @@ fn the_inactivity_leak_splits_the_chain_for_good_in_a_long_partition() {
 /// for that last microsecond.
 #[test]
 fn a_clock_that_is_a_little_fast_changes_nothing() {
-    let scenario = file::read(include_str!("../../cases/pos-fast-clock.json")).expect("it fits");
+    let scenario = file::read(include_str!("cases/pos-fast-clock.json")).expect("it fits");
     let told = |skewed: Option<i32>| {
         let mut world =
             lab("proof-of-stake").build(&scenario.settings, scenario.seed).expect("valid settings");

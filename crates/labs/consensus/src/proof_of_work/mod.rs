@@ -33,6 +33,10 @@ pub mod story;
 mod timestamps;
 mod work;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use block::{Block, Coin, Payment};
 pub use chain::Chain;
 pub use double_spending::DoubleSpend;

@@ -1,9 +1,19 @@
 //! Tests for the proof-of-work lab: its scenes and the published figures.
 
-use crate::labs::support::{Played, lab, measured, played, scripted, told_in_file};
+use netsplit_test_support::runs::{Played, lab, measured, played, scripted, told_in_file};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::{Panel, Sim};
+use crate::every::TestPlan;
+use netsplit_draw::stage::layout::Detail;
+
+pub const PLAN: TestPlan = TestPlan {
+    // A figure shows the subject.
+    low_embed_detail: Detail::Header,
+    // The cost of an event grows with the length of the chain.
+    events_with_random_settings: (2_000, 8_000),
+    ..TestPlan::DEFAULT
+};
 
 fn scene(id: &str) -> Played {
     played(lab("proof-of-work"), id)
@@ -81,7 +91,7 @@ fn the_difficulty_can_be_adjusted_after_every_block() {
 /// Eyal and Sirer 2014, Algorithm 1: the pool reacts only to blocks.
 #[test]
 fn a_payment_does_not_make_a_selfish_miner_publish() {
-    let case = include_str!("../../cases/pow-selfish-publishes-on-payment.json");
+    let case = include_str!("cases/pow-selfish-publishes-on-payment.json");
     let told = |id| told_in_file(case, 1_200, id).1;
     assert!(told("proof-of-work.keeps").iter().any(|(at, _)| *at < 900));
     assert_eq!(told("proof-of-work.publishes"), []);

@@ -4,6 +4,10 @@ mod faults;
 mod figures;
 mod scenes;
 
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
+
 mod experiment_trials {
     use netsplit_consensus::raft::Config;
     use netsplit_consensus::raft::lab::experiments::*;

@@ -1,6 +1,9 @@
 //! Tests for the scenes of the Zab lab.
 
-use crate::labs::support::{Played, lab, played};
+use netsplit_test_support::runs::{Played, lab, played};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 fn scene(id: &str) -> Played {
     played(lab("zab"), id)

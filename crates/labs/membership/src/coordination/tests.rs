@@ -1,9 +1,12 @@
 //! Tests for the lab on ZooKeeper's recipes: the published wake-up counts, the scenes, and outages of the service.
 
-use crate::labs::support::{Played, lab, measured, played, scripted};
-use crate::labs::replay::{broken, replay_file, typed};
+use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
+use crate::replay::{broken, replay_file, typed};
 use netsplit_kit::script::{cut, heal, kill, restart, run_command};
 use netsplit_sim::{Input, NodeId};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 const C1: NodeId = NodeId(0);
 const C2: NodeId = NodeId(1);
@@ -82,7 +85,7 @@ fn a_paused_reader_gets_one_notification_and_skips_a_configuration() {
 
 #[test]
 fn a_published_configuration_is_reported_lost_at_the_wipe() {
-    let played = replay_file(include_str!("../../cases/wipe-coordination.json"));
+    let played = replay_file(include_str!("cases/wipe-coordination.json"));
     assert_eq!(played.facts("kit.data-lost"), [["C1", "the configuration db2:5002"]]);
     assert_eq!(played.told("kit.data-lost")[0].0, 3_000);
     assert_eq!((played.violated(), broken(&played)), (vec!["Durability"], vec!["assumption.disk"]));
@@ -113,7 +116,7 @@ fn a_wipe_loses_the_fencing_token_of_a_released_lock() {
 
 #[test]
 fn a_client_that_reads_an_outdated_grant_is_not_said_to_hold_the_lock() {
-    let case = include_str!("../../cases/etcd-11456-late-grant.json");
+    let case = include_str!("cases/etcd-11456-late-grant.json");
     let played = replay_file(case);
     assert_eq!(holders(&played), ["C1", "C3"]);
     assert_eq!(played.facts("coordination.late-grant-taken"), [["C2", "C3"]]);

@@ -1,10 +1,13 @@
 //! Tests for the failure detector lab: SWIM's published figures and the scenes.
 
-use crate::labs::support::{Played, lab, measured, play_on, played, run, scripted, told_in_file, world};
-use crate::labs::replay::{broken, typed};
+use netsplit_test_support::runs::{Played, lab, measured, play_on, played, run, scripted, told_in_file, world};
+use crate::replay::{broken, typed};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{heal, kill, set};
 use netsplit_sim::{Figure, MS, NodeId, Plot, PropertyStatus, Sim, Trace};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 fn scene(id: &str) -> Played {
     played(lab("detectors"), id)
@@ -142,7 +145,7 @@ fn a_dead_member_causes_no_lasting_self_doubt_under_lifeguard() {
 /// §4.3: round-robin probing only adds a time bound. Random probing is also complete.
 #[test]
 fn random_probing_violates_only_time_bounded_completeness() {
-    let (world, _) = told_in_file(include_str!("../../cases/detectors-random-probing.json"), 60_000, "");
+    let (world, _) = told_in_file(include_str!("cases/detectors-random-probing.json"), 60_000, "");
     let verdicts = world.verdicts().into_iter();
     let violated = verdicts.filter(|verdict| verdict.standing == PropertyStatus::Violated);
     assert_eq!(violated.map(|verdict| verdict.property.label.id()).collect::<Vec<_>>(), ["Time-Bounded Completeness"]);

@@ -1,11 +1,19 @@
 //! Tests for the elections lab: the textbook message counts and the scenes.
 
-use crate::labs::support::{Played, lab, measured, played, scripted};
-use crate::labs::replay::{broken, typed};
+use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
+use crate::replay::{broken, typed};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{cut, heal, kill, run_command};
 use netsplit_membership::elections::{Config, RingOrder};
 use netsplit_sim::{Input, NodeId};
+use crate::every::TestPlan;
+use netsplit_draw::stage::layout::Detail;
+
+pub const PLAN: TestPlan = TestPlan {
+    // A figure shows the subject.
+    low_embed_detail: Detail::Header,
+    ..TestPlan::DEFAULT
+};
 
 fn scene(id: &str) -> Played {
     played(lab("elections"), id)

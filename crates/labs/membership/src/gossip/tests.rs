@@ -4,8 +4,11 @@ mod faults;
 mod figures;
 mod scenes;
 
-use crate::labs::support::{lab, scripted, world};
-use crate::labs::replay::{broken, typed};
+use netsplit_test_support::runs::{lab, scripted, world};
+use crate::replay::{broken, typed};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 /// With half of the calls wasted, 30 rounds of anti-entropy are too few for 500 running nodes.
 #[test]

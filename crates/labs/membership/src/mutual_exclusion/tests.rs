@@ -1,10 +1,13 @@
 //! Tests for the mutual exclusion lab: the published message counts and the scenes.
 
-use crate::labs::support::{Played, lab, measured, played, scripted};
-use crate::labs::replay::{broken, causes, typed};
+use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
+use crate::replay::{broken, causes, typed};
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_membership::mutual_exclusion::{Algorithm, Config, voting_set};
 use netsplit_sim::{Input, NodeId};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 fn scene(id: &str) -> Played {
     played(lab("mutual-exclusion"), id)

@@ -1,10 +1,13 @@
 //! Tests for the scenes of the chain replication lab.
 
-use crate::labs::replay::{broken, replay, replay_file, violated_at};
-use crate::labs::support::{Played, lab, play_on, played, scripted, told_in_file, world};
+use crate::replay::{broken, replay, replay_file, violated_at};
+use netsplit_test_support::runs::{Played, lab, play_on, played, scripted, told_in_file, world};
 use netsplit_kit::experiment::{Plan, Sample};
 use netsplit_kit::script::{cut, drift, heal, run_command, set};
 use netsplit_sim::{MS, NodeId, PropertyStatus};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 fn scene(id: &str) -> Played {
     played(lab("chain"), id)
@@ -109,14 +112,14 @@ fn is_consistent(case: &str) -> bool {
 
 #[test]
 fn a_replaced_tail_is_stale_only_for_keys_that_have_changed() {
-    let case = include_str!("../../cases/chain-other-key.json");
+    let case = include_str!("cases/chain-other-key.json");
     assert!(is_consistent(case));
     assert!(!is_consistent(&case.replace("read to=n3 key=y", "read to=n3 key=x")));
 }
 
 #[test]
 fn a_read_concurrent_with_a_write_does_not_violate_consistency() {
-    assert!(is_consistent(include_str!("../../cases/chain-concurrent-read.json")));
+    assert!(is_consistent(include_str!("cases/chain-concurrent-read.json")));
 }
 
 #[test]
@@ -138,7 +141,7 @@ fn a_failed_link_blocks_writes_and_the_story_says_why() {
 
 #[test]
 fn a_lost_ack_is_repeated() {
-    let played = replay_file(include_str!("../../cases/chain-client-waits-for-ever.json"));
+    let played = replay_file(include_str!("cases/chain-client-waits-for-ever.json"));
     assert_eq!(played.violated(), [""; 0]);
     assert!(played.world.client_operations().iter().all(|it| it.ended.is_some() || it.invoked > 29_000 * MS));
 }

@@ -1,12 +1,20 @@
 //! Tests for the consistency models: the scenes, the guarantees to clients and the cost of each model.
 
-use crate::labs::replay::{broken, replay, violated_at};
-use crate::labs::support::{Played, lab, measured, play_on, played, told_in_file, world};
+use crate::replay::{broken, replay, violated_at};
+use netsplit_test_support::runs::{Played, lab, measured, play_on, played, told_in_file, world};
 use netsplit_checkers::consistency_board::{self, Consistency};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{cut, delay, heal, run_command};
 use netsplit_engine::controls::requesting_client;
 use netsplit_sim::{Input, MS, Micros, NodeId, PropertyStatus};
+use crate::every::TestPlan;
+use netsplit_draw::stage::layout::Detail;
+
+pub const PLAN: TestPlan = TestPlan {
+    // A figure shows the subject.
+    low_embed_detail: Detail::Header,
+    ..TestPlan::DEFAULT
+};
 
 const N1: NodeId = NodeId(0);
 const N3: NodeId = NodeId(2);
@@ -39,7 +47,7 @@ fn the_board_gives_the_expected_verdicts_on_histories_from_scenes() {
 
 #[test]
 fn a_client_that_changes_servers_misses_its_own_write() {
-    let file = include_str!("../../cases/consistency-other-server-sequential.json");
+    let file = include_str!("cases/consistency-other-server-sequential.json");
     for (model, also) in [("sequential", "One Order"), ("causal", "Cause Before Effect")] {
         let (mut world, moves) =
             told_in_file(&file.replace("sequential", model), 600, "consistency.other-server");
@@ -120,7 +128,7 @@ fn response_times_of_each_model_match_attiya_and_welch() {
 /// The update still arrives eventually, so a missed deadline is not a violation.
 #[test]
 fn slow_repair_on_a_lossy_network_violates_nothing() {
-    let file = include_str!("../../cases/consistency-slow-repair.json");
+    let file = include_str!("cases/consistency-slow-repair.json");
     let (world, _) = told_in_file(file, 30_000, "consistency.copies");
     assert!(world.verdicts().iter().all(|verdict| verdict.standing != PropertyStatus::Violated));
 }

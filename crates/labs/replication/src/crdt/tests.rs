@@ -1,11 +1,18 @@
 //! Tests for replicated data types: the scenes, and merging replicas in any order.
 
-use crate::labs::replay::{broken, replay, replay_file, violated_at};
-use crate::labs::support::{Played, lab, played, run, scripted, world};
+use crate::replay::{broken, replay, replay_file, violated_at};
+use netsplit_test_support::runs::{Played, lab, played, run, scripted, world};
 use netsplit_kit::script::run_command;
 use netsplit_replication::crdt::{Config, Note, Replica};
 use netsplit_sim::{CommandCall, Input, MS, NetworkConfig, NodeId, Trace, When, World};
 use proptest::prelude::*;
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan {
+    // The cost of an event grows with the length of the note.
+    events_with_random_settings: (2_000, 8_000),
+    ..TestPlan::DEFAULT
+};
 
 fn scene(id: &str) -> Played {
     played(lab("crdt"), id)
@@ -125,7 +132,7 @@ fn a_device_cannot_remove_more_guests_than_it_has_counted() {
 
 #[test]
 fn wiping_the_last_copy_is_reported_immediately() {
-    let played = replay_file(include_str!("../../cases/wipe-crdt.json"));
+    let played = replay_file(include_str!("cases/wipe-crdt.json"));
     assert_eq!(violated_at(&played, "Durability"), Some(3_000));
     assert_eq!(played.violated(), ["Eventual Delivery", "Durability"]);
     assert_eq!(broken(&played), ["assumption.disks"]);

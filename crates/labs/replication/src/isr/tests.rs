@@ -1,10 +1,13 @@
 //! In-sync replicas: Kafka's replication of one partition.
 
-use crate::labs::replay::{broken, replay, replay_file, violated_at};
-use crate::labs::support::{self, Measured, Played, lab, measured, played, schedule, told_in_file, world};
+use crate::replay::{broken, replay, replay_file, violated_at};
+use netsplit_test_support::runs::{self, Measured, Played, lab, measured, played, schedule, told_in_file, world};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{kill, run_command, set};
 use netsplit_sim::{Bubble, CellState, Input, MS, Micros, NodeId, Part, Sim, Trace, Value, When};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 const SECOND: Micros = 1_000 * MS;
 const LOST: &str = "No Committed Record Lost";
@@ -16,7 +19,7 @@ fn scene(id: &str) -> Played {
 
 /// Returns a node's log as text, such as `a1 b1`.
 fn log(played: &Played, node: u16) -> String {
-    let cells = support::log_cells(&*played.world, NodeId(node));
+    let cells = runs::log_cells(&*played.world, NodeId(node));
     let cells = cells.iter().map(|cell| format!("{}{}", cell.mark, cell.epoch));
     cells.collect::<Vec<_>>().join(" ")
 }
@@ -47,7 +50,7 @@ fn a_record_is_acknowledged_when_all_in_sync_replicas_have_it() {
 fn the_picture_shows_a_record_that_waits_for_a_crashed_replica() {
     let scene = lab("isr").scene("remedy").expect("the scene exists");
     let mut world = world(lab("isr"), scene.settings, scene.seed);
-    support::play_on(&mut *world, &(scene.script)()[..3]);
+    runs::play_on(&mut *world, &(scene.script)()[..3]);
     let mut picture_at = |ms: u64| {
         world.run(When::after_all_events_at(ms * MS), None);
         world.picture().expect("the lab has a picture")
@@ -176,21 +179,21 @@ fn three_replicas_with_two_in_sync_survive_one_crash_at_a_time() {
 
 #[test]
 fn a_record_that_an_isolated_leader_acknowledged_is_reported_as_lost() {
-    let case = include_str!("../../cases/isr-zombie-acks1.json");
+    let case = include_str!("cases/isr-zombie-acks1.json");
     let (mut world, deleted) = told_in_file(case, 2_500, "isr.acknowledged-deleted");
     assert_eq!(deleted.len(), 1);
     assert!(deleted[0].0 > 1_500 && deleted[0].1[0] == "b1" && deleted[0].1[1].contains('y'), "{deleted:?}");
-    assert_eq!(Vec::from_iter(support::play_on(&mut *world, &[])), [ACKNOWLEDGED_LOST]);
+    assert_eq!(Vec::from_iter(runs::play_on(&mut *world, &[])), [ACKNOWLEDGED_LOST]);
     assert_eq!(scene("zombie-acks-1").milestones("acknowledged record deleted"), 1);
 }
 
 #[test]
 fn the_high_watermark_stops_below_min_insync_replicas() {
-    let case = include_str!("../../cases/isr-hw-below-min-isr.json");
+    let case = include_str!("cases/isr-hw-below-min-isr.json");
     let read = |case: &str| {
         let (mut world, reads) = told_in_file(case, 1_200, "isr.reads");
         let values: Vec<String> = reads.into_iter().map(|(_, facts)| facts[1].clone()).collect();
-        (values.join(" "), Vec::from_iter(support::play_on(&mut *world, &[])))
+        (values.join(" "), Vec::from_iter(runs::play_on(&mut *world, &[])))
     };
     assert_eq!(read(case), ("x".to_owned(), vec![]));
     let before_kip_966 = case.replace(r#""rate""#, r#""eligible_leaders": "off", "rate""#);
@@ -206,7 +209,7 @@ fn an_eligible_replica_is_preferred_to_a_leader_that_lost_records() {
     assert_eq!((played.violated(), logs(&played)), (vec![], ["x1"; 2].map(str::to_owned)));
     let settings = [played.scene.settings, &[("eligible_leaders", 0)]].concat();
     let mut before_kip_966 = world(lab("isr"), &settings, played.scene.seed);
-    assert!(support::play_on(&mut *before_kip_966, &(played.scene.script)()).contains(ACKNOWLEDGED_LOST));
+    assert!(runs::play_on(&mut *before_kip_966, &(played.scene.script)()).contains(ACKNOWLEDGED_LOST));
 }
 
 #[test]
@@ -222,7 +225,7 @@ fn lowering_min_insync_replicas_clears_the_eligible_replicas() {
         (1_300, Input::Resume(NodeId(1))),
         (2_000, Input::HealAll),
     ];
-    let violated = support::play_on(&mut *world, &inputs.map(|(ms, input)| (ms * MS, input)));
+    let violated = runs::play_on(&mut *world, &inputs.map(|(ms, input)| (ms * MS, input)));
     assert!(violated.is_empty(), "b2 lacks x and must not be elected: {violated:?}");
     assert!(world.client_operations().last().is_some_and(|produce| produce.ended.is_some()));
 }
@@ -230,10 +233,10 @@ fn lowering_min_insync_replicas_clears_the_eligible_replicas() {
 /// Covers the race described in KIP-903.
 #[test]
 fn a_fetch_from_before_a_crash_gets_no_broker_into_the_isr() {
-    let case = include_str!("../../cases/isr-fetch-from-before-a-crash.json");
+    let case = include_str!("cases/isr-fetch-from-before-a-crash.json");
     let (mut world, refusals) = told_in_file(case, 3_000, "isr.stale-joiner");
     assert_eq!(refusals[0].1, ["ctrl", "b2"]);
-    assert!(support::play_on(&mut *world, &[]).is_empty());
+    assert!(runs::play_on(&mut *world, &[]).is_empty());
     assert_eq!(told_in_file(case, 3_000, "isr.elects").1[0].1, ["ctrl", "b3", "2"]);
     // Without the pause, b1 stays the leader and asks again once b2 really has caught up.
     let (_, joins) = told_in_file(&case.replace("pause b1", "heal"), 3_000, "isr.expands");
@@ -242,7 +245,7 @@ fn a_fetch_from_before_a_crash_gets_no_broker_into_the_isr() {
 
 #[test]
 fn a_broker_that_restarts_within_its_session_leaves_the_isr() {
-    let case = include_str!("../../cases/isr-fetch-from-before-a-crash.json");
+    let case = include_str!("cases/isr-fetch-from-before-a-crash.json");
     assert_eq!(told_in_file(case, 500, "isr.restarted").1[0].1, ["ctrl", "b2"]);
     assert_eq!(told_in_file(case, 500, "isr.shrinks").1[0].1[1], "b2");
 }
@@ -254,7 +257,7 @@ fn min_insync_replicas_is_capped_at_the_replication_factor() {
     let produce = |value| run_command(NodeId(2), "produce", &[("value", value)]);
     let inputs =
         [(100, produce("x")), (600, kill(NodeId(1))), (1_000, produce("y")), (2_000, Input::ClearRules)];
-    assert!(support::play_on(&mut *world, &inputs.map(|(ms, input)| (ms * MS, input))).is_empty());
+    assert!(runs::play_on(&mut *world, &inputs.map(|(ms, input)| (ms * MS, input))).is_empty());
     let acknowledged: Vec<_> =
         world.client_operations().iter().map(|produce| produce.ended.is_some()).collect();
     assert_eq!(acknowledged, [true, false]);
@@ -291,11 +294,11 @@ fn settings(seed: u64) -> Vec<(&'static str, i64)> {
 /// partition recovers afterwards.
 fn hold(more: &[(&'static str, i64)]) {
     let lab = lab("isr");
-    support::on_all_cores(support::schedules(), |seed| {
+    runs::on_all_cores(runs::schedules(), |seed| {
         let mut world = world(lab, &[settings(seed), more.to_vec()].concat(), seed);
-        let mut inputs = schedule(&support::plan(lab, &*world, 8 * SECOND, 150 * MS), seed);
+        let mut inputs = schedule(&runs::plan(lab, &*world, 8 * SECOND, 150 * MS), seed);
         inputs.push((12 * SECOND, Input::HealAll));
-        let mut violated = support::play_on(&mut *world, &inputs);
+        let mut violated = runs::play_on(&mut *world, &inputs);
         if world.setting("acks") == Some(1) || world.setting("flush_interval") != Some(0) {
             violated.remove(ACKNOWLEDGED_LOST);
         }
@@ -307,7 +310,7 @@ fn hold(more: &[(&'static str, i64)]) {
 /// Returns an error message if the slowest consumer has stopped making progress.
 fn stuck(world: &dyn Sim) -> Option<String> {
     let mut later = world.fork();
-    support::run(&mut *later, 16 * SECOND, &mut Trace::default());
+    runs::run(&mut *later, 16 * SECOND, &mut Trace::default());
     let read = |world: &dyn Sim| {
         let nodes = world.frame().nodes;
         let consumers = nodes.iter().filter(|node| node.kind == "consumer");
@@ -376,7 +379,7 @@ mod epochs {
 
 #[test]
 fn a_wiped_leader_is_replaced_and_copies_its_records_back() {
-    let played = replay_file(include_str!("../../cases/isr-wiped-leader.json"));
+    let played = replay_file(include_str!("cases/isr-wiped-leader.json"));
     assert_eq!(played.facts("isr.elects"), [["ctrl", "b2", "2"]]);
     assert_eq!(log(&played, 0), log(&played, 1));
     assert_eq!(played.facts("isr.acknowledged"), [["p1", "x", "0"], ["p1", "y", "1"]]);
@@ -385,14 +388,14 @@ fn a_wiped_leader_is_replaced_and_copies_its_records_back() {
 
 #[test]
 fn a_wiped_follower_rejoins_the_isr() {
-    let played = replay_file(include_str!("../../cases/isr-wiped-never-rejoins.json"));
+    let played = replay_file(include_str!("cases/isr-wiped-never-rejoins.json"));
     assert!(played.told("isr.expands").iter().any(|(at, _)| *at > 1_050));
     assert_eq!(log(&played, 2), log(&played, 0));
 }
 
 #[test]
 fn wiping_the_last_copy_is_reported_immediately() {
-    let played = replay_file(include_str!("../../cases/wipe-isr.json"));
+    let played = replay_file(include_str!("cases/wipe-isr.json"));
     assert_eq!(violated_at(&played, LOST), Some(3_000));
     assert_eq!(violated_at(&played, ACKNOWLEDGED_LOST), Some(3_000));
     assert_eq!(broken(&played), ["assumption.disks"]);

@@ -1,10 +1,13 @@
 //! Tests for the scenes of the multi-leader replication lab.
 
-use crate::labs::replay::{broken, replay, violated_at};
-use crate::labs::support::{Played, lab, plan, play_on, played, run, schedule, told_in_file, world};
+use crate::replay::{broken, replay, violated_at};
+use netsplit_test_support::runs::{Played, lab, plan, play_on, played, run, schedule, told_in_file, world};
 use netsplit_kit::lab::Faults;
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::{Input, MS, NodeId, PropertyStatus, Sim, Trace};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 const DURABILITY: &str = "Acknowledged Writes Survive";
 const N1: NodeId = NodeId(0);
@@ -52,7 +55,7 @@ fn not_holding(world: &dyn Sim) -> Vec<(&'static str, PropertyStatus)> {
 
 #[test]
 fn a_crash_that_loses_an_acknowledged_write_is_reported() {
-    let file = include_str!("../../cases/multi-leader-lost.json");
+    let file = include_str!("cases/multi-leader-lost.json");
     let (world, losses) = told_in_file(file, 3_000, "multi-leader.unreplicated");
     assert_eq!(losses, [(60, vec!["c1".to_owned(), "x←1".to_owned()])]);
     assert!(not_holding(&*world).contains(&(DURABILITY, PropertyStatus::Violated)));
@@ -61,7 +64,7 @@ fn a_crash_that_loses_an_acknowledged_write_is_reported() {
 /// The later write to the list doesn't replace the lost one, because the two should have been merged.
 #[test]
 fn a_concurrent_write_does_not_hide_a_lost_one() {
-    let file = include_str!("../../cases/multi-leader-lost-sibling.json");
+    let file = include_str!("cases/multi-leader-lost-sibling.json");
     let (world, losses) = told_in_file(file, 200, "multi-leader.unreplicated");
     assert_eq!(losses, [(80, vec!["c1".to_owned(), "list←milk".to_owned()])]);
     assert!(not_holding(&*world).contains(&(DURABILITY, PropertyStatus::Violated)));
@@ -69,7 +72,7 @@ fn a_concurrent_write_does_not_hide_a_lost_one() {
 
 #[test]
 fn no_value_is_reported_lost_to_an_equal_one() {
-    let file = include_str!("../../cases/multi-leader-same-value.json");
+    let file = include_str!("cases/multi-leader-same-value.json");
     assert_eq!(told_in_file(file, 200, "multi-leader.copies").1.len(), 4);
     assert_eq!(told_in_file(file, 200, "conflicts.latest-wins").1, []);
 }

@@ -1,10 +1,13 @@
 //! Tests for the CAP theorem lab: its scenes and the table of strategies.
 
-use crate::labs::replay::{broken, replay, violated_at};
-use crate::labs::support::{Played, lab, measured, played, run, scripted, told_in_file, world};
+use crate::replay::{broken, replay, violated_at};
+use netsplit_test_support::runs::{Played, lab, measured, played, run, scripted, told_in_file, world};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{cut, heal, kill, run_command};
 use netsplit_sim::{MS, NodeId, PropertyStatus, Trace};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 fn scene(id: &str) -> Played {
     played(lab("partitions"), id)
@@ -99,7 +102,7 @@ fn a_write_that_times_out_in_its_second_phase_is_not_called_refused() {
 
 #[test]
 fn no_value_is_reported_lost_to_an_equal_one() {
-    let file = include_str!("../../cases/partitions-same-value.json");
+    let file = include_str!("cases/partitions-same-value.json");
     assert_eq!(told_in_file(file, 200, "partitions.alone").1.len(), 2);
     assert_eq!(told_in_file(file, 200, "conflicts.latest-wins").1, []);
 }
@@ -107,8 +110,8 @@ fn no_value_is_reported_lost_to_an_equal_one() {
 #[test]
 fn abandoned_writes_leave_linearizability_decided() {
     let cases = [
-        (include_str!("../../cases/cap-checker-stalls.json"), 8_000),
-        (include_str!("../../cases/cap-verdict-unknown.json"), 75_000),
+        (include_str!("cases/cap-checker-stalls.json"), 8_000),
+        (include_str!("cases/cap-verdict-unknown.json"), 75_000),
     ];
     for (file, until_ms) in cases {
         let verdicts = told_in_file(file, until_ms, "").0.verdicts();

@@ -1,9 +1,12 @@
 //! Tests for the scenes of the primary-backup lab.
 
-use crate::labs::replay::{broken, replay, replay_file, violated_at};
-use crate::labs::support::{Played, lab, play_on, played, run, told_in_file, world};
+use crate::replay::{broken, replay, replay_file, violated_at};
+use netsplit_test_support::runs::{Played, lab, play_on, played, run, told_in_file, world};
 use netsplit_kit::script::{cut, heal, kill, run_command};
 use netsplit_sim::{MS, NodeId, Outcome, Trace};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 fn scene(id: &str) -> Played {
     played(lab("primary-backup"), id)
@@ -57,7 +60,7 @@ fn an_isolated_backup_does_not_take_over() {
 
 #[test]
 fn raising_the_number_of_backups_to_wait_for_loses_nothing() {
-    let case = include_str!("../../cases/primary-backup-live-copies.json");
+    let case = include_str!("cases/primary-backup-live-copies.json");
     let (mut world, takeovers) = told_in_file(case, 3_500, "primary-backup.takes-over");
     assert!(!takeovers.is_empty());
     assert!(takeovers.iter().all(|(at, facts)| *at > 2_500 && facts[3] == "1"), "{takeovers:?}");
@@ -67,7 +70,7 @@ fn raising_the_number_of_backups_to_wait_for_loses_nothing() {
 #[test]
 fn a_write_is_hidden_until_a_backup_has_it() {
     let (mut world, reads) =
-        told_in_file(include_str!("../../cases/primary-backup-dirty-read.json"), 1_500, "client.read");
+        told_in_file(include_str!("cases/primary-backup-dirty-read.json"), 1_500, "client.read");
     assert_eq!(reads.iter().map(|(_, facts)| &facts[3]).collect::<Vec<_>>(), ["1", "1"]);
     assert!(play_on(&mut *world, &[]).is_empty());
     let without_the_rule = scene("dirty-read-bug");
@@ -79,8 +82,8 @@ fn a_write_is_hidden_until_a_backup_has_it() {
 #[test]
 fn neither_an_equal_value_nor_a_later_read_hides_a_dirty_read() {
     for case in [
-        include_str!("../../cases/primary-backup-dirty-read-same-value.json"),
-        include_str!("../../cases/primary-backup-dirty-read-then-another.json"),
+        include_str!("cases/primary-backup-dirty-read-same-value.json"),
+        include_str!("cases/primary-backup-dirty-read-then-another.json"),
     ] {
         let violated = |case: &str| Vec::from_iter(play_on(&mut *told_in_file(case, 3_000, "").0, &[]));
         assert_eq!(violated(case), ["No Dirty Read"]);
@@ -126,7 +129,7 @@ fn the_fallback_ends_when_a_backup_has_caught_up() {
 
 #[test]
 fn losing_an_acknowledged_write_from_an_earlier_view_is_a_violation() {
-    let case = include_str!("../../cases/primary-backup-inherited-write-lost.json");
+    let case = include_str!("cases/primary-backup-inherited-write-lost.json");
     let violated = Vec::from_iter(play_on(&mut *told_in_file(case, 5_000, "").0, &[]));
     assert_eq!(violated, ["No Acknowledged Write Lost"]);
 }
@@ -143,7 +146,7 @@ fn a_write_is_lost_if_all_servers_forget_it_along_with_their_view() {
 
 #[test]
 fn a_primary_that_comes_back_empty_is_replaced() {
-    let played = replay_file(include_str!("../../cases/redis-empty-primary.json"));
+    let played = replay_file(include_str!("cases/redis-empty-primary.json"));
     assert_eq!(played.reads(4)[0].1.as_deref(), Some("1"));
     assert_eq!(played.reads(4)[1].1.as_deref(), Some("2"));
     assert_eq!(played.violated(), [""; 0]);

@@ -1,8 +1,8 @@
 //! Tests for the quorum lab: its scenes, random schedules, the fault search and the published figures.
 
-use crate::labs::replay::{broken, replay, violated_at};
-use crate::labs::leaders;
-use crate::labs::support::{self, Measured, Played, lab, on_all_cores, plan, play, schedule, schedules_hold, world};
+use crate::replay::{broken, replay, violated_at};
+use crate::replay;
+use netsplit_test_support::runs::{self, Measured, Played, lab, on_all_cores, plan, play, schedule, schedules_hold, world};
 use netsplit_checkers::history::History;
 use netsplit_checkers::sessions::{self, GuaranteeVerdict, UnknownReason};
 use netsplit_kit::experiment::PublishedFigure;
@@ -12,6 +12,9 @@ use netsplit_engine::lab::Lab;
 use netsplit_sim::{Input, MS, Micros, NodeId, Outcome, Panel, Part, PropertyStatus, RunOutcome, Tone, When};
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicU64, Ordering};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 const SECOND: Micros = 1_000 * MS;
 /// The first client in a cluster of five nodes. `C2` is the second.
@@ -23,11 +26,19 @@ fn quorum() -> &'static Lab {
 }
 
 fn played(id: &str) -> Played {
-    support::played(quorum(), id)
+    runs::played(quorum(), id)
 }
 
-impl Played {
+trait QuorumRun {
     /// Returns the rows of the Keys table, as text.
+    fn key_rows(&self) -> Vec<Vec<String>>;
+    /// Returns the value and status of key `x` at each replica, as shown in the Keys table.
+    fn x_at_replicas(&self) -> Vec<String>;
+    fn answers_of(&self, client: NodeId) -> Vec<String>;
+    fn is_linearizable(&self) -> bool;
+}
+
+impl QuorumRun for Played {
     fn key_rows(&self) -> Vec<Vec<String>> {
         let panels = self.world.panels();
         let Some(Panel::Table { title: "Keys", rows, .. }) = panels.first() else {
@@ -39,7 +50,6 @@ impl Played {
         rows.iter().map(text).collect()
     }
 
-    /// Returns the value and status of key `x` at each replica, as shown in the Keys table.
     fn x_at_replicas(&self) -> Vec<String> {
         self.key_rows()
             .into_iter()
@@ -179,7 +189,7 @@ fn with_last_write_wins_only_reads_that_miss_a_later_write_are_stale() {
     assert_eq!(played("slow-clock").milestones("stale read"), 1);
     let mut busy = world(quorum(), &[("siblings", 0), ("rate", 200), ("clients", 3)], 40);
     let keep_siblings = Input::Set { key: "siblings".into(), value: 1 };
-    let violated = support::play_on(&mut *busy, &[(10 * SECOND, keep_siblings), (12 * SECOND, heal())]);
+    let violated = runs::play_on(&mut *busy, &[(10 * SECOND, keep_siblings), (12 * SECOND, heal())]);
     assert_eq!(violated, BTreeSet::from(["No Lost Write"]));
 }
 
@@ -212,7 +222,7 @@ fn purging_tombstones_can_resurrect_a_value_deleted_without_a_prior_read() {
         (2_100 * MS, ask(4, "read", "n3")),
         (5 * SECOND, heal()),
     ];
-    let violated = support::play_on(&mut *world(quorum(), &settings, 1), &inputs);
+    let violated = runs::play_on(&mut *world(quorum(), &settings, 1), &inputs);
     assert_eq!(violated, BTreeSet::from(["Fresh Reads", "No Resurrection"]));
 }
 
@@ -224,7 +234,7 @@ fn purging_is_harmless_once_every_replica_has_the_tombstone() {
         let ask = |name| run_command(C1, name, &[("to", "n1"), ("key", "x"), ("value", "1")]);
         let inputs =
             [(0, ask("write")), (SECOND, ask("delete")), (3 * SECOND, ask("read")), (20 * SECOND, heal())];
-        assert_eq!(support::play_on(&mut *world, &inputs), BTreeSet::new());
+        assert_eq!(runs::play_on(&mut *world, &inputs), BTreeSet::new());
         let read = world.client_operations().last().and_then(|read| read.ended.clone());
         assert!(matches!(read, Some((_, Outcome::Ok(None)))), "{read:?}");
         assert!(matches!(world.panels().first(), Some(Panel::Table { rows, .. }) if rows.is_empty()));
@@ -243,7 +253,7 @@ fn a_write_survives_a_concurrent_delete() {
         (2 * SECOND, ask(C1, "read", "")),
         (3 * SECOND, heal()),
     ];
-    assert_eq!(support::play_on(&mut *world, &inputs), BTreeSet::new());
+    assert_eq!(runs::play_on(&mut *world, &inputs), BTreeSet::new());
     let read = world.client_operations().iter().find(|operation| operation.f == "read");
     assert!(
         matches!(read.and_then(|read| read.ended.as_ref()), Some((_, Outcome::Ok(Some(value)))) if value == "2")
@@ -294,7 +304,7 @@ fn random_schedules_violate_nothing() {
     });
     let (answered, siblings) = (answered.into_inner(), siblings.into_inner());
     println!("{answered} requests answered, {siblings} with siblings");
-    let runs = support::schedules();
+    let runs = runs::schedules();
     assert!(answered > 6 * runs && siblings > runs / 4, "{answered} answered, {siblings} with siblings");
 }
 
@@ -373,13 +383,13 @@ fn quorums_larger_than_n_are_refused() {
     let mut refusal = |key: &str, value| {
         world.apply_input(&Input::Set { key: key.into(), value }, None).unwrap_err().to_string()
     };
-    support::assert_says(&refusal("r", 4), &["r = 4", "n = 3"]);
-    support::assert_says(&refusal("n", 1), &["r = 2", "n = 1"]);
-    support::assert_says(&refusal("n", 6), &["n = 6", "nodes", "5"]);
+    runs::assert_says(&refusal("r", 4), &["r = 4", "n = 3"]);
+    runs::assert_says(&refusal("n", 1), &["r = 2", "n = 1"]);
+    runs::assert_says(&refusal("n", 6), &["n = 6", "nodes", "5"]);
 }
 
 fn measured(settings: &[(&str, &str)]) -> Vec<Measured> {
-    support::measured(quorum(), "staleness", settings)
+    runs::measured(quorum(), "staleness", settings)
 }
 
 /// Bailis et al. 2012: the share of fresh reads is within one percentage point of the published figure.
@@ -479,11 +489,11 @@ fn is_k_stale(n: u64, r: u64, w: u64, k: u64, seed: u64) -> bool {
 
 #[test]
 fn a_client_whose_write_has_lost_by_timestamp_can_still_use_the_key() {
-    let case = include_str!("../../cases/quorum-own-write-loses.json");
-    let (mut world, found) = support::told_in_file(case, 25_000, "quorum.found");
+    let case = include_str!("cases/quorum-own-write-loses.json");
+    let (mut world, found) = runs::told_in_file(case, 25_000, "quorum.found");
     let values: Vec<_> = found.iter().filter_map(|(_, facts)| facts.last()).collect();
     assert_eq!(values, ["2", "2", "4"]);
-    assert_eq!(Vec::from_iter(support::play_on(&mut *world, &[])), ["No Lost Write"]);
+    assert_eq!(Vec::from_iter(runs::play_on(&mut *world, &[])), ["No Lost Write"]);
 }
 
 /// The replicas of x and their first fallback nodes are all unreachable.
@@ -499,7 +509,7 @@ fn a_sloppy_quorum_walks_the_ring_until_enough_nodes_reply() {
         let mut inputs: Vec<_> = faults.iter().map(|fault| (10, *fault)).collect();
         inputs.extend([(100, &*write), (2_000, &*read)]);
         let play = |sloppy| {
-            leaders::scripted("quorum", &format!("rate=0 sloppy={sloppy} {settings}"), 1, &inputs, 4_000)
+            replay::scripted("quorum", &format!("rate=0 sloppy={sloppy} {settings}"), 1, &inputs, 4_000)
         };
         let sloppy = play("on");
         assert_eq!(sloppy.told("quorum.stored").len(), 1, "{settings}");
@@ -512,14 +522,14 @@ fn a_sloppy_quorum_walks_the_ring_until_enough_nodes_reply() {
 #[test]
 fn each_silent_replica_gets_one_hint_however_far_the_coordinator_walks() {
     let inputs = [(10, "kill n2"), (10, "kill n3"), (10, "kill n4"), (100, "c1 write to=n1 key=x value=1")];
-    let played = leaders::scripted("quorum", "rate=0 sloppy=on nodes=8 read_first=off", 1, &inputs, 2_000);
+    let played = replay::scripted("quorum", "rate=0 sloppy=on nodes=8 read_first=off", 1, &inputs, 2_000);
     assert_eq!(played.facts("quorum.keeps-hint"), [["n5", "x = 1", "n3"], ["n6", "x = 1", "n2"]]);
 }
 
 #[test]
 fn a_sloppy_quorum_fails_when_no_node_is_left() {
     let inputs = [(10, "cut n1 c1 | n2 n3 n4 n5 n6 n7 c2"), (100, "c1 read to=n1 key=x")];
-    let played = leaders::scripted("quorum", "rate=0 sloppy=on nodes=7", 1, &inputs, 2_000);
+    let played = replay::scripted("quorum", "rate=0 sloppy=on nodes=7", 1, &inputs, 2_000);
     let stand_ins = played.told("quorum.turns-to").len() + played.told("quorum.walks-on").len();
     assert_eq!((stand_ins, played.milestones("no quorum")), (7 - 3, 1));
 }
@@ -573,7 +583,7 @@ fn the_picture_shows_a_stale_replica_and_the_client_that_has_read_it() {
     let scene = quorum().scene("stale-read").expect("the scene exists");
     let inputs: Vec<_> = (scene.script)().into_iter().map(|(at, input)| (at / MS, input)).collect();
     // The script's last input is a second read.
-    let played = support::scripted(quorum(), scene.settings, scene.seed, &inputs[..4], 800);
+    let played = runs::scripted(quorum(), scene.settings, scene.seed, &inputs[..4], 800);
     let picture = played.world.picture().expect("the lab has a picture");
     assert_eq!(picture.cards[0].parts[0], Part::Value("x = 2".to_owned(), None));
     assert_eq!(picture.cards[2].parts[0], Part::Value("x = 1".to_owned(), Some(Tone::Bad)));

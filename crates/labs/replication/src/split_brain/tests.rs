@@ -1,13 +1,16 @@
 //! Tests for the split-brain lab: leases, fencing tokens and STONITH.
 
-use crate::labs::replay::{broken, replay, replay_file, violated_at};
-use crate::labs::leaders;
-use crate::labs::support::{self, Played, lab, play_until, played, schedule, schedules_hold, scripted, world};
+use crate::replay::{broken, replay, replay_file, violated_at};
+use crate::replay;
+use netsplit_test_support::runs::{self, Played, lab, play_until, played, schedule, schedules_hold, scripted, world};
 use netsplit_engine::search::schedule::Plan;
 use netsplit_kit::lab::Faults;
 use netsplit_kit::script::{delay, drift, duplicate, lose, run_command, set};
 use netsplit_catalogue::route::{self, Route};
 use netsplit_sim::{Input, MS, Micros, NodeId, Part, Sim, Trace};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 const SECOND: Micros = 1_000 * MS;
 const BANK: u16 = 5;
@@ -138,7 +141,7 @@ fn hold(rules: &[(&'static str, i64)], faults: Option<Faults>) {
     let lab = lab("split-brain");
     let setup = |seed| {
         let world = world(lab, &[settings(seed), rules.to_vec()].concat(), seed);
-        let plan = support::plan(lab, &*world, 10 * SECOND, 250 * MS);
+        let plan = runs::plan(lab, &*world, 10 * SECOND, 250 * MS);
         let plan = Plan { faults: faults.unwrap_or(plan.faults), ..plan };
         let inputs = schedule(&plan, seed);
         (world, inputs)
@@ -148,7 +151,7 @@ fn hold(rules: &[(&'static str, i64)], faults: Option<Faults>) {
 
 fn stuck(world: &dyn Sim) -> Option<String> {
     let mut later = world.fork();
-    support::run(&mut *later, 20 * SECOND, &mut Trace::default());
+    runs::run(&mut *later, 20 * SECOND, &mut Trace::default());
     let newest = |world: &dyn Sim| {
         let bank = world.frame().nodes.iter().position(|node| node.kind == "storage").expect("a storage");
         let view = world.inspect_node(NodeId(bank as u16));
@@ -179,7 +182,7 @@ fn leases_alone_withstand_crashes_cuts_and_drift() {
 fn a_lease_that_is_too_short_for_a_job_is_refused() {
     let settings = [("lease".to_owned(), 300_000)];
     let refused = lab("split-brain").build(&settings, 1).err().expect("it can't be");
-    support::assert_says(&refused.to_string(), &["lease", "clock uncertainty", "work", "margin"]);
+    runs::assert_says(&refused.to_string(), &["lease", "clock uncertainty", "work", "margin"]);
 }
 
 /// Regression test: a grant issued before a worker's crash still counted after the worker restarted, even
@@ -196,10 +199,10 @@ fn a_grant_from_before_a_workers_crash_does_not_count_after_its_restart() {
 
 #[test]
 fn a_resumed_worker_counts_as_a_holder_until_its_own_clock_expires_the_lease() {
-    let violated = |case| support::play_on(&mut *support::told_in_file(case, 3_000, "").0, &[]);
-    assert!(violated(include_str!("../../cases/split-resumed-slow-clock-writes.json")).contains(ONE_HOLDER));
-    assert!(violated(include_str!("../../cases/split-resumed-slow-clock-works.json")).contains(ONE_HOLDER));
-    assert!(violated(include_str!("../../cases/split-resumed-lease-expired.json")).is_empty());
+    let violated = |case| runs::play_on(&mut *runs::told_in_file(case, 3_000, "").0, &[]);
+    assert!(violated(include_str!("cases/split-resumed-slow-clock-writes.json")).contains(ONE_HOLDER));
+    assert!(violated(include_str!("cases/split-resumed-slow-clock-works.json")).contains(ONE_HOLDER));
+    assert!(violated(include_str!("cases/split-resumed-lease-expired.json")).is_empty());
 }
 
 #[test]
@@ -215,7 +218,7 @@ fn overlapping_leases_count_even_if_the_first_event_after_a_resume_ends_one() {
             (1_240, Input::Resume(first)),
             (1_241, end),
         ];
-        support::scripted(lab("split-brain"), &settings, 1, &inputs, 1_242).violated()
+        runs::scripted(lab("split-brain"), &settings, 1, &inputs, 1_242).violated()
     };
     for end in [Input::Crash(first), Input::Crash(second), Input::Pause(first)] {
         assert_eq!(violated(end), [ONE_HOLDER]);
@@ -229,7 +232,7 @@ fn a_worker_that_missed_its_power_cut_reboots_and_the_service_recovers() {
     let healed = [(2_000, "heal")];
     let switch_crashes = [(2_000, "kill power"), (2_000, "heal"), (2_500, "restart power")];
     for (end, how) in [(&healed[..], "split.is-shot"), (&switch_crashes, "split.fences-itself")] {
-        let played = leaders::scripted("split-brain", "", 1, &[&start, end].concat(), 8_000);
+        let played = replay::scripted("split-brain", "", 1, &[&start, end].concat(), 8_000);
         assert_eq!(played.facts(how), [["w1"]]);
         assert_eq!(played.field(3, "boots"), "2");
         assert!(played.violated().is_empty());
@@ -248,7 +251,7 @@ fn a_lost_duplicated_or_late_power_cut_reboots_the_worker_once() {
             (1_200, run_command(w2, "ask", &[])),
             (1_500, Input::Resume(w1)),
         ];
-        let played = support::scripted(lab("split-brain"), &[("asks", 0)], 1, &inputs, 6_000);
+        let played = runs::scripted(lab("split-brain"), &[("asks", 0)], 1, &inputs, 6_000);
         assert_eq!((played.milestones("shot"), played.field(3, "boots").as_str()), (1, "2"));
         assert!(played.violated().is_empty());
     }
@@ -258,7 +261,7 @@ fn a_lost_duplicated_or_late_power_cut_reboots_the_worker_once() {
 #[test]
 fn a_constant_clock_offset_far_beyond_epsilon_is_harmless() {
     let skews = ["skew w1 offset=-5000 drift=0", "skew r1 offset=60000 drift=0", "skew r2 offset=60000 drift=0"];
-    let played = leaders::scripted("split-brain", "", 1, &skews.map(|skew| (0, skew)), 30_000);
+    let played = replay::scripted("split-brain", "", 1, &skews.map(|skew| (0, skew)), 30_000);
     assert!(played.violated().is_empty() && played.milestones("deposit") > 10);
     let (_, epsilon) =
         netsplit_catalogue::labs::words_of(lab("split-brain")).iter().find(|(word, _)| *word == "ε").expect("it is defined");
@@ -267,7 +270,7 @@ fn a_constant_clock_offset_far_beyond_epsilon_is_harmless() {
 
 #[test]
 fn wiping_the_bank_violates_the_balance_immediately() {
-    let played = replay_file(include_str!("../../cases/wipe-split-brain.json"));
+    let played = replay_file(include_str!("cases/wipe-split-brain.json"));
     assert_eq!(violated_at(&played, BALANCE), Some(3_000));
     assert_eq!(broken(&played), ["assumption.disk"]);
 }

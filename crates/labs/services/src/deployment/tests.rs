@@ -1,11 +1,14 @@
 //! Deployment: which requests fail under each strategy, and what a canary analysis concludes.
 
-use crate::labs::leaders;
-use crate::labs::support::{Played, lab, measured, plan, played, run, schedule, scripted, told_in_file, world};
-use crate::labs::replay::{broken, causes, typed};
+use crate::replay;
+use netsplit_test_support::runs::{Played, lab, measured, plan, played, run, schedule, scripted, told_in_file, world};
+use crate::replay::{broken, causes, typed};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{delay, kill, run_command, set};
 use netsplit_sim::{MS, NodeId, PropertyStatus, Sim, Trace};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 fn scene(id: &str) -> Played {
     played(lab("deployment"), id)
@@ -123,7 +126,7 @@ const RECREATE: (&str, i64) = ("strategy", 0);
 
 #[test]
 fn recreate_waits_for_a_paused_server() {
-    let case = include_str!("../../cases/deployment-recreate-paused-server.json");
+    let case = include_str!("cases/deployment-recreate-paused-server.json");
     let (world, starts) = told_in_file(case, 5_000, "deployment.starts-all");
     assert!(matches!(starts[..], [(1_300.., _)]), "{starts:?}");
     assert_eq!(world.violation_count(), 0);
@@ -166,14 +169,14 @@ fn a_slow_network_is_not_blamed_on_the_rollout() {
 #[test]
 fn a_request_is_not_dropped_if_its_duplicate_is_served() {
     let settings = "work=1 grace=1 sample=40 noise=2 duplicate=40";
-    let violated = leaders::scripted("deployment", settings, 88, &[], 3_500).violated();
+    let violated = replay::scripted("deployment", settings, 88, &[], 3_500).violated();
     assert_eq!(violated, [""; 0]);
 }
 
 #[test]
 fn rolling_back_with_a_feature_flag_reinstalls_no_old_version() {
     let inputs = [(7_000, "balancer back")];
-    let played = leaders::scripted("deployment", "strategy=a-feature-flag rate=30", 1, &inputs, 12_000);
+    let played = replay::scripted("deployment", "strategy=a-feature-flag rate=30", 1, &inputs, 12_000);
     assert_eq!(played.milestones("switched off"), 1);
     assert!(played.facts("deployment.replaces").iter().all(|facts| facts[2] == "2"));
 }

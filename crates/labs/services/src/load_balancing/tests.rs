@@ -1,11 +1,14 @@
 //! Tests for the load balancing lab: its scenes and the published response times.
 
-use crate::labs::leaders;
-use crate::labs::support::{Played, lab, measured, played, scripted};
-use crate::labs::replay::{broken, typed};
+use crate::replay;
+use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
+use crate::replay::{broken, typed};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{kill, restart, set};
 use netsplit_sim::{Input, NodeId, Outcome};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 fn scene(id: &str) -> Played {
     played(lab("load-balancing"), id)
@@ -91,7 +94,7 @@ fn a_health_check_fails_at_its_timeout() {
 fn a_reply_from_before_a_restart_answers_no_new_request() {
     let settings = "clients=1 load=0 work=1000 vary=off choice=the-fewest-open";
     let inputs = [(100, "c1 ask"), (200, "kill c1"), (250, "restart c1"), (900, "c1 ask")];
-    let played = leaders::scripted("load-balancing", settings, 1, &inputs, 3_000);
+    let played = replay::scripted("load-balancing", settings, 1, &inputs, 3_000);
     let ended = played.world.client_operations().last().and_then(|request| request.ended.clone());
     assert!(matches!(ended, Some((at, Outcome::Ok(_))) if at >= 1_900_000), "{ended:?}");
 }

@@ -1,8 +1,11 @@
 //! Tests for the scenes of the message queue lab.
 
-use crate::labs::support::{Played, lab, played, told_in_file};
-use crate::labs::replay::{broken, causes, typed};
+use netsplit_test_support::runs::{Played, lab, played, told_in_file};
+use crate::replay::{broken, causes, typed};
 use netsplit_sim::PropertyStatus;
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 fn scene(id: &str) -> Played {
     played(lab("messaging"), id)
@@ -91,7 +94,7 @@ fn an_order_is_not_stuck_while_its_visibility_timeout_runs() {
 
 #[test]
 fn an_automatically_acknowledged_order_is_never_packed_twice() {
-    let (_, packed) = told_in_file(include_str!("../../cases/messaging-auto-ack-cut.json"), 5_000, "messaging.packs");
+    let (_, packed) = told_in_file(include_str!("cases/messaging-auto-ack-cut.json"), 5_000, "messaging.packs");
     assert_eq!(packed.len(), 1);
     let settings = r#""before": "on", "loss": "10", "duplicate": "30", "work": "0""#;
     let told = |id| told_without_violation(settings, &[], 60_000, id).len();
@@ -117,8 +120,8 @@ fn customers_of_a_crashed_packer_are_reassigned_with_auto_ack_too() {
 #[test]
 fn orders_that_are_stuck_behind_a_forgotten_one_never_end() {
     for file in [
-        include_str!("../../cases/messaging-stuck-behind-forgotten-order.json"),
-        include_str!("../../cases/messaging-queue-forgets-under-load.json"),
+        include_str!("cases/messaging-stuck-behind-forgotten-order.json"),
+        include_str!("cases/messaging-queue-forgets-under-load.json"),
     ] {
         let verdicts = told_in_file(file, 40_000, "").0.verdicts();
         let ends = verdicts.iter().find(|verdict| verdict.property.label.id() == "Every Order Ends");
@@ -128,7 +131,7 @@ fn orders_that_are_stuck_behind_a_forgotten_one_never_end() {
 
 #[test]
 fn a_late_acknowledgement_does_not_hide_the_crash_of_another_packer() {
-    let case = include_str!("../../cases/messaging-late-ack-hides-crash.json");
+    let case = include_str!("cases/messaging-late-ack-hides-crash.json");
     assert_eq!(told_in_file(case, 5_000, "messaging.packs").1.len(), 3);
 }
 

@@ -1,9 +1,12 @@
 //! Tests for the retries lab: its scenes and Brooker's figure.
 
-use crate::labs::support::{Played, lab, measured, played, scripted, told_in_file};
-use crate::labs::replay::{broken, typed};
+use netsplit_test_support::runs::{Played, lab, measured, played, scripted, told_in_file};
+use crate::replay::{broken, typed};
 use netsplit_kit::script::set;
 use netsplit_sim::{Input, NodeId, Panel, PropertyStatus};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 const PAYMENT: NodeId = NodeId(0);
 
@@ -128,7 +131,7 @@ fn a_shrinking_backlog_is_not_a_metastable_failure() {
 /// At 40% load, three attempts per call only just exceed capacity, so the queue often dips as it grows.
 #[test]
 fn a_dip_in_a_growing_queue_does_not_count_as_recovery() {
-    let storm = include_str!("../../cases/retries-slowly-growing-storm.json");
+    let storm = include_str!("cases/retries-slowly-growing-storm.json");
     for seconds in [20, 30, 40, 60, 120] {
         let (world, _) = told_in_file(storm, seconds * 1_000, "");
         assert_eq!(world.verdicts()[0].standing, PropertyStatus::Violated, "after {seconds} s");

@@ -1,7 +1,10 @@
 //! Tests for the scenes of the remote procedure call lab.
 
-use crate::labs::support::{Played, lab, played, told_in_file};
-use crate::labs::replay::{broken, replay_file, typed};
+use netsplit_test_support::runs::{Played, lab, played, told_in_file};
+use crate::replay::{broken, replay_file, typed};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 fn scene(id: &str) -> Played {
     played(lab("rpc"), id)
@@ -32,7 +35,7 @@ fn a_repeated_order_is_charged_twice_unless_its_idempotency_key_is_known() {
 /// Birrell and Nelson, §3: a retransmission doesn't delay the result of a procedure that is already running.
 #[test]
 fn a_server_slower_than_the_timeout_still_replies() {
-    let file = include_str!("../../cases/rpc-money-taken-for-ever.json");
+    let file = include_str!("cases/rpc-money-taken-for-ever.json");
     let times = |id| told_in_file(file, 60_000, id).1.into_iter().map(|(at, _)| at).collect::<Vec<_>>();
     assert_eq!(times("rpc.returns"), [250]);
     assert_eq!(times("rpc.takes-money"), [80, 180]);
@@ -40,7 +43,7 @@ fn a_server_slower_than_the_timeout_still_replies() {
 
 #[test]
 fn the_story_numbers_each_repeated_payment() {
-    let file = include_str!("../../cases/rpc-money-taken-for-ever.json").replace("\"150\"", "\"250\"");
+    let file = include_str!("cases/rpc-money-taken-for-ever.json").replace("\"150\"", "\"250\"");
     let (_, told) = told_in_file(&file, 1_000, "rpc.paid-twice");
     assert_eq!(told.iter().map(|(_, facts)| &*facts[2]).collect::<Vec<_>>(), ["2", "3"]);
 }
@@ -101,7 +104,7 @@ mod stubs {
 
 #[test]
 fn a_confirmed_payment_is_reported_lost_at_the_wipe() {
-    let played = replay_file(include_str!("../../cases/wipe-rpc.json"));
+    let played = replay_file(include_str!("cases/wipe-rpc.json"));
     assert_eq!(played.facts("kit.data-lost"), [["ann", "a total payment of €40"]]);
     assert_eq!(played.told("kit.data-lost")[0].0, 3_000);
     assert_eq!((played.violated(), broken(&played)), (vec!["Durability"], vec!["assumption.disk"]));

@@ -1,9 +1,17 @@
 //! Tests for distributed tracing: the waterfall, the collector and the export for Jaeger.
 
-use crate::labs::support::{Played, lab, played, told_in_file};
-use crate::labs::replay::{broken, typed};
+use netsplit_test_support::runs::{Played, lab, played, told_in_file};
+use crate::replay::{broken, typed};
 use netsplit_sim::{Figure, Panel, PropertyStatus, Sim, Tone};
 use serde_json::Value;
+use crate::every::TestPlan;
+use netsplit_draw::stage::layout::Detail;
+
+pub const PLAN: TestPlan = TestPlan {
+    // A figure shows the subject.
+    low_embed_detail: Detail::Header,
+    ..TestPlan::DEFAULT
+};
 
 fn scene(id: &str) -> Played {
     played(lab("tracing"), id)
@@ -125,7 +133,7 @@ fn is_recorded_together(world: &dyn Sim) -> bool {
 
 #[test]
 fn the_sampled_flag_is_lost_with_the_context() {
-    let (world, _) = told_in_file(include_str!("../../cases/tracing-no-context-sampling.json"), 5_000, "");
+    let (world, _) = told_in_file(include_str!("cases/tracing-no-context-sampling.json"), 5_000, "");
     assert!(!is_recorded_together(&*world));
 }
 

@@ -1,10 +1,13 @@
 //! Tests for the lab on caches: the published query count, the scenes and the races that the scenes don't show.
 
-use crate::labs::fault_script::{assert_outcome, play_script};
-use crate::labs::support::{Played, lab, measured, played, scripted};
+use crate::fault_script::{assert_outcome, play_script};
+use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
 use netsplit_kit::script::{cut, delay, kill, lose, restart, run_command};
 use netsplit_sim::{Figure, Input, MS, NodeId};
 use netsplit_storage::caches::Scheme;
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 const W1: NodeId = NodeId(0);
 const W2: NodeId = NodeId(1);

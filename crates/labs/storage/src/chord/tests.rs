@@ -1,11 +1,14 @@
 //! Tests for the Chord lab: its scenes and the published hop count.
 
-use crate::labs::fault_script::{assert_outcome, play_script};
-use crate::labs::leaders;
-use crate::labs::support::{lab, measured, play_on, played, scripted, world};
+use crate::fault_script::{assert_outcome, play_script};
+use crate::replay;
+use netsplit_test_support::runs::{lab, measured, play_on, played, scripted, world};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{heal, kill, run_command, set};
 use netsplit_sim::{Figure, MS, NodeId, PropertyStatus, When};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 /// A partition leaves two separate rings unless nodes contact peers that they knew before the partition.
 #[test]
@@ -49,7 +52,7 @@ fn a_join_that_meets_a_crashed_successor_is_repeated() {
 /// The lesson works through this table and this lookup by hand.
 #[test]
 fn the_picture_shows_the_finger_table_and_the_path_in_whole_numbers() {
-    let played = leaders::scripted("chord", "rate=0 nodes=10", 1, &[(50, "n1 look-up key=lamp")], 300);
+    let played = replay::scripted("chord", "rate=0 nodes=10", 1, &[(50, "n1 look-up key=lamp")], 300);
     let picture = played.world.picture().expect("it has one");
     let [Figure::HashRing(ring), Figure::FingerTable(table)] = &picture.figures[..] else { panic!("two figures") };
     let rows: Vec<String> = table.fingers.iter().map(|finger| format!("{} {}", finger.start, finger.node)).collect();
@@ -110,7 +113,7 @@ fn timers_left_from_a_long_interval_cause_no_violation() {
 #[test]
 fn a_lookup_routes_around_only_the_crashed_node() {
     let inputs = [(100, "kill n2"), (150, "n1 look-up key=lamp")];
-    let played = leaders::scripted("chord", "rate=0 successors=1", 1, &inputs, 3_000);
+    let played = replay::scripted("chord", "rate=0 successors=1", 1, &inputs, 3_000);
     let detours = played.facts("chord.goes-round");
     assert!(!detours.is_empty() && detours.iter().all(|facts| facts[1] == "n2"), "{detours:?}");
 }

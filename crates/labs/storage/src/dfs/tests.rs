@@ -1,10 +1,13 @@
 //! Tests for the scenes of the distributed file system lab.
 
-use crate::labs::fault_script::{assert_outcome, play_script};
-use crate::labs::leaders::scripted;
-use crate::labs::support::{Played, lab, played, run, told_in_file, world};
+use crate::fault_script::{assert_outcome, play_script};
+use crate::replay::scripted;
+use netsplit_test_support::runs::{Played, lab, played, run, told_in_file, world};
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::{CellState, MS, NodeId, Outcome, Part, PropertyStatus, Tone, Trace, Value};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 fn scene(id: &str) -> Played {
     played(lab("dfs"), id)
@@ -29,7 +32,7 @@ fn the_picture_shows_a_failed_rack_and_the_replicas_that_are_missing() {
     let settings = [("rate", 0), ("delay_min", 10_000), ("delay_max", 10_000)];
     let append = run_command(NodeId(1), "append", &[]);
     let inputs = [(60, append), (400, kill(NodeId(5))), (400, kill(NodeId(6)))];
-    let played = crate::labs::support::scripted(lab("dfs"), &settings, 1, &inputs, 1_505);
+    let played = netsplit_test_support::runs::scripted(lab("dfs"), &settings, 1, &inputs, 1_505);
     let picture = played.world.picture().expect("the lab has a picture");
     let tones: Vec<_> = picture.groups.iter().map(|rack| rack.tone).collect();
     assert_eq!(tones, [None, Some(Tone::Bad), None]);
@@ -69,7 +72,7 @@ fn replicas_differ_after_a_retry_but_reads_do_not() {
 
 #[test]
 fn duplicated_and_delayed_messages_lose_no_acknowledged_line() {
-    let case = include_str!("../../cases/dfs-acknowledged-line-missing.json");
+    let case = include_str!("cases/dfs-acknowledged-line-missing.json");
     let (world, appended) = told_in_file(case, 10_000, "dfs.appended");
     assert!(!appended.is_empty());
     assert_eq!(world.violation_count(), 0);
@@ -78,7 +81,7 @@ fn duplicated_and_delayed_messages_lose_no_acknowledged_line() {
 /// §4.5. The order to delete v1's stale replica arrives at 4,020 ms, when v1 already has a fresh one.
 #[test]
 fn a_late_discard_spares_a_fresh_replica() {
-    let case = include_str!("../../cases/dfs-late-discard.json");
+    let case = include_str!("cases/dfs-late-discard.json");
     let (_, copied) = told_in_file(case, 4_100, "dfs.has-a-copy");
     assert!(copied.last().is_some_and(|(at, facts)| *at < 4_020 && facts[0] == "v1"), "{copied:?}");
     let (world, deleted) = told_in_file(case, 4_100, "dfs.discards");
@@ -90,7 +93,7 @@ fn a_late_discard_spares_a_fresh_replica() {
 /// §3.1. u1's last heartbeat reaches the master at 310 ms, and its lease lasts 60 s.
 #[test]
 fn the_master_waits_for_the_lease_to_expire() {
-    let case = include_str!("../../cases/dfs-two-primaries.json");
+    let case = include_str!("cases/dfs-two-primaries.json");
     let (_, primaries) = told_in_file(case, 61_000, "dfs.is-primary");
     let (_, expired) = told_in_file(case, 61_000, "dfs.lease-expires");
     assert_eq!(primaries.iter().map(|(_, facts)| &*facts[0]).collect::<Vec<_>>(), ["u1", "v1"]);
@@ -151,7 +154,7 @@ fn warns_if_an_append_takes_longer_than_the_client_waits() {
 /// §4.5. When the master increments the version, the only server that it notifies, u1, is already down.
 #[test]
 fn a_version_that_no_replica_has_confirmed_makes_none_stale() {
-    let case = include_str!("../../cases/dfs-last-replicas.json");
+    let case = include_str!("cases/dfs-last-replicas.json");
     let told = |id| told_in_file(case, 8_000, id).1;
     assert_eq!((told("dfs.takes-back").len(), told("dfs.discards").len()), (2, 0));
     assert!(matches!(&told("dfs.reads")[..], [(_, facts)] if facts[1] == "ann 1"));

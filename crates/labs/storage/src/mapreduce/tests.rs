@@ -1,9 +1,12 @@
 //! Tests for the MapReduce lab: the word counts, and the time that backup tasks save.
 
-use crate::labs::fault_script::{assert_outcome, play_script};
-use crate::labs::support::{lab, measured, played, run, scripted, told_in_file, world};
+use crate::fault_script::{assert_outcome, play_script};
+use netsplit_test_support::runs::{lab, measured, played, run, scripted, told_in_file, world};
 use netsplit_kit::script::{kill, set};
 use netsplit_sim::{CellState, MS, NodeId, Panel, Part, Trace, Value};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 #[test]
 fn the_top_word_count_is_right_despite_crashes_and_stragglers() {
@@ -56,7 +59,7 @@ fn the_shuffle_brings_equal_words_to_one_reducer() {
 
 #[test]
 fn nothing_is_mapped_between_the_end_of_a_job_and_the_next_one() {
-    let case = include_str!("../../cases/mapreduce-goes-on-after-the-end.json");
+    let case = include_str!("cases/mapreduce-goes-on-after-the-end.json");
     let times = |id| told_in_file(case, 4_000, id).1.into_iter().map(|(at, _)| at).collect::<Vec<_>>();
     let (end, next) = (times("mapreduce.is-done")[0], times("mapreduce.splits")[1]);
     assert!((2_000..2_200).contains(&(next - end)), "{end}, {next}");

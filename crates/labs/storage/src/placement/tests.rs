@@ -1,12 +1,15 @@
 //! Tests for the placement lab: its scenes and the published key distributions.
 
-use crate::labs::fault_script::{assert_outcome, play_script};
-use crate::labs::support::{Measured, lab, measured, play_on, played, scripted, world};
+use crate::fault_script::{assert_outcome, play_script};
+use netsplit_test_support::runs::{Measured, lab, measured, play_on, played, scripted, world};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{run_command, set};
 use netsplit_catalogue::route::{self, Route};
 use netsplit_sim::{Figure, MS, MessageRecord, Micros, NodeId, PropertyStatus, When};
 use netsplit_catalogue::resolve;
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 /// Returns the nodes that keys were transferred to in a scene.
 fn went_to(id: &str) -> Vec<NodeId> {

@@ -20,6 +20,10 @@ pub mod parameters;
 mod properties;
 pub mod story;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use message::{Action, Message, Request};
 pub use parameters::Config;
 pub use properties::Monitors;

@@ -1,12 +1,15 @@
 //! Tests for the shards lab: the number of moves, what clients see during a hand-over, and splits.
 
-use crate::labs::fault_script::{assert_outcome, play_script};
-use crate::labs::leaders::scripted;
-use crate::labs::support::{Played, lab, measured, played, world};
+use crate::fault_script::{assert_outcome, play_script};
+use crate::replay::scripted;
+use netsplit_test_support::runs::{Played, lab, measured, played, world};
 use netsplit_kit::script::run_command;
 use netsplit_sim::NodeId;
 use netsplit_storage::shards::Config;
 use netsplit_storage::shards::map::{Configuration, Key};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 const QUIET: &str = "rate=0 delay_min=30 delay_max=30";
 const ANN: u16 = 4;

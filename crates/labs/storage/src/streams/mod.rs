@@ -20,6 +20,10 @@ mod source;
 pub mod story;
 mod windows;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use message::{Body, Message};
 pub use parameters::Config;
 pub use properties::Monitors;

@@ -1,10 +1,13 @@
 //! Tests for the streams lab: the sums of *Streaming 102*, whatever the order and whichever task crashes.
 
-use crate::labs::fault_script::{assert_outcome, play_script};
-use crate::labs::leaders::scripted;
-use crate::labs::support::{Played, lab, measured, played, told_in_file, world};
+use crate::fault_script::{assert_outcome, play_script};
+use crate::replay::scripted;
+use netsplit_test_support::runs::{Played, lab, measured, played, told_in_file, world};
 use netsplit_kit::script::run_command;
 use netsplit_sim::NodeId;
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 const STEADY: &str = "delay_min=30 delay_max=30";
 
@@ -77,7 +80,7 @@ fn an_event_needs_a_digit_and_a_time_inside_the_windows() {
 
 #[test]
 fn a_wiped_source_stops_the_job_instead_of_counting_events_again() {
-    let case = include_str!("../../cases/streams-wiped-source.json");
+    let case = include_str!("cases/streams-wiped-source.json");
     assert_eq!(told_in_file(case, 6_000, "streams.cannot-restore").1.len(), 1);
     assert!(told_in_file(case, 6_000, "streams.publishes").1.iter().all(|(at, _)| *at < 500));
     let run = play_script("streams", "", "450 wipe s1; 470 restart s1; 6000");

@@ -1,9 +1,17 @@
 //! Tests for the broadcast lab: what each order does and doesn't guarantee, and what a broadcast costs.
 
-use crate::labs::fault_script::{assert_outcome, play_script};
-use crate::labs::leaders::scripted;
-use crate::labs::support::{Played, lab, measured, played, told_in_file};
+use crate::fault_script::{assert_outcome, play_script};
+use crate::replay::scripted;
+use netsplit_test_support::runs::{Played, lab, measured, played, told_in_file};
 use netsplit_kit::experiment::PublishedFigure;
+use crate::every::TestPlan;
+use netsplit_draw::stage::layout::Detail;
+
+pub const PLAN: TestPlan = TestPlan {
+    // The subject needs more than the first part of each card.
+    low_embed_detail: Detail::Full,
+    ..TestPlan::DEFAULT
+};
 
 const QUIET: &str = "rate=0 delay_min=30 delay_max=30";
 
@@ -86,7 +94,7 @@ fn the_experiments_reproduce_the_published_message_counts() {
 
 #[test]
 fn the_total_orders_relay_the_message_of_a_crashed_sender() {
-    let case = include_str!("../../cases/broadcast-sequencer-no-relay.json");
+    let case = include_str!("cases/broadcast-sequencer-no-relay.json");
     let (_, delivered) = told_in_file(case, 10_000, "broadcast.delivers-in-place");
     let at_cat: Vec<_> = delivered.iter().filter(|(_, it)| it[0] == "Cat").map(|(_, it)| &it[1]).collect();
     assert_eq!(at_cat, ["“Lunch?”", "“Sure”"]);

@@ -1,13 +1,16 @@
 //! Tests for the clock synchronisation lab: its scenes, and the error caused by asymmetric delays.
 
-use crate::labs::fault_script::{assert_outcome, play_script};
-use crate::labs::leaders::scripted;
-use crate::labs::support::{Played, lab, measured, play_until, played, told_in_file, world};
+use crate::fault_script::{assert_outcome, play_script};
+use crate::replay::scripted;
+use netsplit_test_support::runs::{Played, lab, measured, play_until, played, told_in_file, world};
 use netsplit_engine::scenario::Scenario;
 use netsplit_catalogue::{link, resolve};
 use netsplit_engine::search::SearchQuestion;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_sim::{MS, Part};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 fn scene(id: &str) -> Played {
     played(lab("clock-sync"), id)

@@ -1,25 +1,36 @@
 //! Tests for Lamport and vector clocks: the worked example, the scenes, random faults and the effect of each
 //! rule.
 
-use crate::labs::fault_script::{assert_outcome, play_script};
-use crate::labs::support::{self, Played, lab, plan, play_on, schedules_hold};
+use crate::fault_script::{assert_outcome, play_script};
+use netsplit_test_support::runs::{self, Played, lab, plan, play_on, schedules_hold};
 use netsplit_sim::{Causality, EventRecord, LogicalClock, MS, Micros, NodeId, Panel, Sim, Value};
 use netsplit_catalogue::resolve;
 use std::collections::BTreeSet;
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 const SECOND: Micros = 1_000 * MS;
 
 fn played(id: &str) -> Played {
-    support::played(lab("clocks"), id)
+    runs::played(lab("clocks"), id)
 }
 
 fn world(settings: &[(&str, i64)], seed: u64) -> Box<dyn Sim> {
-    support::world(lab("clocks"), settings, seed)
+    runs::world(lab("clocks"), settings, seed)
 }
 
 /// Helpers that only the clock tests need.
-impl Played {
+trait ClocksRun {
     /// Looks up an event by name. For example, `B2` is the second event at process B.
+    fn clock_at(&self, name: &str) -> &EventRecord;
+    /// Returns the process's own Lamport and vector clocks at the named event.
+    fn own(&self, name: &str) -> (u32, Vec<u32>);
+    fn table(&self, title: &str) -> Vec<Vec<String>>;
+    fn holds(&self);
+}
+
+impl ClocksRun for Played {
     fn clock_at(&self, name: &str) -> &EventRecord {
         let (process, number) = name.split_at(1);
         let process = NodeId(u16::from(process.as_bytes()[0] - b'A'));
@@ -32,7 +43,6 @@ impl Played {
         found.unwrap_or_else(|| panic!("no event {name}"))
     }
 
-    /// Returns the process's own Lamport and vector clocks at the named event.
     fn own(&self, name: &str) -> (u32, Vec<u32>) {
         let clock = self.clock_at(name).displayed_logical_clock();
         (clock.lamport, clock.vector.to_vec())
@@ -67,7 +77,7 @@ fn clocks_match_the_worked_example() {
 #[test]
 fn the_clocks_of_the_processes_match_those_of_the_simulator() {
     for scene in lab("clocks").about.scenes.iter().filter(|scene| !scene.id.ends_with("-bug")) {
-        let played = support::play(lab("clocks"), scene);
+        let played = runs::play(lab("clocks"), scene);
         for event in played.trace.events.iter() {
             assert_eq!(event.displayed_logical_clock(), &event.clock, "{} at {} µs", scene.id, event.at);
         }
@@ -184,7 +194,7 @@ fn random_schedules_violate_nothing() {
     let length = 5 * SECOND;
     let setup = |seed| {
         let world = world(&settings(seed), seed);
-        let inputs = support::schedule(&plan(lab("clocks"), &*world, length, 40 * MS), seed);
+        let inputs = runs::schedule(&plan(lab("clocks"), &*world, length, 40 * MS), seed);
         (world, inputs)
     };
     schedules_hold(length + SECOND, setup, |_| None);
@@ -196,10 +206,10 @@ fn random_schedules_violate_nothing() {
 fn vector_clocks_capture_exactly_the_happened_before_relation() {
     for seed in 0..20 {
         let mut world = world(&settings(seed), seed);
-        let inputs = support::schedule(&plan(lab("clocks"), &*world, SECOND, 30 * MS), seed);
+        let inputs = runs::schedule(&plan(lab("clocks"), &*world, SECOND, 30 * MS), seed);
         let mut trace = netsplit_sim::Trace::default();
         for (at, input) in &inputs {
-            support::run(&mut *world, *at, &mut trace);
+            runs::run(&mut *world, *at, &mut trace);
             world.apply_input(input, Some(&mut trace)).expect("a schedule's inputs can be");
         }
         let events: Vec<_> = trace.events.iter().collect();
@@ -239,7 +249,7 @@ fn every_property_can_be_violated() {
         (0..20).flat_map(|seed| ["take_max", "merge", "siblings", "hybrid_max"].map(|rule| (seed, rule)))
     {
         let mut world = world(&[(rule, 0)], seed);
-        let inputs = support::schedule(&plan(lab("clocks"), &*world, SECOND, 30 * MS), seed);
+        let inputs = runs::schedule(&plan(lab("clocks"), &*world, SECOND, 30 * MS), seed);
         violated.extend(play_on(&mut *world, &inputs));
     }
     assert_eq!(violated, all);
@@ -251,7 +261,7 @@ fn starting_a_process_does_not_advance_its_clock() {
     let world = world(&[("rate", 0)], 1);
     let mut fork = world.fork();
     let mut trace = netsplit_sim::Trace::default();
-    support::run(&mut *fork, 10 * MS, &mut trace);
+    runs::run(&mut *fork, 10 * MS, &mut trace);
     assert_eq!(trace.events.len(), 3);
     assert!(trace.events.iter().all(|event| event.clock == LogicalClock::new(3)
         && event.displayed_logical_clock() == &LogicalClock::new(3)));

@@ -1,11 +1,14 @@
 //! Tests for the snapshots lab: the paper's example, cuts made by hand, and the number of markers.
 
-use crate::labs::fault_script::{assert_outcome, play_script};
-use crate::labs::leaders::scripted;
-use crate::labs::support::{Played, lab, measured, played, world};
+use crate::fault_script::{assert_outcome, play_script};
+use crate::replay::scripted;
+use netsplit_test_support::runs::{Played, lab, measured, played, world};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::run_command;
 use netsplit_sim::NodeId;
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 const QUIET: &str = "rate=0 every=0 delay_min=30 delay_max=30";
 

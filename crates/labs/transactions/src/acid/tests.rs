@@ -1,14 +1,22 @@
 //! Tests for the single-database lab: its scenes, Berenson's Table 4, and random schedules at every isolation
 //! level.
 
-use crate::labs::commit::{broken, causes};
-use crate::labs::leaders::scripted;
-use crate::labs::support::{Measured, Played, lab, measured, on_all_cores, plan, play_on, played, schedule, schedules, schedules_hold, told_in_file, world};
+use crate::replay::{broken, all_causes};
+use crate::replay::scripted;
+use netsplit_test_support::runs::{Measured, Played, lab, measured, on_all_cores, plan, play_on, played, schedule, schedules, schedules_hold, told_in_file, world};
 use netsplit_kit::experiment::{Kind, Plan, PublishedFigure};
 use netsplit_engine::lab::Lab;
 use netsplit_transactions::acid::Level;
 use netsplit_sim::{MS, Micros, Panel, Sim};
 use std::collections::BTreeSet;
+use crate::every::TestPlan;
+use netsplit_draw::stage::layout::Detail;
+
+pub const PLAN: TestPlan = TestPlan {
+    // The subject needs more than the first part of each card.
+    low_embed_detail: Detail::Full,
+    ..TestPlan::DEFAULT
+};
 
 const SECOND: Micros = 1_000 * MS;
 
@@ -26,7 +34,7 @@ fn the_experiment_fills_table_4_as_it_was_published() {
     let id = "isolation-phenomena";
     let experiment = acid().about.experiments.iter().find(|experiment| experiment.about.id == id);
     let measures = Plan::new(experiment.expect("the lab has it")).measures();
-    for seed in 1..=crate::effort::effort(2, 10) {
+    for seed in 1..=netsplit_test_support::effort::effort(2, 10) {
         let rows = measured(acid(), id, &[("seed", &seed.to_string())]);
         assert_eq!(
             rows.iter().map(|row| &*row.label).collect::<Vec<_>>(),
@@ -154,8 +162,8 @@ fn the_doctors_show_write_skew_at_every_level_that_allows_it() {
 #[test]
 fn a_read_waits_at_read_committed_but_not_with_snapshots() {
     let waits = |file| told_in_file(file, 200, "acid.waits").1.len();
-    assert_eq!(waits(include_str!("../../cases/acid-who-waits-read-committed.json")), 1);
-    assert_eq!(waits(include_str!("../../cases/acid-who-waits-snapshot.json")), 0);
+    assert_eq!(waits(include_str!("cases/acid-who-waits-read-committed.json")), 1);
+    assert_eq!(waits(include_str!("cases/acid-who-waits-snapshot.json")), 0);
 }
 
 /// Returns the rows of the table panel called `name`, as text.
@@ -170,7 +178,7 @@ fn table(world: &dyn Sim, name: &str) -> Vec<Vec<String>> {
 
 #[test]
 fn the_read_only_anomaly_is_reported_and_counted() {
-    let file = include_str!("../../cases/acid-read-only-anomaly.json");
+    let file = include_str!("cases/acid-read-only-anomaly.json");
     let (world, told) = told_in_file(file, 200, "acid.read-only-anomaly");
     assert!(matches!(&told[..], [(101, facts)] if facts[0] == "T3"), "{told:?}");
     let counted: Vec<_> = table(&*world, "Phenomena").into_iter().filter(|row| row[1] != "0").collect();
@@ -309,7 +317,7 @@ fn a_damaged_database_violates_every_property_that_it_contradicts() {
 
 #[test]
 fn an_atomic_addition_is_not_a_second_read() {
-    let case = include_str!("../../cases/acid-read-then-add.json");
+    let case = include_str!("cases/acid-read-then-add.json");
     let count = |case: &str, id| told_in_file(case, 1_000, id).1.len();
     assert_eq!([count(case, "acid.fuzzy-read"), count(case, "acid.lost-update")], [0, 0]);
     assert_eq!(count(&case.replace("c1 add row=alice more=30", "c1 read row=alice"), "acid.fuzzy-read"), 1);
@@ -368,7 +376,7 @@ fn a_non_repeatable_read_counts_although_its_client_crashes() {
 #[test]
 fn lost_updates_and_write_skew_are_blamed_on_the_isolation_level() {
     for id in ["lost-update", "write-skew"] {
-        assert_eq!(causes(&scene(id)), ["setting"], "{id}");
+        assert_eq!(all_causes(&scene(id)), ["setting"], "{id}");
     }
 }
 

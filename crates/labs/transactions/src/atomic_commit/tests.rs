@@ -1,10 +1,21 @@
 //! Two-phase and three-phase commit.
 
-use crate::labs::leaders::scripted;
-use crate::labs::support::{Played, assert_says, lab, log_cells, plan, play_on, played, schedule, schedules_hold, world};
+use crate::replay::scripted;
+use netsplit_test_support::runs::{Played, assert_says, lab, log_cells, plan, play_on, played, schedule, schedules_hold, world};
+use crate::replay::{all_causes, broken};
 use netsplit_engine::lab::Lab;
 use netsplit_kit::script::{delay, kill, restart, run_command};
-use netsplit_sim::{Cause, CommandCall, Input, MS, Micros, NodeId, Operation, Outcome, Part, PropertyStatus, Sim, Trace, When};
+use netsplit_sim::{CommandCall, Input, MS, Micros, NodeId, Operation, Outcome, Part, PropertyStatus, Sim, Trace, When};
+use crate::every::TestPlan;
+use netsplit_draw::stage::layout::Detail;
+
+pub const TWO_PHASE_COMMIT_PLAN: TestPlan = TestPlan::DEFAULT;
+
+pub const THREE_PHASE_COMMIT_PLAN: TestPlan = TestPlan {
+    // The subject needs more than the first part of each card.
+    low_embed_detail: Detail::Full,
+    ..TestPlan::DEFAULT
+};
 
 const AC1: &str = "AC1 Agreement";
 const SECOND: Micros = 1_000 * MS;
@@ -462,22 +473,10 @@ fn tr3_is_told_as_a_conclusion_that_rests_on_an_assumption() {
 const STEADY: &str = "rate=0 delay_min=20 delay_max=20";
 const PAY: &str = "tm transfer from=p1 to=p2 amount=30";
 
-/// Returns the ids of the sentences that name the run's broken assumptions.
-pub fn broken(played: &Played) -> Vec<&'static str> {
-    played.world.broken_assumptions().iter().map(|line| line.id).collect()
-}
-
-/// Returns the kinds of cause that are given for the run's violations.
-pub fn causes(played: &Played) -> Vec<&'static str> {
-    let mut kinds: Vec<_> = played.world.verdicts().iter().flat_map(|it| &it.causes).map(Cause::kind).collect();
-    kinds.dedup();
-    kinds
-}
-
 #[test]
 fn only_three_phase_commit_without_quorums_assumes_that_silence_means_a_crash() {
     let split = played(three(), "split");
-    assert_eq!((broken(&split), causes(&split)), (vec!["commit.partitioned"], vec!["assumption"]));
+    assert_eq!((broken(&split), all_causes(&split)), (vec!["commit.partitioned"], vec!["assumption"]));
     assert!(broken(&played(three(), "pause")).contains(&"assumption.pause"));
     for (lab, scene) in [(three(), "quorum"), (three(), "total-failure"), (two(), "in-doubt")] {
         assert_eq!(broken(&played(lab, scene)), [""; 0], "{scene}");
@@ -491,7 +490,7 @@ fn only_three_phase_commit_without_quorums_assumes_that_silence_means_a_crash() 
 #[test]
 fn a_needless_abort_is_blamed_on_the_short_timeout() {
     let played = scripted("two-phase-commit", &format!("{STEADY} vote_timeout=30"), 1, &[(100, PAY)], 300);
-    assert_eq!((played.violated(), causes(&played)), (vec!["AC3 Abort Justified"], vec!["setting"]));
+    assert_eq!((played.violated(), all_causes(&played)), (vec!["AC3 Abort Justified"], vec!["setting"]));
 }
 
 #[test]

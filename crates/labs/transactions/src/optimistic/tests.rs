@@ -1,12 +1,15 @@
 //! Tests for the optimistic transactions lab: Percolator's Figure 4, the cost of contention, and the scenes.
 
-use crate::labs::commit::broken;
-use crate::labs::leaders;
-use crate::labs::support::{Played, lab, measured, play_on, played, scripted, told_in_file};
+use crate::replay::broken;
+use crate::replay;
+use netsplit_test_support::runs::{Played, lab, measured, play_on, played, scripted, told_in_file};
 use netsplit_kit::experiment::Tally;
 use netsplit_kit::script::{delay, duplicate, kill, run_command};
 use netsplit_sim::{Input, MS, MessageId};
 use netsplit_transactions::optimistic::{BOB, JOE, client_id};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 const QUIET: &[(&str, i64)] = &[("rate", 0), ("delay_min", 10_000), ("delay_max", 10_000), ("lifetime", 100_000)];
 
@@ -110,12 +113,12 @@ fn a_stale_read_without_a_cycle_is_serializable() {
 }
 
 fn quiet(settings: &str, inputs: &[(u64, &str)], until: u64) -> Played {
-    leaders::scripted("optimistic", &format!("rate=0 delay_min=10 delay_max=10 {settings}"), 1, inputs, until)
+    replay::scripted("optimistic", &format!("rate=0 delay_min=10 delay_max=10 {settings}"), 1, inputs, until)
 }
 
 #[test]
 fn a_lost_update_counts_although_its_client_crashed() {
-    let case = include_str!("../../cases/optimistic-crash-hides-lost-update.json");
+    let case = include_str!("cases/optimistic-crash-hides-lost-update.json");
     let (mut world, reads) = told_in_file(case, 1_000, "optimistic.sees");
     assert_eq!(reads[0].1[1], "€13");
     assert_eq!(Vec::from_iter(play_on(&mut *world, &[])), ["No Lost Update", "Serializability"]);

@@ -1,8 +1,11 @@
 //! Tests for the scenes of the saga lab.
 
-use crate::labs::commit::broken;
-use crate::labs::leaders::scripted;
-use crate::labs::support::{Played, lab, played};
+use crate::replay::broken;
+use crate::replay::scripted;
+use netsplit_test_support::runs::{Played, lab, played};
+use crate::every::TestPlan;
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
 fn scene(id: &str) -> Played {
     played(lab("saga"), id)

@@ -1,11 +1,19 @@
 //! Tests for the Spanner lab: the paper's figures for ε and commit wait, and what the scenes show.
 
-use crate::labs::commit::{broken, causes};
-use crate::labs::leaders;
-use crate::labs::support::{Played, lab, measured, play_on, played, scripted, told_in_file};
+use crate::replay::{broken, all_causes};
+use crate::replay;
+use netsplit_test_support::runs::{Played, lab, measured, play_on, played, scripted, told_in_file};
 use netsplit_kit::script::{drift, kill, restart, run_command};
 use netsplit_sim::{Input, NodeId};
 use netsplit_transactions::spanner::{CLIENTS, SHARDS};
+use crate::every::TestPlan;
+use netsplit_draw::stage::layout::Detail;
+
+pub const PLAN: TestPlan = TestPlan {
+    // The subject needs more than the first part of each card.
+    low_embed_detail: Detail::Full,
+    ..TestPlan::DEFAULT
+};
 
 const QUIET: &[(&str, i64)] = &[("rate", 0), ("delay_min", 3_000), ("delay_max", 3_000)];
 
@@ -86,15 +94,15 @@ const EXTERNAL: &str = "External Consistency";
 const ORDER: &str = "Serializable in Timestamp Order";
 
 fn quiet(settings: &str, inputs: &[(u64, &str)], until: u64) -> Played {
-    leaders::scripted("spanner", &format!("rate=0 delay_min=3 delay_max=3 {settings}"), 1, inputs, until)
+    replay::scripted("spanner", &format!("rate=0 delay_min=3 delay_max=3 {settings}"), 1, inputs, until)
 }
 
 #[test]
 fn commits_count_although_their_clients_died_or_their_shards_were_wiped() {
     for (case, violated) in [
-        (include_str!("../../cases/spanner-new-then-old.json"), &[EXTERNAL][..]),
-        (include_str!("../../cases/spanner-two-reads-timestamps.json"), &[]),
-        (include_str!("../../cases/wipe-spanner.json"), &["Durability", EXTERNAL, ORDER]),
+        (include_str!("cases/spanner-new-then-old.json"), &[EXTERNAL][..]),
+        (include_str!("cases/spanner-two-reads-timestamps.json"), &[]),
+        (include_str!("cases/wipe-spanner.json"), &["Durability", EXTERNAL, ORDER]),
     ] {
         let (mut world, reads) = told_in_file(case, 15_000, "spanner.sees");
         assert!(!reads.is_empty());
@@ -133,8 +141,8 @@ fn a_clock_is_named_once_it_is_off_by_more_than_epsilon() {
     assert_eq!(broken(&after("skew c2 offset=-0.9")), [""; 0]);
     assert_eq!(broken(&after("skew c2 offset=-1.1")), ["spanner.beyond-epsilon"]);
     let played = after("skew c2 offset=-50");
-    assert_eq!((played.violated(), causes(&played)), (vec![EXTERNAL], vec!["assumption"]));
+    assert_eq!((played.violated(), all_causes(&played)), (vec![EXTERNAL], vec!["assumption"]));
     assert_eq!(broken(&quiet("", &[(100, "skew s1 offset=50")], 100)), ["spanner.beyond-epsilon"]);
     assert_eq!(broken(&quiet("poll=100", &[(1, "skew tm offset=50")], 200)), ["spanner.beyond-epsilon"]);
-    assert_eq!(causes(&scene("exact-clock-bug")), ["rule"]);
+    assert_eq!(all_causes(&scene("exact-clock-bug")), ["rule"]);
 }

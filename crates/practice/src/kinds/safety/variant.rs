@@ -8,7 +8,7 @@ use netsplit_kit::lab::Aim;
 use netsplit_sim::{Config, NetworkConfig, Param, PropertyDescription, Sim, TimedInput, When};
 use std::rc::Rc;
 
-/// A run for each rule of each lab that violates a property when that rule is off. `tests/native/labs/rules.rs`
+/// A run for each rule of each lab that violates a property when that rule is off. `tests/labs/rules.rs`
 /// finds the runs and keeps this file up to date.
 const COUNTEREXAMPLES: &str = include_str!("counterexamples.txt");
 

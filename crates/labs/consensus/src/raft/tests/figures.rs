@@ -1,12 +1,12 @@
 //! Published numbers about Raft's elections, reproduced by the lab's experiments.
 
-use crate::labs::support::{self, Measured, lab};
+use netsplit_test_support::runs::{self, Measured, lab};
 use netsplit_kit::experiment::{Plan, PublishedFigure, Tally};
 
 /// Runs an experiment that has a single measure. Returns each point's label, published figure and tally.
 fn measured(id: &str, settings: &[(&str, &str)]) -> Vec<(String, Option<PublishedFigure>, Tally)> {
     let only = |mut point: Measured| (point.label, point.published.remove(0), point.tallies.remove(0));
-    support::measured(lab("raft"), id, settings).into_iter().map(only).collect()
+    runs::measured(lab("raft"), id, settings).into_iter().map(only).collect()
 }
 
 /// The rounding error of the published percentages: half a unit of the last digit.
@@ -98,6 +98,6 @@ fn invalid_experiment_settings_are_refused_with_a_reason() {
         (&[("up", "6")], &["5", "6 running servers"]),
         (&[("timeout_max", "200, 400")], &["minimum timeout (300 ms)", "maximum timeout (200 ms)"]),
     ] {
-        support::assert_says(&refusal(settings), why);
+        runs::assert_says(&refusal(settings), why);
     }
 }

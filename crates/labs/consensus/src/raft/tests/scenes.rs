@@ -1,6 +1,6 @@
 //! Tests for the scenes of the Raft lab.
 
-use crate::labs::support::{self, Played, lab, play, run};
+use netsplit_test_support::runs::{self, Played, lab, play, run};
 use netsplit_engine::lab::Lab;
 use netsplit_sim::{LogCell, Panel, Trace};
 use std::collections::BTreeSet;
@@ -10,19 +10,26 @@ fn raft() -> &'static Lab {
 }
 
 fn played(id: &str) -> Played {
-    support::played(raft(), id)
+    runs::played(raft(), id)
 }
 
 /// Helpers that only the Raft scene tests need.
-impl Played {
+trait RaftRun {
     /// Returns the terms of the entries in each server's log.
+    fn logs(&self) -> Vec<Vec<u64>>;
+    /// Returns the values in one server's log.
+    fn values(&self, server: usize) -> Vec<String>;
+    fn terms(&self) -> Vec<u64>;
+    fn all_logs_agree(&self);
+}
+
+impl RaftRun for Played {
     fn logs(&self) -> Vec<Vec<u64>> {
         let panels = self.world.panels();
         let Some(Panel::Grid { rows, .. }) = panels.into_iter().next() else { panic!("no panel of logs") };
         rows.iter().map(|row| row.cells.iter().map(|cell: &LogCell| cell.epoch).collect()).collect()
     }
 
-    /// Returns the values in one server's log.
     fn values(&self, server: usize) -> Vec<String> {
         let panels = self.world.panels();
         let Some(Panel::Grid { rows, .. }) = panels.into_iter().next() else { panic!("no panel of logs") };
@@ -82,7 +89,7 @@ fn a_minority_leaders_uncommitted_entry_is_overwritten_after_healing() {
     assert_eq!(lost.len(), 2, "n1 and n2 give up an entry: {lost:?}");
     assert!(lost.iter().all(|(at, _)| *at > 1_500), "{lost:?}");
     for facts in played.facts("raft.repaired") {
-        support::assert_says(&facts[2], &["x←2", "term 1", "entry 3"]);
+        runs::assert_says(&facts[2], &["x←2", "term 1", "entry 3"]);
     }
     for server in 0..5 {
         assert_ne!(played.values(server)[2], "x←2", "the entry that n1 could not commit is gone everywhere");
@@ -172,7 +179,7 @@ fn slow_heartbeats_cause_needless_elections_and_a_warning() {
     assert!(played.milestones("leader elected") >= 3, "needless elections");
     assert!(played.milestones("leader steps down") >= 2, "of leaders that were alive");
     // The warning mentions both the longest gap between heartbeats and the shortest election timeout.
-    support::assert_says(&played.world.setting_warnings()[0], &["160 ms", "150 ms"]);
+    runs::assert_says(&played.world.setting_warnings()[0], &["160 ms", "150 ms"]);
 }
 
 #[test]

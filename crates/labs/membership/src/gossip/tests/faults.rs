@@ -1,6 +1,6 @@
 //! Checks that every gossip property holds under random faults when all rules are on.
 
-use crate::labs::support::{lab, plan, schedule, schedules_hold, world};
+use netsplit_test_support::runs::{lab, plan, schedule, schedules_hold, world};
 use netsplit_sim::{MS, Micros};
 
 /// The duration of the fault phase. `CALM` is the fault-free period that follows.

@@ -1,6 +1,6 @@
 //! Tests for the lab's scenes.
 
-use crate::labs::support::{Played, lab, played, run, world};
+use netsplit_test_support::runs::{Played, lab, played, run, world};
 use netsplit_kit::script::{heal, kill, restart, run_command};
 use netsplit_sim::{LineChart, NodeId, Panel, RunOutcome, Trace, When};
 

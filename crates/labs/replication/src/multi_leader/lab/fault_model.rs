@@ -4,7 +4,7 @@ use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::MS;
 
 /// Crashes are excluded because, with asynchronous replication, a crash can make acknowledged writes
-/// unavailable. All other properties hold despite crashes, as `tests/native/labs/multi_leader.rs` checks.
+/// unavailable. All other properties hold despite crashes, as the lab's `tests.rs` checks.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["server"],
     tolerated: |_| Faults { crash: false, ..Faults::ALL },

@@ -1,0 +1,122 @@
+//! The checks that every lab goes through. Each becomes a test of each lab, with a name such as
+//! `folders::paxos::stage::the_layout_does_not_shift_during_a_scene`.
+
+use netsplit_draw::stage::layout::Detail;
+
+/// How the common checks treat one lab. Every `tests.rs` has one, called `PLAN`. In a folder with several labs,
+/// its name begins with the lab's id, as in `TWO_PHASE_COMMIT_PLAN`.
+pub struct TestPlan {
+    /// The least detail at which a low embed still shows the lab's subject.
+    pub low_embed_detail: Detail,
+    /// The most events in a run with random settings, usually and in a thorough test.
+    pub events_with_random_settings: (u64, u64),
+}
+
+impl TestPlan {
+    pub const DEFAULT: TestPlan = TestPlan { low_embed_detail: Detail::Compact, events_with_random_settings: (30_000, 200_000) };
+}
+
+/// Declares the common tests of one lab. Those marked `slow` or `shipping` run only in the full tier, so a new
+/// lab can do without a chapter, pictures and translations at first.
+macro_rules! common_tests {
+    ($id:literal) => {
+        tests_from! { scenes, $id:
+            quick every_scene_matches_its_golden_transcript_and_is_the_same_without_a_trace,
+            quick the_lab_shows_a_non_routine_message_within_three_seconds,
+            quick the_lab_opens_on_its_subject,
+            quick a_lab_does_not_pause_at_the_end_of_its_opening_scene,
+            quick every_scene_reaches_its_key_moment_within_ten_seconds,
+            quick every_scene_starts_before_its_fault_runs_long_enough_and_pauses,
+            quick every_challenge_pauses_for_the_reader_and_can_be_won_from_there,
+            quick undo_restores_the_previous_frame,
+            quick trials_depend_on_nothing_but_their_number,
+            quick fault_models_target_only_roles_that_exist,
+        }
+        tests_from! { stage, $id:
+            quick the_layout_does_not_shift_during_a_scene,
+            quick no_text_overlaps_other_text_or_leaves_the_stage,
+            quick the_lab_opens_in_full_detail_at_every_size,
+            quick a_small_lab_shows_vector_clocks_on_its_cards_even_on_a_phone,
+            quick the_lab_keeps_its_figures_and_the_contents_of_its_cards_in_a_phones_embed,
+            quick the_lab_keeps_its_subject_in_a_low_embed,
+            quick every_lesson_keeps_its_figures_and_the_contents_of_its_cards_on_a_phone,
+            quick links_join_only_kinds_of_node_that_exchange_messages,
+            quick the_button_that_heals_a_partition_covers_no_card_on_a_phone,
+            quick an_instant_looks_the_same_whether_it_was_played_or_sought,
+        }
+        tests_from! { disks, $id:
+            quick a_lab_that_tolerates_pauses_is_safe_when_disks_stall,
+            quick the_lab_keeps_running_and_can_be_drawn_whichever_disks_fail,
+        }
+        tests_from! { rules, $id:
+            quick the_search_finds_no_violation_with_all_rules_on,
+        }
+        tests_from! { settings, $id:
+            slow sampled_settings_cause_no_violation_that_the_lab_does_not_announce,
+        }
+        tests_from! { sequences, $id:
+            quick random_sequences_of_user_actions_can_be_undone_and_shared,
+        }
+        tests_from! { challenges, $id:
+            quick the_lab_has_challenges_sorted_by_par,
+            quick each_solution_reaches_the_goal_and_needs_all_its_actions,
+        }
+        tests_from! { outside, $id:
+            slow on_hostile_runs_the_checks_agree_with_an_outside_judge_and_every_violation_has_a_cause,
+            slow within_the_fault_model_the_lab_is_not_accused_although_clients_die,
+        }
+        tests_from! { lessons, $id:
+            quick every_lesson_matches_its_golden_transcript,
+            quick every_lesson_is_in_the_table_of_contents,
+            quick every_lesson_passes_the_lesson_checker,
+            slow every_handout_has_all_steps_questions_and_answers_of_its_lesson,
+            quick lessons_show_text_before_playing_and_new_text_at_least_every_5_seconds,
+            quick every_lesson_has_its_terms_and_a_summary_in_every_language,
+            shipping translated_lessons_have_the_same_steps_and_states_as_the_english_ones,
+        }
+        tests_from! { languages, $id:
+            shipping every_scene_runs_the_same_in_every_language_with_no_common_english_words,
+        }
+        tests_from! { vocabulary, $id:
+            quick the_lab_uses_the_standard_terms_of_its_topic,
+            shipping the_labs_terms_and_papers_are_listed,
+        }
+        tests_from! { chapters, $id:
+            shipping the_chapter_has_the_agreed_length_and_sections,
+            shipping every_link_within_netsplit_leads_to_a_chapter_or_a_page,
+        }
+        tests_from! { pictures, $id:
+            shipping the_stills_of_the_chapter_are_up_to_date,
+            shipping the_embed_placeholders_are_up_to_date,
+            shipping the_page_placeholders_are_up_to_date,
+            shipping the_thumbnail_is_up_to_date,
+        }
+    };
+}
+
+macro_rules! tests_from {
+    ($module:ident, $id:literal: $($tier:ident $check:ident,)+) => {
+        mod $module {
+            $(in_tier! { $tier
+                #[test]
+                fn $check() {
+                    crate::$module::$check(netsplit_test_support::runs::lab($id));
+                }
+            })+
+        }
+    };
+}
+
+macro_rules! in_tier {
+    (quick $test:item) => {
+        $test
+    };
+    (slow $test:item) => {
+        #[ignore = "slow: `cargo xtask test --full` runs it"]
+        $test
+    };
+    (shipping $test:item) => {
+        #[ignore = "only needed to ship a lab: `cargo xtask test --full` runs it"]
+        $test
+    };
+}

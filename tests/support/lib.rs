@@ -1,0 +1,7 @@
+//! The helpers that `tests/labs` and `tests/native` share.
+
+pub mod effort;
+pub mod golden_files;
+pub mod runs;
+pub mod strings;
+pub mod wordless;
