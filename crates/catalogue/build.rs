@@ -3,10 +3,10 @@
 
 use netsplit_lab_folders::{LESSON_ORDER, LessonFile, REGISTRY, root};
 use netsplit_lesson_format::{Heading, Lesson};
-use std::{env, fs};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
+use std::{env, fs};
 
 /// The folder of message catalogues, such as `de.po`.
 const LANGUAGES: &str = "../../static/languages";
@@ -65,7 +65,8 @@ fn lessons(files: &[LessonFile], code: &str, path: impl Fn(&LessonFile) -> Optio
 
 /// The compiled table of contents. A lesson without a translation appears in English.
 fn headings(files: &[LessonFile], translation: impl Fn(&LessonFile) -> Option<PathBuf>) -> Vec<u8> {
-    let heading = |file: &LessonFile| Heading::of(&file.id, &lesson(translation(file).as_ref().unwrap_or(&file.path)));
+    let heading =
+        |file: &LessonFile| Heading::of(&file.id, &lesson(translation(file).as_ref().unwrap_or(&file.path)));
     compiled(&files.iter().map(heading).collect::<Vec<_>>())
 }
 

@@ -1,7 +1,7 @@
 //! Tests that each scenario of the alternating bit protocol shows what its description says.
 
-use netsplit_test_support::runs::{Played, lab, played};
 use crate::every::TestPlan;
+use netsplit_test_support::runs::{Played, lab, played};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 

@@ -1,7 +1,7 @@
 //! Tests that every challenge can be solved exactly at par, and that no step of a solution can be left out.
 
-use netsplit_catalogue::{file, link, resolve, route};
 use netsplit_catalogue::labs::find;
+use netsplit_catalogue::{file, link, resolve, route};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::player::{Player, StopReason};
 use netsplit_engine::scenario::{Goal, Scenario, preset};
@@ -263,6 +263,7 @@ fn the_list_of_pars_is_up_to_date() {
         lab.about.challenges.iter().map(line).collect::<String>()
     };
     let pars: String = netsplit_catalogue::labs::all().into_iter().map(lines).collect();
-    let differs = netsplit_test_support::golden_files::difference("crates/catalogue/src/labs/pars.txt", &pars);
+    let differs =
+        netsplit_test_support::golden_files::difference("crates/catalogue/src/labs/pars.txt", &pars);
     netsplit_test_support::golden_files::assert_unchanged(differs.as_slice());
 }

@@ -9,7 +9,8 @@ use netsplit_lesson_format::{Chapter, Element, Inline, read_chapter};
 pub fn chapter_of(lab: &Lab) -> Chapter {
     let file = folder_of(lab.about.id).chapter();
     let path = file.display();
-    let text = std::fs::read_to_string(&file).unwrap_or_else(|why| panic!("every lab needs a chapter: {path}: {why}"));
+    let text = std::fs::read_to_string(&file)
+        .unwrap_or_else(|why| panic!("every lab needs a chapter: {path}: {why}"));
     read_chapter(&text).unwrap_or_else(|problems| panic!("{path}: {problems:?}"))
 }
 
@@ -46,4 +47,3 @@ pub fn every_link_within_netsplit_leads_to_a_chapter_or_a_page(lab: &'static Lab
         assert!(works, "{}: {target}", chapter.lab);
     }
 }
-

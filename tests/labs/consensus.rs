@@ -1,8 +1,8 @@
 //! What all consensus labs must say about lost data and broken assumptions.
 
-use netsplit_test_support::runs::{Played, assert_says, lab, played, scripted, told_in_file};
 use netsplit_kit::script::{cut, drift, kill, restart, run_command};
 use netsplit_sim::{Cause, Input, MS, NodeId, PropertyStatus, Sim, Verdict};
+use netsplit_test_support::runs::{Played, assert_says, lab, played, scripted, told_in_file};
 use std::ops::Range;
 
 /// The labs with a replicated log, and how many servers they have. The first client comes after the servers.
@@ -195,20 +195,28 @@ fn proof_of_work_needs_an_honest_majority_and_a_connected_network() {
 
 #[test]
 fn zab_says_that_the_write_is_lost_when_all_servers_are_wiped() {
-    let (world, lost) = told_in_file(include_str!("../../crates/labs/consensus/src/zab/cases/wipe-zab.json"), 15_000, "committed.lost");
+    let (world, lost) = told_in_file(
+        include_str!("../../crates/labs/consensus/src/zab/cases/wipe-zab.json"),
+        15_000,
+        "committed.lost",
+    );
     assert_eq!((lost_at_ms(&*world), lost.len(), &*lost[0].1[0]), (Some(3_000), 1, "x←1"));
 }
 
 #[test]
 fn proof_of_work_says_that_the_payment_is_gone_when_all_nodes_are_wiped() {
-    let (world, lost) =
-        told_in_file(include_str!("../../crates/labs/consensus/src/proof_of_work/cases/wipe-proof-of-work.json"), 15_000, "proof-of-work.lost");
+    let (world, lost) = told_in_file(
+        include_str!("../../crates/labs/consensus/src/proof_of_work/cases/wipe-proof-of-work.json"),
+        15_000,
+        "proof-of-work.lost",
+    );
     assert_eq!((lost_at_ms(&*world), lost.len(), &*lost[0].1[1]), (Some(3_000), 1, "m2"));
 }
 
 #[test]
 fn a_paxos_promise_can_safely_report_its_own_number() {
-    let case = include_str!("../../crates/labs/consensus/src/paxos/cases/paxos-promise-reports-own-number.json");
+    let case =
+        include_str!("../../crates/labs/consensus/src/paxos/cases/paxos-promise-reports-own-number.json");
     let (world, promises) = told_in_file(case, 300, "paxos.promises-and-tells");
     assert_eq!(promises[0].1, ["a3", "1", "debit 500", "1"]);
     assert_eq!((world.violation_count(), world.broken_assumptions().len()), (0, 0));

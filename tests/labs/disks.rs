@@ -123,7 +123,15 @@ fn gfs_restores_the_replicas_of_a_wiped_chunkserver() {
     let dfs = lab("dfs");
     on_all_cores(effort(24, 500), |seed| {
         let (mut world, model) = (world(dfs, &[], seed), &dfs.about.fault_model);
-        let calm = Faults { crash: false, pause: false, cut: false, network: false, offset: 0, drift: 0, ..Faults::ALL };
+        let calm = Faults {
+            crash: false,
+            pause: false,
+            cut: false,
+            network: false,
+            offset: 0,
+            drift: 0,
+            ..Faults::ALL
+        };
         let plan = Plan::of(&*world, &["chunk server"], calm, model.length, model.gap);
         let server = plan.struck[seed as usize % plan.struck.len()];
         let mut inputs = Plan { command: model.command, ..plan }.draw(&mut RandomStream::new(seed, N1));

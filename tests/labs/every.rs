@@ -13,7 +13,8 @@ pub struct TestPlan {
 }
 
 impl TestPlan {
-    pub const DEFAULT: TestPlan = TestPlan { low_embed_detail: Detail::Compact, events_with_random_settings: (30_000, 200_000) };
+    pub const DEFAULT: TestPlan =
+        TestPlan { low_embed_detail: Detail::Compact, events_with_random_settings: (30_000, 200_000) };
 }
 
 /// Declares the common tests of one lab. Those marked `slow` or `shipping` run only in the full tier, so a new

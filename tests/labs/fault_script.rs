@@ -17,6 +17,10 @@ pub fn assert_outcome(run: &Played, violated: &[&str], broken_assumptions: &[&st
     let broken: Vec<_> = run.world.broken_assumptions().iter().map(|line| line.id).collect();
     assert_eq!((&run.violated()[..], &broken[..]), (violated, broken_assumptions));
     for verdict in run.world.verdicts() {
-        assert_eq!(violated.contains(&verdict.property.label.id()), !verdict.causes.is_empty(), "{verdict:?}");
+        assert_eq!(
+            violated.contains(&verdict.property.label.id()),
+            !verdict.causes.is_empty(),
+            "{verdict:?}"
+        );
     }
 }

@@ -5,7 +5,7 @@ use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::transcript;
 use netsplit_kit::lab::Scene;
 use netsplit_sim::{Frame, InspectorField};
-use netsplit_test_support::runs::{Played, self};
+use netsplit_test_support::runs::{self, Played};
 
 /// Common English words that shouldn't appear in translated text.
 const ENGLISH: &[&str] = &[

@@ -1,11 +1,11 @@
 //! Regression tests for Raft, Multi-Paxos and Zab, and tests of their shared Liveness property.
 
-use netsplit_test_support::runs::{Played, lab};
 use crate::replay::{case_text, replay_until, scripted};
 use netsplit_catalogue::file;
 use netsplit_engine::player::{Player, Setup};
 use netsplit_engine::scenario::{Scenario, preset};
 use netsplit_sim::PropertyStatus;
+use netsplit_test_support::runs::{Played, lab};
 
 fn case(name: &str) -> Scenario {
     file::read(&case_text(name)).expect("the case can be read")

@@ -67,10 +67,7 @@ pub fn every_lesson_matches_its_golden_transcript(lab: &'static Lab) {
         let written = transcript::print(blanked(lesson), player);
         assert!(!written.contains("STUCK"), "{id}:\n{written}");
         let lines: Vec<&str> = written.lines().map(str::trim_end).collect();
-        differ.extend(golden_files::difference(
-            golden_path(lab, id),
-            &(lines.join("\n") + "\n"),
-        ));
+        differ.extend(golden_files::difference(golden_path(lab, id), &(lines.join("\n") + "\n")));
     }
     golden_files::assert_unchanged(&differ);
 }

@@ -1,8 +1,8 @@
 //! Checks the pictures in `static/generated`, all of which the page ships. `cargo xtask pictures` redraws them.
 
 use crate::chapters::chapter_of;
+use netsplit_catalogue::route::{self, Route};
 use netsplit_catalogue::{file, resolve};
-use netsplit_catalogue::route::{Route, self};
 use netsplit_draw::export::{FigureContent, FigureOptions, still, svg};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::player::Player;

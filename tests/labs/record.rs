@@ -1,9 +1,12 @@
 //! Formats a run for a golden file: the inputs and their effects. Story lines appear as IDs rather than text.
 
-use netsplit_test_support::wordless::WORDS;
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::text::InputFormat;
-use netsplit_sim::{DeliveryStatus, EventKind, EventRecord, MessageRecord, MessageRole, StoryLine, StoryRecord, Trace, Value, Verdict};
+use netsplit_sim::{
+    DeliveryStatus, EventKind, EventRecord, MessageRecord, MessageRole, StoryLine, StoryRecord, Trace, Value,
+    Verdict,
+};
+use netsplit_test_support::wordless::WORDS;
 use std::collections::BTreeMap;
 use std::fmt::Write;
 

@@ -4,15 +4,16 @@ use netsplit_catalogue::file;
 use netsplit_engine::scenario::Scenario;
 use netsplit_lab_folders::LabFolder;
 use netsplit_sim::{Cause, MS, Trace, Verdict, When};
-use serde_json::{Map, Value, json};
 use netsplit_test_support::runs::{Played, lab};
+use serde_json::{Map, Value, json};
 
 /// Plays a run such as `typed("rpc rate=0", "100 ann pay; 300 wipe payment", 400)`. Times are in ms.
 pub fn typed(setup: &str, inputs: &str, until_ms: u64) -> Played {
     let settings = setup.split(' ').filter_map(|word| word.split_once('='));
     let config: Map<_, _> = settings.map(|(key, value)| (key.to_owned(), json!(value))).collect();
     let input = |(at, what): (&str, &str)| json!({"at_ms": at.parse::<u64>().expect("a time"), "do": what});
-    let inputs: Vec<_> = inputs.split(';').filter_map(|text| text.trim().split_once(' ')).map(input).collect();
+    let inputs: Vec<_> =
+        inputs.split(';').filter_map(|text| text.trim().split_once(' ')).map(input).collect();
     let (lab, show) = (setup.split(' ').next(), json!({"at_ms": until_ms}));
     let file = json!({"version": 1, "lab": lab, "seed": 1, "config": config, "inputs": inputs, "show": show});
     replay_file(&file.to_string())
@@ -70,7 +71,8 @@ pub fn scripted(lab: &str, settings: &str, seed: u64, inputs: &[(u64, &str)], un
 
 /// Returns the kinds of cause that are given for the run's violations.
 pub fn all_causes(played: &Played) -> Vec<&'static str> {
-    let mut kinds: Vec<_> = played.world.verdicts().iter().flat_map(|it| &it.causes).map(Cause::kind).collect();
+    let mut kinds: Vec<_> =
+        played.world.verdicts().iter().flat_map(|it| &it.causes).map(Cause::kind).collect();
     kinds.dedup();
     kinds
 }

@@ -11,8 +11,8 @@ use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::search::{Failure, Search, SearchQuestion, Shard, Shrinker};
 use netsplit_sim::PropertyStatus;
-use netsplit_test_support::golden_files;
 use netsplit_test_support::effort::{effort, first_seed};
+use netsplit_test_support::golden_files;
 use netsplit_test_support::runs::{on_all_cores, schedules_or};
 use std::collections::BTreeMap;
 use std::sync::Mutex;
@@ -26,8 +26,7 @@ const FOUND: &str = "crates/practice/src/kinds/safety/counterexamples.txt";
 fn search(lab: &Lab, off: Option<&str>, seed: u64) -> Search {
     let settings = off.map(|rule| (rule.to_owned(), 0)).into_iter().collect();
     let scenario = Scenario { lab: lab.about.id.to_owned(), settings, seed: 1, ..Scenario::default() };
-    let question =
-        SearchQuestion { run: link::encode(&scenario), from_shown: false, any_fault: false, seed };
+    let question = SearchQuestion { run: link::encode(&scenario), from_shown: false, any_fault: false, seed };
     resolve::search(&question).expect("a question that can be asked")
 }
 
@@ -106,7 +105,9 @@ const SHARDS: u64 = 4;
 pub fn the_search_finds_no_violation_with_all_rules_on(lab: &'static Lab) {
     on_all_cores(SHARDS, |index| {
         let search = search(lab, None, first_seed());
-        let mut attempts = Shard { index, of: SHARDS }.schedules(0..schedules_or(effort(150, 20_000))).map(|run| search.attempt(run));
+        let mut attempts = Shard { index, of: SHARDS }
+            .schedules(0..schedules_or(effort(150, 20_000)))
+            .map(|run| search.attempt(run));
         let wrong = attempts.find(|attempt| attempt.failure.is_some() || attempt.stuck);
         assert!(wrong.is_none(), "{}: {wrong:?}", lab.about.id);
     });

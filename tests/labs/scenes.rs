@@ -1,5 +1,6 @@
 //! Checks a lab's scenes, its opening and how the player treats them.
 
+use super::record::record;
 use netsplit_catalogue::{resolve, route};
 use netsplit_engine::controls::{AdvanceOutcome, Msg, Notice, Playback};
 use netsplit_engine::lab::Lab;
@@ -12,7 +13,6 @@ use netsplit_sim::{Input, MS, Micros, NodeId, PropertyStatus, RunOutcome, When};
 use netsplit_test_support::golden_files;
 use netsplit_test_support::runs::{Played, play, world};
 use netsplit_test_support::wordless::speak_without_words;
-use super::record::record;
 
 pub fn every_scene_matches_its_golden_transcript_and_is_the_same_without_a_trace(lab: &'static Lab) {
     speak_without_words();
@@ -21,8 +21,7 @@ pub fn every_scene_matches_its_golden_transcript_and_is_the_same_without_a_trace
         let played = play(lab, scene);
         assert_tracing_and_forking_change_nothing(lab, &played);
         let text = record(lab, &played.trace, played.world.node_names(), &played.world.verdicts());
-        differ
-            .extend(golden_files::difference(folder_of(lab.about.id).transcript(scene.id), &text));
+        differ.extend(golden_files::difference(folder_of(lab.about.id).transcript(scene.id), &text));
     }
     golden_files::assert_unchanged(&differ);
 }
@@ -116,17 +115,13 @@ pub fn every_scene_reaches_its_key_moment_within_ten_seconds(lab: &'static Lab) 
         let first = player.story_line_count_at_playhead();
         let come = |player: &Player| match scene.point {
             Aim::Reach(name) => {
-                let told = player
-                    .trace()
-                    .story
-                    .iter_from(first)
-                    .take(player.story_line_count_at_playhead() - first);
+                let told =
+                    player.trace().story.iter_from(first).take(player.story_line_count_at_playhead() - first);
                 told.map(|told| &told.line).any(|line| line.has_id_or_milestone(name))
             }
             Aim::Violate(name) => {
                 let verdicts = player.world().verdicts();
-                let violated =
-                    verdicts.iter().filter(|verdict| verdict.standing == PropertyStatus::Violated);
+                let violated = verdicts.iter().filter(|verdict| verdict.standing == PropertyStatus::Violated);
                 violated.map(|verdict| verdict.property.label.id()).any(|property| property == name)
             }
         };
@@ -160,8 +155,7 @@ pub fn every_scene_starts_before_its_fault_runs_long_enough_and_pauses(lab: &'st
     for scene in lab.about.scenes {
         let scenario = preset::from_scene(lab, scene.id).expect("it is the lab's");
         let mut playback = resolve::playback(&scenario).expect("a scene can be opened");
-        let is_fault =
-            |input: &Input| matches!(input, Input::Crash(_) | Input::Pause(_) | Input::Cut { .. });
+        let is_fault = |input: &Input| matches!(input, Input::Crash(_) | Input::Pause(_) | Input::Cut { .. });
         let fault = (scene.script)().into_iter().find(|(at, input)| *at > 0 && is_fault(input));
         let mut calm = 0.0;
         let seconds = watch_to_a_pause(&mut playback, |player, seconds| {
@@ -175,17 +169,13 @@ pub fn every_scene_starts_before_its_fault_runs_long_enough_and_pauses(lab: &'st
         let ended = playback.notice == Some(Notice::SceneEnd)
             && playback.player().current_instant().at == scene.until;
         if !ended || seconds < 0.8 * SCENE_SECONDS {
-            wrong.push(format!(
-                "{} {}: {:?} after {seconds:.1} s",
-                lab.about.id, scene.id, playback.notice
-            ));
+            wrong.push(format!("{} {}: {:?} after {seconds:.1} s", lab.about.id, scene.id, playback.notice));
         }
         playback.handle_msg(Side::Left, Msg::TogglePlay);
         playback.advance_by_real_seconds(0.1, || 0.0);
         playback.refresh_after_change();
         assert!(
-            playback.player().current_instant().at > scene.until
-                && playback.notice != Some(Notice::SceneEnd)
+            playback.player().current_instant().at > scene.until && playback.notice != Some(Notice::SceneEnd)
         );
     }
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
@@ -207,7 +197,10 @@ pub fn every_challenge_pauses_for_the_reader_and_can_be_won_from_there(lab: &'st
             is_violation_shown |= matches!(playback.notice, Some(Notice::Violation { .. }));
         }
         let says_to_play = playback.notice == Some(Notice::ReadersTurn);
-        assert_eq!(says_to_play, !is_violation_shown, "{name}: only a violation replaces the hint to press Play");
+        assert_eq!(
+            says_to_play, !is_violation_shown,
+            "{name}: only a violation replaces the hint to press Play"
+        );
         playback.handle_msg(Side::Left, Msg::Pace(SpeedMode::Fixed(0.0)));
         for _ in 0..30 {
             // A violation of another property pauses playback, so resume it.

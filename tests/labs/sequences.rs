@@ -3,13 +3,13 @@
 //!
 //! `NETSPLIT_SEQUENCES` sets the number of sequences per lab.
 
+use netsplit_catalogue::route::{self, Route};
 use netsplit_catalogue::{file, link, resolve};
-use netsplit_catalogue::route::{Route, self};
 use netsplit_engine::controls::{Msg, Notice, Playback};
 use netsplit_engine::lab::{Lab, Settings};
 use netsplit_engine::player::{Player, Setup, Side, SpeedMode};
-use netsplit_engine::scenario::{Scenario, preset};
 use netsplit_engine::scenario::pair::{counterpart, from_start};
+use netsplit_engine::scenario::{Scenario, preset};
 use netsplit_engine::search::SearchQuestion;
 use netsplit_engine::search::schedule::Plan;
 use netsplit_kit::lab::Faults;
@@ -378,13 +378,15 @@ fn try_sequence(lab: &'static Lab, steps: &[Step]) -> Outcome {
 pub fn random_sequences_of_user_actions_can_be_undone_and_shared(lab: &'static Lab) {
     let cases = std::env::var("NETSPLIT_SEQUENCES").ok();
     let cases = cases.map_or(16, |text| text.parse().expect("NETSPLIT_SEQUENCES is a number"));
-    let number = netsplit_catalogue::labs::all().iter().position(|other| other.about.id == lab.about.id).expect("it is listed");
-        let (failure_persistence, max_shrink_iters) = (None, 4_000);
-        let config =
-            ProptestConfig { cases, failure_persistence, max_shrink_iters, ..ProptestConfig::default() };
-        // A fixed seed gives the same sequences on every machine.
-        let rng = TestRng::from_seed(RngAlgorithm::ChaCha, &[number as u8; 32]);
-        let steps = prop::collection::vec(step(), 1..30);
-        let tried = TestRunner::new_with_rng(config, rng).run(&steps, |steps| try_sequence(lab, &steps));
+    let number = netsplit_catalogue::labs::all()
+        .iter()
+        .position(|other| other.about.id == lab.about.id)
+        .expect("it is listed");
+    let (failure_persistence, max_shrink_iters) = (None, 4_000);
+    let config = ProptestConfig { cases, failure_persistence, max_shrink_iters, ..ProptestConfig::default() };
+    // A fixed seed gives the same sequences on every machine.
+    let rng = TestRng::from_seed(RngAlgorithm::ChaCha, &[number as u8; 32]);
+    let steps = prop::collection::vec(step(), 1..30);
+    let tried = TestRunner::new_with_rng(config, rng).run(&steps, |steps| try_sequence(lab, &steps));
     tried.unwrap_or_else(|failure| panic!("{failure}"));
 }

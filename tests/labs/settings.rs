@@ -7,17 +7,20 @@
 
 use crate::plan_of;
 use netsplit_catalogue::link;
-use netsplit_checkers::sequential;
 use netsplit_checkers::clients::judge_operations;
 use netsplit_checkers::history::History;
 use netsplit_checkers::linearizability::Judged;
-use netsplit_checkers::sessions::{Guarantee, GuaranteeVerdict, self};
+use netsplit_checkers::sequential;
+use netsplit_checkers::sessions::{self, Guarantee, GuaranteeVerdict};
 use netsplit_engine::lab::{Lab, Settings};
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::search::schedule::Plan;
 use netsplit_kit::lab::Faults;
 use netsplit_kit::script::{cut, heal, set};
-use netsplit_sim::{Input, Micros, NodeId, Param, PropertyKind, PropertyStatus, RandomStream, RunOutcome, Sim, TimedInput, When};
+use netsplit_sim::{
+    Input, Micros, NodeId, Param, PropertyKind, PropertyStatus, RandomStream, RunOutcome, Sim, TimedInput,
+    When,
+};
 use netsplit_test_support::effort::effort;
 use netsplit_test_support::runs::{assert_says, lab, on_all_cores, scripted, world};
 use std::collections::BTreeMap;
@@ -178,9 +181,10 @@ impl Trial<'_> {
         if let Some(why) = world.stuck_explanation().filter(|why| !is_at_limit(why)) {
             return Some(("stuck".to_owned(), why));
         }
-        let verdict = world.verdicts().into_iter().find(|verdict| {
-            verdict.standing == PropertyStatus::Violated && verdict.causes.is_empty()
-        })?;
+        let verdict = world
+            .verdicts()
+            .into_iter()
+            .find(|verdict| verdict.standing == PropertyStatus::Violated && verdict.causes.is_empty())?;
         let line = verdict.violation.map(|violation| violation.line).or(verdict.awaited);
         let text = line.map(|line| line.plain_text(world.node_names())).unwrap_or_default();
         Some((verdict.property.label.id().to_owned(), text))

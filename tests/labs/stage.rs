@@ -28,7 +28,11 @@ const LOW_EMBEDS: [(f64, f64); 2] = [(618.0, 310.0), (718.0, 310.0)];
 const PHONE_LESSON: (f64, f64) = (390.0, 496.0);
 
 fn request(player: &Player, size: (f64, f64), light: &Highlights) -> LayoutRequest {
-    LayoutRequest::new(&staged(player, light), Viewport { size, insets: (8.0, 8.0), big: false }, &light.hidden)
+    LayoutRequest::new(
+        &staged(player, light),
+        Viewport { size, insets: (8.0, 8.0), big: false },
+        &light.hidden,
+    )
 }
 
 fn layout(player: &Player, size: (f64, f64)) -> Layout {
@@ -38,7 +42,11 @@ fn layout(player: &Player, size: (f64, f64)) -> Layout {
 fn draw(player: &Player, layout: &Layout, light: &Highlights) -> (Drawing, Cuts) {
     let picture = staged(player, light);
     let cuts = Cuts::new(&CutsRequest::new(player, &picture), layout, None);
-    (Stage { player, picture: &picture, layout, cuts: &cuts, light, attention: Attention::default() }.draw(), cuts)
+    (
+        Stage { player, picture: &picture, layout, cuts: &cuts, light, attention: Attention::default() }
+            .draw(),
+        cuts,
+    )
 }
 
 /// Returns all text on the stage, with its bounds.
@@ -46,8 +54,13 @@ fn texts((drawing, cuts): &(Drawing, Cuts)) -> Vec<(String, Rect)> {
     let of = |shapes: &Shapes, by: Point| -> Vec<_> {
         shapes.texts().iter().map(|text| (text.text.clone(), text.bounds().moved(by))).collect()
     };
-    let loose = [&drawing.backdrop, &drawing.messages, &cuts.shapes].map(|shapes| of(shapes, Point::default()));
-    let cards = drawing.cards.iter().flatten().flat_map(|card| [&card.ground, &card.contents].map(|shapes| of(shapes, card.body.at)));
+    let loose =
+        [&drawing.backdrop, &drawing.messages, &cuts.shapes].map(|shapes| of(shapes, Point::default()));
+    let cards = drawing
+        .cards
+        .iter()
+        .flatten()
+        .flat_map(|card| [&card.ground, &card.contents].map(|shapes| of(shapes, card.body.at)));
     loose.into_iter().chain(cards).flatten().collect()
 }
 
@@ -64,7 +77,8 @@ fn drawn_scenes(lab: &'static Lab) -> impl Iterator<Item = (&'static Scene, Play
 
 fn raft(settings: &[(&str, i64)]) -> Player {
     let settings = settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
-    let mut player = Player::new(Setup::new(labs::find("raft").expect("a lab"), settings, 42)).expect("valid");
+    let mut player =
+        Player::new(Setup::new(labs::find("raft").expect("a lab"), settings, 42)).expect("valid");
     player.seek_time(500 * MS);
     player
 }
@@ -114,9 +128,9 @@ pub fn the_lab_opens_in_full_detail_at_every_size(lab: &'static Lab) {
 
 pub fn a_small_lab_shows_vector_clocks_on_its_cards_even_on_a_phone(lab: &'static Lab) {
     let light = Highlights { vector_clocks: true, ..Highlights::default() };
-        let (player, _) = resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid");
-        // The key to the colours and a warning take some of the stage's height.
-        let detail = request(&player, (390.0, 445.0), &light).arrange().detail;
+    let (player, _) = resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid");
+    // The key to the colours and a warning take some of the stage's height.
+    let detail = request(&player, (390.0, 445.0), &light).arrange().detail;
     assert!(player.node_names().len() > 7 || detail <= Detail::Clock, "{detail:?}");
 }
 
@@ -177,16 +191,24 @@ fn cards_lose_detail_as_they_multiply_but_never_overlap() {
         let mut detail = Detail::Full;
         for servers in [1, 2, 3, 5, 7, 9, 15, 31] {
             let layout = layout(&raft(&[("servers", servers)]), size);
-            assert!(layout.scale >= 1.0 && layout.detail >= detail, "{servers} on {size:?}: {:?}", layout.detail);
+            assert!(
+                layout.scale >= 1.0 && layout.detail >= detail,
+                "{servers} on {size:?}: {:?}",
+                layout.detail
+            );
             detail = layout.detail;
             for (nth, spot) in layout.spots.iter().enumerate() {
                 let room = spot.room.inflated(-0.1);
                 assert!(room.inside(layout.size), "{servers} on {size:?}: {spot:?}");
                 // Dots are round, so the corners of their boxes can overlap.
                 let is_apart = |other: &Rect| {
-                    !room.overlaps(other) || detail == Detail::Dot && (room.middle() - other.middle()).length() >= room.width
+                    !room.overlaps(other)
+                        || detail == Detail::Dot && (room.middle() - other.middle()).length() >= room.width
                 };
-                assert!(layout.spots[..nth].iter().all(|other| is_apart(&other.room)), "{servers} on {size:?}");
+                assert!(
+                    layout.spots[..nth].iter().all(|other| is_apart(&other.room)),
+                    "{servers} on {size:?}"
+                );
             }
         }
         assert!(detail >= Detail::Header, "{size:?}");
@@ -198,7 +220,14 @@ fn a_selected_node_shows_its_whole_card_even_in_a_crowd() {
     let (player, light) = (raft(&[("servers", 31)]), Highlights::default());
     let (picture, layout) = (staged(&player, &light), layout(&player, SIZES[2]));
     let attention = Attention { node: Some(NodeId(8)), ..Attention::default() };
-    let stage = Stage { player: &player, picture: &picture, layout: &layout, cuts: &Cuts::default(), light: &light, attention };
+    let stage = Stage {
+        player: &player,
+        picture: &picture,
+        layout: &layout,
+        cuts: &Cuts::default(),
+        light: &light,
+        attention,
+    };
     let card = stage.draw().close_up.expect("a close-up");
     assert!(layout.detail >= Detail::Header);
     assert!(card.log.is_some() && card.body.inside(layout.size));
@@ -243,7 +272,9 @@ fn a_staircase_numbers_the_steps_of_an_election_and_clears_them_for_the_announce
     for size in SIZES {
         let labels = |scene, ms| -> Vec<String> {
             let texts = words("elections", scene, ms, size).into_iter().map(|(text, _)| text);
-            texts.filter(|text| ["ELECTION", "OK", "COORDINATOR"].iter().any(|kind| text.contains(kind))).collect()
+            texts
+                .filter(|text| ["ELECTION", "OK", "COORDINATOR"].iter().any(|kind| text.contains(kind)))
+                .collect()
         };
         assert_eq!(labels("next-in-line", 70), ["1. ELECTION", "2. OK", "3. ELECTION"], "on {size:?}");
         assert_eq!(labels("next-in-line", 115), ["COORDINATOR"], "on {size:?}");
@@ -274,7 +305,10 @@ fn a_lock_names_its_primary_in_full_in_an_embed() {
     let scene = labs::find("optimistic").expect("a lab").about.scenes.first().expect("a scene");
     for size in LOW_EMBEDS.into_iter().chain([PHONE_EMBED]) {
         let mut times = (0..scene.until / MS).step_by(10);
-        assert!(times.any(|ms| count(&words("optimistic", scene.id, ms, size), "primary @ Bob") == 1), "on {size:?}");
+        assert!(
+            times.any(|ms| count(&words("optimistic", scene.id, ms, size), "primary @ Bob") == 1),
+            "on {size:?}"
+        );
     }
 }
 
@@ -282,9 +316,14 @@ fn a_lock_names_its_primary_in_full_in_an_embed() {
 fn a_held_back_post_stands_below_the_receivers_vector_and_says_what_it_waits_for() {
     for size in SIZES.into_iter().chain([PHONE_EMBED]) {
         let words = words("broadcast", "answer-waits", 100, size);
-        let queue = words.iter().position(|(text, _)| text == "hold-back queue").expect("a post is held back");
+        let queue =
+            words.iter().position(|(text, _)| text == "hold-back queue").expect("a post is held back");
         let text: Vec<&str> = words[queue - 2..queue + 4].iter().map(|(text, _)| text.as_str()).collect();
-        assert_eq!(text, ["[0 0 0]", "my vector", "hold-back queue", "[1 1 0]", "Sure", "waiting for “Lunch?”"], "on {size:?}");
+        assert_eq!(
+            text,
+            ["[0 0 0]", "my vector", "hold-back queue", "[1 1 0]", "Sure", "waiting for “Lunch?”"],
+            "on {size:?}"
+        );
     }
 }
 
@@ -327,13 +366,17 @@ fn a_cuts_line_crosses_every_link_between_its_sides_however_the_nodes_are_divide
 pub fn the_button_that_heals_a_partition_covers_no_card_on_a_phone(lab: &'static Lab) {
     let mut wrong = Vec::new();
     let (mut player, _) = resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid");
-    let (nodes, layouts) = (player.node_names().len(), [PHONE_EMBED, PHONE_LESSON].map(|size| layout(&player, size)));
+    let (nodes, layouts) =
+        (player.node_names().len(), [PHONE_EMBED, PHONE_LESSON].map(|size| layout(&player, size)));
     for alone in (0..nodes).step_by(nodes.div_ceil(effort(3, 12))) {
-        let side = |is_alone| (0..nodes).filter(|node| (*node == alone) == is_alone).map(NodeId::from).collect::<NodeSet>();
+        let side = |is_alone| {
+            (0..nodes).filter(|node| (*node == alone) == is_alone).map(NodeId::from).collect::<NodeSet>()
+        };
         player.act(&Input::Cut { sides: vec![side(true), side(false)], one_way: false }).expect("a cut");
         for layout in &layouts {
             let buttons = draw(&player, layout, &Highlights::default()).1.buttons;
-            let is_covered = layout.shown().any(|(_, spot)| buttons.iter().any(|button| spot.body.overlaps(button)));
+            let is_covered =
+                layout.shown().any(|(_, spot)| buttons.iter().any(|button| spot.body.overlaps(button)));
             wrong.extend(is_covered.then_some((lab.about.id, alone, layout.size)));
         }
         player.undo();
@@ -360,7 +403,11 @@ fn the_line_that_was_drawn_is_shown_and_each_side_says_whether_it_has_a_majority
     let drawn = draw(&player, &layout, &Highlights::default());
     assert!(drawn.1.lines[0].lines.concat().iter().all(|point| (point.y - y).abs() < 1e-6));
     let words: Vec<String> = texts(&drawn).into_iter().map(|(text, _)| text).collect();
-    assert!(["1 of 5: no majority", "4 of 5: a majority"].iter().all(|side| words.iter().any(|text| text == side)));
+    assert!(
+        ["1 of 5: no majority", "4 of 5: a majority"]
+            .iter()
+            .all(|side| words.iter().any(|text| text == side))
+    );
 }
 
 pub fn an_instant_looks_the_same_whether_it_was_played_or_sought(lab: &'static Lab) {

@@ -25,8 +25,7 @@ fn violated_without_inputs(
 /// Plays a file from a lab's `cases`. Returns the properties violated at the end, and the times (ms) of the
 /// story lines whose ID is `sentence`.
 fn case(name: &str, until_ms: u64, sentence: &str) -> (Vec<&'static str>, Vec<u64>) {
-    let (world, told) =
-        told_in_file(&case_text(name), until_ms, sentence);
+    let (world, told) = told_in_file(&case_text(name), until_ms, sentence);
     (violated(&*world), told.into_iter().map(|(at, _)| at).collect())
 }
 
@@ -101,7 +100,11 @@ fn a_deadline_that_the_settings_cannot_meet_is_not_a_violation() {
 
 #[test]
 fn accountable_safety_is_unknown_once_the_monitor_has_dropped_old_votes() {
-    let (world, _) = told_in_file(include_str!("../../crates/labs/consensus/src/proof_of_stake/cases/pos-old-double-votes.json"), 43_000, "");
+    let (world, _) = told_in_file(
+        include_str!("../../crates/labs/consensus/src/proof_of_stake/cases/pos-old-double-votes.json"),
+        43_000,
+        "",
+    );
     assert_eq!(world.verdicts()[0].standing, PropertyStatus::Unknown);
 }
 
@@ -132,7 +135,11 @@ fn zab_is_judged_by_what_servers_deliver() {
     assert!(!never_delivered.contains(&"Agreement"), "{never_delivered:?}");
     let correct_read = case("zab-read-after-fork", 3_000, "").0;
     assert!(correct_read.contains(&"Agreement") && !correct_read.contains(&"FIFO Client Order"));
-    let (world, _) = told_in_file(include_str!("../../crates/labs/consensus/src/zab/cases/zab-replaced-delivery.json"), 3_000, "");
+    let (world, _) = told_in_file(
+        include_str!("../../crates/labs/consensus/src/zab/cases/zab-replaced-delivery.json"),
+        3_000,
+        "",
+    );
     let last_read = world.client_operations().last().and_then(|read| read.ended.clone());
     assert!(matches!(&last_read, Some((_, Outcome::Ok(Some(x)))) if x == "2"), "{last_read:?}");
 }
@@ -162,7 +169,11 @@ fn liveness_is_not_judged_while_the_network_is_too_poor_for_its_deadline() {
     let slow = [("delay_min", 1_000_000), ("delay_max", 1_000_000)];
     assert_eq!(violated_without_inputs("pbft", &slow, 1, 16_000), NOTHING);
     assert_eq!(violated_without_inputs("paxos", &[("loss", 5_000)], 8, 13_000), NOTHING);
-    let (world, _) = told_in_file(include_str!("../../crates/labs/consensus/src/proof_of_stake/cases/pos-total-loss.json"), 20_000, "");
+    let (world, _) = told_in_file(
+        include_str!("../../crates/labs/consensus/src/proof_of_stake/cases/pos-total-loss.json"),
+        20_000,
+        "",
+    );
     assert_eq!(world.verdicts()[2].standing, PropertyStatus::Pending);
 }
 

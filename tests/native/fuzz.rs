@@ -10,10 +10,10 @@
 #[path = "../fuzz/bodies.rs"]
 mod bodies;
 
-use netsplit_test_support::effort::effort;
 use netsplit_checkers::events;
 use netsplit_kit::model::Model;
 use netsplit_sim::{NodeId, RandomStream};
+use netsplit_test_support::effort::effort;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::PathBuf;
 use std::time::{Duration, Instant};

@@ -1,11 +1,11 @@
 //! Tests for text exports: the trace as JSON and as a ShiViz log.
 
-use netsplit_test_support::golden_files;
 use netsplit_catalogue::labs::find_lab;
 use netsplit_catalogue::{file, resolve, route};
 use netsplit_draw::text_export::{self, NoVectorClocks};
 use netsplit_engine::player::Player;
 use netsplit_engine::scenario::{Scenario, preset};
+use netsplit_test_support::golden_files;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::process::Command;
@@ -154,8 +154,7 @@ fn the_documentation_shows_a_real_log() {
     let is_shown = |lines: &&[&str]| lines.iter().skip(1).step_by(2).eq(shown.iter().skip(1).step_by(2));
     let real = written.windows(shown.len()).find(is_shown).expect("the log has these clocks");
     let now = doc.replace(example, &format!("{}\n", real.join("\n")));
-    golden_files::assert_unchanged(
-        golden_files::difference("docs/traces.md", &now).as_slice());
+    golden_files::assert_unchanged(golden_files::difference("docs/traces.md", &now).as_slice());
     let json = text_export::json(&text_export::play_scenario(lab, &scenario).expect("it fits its lab"));
     let trace: serde_json::Value = serde_json::from_str(&json).expect("JSON");
     for list in ["events", "messages", "story"] {

@@ -20,7 +20,8 @@ pub fn difference(path: impl AsRef<Path>, now: &str) -> Option<String> {
     let (file, path) = (root().join(&path), path.as_ref().display());
     if is_updating() {
         let made = file.parent().map_or(Ok(()), std::fs::create_dir_all);
-        made.and_then(|()| std::fs::write(&file, now)).unwrap_or_else(|why| panic!("{path} cannot be written: {why}"));
+        made.and_then(|()| std::fs::write(&file, now))
+            .unwrap_or_else(|why| panic!("{path} cannot be written: {why}"));
         return None;
     }
     let then = text(file);

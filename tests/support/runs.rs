@@ -1,11 +1,14 @@
 //! Helpers for lab tests: playing scenes, running random schedules in parallel and running experiments.
 
-use netsplit_engine::search::schedule::Plan as Schedule;
-use netsplit_kit::lab::Scene;
-use netsplit_kit::experiment::{Plan, PublishedFigure, Tally};
-use netsplit_engine::lab::{Lab, Settings};
 use netsplit_catalogue::labs::find;
-use netsplit_sim::{LogCell, Panel, Input, Micros, NodeId, Outcome, PropertyStatus, RandomStream, RunOutcome, Sim, Trace, When};
+use netsplit_engine::lab::{Lab, Settings};
+use netsplit_engine::search::schedule::Plan as Schedule;
+use netsplit_kit::experiment::{Plan, PublishedFigure, Tally};
+use netsplit_kit::lab::Scene;
+use netsplit_sim::{
+    Input, LogCell, Micros, NodeId, Outcome, Panel, PropertyStatus, RandomStream, RunOutcome, Sim, Trace,
+    When,
+};
 use std::collections::BTreeSet;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -18,7 +21,8 @@ pub fn lab(id: &str) -> &'static Lab {
 /// Returns the labs listed in the `LABS` environment variable (such as `LABS=raft,zab`), or all labs if it is
 /// unset.
 pub fn chosen_labs() -> Vec<&'static Lab> {
-    std::env::var("LABS").map_or_else(|_| netsplit_catalogue::labs::all(), |ids| ids.split(',').map(lab).collect())
+    std::env::var("LABS")
+        .map_or_else(|_| netsplit_catalogue::labs::all(), |ids| ids.split(',').map(lab).collect())
 }
 
 /// Builds a world for `lab` with the given settings and seed.
@@ -142,7 +146,8 @@ pub fn schedules() -> u64 {
 
 /// Like [`schedules`], with another default.
 pub fn schedules_or(default: u64) -> u64 {
-    std::env::var("NETSPLIT_SCHEDULES").map_or(default, |text| text.parse().expect("NETSPLIT_SCHEDULES is a number"))
+    std::env::var("NETSPLIT_SCHEDULES")
+        .map_or(default, |text| text.parse().expect("NETSPLIT_SCHEDULES is a number"))
 }
 
 /// Calls `work` with every number below `count`, in parallel on all cores.
@@ -284,6 +289,8 @@ pub fn measured(lab: &Lab, id: &str, settings: &[(&str, &str)]) -> Vec<Measured>
 
 /// Returns a node's row in the lab's first panel, which must show the logs.
 pub fn log_cells(world: &dyn Sim, node: NodeId) -> Vec<LogCell> {
-    let Some(Panel::Grid { rows, .. }) = world.panels().into_iter().next() else { panic!("the logs come first") };
+    let Some(Panel::Grid { rows, .. }) = world.panels().into_iter().next() else {
+        panic!("the logs come first")
+    };
     rows.into_iter().find(|row| row.node == node).expect("the node has a log").cells
 }

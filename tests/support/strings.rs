@@ -30,7 +30,8 @@ pub fn strings() -> impl Iterator<Item = &'static SourceString> {
 fn extract() -> Cache {
     let cache = root().join("target/strings.cache");
     let mut known: Cache = postcard::from_bytes(&fs::read(&cache).unwrap_or_default()).unwrap_or_default();
-    let extractor = fs::read_dir(root().join("xtask/wording/src")).expect("the extractor's files can be listed");
+    let extractor =
+        fs::read_dir(root().join("xtask/wording/src")).expect("the extractor's files can be listed");
     let extractor = hash(&extractor.flatten().map(|file| fs::read(file.path()).ok()).collect::<Vec<_>>());
     let entry = |(path, code): (String, String)| {
         let key = hash(&(extractor, &path, &code));

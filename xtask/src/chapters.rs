@@ -1,10 +1,10 @@
 //! Writes the labs' chapters as plain HTML, so that each has its own address and can be read,
 //! indexed and printed without the program.
 
-use crate::{Failure, Outcome, failed};
-use crate::chapter_html::{Book, self};
+use crate::chapter_html::{self, Book};
 use crate::files::{make_folder, read, read_text, write};
 use crate::run::root;
+use crate::{Failure, Outcome, failed};
 use netsplit_lab_folders::{LessonFile, chapter_still, labs};
 use netsplit_lesson_format::{Chapter, Heading, Problem, read_chapter};
 use std::path::{Path, PathBuf};

@@ -4,10 +4,10 @@
 //! The linked module is split first. Then wasm-bindgen processes the main module, and the other modules are
 //! copied next to it.
 
-use crate::{Outcome, failed};
 use crate::bundles::bundle;
 use crate::files::{cannot, entries, make_folder, read, read_text, write};
 use crate::run::{command, output_of, root, run};
+use crate::{Outcome, failed};
 use std::hash::Hasher;
 use std::path::{Path, PathBuf};
 

@@ -1,8 +1,8 @@
 //! `cargo xtask new-lab group/name`: copies the sample in examples/lab into place and registers the new lab.
 
-use crate::{Failure, Outcome, failed};
 use crate::files::{entries, make_folder, read_text, write};
 use crate::run::{cargo, root, step};
+use crate::{Failure, Outcome, failed};
 use netsplit_lab_folders::{REGISTRY, labs};
 use std::path::Path;
 
@@ -111,8 +111,7 @@ mod tests {
     fn a_new_lab_is_entered_where_the_others_are() {
         let place = Place::read("consensus/multi_paxos").unwrap_or_else(|_| panic!("it is a place"));
         assert!(Place::read("paxos").is_err() && Place::read("consensus/Multi-Paxos").is_err());
-        let registry = std::fs::read_to_string(root().join(REGISTRY))
-            .expect("there is a registry");
+        let registry = std::fs::read_to_string(root().join(REGISTRY)).expect("there is a registry");
         let entered = place.entered(&registry).expect("it is as expected");
         assert!(entered.contains("use netsplit_consensus::multi_paxos;"));
         assert!(entered.contains("multi_paxos, multi_paxos: ABOUT;\n}\n"));

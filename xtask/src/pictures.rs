@@ -21,7 +21,8 @@ pub fn fill_gaps(page: &Path) -> Outcome {
     ];
     for lab in netsplit_lab_folders::labs() {
         for (folder, variants) in kinds {
-            let files = variants.iter().map(|variant| page.join(format!("{folder}/{}-{variant}.svg", lab.id)));
+            let files =
+                variants.iter().map(|variant| page.join(format!("{folder}/{}-{variant}.svg", lab.id)));
             for file in files.filter(|file| !file.exists()) {
                 write(&file, r#"<svg xmlns="http://www.w3.org/2000/svg" width="720" height="450"/>"#)?;
             }

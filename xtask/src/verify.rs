@@ -68,7 +68,10 @@ fn slow_tier() -> Outcome<String> {
     build_native_tests()?;
     let without_browser = || {
         lints()?;
-        step("slow native tests", cargo(&["test", "--locked", "--test", "all", "--test", "labs", "--", "--ignored"]))?;
+        step(
+            "slow native tests",
+            cargo(&["test", "--locked", "--test", "all", "--test", "labs", "--", "--ignored"]),
+        )?;
         let mut second_opinion = cargo(&["test", "--locked", "--features", "second-opinion"]);
         second_opinion.args(["--test", "stateright", "--test", "automerge"]);
         step("second opinion", second_opinion)?;

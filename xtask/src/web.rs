@@ -1,8 +1,8 @@
 //! Building and serving the page.
 
-use crate::{Failure, Outcome, failed, offline, tools};
-use crate::page::{Profile, self};
+use crate::page::{self, Profile};
 use crate::run::{command, root, step};
+use crate::{Failure, Outcome, failed, offline, tools};
 use netsplit_lab_folders::is_for_tests;
 use std::net::TcpListener;
 use std::path::PathBuf;

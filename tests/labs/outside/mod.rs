@@ -44,18 +44,17 @@ fn judge_of(lab: &Lab) -> &'static Judge {
 /// What is wrong with a run's verdicts: the kind of fault, and the details.
 type Complaint = (String, String);
 
-pub fn on_hostile_runs_the_checks_agree_with_an_outside_judge_and_every_violation_has_a_cause(lab: &'static Lab) {
+pub fn on_hostile_runs_the_checks_agree_with_an_outside_judge_and_every_violation_has_a_cause(
+    lab: &'static Lab,
+) {
     let (id, judge, broken) = (lab.about.id, judge_of(lab), AtomicU64::new(0));
     let mut report = try_schedules(lab, schedules(), Schedule::hostile, |schedule| {
         let run = schedule.play(judge.reads_trace.then(Trace::default));
         let rulings = judge.rule.map(|rule| rule(&run)).unwrap_or_default();
-        broken
-            .fetch_add(rulings.iter().any(|ruling| matches!(ruling, Ruling::Broken(..))).into(), Relaxed);
+        broken.fetch_add(rulings.iter().any(|ruling| matches!(ruling, Ruling::Broken(..))).into(), Relaxed);
         let verdicts = run.world.verdicts();
         let disagreements = rulings.iter().filter_map(|ruling| disagreement(ruling, &verdicts, &run));
-        disagreements
-            .chain(verdicts.iter().filter_map(|verdict| badly_explained(verdict, &run)))
-            .collect()
+        disagreements.chain(verdicts.iter().filter_map(|verdict| badly_explained(verdict, &run))).collect()
     });
     let broken = broken.into_inner();
     println!("{id}: the judge found {broken} of {} runs broken", schedules());

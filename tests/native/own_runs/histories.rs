@@ -1,10 +1,10 @@
 //! Tests for importing client histories.
 
 use super::{file, findings, read, run};
-use netsplit_test_support::effort::effort;
 use netsplit_checkers::consistency_board::{self, Consistency, Judged};
 use netsplit_own_runs::{CheckStatus, Outcome};
 use netsplit_sim::{NodeId, RandomStream};
+use netsplit_test_support::effort::effort;
 
 fn verdict(text: &str) -> CheckStatus {
     run(text).checks[0].status

@@ -2,12 +2,12 @@
 //! searched and drawn.
 
 use super::{file, read};
-use netsplit_test_support::effort::effort;
 use netsplit_draw::export::{FigureContent, FigureOptions};
 use netsplit_own_runs::{Cone, EXAMPLES, ImportError, Pattern, counterpart};
 use netsplit_own_runs_draw::stage;
 use netsplit_own_runs_draw::waterfall::waterfall;
 use netsplit_sim::{NodeId, RandomStream};
+use netsplit_test_support::effort::effort;
 
 /// Imports `text`, then queries and draws the result as the page would.
 fn exercise(text: &str) {

@@ -1,8 +1,8 @@
 //! Tests for reliable FIFO channels.
 
 use super::{field, first_failure, run_with, search};
-use netsplit_test_support::effort::effort;
 use netsplit_sim::{Input, MS, MessageId, NodeId, NodeSet};
+use netsplit_test_support::effort::effort;
 
 const FIFO: &str = "\nexport const channels = 'fifo';";
 const SNAPSHOT: &str = include_str!("programs/snapshot-textbook.js");

@@ -1,9 +1,9 @@
 //! Tests for the clocks that properties see, and for drift and jumps as faults.
 
 use super::{first_failure, lab, run_with, search, status};
-use netsplit_test_support::effort::effort;
 use netsplit_playground::Program;
 use netsplit_sim::{Input, MS, NodeId, PropertyStatus};
+use netsplit_test_support::effort::effort;
 
 const LEASE: &str = include_str!("programs/lease.js");
 

@@ -1,10 +1,10 @@
 //! Tests for compare-and-set in the linearizability check.
 
 use super::{command, first_failure, run_with, search, status};
-use netsplit_test_support::effort::effort;
 use netsplit_checkers::events::{self, FailedCas};
 use netsplit_kit::model::{Answer, Call, Datum, Model};
 use netsplit_sim::PropertyStatus;
+use netsplit_test_support::effort::effort;
 
 /// A register on one server. A client tries to replace the last value that it has seen.
 pub const REGISTER: &str = "export const nodes = ['s', { name: 'c1', kind: 'client' }, { name: 'c2', kind: 'client' }];

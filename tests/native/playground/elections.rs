@@ -1,13 +1,13 @@
 //! Tests that the search finds common student mistakes in leader election, and that the page explains them.
 
 use super::{first_failure, search};
-use netsplit_test_support::effort::effort;
 use netsplit_catalogue::{link, resolve};
 use netsplit_draw::describe;
 use netsplit_engine::player::describe_input;
 use netsplit_engine::scenario::Scenario;
 use netsplit_playground::samples::exercise;
 use netsplit_sim::{EventKind, Input, NodeId, TimedInput};
+use netsplit_test_support::effort::effort;
 
 const ELECTION: &str = include_str!("election.js");
 

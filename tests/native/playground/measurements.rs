@@ -2,9 +2,9 @@
 
 use super::compare_and_set::REGISTER;
 use super::{command, field, first_failure, run, run_with, search};
-use netsplit_test_support::effort::effort;
 use netsplit_playground::Mistake;
 use netsplit_sim::{Input, MS, Panel, Sim};
+use netsplit_test_support::effort::effort;
 
 const BROADCAST: &str = include_str!("programs/broadcast25.js");
 

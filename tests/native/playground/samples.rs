@@ -1,7 +1,6 @@
 //! Checks that the examples are correct and that the search marks the exercises fairly.
 
 use super::{first_failure, lab, run, search};
-use netsplit_test_support::effort::effort;
 use netsplit_catalogue::{link, resolve};
 use netsplit_draw::describe;
 use netsplit_engine::controls::Notice;
@@ -9,6 +8,7 @@ use netsplit_engine::search::Shrinker;
 use netsplit_playground::samples::{EXAMPLES, EXERCISES, example, exercise};
 use netsplit_playground::{Mistake, Program};
 use netsplit_sim::When;
+use netsplit_test_support::effort::effort;
 use serde::Deserialize;
 
 /// A small change that breaks correct code, and the property that the changed code violates.

@@ -1,7 +1,6 @@
 //! Checks that a program can use the whole vocabulary of pictures, and that no value makes the stage fail.
 
 use super::{lab, run};
-use netsplit_test_support::effort::effort;
 use netsplit_draw::stage::cuts::Cuts;
 use netsplit_draw::stage::drawing::{Attention, Stage};
 use netsplit_draw::stage::layout::{LayoutRequest, Viewport};
@@ -10,6 +9,7 @@ use netsplit_draw::stage::picture::staged;
 use netsplit_engine::player::{Player, Setup};
 use netsplit_playground::{Mistake, Program};
 use netsplit_sim::{CardForm, Figure, MS, Part, PayloadContent, Picture};
+use netsplit_test_support::effort::effort;
 
 const GALLERY: &str = include_str!("gallery.js");
 /// The stage's size beside the editor on a laptop, and on a phone.

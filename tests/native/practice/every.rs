@@ -2,11 +2,11 @@
 //! `SEEDS=10000` sets the number of seeds.
 
 use super::transcript::{near_misses, question, transcript};
-use netsplit_test_support::effort::effort;
-use netsplit_test_support::golden_files;
 use netsplit_catalogue::route::{self, Route};
 use netsplit_catalogue::{languages, lessons, resolve};
 use netsplit_practice::{Answer, Exercise, Figure, Form, Kind, Level, Part, kinds};
+use netsplit_test_support::effort::effort;
+use netsplit_test_support::golden_files;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of answers that a part can accept. A higher limit would make some variants of an exam

@@ -3,10 +3,10 @@
 //! `multianswer` and the grading of `multichoice`.
 
 use super::transcript::near_misses;
-use netsplit_test_support::effort::effort;
 use netsplit_practice::draw::moodle;
 use netsplit_practice::plan::{Item, Plan};
 use netsplit_practice::{Answer, Exam, Form, Level, Part, kinds};
+use netsplit_test_support::effort::effort;
 
 /// A cloze field: its type, and its answers with whether each is right.
 struct Field {

@@ -3,9 +3,6 @@
 
 use super::every::replay;
 use super::transcript::transcript;
-use netsplit_test_support::effort::effort;
-use netsplit_test_support::golden_files;
-use netsplit_test_support::runs::{chosen_labs, lab, on_all_cores};
 use netsplit_catalogue::{labs, link, resolve};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::Scenario;
@@ -17,6 +14,9 @@ use netsplit_practice::kinds::safety::{KINDS, Truth, Variant, behaviour};
 use netsplit_practice::plan::Plan;
 use netsplit_practice::{Address, Attempt, Claim, Exam, Kind, Level, kinds};
 use netsplit_sim::{Input, MS, NodeId, RandomStream, TimedInput, When};
+use netsplit_test_support::effort::effort;
+use netsplit_test_support::golden_files;
+use netsplit_test_support::runs::{chosen_labs, lab, on_all_cores};
 use std::sync::Mutex;
 
 fn kind_of(lab: &Lab) -> &'static Kind {
@@ -279,5 +279,6 @@ fn safety_exercises_match_their_golden_transcripts() {
         )
     };
     golden_files::assert_unchanged(
-        &["raft", "two-phase-commit"].into_iter().filter_map(difference).collect::<Vec<_>>());
+        &["raft", "two-phase-commit"].into_iter().filter_map(difference).collect::<Vec<_>>(),
+    );
 }

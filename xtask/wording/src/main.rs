@@ -1,14 +1,16 @@
 //! `cargo xtask reword`: changes English strings in the source and updates everything that refers to them.
 
 use netsplit_lab_folders::{PICTURES, is_for_tests, root};
-use netsplit_wording::{Change, Source, mentions, messages, pieces, read, replace_quoted, reword, sources, wrap};
-use netsplit_wording::catalogue::{Key, self};
+use netsplit_wording::catalogue::{self, Key};
+use netsplit_wording::{
+    Change, Source, mentions, messages, pieces, read, replace_quoted, reword, sources, wrap,
+};
 use polib::po_file;
-use std::{env, fs};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode, Stdio};
+use std::{env, fs};
 
 const USAGE: &str = "\
 cargo xtask reword \"old text\" \"new text\"
@@ -32,7 +34,8 @@ const MENTIONING: &[(&str, &str)] = &[
 const LOG: &str = "docs/traces.md";
 
 /// The test command that regenerates the pictures and the log.
-const WRITE: &str = "cargo test --quiet --test all --test labs -- --include-ignored pictures:: trace_export::";
+const WRITE: &str =
+    "cargo test --quiet --test all --test labs -- --include-ignored pictures:: trace_export::";
 
 fn main() -> ExitCode {
     let args: Vec<String> = env::args().skip(1).collect();

@@ -73,9 +73,7 @@ fn rust_files(folder: &Path, files: &mut Vec<PathBuf>) {
     for path in fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path()) {
         if path.is_dir() {
             rust_files(&path, files);
-        } else if path.extension().is_some_and(|end| end == "rs")
-            && !is_for_tests(&path)
-        {
+        } else if path.extension().is_some_and(|end| end == "rs") && !is_for_tests(&path) {
             files.push(path);
         }
     }

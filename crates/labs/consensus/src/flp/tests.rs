@@ -1,11 +1,13 @@
 //! Tests for the scenes of the FLP lab, which shows the impossibility of consensus.
 
-use netsplit_test_support::runs::{Played, lab, played, run, told_in_file, world};
-use netsplit_consensus::flp::{Config, Outcomes, Process, valence};
-use netsplit_sim::{DeliveryStatus, Input, MS, MessageId, NetworkConfig, NodeId, Panel, RandomStream, Sim, Trace, When, World};
-use std::collections::{BTreeMap, BTreeSet};
 use crate::every::TestPlan;
+use netsplit_consensus::flp::{Config, Outcomes, Process, valence};
 use netsplit_draw::stage::layout::Detail;
+use netsplit_sim::{
+    DeliveryStatus, Input, MS, MessageId, NetworkConfig, NodeId, Panel, RandomStream, Sim, Trace, When, World,
+};
+use netsplit_test_support::runs::{Played, lab, played, run, told_in_file, world};
+use std::collections::{BTreeMap, BTreeSet};
 
 pub const PLAN: TestPlan = TestPlan {
     // A figure shows the subject.

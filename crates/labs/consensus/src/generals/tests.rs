@@ -1,7 +1,7 @@
 //! Tests for the scenes of the Byzantine generals lab.
 
-use netsplit_test_support::runs::{Played, lab, measured, played, told_in_file};
 use crate::every::TestPlan;
+use netsplit_test_support::runs::{Played, lab, measured, played, told_in_file};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 

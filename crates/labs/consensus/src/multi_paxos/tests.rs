@@ -1,7 +1,7 @@
 //! Tests for the scenes of the Multi-Paxos lab.
 
-use netsplit_test_support::runs::{Played, lab, play, played};
 use crate::every::TestPlan;
+use netsplit_test_support::runs::{Played, lab, play, played};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 

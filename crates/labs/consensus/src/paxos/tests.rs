@@ -1,8 +1,8 @@
 //! Tests for the scenes of the Paxos lab.
 
-use netsplit_test_support::runs::{Played, lab, measured, played, told_in_file};
-use netsplit_sim::{Part, PropertyStatus};
 use crate::every::TestPlan;
+use netsplit_sim::{Part, PropertyStatus};
+use netsplit_test_support::runs::{Played, lab, measured, played, told_in_file};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 

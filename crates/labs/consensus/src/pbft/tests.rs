@@ -1,14 +1,16 @@
 //! Tests for Practical Byzantine Fault Tolerance: agreement despite Byzantine replicas.
 
-use netsplit_test_support::runs::{self, Measured, Played, lab, measured, played, schedule, schedules_hold, told_in_file, world};
-use netsplit_engine::search::schedule::Plan;
-use netsplit_kit::lab::Faults;
-use netsplit_kit::experiment::PublishedFigure;
-use netsplit_kit::script::byzantine;
-use netsplit_consensus::pbft::byzantine::{BYZANTINE_FAULTS, SLOW, TWO_REQUESTS};
-use netsplit_sim::{Input, MS, Micros, NodeId, RandomStream, Sim, Trace};
 use crate::every::TestPlan;
+use netsplit_consensus::pbft::byzantine::{BYZANTINE_FAULTS, SLOW, TWO_REQUESTS};
 use netsplit_draw::stage::layout::Detail;
+use netsplit_engine::search::schedule::Plan;
+use netsplit_kit::experiment::PublishedFigure;
+use netsplit_kit::lab::Faults;
+use netsplit_kit::script::byzantine;
+use netsplit_sim::{Input, MS, Micros, NodeId, RandomStream, Sim, Trace};
+use netsplit_test_support::runs::{
+    self, Measured, Played, lab, measured, played, schedule, schedules_hold, told_in_file, world,
+};
 
 pub const PLAN: TestPlan = TestPlan {
     // A figure shows the subject.
@@ -25,7 +27,9 @@ fn scene(id: &str) -> Played {
 
 /// Returns the requests that each of the four replicas has executed, in order, such as `x←1 x←2`.
 fn executed(played: &Played) -> [String; 4] {
-    let netsplit_sim::Panel::Grid { rows, .. } = &played.world.panels()[0] else { panic!("the logs come first") };
+    let netsplit_sim::Panel::Grid { rows, .. } = &played.world.panels()[0] else {
+        panic!("the logs come first")
+    };
     std::array::from_fn(|replica| {
         let done = rows[replica].cells.iter().filter(|cell| cell.committed).map(|cell| &*cell.value);
         done.collect::<Vec<_>>().join(" ")

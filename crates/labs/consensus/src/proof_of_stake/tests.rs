@@ -1,9 +1,9 @@
 //! Tests for the scenes of the proof-of-stake lab.
 
-use netsplit_test_support::runs::{Played, lab, played, run, told_in_file};
+use crate::every::TestPlan;
 use netsplit_catalogue::file;
 use netsplit_sim::{Input, Trace};
-use crate::every::TestPlan;
+use netsplit_test_support::runs::{Played, lab, played, run, told_in_file};
 
 pub const PLAN: TestPlan = TestPlan {
     // The cost of an event grows with the length of the chain.
@@ -106,7 +106,10 @@ fn the_inactivity_leak_restores_finality() {
 #[test]
 fn the_inactivity_leak_splits_the_chain_for_good_in_a_long_partition() {
     let played = scene("leak-split");
-    assert_eq!((played.violated(), played.milestones("stake lost")), (vec!["Accountable Safety", "Finality"], 0));
+    assert_eq!(
+        (played.violated(), played.milestones("stake lost")),
+        (vec!["Accountable Safety", "Finality"], 0)
+    );
     assert_ne!(played.field(0, "block hash"), played.field(2, "block hash"));
     assert_eq!([played.field(0, "stake"), played.field(2, "stake")], ["1", "1"]);
 }

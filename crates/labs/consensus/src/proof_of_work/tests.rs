@@ -1,11 +1,11 @@
 //! Tests for the proof-of-work lab: its scenes and the published figures.
 
-use netsplit_test_support::runs::{Played, lab, measured, played, scripted, told_in_file};
+use crate::every::TestPlan;
+use netsplit_draw::stage::layout::Detail;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::{Panel, Sim};
-use crate::every::TestPlan;
-use netsplit_draw::stage::layout::Detail;
+use netsplit_test_support::runs::{Played, lab, measured, played, scripted, told_in_file};
 
 pub const PLAN: TestPlan = TestPlan {
     // A figure shows the subject.

@@ -1,7 +1,7 @@
 //! Tests for the scenes of the Zab lab.
 
-use netsplit_test_support::runs::{Played, lab, played};
 use crate::every::TestPlan;
+use netsplit_test_support::runs::{Played, lab, played};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 

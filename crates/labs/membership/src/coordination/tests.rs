@@ -1,10 +1,10 @@
 //! Tests for the lab on ZooKeeper's recipes: the published wake-up counts, the scenes, and outages of the service.
 
-use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
+use crate::every::TestPlan;
 use crate::replay::{broken, replay_file, typed};
 use netsplit_kit::script::{cut, heal, kill, restart, run_command};
 use netsplit_sim::{Input, NodeId};
-use crate::every::TestPlan;
+use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
@@ -54,15 +54,20 @@ fn a_crashed_holder_blocks_the_queue_only_if_its_znode_is_not_ephemeral() {
 
 #[test]
 fn a_client_whose_predecessor_crashes_watches_the_next_znode() {
-    let played = by_hand(&[(2, lock(C1, "900")), (4, lock(C2, "50")), (6, lock(C3, "50")), (80, kill(C2))], 800);
-    assert_eq!(played.facts("coordination.waits"), [["C2", "lock-001"], ["C3", "lock-002"], ["C3", "lock-001"]]);
+    let played =
+        by_hand(&[(2, lock(C1, "900")), (4, lock(C2, "50")), (6, lock(C3, "50")), (80, kill(C2))], 800);
+    assert_eq!(
+        played.facts("coordination.waits"),
+        [["C2", "lock-001"], ["C3", "lock-002"], ["C3", "lock-001"]]
+    );
     assert_eq!(holders(&played), ["C1"]);
 }
 
 #[test]
 fn a_holder_that_is_cut_off_learns_of_its_loss_only_after_the_partition() {
     let partition = cut(&[&[C1], &[C2, C3, SERVICE]]);
-    let played = by_hand(&[(2, lock(C1, "5000")), (4, lock(C2, "5000")), (80, partition), (700, heal())], 800);
+    let played =
+        by_hand(&[(2, lock(C1, "5000")), (4, lock(C2, "5000")), (80, partition), (700, heal())], 800);
     assert_eq!(played.facts("coordination.two-believe"), [["C2", "C1"]]);
     assert_eq!((played.told("coordination.learns-of-lost-lock")[0].0, played.violated()), (720, vec![]));
 }

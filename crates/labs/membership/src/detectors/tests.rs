@@ -1,11 +1,13 @@
 //! Tests for the failure detector lab: SWIM's published figures and the scenes.
 
-use netsplit_test_support::runs::{Played, lab, measured, play_on, played, run, scripted, told_in_file, world};
+use crate::every::TestPlan;
 use crate::replay::{broken, typed};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{heal, kill, set};
 use netsplit_sim::{Figure, MS, NodeId, Plot, PropertyStatus, Sim, Trace};
-use crate::every::TestPlan;
+use netsplit_test_support::runs::{
+    Played, lab, measured, play_on, played, run, scripted, told_in_file, world,
+};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
@@ -148,7 +150,10 @@ fn random_probing_violates_only_time_bounded_completeness() {
     let (world, _) = told_in_file(include_str!("cases/detectors-random-probing.json"), 60_000, "");
     let verdicts = world.verdicts().into_iter();
     let violated = verdicts.filter(|verdict| verdict.standing == PropertyStatus::Violated);
-    assert_eq!(violated.map(|verdict| verdict.property.label.id()).collect::<Vec<_>>(), ["Time-Bounded Completeness"]);
+    assert_eq!(
+        violated.map(|verdict| verdict.property.label.id()).collect::<Vec<_>>(),
+        ["Time-Bounded Completeness"]
+    );
 }
 
 #[test]
@@ -163,8 +168,8 @@ fn duplicated_heartbeats_do_not_slow_phi_accrual_down() {
 
 mod accrual {
     use netsplit_membership::detectors::Config;
-    use netsplit_sim::Micros;
     use netsplit_membership::detectors::accrual::*;
+    use netsplit_sim::Micros;
 
     #[test]
     fn phi_reaches_each_threshold_at_its_timeout() {

@@ -1,13 +1,13 @@
 //! Tests for the elections lab: the textbook message counts and the scenes.
 
-use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
+use crate::every::TestPlan;
 use crate::replay::{broken, typed};
+use netsplit_draw::stage::layout::Detail;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{cut, heal, kill, run_command};
 use netsplit_membership::elections::{Config, RingOrder};
 use netsplit_sim::{Input, NodeId};
-use crate::every::TestPlan;
-use netsplit_draw::stage::layout::Detail;
+use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
 
 pub const PLAN: TestPlan = TestPlan {
     // A figure shows the subject.
@@ -25,7 +25,10 @@ fn elect(process: u16) -> Input {
 
 /// Returns the numbers of the running processes that act as the leader.
 fn leaders(played: &Played) -> Vec<usize> {
-    (0..played.world.node_names().len()).filter(|index| played.role(*index) == "leader").map(|index| index + 1).collect()
+    (0..played.world.node_names().len())
+        .filter(|index| played.role(*index) == "leader")
+        .map(|index| index + 1)
+        .collect()
 }
 
 #[test]
@@ -36,7 +39,8 @@ fn messages_per_election_match_the_textbook() {
         ("Bully", "best-case", [2.0, 6.0, 14.0]),
         ("Bully", "worst-case", [11.0, 55.0, 239.0]),
     ] {
-        let rows = measured(lab("elections"), "election-cost", &[("algorithm", algorithm), ("starter", starter)]);
+        let rows =
+            measured(lab("elections"), "election-cost", &[("algorithm", algorithm), ("starter", starter)]);
         let means: Vec<f64> = rows.iter().filter_map(|row| row.tallies[0].mean()).collect();
         assert_eq!(means, published, "{algorithm}, {starter}");
         let shown: Vec<_> = rows.iter().map(|row| row.published[0]).collect();

@@ -4,9 +4,9 @@ mod faults;
 mod figures;
 mod scenes;
 
-use netsplit_test_support::runs::{lab, scripted, world};
-use crate::replay::{broken, typed};
 use crate::every::TestPlan;
+use crate::replay::{broken, typed};
+use netsplit_test_support::runs::{lab, scripted, world};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
@@ -23,7 +23,8 @@ fn too_few_rounds_of_anti_entropy_cause_no_violation() {
 fn each_method_is_checked_only_for_the_properties_it_guarantees() {
     let judged = |spread| {
         let verdicts = world(lab("gossip"), &[("spread", spread)], 1).verdicts();
-        ["Reaches Everybody", "Rumours End"].map(|id| verdicts.iter().any(|verdict| verdict.property.label.id() == id))
+        ["Reaches Everybody", "Rumours End"]
+            .map(|id| verdicts.iter().any(|verdict| verdict.property.label.id() == id))
     };
     assert_eq!([0, 1, 2].map(judged), [[false, true], [true, false], [true, true]]);
 }

@@ -1,11 +1,11 @@
 //! Tests for the mutual exclusion lab: the published message counts and the scenes.
 
-use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
+use crate::every::TestPlan;
 use crate::replay::{broken, causes, typed};
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_membership::mutual_exclusion::{Algorithm, Config, voting_set};
 use netsplit_sim::{Input, NodeId};
-use crate::every::TestPlan;
+use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
@@ -18,7 +18,13 @@ fn print(process: u16) -> Input {
 }
 
 /// Plays a run in which processes print only when they are told to.
-fn by_hand(algorithm: Algorithm, more: &[(&str, i64)], seed: u64, inputs: &[(u64, Input)], until_ms: u64) -> Played {
+fn by_hand(
+    algorithm: Algorithm,
+    more: &[(&str, i64)],
+    seed: u64,
+    inputs: &[(u64, Input)],
+    until_ms: u64,
+) -> Played {
     let settings = [&[("algorithm", algorithm as i64), ("pause", 0)], more].concat();
     scripted(lab("mutual-exclusion"), &settings, seed, inputs, until_ms)
 }
@@ -40,7 +46,11 @@ fn messages_per_entry_match_the_papers() {
         ("Ricart-Agrawala", "on", [4.0, 12.0, 24.0]),
         ("Maekawa", "off", [3.0, 6.0, 9.0]),
     ] {
-        let rows = measured(lab("mutual-exclusion"), "entry-cost", &[("algorithm", algorithm), ("contention", contention)]);
+        let rows = measured(
+            lab("mutual-exclusion"),
+            "entry-cost",
+            &[("algorithm", algorithm), ("contention", contention)],
+        );
         let means: Vec<f64> = rows.iter().filter_map(|row| row.tallies[0].mean()).collect();
         assert_eq!(means, published, "{algorithm}, contention {contention}");
         let shown: Vec<_> = rows.iter().map(|row| row.published[0]).collect();
@@ -80,7 +90,8 @@ fn each_algorithm_serves_its_scene_in_its_own_order() {
 #[test]
 fn an_idle_process_that_crashes_starves_the_others_unless_there_is_a_coordinator() {
     let inputs = [(10, kill(NodeId(1))), (20, print(0))];
-    for algorithm in [Algorithm::TokenRing, Algorithm::Lamport, Algorithm::RicartAgrawala, Algorithm::Maekawa] {
+    for algorithm in [Algorithm::TokenRing, Algorithm::Lamport, Algorithm::RicartAgrawala, Algorithm::Maekawa]
+    {
         assert_eq!(by_hand(algorithm, &[], 1, &inputs, 5_000).violated(), ["No Starvation"], "{algorithm:?}");
     }
     assert_eq!(entries(&by_hand(Algorithm::Coordinator, &[], 1, &inputs, 5_000)), ["P1"]);
@@ -96,7 +107,8 @@ fn a_restart_does_not_create_a_second_token() {
 #[test]
 fn maekawa_serves_every_request_when_all_processes_ask_at_nearly_the_same_time() {
     for (processes, seed) in (2..=13).flat_map(|processes| (0..20).map(move |seed| (processes, seed))) {
-        let inputs: Vec<_> = (0..processes).rev().zip(0..).map(|(process, at)| (at, print(process))).collect();
+        let inputs: Vec<_> =
+            (0..processes).rev().zip(0..).map(|(process, at)| (at, print(process))).collect();
         let settings = [("processes", i64::from(processes)), ("delay_min", 1_000)];
         let played = by_hand(Algorithm::Maekawa, &settings, seed, &inputs, 3_000);
         assert_eq!((entries(&played).len(), played.violated()), (processes.into(), vec![]), "seed {seed}");

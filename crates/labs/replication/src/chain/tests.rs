@@ -1,11 +1,11 @@
 //! Tests for the scenes of the chain replication lab.
 
+use crate::every::TestPlan;
 use crate::replay::{broken, replay, replay_file, violated_at};
-use netsplit_test_support::runs::{Played, lab, play_on, played, scripted, told_in_file, world};
 use netsplit_kit::experiment::{Plan, Sample};
 use netsplit_kit::script::{cut, drift, heal, run_command, set};
 use netsplit_sim::{MS, NodeId, PropertyStatus};
-use crate::every::TestPlan;
+use netsplit_test_support::runs::{Played, lab, play_on, played, scripted, told_in_file, world};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
@@ -133,7 +133,10 @@ fn a_failed_link_blocks_writes_and_the_story_says_why() {
         assert_eq!(told[0].1[..2], ["n1", "n2"]);
         let verdicts = world.verdicts();
         let verdict = verdicts.iter().find(|verdict| verdict.property.label.id() == "Liveness");
-        (verdict.expect("the lab has this property").standing, world.client_operations().iter().all(|write| write.ended.is_some()))
+        (
+            verdict.expect("the lab has this property").standing,
+            world.client_operations().iter().all(|write| write.ended.is_some()),
+        )
     };
     assert_eq!(liveness(60_000), (PropertyStatus::Pending, false));
     assert_eq!(liveness(67_000), (PropertyStatus::Holds, true));

@@ -1,14 +1,14 @@
 //! Tests for the consistency models: the scenes, the guarantees to clients and the cost of each model.
 
+use crate::every::TestPlan;
 use crate::replay::{broken, replay, violated_at};
-use netsplit_test_support::runs::{Played, lab, measured, play_on, played, told_in_file, world};
 use netsplit_checkers::consistency_board::{self, Consistency};
+use netsplit_draw::stage::layout::Detail;
+use netsplit_engine::controls::requesting_client;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{cut, delay, heal, run_command};
-use netsplit_engine::controls::requesting_client;
 use netsplit_sim::{Input, MS, Micros, NodeId, PropertyStatus};
-use crate::every::TestPlan;
-use netsplit_draw::stage::layout::Detail;
+use netsplit_test_support::runs::{Played, lab, measured, play_on, played, told_in_file, world};
 
 pub const PLAN: TestPlan = TestPlan {
     // A figure shows the subject.

@@ -1,12 +1,12 @@
 //! Tests for replicated data types: the scenes, and merging replicas in any order.
 
+use crate::every::TestPlan;
 use crate::replay::{broken, replay, replay_file, violated_at};
-use netsplit_test_support::runs::{Played, lab, played, run, scripted, world};
 use netsplit_kit::script::run_command;
 use netsplit_replication::crdt::{Config, Note, Replica};
 use netsplit_sim::{CommandCall, Input, MS, NetworkConfig, NodeId, Trace, When, World};
+use netsplit_test_support::runs::{Played, lab, played, run, scripted, world};
 use proptest::prelude::*;
-use crate::every::TestPlan;
 
 pub const PLAN: TestPlan = TestPlan {
     // The cost of an event grows with the length of the note.

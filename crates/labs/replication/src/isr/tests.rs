@@ -1,11 +1,13 @@
 //! In-sync replicas: Kafka's replication of one partition.
 
+use crate::every::TestPlan;
 use crate::replay::{broken, replay, replay_file, violated_at};
-use netsplit_test_support::runs::{self, Measured, Played, lab, measured, played, schedule, told_in_file, world};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{kill, run_command, set};
 use netsplit_sim::{Bubble, CellState, Input, MS, Micros, NodeId, Part, Sim, Trace, Value, When};
-use crate::every::TestPlan;
+use netsplit_test_support::runs::{
+    self, Measured, Played, lab, measured, played, schedule, told_in_file, world,
+};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 

@@ -1,11 +1,11 @@
 //! Tests for the scenes of the multi-leader replication lab.
 
+use crate::every::TestPlan;
 use crate::replay::{broken, replay, violated_at};
-use netsplit_test_support::runs::{Played, lab, plan, play_on, played, run, schedule, told_in_file, world};
 use netsplit_kit::lab::Faults;
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::{Input, MS, NodeId, PropertyStatus, Sim, Trace};
-use crate::every::TestPlan;
+use netsplit_test_support::runs::{Played, lab, plan, play_on, played, run, schedule, told_in_file, world};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 

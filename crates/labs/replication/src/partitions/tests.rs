@@ -1,11 +1,11 @@
 //! Tests for the CAP theorem lab: its scenes and the table of strategies.
 
+use crate::every::TestPlan;
 use crate::replay::{broken, replay, violated_at};
-use netsplit_test_support::runs::{Played, lab, measured, played, run, scripted, told_in_file, world};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{cut, heal, kill, run_command};
 use netsplit_sim::{MS, NodeId, PropertyStatus, Trace};
-use crate::every::TestPlan;
+use netsplit_test_support::runs::{Played, lab, measured, played, run, scripted, told_in_file, world};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 

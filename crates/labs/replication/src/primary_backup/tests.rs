@@ -1,10 +1,10 @@
 //! Tests for the scenes of the primary-backup lab.
 
+use crate::every::TestPlan;
 use crate::replay::{broken, replay, replay_file, violated_at};
-use netsplit_test_support::runs::{Played, lab, play_on, played, run, told_in_file, world};
 use netsplit_kit::script::{cut, heal, kill, run_command};
 use netsplit_sim::{MS, NodeId, Outcome, Trace};
-use crate::every::TestPlan;
+use netsplit_test_support::runs::{Played, lab, play_on, played, run, told_in_file, world};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
@@ -87,7 +87,9 @@ fn neither_an_equal_value_nor_a_later_read_hides_a_dirty_read() {
     ] {
         let violated = |case: &str| Vec::from_iter(play_on(&mut *told_in_file(case, 3_000, "").0, &[]));
         assert_eq!(violated(case), ["No Dirty Read"]);
-        assert!(violated(&case.replace(r#""committed_reads": "off""#, r#""committed_reads": "on""#)).is_empty());
+        assert!(
+            violated(&case.replace(r#""committed_reads": "off""#, r#""committed_reads": "on""#)).is_empty()
+        );
     }
 }
 

@@ -1,18 +1,20 @@
 //! Tests for the quorum lab: its scenes, random schedules, the fault search and the published figures.
 
-use crate::replay::{broken, replay, violated_at};
+use crate::every::TestPlan;
 use crate::replay;
-use netsplit_test_support::runs::{self, Measured, Played, lab, on_all_cores, plan, play, schedule, schedules_hold, world};
+use crate::replay::{broken, replay, violated_at};
 use netsplit_checkers::history::History;
 use netsplit_checkers::sessions::{self, GuaranteeVerdict, UnknownReason};
+use netsplit_engine::lab::Lab;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::model::Model;
 use netsplit_kit::script::{cut, heal, run_command};
-use netsplit_engine::lab::Lab;
 use netsplit_sim::{Input, MS, Micros, NodeId, Outcome, Panel, Part, PropertyStatus, RunOutcome, Tone, When};
+use netsplit_test_support::runs::{
+    self, Measured, Played, lab, on_all_cores, plan, play, schedule, schedules_hold, world,
+};
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicU64, Ordering};
-use crate::every::TestPlan;
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
@@ -213,7 +215,8 @@ fn a_tombstone_keeps_a_value_deleted_until_it_is_purged() {
 #[test]
 fn purging_tombstones_can_resurrect_a_value_deleted_without_a_prior_read() {
     let settings = [("keep_tombstones", 0), ("siblings", 0), ("read_first", 0), ("nodes", 3), ("rate", 0)];
-    let ask = |client, name, to| run_command(NodeId(client), name, &[("to", to), ("key", "x"), ("value", "1")]);
+    let ask =
+        |client, name, to| run_command(NodeId(client), name, &[("to", to), ("key", "x"), ("value", "1")]);
     let inputs = [
         (100 * MS, ask(3, "write", "n1")),
         (300 * MS, Input::Crash(NodeId(2))),
@@ -344,8 +347,11 @@ fn one_client_at_a_time_is_linearizable_if_quorums_overlap() {
 
 #[test]
 fn the_lab_has_exactly_the_five_expected_properties() {
-    let all: BTreeSet<_> =
-        world(quorum(), &[("session", 1)], 0).verdicts().iter().map(|verdict| verdict.property.label.id()).collect();
+    let all: BTreeSet<_> = world(quorum(), &[("session", 1)], 0)
+        .verdicts()
+        .iter()
+        .map(|verdict| verdict.property.label.id())
+        .collect();
     let seen: BTreeSet<_> =
         ["No Lost Write", "Convergence", "Fresh Reads", "Read Your Writes", "No Resurrection"]
             .into_iter()
@@ -535,8 +541,8 @@ fn a_sloppy_quorum_fails_when_no_node_is_left() {
 }
 
 mod experiment_trials {
-    use netsplit_replication::quorum::wars::Distribution;
     use netsplit_replication::quorum::lab::experiments::*;
+    use netsplit_replication::quorum::wars::Distribution;
 
     /// The time `t` that the trials compute predicts how often a read that is actually delayed returns fresh
     /// data.

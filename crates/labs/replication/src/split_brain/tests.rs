@@ -1,14 +1,16 @@
 //! Tests for the split-brain lab: leases, fencing tokens and STONITH.
 
-use crate::replay::{broken, replay, replay_file, violated_at};
+use crate::every::TestPlan;
 use crate::replay;
-use netsplit_test_support::runs::{self, Played, lab, play_until, played, schedule, schedules_hold, scripted, world};
+use crate::replay::{broken, replay, replay_file, violated_at};
+use netsplit_catalogue::route::{self, Route};
 use netsplit_engine::search::schedule::Plan;
 use netsplit_kit::lab::Faults;
 use netsplit_kit::script::{delay, drift, duplicate, lose, run_command, set};
-use netsplit_catalogue::route::{self, Route};
 use netsplit_sim::{Input, MS, Micros, NodeId, Part, Sim, Trace};
-use crate::every::TestPlan;
+use netsplit_test_support::runs::{
+    self, Played, lab, play_until, played, schedule, schedules_hold, scripted, world,
+};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
@@ -260,11 +262,14 @@ fn a_lost_duplicated_or_late_power_cut_reboots_the_worker_once() {
 /// Leases are durations, so ε only has to cover how far clocks move apart during one lease.
 #[test]
 fn a_constant_clock_offset_far_beyond_epsilon_is_harmless() {
-    let skews = ["skew w1 offset=-5000 drift=0", "skew r1 offset=60000 drift=0", "skew r2 offset=60000 drift=0"];
+    let skews =
+        ["skew w1 offset=-5000 drift=0", "skew r1 offset=60000 drift=0", "skew r2 offset=60000 drift=0"];
     let played = replay::scripted("split-brain", "", 1, &skews.map(|skew| (0, skew)), 30_000);
     assert!(played.violated().is_empty() && played.milestones("deposit") > 10);
-    let (_, epsilon) =
-        netsplit_catalogue::labs::words_of(lab("split-brain")).iter().find(|(word, _)| *word == "ε").expect("it is defined");
+    let (_, epsilon) = netsplit_catalogue::labs::words_of(lab("split-brain"))
+        .iter()
+        .find(|(word, _)| *word == "ε")
+        .expect("it is defined");
     assert!(epsilon.contains("during one lease"));
 }
 

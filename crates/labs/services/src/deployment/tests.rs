@@ -1,12 +1,14 @@
 //! Deployment: which requests fail under each strategy, and what a canary analysis concludes.
 
+use crate::every::TestPlan;
 use crate::replay;
-use netsplit_test_support::runs::{Played, lab, measured, plan, played, run, schedule, scripted, told_in_file, world};
 use crate::replay::{broken, causes, typed};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{delay, kill, run_command, set};
 use netsplit_sim::{MS, NodeId, PropertyStatus, Sim, Trace};
-use crate::every::TestPlan;
+use netsplit_test_support::runs::{
+    Played, lab, measured, plan, played, run, schedule, scripted, told_in_file, world,
+};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
@@ -137,7 +139,8 @@ fn recreate_waits_for_a_paused_server() {
 fn recreate_never_runs_both_versions() {
     let runs = |world: &dyn Sim, version| {
         world.frame().nodes.iter().any(|node| {
-            node.glyph.role.id() != "terminated" && node.glyph.epoch.is_some_and(|epoch| epoch.number == version)
+            node.glyph.role.id() != "terminated"
+                && node.glyph.epoch.is_some_and(|epoch| epoch.number == version)
         })
     };
     let mut upgraded = 0;
@@ -192,7 +195,8 @@ fn a_promotion_without_a_control_group_mentions_no_comparison() {
 #[test]
 fn losing_the_records_or_the_rollout_is_reported_at_the_wipe() {
     for node in ["records", "balancer"] {
-        let [wiped, crashed] = ["wipe", "kill"].map(|fault| typed("deployment", &format!("1000 {fault} {node}"), 1_001));
+        let [wiped, crashed] =
+            ["wipe", "kill"].map(|fault| typed("deployment", &format!("1000 {fault} {node}"), 1_001));
         assert_eq!((wiped.violated(), broken(&wiped)), (vec!["Durability"], vec!["assumption.disk"]));
         assert_eq!((crashed.violated(), broken(&crashed)), (vec![], vec![]));
     }
@@ -201,11 +205,15 @@ fn losing_the_records_or_the_rollout_is_reported_at_the_wipe() {
 #[test]
 fn a_rollout_that_the_balancer_has_forgotten_never_ends() {
     let inputs = "100 balancer release; 1000 wipe balancer; 2000 restart balancer";
-    assert_eq!(causes(&typed("deployment by_itself=off", inputs, 33_000), "The Roll-out Ends"), ["assumption"]);
+    assert_eq!(
+        causes(&typed("deployment by_itself=off", inputs, 33_000), "The Roll-out Ends"),
+        ["assumption"]
+    );
 }
 
 #[test]
 fn a_wiped_server_does_not_bring_the_old_version_back() {
-    let played = typed("deployment strategy=all-at-once careful=off", "3000 wipe shop1; 3010 restart shop1", 6_000);
+    let played =
+        typed("deployment strategy=all-at-once careful=off", "3000 wipe shop1; 3010 restart shop1", 6_000);
     assert_eq!((played.violated(), broken(&played)), (vec![], vec![]));
 }

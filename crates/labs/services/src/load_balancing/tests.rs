@@ -1,12 +1,12 @@
 //! Tests for the load balancing lab: its scenes and the published response times.
 
+use crate::every::TestPlan;
 use crate::replay;
-use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
 use crate::replay::{broken, typed};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{kill, restart, set};
 use netsplit_sim::{Input, NodeId, Outcome};
-use crate::every::TestPlan;
+use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 

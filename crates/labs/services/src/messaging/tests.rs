@@ -1,9 +1,9 @@
 //! Tests for the scenes of the message queue lab.
 
-use netsplit_test_support::runs::{Played, lab, played, told_in_file};
+use crate::every::TestPlan;
 use crate::replay::{broken, causes, typed};
 use netsplit_sim::PropertyStatus;
-use crate::every::TestPlan;
+use netsplit_test_support::runs::{Played, lab, played, told_in_file};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
@@ -72,7 +72,11 @@ fn a_stream_of_new_orders_does_not_put_off_a_retransmission() {
 
 #[test]
 fn an_order_is_checked_against_the_settings_at_its_delivery() {
-    let lost = typed("messaging rate=0 before=on", &format!("60 {ORDER}; 200 set before off; 300 kill pack1; 300 kill pack2"), 400);
+    let lost = typed(
+        "messaging rate=0 before=on",
+        &format!("60 {ORDER}; 200 set before off; 300 kill pack1; 300 kill pack2"),
+        400,
+    );
     assert_eq!((lost.told("messaging.lost")[0].0, causes(&lost, "No Order Is Lost")), (300, vec!["setting"]));
     let overtaken = [(60, ORDER), (65, ORDER), (300, "kill pack1"), (600, "set by_customer on")];
     assert_eq!(told_without_violation(r#""rate": "0""#, &overtaken, 2_000, "messaging.packs").len(), 2);
@@ -80,8 +84,12 @@ fn an_order_is_checked_against_the_settings_at_its_delivery() {
 
 #[test]
 fn a_poison_message_that_was_acknowledged_is_lost() {
-    let played = typed("messaging rate=0 before=on broken=1 delay_min=20 delay_max=20", &format!("60 {ORDER}"), 600);
-    assert_eq!((played.told("messaging.lost")[0].0, causes(&played, "No Order Is Lost")), (500, vec!["setting"]));
+    let played =
+        typed("messaging rate=0 before=on broken=1 delay_min=20 delay_max=20", &format!("60 {ORDER}"), 600);
+    assert_eq!(
+        (played.told("messaging.lost")[0].0, causes(&played, "No Order Is Lost")),
+        (500, vec!["setting"])
+    );
 }
 
 #[test]
@@ -94,7 +102,8 @@ fn an_order_is_not_stuck_while_its_visibility_timeout_runs() {
 
 #[test]
 fn an_automatically_acknowledged_order_is_never_packed_twice() {
-    let (_, packed) = told_in_file(include_str!("cases/messaging-auto-ack-cut.json"), 5_000, "messaging.packs");
+    let (_, packed) =
+        told_in_file(include_str!("cases/messaging-auto-ack-cut.json"), 5_000, "messaging.packs");
     assert_eq!(packed.len(), 1);
     let settings = r#""before": "on", "loss": "10", "duplicate": "30", "work": "0""#;
     let told = |id| told_without_violation(settings, &[], 60_000, id).len();
@@ -137,7 +146,8 @@ fn a_late_acknowledgement_does_not_hide_the_crash_of_another_packer() {
 
 #[test]
 fn every_order_ends_when_orders_are_partitioned_by_customer() {
-    let case = r#"{"version": 1, "lab": "messaging", "seed": 1, "inputs": [], "config": {"by_customer": "on"}}"#;
+    let case =
+        r#"{"version": 1, "lab": "messaging", "seed": 1, "inputs": [], "config": {"by_customer": "on"}}"#;
     let verdicts = told_in_file(case, 40_000, "").0.verdicts();
     let ends = verdicts.iter().find(|verdict| verdict.property.label.id() == "Every Order Ends");
     assert_eq!(ends.map(|verdict| verdict.standing), Some(PropertyStatus::Holds));
@@ -172,15 +182,24 @@ fn whichever_node_has_the_last_copy_its_wipe_is_reported_immediately() {
         let setup = format!("messaging rate=0 packers=1 {setting}");
         let after = |fault| typed(&setup, &format!("50 {first}; 60 {ORDER}; 900 {fault} {node}"), 901);
         let (wiped, crashed) = (after("wipe"), after("kill"));
-        assert_eq!((wiped.violated(), broken(&wiped)), (vec![property], vec!["assumption.disk"]), "{node} {setting}");
+        assert_eq!(
+            (wiped.violated(), broken(&wiped)),
+            (vec![property], vec!["assumption.disk"]),
+            "{node} {setting}"
+        );
         assert_eq!((crashed.violated(), broken(&crashed)), (vec![], vec![]));
     }
 }
 
 #[test]
 fn wiping_the_shop_first_does_not_hide_a_lost_order() {
-    let inputs = format!("60 {ORDER}; 200 wipe shop; 210 wipe queue; 220 wipe pack1; 300 restart shop; 300 restart queue; 300 restart pack1");
-    assert_eq!(typed("messaging rate=0 packers=1", &inputs, 31_000).violated(), ["No Order Is Lost", "Every Order Ends"]);
+    let inputs = format!(
+        "60 {ORDER}; 200 wipe shop; 210 wipe queue; 220 wipe pack1; 300 restart shop; 300 restart queue; 300 restart pack1"
+    );
+    assert_eq!(
+        typed("messaging rate=0 packers=1", &inputs, 31_000).violated(),
+        ["No Order Is Lost", "Every Order Ends"]
+    );
 }
 
 #[test]

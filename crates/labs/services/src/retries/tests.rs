@@ -1,10 +1,10 @@
 //! Tests for the retries lab: its scenes and Brooker's figure.
 
-use netsplit_test_support::runs::{Played, lab, measured, played, scripted, told_in_file};
+use crate::every::TestPlan;
 use crate::replay::{broken, typed};
 use netsplit_kit::script::set;
 use netsplit_sim::{Input, NodeId, Panel, PropertyStatus};
-use crate::every::TestPlan;
+use netsplit_test_support::runs::{Played, lab, measured, played, scripted, told_in_file};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
@@ -151,7 +151,11 @@ fn a_budget_added_during_a_storm_counts_as_recovery_while_the_queue_drains() {
 #[test]
 fn a_reply_during_the_backoff_does_not_count_as_goodput() {
     let settings = [("load", 1_000), ("patience", 10_000), ("wait", 1), ("base", 200_000)];
-    assert!(curve(&scripted(lab("retries"), &settings, 1, &[], 3_000), "goodput", 0.0).iter().all(|rate| *rate == 0.0));
+    assert!(
+        curve(&scripted(lab("retries"), &settings, 1, &[], 3_000), "goodput", 0.0)
+            .iter()
+            .all(|rate| *rate == 0.0)
+    );
 }
 
 /// Twenty clients need at most 20 + 19 + … + 1 attempts, and each updates the row once.

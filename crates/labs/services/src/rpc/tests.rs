@@ -1,8 +1,8 @@
 //! Tests for the scenes of the remote procedure call lab.
 
-use netsplit_test_support::runs::{Played, lab, played, told_in_file};
-use crate::replay::{broken, replay_file, typed};
 use crate::every::TestPlan;
+use crate::replay::{broken, replay_file, typed};
+use netsplit_test_support::runs::{Played, lab, played, told_in_file};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
@@ -114,7 +114,10 @@ fn a_confirmed_payment_is_reported_lost_at_the_wipe() {
 fn a_payment_whose_caller_died_counts_once_a_lookup_has_shown_it() {
     let died = "100 ann pay; 101 kill ann; 200 restart ann";
     assert!(typed("rpc rate=0", &format!("{died}; 500 wipe payment"), 501).violated().is_empty());
-    assert_eq!(typed("rpc rate=0", &format!("{died}; 300 ann paid; 500 wipe payment"), 501).violated(), ["Durability"]);
+    assert_eq!(
+        typed("rpc rate=0", &format!("{died}; 300 ann paid; 500 wipe payment"), 501).violated(),
+        ["Durability"]
+    );
 }
 
 #[test]
@@ -126,7 +129,11 @@ fn a_wiped_server_refuses_a_call_that_it_might_already_have_executed() {
 #[test]
 fn the_new_order_of_a_wiped_customer_is_not_taken_for_an_old_one() {
     for setup in ["rpc rate=0", "rpc rate=0 semantics=by-idempotency-key"] {
-        let played = typed(setup, "100 ann pay; 300 wipe ann; 310 restart ann; 400 ann pay; 600 kill payment", 700);
-        assert_eq!((played.milestones("money taken"), played.violated(), broken(&played)), (2, vec![], vec![]));
+        let played =
+            typed(setup, "100 ann pay; 300 wipe ann; 310 restart ann; 400 ann pay; 600 kill payment", 700);
+        assert_eq!(
+            (played.milestones("money taken"), played.violated(), broken(&played)),
+            (2, vec![], vec![])
+        );
     }
 }

@@ -1,11 +1,11 @@
 //! Tests for distributed tracing: the waterfall, the collector and the export for Jaeger.
 
-use netsplit_test_support::runs::{Played, lab, played, told_in_file};
-use crate::replay::{broken, typed};
-use netsplit_sim::{Figure, Panel, PropertyStatus, Sim, Tone};
-use serde_json::Value;
 use crate::every::TestPlan;
+use crate::replay::{broken, typed};
 use netsplit_draw::stage::layout::Detail;
+use netsplit_sim::{Figure, Panel, PropertyStatus, Sim, Tone};
+use netsplit_test_support::runs::{Played, lab, played, told_in_file};
+use serde_json::Value;
 
 pub const PLAN: TestPlan = TestPlan {
     // A figure shows the subject.
@@ -74,7 +74,11 @@ fn one_order(settings: &str, until_ms: u64) -> Box<dyn Sim> {
 /// stage, and 1 is the stored trace.
 fn bars(world: &dyn Sim, which: usize) -> Vec<(String, i64, i64, Tone)> {
     let figure = world.picture().expect("the lab has one").figures.remove(0);
-    let ((0, Figure::Waterfall(waterfall), _) | (1, _, Panel::Waterfall(waterfall))) = (which, figure, world.panels().remove(1)) else { panic!("it is no waterfall") };
+    let ((0, Figure::Waterfall(waterfall), _) | (1, _, Panel::Waterfall(waterfall))) =
+        (which, figure, world.panels().remove(1))
+    else {
+        panic!("it is no waterfall")
+    };
     let name = |node: usize| world.node_names()[node].clone();
     waterfall
         .bars
@@ -156,13 +160,18 @@ mod skew {
 
 #[test]
 fn the_orders_of_a_wiped_customer_are_not_mixed_up_with_earlier_ones() {
-    let played = typed("tracing rate=0", "10 ann order; 900 wipe ann; 910 restart ann; 1000 ann order", 2_000);
+    let played =
+        typed("tracing rate=0", "10 ann order; 900 wipe ann; 910 restart ann; 1000 ann order", 2_000);
     assert_eq!((played.violated(), broken(&played)), (vec![], vec![]));
     assert_eq!(broken(&typed("tracing", "900 wipe collector", 901)), ["assumption.disk"]);
 }
 
 #[test]
 fn an_order_is_checked_however_many_others_have_begun_since() {
-    let played = typed("tracing rate=100 work=1000 patience=10000", "1300 set context off; 1500 set context on", 1_600);
+    let played = typed(
+        "tracing rate=100 work=1000 patience=10000",
+        "1300 set context off; 1500 set context on",
+        1_600,
+    );
     assert_eq!(played.violated(), ["One Order, One Trace"]);
 }

@@ -1,11 +1,11 @@
 //! Tests for the lab on caches: the published query count, the scenes and the races that the scenes don't show.
 
+use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
-use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
 use netsplit_kit::script::{cut, delay, kill, lose, restart, run_command};
 use netsplit_sim::{Figure, Input, MS, NodeId};
 use netsplit_storage::caches::Scheme;
-use crate::every::TestPlan;
+use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
@@ -43,7 +43,10 @@ fn simultaneous_misses_cause_one_query_instead_of_one_each() {
 #[test]
 fn a_slow_set_brings_the_old_price_back_unless_it_needs_a_token() {
     let (without, with) = (scene("stale-set-bug"), scene("lease-token"));
-    assert_eq!((without.field(CACHE.0, "cached copy").as_str(), without.violated()), ("€10", vec!["No Stale Read"]));
+    assert_eq!(
+        (without.field(CACHE.0, "cached copy").as_str(), without.violated()),
+        ("€10", vec!["No Stale Read"])
+    );
     assert_eq!((with.field(CACHE.0, "cached copy").as_str(), with.violated()), ("€12", vec![]));
 }
 
@@ -58,13 +61,21 @@ fn a_lost_token_is_replaced_after_ten_seconds() {
 #[test]
 fn a_token_does_not_survive_the_restart_of_the_cache() {
     let slow_set = delay(W1, CACHE, 2, 100 * MS);
-    let inputs = [(2, read(W1)), (63, slow_set), (64, write_12()), (130, kill(CACHE)), (131, restart(CACHE)), (132, read(W2))];
+    let inputs = [
+        (2, read(W1)),
+        (63, slow_set),
+        (64, write_12()),
+        (130, kill(CACHE)),
+        (131, restart(CACHE)),
+        (132, read(W2)),
+    ];
     assert_eq!(by_hand(Scheme::LookAside, &inputs, 300).facts("caches.rejects-set"), [["W1", "€10", "1"]]);
 }
 
 #[test]
 fn a_lost_delete_is_repeated_but_a_crashed_writer_leaves_the_cache_stale() {
-    let after_the_write = |at, fault| by_hand(Scheme::LookAside, &[(2, read(W1)), (100, write_12()), (at, fault)], 4_000);
+    let after_the_write =
+        |at, fault| by_hand(Scheme::LookAside, &[(2, read(W1)), (100, write_12()), (at, fault)], 4_000);
     assert_eq!(after_the_write(135, lose(W2, CACHE, 1)).violated(), [""; 0]);
     assert_eq!(after_the_write(105, kill(W2)).violated(), ["Cache Convergence"]);
 }
@@ -80,7 +91,8 @@ fn a_partition_makes_a_callback_stale_but_only_delays_a_write_under_leases() {
 #[test]
 fn a_restarted_database_still_honours_its_leases() {
     let partition = cut(&[&[W1], &[W2, DATABASE]]);
-    let inputs = [(2, read(W1)), (40, partition), (41, kill(DATABASE)), (42, restart(DATABASE)), (50, write_12())];
+    let inputs =
+        [(2, read(W1)), (40, partition), (41, kill(DATABASE)), (42, restart(DATABASE)), (50, write_12())];
     assert_eq!(by_hand(Scheme::Leases, &inputs, 600).told("caches.commits")[0].0, 417);
 }
 

@@ -1,12 +1,12 @@
 //! Tests for the Chord lab: its scenes and the published hop count.
 
+use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
 use crate::replay;
-use netsplit_test_support::runs::{lab, measured, play_on, played, scripted, world};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{heal, kill, run_command, set};
 use netsplit_sim::{Figure, MS, NodeId, PropertyStatus, When};
-use crate::every::TestPlan;
+use netsplit_test_support::runs::{lab, measured, play_on, played, scripted, world};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
@@ -54,8 +54,11 @@ fn a_join_that_meets_a_crashed_successor_is_repeated() {
 fn the_picture_shows_the_finger_table_and_the_path_in_whole_numbers() {
     let played = replay::scripted("chord", "rate=0 nodes=10", 1, &[(50, "n1 look-up key=lamp")], 300);
     let picture = played.world.picture().expect("it has one");
-    let [Figure::HashRing(ring), Figure::FingerTable(table)] = &picture.figures[..] else { panic!("two figures") };
-    let rows: Vec<String> = table.fingers.iter().map(|finger| format!("{} {}", finger.start, finger.node)).collect();
+    let [Figure::HashRing(ring), Figure::FingerTable(table)] = &picture.figures[..] else {
+        panic!("two figures")
+    };
+    let rows: Vec<String> =
+        table.fingers.iter().map(|finger| format!("{} {}", finger.start, finger.node)).collect();
     assert_eq!(rows, ["10 N14", "11 N14", "13 N14", "17 N19", "25 N33", "41 N42"]);
     let path: Vec<&str> = ring.path.iter().map(|node| picture.cards[node.index()].status.as_str()).collect();
     assert_eq!(path, ["N9", "N42", "N47"]);

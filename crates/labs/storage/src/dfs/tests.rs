@@ -1,11 +1,11 @@
 //! Tests for the scenes of the distributed file system lab.
 
+use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
 use crate::replay::scripted;
-use netsplit_test_support::runs::{Played, lab, played, run, told_in_file, world};
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::{CellState, MS, NodeId, Outcome, Part, PropertyStatus, Tone, Trace, Value};
-use crate::every::TestPlan;
+use netsplit_test_support::runs::{Played, lab, played, run, told_in_file, world};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
@@ -161,9 +161,9 @@ fn a_version_that_no_replica_has_confirmed_makes_none_stale() {
 }
 
 mod placement {
-    use netsplit_storage::dfs::{Config, FIRST_CLIENT, rack};
     use netsplit_sim::NodeId;
     use netsplit_storage::dfs::placement::*;
+    use netsplit_storage::dfs::{Config, FIRST_CLIENT, rack};
 
     #[test]
     fn one_replica_is_on_the_writers_rack_and_two_share_another() {
@@ -230,7 +230,8 @@ fn a_heartbeat_from_before_a_wipe_does_not_stop_the_repair() {
 fn a_late_request_to_create_a_chunk_leaves_no_empty_replica_on_a_new_disk() {
     let late = "60 ann append; 65 slow from=master to=v1 min=1935 max=1935; 75 usual-delays; 2000 wipe v1; 2000 restart v1";
     let reads: Vec<_> = (30..45).map(|nth| format!("{nth}00 ben read")).collect();
-    let run = play_script("dfs", "rate=0 delay_min=10 delay_max=10", &[late, &reads.join("; "), "5000"].join("; "));
+    let run =
+        play_script("dfs", "rate=0 delay_min=10 delay_max=10", &[late, &reads.join("; "), "5000"].join("; "));
     assert_outcome(&run, &[], &[]);
     assert_eq!(run.facts("dfs.reads"), [["ben", "ann 1"]; 15]);
 }

@@ -1,10 +1,10 @@
 //! Tests for the MapReduce lab: the word counts, and the time that backup tasks save.
 
+use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
-use netsplit_test_support::runs::{lab, measured, played, run, scripted, told_in_file, world};
 use netsplit_kit::script::{kill, set};
 use netsplit_sim::{CellState, MS, NodeId, Panel, Part, Trace, Value};
-use crate::every::TestPlan;
+use netsplit_test_support::runs::{lab, measured, played, run, scripted, told_in_file, world};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 

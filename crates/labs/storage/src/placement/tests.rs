@@ -1,13 +1,13 @@
 //! Tests for the placement lab: its scenes and the published key distributions.
 
+use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
-use netsplit_test_support::runs::{Measured, lab, measured, play_on, played, scripted, world};
+use netsplit_catalogue::resolve;
+use netsplit_catalogue::route::{self, Route};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{run_command, set};
-use netsplit_catalogue::route::{self, Route};
 use netsplit_sim::{Figure, MS, MessageRecord, Micros, NodeId, PropertyStatus, When};
-use netsplit_catalogue::resolve;
-use crate::every::TestPlan;
+use netsplit_test_support::runs::{Measured, lab, measured, play_on, played, scripted, world};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
@@ -131,6 +131,10 @@ fn a_wipe_loses_keys_immediately_unless_other_replicas_can_refill_the_node() {
 
 #[test]
 fn a_wiped_keeper_loses_its_map_but_does_not_use_an_epoch_twice() {
-    let run = play_script("placement", "", "10 keeper take-in node=n6; 1000 wipe keeper; 1010 restart keeper; 8000");
+    let run = play_script(
+        "placement",
+        "",
+        "10 keeper take-in node=n6; 1000 wipe keeper; 1010 restart keeper; 8000",
+    );
     assert_outcome(&run, &["Durability"], &["assumption.disk"]);
 }

@@ -1,13 +1,13 @@
 //! Tests for the shards lab: the number of moves, what clients see during a hand-over, and splits.
 
+use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
 use crate::replay::scripted;
-use netsplit_test_support::runs::{Played, lab, measured, played, world};
 use netsplit_kit::script::run_command;
 use netsplit_sim::NodeId;
 use netsplit_storage::shards::Config;
 use netsplit_storage::shards::map::{Configuration, Key};
-use crate::every::TestPlan;
+use netsplit_test_support::runs::{Played, lab, measured, played, world};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
@@ -25,14 +25,16 @@ fn values(run: &Played) -> Vec<Option<String>> {
 #[test]
 fn ten_shards_take_three_moves_when_a_third_group_joins() {
     assert_eq!(scene("ten-shards").milestones("shard installed"), 3);
-    let moves: Vec<_> = measured(lab("shards"), "shard-moves", &[]).iter().map(|row| row.tallies[0].mean()).collect();
+    let moves: Vec<_> =
+        measured(lab("shards"), "shard-moves", &[]).iter().map(|row| row.tallies[0].mean()).collect();
     assert_eq!(moves, [5.0, 3.0, 2.0, 2.0, 1.0].map(Some));
 }
 
 #[test]
 fn no_even_spread_takes_fewer_moves_than_rebalancing() {
     // Five shards start at any of four groups, and must end up evenly spread over the first three.
-    let owners = |code: u16, groups: u16| [0, 1, 2, 3, 4].map(|nth| NodeId(1 + code / groups.pow(nth) % groups));
+    let owners =
+        |code: u16, groups: u16| [0, 1, 2, 3, 4].map(|nth| NodeId(1 + code / groups.pow(nth) % groups));
     let is_even = |owners: &[NodeId]| {
         (1..=3).all(|group| matches!(owners.iter().filter(|owner| owner.0 == group).count(), 1 | 2))
     };
@@ -44,7 +46,10 @@ fn no_even_spread_takes_fewer_moves_than_rebalancing() {
         let after: Vec<_> = map.shards.iter().map(|shard| shard.owner).collect();
         let distance = |other: &[NodeId]| before.iter().zip(other).filter(|(a, b)| a != b).count();
         assert!(even.iter().any(|owners| owners[..] == after), "{before:?} became {after:?}");
-        assert_eq!((moves, Some(moves)), (distance(&after), even.iter().map(|owners| distance(owners)).min()));
+        assert_eq!(
+            (moves, Some(moves)),
+            (distance(&after), even.iter().map(|owners| distance(owners)).min())
+        );
     }
 }
 
@@ -94,7 +99,10 @@ fn impossible_changes_make_no_configuration() {
         (4, "ctl move key=A group=g1"),
         (5, "ctl split-shard key=A"),
     ];
-    assert_eq!(scripted("shards", &format!("{QUIET} groups=2"), 1, &inputs, 100).field(0, "configuration"), "1");
+    assert_eq!(
+        scripted("shards", &format!("{QUIET} groups=2"), 1, &inputs, 100).field(0, "configuration"),
+        "1"
+    );
     assert_eq!(["", "AB", "7", "ä", "z"].map(Key::parse), [None, None, None, None, Some(Key(25))]);
     let to_a_client = run_command(NodeId(0), "join", &[("group", "c1")]);
     assert!(world(lab("shards"), &[], 1).check_input(&to_a_client).is_err());
@@ -127,7 +135,11 @@ fn a_wiped_clients_new_write_is_not_taken_for_a_duplicate() {
 #[test]
 fn a_second_execution_is_noticed_however_many_updates_lie_between() {
     let busy: Vec<_> = (0..70).map(|nth| format!("{} c2 write key=Z value=1", 100 + 30 * nth)).collect();
-    let script = ["1 c1 write key=K value=5; 15 cut c1 | g1", &busy.join("; "), "3000 wipe g1; 3000 restart g1; 3000 heal; 4000"];
+    let script = [
+        "1 c1 write key=K value=5; 15 cut c1 | g1",
+        &busy.join("; "),
+        "3000 wipe g1; 3000 restart g1; 3000 heal; 4000",
+    ];
     let run = play_script("shards", "rate=0 delay_min=10 delay_max=10", &script.join("; "));
     assert_outcome(&run, &["No Update Executed Twice", "Durability"], &["assumption.disk"]);
 }

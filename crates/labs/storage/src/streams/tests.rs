@@ -1,11 +1,11 @@
 //! Tests for the streams lab: the sums of *Streaming 102*, whatever the order and whichever task crashes.
 
+use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
 use crate::replay::scripted;
-use netsplit_test_support::runs::{Played, lab, measured, played, told_in_file, world};
 use netsplit_kit::script::run_command;
 use netsplit_sim::NodeId;
-use crate::every::TestPlan;
+use netsplit_test_support::runs::{Played, lab, measured, played, told_in_file, world};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
@@ -18,7 +18,9 @@ fn scene(id: &str) -> Played {
 /// Returns the last sum that was published for each window.
 fn final_sums(run: &Played) -> [String; 4] {
     let published = run.facts("streams.publishes");
-    let last = |start: &str| published.iter().rfind(|facts| facts[2].starts_with(start)).map(|facts| facts[1].clone());
+    let last = |start: &str| {
+        published.iter().rfind(|facts| facts[2].starts_with(start)).map(|facts| facts[1].clone())
+    };
     ["12:00", "12:02", "12:04", "12:06"].map(|start| last(start).unwrap_or_default())
 }
 
@@ -70,9 +72,13 @@ fn a_lagging_watermark_needs_no_correction_but_fires_later() {
 
 #[test]
 fn an_event_needs_a_digit_and_a_time_inside_the_windows() {
-    for (value, time, is_valid) in
-        [("9", "12:07", true), ("0", "12:01", false), ("x", "12:01", false), ("5", "12:08", false), ("5", "", false)]
-    {
+    for (value, time, is_valid) in [
+        ("9", "12:07", true),
+        ("0", "12:01", false),
+        ("x", "12:01", false),
+        ("5", "12:08", false),
+        ("5", "", false),
+    ] {
         let input = run_command(NodeId(0), "add", &[("value", value), ("time", time)]);
         assert_eq!(world(lab("streams"), &[], 1).check_input(&input).is_ok(), is_valid, "{value} at {time}");
     }

@@ -1,11 +1,11 @@
 //! Tests that a swarm saves time, and that the seed isn't needed once the peers have every piece.
 
+use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
-use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::set;
 use netsplit_sim::{NodeId, Panel, Value};
-use crate::every::TestPlan;
+use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 

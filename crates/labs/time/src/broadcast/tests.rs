@@ -1,11 +1,11 @@
 //! Tests for the broadcast lab: what each order does and doesn't guarantee, and what a broadcast costs.
 
+use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
 use crate::replay::scripted;
-use netsplit_test_support::runs::{Played, lab, measured, played, told_in_file};
-use netsplit_kit::experiment::PublishedFigure;
-use crate::every::TestPlan;
 use netsplit_draw::stage::layout::Detail;
+use netsplit_kit::experiment::PublishedFigure;
+use netsplit_test_support::runs::{Played, lab, measured, played, told_in_file};
 
 pub const PLAN: TestPlan = TestPlan {
     // The subject needs more than the first part of each card.
@@ -65,7 +65,9 @@ fn a_total_order_blocks_until_a_crashed_node_restarts() {
     for (order, node) in [("total-by-sequencer", "seq"), ("total-by-agreement", "Cat")] {
         let (kill, restart) = (format!("kill {node}"), format!("restart {node}"));
         let inputs = [(1, kill.as_str()), (2, "Ann say text=hi"), (1_000, restart.as_str())];
-        let until = |count: usize, ms| chats(&scripted("broadcast", &format!("{QUIET} order={order}"), 1, &inputs[..count], ms));
+        let until = |count: usize, ms| {
+            chats(&scripted("broadcast", &format!("{QUIET} order={order}"), 1, &inputs[..count], ms))
+        };
         assert_eq!(until(2, 2_000), [""; 3], "{order}");
         assert_eq!(until(3, 2_000), ["hi"; 3], "{order}");
     }
@@ -82,7 +84,9 @@ fn with_eager_relaying_every_member_gets_a_message_from_each_of_the_others() {
 
 #[test]
 fn the_experiments_reproduce_the_published_message_counts() {
-    for (id, counts) in [("eager-relaying", [2.0, 6.0, 12.0, 20.0]), ("agreed-priorities", [3.0, 6.0, 9.0, 12.0])] {
+    for (id, counts) in
+        [("eager-relaying", [2.0, 6.0, 12.0, 20.0]), ("agreed-priorities", [3.0, 6.0, 9.0, 12.0])]
+    {
         let rows = measured(lab("broadcast"), id, &[]);
         assert_eq!(rows.len(), counts.len());
         for (row, count) in rows.iter().zip(counts) {

@@ -1,14 +1,14 @@
 //! Tests for the clock synchronisation lab: its scenes, and the error caused by asymmetric delays.
 
+use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
 use crate::replay::scripted;
-use netsplit_test_support::runs::{Played, lab, measured, play_until, played, told_in_file, world};
-use netsplit_engine::scenario::Scenario;
 use netsplit_catalogue::{link, resolve};
+use netsplit_engine::scenario::Scenario;
 use netsplit_engine::search::SearchQuestion;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_sim::{MS, Part};
-use crate::every::TestPlan;
+use netsplit_test_support::runs::{Played, lab, measured, play_until, played, told_in_file, world};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
@@ -21,7 +21,8 @@ fn scene(id: &str) -> Played {
 fn the_search_adds_no_drift_of_its_own() {
     let settings = [("drift", 0), ("duplicate", 10_000), ("computers", 2)];
     let settings = settings.map(|(key, value)| (key.to_owned(), value)).to_vec();
-    let run = link::encode(&Scenario { lab: "clock-sync".to_owned(), settings, seed: 10, ..Scenario::default() });
+    let run =
+        link::encode(&Scenario { lab: "clock-sync".to_owned(), settings, seed: 10, ..Scenario::default() });
     let question = SearchQuestion { run, from_shown: false, any_fault: false, seed: 48_184 };
     let search = resolve::search(&question).expect("a question that can be asked");
     assert!(!search.faults().slight_drift);
@@ -165,7 +166,7 @@ fn one_dead_server_stops_neither_fast_polls_nor_slow_replies() {
         let settings = format!("method=several-servers computers=1 {setting}");
         let played = scripted("clock-sync", &settings, 1, &[(0, "kill time1")], 1_000);
         let corrections = played.milestones("clock set") + played.milestones("runs slower");
-assert!(corrections > 0 && played.violated().is_empty(), "{setting}");
+        assert!(corrections > 0 && played.violated().is_empty(), "{setting}");
     }
 }
 
@@ -270,5 +271,7 @@ fn a_message_that_beats_the_minimum_delay_is_named() {
 fn the_corrections_of_a_wiped_berkeley_master_are_not_ignored() {
     let run = play_script("clock-sync", "method=Berkeley", "5500 wipe n1; 5510 restart n1; 6000");
     assert_outcome(&run, &[], &[]);
-    assert!(run.trace.story.iter().any(|told| told.when.at > 5_510 * MS && told.node.is_some_and(|it| it.0 == 1)));
+    assert!(
+        run.trace.story.iter().any(|told| told.when.at > 5_510 * MS && told.node.is_some_and(|it| it.0 == 1))
+    );
 }

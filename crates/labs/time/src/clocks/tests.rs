@@ -1,12 +1,12 @@
 //! Tests for Lamport and vector clocks: the worked example, the scenes, random faults and the effect of each
 //! rule.
 
-use crate::fault_script::{assert_outcome, play_script};
-use netsplit_test_support::runs::{self, Played, lab, plan, play_on, schedules_hold};
-use netsplit_sim::{Causality, EventRecord, LogicalClock, MS, Micros, NodeId, Panel, Sim, Value};
-use netsplit_catalogue::resolve;
-use std::collections::BTreeSet;
 use crate::every::TestPlan;
+use crate::fault_script::{assert_outcome, play_script};
+use netsplit_catalogue::resolve;
+use netsplit_sim::{Causality, EventRecord, LogicalClock, MS, Micros, NodeId, Panel, Sim, Value};
+use netsplit_test_support::runs::{self, Played, lab, plan, play_on, schedules_hold};
+use std::collections::BTreeSet;
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
@@ -271,10 +271,12 @@ fn starting_a_process_does_not_advance_its_clock() {
 /// can be undone.
 #[test]
 fn delivering_a_held_message_is_immediate_and_can_be_undone() {
-    let scenario = netsplit_engine::scenario::preset::from_scene(lab("clocks"), "by-hand").expect("the scene exists");
+    let scenario =
+        netsplit_engine::scenario::preset::from_scene(lab("clocks"), "by-hand").expect("the scene exists");
     let (mut player, _) = resolve::player(&scenario).expect("a scene can be opened");
     player.seek_time(100 * MS);
-    let waits = |player: &netsplit_engine::player::Player, name| player.world().message_fields(name).is_some();
+    let waits =
+        |player: &netsplit_engine::player::Player, name| player.world().message_fields(name).is_some();
     let first = player.messages_in_flight(0).first().map(|(_, message)| message.name).expect("three wait");
     player.act(&netsplit_sim::Input::Deliver(first)).expect("it can be delivered");
     player.seek_time(100 * MS);

@@ -1,12 +1,12 @@
 //! Tests for the snapshots lab: the paper's example, cuts made by hand, and the number of markers.
 
+use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
 use crate::replay::scripted;
-use netsplit_test_support::runs::{Played, lab, measured, played, world};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::run_command;
 use netsplit_sim::NodeId;
-use crate::every::TestPlan;
+use netsplit_test_support::runs::{Played, lab, measured, played, world};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
@@ -55,7 +55,8 @@ fn two_initiators_take_one_snapshot_with_no_extra_markers() {
 
 #[test]
 fn each_bug_miscounts_the_money_by_the_payment() {
-    for (id, total) in [("balances-only-bug", "€270"), ("late-marker-bug", "€320"), ("overtaken-bug", "€220")] {
+    for (id, total) in [("balances-only-bug", "€270"), ("late-marker-bug", "€320"), ("overtaken-bug", "€220")]
+    {
         assert_eq!(scene(id).facts("snapshots.complete")[0][2], total, "{id}");
     }
 }
@@ -92,7 +93,8 @@ fn a_snapshot_can_start_while_another_bank_is_still_recording_the_previous_one()
 
 #[test]
 fn a_bank_pays_only_what_it_has_and_only_to_another_bank() {
-    let run = scripted("snapshots", QUIET, 1, &[(1, "b1 pay to=b2 amount=101"), (2, "b1 pay to=b1 amount=1")], 100);
+    let run =
+        scripted("snapshots", QUIET, 1, &[(1, "b1 pay to=b2 amount=101"), (2, "b1 pay to=b1 amount=1")], 100);
     assert_eq!((run.trace.messages.len(), run.field(0, "balance").as_str()), (0, "€100"));
     for amount in ["0", "-5", "ten", "1000"] {
         let input = run_command(NodeId(0), "pay", &[("to", "b2"), ("amount", amount)]);

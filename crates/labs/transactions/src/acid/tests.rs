@@ -1,16 +1,19 @@
 //! Tests for the single-database lab: its scenes, Berenson's Table 4, and random schedules at every isolation
 //! level.
 
-use crate::replay::{broken, all_causes};
-use crate::replay::scripted;
-use netsplit_test_support::runs::{Measured, Played, lab, measured, on_all_cores, plan, play_on, played, schedule, schedules, schedules_hold, told_in_file, world};
-use netsplit_kit::experiment::{Kind, Plan, PublishedFigure};
-use netsplit_engine::lab::Lab;
-use netsplit_transactions::acid::Level;
-use netsplit_sim::{MS, Micros, Panel, Sim};
-use std::collections::BTreeSet;
 use crate::every::TestPlan;
+use crate::replay::scripted;
+use crate::replay::{all_causes, broken};
 use netsplit_draw::stage::layout::Detail;
+use netsplit_engine::lab::Lab;
+use netsplit_kit::experiment::{Kind, Plan, PublishedFigure};
+use netsplit_sim::{MS, Micros, Panel, Sim};
+use netsplit_test_support::runs::{
+    Measured, Played, lab, measured, on_all_cores, plan, play_on, played, schedule, schedules,
+    schedules_hold, told_in_file, world,
+};
+use netsplit_transactions::acid::Level;
+use std::collections::BTreeSet;
 
 pub const PLAN: TestPlan = TestPlan {
     // The subject needs more than the first part of each card.
@@ -296,7 +299,11 @@ fn a_damaged_database_violates_every_property_that_it_contradicts() {
     let check = |settings: &str, inputs: &[(u64, &str)], violated: &[&str]| {
         let settings = format!("rate=0 delay_min=5 delay_max=5 {settings}");
         let inputs = [inputs, &[(390, "kill db"), (450, "restart db")]].concat();
-        assert_eq!(scripted("acid", &settings, 1, &inputs, 600).violated(), violated, "{settings}: {inputs:?}");
+        assert_eq!(
+            scripted("acid", &settings, 1, &inputs, 600).violated(),
+            violated,
+            "{settings}: {inputs:?}"
+        );
     };
     let (pay, receive, commit) = ("c1 add row=alice more=-50", "c1 add row=bob more=50", "c1 commit");
     let half = ["Atomic", "Total Money", "Durable"];
@@ -307,7 +314,11 @@ fn a_damaged_database_violates_every_property_that_it_contradicts() {
     check("redo=off", &[(300, pay), (300, receive), (320, commit)], &["Durable"]);
     check("redo=off", &[(300, receive), (320, commit)], &["Total Money", "Durable"]);
     // A rolled-back version reappears in place of a committed one.
-    check("redo=off", &[(10, pay), (300, "c1 abort"), (320, "c1 add row=alice more=1"), (320, commit)], &half);
+    check(
+        "redo=off",
+        &[(10, pay), (300, "c1 abort"), (320, "c1 add row=alice more=1"), (320, commit)],
+        &half,
+    );
     check("undo=off", &[(10, pay)], &["Atomic", "Total Money"]);
     check("undo=off", &[(10, "c1 add row=alice more=-150")], &["Atomic", "Consistent", "Total Money"]);
     let leave = [(10, "c1 write row=alice value=off"), (10, "c1 write row=bob value=off")];
@@ -324,8 +335,8 @@ fn an_atomic_addition_is_not_a_second_read() {
 }
 
 mod locks {
-    use netsplit_transactions::acid::{Row, Tx};
     use netsplit_transactions::acid::locks::*;
+    use netsplit_transactions::acid::{Row, Tx};
 
     const ONE: Tx = Tx(1);
     const TWO: Tx = Tx(2);
@@ -356,12 +367,18 @@ mod locks {
 
 #[test]
 fn losing_a_committed_write_is_reported_before_the_database_restarts() {
-    let inputs =
-        [(10, "c1 add row=alice more=5"), (11, "c1 commit"), (200, "kill db"), (210, "restart db"), (300, "wipe db")];
+    let inputs = [
+        (10, "c1 add row=alice more=5"),
+        (11, "c1 commit"),
+        (200, "kill db"),
+        (210, "restart db"),
+        (300, "wipe db"),
+    ];
     let wiped = scripted("acid", "rate=0", 1, &inputs, 300);
     assert_eq!((wiped.violated(), broken(&wiped)), (vec!["Total Money", "Durable"], vec!["assumption.disk"]));
     for (rule, violated) in [("on", vec![]), ("off", vec!["Durable"])] {
-        let crashed = scripted("acid", &format!("rate=0 write_after=1000 force_log={rule}"), 1, &inputs[..3], 200);
+        let crashed =
+            scripted("acid", &format!("rate=0 write_after=1000 force_log={rule}"), 1, &inputs[..3], 200);
         assert_eq!((crashed.violated(), broken(&crashed)), (violated, vec![]));
     }
 }
@@ -369,7 +386,8 @@ fn losing_a_committed_write_is_reported_before_the_database_restarts() {
 #[test]
 fn a_non_repeatable_read_counts_although_its_client_crashes() {
     let read = "c1 read row=alice";
-    let inputs = [(10, read), (60, "c2 add row=alice more=5"), (61, "c2 commit"), (200, read), (300, "kill c1")];
+    let inputs =
+        [(10, read), (60, "c2 add row=alice more=5"), (61, "c2 commit"), (200, read), (300, "kill c1")];
     assert_eq!(scripted("acid", "rate=0 two_phase=off", 1, &inputs, 400).violated(), ["Isolated"]);
 }
 
@@ -382,7 +400,8 @@ fn lost_updates_and_write_skew_are_blamed_on_the_isolation_level() {
 
 #[test]
 fn a_restarted_client_inherits_neither_a_statement_nor_a_reply() {
-    let inputs = [(10, "c1 add row=bob more=5"), (11, "kill c1"), (12, "restart c1"), (13, "c1 read row=bob")];
+    let inputs =
+        [(10, "c1 add row=bob more=5"), (11, "kill c1"), (12, "restart c1"), (13, "c1 read row=bob")];
     let reads = scripted("acid", "rate=0", 1, &inputs, 200).reads(1);
     assert_eq!(reads[0].1.as_deref(), Some("100"));
 }

@@ -1,13 +1,17 @@
 //! Two-phase and three-phase commit.
 
+use crate::every::TestPlan;
 use crate::replay::scripted;
-use netsplit_test_support::runs::{Played, assert_says, lab, log_cells, plan, play_on, played, schedule, schedules_hold, world};
 use crate::replay::{all_causes, broken};
+use netsplit_draw::stage::layout::Detail;
 use netsplit_engine::lab::Lab;
 use netsplit_kit::script::{delay, kill, restart, run_command};
-use netsplit_sim::{CommandCall, Input, MS, Micros, NodeId, Operation, Outcome, Part, PropertyStatus, Sim, Trace, When};
-use crate::every::TestPlan;
-use netsplit_draw::stage::layout::Detail;
+use netsplit_sim::{
+    CommandCall, Input, MS, Micros, NodeId, Operation, Outcome, Part, PropertyStatus, Sim, Trace, When,
+};
+use netsplit_test_support::runs::{
+    Played, assert_says, lab, log_cells, plan, play_on, played, schedule, schedules_hold, world,
+};
 
 pub const TWO_PHASE_COMMIT_PLAN: TestPlan = TestPlan::DEFAULT;
 

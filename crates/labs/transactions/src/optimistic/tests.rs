@@ -1,17 +1,18 @@
 //! Tests for the optimistic transactions lab: Percolator's Figure 4, the cost of contention, and the scenes.
 
-use crate::replay::broken;
+use crate::every::TestPlan;
 use crate::replay;
-use netsplit_test_support::runs::{Played, lab, measured, play_on, played, scripted, told_in_file};
+use crate::replay::broken;
 use netsplit_kit::experiment::Tally;
 use netsplit_kit::script::{delay, duplicate, kill, run_command};
 use netsplit_sim::{Input, MS, MessageId};
+use netsplit_test_support::runs::{Played, lab, measured, play_on, played, scripted, told_in_file};
 use netsplit_transactions::optimistic::{BOB, JOE, client_id};
-use crate::every::TestPlan;
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
-const QUIET: &[(&str, i64)] = &[("rate", 0), ("delay_min", 10_000), ("delay_max", 10_000), ("lifetime", 100_000)];
+const QUIET: &[(&str, i64)] =
+    &[("rate", 0), ("delay_min", 10_000), ("delay_max", 10_000), ("lifetime", 100_000)];
 
 fn transfer() -> (u64, Input) {
     (0, run_command(client_id(0), "transfer", &[("amount", "7")]))
@@ -32,8 +33,16 @@ fn seen(played: &Played) -> Vec<String> {
 
 #[test]
 fn a_transfer_passes_through_the_five_tables_of_figure_4() {
-    let bob = ["5→€10 | – | 6→data @ 5", "7→€3  5→€10 | 7→I am primary | 6→data @ 5", "7→€3  5→€10 | – | 8→data @ 7  6→data @ 5"];
-    let joe = ["5→€2 | – | 6→data @ 5", "7→€9  5→€2 | 7→primary @ Bob | 6→data @ 5", "7→€9  5→€2 | – | 8→data @ 7  6→data @ 5"];
+    let bob = [
+        "5→€10 | – | 6→data @ 5",
+        "7→€3  5→€10 | 7→I am primary | 6→data @ 5",
+        "7→€3  5→€10 | – | 8→data @ 7  6→data @ 5",
+    ];
+    let joe = [
+        "5→€2 | – | 6→data @ 5",
+        "7→€9  5→€2 | 7→primary @ Bob | 6→data @ 5",
+        "7→€9  5→€2 | – | 8→data @ 7  6→data @ 5",
+    ];
     for (ms, at_bob, at_joe) in [(60, 0, 0), (80, 1, 0), (100, 1, 1), (140, 2, 1), (160, 2, 2)] {
         let played = scripted(lab("optimistic"), QUIET, 1, &[transfer()], ms);
         assert_eq!([columns(&played, 0), columns(&played, 1)], [bob[at_bob], joe[at_joe]], "at {ms} ms");
@@ -46,18 +55,32 @@ fn a_transfer_passes_through_the_five_tables_of_figure_4() {
 #[test]
 fn optimism_saves_messages_alone_and_wastes_work_under_contention() {
     let rows = measured(lab("optimistic"), "contention", &[]);
-    let means = |measure: usize| -> Vec<f64> { rows.iter().filter_map(|row| row.tallies[measure].mean()).collect() };
-    let [aborts, locking_aborts, messages, locking_messages, latency, locking_latency] = [0, 1, 2, 3, 4, 5].map(means);
+    let means =
+        |measure: usize| -> Vec<f64> { rows.iter().filter_map(|row| row.tallies[measure].mean()).collect() };
+    let [aborts, locking_aborts, messages, locking_messages, latency, locking_latency] =
+        [0, 1, 2, 3, 4, 5].map(means);
     assert!(aborts[0] < 0.01 && aborts.is_sorted() && aborts[5] > 1.0, "{aborts:?}");
     assert!(locking_aborts.iter().all(|aborts| *aborts < 0.05), "{locking_aborts:?}");
-    assert!(messages[0] < locking_messages[0] && messages[5] > 1.5 * locking_messages[5], "{messages:?} {locking_messages:?}");
-    assert!(latency.iter().zip(&locking_latency).all(|(optimistic, locking)| optimistic < locking), "{latency:?} {locking_latency:?}");
+    assert!(
+        messages[0] < locking_messages[0] && messages[5] > 1.5 * locking_messages[5],
+        "{messages:?} {locking_messages:?}"
+    );
+    assert!(
+        latency.iter().zip(&locking_latency).all(|(optimistic, locking)| optimistic < locking),
+        "{latency:?} {locking_latency:?}"
+    );
 }
 
 #[test]
 fn a_transfer_is_all_or_nothing_whenever_its_client_crashes() {
     for ms in (5..160).step_by(10) {
-        let played = scripted(lab("optimistic"), QUIET, 1, &[transfer(), (ms, kill(client_id(0))), (170, read())], 700);
+        let played = scripted(
+            lab("optimistic"),
+            QUIET,
+            1,
+            &[transfer(), (ms, kill(client_id(0))), (170, read())],
+            700,
+        );
         // The request to commit the primary leaves at 120 ms.
         assert_eq!(seen(&played), if ms > 120 { ["€3", "€9"] } else { ["€10", "€2"] }, "a crash at {ms} ms");
     }
@@ -90,7 +113,12 @@ fn each_scene_ends_as_it_describes() {
         ("contention", ["€14", "€2"], 4, &[]),
         ("write-skew-bug", ["€0", "−€8"], 2, &["Serializability"]),
         ("lost-update-bug", ["€13", "€2"], 2, &["No Lost Update", "Serializability"]),
-        ("half-a-transfer-bug", ["€3", "€2"], 1, &["Atomicity", "Snapshot Reads", "Serializability", "Durability"]),
+        (
+            "half-a-transfer-bug",
+            ["€3", "€2"],
+            1,
+            &["Atomicity", "Snapshot Reads", "Serializability", "Durability"],
+        ),
     ] {
         let played = played(lab("optimistic"), id);
         for (row, wanted) in (0..).zip(newest) {
@@ -129,12 +157,16 @@ fn a_wiped_deposit_is_reported_immediately_and_again_when_a_read_misses_it() {
     let inputs = [(0, "c1 deposit"), (200, "wipe s1"), (210, "restart s1"), (220, "c2 read")];
     assert_eq!(quiet("", &inputs[..2], 200).violated(), ["Durability"]);
     let played = quiet("", &inputs, 400);
-    assert_eq!((played.violated(), broken(&played)), (vec!["Snapshot Reads", "Durability"], vec!["assumption.disk"]));
+    assert_eq!(
+        (played.violated(), broken(&played)),
+        (vec!["Snapshot Reads", "Durability"], vec!["assumption.disk"])
+    );
 }
 
 #[test]
 fn a_wiped_oracle_hands_out_a_stale_snapshot() {
-    let played = quiet("", &[(0, "c1 deposit"), (200, "wipe tso"), (210, "restart tso"), (220, "c2 read")], 400);
+    let played =
+        quiet("", &[(0, "c1 deposit"), (200, "wipe tso"), (210, "restart tso"), (220, "c2 read")], 400);
     assert_eq!((played.violated(), broken(&played)), (vec!["Snapshot Reads"], vec!["assumption.disk"]));
 }
 
@@ -154,7 +186,8 @@ fn a_wiped_client_ignores_a_timestamp_that_was_meant_for_its_former_self() {
 
 #[test]
 fn write_skew_is_found_however_many_transactions_finish_in_between() {
-    let mut inputs = vec![(0, "c1 withdraw amount=10"), (1, "c2 withdraw account=Joe amount=10"), (55, "pause c2")];
+    let mut inputs =
+        vec![(0, "c1 withdraw amount=10"), (1, "c2 withdraw account=Joe amount=10"), (55, "pause c2")];
     inputs.extend((1..=20).map(|turn| (200 * turn, "c1 deposit")));
     inputs.push((4_500, "resume c2"));
     assert_eq!(quiet("validate=off", &inputs, 5_000).violated(), ["Serializability"]);
@@ -162,7 +195,13 @@ fn write_skew_is_found_however_many_transactions_finish_in_between() {
 
 #[test]
 fn a_commit_that_repeats_the_timestamps_of_a_wiped_one_is_a_lost_update() {
-    let inputs =
-        [(0, "c1 deposit"), (200, "wipe s1"), (200, "wipe tso"), (210, "restart s1"), (210, "restart tso"), (220, "c1 deposit")];
+    let inputs = [
+        (0, "c1 deposit"),
+        (200, "wipe s1"),
+        (200, "wipe tso"),
+        (210, "restart s1"),
+        (210, "restart tso"),
+        (220, "c1 deposit"),
+    ];
     assert!(quiet("", &inputs, 400).violated().contains(&"No Lost Update"));
 }

@@ -1,9 +1,9 @@
 //! Tests for the scenes of the saga lab.
 
+use crate::every::TestPlan;
 use crate::replay::broken;
 use crate::replay::scripted;
 use netsplit_test_support::runs::{Played, lab, played};
-use crate::every::TestPlan;
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 
@@ -90,7 +90,10 @@ fn after_an_order(way: &str, inputs: &[(u64, &str)], until: u64) -> Played {
 fn losing_a_step_of_a_confirmed_order_is_reported_immediately() {
     for wipe in ["wipe payment", "wipe inventory", "wipe shipping"] {
         let played = after_an_order("orchestration", &[(200, wipe)], 200);
-        assert_eq!((played.violated(), broken(&played)), (vec!["Nothing Half Done", "Durability"], vec!["assumption.disk"]));
+        assert_eq!(
+            (played.violated(), broken(&played)),
+            (vec!["Nothing Half Done", "Durability"], vec!["assumption.disk"])
+        );
     }
 }
 
@@ -118,7 +121,12 @@ fn a_wiped_order_service_abandons_a_saga_and_charges_the_customer_again() {
 
 #[test]
 fn an_order_must_not_be_completed_after_its_customer_heard_that_it_was_cancelled() {
-    let inputs =
-        [(11, "kill shipping"), (45, "wipe orders"), (46, "restart orders"), (50, "payment refuse"), (1_200, "restart shipping")];
+    let inputs = [
+        (11, "kill shipping"),
+        (45, "wipe orders"),
+        (46, "restart orders"),
+        (50, "payment refuse"),
+        (1_200, "restart shipping"),
+    ];
     assert_eq!(after_an_order("choreography", &inputs, 2_000).violated(), ["Nothing Half Done"]);
 }

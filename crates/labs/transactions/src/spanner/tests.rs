@@ -1,13 +1,13 @@
 //! Tests for the Spanner lab: the paper's figures for ε and commit wait, and what the scenes show.
 
-use crate::replay::{broken, all_causes};
+use crate::every::TestPlan;
 use crate::replay;
-use netsplit_test_support::runs::{Played, lab, measured, play_on, played, scripted, told_in_file};
+use crate::replay::{all_causes, broken};
+use netsplit_draw::stage::layout::Detail;
 use netsplit_kit::script::{drift, kill, restart, run_command};
 use netsplit_sim::{Input, NodeId};
+use netsplit_test_support::runs::{Played, lab, measured, play_on, played, scripted, told_in_file};
 use netsplit_transactions::spanner::{CLIENTS, SHARDS};
-use crate::every::TestPlan;
-use netsplit_draw::stage::layout::Detail;
 
 pub const PLAN: TestPlan = TestPlan {
     // The subject needs more than the first part of each card.
@@ -51,10 +51,18 @@ fn each_reader_sees_what_its_scene_describes() {
         ("safe-time", ["€90", "€110", "29"], &[]),
         ("no-wait-bug", ["€100", "€100", "18"], &["External Consistency"]),
         ("exact-clock-bug", ["€100", "€100", "14"], &["External Consistency"]),
-        ("half-a-transfer-bug", ["€90", "€100", "29"], &["External Consistency", "Serializable in Timestamp Order"]),
+        (
+            "half-a-transfer-bug",
+            ["€90", "€100", "29"],
+            &["External Consistency", "Serializable in Timestamp Order"],
+        ),
     ] {
         let played = scene(id);
-        assert_eq!((seen(&played), &played.violated()[..]), (wanted.map(String::from).to_vec(), violated), "{id}");
+        assert_eq!(
+            (seen(&played), &played.violated()[..]),
+            (wanted.map(String::from).to_vec(), violated),
+            "{id}"
+        );
     }
 }
 
@@ -77,8 +85,12 @@ fn two_deposits_both_commit_with_wound_wait_and_deadlock_without_it() {
 #[test]
 fn a_transfer_survives_a_crash_during_commit_wait() {
     for victim in [SHARDS[0], SHARDS[1], CLIENTS[0]] {
-        let inputs =
-            [(4, command(0, "transfer")), (20, kill(victim)), (40, restart(victim)), (41, command(1, "read"))];
+        let inputs = [
+            (4, command(0, "transfer")),
+            (20, kill(victim)),
+            (40, restart(victim)),
+            (41, command(1, "read")),
+        ];
         let played = scripted(lab("spanner"), QUIET, 1, &inputs, 1_000);
         assert_eq!(seen(&played)[..2], ["€90", "€110"], "{victim:?}");
     }
@@ -86,7 +98,8 @@ fn a_transfer_survives_a_crash_during_commit_wait() {
 
 #[test]
 fn a_clock_that_exceeds_the_drift_bound_breaks_external_consistency() {
-    let inputs = [(1, drift(NodeId(3), -50_000)), (1_000, command(0, "deposit")), (1_030, command(1, "read"))];
+    let inputs =
+        [(1, drift(NodeId(3), -50_000)), (1_000, command(0, "deposit")), (1_030, command(1, "read"))];
     assert_eq!(scripted(lab("spanner"), QUIET, 1, &inputs, 1_100).violated(), ["External Consistency"]);
 }
 
@@ -113,11 +126,15 @@ fn commits_count_although_their_clients_died_or_their_shards_were_wiped() {
 #[test]
 fn a_wiped_shard_is_reported_immediately_and_again_when_a_reader_sees_210_euros() {
     for victim in ["kill tm", "kill c1"] {
-        let inputs = [(4, "c1 transfer"), (12, victim), (100, "wipe s1"), (110, "restart s1"), (120, "c2 read")];
+        let inputs =
+            [(4, "c1 transfer"), (12, victim), (100, "wipe s1"), (110, "restart s1"), (120, "c2 read")];
         assert_eq!(quiet("", &inputs[..3], 100).violated(), ["Durability"]);
         let played = quiet("", &inputs, 200);
         assert_eq!(seen(&played)[..2], ["€100", "€110"]);
-        assert_eq!((played.violated(), broken(&played)), (vec![EXTERNAL, ORDER, "Durability"], vec!["assumption.disk"]));
+        assert_eq!(
+            (played.violated(), broken(&played)),
+            (vec![EXTERNAL, ORDER, "Durability"], vec!["assumption.disk"])
+        );
     }
 }
 
@@ -129,7 +146,8 @@ fn a_commit_is_lost_if_its_participant_was_wiped_after_preparing() {
 
 #[test]
 fn a_wiped_client_is_not_told_the_outcome_of_an_earlier_transaction() {
-    let inputs = [(4, "c1 deposit"), (50, "wipe c1"), (60, "restart c1"), (70, "c1 deposit"), (120, "c2 read")];
+    let inputs =
+        [(4, "c1 deposit"), (50, "wipe c1"), (60, "restart c1"), (70, "c1 deposit"), (120, "c2 read")];
     let played = quiet("", &inputs, 200);
     assert_eq!((seen(&played)[0].as_str(), played.violated(), broken(&played)), ("€120", vec![], vec![]));
 }

@@ -1,10 +1,10 @@
 //! Tests Raft under random faults. With all rules on, every property holds. With any rule off, some property
 //! is violated.
 
-use netsplit_test_support::runs::{self, lab, on_all_cores, plan, play_on, play_until, schedules_hold};
 use netsplit_engine::search::schedule::Plan;
 use netsplit_kit::lab::Participants;
 use netsplit_sim::{CommandCall, Input, MS, Micros, PropertyKind, PropertyStatus, RandomStream, Sim};
+use netsplit_test_support::runs::{self, lab, on_all_cores, plan, play_on, play_until, schedules_hold};
 use std::collections::BTreeSet;
 
 const SECOND: Micros = 1_000 * MS;

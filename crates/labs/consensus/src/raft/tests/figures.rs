@@ -1,7 +1,7 @@
 //! Published numbers about Raft's elections, reproduced by the lab's experiments.
 
-use netsplit_test_support::runs::{self, Measured, lab};
 use netsplit_kit::experiment::{Plan, PublishedFigure, Tally};
+use netsplit_test_support::runs::{self, Measured, lab};
 
 /// Runs an experiment that has a single measure. Returns each point's label, published figure and tally.
 fn measured(id: &str, settings: &[(&str, &str)]) -> Vec<(String, Option<PublishedFigure>, Tally)> {

@@ -1,8 +1,8 @@
 //! Tests for the scenes of the Raft lab.
 
-use netsplit_test_support::runs::{self, Played, lab, play, run};
 use netsplit_engine::lab::Lab;
 use netsplit_sim::{LogCell, Panel, Trace};
+use netsplit_test_support::runs::{self, Played, lab, play, run};
 use std::collections::BTreeSet;
 
 fn raft() -> &'static Lab {

@@ -1,7 +1,7 @@
 //! Checks that every gossip property holds under random faults when all rules are on.
 
-use netsplit_test_support::runs::{lab, plan, schedule, schedules_hold, world};
 use netsplit_sim::{MS, Micros};
+use netsplit_test_support::runs::{lab, plan, schedule, schedules_hold, world};
 
 /// The duration of the fault phase. `CALM` is the fault-free period that follows.
 const TROUBLE: Micros = 10_000 * MS;

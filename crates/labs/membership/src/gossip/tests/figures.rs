@@ -1,7 +1,7 @@
 //! Published numbers about epidemics, reproduced by the lab's experiments.
 
-use netsplit_test_support::runs::{self, Measured, lab};
 use netsplit_kit::experiment::PublishedFigure;
+use netsplit_test_support::runs::{self, Measured, lab};
 
 /// A measured mean and the corresponding published figure.
 type Mean = (f64, Option<PublishedFigure>);

@@ -1,8 +1,8 @@
 //! Tests for the lab's scenes.
 
-use netsplit_test_support::runs::{Played, lab, played, run, world};
 use netsplit_kit::script::{heal, kill, restart, run_command};
 use netsplit_sim::{LineChart, NodeId, Panel, RunOutcome, Trace, When};
+use netsplit_test_support::runs::{Played, lab, played, run, world};
 
 fn scene(id: &str) -> Played {
     played(lab("gossip"), id)
