@@ -68,7 +68,7 @@ function sheet(rules) {
 }
 
 // The styles needed before the module loads: the frame, placeholder image, button and status text. They also map the host page's colours
-// and font onto our tokens (static/style.css). A token is inherited if the host doesn't set the values that it depends on.
+// and font onto our tokens (crates/draw/styles/style.css). A token is inherited if the host doesn't set the values that it depends on.
 const FRAME = sheet(`
   :host { display: block; }
   :host([hidden]) { display: none; }

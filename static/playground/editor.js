@@ -6,7 +6,7 @@ import {
   standardKeymap, syntaxHighlighting, toggleComment,
 } from "./codemirror.js";
 
-// The colours are the page's tokens (static/style.css), so the editor follows the theme.
+// The colours are the page's tokens (crates/draw/styles/style.css), so the editor follows the theme.
 const theme = EditorView.theme({
   "&": { height: "100%", color: "var(--ink)", fontSize: "inherit" },
   "&.cm-focused": { outline: "2px solid var(--accent)", outlineOffset: "-2px" },

@@ -214,7 +214,7 @@ fn no_inline_styles() {
 
 #[test]
 fn no_hard_coded_colours() {
-    let why = "colours are tokens in static/style.css, which both themes define and whose contrast is tested";
+    let why = "colours are tokens in crates/draw/styles/style.css, which both themes define and whose contrast is tested";
     report(&scan(DRAWING, why, |_, line| tidy_support::colour(line)));
 }
 
@@ -356,13 +356,13 @@ fn listed_colour_pairs_meet_wcag_contrast_ratios_in_both_themes() {
                 for back in *backs {
                     let Some(ratio) = contrast(&tokens, front, back) else {
                         complaints.push(format!(
-                            "static/style.css:1: {theme}: --{front} or --{back} is not defined"
+                            "crates/draw/styles/style.css:1: {theme}: --{front} or --{back} is not defined"
                         ));
                         continue;
                     };
                     if ratio < wanted {
                         complaints.push(format!(
-                            "static/style.css:1: {theme}: --{front} on --{back} is {ratio:.2} to 1, wanted {wanted} (WCAG 2.2)"
+                            "crates/draw/styles/style.css:1: {theme}: --{front} on --{back} is {ratio:.2} to 1, wanted {wanted} (WCAG 2.2)"
                         ));
                     }
                 }

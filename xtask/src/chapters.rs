@@ -27,7 +27,7 @@ pub fn write_into(page: &Path, has_live_labs: bool) -> Outcome {
     }
     write(&folder.join("index.html"), book.contents_page())?;
     // The chapters share the program's colour tokens, but need none of its other style sheets.
-    let styles = [read(&root().join("static/style.css"))?, read(&source.join("chapter.css"))?];
+    let styles = [read(&root().join("crates/draw/styles/style.css"))?, read(&source.join("chapter.css"))?];
     write(&folder.join("chapter.css"), styles.concat())?;
     write(&folder.join("chapter.js"), read(&source.join("chapter.js"))?)
 }

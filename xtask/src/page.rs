@@ -184,7 +184,7 @@ mod tests {
         let folder = std::env::temp_dir().join(format!("netsplit-page-{}", std::process::id()));
         std::fs::create_dir_all(&folder).expect("the folder for temporary files can be written");
         let modules = Modules { name: "x-1".into(), parts: vec!["raft".into()], labs: vec!["raft".into()] };
-        let page = "<p>Hello</p>\n<link data-trunk rel=\"css\" href=\"static/style.css\">\n\
+        let page = "<p>Hello</p>\n<link data-trunk rel=\"css\" href=\"crates/draw/styles/style.css\">\n\
                     <link data-trunk rel=\"css\" href=\"static/embed.css\">\n\
                     <link data-trunk rel=\"copy-dir\" href=\"static/icons\">\n<link data-trunk rel=\"rust\" data-bin=\"x\">\n";
         let (text, style) = put_files(page, &folder, &modules).unwrap_or_else(|_| panic!("it is made"));

@@ -1,4 +1,4 @@
-//! Parses the colour tokens in `static/style.css` and computes their contrast.
+//! Parses the colour tokens in `crates/draw/styles/style.css` and computes their contrast.
 
 use super::read;
 use std::collections::BTreeMap;
@@ -9,7 +9,7 @@ pub type Tokens = BTreeMap<String, [f64; 3]>;
 /// Returns the tokens of the light and dark themes. As in the CSS cascade, the dark theme overrides the light
 /// one.
 pub fn themes() -> [(&'static str, Tokens); 2] {
-    let sheet = without_comments(&read("static/style.css"));
+    let sheet = without_comments(&read("crates/draw/styles/style.css"));
     let (mut light, mut dark) = (Tokens::new(), Tokens::new());
     for block in blocks(&sheet).into_iter().filter(|block| block.media.is_empty()) {
         if block.selector.contains("data-theme=dark") {
@@ -24,7 +24,7 @@ pub fn themes() -> [(&'static str, Tokens); 2] {
 
 /// Returns the tokens that the style sheet sets under `prefers-color-scheme: dark`, if any.
 pub fn system_dark() -> Tokens {
-    let sheet = without_comments(&read("static/style.css"));
+    let sheet = without_comments(&read("crates/draw/styles/style.css"));
     let blocks = blocks(&sheet).into_iter();
     let preferred =
         blocks.filter(|block| block.media.contains("prefers-color-scheme") && block.media.contains("dark"));

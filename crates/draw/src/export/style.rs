@@ -2,17 +2,17 @@
 //! SVG.
 //!
 //! `simplecss` matches the selectors. This module implements inherited custom properties, `var()` and
-//! multiplication in `calc()`. The drawings in `static/stage.css` need nothing more.
+//! multiplication in `calc()`. The drawings in `crates/draw/styles/stage.css` need nothing more.
 
 use crate::numbers::number;
 use simplecss::{AttributeOperator, PseudoClass, Selector};
 
 /// The colours and fonts that all other sheets use.
-pub const TOKENS: &str = include_str!("../../../../static/style.css");
+pub const TOKENS: &str = include_str!("../../styles/style.css");
 /// The stage's style sheets, in cascade order.
-pub const STAGE: [&str; 2] = [TOKENS, include_str!("../../../../static/stage.css")];
+pub const STAGE: [&str; 2] = [TOKENS, include_str!("../../styles/stage.css")];
 /// The diagram's style sheets.
-pub const DIAGRAM: [&str; 2] = [TOKENS, include_str!("../../../../static/panels.css")];
+pub const DIAGRAM: [&str; 2] = [TOKENS, include_str!("../../styles/panels.css")];
 
 /// The SVG 1.1 presentation attributes that the sheets use, plus `paint-order`, which `write` emulates.
 const PRESENTATION: [&str; 14] = [

@@ -1,5 +1,5 @@
 //! Shapes: what the stage is drawn with. Keeping them as data lets the stage see where its text is, and skip
-//! whatever hasn't changed since the last frame. Their looks are in `static/stage.css`.
+//! whatever hasn't changed since the last frame. Their looks are in `crates/draw/styles/stage.css`.
 
 use super::geometry::{Point, Rect};
 use super::text::Font;

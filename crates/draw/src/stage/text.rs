@@ -11,7 +11,7 @@ const MEDIUM: [u8; 95] = [
 /// How much wider bold text is than medium text.
 const BOLD: f64 = 1.045;
 
-/// The type styles of the stage. `static/stage.css` gives each the same size.
+/// The type styles of the stage. `crates/draw/styles/stage.css` gives each the same size.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Font {
     Small,

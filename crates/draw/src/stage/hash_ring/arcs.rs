@@ -8,7 +8,7 @@ use crate::stage::shape::{Align, Shapes, hue};
 use crate::stage::text::Font;
 use netsplit_sim::{HashRing, NodeId, Picture};
 
-/// The width of the arcs, in px, as in `static/stage.css`.
+/// The width of the arcs, in px, as in `crates/draw/styles/stage.css`.
 const BAND: f64 = 20.0;
 /// The radius of a key's dot, in px.
 const KEY: f64 = 4.5;
