@@ -16,7 +16,7 @@ pub mod story;
 
 pub use disk::Disk;
 pub use message::Message;
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use sender::Sender;
 
 use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition};

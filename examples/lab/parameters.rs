@@ -14,4 +14,5 @@ netsplit_sim::config! {
         check_ack: bool = true, rule, "The sender looks at the bit",
             "An acknowledgement with another bit does not count, because it is of the message before.";
     }
+    pub mod param;
 }

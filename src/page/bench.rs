@@ -14,7 +14,7 @@ use netsplit_core::scenario::route::Route;
 use netsplit_core::scenario::{Scenario, link};
 use netsplit_core::search::{Job, JobProgress, SearchProgress, SearchQuestion};
 use netsplit_draw::numbers::{shown, thousands};
-use netsplit_sim::{When, float_sort_key, sorted_indices};
+use netsplit_sim::{Setting, When, float_sort_key, sorted_indices};
 use netsplit_text::{t, tr};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -260,8 +260,8 @@ impl BenchmarkPage {
     }
 }
 
-fn owned(settings: &[(&str, i64)]) -> Vec<(String, i64)> {
-    settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect()
+fn owned(settings: &[Setting]) -> Vec<(String, i64)> {
+    settings.iter().map(Setting::to_pair).collect()
 }
 
 impl Trial {

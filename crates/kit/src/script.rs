@@ -1,6 +1,6 @@
 //! Shorthand constructors for the inputs in scenario scripts.
 
-use netsplit_sim::{ByzantineFault, CommandCall, Input, MessageId, Micros, NodeId, NodeSet};
+use netsplit_sim::{ByzantineFault, CommandCall, Input, MessageId, Micros, NodeId, NodeSet, Setting};
 
 /// Crashes a node, which loses its memory but keeps its disk.
 pub fn kill(node: NodeId) -> Input {
@@ -55,9 +55,9 @@ pub fn byzantine(node: NodeId, fault: &ByzantineFault, faults: &[ByzantineFault]
     Input::Byzantine(node, place.map_or(0, |place| place as u8 + 1))
 }
 
-/// Sets a live parameter to `value`, given in its stored representation.
-pub fn set(key: &str, value: i64) -> Input {
-    Input::Set { key: key.to_owned(), value }
+/// Changes a live parameter.
+pub fn set(setting: Setting) -> Input {
+    Input::Set { key: setting.key.to_owned(), value: setting.value }
 }
 
 /// Runs a command on a node.

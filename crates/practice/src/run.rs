@@ -2,7 +2,7 @@
 
 use netsplit_core::labs::Lab;
 use netsplit_core::scenario::{CAPTION_MAX, Scenario, route};
-use netsplit_sim::{Input, Micros, NodeId, RunOutcome, Sim, TimedInput, Trace, Value, When};
+use netsplit_sim::{Input, Micros, NodeId, RunOutcome, Setting, Sim, TimedInput, Trace, Value, When};
 use std::rc::Rc;
 
 /// A run in progress. A clone is an independent branch of the run.
@@ -25,9 +25,9 @@ impl Clone for Run {
 }
 
 impl Run {
-    /// Starts a run of `lab`. The `settings` are given as raw stored values.
-    pub fn new(lab: &Lab, settings: &[(&str, i64)], seed: u64) -> Self {
-        let settings: Vec<_> = settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
+    /// Starts a run of `lab`.
+    pub fn new(lab: &Lab, settings: &[Setting], seed: u64) -> Self {
+        let settings: Vec<_> = settings.iter().map(Setting::to_pair).collect();
         let world = lab.build(&settings, seed).expect("a generator chooses valid settings");
         let scenario = Scenario { lab: lab.about.id.to_owned(), settings, seed, ..Scenario::default() };
         let mut run = Run { scenario, start: world.fork().into(), world, trace: Trace::default() };

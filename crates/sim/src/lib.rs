@@ -19,6 +19,7 @@ mod properties;
 mod protocol;
 mod queue;
 mod rng;
+pub mod setting;
 mod shared_map;
 mod shared_vec;
 mod sorted;
@@ -41,7 +42,7 @@ pub use history::{Operation, OperationStats, OperationUpdates, Outcome, PrunedOp
 pub use ids::{FormattedClockOffset, FormattedMs, MS, Micros, NodeId, NodeSet, When, format_decimal};
 pub use input::{CommandCall, Input, InputError, MessageId, TimedInput, find_node_by_name};
 pub use netsplit_text::{Label, label};
-pub use network::{Cut, CutId, DelayRule, LinkKind, Network, NetworkConfig};
+pub use network::{Cut, CutId, DelayRule, LinkKind, Network, NetworkConfig, network_param};
 pub use panel::{
     BlockBranchStatus, BlockTree, BlockTreeNode, Curve, DependencyGraph, DocumentCharacter, DocumentField,
     DocumentReplica, DownloadableFile, GraphEdge, LineChart, LogGridRow, LogIndexMarker, Panel,
@@ -62,6 +63,7 @@ pub use properties::{
 };
 pub use protocol::{Context, NodeSpec, NodeState, Protocol};
 pub use rng::{DELAY_MAX, DelayDistribution, MessageRandomDraws, Probability, RandomStream, scramble_bits};
+pub use setting::Setting;
 pub use shared_map::SharedMap;
 pub use shared_vec::SharedVec;
 pub use sorted::{SortedMap, SortedSet, float_sort_key, sorted_indices};

@@ -22,6 +22,7 @@ crate::config! {
     }
     conflict |network| (network.delay_min > network.delay_max).then(||
         t!("the minimum delay must not be greater than the maximum delay").to_owned());
+    pub mod network_param;
 }
 
 impl NetworkConfig {

@@ -224,6 +224,8 @@ pub trait Config: Clone + Default + 'static {
 
 /// A non-numeric parameter type: a switch, or one of several choices.
 pub trait SwitchOrChoice: Copy {
+    /// The type of the parameter's key, which makes [`Setting`](crate::Setting)s.
+    type Key;
     const UNIT: Unit;
     /// The largest stored value; the smallest is 0.
     const MAX: i64;
@@ -232,6 +234,7 @@ pub trait SwitchOrChoice: Copy {
 }
 
 impl SwitchOrChoice for bool {
+    type Key = crate::setting::Switch;
     const UNIT: Unit = Unit::Switch;
     const MAX: i64 = 1;
 
@@ -258,14 +261,32 @@ macro_rules! choices {
                 [$($crate::label!($id $(=> $text)?)),+][self as usize]
             }
         }
-        impl $crate::SwitchOrChoice for $name {
-            const UNIT: $crate::Unit =
-                $crate::Unit::Choice(&[$($crate::label!($id $(=> $text)?)),+]);
-            const MAX: i64 = [$($name::$variant),+].len() as i64 - 1;
-            fn from_stored(value: i64) -> Self {
-                [$($name::$variant),+][value as usize]
+        // Each enum needs its own type of key, because a generic `const fn` can't turn a variant into a number.
+        #[allow(dead_code, reason = "not every choice is ever set in code")]
+        const _: () = {
+            /// The key of a choice.
+            #[derive(Clone, Copy)]
+            pub struct ChoiceKey {
+                /// The parameter's name in links and files.
+                pub key: &'static str,
             }
-        }
+            impl ChoiceKey {
+                /// Selects a variant.
+                #[inline]
+                $visible const fn is(self, choice: $name) -> $crate::Setting {
+                    $crate::Setting::unchecked(self.key, choice as i64)
+                }
+            }
+            impl $crate::SwitchOrChoice for $name {
+                type Key = ChoiceKey;
+                const UNIT: $crate::Unit =
+                    $crate::Unit::Choice(&[$($crate::label!($id $(=> $text)?)),+]);
+                const MAX: i64 = [$($name::$variant),+].len() as i64 - 1;
+                fn from_stored(value: i64) -> Self {
+                    [$($name::$variant),+][value as usize]
+                }
+            }
+        };
     };
 }
 
@@ -273,13 +294,15 @@ macro_rules! choices {
 /// `name: u64 = default, min..=max, unit, how, label, about;`, and a switch or a choice (see
 /// [`choices!`](crate::choices)) as `name: Type = default, how, label, about;`.
 ///
-/// `how` is `live`, `restart` or `rule`.
+/// `how` is `live`, `restart` or `rule`. A final `pub mod param;` declares a module with a key for each
+/// parameter: see [`Setting`](crate::Setting).
 #[macro_export]
 macro_rules! config {
     ($(#[$doc:meta])* pub struct $name:ident { $(
-        $key:ident: $kind:ident = $default:expr $(, $min:literal..=$max:literal, $unit:expr)?, $how:ident,
-        $label:literal, $about:literal;
-    )* } $(conflict $conflict:expr;)?) => {
+        $key:ident: $kind:ident = $default:expr $(, $min:literal..=$max:literal, $units:ident::$unit:ident)?,
+        $how:ident, $label:literal, $about:literal;
+    )* } $(conflict $conflict:expr;)? $(pub mod $module:ident;)?) => {
+        $crate::config!(@keys [$($module)?] $($key $about [$kind $($unit)?])*);
         $(#[$doc])*
         #[derive(Clone, Debug, PartialEq, serde::Serialize)]
         pub struct $name { $(#[doc = $about] pub $key: $kind,)* }
@@ -293,7 +316,7 @@ macro_rules! config {
             fn params() -> &'static [$crate::Param] {
                 const PARAMS: &[$crate::Param] = &[$($crate::Param {
                     key: stringify!($key), label: $label, about: $about,
-                    unit: $crate::config!(@unit $kind $($unit)?),
+                    unit: $crate::config!(@unit $kind $($units::$unit)?),
                     min: $crate::config!(@min $($min)?), max: $crate::config!(@max $kind $($max)?),
                     default: $default as i64,
                     live: $crate::config!(@live $how), rule: $crate::config!(@rule $how),
@@ -316,6 +339,25 @@ macro_rules! config {
             })?
         }
     };
+    (@keys [] $($unused:tt)*) => {};
+    (@keys [$module:ident] $($key:ident $about:literal $kind:tt)*) => {
+        /// A key for each parameter, which makes settings.
+        #[allow(non_upper_case_globals, reason = "a parameter is spelt the same in code and in links")]
+        #[allow(dead_code, unused_imports, clippy::wildcard_imports, reason = "not every key is used")]
+        pub mod $module {
+            use super::*;
+            $crate::config!(@network $module);
+            $(#[doc = $about]
+            pub const $key: $crate::config!(@key $kind) = {
+                type ThisKey = $crate::config!(@key $kind);
+                ThisKey { key: stringify!($key) }
+            };)*
+        }
+    };
+    (@network param) => { pub use $crate::network_param::*; };
+    (@network $other:ident) => {};
+    (@key [u64 $unit:ident]) => { $crate::setting::$unit };
+    (@key [$kind:ident $($unit:ident)?]) => { <$kind as $crate::SwitchOrChoice>::Key };
     (@unit $kind:ident $unit:expr) => { $unit };
     (@unit $kind:ident) => { <$kind as $crate::SwitchOrChoice>::UNIT };
     (@min $min:literal) => { $min };

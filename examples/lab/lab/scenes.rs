@@ -1,13 +1,13 @@
 //! Scenarios, each consisting of settings, a seed and a script of timed inputs.
 
-use crate::alternating_bit::{RECEIVER, SENDER};
+use crate::alternating_bit::{RECEIVER, SENDER, param};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::lose;
-use netsplit_sim::{Input, MS, Micros};
+use netsplit_sim::{Input, MS, Micros, Setting};
 
 /// Settings under which the sender never pauses and every message takes 20 ms, so that a script can predict
 /// which messages are in flight.
-pub(super) const EVEN: [(&str, i64); 3] = [("pause", 0), ("delay_min", 20_000), ("delay_max", 20_000)];
+pub(super) const EVEN: [Setting; 3] = [param::pause.ms(0), param::delay_min.ms(20), param::delay_max.ms(20)];
 
 /// The scenarios, in the order in which the page lists them.
 pub static SCENES: &[Scene] = &[
@@ -38,7 +38,7 @@ pub static SCENES: &[Scene] = &[
         id: "lost-ack-bug",
         title: "The same without the bit",
         about: "The same acknowledgement is lost, but B does not look at the bit: it delivers message 1 twice.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("alternate", 0)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::alternate.off()],
         seed: 1,
         script: lose_ack,
         until: 120 * MS,

@@ -28,7 +28,9 @@ use netsplit_replication::{
     chain, consistency, crdt, isr, multi_leader, partitions, primary_backup, quorum, split_brain,
 };
 use netsplit_services::{deployment, load_balancing, messaging, retries, rpc, tracing};
-use netsplit_sim::{ByzantineFault, Config, Factory, Input, Label, NetworkConfig, Param, SettingError, Sim};
+use netsplit_sim::{
+    ByzantineFault, Config, Factory, Input, Label, NetworkConfig, Param, Setting, SettingError, Sim,
+};
 use netsplit_storage::{caches, chord, dfs, mapreduce, placement, shards, streams, swarm};
 use netsplit_text::t;
 use netsplit_time::{broadcast, clock_sync, clocks, snapshots};
@@ -38,7 +40,7 @@ use netsplit_transactions::{acid, atomic_commit, optimistic, saga, spanner};
 pub type Settings = Vec<(String, i64)>;
 
 /// Settings that a lab fixes for its protocol, so that the user cannot change them.
-type Fixed = &'static [(&'static str, i64)];
+type Fixed = &'static [Setting];
 
 /// A protocol together with its scenarios and glossary.
 pub struct Lab {
@@ -284,7 +286,7 @@ impl Lab {
 
     /// Returns whether the lab fixes the value of this setting.
     fn is_fixed(&self, key: &str) -> bool {
-        matches!(self.protocol, Protocol::BuiltIn(_, fixed) if fixed.iter().any(|(fixed, _)| *fixed == key))
+        matches!(self.protocol, Protocol::BuiltIn(_, fixed) if fixed.iter().any(|setting| setting.key == key))
     }
 
     /// Looks up a parameter by key.
@@ -352,7 +354,7 @@ impl Lab {
         }
         match self.protocol {
             Protocol::BuiltIn(factory, fixed) => {
-                let fixed = fixed.iter().map(|(key, value)| ((*key).to_owned(), *value));
+                let fixed = fixed.iter().map(Setting::to_pair);
                 (factory.build)(&fixed.chain(settings.iter().cloned()).collect::<Settings>(), seed)
             }
             Protocol::Program(program) => (program.build)(program, settings, seed),

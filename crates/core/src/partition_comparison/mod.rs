@@ -10,8 +10,11 @@ mod script;
 use crate::labs::{self, Settings};
 use crate::scenario::{Scenario, route};
 use netsplit_checkers::clients::judge_operations;
+use netsplit_consensus::raft;
+use netsplit_kit::conflicts::Conflicts;
 use netsplit_kit::model::Model;
-use netsplit_sim::{MS, Micros, Operation, Outcome, PropertyStatus, SharedVec, TimedInput, When};
+use netsplit_replication::{isr, multi_leader, partitions, quorum};
+use netsplit_sim::{MS, Micros, Operation, Outcome, PropertyStatus, Setting, SharedVec, TimedInput, When};
 use netsplit_text::{msg, shown, t};
 pub use script::BEFORE;
 use script::{Clients, HEALED, SPLIT, Script};
@@ -24,30 +27,50 @@ pub struct Strategy {
     /// A short display name.
     pub name: &'static str,
     /// The lab settings that select this strategy.
-    settings: &'static [(&'static str, i64)],
+    settings: &'static [Setting],
     clients: Clients,
 }
 
-const fn way(lab: &'static str, name: &'static str, settings: &'static [(&'static str, i64)]) -> Strategy {
+const fn way(lab: &'static str, name: &'static str, settings: &'static [Setting]) -> Strategy {
     Strategy { lab, name, settings, clients: Clients::KeyValue }
 }
 
 /// All strategies, strongest guarantees first. Each has three servers and two clients.
 pub const STRATEGIES: [Strategy; 11] = [
-    way("partitions", msg!("Wait for all servers"), &[("strategy", 0)]),
+    way(
+        "partitions",
+        msg!("Wait for all servers"),
+        &[partitions::param::strategy.is(partitions::Strategy::WaitForAll)],
+    ),
     way("primary-backup", msg!("Wait for one backup"), &[]),
     Strategy {
         clients: Clients::Log,
-        ..way("isr", msg!("Wait for in-sync replicas"), &[("consumers", 2), ("min_insync_replicas", 2)])
+        ..way(
+            "isr",
+            msg!("Wait for in-sync replicas"),
+            &[isr::param::consumers.is(2), isr::param::min_insync_replicas.is(2)],
+        )
     },
     way("chain", msg!("From head to tail"), &[]),
-    way("raft", msg!("Leader and majority"), &[("servers", 3), ("clients", 2)]),
-    way("partitions", msg!("Wait for a majority"), &[("strategy", 1)]),
-    way("quorum", msg!("Overlapping quorums"), &[("nodes", 3)]),
-    way("quorum", msg!("Any one replica"), &[("nodes", 3), ("r", 1), ("w", 1)]),
-    way("multi-leader", msg!("Last write wins"), &[("conflicts", 0)]),
-    way("multi-leader", msg!("Keep both as siblings"), &[("conflicts", 1)]),
-    way("multi-leader", msg!("Merge both values"), &[("conflicts", 2)]),
+    way("raft", msg!("Leader and majority"), &[raft::param::servers.is(3), raft::param::clients.is(2)]),
+    way(
+        "partitions",
+        msg!("Wait for a majority"),
+        &[partitions::param::strategy.is(partitions::Strategy::AskMajority)],
+    ),
+    way("quorum", msg!("Overlapping quorums"), &[quorum::param::nodes.is(3)]),
+    way(
+        "quorum",
+        msg!("Any one replica"),
+        &[quorum::param::nodes.is(3), quorum::param::r.is(1), quorum::param::w.is(1)],
+    ),
+    way("multi-leader", msg!("Last write wins"), &[multi_leader::param::conflicts.is(Conflicts::LastWins)]),
+    way(
+        "multi-leader",
+        msg!("Keep both as siblings"),
+        &[multi_leader::param::conflicts.is(Conflicts::KeepBoth)],
+    ),
+    way("multi-leader", msg!("Merge both values"), &[multi_leader::param::conflicts.is(Conflicts::Merge)]),
 ];
 
 /// The search budget of the linearizability checker. A history here has at most ten operations.
@@ -173,7 +196,7 @@ impl Strategy {
 
     fn scripted(&self, script: &Script, seed: u64) -> Option<Scenario> {
         let quiet = ("rate".to_owned(), 0);
-        let own = self.settings.iter().map(|(key, value)| ((*key).to_owned(), *value));
+        let own = self.settings.iter().map(Setting::to_pair);
         let settings: Settings = std::iter::once(quiet).chain(own).collect();
         let nodes = labs::find(self.lab)?.build(&settings, seed).ok()?.node_names().len();
         let inputs = script.inputs(self.clients, nodes as u16);

@@ -6,7 +6,7 @@ use super::scenario::{Scenario, ScenarioError, find_lab};
 use super::text::{InputFormat, TextError};
 use crate::labs::{Lab, RejectedInput, Settings};
 use netsplit_kit::lab::Comparison;
-use netsplit_sim::{Input, TimedInput, When};
+use netsplit_sim::{Input, Setting, TimedInput, When};
 
 /// An error from translating an input from one run to another.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
@@ -153,7 +153,7 @@ pub fn restart_both(
 pub fn of_comparison(lab: &'static Lab, comparison: &Comparison) -> Result<[Scenario; 2], RouteError> {
     let left = route::from_scene(lab, comparison.scene)?;
     let other = comparison.with.map_or(Ok(lab), find_lab)?;
-    let changes: Settings = comparison.right.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
+    let changes: Settings = comparison.right.iter().map(Setting::to_pair).collect();
     let (right, _) = counterpart(&left, other, &changes)?;
     Ok([Scenario { caption: comparison.about.to_owned(), ..left }, right])
 }

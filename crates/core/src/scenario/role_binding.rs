@@ -5,7 +5,7 @@
 use super::text::InputFormat;
 use crate::labs::{Lab, Settings};
 use netsplit_kit::lab::Scene;
-use netsplit_sim::{Health, Input, MS, Micros, RunOutcome, Sim, TimedInput, When};
+use netsplit_sim::{Health, Input, MS, Micros, RunOutcome, Setting, Sim, TimedInput, When};
 
 /// How long to wait for a node to take on a role. An election can take several rounds.
 const PATIENCE: Micros = 5_000 * MS;
@@ -37,7 +37,7 @@ impl RoleBinding {
         if seed == scene.seed {
             return as_written();
         }
-        let given: Settings = scene.settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
+        let given: Settings = scene.settings.iter().map(Setting::to_pair).collect();
         let (Ok(own), Ok(other)) = (lab.build(&given, scene.seed), lab.build(settings, seed)) else {
             return as_written();
         };

@@ -12,7 +12,7 @@ use crate::scenario::link::{self, LinkError};
 use crate::scenario::route;
 use crate::scenario::{Scenario, ScenarioError};
 use netsplit_kit::lab::{Faults, Prologue};
-use netsplit_sim::{Input, Micros, NodeId, Probability, RandomStream, Sim};
+use netsplit_sim::{Input, Micros, NodeId, Probability, RandomStream, Setting, Sim};
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
 use std::ops::Range;
@@ -374,7 +374,7 @@ fn is_off(settings: &Settings, lab: &Lab, rule: &str) -> bool {
 }
 
 /// Returns the entries of `wanted` whose keys are not in `set`.
-fn unset(set: &Settings, wanted: &[(&str, i64)]) -> Settings {
-    let new = wanted.iter().filter(|(key, _)| set.iter().all(|(known, _)| known != key));
-    new.map(|(key, value)| ((*key).to_owned(), *value)).collect()
+fn unset(set: &Settings, wanted: &[Setting]) -> Settings {
+    let new = wanted.iter().filter(|wanted| set.iter().all(|(known, _)| known != wanted.key));
+    new.map(Setting::to_pair).collect()
 }

@@ -1,5 +1,6 @@
 //! Challenges: goals for the user to achieve by hand, defined as data next to the protocol they target.
 
+use super::Settings;
 use netsplit_sim::{Input, MS, Micros};
 use serde::{Deserialize, Serialize};
 
@@ -43,8 +44,8 @@ pub struct Challenge {
     pub title: &'static str,
     /// Instructions for the learner, in a sentence or two.
     pub caption: &'static str,
-    /// The settings that differ from the lab's defaults, as raw values (see [`netsplit_sim::Param`]).
-    pub settings: &'static [(&'static str, i64)],
+    /// The settings that differ from the lab's defaults.
+    pub settings: Settings,
     pub seed: u64,
     /// Returns the setup inputs with their times in µs, in chronological order. The challenge starts after
     /// the last input.

@@ -16,6 +16,6 @@ pub struct Comparison {
     pub scene: &'static str,
     /// The lab on the right, which must be in the same family. `None` means the same lab as on the left.
     pub with: Option<&'static str>,
-    /// The settings on the right that differ from the scene's, as raw values.
+    /// The settings on the right that differ from the scene's.
     pub right: Settings,
 }

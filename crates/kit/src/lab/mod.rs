@@ -13,10 +13,10 @@ pub use scene::Scene;
 
 use crate::experiment::Experiment;
 use crate::model::Model;
-use netsplit_sim::StoryTemplate;
+use netsplit_sim::{Setting, StoryTemplate};
 
-/// Setting names, each paired with its stored value.
-pub type Settings = &'static [(&'static str, i64)];
+/// A list of settings, such as `&[param::servers.is(3), param::timeout.ms(150)]`.
+pub type Settings = &'static [Setting];
 
 /// The run that a lab shows when it is opened without any options.
 #[derive(Clone, Copy, Debug)]

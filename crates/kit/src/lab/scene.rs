@@ -1,6 +1,6 @@
 //! Scenes: the ready-made scenarios that a lab offers.
 
-use super::Aim;
+use super::{Aim, Settings};
 use netsplit_sim::{Input, Micros};
 
 /// A ready-made scenario: settings, a seed and a script of timed inputs, with a title and a caption.
@@ -12,8 +12,8 @@ pub struct Scene {
     pub title: &'static str,
     /// A sentence or two telling the learner what to watch for.
     pub about: &'static str,
-    /// Overrides of the lab's default settings, as stored values (see [`netsplit_sim::Param`]).
-    pub settings: &'static [(&'static str, i64)],
+    /// Overrides of the lab's default settings.
+    pub settings: Settings,
     pub seed: u64,
     /// Returns the inputs and their times in µs, in chronological order. Each input is applied after all other
     /// events due at that time.

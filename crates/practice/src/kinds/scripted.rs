@@ -3,26 +3,24 @@
 use crate::run::Run;
 use netsplit_core::labs::Lab;
 use netsplit_kit::script::run_command;
-use netsplit_sim::{DeliveryStatus, Input, MS, MessageId, MessageRecord, Micros, NodeId, StoryRecord, Value};
+use netsplit_sim::{
+    DeliveryStatus, Input, MS, MessageId, MessageRecord, Micros, NodeId, Setting, StoryRecord, Value,
+    network_param,
+};
 
 /// The delay of every message in a run that [`in_lockstep`] has started.
 pub const DELAY: Micros = 20 * MS;
 /// A timeout that never expires during an exercise.
-pub const NEVER: i64 = 60_000 * MS as i64;
+pub const NEVER: Micros = 60_000 * MS;
 
 /// Starts a run in which every message takes [`DELAY`], so that the protocol advances one phase at a time.
-pub fn in_lockstep(lab: &Lab, settings: &[(&str, i64)]) -> Run {
-    let delays = [("delay_min", DELAY as i64), ("delay_max", DELAY as i64)];
+pub fn in_lockstep(lab: &Lab, settings: &[Setting]) -> Run {
+    let delays = [network_param::delay_min.micros(DELAY), network_param::delay_max.micros(DELAY)];
     Run::new(lab, &[settings, &delays].concat(), 1)
 }
 
 pub fn micros(ms: u32) -> Micros {
     Micros::from(ms) * MS
-}
-
-/// Returns the stored value of a setting that is a duration.
-pub fn duration_setting(ms: u32) -> i64 {
-    micros(ms) as i64
 }
 
 /// Advances the run to the given true time, which must not have passed.

@@ -3,7 +3,7 @@
 use super::{RouteError, short};
 use crate::labs::{Lab, Settings};
 use crate::scenario::{Goal, RoleBinding, Scenario};
-use netsplit_sim::{Input, Micros, TimedInput, When};
+use netsplit_sim::{Input, Micros, Setting, TimedInput, When};
 
 /// The seed used when a URL doesn't give one. It was chosen because the first minute of its run makes a good
 /// introduction.
@@ -76,13 +76,13 @@ pub fn from_challenge(lab: &Lab, id: &str) -> Result<Scenario, RouteError> {
 }
 
 /// The settings, seed and script of a scene or challenge.
-type Run = (&'static [(&'static str, i64)], u64, fn() -> Vec<(Micros, Input)>);
+type Run = (&'static [Setting], u64, fn() -> Vec<(Micros, Input)>);
 
 /// Builds the scenario for the scene or challenge `id` from its settings, seed and script.
 fn scripted(lab: &Lab, id: &str, (settings, seed, script): Run) -> Scenario {
     Scenario {
         lab: lab.about.id.to_owned(),
-        settings: settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect(),
+        settings: settings.iter().map(Setting::to_pair).collect(),
         seed,
         scene: Some(id.to_owned()),
         inputs: timed(script()),

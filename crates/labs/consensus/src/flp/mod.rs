@@ -23,7 +23,7 @@ pub mod story;
 mod valence;
 
 pub use message::{Message, Value, Vote};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use process::{Disk, Process};
 pub use properties::Monitors;
 pub use valence::{Outcomes, Valence, only_value, valence};

@@ -35,4 +35,5 @@ netsplit_sim::config! {
     }
     conflict |config| (2 * config.faults >= config.processes).then(||
         t!("N must be greater than 2t, so that a majority survives").to_owned());
+    pub mod param;
 }

@@ -23,7 +23,7 @@ pub mod story;
 pub use disk::Disk;
 pub use general::General;
 pub use message::{Path, Plan, Report};
-pub use parameters::{Config, Traitor};
+pub use parameters::{Config, Traitor, param};
 pub use properties::Monitors;
 
 use netsplit_sim::{ByzantineFault, NodeId, NodeSpec, Protocol, StagePosition};

@@ -46,6 +46,7 @@ netsplit_sim::config! {
             "SM(m) relies on unforgeable signatures. With this rule off, a traitor can change a signed order \
              when relaying it.";
     }
+    pub mod param;
 }
 
 impl From<Order> for Plan {

@@ -28,7 +28,7 @@ pub use disk::{Command, Disk, Entry, Log};
 pub use leader::{Leader, Proposal};
 pub use members::Members;
 pub use message::{Message, Promise};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use server::Server;
 

@@ -22,7 +22,7 @@ pub mod story;
 pub use disk::{Disk, Proposal};
 pub use learner::Learner;
 pub use message::Message;
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use proposer::{Proposer, Step};
 

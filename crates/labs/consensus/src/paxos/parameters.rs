@@ -41,4 +41,5 @@ netsplit_sim::config! {
             "A learner that times out asks a proposer for a new proposal. With this rule off, a learner that \
              misses the acceptors' messages never learns the value.";
     }
+    pub mod param;
 }

@@ -40,7 +40,7 @@ pub use disk::{Disk, Entry, Executed};
 pub use message::{
     Certificate, Checkpoint, Message, NewView, Phase, Reply, Request, Stable, State, Status, ViewChange, Vote,
 };
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use replica::Replica;
 pub use signature::{Digest, Signed};

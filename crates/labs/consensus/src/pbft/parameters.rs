@@ -41,4 +41,5 @@ netsplit_sim::config! {
             "A client waits for f + 1 matching replies. With this rule off, it accepts the first reply, even \
              if it's wrong.";
     }
+    pub mod param;
 }

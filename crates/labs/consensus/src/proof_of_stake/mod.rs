@@ -29,7 +29,7 @@ mod votes;
 pub use block::{Block, Chain, Evidence, Vote};
 pub use disk::Disk;
 pub use message::Message;
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use validator::Validator;
 

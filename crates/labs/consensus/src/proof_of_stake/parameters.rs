@@ -32,4 +32,5 @@ netsplit_sim::config! {
             "Share of its remaining stake that a validator loses to the inactivity leak for each checkpoint \
              that it doesn't vote for. In Ethereum, losing half takes weeks.";
     }
+    pub mod param;
 }

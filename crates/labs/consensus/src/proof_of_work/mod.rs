@@ -38,7 +38,7 @@ pub use chain::Chain;
 pub use double_spending::DoubleSpend;
 pub use message::Message;
 pub use miner::Miner;
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use peer::{Disk, Peer};
 pub use properties::Monitors;
 pub use shop::{Order, OrderStatus, Shop};

@@ -40,4 +40,5 @@ netsplit_sim::config! {
         fee: u64 = 1_000, 0..=5_000, Unit::Percent, restart, "Transaction fee",
             "What a miner earns for each payment in its block, as a percentage of one coin.";
     }
+    pub mod param;
 }

@@ -30,7 +30,7 @@ pub use client::{Client, Session};
 pub use disk::{Change, Disk, History, Transaction, Zxid, zxid};
 pub use election::{Election, Vote};
 pub use message::Message;
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use server::{FollowerState, LeaderState, Phase, Server, Step};
 

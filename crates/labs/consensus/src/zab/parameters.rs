@@ -50,4 +50,5 @@ netsplit_sim::config! {
     }
     conflict |config| (config.timeout_min > config.timeout_max).then(||
         t!("the minimum timeout must not be greater than the maximum timeout").to_owned());
+    pub mod param;
 }

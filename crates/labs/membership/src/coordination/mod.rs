@@ -24,7 +24,7 @@ pub mod story;
 
 pub use client::{Client, PUBLISHER, Phase};
 pub use message::{Answer, Body, Call, Message, Path};
-pub use parameters::{Config, Recipe};
+pub use parameters::{Config, Recipe, param};
 pub use properties::Monitors;
 pub use service::{Service, Tree, Znode};
 

@@ -39,6 +39,7 @@ netsplit_sim::config! {
             "A client is notified of a change before it can see any data that was written after that change. \
              With this rule off, notifications arrive late, and a client can mix two configurations.";
     }
+    pub mod param;
 }
 
 impl Config {

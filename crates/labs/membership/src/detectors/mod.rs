@@ -28,7 +28,7 @@ pub use accrual::{Estimate, SamplingWindow};
 pub use applications::Application;
 pub use dissemination::{Update, UpdateBuffer};
 pub use message::Message;
-pub use parameters::{Config, Method};
+pub use parameters::{Config, Method, param};
 pub use properties::Monitors;
 pub use swim::{Probe, Prober};
 

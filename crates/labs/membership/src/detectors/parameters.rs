@@ -58,6 +58,7 @@ netsplit_sim::config! {
             "The job scheduler gives up on a member when φ for that member reaches this value. If the member \
              is in fact still running, its jobs are run twice, so this threshold should be fairly high.";
     }
+    pub mod param;
 }
 
 impl Config {

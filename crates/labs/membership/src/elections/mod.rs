@@ -14,7 +14,7 @@ mod ring;
 pub mod story;
 
 pub use message::Message;
-pub use parameters::{Algorithm, Config, RingOrder};
+pub use parameters::{Algorithm, Config, RingOrder, param};
 pub use properties::Monitors;
 
 use netsplit_sim::{LinkKind, NodeId, NodeSpec, Protocol, StagePosition, narrate};

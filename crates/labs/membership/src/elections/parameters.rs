@@ -49,6 +49,7 @@ netsplit_sim::config! {
              rule off, every number travels all the way round the ring, so every process that starts an \
              election wins.";
     }
+    pub mod param;
 }
 
 impl Config {

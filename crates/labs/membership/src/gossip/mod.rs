@@ -32,7 +32,7 @@ mod variations;
 
 pub use disk::{Disk, HeldUpdate};
 pub use message::Message;
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use update::Update;
 

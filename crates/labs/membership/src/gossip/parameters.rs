@@ -88,6 +88,7 @@ netsplit_sim::config! {
             "How long nodes keep a death certificate after the deletion. At 0, they keep it for ever. Once \
              it has been discarded, any remaining copy of the item can spread again.";
     }
+    pub mod param;
 }
 
 impl Config {

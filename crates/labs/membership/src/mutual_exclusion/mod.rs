@@ -23,7 +23,7 @@ mod token_ring;
 
 pub use maekawa::{Candidacy, voting_set};
 pub use message::{Body, Message, Request};
-pub use parameters::{Algorithm, Config};
+pub use parameters::{Algorithm, Config, param};
 pub use properties::Monitors;
 
 use netsplit_kit::quorum::Tally;

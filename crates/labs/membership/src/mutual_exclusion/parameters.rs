@@ -45,6 +45,7 @@ netsplit_sim::config! {
             "In Maekawa's algorithm, a voter asks for its vote back when a request with an earlier timestamp \
              arrives. With this rule off, processes that each hold some of the votes can deadlock.";
     }
+    pub mod param;
 }
 
 impl Config {

@@ -29,7 +29,7 @@ pub use client::{ChainEnds, Client};
 pub use disk::{Disk, Log};
 pub use master::{Chain, Master, Member};
 pub use message::{Message, Status};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use server::{Server, Successor};
 

@@ -54,4 +54,5 @@ netsplit_sim::config! {
                 t!("the lease must be shorter than the timeout, or there could be two tails").to_owned())
         }
     };
+    pub mod param;
 }

@@ -25,7 +25,7 @@ mod update;
 pub use client::{Client, Memory};
 pub use disk::Disk;
 pub use message::{Message, Reply};
-pub use parameters::{Config, Promise};
+pub use parameters::{Config, Promise, param};
 pub use properties::Monitors;
 pub use server::Server;
 pub use tokens::Deferred;

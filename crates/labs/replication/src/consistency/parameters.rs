@@ -62,4 +62,5 @@ netsplit_sim::config! {
             "Each request carries a token that lists the updates that the client might have seen. A server \
              that lacks any of them waits, so clients can change servers safely.";
     }
+    pub mod param;
 }

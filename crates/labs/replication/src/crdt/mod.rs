@@ -34,7 +34,7 @@ pub use edit::Edit;
 pub use message::Message;
 pub use note::Note;
 pub use operation::{Operation, Update};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use register::Register;
 pub use replica::Replica;

@@ -52,6 +52,7 @@ netsplit_sim::config! {
              off, a device checks only the total on its own replica, so two devices can both give away the \
              last seat.";
     }
+    pub mod param;
 }
 
 impl Config {

@@ -46,7 +46,7 @@ pub use fetcher::{Fetcher, Step};
 pub use leader::{Leader, Pending, Replica};
 pub use message::{Batch, Fetch, Joiner, Message, Refusal};
 pub use metadata::Metadata;
-pub use parameters::{Acks, Config};
+pub use parameters::{Acks, Config, param};
 pub use partition::Partition;
 pub use producer::{Acknowledged, Producer};
 pub use properties::Monitors;

@@ -71,6 +71,7 @@ netsplit_sim::config! {
              drop out can still be elected (KIP-966). With this rule off, a single broker can commit records, \
              and it's elected again even if a crash has cost it data.";
     }
+    pub mod param;
 }
 
 impl Config {

@@ -23,7 +23,7 @@ pub use client::Client;
 pub use disk::Disk;
 pub use leader::Leader;
 pub use message::Message;
-pub use parameters::{Config, Topology};
+pub use parameters::{Config, Topology, param};
 pub use properties::Monitors;
 pub use write::Write;
 

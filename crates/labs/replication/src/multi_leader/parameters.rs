@@ -46,4 +46,5 @@ netsplit_sim::config! {
             "Leaders regularly ask each other for writes that they have missed (anti-entropy). With this \
              rule off, a leader never gets a write if the message that carries it is lost.";
     }
+    pub mod param;
 }

@@ -25,7 +25,7 @@ pub use atomic::Round;
 pub use client::Client;
 pub use disk::Disk;
 pub use message::{Answer, Level, Message};
-pub use parameters::{Config, Coordination, Strategy};
+pub use parameters::{Config, Coordination, Strategy, param};
 pub use properties::Monitors;
 pub use server::Server;
 

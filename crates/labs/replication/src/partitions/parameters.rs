@@ -57,6 +57,7 @@ netsplit_sim::config! {
             "Each server regularly sends its data to the others (anti-entropy). With this rule off, a \
              replica that has missed a write might never receive it.";
     }
+    pub mod param;
 }
 
 impl Config {

@@ -26,7 +26,7 @@ mod work;
 pub use client::Client;
 pub use disk::{Disk, Log, view};
 pub use message::{Message, State};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use primary::Primary;
 pub use properties::Monitors;
 pub use server::{Role, Server};

@@ -74,6 +74,7 @@ netsplit_sim::config! {
     }
     conflict |config| (config.heartbeat >= config.patience).then(||
         t!("the timeout must be longer than the time between heartbeats").to_owned());
+    pub mod param;
 }
 
 impl Config {

@@ -42,7 +42,7 @@ pub use client::{Client, ClientOutcome, Memory};
 pub use coordinator::{ActiveRequest, RequestKind};
 pub use disk::Disk;
 pub use message::{AcknowledgedVersion, Answer, Message, Purpose, RequestId};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use replica::Replica;
 

@@ -76,6 +76,7 @@ netsplit_sim::config! {
              repaired within this time. Cassandra's gc_grace_seconds: 10 days.";
     }
     conflict |config| conflict(config);
+    pub mod param;
 }
 
 /// Returns an error message if the settings are invalid.

@@ -33,7 +33,7 @@ pub use fencing::FencingToken;
 pub use job::{Job, JobStep};
 pub use lease::{Lease, LeaseRequest};
 pub use message::{Answer, Message, Request, StorageOperation, WorkerLife};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::{Held, Monitors};
 pub use replica::{Granted, Grants};
 pub use stonith::PowerSwitch;

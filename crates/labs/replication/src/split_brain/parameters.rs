@@ -49,6 +49,7 @@ netsplit_sim::config! {
     }
     conflict |config| (config.lease < config.epsilon + config.work + config.margin).then(||
         t!("the lease must be at least as long as the clock uncertainty, the work and the margin together").to_owned());
+    pub mod param;
 }
 
 impl Config {

@@ -30,7 +30,7 @@ pub use analysis::{Analysis, Group, Verdict};
 pub use balancer::{Assignment, Balancer};
 pub use database::Database;
 pub use message::{Job, Message};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use people::People;
 pub use properties::Monitors;
 pub use rollout::{Rollout, ServerVersion, Stage};

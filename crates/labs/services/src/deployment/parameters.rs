@@ -54,6 +54,7 @@ netsplit_sim::config! {
             "Share of requests that fail in either version, for example because the payment provider is \
              having trouble.";
     }
+    pub mod param;
 }
 
 impl Config {

@@ -29,7 +29,7 @@ pub use balancer::{Assignment, Balancer};
 pub use choice::Algorithm;
 pub use client::Client;
 pub use message::{Job, Message, Reply};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use rotation::{Backend, Rotation, Status};
 pub use server::{Phase, Server};

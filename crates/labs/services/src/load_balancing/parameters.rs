@@ -48,6 +48,7 @@ netsplit_sim::config! {
             "A server that returns this many errors in a row is ejected from rotation for a while. At 0, \
              there is no outlier detection.";
     }
+    pub mod param;
 }
 
 impl Config {

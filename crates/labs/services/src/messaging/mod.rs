@@ -30,7 +30,7 @@ pub mod window;
 pub use disk::{Disk, Job, Order};
 pub use message::Message;
 pub use packer::{Delivery, Packer};
-pub use parameters::{Config, Deduplication};
+pub use parameters::{Config, Deduplication, param};
 pub use properties::Monitors;
 pub use queue::Queue;
 pub use shop::Shop;

@@ -66,6 +66,7 @@ netsplit_sim::config! {
              off, it stores the ID a moment later, so a crash or a duplicate in between can ship a second \
              lamp.";
     }
+    pub mod param;
 }
 
 impl Config {

@@ -38,7 +38,7 @@ pub use contention::{Contender, Row};
 pub use crowd::Crowd;
 pub use layer::Layer;
 pub use message::Message;
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use service::{Service, Waiting};
 pub use traffic::Sample;

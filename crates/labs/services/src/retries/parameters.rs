@@ -42,6 +42,7 @@ netsplit_sim::config! {
             "A half-open breaker lets a single call through to test the service. With this rule off, it lets \
              every call through and can overload a service that is only just recovering.";
     }
+    pub mod param;
 }
 
 impl Config {

@@ -30,7 +30,7 @@ pub use callee::{Callee, Execution, LastCall};
 pub use caller::{Caller, Deadline, PendingCall};
 pub use disk::{Disk, Receipt};
 pub use message::Message;
-pub use parameters::{Config, Semantics};
+pub use parameters::{Config, Semantics, param};
 pub use properties::{Monitors, OrderStatus};
 pub use stubs::{Call, CallId, Packet, Procedure, Reply};
 

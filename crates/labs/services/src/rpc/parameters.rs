@@ -55,4 +55,5 @@ netsplit_sim::config! {
             "Each call tells the server how much time is left, and the server drops calls that expire in its \
              queue. With this rule off, it executes them long after their callers have given up.";
     }
+    pub mod param;
 }

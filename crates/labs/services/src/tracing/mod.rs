@@ -29,7 +29,7 @@ pub mod story;
 pub use collector::{Collector, Trace};
 pub use customer::Customer;
 pub use message::Message;
-pub use parameters::{Config, Times};
+pub use parameters::{Config, Times, param};
 pub use properties::{Monitors, Progress, TrueSpan};
 pub use service::{FAR_LONGER, OpenSpan, Service, SpanEvent};
 pub use span::{Context as SpanContext, Span};

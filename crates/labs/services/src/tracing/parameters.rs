@@ -56,4 +56,5 @@ netsplit_sim::config! {
             "A service replies only after all the calls that it has made have ended. With this rule off, it \
              replies too early, so a child span can end after its parent.";
     }
+    pub mod param;
 }

@@ -22,7 +22,7 @@ mod web_server;
 pub use cache::Cache;
 pub use database::Database;
 pub use message::{Body, Item, Message, Price};
-pub use parameters::{Config, Scheme};
+pub use parameters::{Config, Scheme, param};
 pub use properties::Monitors;
 pub use steps::{Step, Steps};
 pub use web_server::{Job, WebServer};

@@ -42,6 +42,7 @@ netsplit_sim::config! {
             "The database delays a write until each read lease has been given up or has expired. With this \
              rule off, a leaseholder that misses the invalidation keeps serving the old value.";
     }
+    pub mod param;
 }
 
 impl Config {

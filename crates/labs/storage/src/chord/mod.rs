@@ -35,7 +35,7 @@ mod trail;
 pub use disk::Disk;
 pub use lookup::{Lookup, Purpose, WantedKey};
 pub use message::Message;
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use ring::{Peer, between, identifier, within};
 pub use trail::{Progress, Trail};

@@ -35,6 +35,7 @@ netsplit_sim::config! {
              list (Zave's correction). With this rule off, it joins knowing just one successor, as in the \
              original paper, and is cut off if that successor has crashed.";
     }
+    pub mod param;
 }
 
 impl Config {

@@ -36,7 +36,7 @@ pub use disk::{Chunk, Disk, Record, Replica};
 pub use master::{LastHeartbeat, Master};
 pub use message::{ChunkLocation, Grant, Message};
 pub use nfs::{Cache, NfsServer};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 
 use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition};

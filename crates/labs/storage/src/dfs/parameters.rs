@@ -52,6 +52,7 @@ netsplit_sim::config! {
             "Every line has a unique identifier, so a reader can drop the duplicates that retries leave \
              behind. With this rule off, a read can return a line twice.";
     }
+    pub mod param;
 }
 
 impl Config {

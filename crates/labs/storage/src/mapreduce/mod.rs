@@ -28,7 +28,7 @@ mod worker;
 pub use job::{Job, Status, Task};
 pub use master::Master;
 pub use message::{Message, Phase};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use word_count::{Counts, partition, words};
 pub use worker::{Activity, Worker};

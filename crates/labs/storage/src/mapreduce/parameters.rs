@@ -33,4 +33,5 @@ netsplit_sim::config! {
             "How long the master waits after a job before it starts on the next rhyme. At 0, or once you've \
              submitted your own text, it doesn't start another job.";
     }
+    pub mod param;
 }

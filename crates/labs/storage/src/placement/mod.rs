@@ -36,7 +36,7 @@ pub use keeper::Keeper;
 pub use map::{Map, Member};
 pub use message::Message;
 pub use node::Node;
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use schemes::{FailureDomain, Scheme, key_position, owners, rack, ring_points, ring_position};
 

@@ -39,4 +39,5 @@ netsplit_sim::config! {
             "How far apart CRUSH keeps the replicas of a key. Rack: each replica is in a different rack. \
              Node: each is on a different node, but they can share a rack.";
     }
+    pub mod param;
 }

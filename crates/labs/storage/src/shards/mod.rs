@@ -21,7 +21,7 @@ mod properties;
 pub mod story;
 
 pub use message::{Action, Message, Request};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 
 use client::Client;

@@ -31,6 +31,7 @@ netsplit_sim::config! {
             "The old owner keeps the frozen shard and sends it again after a timeout. With this rule off, one \
              lost message makes the shard unavailable for ever.";
     }
+    pub mod param;
 }
 
 impl Config {

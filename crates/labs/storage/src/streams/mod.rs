@@ -21,7 +21,7 @@ pub mod story;
 mod windows;
 
 pub use message::{Body, Message};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 
 use input::{Event, Minute, Sum};

@@ -36,4 +36,5 @@ netsplit_sim::config! {
             "The sink publishes results only when the checkpoint that covers them is complete. With this \
              rule off, the sink publishes results immediately, so it publishes them again after a crash.";
     }
+    pub mod param;
 }

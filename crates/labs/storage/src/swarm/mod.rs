@@ -27,7 +27,7 @@ pub mod torrent;
 
 pub use choking::Reason;
 pub use message::Message;
-pub use parameters::{Config, PieceOrder};
+pub use parameters::{Config, PieceOrder, param};
 pub use peer::{Neighbour, Peer};
 pub use properties::Monitors;
 pub use torrent::{Piece, Torrent};

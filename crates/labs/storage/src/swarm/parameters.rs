@@ -41,6 +41,7 @@ netsplit_sim::config! {
             "If a piece doesn't arrive, the peer requests it again. With this rule off, one lost message can \
              make the peer wait for ever.";
     }
+    pub mod param;
 }
 
 impl Config {

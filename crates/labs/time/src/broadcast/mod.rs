@@ -28,7 +28,7 @@ pub mod story;
 
 pub use disk::{Disk, Held};
 pub use message::{Message, Packet, Place, Post, PostId};
-pub use parameters::{Config, Order};
+pub use parameters::{Config, Order, param};
 pub use properties::Monitors;
 
 use netsplit_sim::{NodeId, NodeSpec, Protocol, SharedVec, StagePosition};

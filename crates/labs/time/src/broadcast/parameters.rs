@@ -43,6 +43,7 @@ netsplit_sim::config! {
             "A node resends each message until the receiver acknowledges it, which makes the links reliable. \
              With this rule off, a member might never get a message, even though no member crashes.";
     }
+    pub mod param;
 }
 
 impl Order {

@@ -33,7 +33,7 @@ pub use agreement::Interval;
 pub use computer::{Computer, Correction};
 pub use job::{LEASE, Lease, LogEntry};
 pub use message::Message;
-pub use parameters::{Adjustment, Config, Method};
+pub use parameters::{Adjustment, Config, Method, param};
 pub use properties::Monitors;
 pub use sample::Sample;
 pub use software_clock::SoftwareClock;

@@ -70,6 +70,7 @@ netsplit_sim::config! {
             "A job times its lease with a clock that is never stepped. With this rule off, it uses the \
              wall clock. If that clock is set back, the job can keep working after its lease has expired.";
     }
+    pub mod param;
 }
 
 impl Config {

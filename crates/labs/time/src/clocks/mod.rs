@@ -31,7 +31,7 @@ pub use cart::{Cart, Change, Version};
 pub use disk::{Disk, Event, EventKind};
 pub use hybrid_clock::HybridClock;
 pub use message::Message;
-pub use parameters::{Config, ShownClock};
+pub use parameters::{Config, ShownClock, param};
 pub use properties::Monitors;
 
 use netsplit_sim::{LogicalClock, NodeId, NodeSpec, Protocol, StagePosition};

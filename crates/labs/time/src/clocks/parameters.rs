@@ -43,6 +43,7 @@ netsplit_sim::config! {
              off, only physical time counts. If the sender's clock is ahead, a message can then seem to \
              arrive before it was sent.";
     }
+    pub mod param;
 }
 
 impl ShownClock {

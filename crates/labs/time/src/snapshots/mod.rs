@@ -20,7 +20,7 @@ pub mod story;
 
 pub use disk::{Channel, Disk, Recording};
 pub use message::{Message, Payment};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 
 use netsplit_sim::{LinkKind, NodeId, NodeSpec, Protocol, StagePosition};

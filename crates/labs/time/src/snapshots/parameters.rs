@@ -28,4 +28,5 @@ netsplit_sim::config! {
              the initiator sends markers, so the snapshot never finishes, and a payment can be received \
              before the cut but sent after it.";
     }
+    pub mod param;
 }

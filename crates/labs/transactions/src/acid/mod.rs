@@ -42,7 +42,7 @@ pub use history::{Action, HistoryEvent, ReadMethod};
 pub use isolation::Level;
 pub use locks::{Lock, LockDuration, LockRequest, Locks, Mode, Target};
 pub use message::{AbortReason, Answer, Body, Message, Serial};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use phenomena::{Occurrence, Phenomenon, PhenomenonDetector, Variant};
 pub use properties::Monitors;
 pub use statement::{Datum, Row, Statement, Tx};

@@ -54,6 +54,7 @@ netsplit_sim::config! {
             "Recovery reapplies changes that are in the log but not yet in the rows on disk. With this rule \
              off, committed changes can be lost.";
     }
+    pub mod param;
 }
 
 impl Config {

@@ -49,7 +49,7 @@ pub use coordinator::{ActiveTransaction, Coordinator, Phase, Replies};
 pub use disk::{Disk, Event, Prepared, Record};
 pub use message::{Body, Message, State};
 pub use outbox::Outbox;
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use participant::{Participant, Participation, Stage};
 pub use paxos_commit::Ballot;
 pub use paxos_commit_acceptor::{Acceptor, Proposal};

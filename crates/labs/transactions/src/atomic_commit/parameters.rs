@@ -81,6 +81,7 @@ netsplit_sim::config! {
             t!("A replicated coordinator can't presume an abort: another replica might have the votes.").to_owned()
         })
     };
+    pub mod param;
 }
 
 impl Config {

@@ -21,7 +21,7 @@ pub mod story;
 mod transaction;
 
 pub use message::{Conflict, Message, Reply, Request};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use row::{Lock, Row, Version, WriteRecord};
 pub use transaction::{Job, Step, Transaction};

@@ -30,4 +30,5 @@ netsplit_sim::config! {
             "A reader removes any lock that has expired. With this rule off, a crashed client's rows stay \
              locked for ever.";
     }
+    pub mod param;
 }

@@ -43,7 +43,7 @@ pub use customer::Customer;
 pub use disk::{Disk, Event, History, Lock, Record};
 pub use message::{Message, Signal};
 pub use outbox::OutboxEntry;
-pub use parameters::{Config, Coordination};
+pub use parameters::{Config, Coordination, param};
 pub use properties::Monitors;
 pub use service::Service;
 pub use work::{Purpose, Saga, Step};

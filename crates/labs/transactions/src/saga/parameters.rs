@@ -60,4 +60,5 @@ netsplit_sim::config! {
             "The lamp is shipped only after every other step has succeeded. With this rule off, it's shipped \
              before the payment. If shipping can't be undone, a refused payment then costs the shop a lamp.";
     }
+    pub mod param;
 }

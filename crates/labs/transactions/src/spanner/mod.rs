@@ -23,7 +23,7 @@ mod true_time;
 
 pub use client::{Finished, Job, Running};
 pub use message::{Message, Txn, Version, Write};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use shard::{CommitWait, Entry, Shard, Stage};
 pub use true_time::{Daemon, Interval, Timestamp};

@@ -27,4 +27,5 @@ netsplit_sim::config! {
             "If an older transaction needs a lock that a younger transaction holds, the younger one is \
              aborted. With this rule off, two transactions can wait for each other indefinitely.";
     }
+    pub mod param;
 }

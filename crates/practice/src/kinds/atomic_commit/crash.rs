@@ -9,6 +9,7 @@ use netsplit_core::labs::Lab;
 use netsplit_kit::script::{cut, kill, run_command};
 use netsplit_sim::{Input, MS, Micros, NodeId, When};
 use netsplit_text::t;
+use netsplit_transactions::atomic_commit::param;
 
 pub const COORDINATOR: NodeId = NodeId(0);
 const DELAY: Micros = 20 * MS;
@@ -173,16 +174,15 @@ pub fn partition(sides: &[Vec<Bank>; 2]) -> Option<Input> {
 }
 
 fn start(lab: &Lab, protocol: Protocol, banks: usize) -> Run {
-    let delay = DELAY as i64;
     let mut settings = vec![
-        ("participants", banks as i64),
-        ("rate", 0),
-        ("send_gap", 0),
-        ("delay_min", delay),
-        ("delay_max", delay),
+        param::participants.is(banks as u64),
+        param::rate.per_second(0),
+        param::send_gap.ms(0),
+        param::delay_min.micros(DELAY),
+        param::delay_max.micros(DELAY),
     ];
     if protocol == Protocol::TwoPhase {
-        settings.push(("cooperative", 0));
+        settings.push(param::cooperative.off());
     }
     Run::new(lab, &settings, 1)
 }

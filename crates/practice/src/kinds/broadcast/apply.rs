@@ -1,7 +1,7 @@
 //! Questions that follow messages through the hold-back queues.
 
 use super::causal_rules;
-use super::chat::{Causal, Chat, DELIVERIES, MEMBERS, Message, NAMES, Order};
+use super::chat::{Causal, Chat, DELIVERIES, MEMBERS, Message, NAMES};
 use crate::dice::Dice;
 use crate::kinds::finding::{Finding, Question, boxes};
 use crate::kinds::scripted::{lines_of, numbers_in};
@@ -12,6 +12,7 @@ use crate::{Exercise, Form, Part};
 use netsplit_core::labs::Lab;
 use netsplit_sim::StoryRecord;
 use netsplit_text::t;
+use netsplit_time::broadcast::Order;
 
 pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     let (chat, member) = (Chat::random(lab, &MEMBERS, 5, dice)?, dice.pick(&MEMBERS)?);

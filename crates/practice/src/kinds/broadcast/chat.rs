@@ -11,6 +11,7 @@ use crate::run::Run;
 use netsplit_core::labs::Lab;
 use netsplit_sim::{Input, MS, StoryRecord, Value};
 use netsplit_text::t;
+use netsplit_time::broadcast::{Order, param};
 
 pub const MEMBERS: [usize; 3] = [0, 1, 2];
 pub const NAMES: [&str; 3] = ["Ann", "Ben", "Cat"];
@@ -35,14 +36,6 @@ impl Message {
     pub fn is_in(self, value: &Value) -> bool {
         value.display_text(&[]).contains(&self.to_string())
     }
-}
-
-/// The lab's choices of delivery order.
-#[derive(Clone, Copy)]
-pub enum Order {
-    Unordered = 0,
-    Causal = 2,
-    Agreed = 4,
 }
 
 /// What the members do under causal broadcast.
@@ -168,7 +161,8 @@ impl Chat {
 
     /// Plays the events, and nothing else.
     pub fn start(&self, order: Order) -> Run {
-        let mut run = Run::new(self.lab, &[("order", order as i64), ("rate", 0), ("relay", 0)], 1);
+        let mut run =
+            Run::new(self.lab, &[param::order.is(order), param::rate.per_second(0), param::relay.off()], 1);
         run.apply(Input::Hold(true));
         for &(member, message) in &self.events {
             run.advance(15 * MS);

@@ -1,7 +1,7 @@
 //! Questions that choose the order in which five messages reach a member who has been silent.
 
 use super::causal_rules;
-use super::chat::{Chat, MEMBERS, Message, NAMES, Order, observe_violation};
+use super::chat::{Chat, MEMBERS, Message, NAMES, observe_violation};
 use crate::dice::Dice;
 use crate::figure::Table;
 use crate::kinds::finding::{Question, summary};
@@ -11,6 +11,7 @@ use crate::words::list;
 use crate::{Answer, Exercise, Form, Part};
 use netsplit_core::labs::Lab;
 use netsplit_text::t;
+use netsplit_time::broadcast::Order;
 
 #[derive(Clone)]
 struct Arrivals {

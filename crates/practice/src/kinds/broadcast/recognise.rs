@@ -1,14 +1,13 @@
 //! Questions about which orders an unordered broadcast violates.
 
-use super::chat::{
-    Chat, DELIVERIES, MEMBERS, Message, NAMES, Order, keeps_order, line_about, observe_violation,
-};
+use super::chat::{Chat, DELIVERIES, MEMBERS, Message, NAMES, keeps_order, line_about, observe_violation};
 use crate::dice::Dice;
 use crate::kinds::finding::{Finding, Question};
 use crate::kinds::selection::{names, select};
 use crate::{Exercise, Part};
 use netsplit_core::labs::Lab;
 use netsplit_text::t;
+use netsplit_time::broadcast::Order;
 
 pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     let chat = Chat::random(lab, &MEMBERS, 4, dice)?;

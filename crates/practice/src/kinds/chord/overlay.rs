@@ -8,6 +8,7 @@ use netsplit_core::labs::Lab;
 use netsplit_kit::script::run_command;
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::{Figure, MS, Micros, NodeId, Value};
+use netsplit_storage::chord::param;
 
 /// The number of small rings that the lab offers.
 pub const RINGS: u32 = 5_000;
@@ -35,11 +36,11 @@ impl Overlay {
     pub fn new(lab: &Lab, ring: u32, members: usize, spares: usize) -> Self {
         // With a longer successor list, a lookup could take a shortcut that isn't in the finger table.
         let settings = [
-            ("small_ring", ring.into()),
-            ("nodes", members as i64),
-            ("outside", spares as i64),
-            ("successors", 1),
-            ("rate", 0),
+            param::small_ring.is(ring.into()),
+            param::nodes.is(members as u64),
+            param::outside.is(spares as u64),
+            param::successors.is(1),
+            param::rate.per_second(0),
         ];
         let run = Run::new(lab, &settings, 1);
         let id = |node: usize| match run.field(node.into(), "id") {

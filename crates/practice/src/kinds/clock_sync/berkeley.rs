@@ -5,12 +5,13 @@ use crate::Exercise;
 use crate::dice::Dice;
 use crate::figure::Table;
 use crate::kinds::finding::{Finding, Question, boxes};
-use crate::kinds::scripted::{advance_to, command, deliver_next, duration_setting, skew};
+use crate::kinds::scripted::{advance_to, command, deliver_next, skew};
 use crate::run::Run;
 use crate::words::list;
 use netsplit_core::labs::Lab;
 use netsplit_sim::Input;
 use netsplit_text::t;
+use netsplit_time::clock_sync::{Method, param};
 
 const MASTER: usize = 0;
 const OTHERS: [usize; 4] = [1, 2, 3, 4];
@@ -30,8 +31,10 @@ struct Round {
 
 impl Round {
     fn play(self) -> Run {
-        let mut run =
-            quiet(self.lab, &[("method", 2), ("computers", 5), ("gamma", duration_setting(TOLERANCE))]);
+        let mut run = quiet(
+            self.lab,
+            &[param::method.is(Method::Berkeley), param::computers.is(5), param::gamma.ms(TOLERANCE.into())],
+        );
         run.apply(Input::Hold(true));
         let mut arrivals = Vec::new();
         for other in OTHERS {

@@ -9,6 +9,7 @@ use crate::{Exercise, Part};
 use netsplit_core::labs::Lab;
 use netsplit_sim::{FormattedMs, Value};
 use netsplit_text::t;
+use netsplit_time::clock_sync::param;
 
 pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     let pair = Pair { lab, behind: 0, minimum_delay: dice.number(2..=10), processing: 0 };
@@ -194,7 +195,12 @@ impl Clocks {
 
     /// Lets the clocks drift in opposite directions, and then measures them over a network without delay.
     fn worst_case(self, count: u32, seconds: u32, limit: u32) -> Finding<bool> {
-        let settings = [("computers", count.into()), ("least", 0), ("delay_min", 0), ("delay_max", 0)];
+        let settings = [
+            param::computers.is(count.into()),
+            param::least.ms(0),
+            param::delay_min.ms(0),
+            param::delay_max.ms(0),
+        ];
         let mut run = quiet(self.lab, &settings);
         let computers = (COMPUTER..).zip([1, -1]).take(count as usize);
         for (computer, sign) in computers.clone() {

@@ -1,19 +1,18 @@
 //! Plays requests for the time in the lab. All times are in ms, unless their type says otherwise.
 
 use crate::dice::Dice;
-use crate::kinds::scripted::{
-    advance_to, command, deliver_next, duration_setting, numbers_in, rounded, skew,
-};
+use crate::kinds::scripted::{advance_to, command, deliver_next, numbers_in, rounded, skew};
 use crate::run::Run;
 use netsplit_core::labs::Lab;
-use netsplit_sim::{Input, Micros, Value};
+use netsplit_sim::{Input, Micros, Setting, Value};
+use netsplit_time::clock_sync::param;
 
 const SERVER: usize = 0;
 pub const COMPUTER: usize = 1;
 
 /// Starts a run in which the clocks are exact, and computers ask for the time only when they are told to.
-pub fn quiet(lab: &Lab, settings: &[(&str, i64)]) -> Run {
-    Run::new(lab, &[&[("off", 0), ("drift", 0), ("every", 0)], settings].concat(), 1)
+pub fn quiet(lab: &Lab, settings: &[Setting]) -> Run {
+    Run::new(lab, &[&[param::off.ms(0), param::drift.percent(0), param::every.ms(0)], settings].concat(), 1)
 }
 
 /// Returns what a computer has decided to add to its hardware clock.
@@ -71,10 +70,10 @@ impl Pair {
     /// Returns the run as it is after each exchange.
     pub fn play(self, exchanges: &[Exchange]) -> Vec<Run> {
         let settings = [
-            ("computers", 1),
-            ("samples", exchanges.len() as i64),
-            ("least", duration_setting(self.minimum_delay)),
-            ("processing", duration_setting(self.processing)),
+            param::computers.is(1),
+            param::samples.is(exchanges.len() as u64),
+            param::least.ms(self.minimum_delay.into()),
+            param::processing.ms(self.processing.into()),
         ];
         let mut run = quiet(self.lab, &settings);
         run.apply(Input::Hold(true));

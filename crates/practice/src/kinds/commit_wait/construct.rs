@@ -9,6 +9,7 @@ use netsplit_core::labs::Lab;
 use netsplit_kit::script::kill;
 use netsplit_sim::{FormattedMs, MS};
 use netsplit_text::t;
+use netsplit_transactions::spanner::param;
 
 /// The true time at which Shard A picks its timestamp, in ms.
 const PICKED: u32 = 200;
@@ -36,7 +37,7 @@ pub fn questions(lab: &'static Lab, dice: &mut Dice) -> Option<(String, Vec<Part
 /// violation of external consistency.
 fn observe(mut system: System, has_wait: bool, slow: u32, gap: u32) -> Finding<bool> {
     system.errors[BOB] = -(slow as i32);
-    let mut run = system.start(&[("commit_wait", has_wait.into())]);
+    let mut run = system.start(&[param::commit_wait.is(has_wait)]);
     system.deposit(&mut run, PICKED);
     let acknowledged = wait_for(&mut run, &["spanner.committed"]);
     advance_to(&mut run, (acknowledged.when.at / MS) as u32 + gap);
@@ -156,7 +157,7 @@ fn polling(lab: &'static Lab, dice: &mut Dice) -> Option<Part> {
     )];
     let system = System { lab, epsilon, delay: 3, errors: [0; 4] };
     let test = move |seconds: u32| {
-        let mut run = system.start(&[("drift_bound", drift.into())]);
+        let mut run = system.start(&[param::drift_bound.is(drift.into())]);
         run.apply(kill(TIME_MASTER.into()));
         system.deposit(&mut run, 1_000 * seconds);
         let [begin, end] = [PICKS, WAIT_OVER].map(|ids| wait_for(&mut run, ids).when.at);

@@ -1,10 +1,11 @@
 //! Plays transactions in the lab, with chosen clock errors. All times are in ms.
 
 use crate::dice::Dice;
-use crate::kinds::scripted::{advance_to, command, duration_setting, lines, micros};
+use crate::kinds::scripted::{advance_to, command, lines, micros};
 use crate::run::Run;
 use netsplit_core::labs::Lab;
-use netsplit_sim::{Input, MS, StoryRecord};
+use netsplit_sim::{Input, MS, Setting, StoryRecord};
+use netsplit_transactions::spanner::param;
 
 pub const SHARD_A: usize = 0;
 pub const SHARD_B: usize = 1;
@@ -26,17 +27,22 @@ pub struct System {
 }
 
 impl System {
-    pub fn start(self, settings: &[(&str, i64)]) -> Run {
-        let (epsilon, delay) = (duration_setting(self.epsilon), duration_setting(self.delay));
-        let mut all = vec![("rate", 0), ("epsilon", epsilon), ("delay_min", delay), ("delay_max", delay)];
+    pub fn start(self, settings: &[Setting]) -> Run {
+        let (epsilon, delay) = (micros(self.epsilon), micros(self.delay));
+        let mut all = vec![
+            param::rate.per_second(0),
+            param::epsilon.micros(epsilon),
+            param::delay_min.micros(delay),
+            param::delay_max.micros(delay),
+        ];
         all.extend(settings);
-        if !settings.iter().any(|(key, _)| *key == "drift_bound") {
-            all.push(("drift_bound", 0));
+        if !settings.iter().any(|setting| setting.key == param::drift_bound.key) {
+            all.push(param::drift_bound.is(0));
         }
         let mut run = Run::new(self.lab, &all, 1);
         for (node, error) in self.errors.into_iter().enumerate() {
             // The lab's clocks start alternately fast and slow, by three quarters of ε.
-            let initial = epsilon * 3 / 4 * if node.is_multiple_of(2) { 1 } else { -1 };
+            let initial = epsilon as i64 * 3 / 4 * if node.is_multiple_of(2) { 1 } else { -1 };
             run.apply(Input::Skew {
                 node: node.into(),
                 offset: i64::from(error) * MS as i64 - initial,

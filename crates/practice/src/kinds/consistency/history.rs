@@ -7,6 +7,7 @@ use crate::run::Run;
 use netsplit_checkers::consistency_board::Consistency;
 use netsplit_core::labs::Lab;
 use netsplit_kit::script::run_command;
+use netsplit_replication::consistency::{Promise, param};
 use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId, NodeSet, Outcome};
 use netsplit_text::t;
 use std::fmt;
@@ -134,17 +135,18 @@ impl Workload {
     }
 
     fn start(&self, lab: &Lab, dice: &mut Dice) -> Option<Run> {
-        let promise = MODELS.iter().position(|model| *model == self.model)? as i64;
+        let promises = [Promise::Linearizable, Promise::Sequential, Promise::Causal, Promise::Eventual];
+        let promise = promises[MODELS.iter().position(|model| *model == self.model)?];
         // In a few runs, clients switch servers and so can miss their own writes.
         let is_sticky = self.model != Consistency::Eventual || dice.chance(90);
         let settings = [
-            ("sticky", is_sticky.into()),
-            ("promise", promise),
-            ("rate", 0),
-            ("repair", 0),
-            ("client_timeout", 2 * TIMEOUT as i64),
-            ("delay_min", MS as i64),
-            ("delay_max", 40 * MS as i64),
+            param::sticky.is(is_sticky),
+            param::promise.is(promise),
+            param::rate.per_second(0),
+            param::repair.off(),
+            param::client_timeout.micros(2 * TIMEOUT),
+            param::delay_min.ms(1),
+            param::delay_max.ms(40),
         ];
         let mut run = Run::new(lab, &settings, dice.seed());
         // Half of the updates are quick and the rest are slow, so they often overtake each other.

@@ -4,9 +4,12 @@ use super::rule::{Case, Protocol};
 use crate::kinds::finding::Finding;
 use crate::kinds::scripted::{DELAY, NEVER, in_lockstep, lines};
 use crate::run::Run;
+use netsplit_consensus::{generals, paxos, pbft};
 use netsplit_core::labs::Lab;
 use netsplit_kit::script::{kill, run_command};
+use netsplit_replication::chain;
 use netsplit_sim::{MS, Micros, NodeId, When};
+use netsplit_transactions::atomic_commit;
 use std::collections::BTreeMap;
 
 /// The labs of the kind, in the order of its list.
@@ -55,13 +58,20 @@ impl Tally {
 
 /// Starts a run in which the protocol is about to begin.
 fn start([two_phase, three_phase, paxos, pbft, chain, generals]: Labs, case: Case) -> Run {
-    let size = i64::from(case.size);
+    let size = u64::from(case.size);
     // In each of these labs, the coordinator, proposer or primary is node 0.
     let faulty = (1..=case.faulty as u16).map(NodeId);
     match case.protocol {
         Protocol::TwoPhase | Protocol::ThreePhase => {
             let lab = if case.protocol == Protocol::TwoPhase { two_phase } else { three_phase };
-            let mut run = in_lockstep(lab, &[("participants", size), ("rate", 0), ("send_gap", 0)]);
+            let mut run = in_lockstep(
+                lab,
+                &[
+                    atomic_commit::param::participants.is(size),
+                    atomic_commit::param::rate.per_second(0),
+                    atomic_commit::param::send_gap.ms(0),
+                ],
+            );
             faulty.for_each(|bank| run.apply(run_command(bank, "vote-no", &[])));
             let payees: Vec<String> = (2..=size).map(|bank| format!("p{bank}")).collect();
             let transfer = [("from", "p1"), ("to", &payees.join(",")), ("amount", "10")];
@@ -69,27 +79,55 @@ fn start([two_phase, three_phase, paxos, pbft, chain, generals]: Labs, case: Cas
             run
         }
         Protocol::Paxos { learners } => {
-            let mut run =
-                in_lockstep(paxos, &[("proposers", 1), ("acceptors", size), ("learners", learners.into())]);
+            let mut run = in_lockstep(
+                paxos,
+                &[
+                    paxos::param::proposers.is(1),
+                    paxos::param::acceptors.is(size),
+                    paxos::param::learners.is(learners.into()),
+                ],
+            );
             faulty.for_each(|acceptor| run.apply(kill(acceptor)));
             run
         }
         Protocol::Pbft => {
-            let mut run = in_lockstep(pbft, &[("f", size), ("clients", 1), ("rate", 0)]);
+            let mut run = in_lockstep(
+                pbft,
+                &[pbft::param::f.is(size), pbft::param::clients.is(1), pbft::param::rate.per_second(0)],
+            );
             faulty.for_each(|backup| run.apply(kill(backup)));
             write(run)
         }
         Protocol::Chain => {
             // Rare heartbeats keep the servers from resending the write while it travels down a long chain.
-            let timers = [("heartbeat", NEVER / 4), ("lease", NEVER / 2), ("patience", NEVER)];
-            let mut run =
-                in_lockstep(chain, &[[("servers", size), ("clients", 1), ("rate", 0)], timers].concat());
+            let timers = [
+                chain::param::heartbeat.micros(NEVER / 4),
+                chain::param::lease.micros(NEVER / 2),
+                chain::param::patience.micros(NEVER),
+            ];
+            let mut run = in_lockstep(
+                chain,
+                &[
+                    [
+                        chain::param::servers.is(size),
+                        chain::param::clients.is(1),
+                        chain::param::rate.per_second(0),
+                    ],
+                    timers,
+                ]
+                .concat(),
+            );
             run.advance(5 * DELAY);
             write(run)
         }
-        Protocol::Oral { m } => {
-            in_lockstep(generals, &[("generals", size), ("traitors", m.into()), ("liar", 0)])
-        }
+        Protocol::Oral { m } => in_lockstep(
+            generals,
+            &[
+                generals::param::generals.is(size),
+                generals::param::traitors.is(m.into()),
+                generals::param::liar.is(generals::Traitor::Nobody),
+            ],
+        ),
     }
 }
 

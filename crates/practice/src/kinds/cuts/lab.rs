@@ -4,8 +4,9 @@ use crate::dice::Dice;
 use crate::kinds::scripted::{command, deliver_next};
 use crate::run::Run;
 use netsplit_core::labs::Lab;
-use netsplit_sim::{Input, MS};
+use netsplit_sim::{Input, MS, Setting};
 use netsplit_text::t;
+use netsplit_time::snapshots::param;
 
 pub const BANKS: [usize; 3] = [0, 1, 2];
 /// Each bank's balance at the start, in euros.
@@ -42,13 +43,13 @@ pub fn euros(amount: u32) -> String {
 }
 
 /// Starts a run in which the banks do nothing by themselves.
-pub fn quiet(lab: &Lab, setting: (&str, i64)) -> Run {
-    Run::new(lab, &[("rate", 0), ("every", 0), setting], 1)
+pub fn quiet(lab: &Lab, setting: Setting) -> Run {
+    Run::new(lab, &[param::rate.per_second(0), param::every.ms(0), setting], 1)
 }
 
 /// Plays the steps. If the cut is made `by_hand`, the banks send no markers.
 pub fn play(lab: &Lab, steps: &[Step], by_hand: bool) -> Run {
-    let mut run = quiet(lab, ("by_hand", by_hand.into()));
+    let mut run = quiet(lab, param::by_hand.is(by_hand));
     run.apply(Input::Hold(true));
     for step in steps {
         run.advance(10 * MS);

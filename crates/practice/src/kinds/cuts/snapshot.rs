@@ -11,6 +11,7 @@ use crate::{Exercise, Form, Part};
 use netsplit_core::labs::Lab;
 use netsplit_sim::MS;
 use netsplit_text::t;
+use netsplit_time::snapshots::param;
 
 const PAYMENTS: usize = 5;
 
@@ -241,7 +242,7 @@ fn markers_part(lab: &'static Lab, banks: u32) -> Part {
         banks
     );
     Question::new(1, question, [explain(key)]).exactly(boxes([t!("Markers")], 0..=99), vec![key], move || {
-        let mut run = lab::quiet(lab, ("banks", banks.into()));
+        let mut run = lab::quiet(lab, param::banks.is(banks.into()));
         command(&mut run, 0, "record", &[]);
         run.advance_until(100 * MS, |run| run.world().flight_count() == 0);
         let count = run.world().message_count() as u32;

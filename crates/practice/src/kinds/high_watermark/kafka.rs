@@ -9,6 +9,7 @@ use crate::run::Run;
 use crate::{Figure, Verdict};
 use netsplit_core::labs::Lab;
 use netsplit_kit::script::{cut, kill, restart, run_command, set};
+use netsplit_replication::isr::{self, param};
 use netsplit_sim::{NodeId, Value};
 use netsplit_text::t;
 
@@ -45,16 +46,16 @@ impl Kafka {
         let waiting = plan.acks.len() - plan.acknowledged().len();
         let (brokers, producers, min_isr) = (plan.ends.len(), waiting + 1, plan.min_isr);
         let settings = [
-            ("brokers", brokers as i64),
-            ("producers", producers as i64),
-            ("min_insync_replicas", min_isr as i64),
-            ("rate", 0),
-            ("lag_time_max", NEVER),
-            ("session_timeout", NEVER),
-            ("request_timeout", NEVER),
-            ("heartbeat", NEVER / 2),
-            ("fetch_wait_max", NEVER / 2),
-            ("delay_max", DELAY as i64),
+            param::brokers.is(brokers as u64),
+            param::producers.is(producers as u64),
+            param::min_insync_replicas.is(min_isr as u64),
+            param::rate.per_second(0),
+            param::lag_time_max.micros(NEVER),
+            param::session_timeout.micros(NEVER),
+            param::request_timeout.micros(NEVER),
+            param::heartbeat.micros(NEVER / 2),
+            param::fetch_wait_max.micros(NEVER / 2),
+            param::delay_max.micros(DELAY),
         ];
         let mut run = Run::new(lab, &settings, 1);
         // Give every client time to find the leader.
@@ -85,8 +86,12 @@ impl Kafka {
     }
 
     pub fn produce(&mut self, acks: Acks) {
-        if self.run.world().setting("acks") != Some(acks as i64) {
-            self.run.apply(set("acks", acks as i64));
+        let setting = param::acks.is(match acks {
+            Acks::One => isr::Acks::One,
+            Acks::All => isr::Acks::All,
+        });
+        if !setting.holds_in(self.run.world()) {
+            self.run.apply(set(setting));
         }
         let mut producers = (self.brokers..).take(self.producers).map(NodeId::from);
         let idle = producers.find(|it| self.run.field(*it, "record") == Some(Value::None));
@@ -106,7 +111,7 @@ impl Kafka {
             for broker in isr {
                 later.run.apply(kill(node(broker)));
             }
-            later.run.apply(set("clean_election", 0));
+            later.run.apply(set(param::clean_election.off()));
         }
         later.run.apply(run_command(self.controller(), "elect", &[("broker", &successor.to_string())]));
         settle(&mut later.run);

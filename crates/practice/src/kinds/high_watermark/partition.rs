@@ -26,11 +26,11 @@ impl fmt::Display for Record {
     }
 }
 
-/// Which replicas a producer waits for. The discriminants match the values of the lab's setting.
+/// Which replicas a producer waits for.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Acks {
-    One = 1,
-    All = 2,
+    One,
+    All,
 }
 
 #[derive(Clone)]

@@ -8,6 +8,7 @@ use crate::kinds::selection::{except, names};
 use crate::run::Run;
 use crate::words::list;
 use crate::{Figure, Verdict};
+use netsplit_consensus::raft::param;
 use netsplit_core::labs::Lab;
 use netsplit_kit::script::{cut, heal, kill, restart, run_command};
 use netsplit_sim::{Micros, NodeId, StoryRecord};
@@ -41,12 +42,12 @@ fn node(server: Server) -> NodeId {
 impl Cluster {
     pub fn new(lab: &Lab) -> Self {
         let settings = [
-            ("clients", 0),
-            ("noop", 0),
-            ("timeout_min", NEVER / 2),
-            ("timeout_max", NEVER),
-            ("heartbeat", HEARTBEAT as i64),
-            ("delay_max", DELAY as i64),
+            param::clients.is(0),
+            param::noop.off(),
+            param::timeout_min.micros(NEVER / 2),
+            param::timeout_max.micros(NEVER),
+            param::heartbeat.micros(HEARTBEAT),
+            param::delay_max.micros(DELAY),
         ];
         Cluster { run: Run::new(lab, &settings, 1), cut_off: Vec::new(), down: Vec::new(), writes: 0 }
     }

@@ -15,7 +15,7 @@ use std::fmt::Display;
 pub const DELAY: Micros = 10 * MS;
 
 /// A timeout that never expires during an exercise.
-pub const NEVER: i64 = 60_000 * MS as i64;
+pub const NEVER: Micros = 60_000 * MS;
 
 /// Advances the run until no message is in flight.
 pub fn settle(run: &mut Run) {

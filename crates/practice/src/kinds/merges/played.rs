@@ -6,12 +6,14 @@ use crate::Verdict;
 use crate::run::Run;
 use netsplit_core::labs::Lab;
 use netsplit_kit::script::{cut, heal, run_command};
-use netsplit_sim::{MS, Micros, NodeId, Value};
+use netsplit_replication::crdt::param;
+use netsplit_replication::crdt::parameters::ReplicationMethod;
+use netsplit_sim::{MS, Micros, NodeId, Setting, Value};
 
 /// The interval between rounds of anti-entropy. The first round happens after half an interval.
 const ROUND: Micros = 200 * MS;
 const DELAY: Micros = 10 * MS;
-const STATE_BASED: (&str, i64) = ("sends", 1);
+const STATE_BASED: Setting = param::sends.is(ReplicationMethod::State);
 
 #[derive(Clone)]
 pub struct Played {
@@ -23,10 +25,10 @@ impl Played {
     pub fn new(lab: &Lab, steps: &[Step]) -> Self {
         let settings = [
             STATE_BASED,
-            ("rate", 0),
-            ("catch_up", ROUND as i64),
-            ("delay_min", DELAY as i64),
-            ("delay_max", DELAY as i64),
+            param::rate.per_second(0),
+            param::catch_up.micros(ROUND),
+            param::delay_min.micros(DELAY),
+            param::delay_max.micros(DELAY),
         ];
         steps
             .iter()

@@ -9,10 +9,11 @@ use crate::kinds::selection::sample;
 use crate::run::Run;
 use crate::words::list;
 use netsplit_core::labs::Lab;
-use netsplit_sim::{MS, NodeId, Value};
+use netsplit_membership::mutual_exclusion;
+use netsplit_sim::{MS, NodeId, Setting, Value};
 use netsplit_text::t;
 
-/// The algorithms, in the order of the lab's setting.
+/// The algorithms.
 #[derive(Clone, Copy)]
 pub enum Algorithm {
     Coordinator,
@@ -23,6 +24,17 @@ pub enum Algorithm {
 }
 
 impl Algorithm {
+    /// Returns the setting that selects this in the lab.
+    pub fn setting(self) -> Setting {
+        mutual_exclusion::param::algorithm.is(match self {
+            Algorithm::Coordinator => mutual_exclusion::Algorithm::Coordinator,
+            Algorithm::TokenRing => mutual_exclusion::Algorithm::TokenRing,
+            Algorithm::Lamport => mutual_exclusion::Algorithm::Lamport,
+            Algorithm::RicartAgrawala => mutual_exclusion::Algorithm::RicartAgrawala,
+            Algorithm::Maekawa => mutual_exclusion::Algorithm::Maekawa,
+        })
+    }
+
     fn name(self) -> &'static str {
         match self {
             Algorithm::Coordinator => t!("Coordinator"),

@@ -5,12 +5,12 @@ mod questions;
 mod requests;
 
 use crate::dice::Dice;
-use crate::kinds::scripted::duration_setting;
 use crate::run::Run;
 use crate::{Exercise, Kind, Level};
 use costs::Algorithm;
 use netsplit_core::labs::Lab;
 use netsplit_core::scenario::Evidence;
+use netsplit_membership::mutual_exclusion::param;
 use netsplit_text::{msg, t};
 use requests::Requests;
 
@@ -107,12 +107,12 @@ fn name(process: usize) -> String {
 /// Starts a run in which processes make requests only when they are told to. The times are in ms.
 fn quiet(lab: &Lab, algorithm: Algorithm, count: usize, delay: u32, stay: u32) -> Run {
     let settings = [
-        ("algorithm", algorithm as i64),
-        ("processes", count as i64),
-        ("pause", 0),
-        ("printing", duration_setting(stay)),
-        ("delay_min", duration_setting(delay)),
-        ("delay_max", duration_setting(delay)),
+        algorithm.setting(),
+        param::processes.is(count as u64),
+        param::pause.ms(0),
+        param::printing.ms(stay.into()),
+        param::delay_min.ms(delay.into()),
+        param::delay_max.ms(delay.into()),
     ];
     Run::new(lab, &settings, 1)
 }

@@ -4,6 +4,7 @@ use super::rule::{Phase, Proposal, Step, VALUES, choice, decision, name};
 use crate::kinds::finding::Finding;
 use crate::kinds::scripted::{DELAY, NEVER, deliver, lines, lines_of};
 use crate::run::Run;
+use netsplit_consensus::paxos::param;
 use netsplit_core::labs::Lab;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MessageId, MessageRecord, NodeId, StoryRecord, Value};
@@ -17,11 +18,11 @@ pub struct Synod {
 impl Synod {
     pub fn play(lab: &Lab, proposers: u32, steps: &[Step]) -> Self {
         let settings = [
-            ("proposers", proposers.into()),
-            ("acceptors", 5),
-            ("learners", 1),
-            ("apart", NEVER),
-            ("timeout", NEVER),
+            param::proposers.is(proposers.into()),
+            param::acceptors.is(5),
+            param::learners.is(1),
+            param::apart.micros(NEVER),
+            param::timeout.micros(NEVER),
         ];
         let mut synod = Synod { run: Run::new(lab, &settings, 1), proposers };
         synod.run.apply(Input::Hold(true));

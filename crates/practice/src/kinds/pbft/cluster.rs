@@ -2,6 +2,7 @@
 
 use crate::kinds::scripted::{DELAY, NEVER, in_lockstep};
 use crate::run::Run;
+use netsplit_consensus::pbft::param;
 use netsplit_core::labs::Lab;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{DeliveryStatus, Input, NodeId, Tone, When};
@@ -20,8 +21,12 @@ pub fn node(replica: u32) -> NodeId {
 
 /// Starts a run in which nothing is resent and no timeout expires.
 pub fn start(lab: &Lab, f: u32, clients: u32) -> Run {
-    let timers = ["client_timeout", "view_timeout", "resend"].map(|timer| (timer, NEVER));
-    in_lockstep(lab, &[[("f", f.into()), ("clients", clients.into()), ("rate", 0)], timers].concat())
+    let timers = [param::client_timeout, param::view_timeout, param::resend].map(|timer| timer.micros(NEVER));
+    in_lockstep(
+        lab,
+        &[[param::f.is(f.into()), param::clients.is(clients.into()), param::rate.per_second(0)], timers]
+            .concat(),
+    )
 }
 
 pub fn replicas(run: &Run) -> u32 {

@@ -7,6 +7,7 @@ use crate::run::Run;
 use crate::words::list;
 use netsplit_core::labs::Lab;
 use netsplit_kit::script::{cut, heal, kill, run_command, set};
+use netsplit_replication::quorum::param;
 use netsplit_sim::{MS, Micros, NodeId, Outcome, Value};
 
 /// Long enough for a coordinator to give up on the replicas that it can't reach, and to repair the others.
@@ -38,8 +39,15 @@ pub struct Read {
 impl Store {
     pub fn play(lab: &'static Lab, plan: &Situation, seed: u64) -> Self {
         let Quorums { n, r, w } = plan.quorums;
-        let sizes = [("nodes", n), ("n", n), ("r", r), ("w", w)].map(|(key, size)| (key, size.into()));
-        let off = ["rate", "read_first", "siblings", "handoff", "anti_entropy"].map(|key| (key, 0));
+        let sizes = [(param::nodes, n), (param::n, n), (param::r, r), (param::w, w)]
+            .map(|(key, size)| key.is(size.into()));
+        let off = [
+            param::rate.per_second(0),
+            param::read_first.off(),
+            param::siblings.off(),
+            param::handoff.off(),
+            param::anti_entropy.off(),
+        ];
         let run = Run::new(lab, &[&sizes[..], &off].concat(), seed);
         let situation = Situation { quorums: plan.quorums, writes: Vec::new() };
         let mut store = Store { lab, seed, run, situation, acknowledged: Vec::new() };
@@ -92,7 +100,7 @@ impl Store {
     pub fn read(&self, quorum: &[u32]) -> Read {
         let (mut store, told) = (self.clone(), self.run.trace().story.len());
         if quorum.len() as u32 != self.situation.quorums.r {
-            store.run.apply(set("r", quorum.len() as i64));
+            store.run.apply(set(param::r.is(quorum.len() as u64)));
         }
         store.isolate(quorum);
         let version = store.get(quorum[0]).unwrap_or(0);

@@ -6,6 +6,7 @@ use crate::run::Run;
 use netsplit_core::labs::Lab;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{MS, Micros, NodeId, Value};
+use netsplit_storage::placement::param;
 
 /// The number of nodes. The lab's first ten nodes are far enough apart on the ring to be drawn clearly.
 const NODES: u16 = 10;
@@ -30,12 +31,12 @@ impl Cluster {
     /// Creates a cluster in which every node is a member and has `points` points on the ring.
     pub fn new(lab: &Lab, points: u32, replicas: usize) -> Self {
         let settings = [
-            ("nodes", NODES.into()),
-            ("outside", 0),
-            ("points", points.into()),
-            ("replicas", replicas as i64),
-            ("clients", 1),
-            ("rate", 0),
+            param::nodes.is(NODES.into()),
+            param::outside.is(0),
+            param::points.is(points.into()),
+            param::replicas.is(replicas as u64),
+            param::clients.is(1),
+            param::rate.per_second(0),
         ];
         Cluster { run: Run::new(lab, &settings, 1), members: nodes() }
     }

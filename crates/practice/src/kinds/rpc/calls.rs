@@ -5,6 +5,7 @@ use crate::kinds::scripted::{DELAY, command, in_lockstep, lines, lose};
 use crate::run::Run;
 use netsplit_core::labs::Lab;
 use netsplit_kit::script::{kill, restart};
+use netsplit_services::rpc::param;
 use netsplit_sim::{MS, Micros, NodeId, When};
 
 const SERVER: NodeId = NodeId(0);
@@ -21,7 +22,8 @@ pub struct Calls {
 
 impl Calls {
     pub fn play(lab: &Lab, semantics: Semantics, faults: &Faults) -> Self {
-        let mut run = in_lockstep(lab, &[("semantics", semantics as i64), ("customers", 1), ("rate", 0)]);
+        let mut run =
+            in_lockstep(lab, &[semantics.setting(), param::customers.is(1), param::rate.per_second(0)]);
         // The client binds to the server first.
         run.advance(TIMEOUT);
         let calls = faults.each_ref().map(|faults| (call(&mut run, faults), run.world().when()));

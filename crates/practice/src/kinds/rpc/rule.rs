@@ -1,8 +1,10 @@
 //! What becomes of a call under each kind of semantics, worked out on paper.
 
+use netsplit_services::rpc;
+use netsplit_sim::Setting;
 use netsplit_text::t;
 
-/// The call semantics, in the order of the lab's setting.
+/// The call semantics.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Semantics {
     Maybe,
@@ -32,6 +34,16 @@ pub struct Outcome {
 }
 
 impl Semantics {
+    /// Returns the setting that selects this in the lab.
+    pub fn setting(self) -> Setting {
+        rpc::param::semantics.is(match self {
+            Semantics::Maybe => rpc::Semantics::Maybe,
+            Semantics::AtLeastOnce => rpc::Semantics::AtLeastOnce,
+            Semantics::AtMostOnce => rpc::Semantics::AtMostOnce,
+            Semantics::ByKey => rpc::Semantics::ByKey,
+        })
+    }
+
     pub fn name(self) -> &'static str {
         match self {
             Semantics::Maybe => t!("Maybe"),

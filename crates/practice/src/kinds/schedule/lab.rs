@@ -6,7 +6,8 @@ use crate::run::Run;
 use netsplit_core::labs::Lab;
 use netsplit_kit::script::run_command;
 use netsplit_kit::transactions::Level as Isolation;
-use netsplit_sim::{Input, MS, Micros, NodeId, Operation, Outcome, Panel, StoryRecord, Value, When};
+use netsplit_sim::{Input, MS, Micros, NodeId, Operation, Outcome, Panel, Setting, StoryRecord, Value, When};
+use netsplit_transactions::acid::param;
 
 /// The delay of every message.
 const DELAY: Micros = 20 * MS;
@@ -62,22 +63,22 @@ impl Setup {
         played
     }
 
-    fn settings(self, clients: usize) -> [(&'static str, i64); 7] {
+    fn settings(self, clients: usize) -> [Setting; 7] {
         let isolation = match self.level {
-            Isolation::ReadUncommitted => 0,
-            Isolation::ReadCommitted => 1,
-            Isolation::RepeatableRead => 3,
-            Isolation::SnapshotIsolation => 4,
-            Isolation::Serializable | Isolation::StrictSerializable => 5,
+            Isolation::ReadUncommitted => Level::ReadUncommitted,
+            Isolation::ReadCommitted => Level::ReadCommitted,
+            Isolation::RepeatableRead => Level::RepeatableRead,
+            Isolation::SnapshotIsolation => Level::Snapshot,
+            Isolation::Serializable | Isolation::StrictSerializable => Level::Serializable,
         };
         [
-            ("isolation", isolation),
-            ("clients", clients as i64),
-            ("balance", self.balance.into()),
-            ("rate", 0),
-            ("write_after", 60_000 * MS as i64),
-            ("delay_min", DELAY as i64),
-            ("delay_max", DELAY as i64),
+            param::isolation.is(isolation),
+            param::clients.is(clients as u64),
+            param::balance.is(self.balance.into()),
+            param::rate.per_second(0),
+            param::write_after.ms(60_000),
+            param::delay_min.micros(DELAY),
+            param::delay_max.micros(DELAY),
         ]
     }
 }

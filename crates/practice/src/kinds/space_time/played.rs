@@ -5,10 +5,12 @@ use crate::Verdict;
 use crate::run::Run;
 use netsplit_core::labs::Lab;
 use netsplit_kit::script::run_command;
-use netsplit_sim::{Causality, EventRecord, Input, MS, NodeId, When};
+use netsplit_sim::{Causality, EventRecord, Input, MS, NodeId, Setting, When};
+use netsplit_time::clocks::{ShownClock, param};
 
 /// Turns off random events and automatic delivery, and shows both kinds of clock.
-const SETTINGS: [(&str, i64); 3] = [("rate", 0), ("by_hand", 1), ("shown", 2)];
+const SETTINGS: [Setting; 3] =
+    [param::rate.per_second(0), param::by_hand.on(), param::shown.is(ShownClock::Both)];
 
 pub struct Played {
     pub diagram: Diagram,

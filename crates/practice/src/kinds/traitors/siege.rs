@@ -3,6 +3,8 @@
 use super::rule::Army;
 use crate::run::Run;
 use crate::words::list;
+use netsplit_consensus::generals::parameters::Order;
+use netsplit_consensus::generals::{self, param};
 use netsplit_core::labs::Lab;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, NodeId, Value};
@@ -33,11 +35,11 @@ pub struct Siege(Run);
 impl Siege {
     pub fn play(lab: &Lab, army: Army, orders_attack: bool, traitors: &[Traitor]) -> Self {
         let settings = [
-            ("generals", army.generals.into()),
-            ("traitors", i64::from(army.rounds) - 1),
-            ("signed", army.is_signed.into()),
-            ("order", (!orders_attack).into()),
-            ("liar", 0),
+            param::generals.is(army.generals.into()),
+            param::traitors.is(u64::from(army.rounds) - 1),
+            param::signed.is(army.is_signed),
+            param::order.is(if orders_attack { Order::Attack } else { Order::Retreat }),
+            param::liar.is(generals::Traitor::Nobody),
         ];
         let mut run = Run::new(lab, &settings, 1);
         let faults = run.world().byzantine_faults();

@@ -1,6 +1,7 @@
 //! The lab's challenges and side-by-side comparisons.
 
 use super::scenes::{EVEN, P1, P2};
+use crate::flp::param;
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{delay, kill, restart};
 use netsplit_sim::MS;
@@ -11,7 +12,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Stay undecided",
         caption: "p1 and p2 start with 0, and p3 with 1. Left alone, they decide 0 almost immediately. Make \
             a process go through a whole round without receiving a proposal. One action is enough.",
-        settings: &[EVEN[0], EVEN[1], ("ones", 1), ("adversary", 0)],
+        settings: &[EVEN[0], EVEN[1], param::ones.is(1), param::adversary.off()],
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("round for nothing"),
@@ -22,7 +23,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "A short crash",
         caption: "The rule “Require t + 1 proposals” is off, so a single proposal is enough to decide. Make \
             two processes decide different values. One short crash is all it takes.",
-        settings: &[EVEN[0], EVEN[1], ("adversary", 0), ("coin", 1), ("certain", 0)],
+        settings: &[EVEN[0], EVEN[1], param::adversary.off(), param::coin.on(), param::certain.off()],
         seed: 2,
         script: Vec::new,
         aim: Aim::Violate("Agreement"),
@@ -39,7 +40,7 @@ pub static COMPARISONS: &[Comparison] = &[
             values and never decide. On the right, they flip coins until enough coins show the same value.",
         scene: "for-ever",
         with: None,
-        right: &[("coin", 1)],
+        right: &[param::coin.on()],
     },
     Comparison {
         id: "all-or-most",
@@ -48,6 +49,6 @@ pub static COMPARISONS: &[Comparison] = &[
             they wait for p3 for ever.",
         scene: "dead-or-slow",
         with: None,
-        right: &[("faults", 0)],
+        right: &[param::faults.is(0)],
     },
 ];

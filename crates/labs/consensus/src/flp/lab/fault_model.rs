@@ -1,5 +1,6 @@
 //! The faults that a search may inject when looking for a violation.
 
+use crate::flp::param;
 use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::MS;
 
@@ -9,14 +10,17 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["process"],
     tolerated: |_| Faults::ALL,
     required_settings: &[
-        ("majority", &[("processes", 5), ("faults", 2), ("coin", 1), ("adversary", 0)]),
-        ("adopt", &[("coin", 1)]),
+        (
+            param::majority.key,
+            &[param::processes.is(5), param::faults.is(2), param::coin.on(), param::adversary.off()],
+        ),
+        (param::adopt.key, &[param::coin.on()]),
     ],
     prologues: &[],
     clusters: &[
-        &[("coin", 1), ("adversary", 0)],
-        &[("coin", 1), ("ones", 1)],
-        &[("processes", 5), ("faults", 2), ("coin", 1)],
+        &[param::coin.on(), param::adversary.off()],
+        &[param::coin.on(), param::ones.is(1)],
+        &[param::processes.is(5), param::faults.is(2), param::coin.on()],
     ],
     command: |_, _| None,
     length: 1_500 * MS,

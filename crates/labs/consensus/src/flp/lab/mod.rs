@@ -10,6 +10,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::flp::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -48,7 +49,10 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
     measured: Measured {
-        loads: &[(msg!("3 processes"), &[("coin", 1)])],
-        sizes: &[(msg!("3 processes"), &[]), (msg!("5 processes"), &[("processes", 5), ("faults", 2)])],
+        loads: &[(msg!("3 processes"), &[param::coin.on()])],
+        sizes: &[
+            (msg!("3 processes"), &[]),
+            (msg!("5 processes"), &[param::processes.is(5), param::faults.is(2)]),
+        ],
     },
 };

@@ -1,15 +1,16 @@
 //! One-click scenarios.
 
+use crate::flp::param;
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::kill;
-use netsplit_sim::{Input, MS, MessageId, Micros, NodeId};
+use netsplit_sim::{Input, MS, MessageId, Micros, NodeId, Setting};
 
 pub(super) const P1: NodeId = NodeId(0);
 pub(super) const P2: NodeId = NodeId(1);
 pub(super) const P3: NodeId = NodeId(2);
 
 /// Settings that give every message a delay of exactly 20 ms.
-pub(super) const EVEN: [(&str, i64); 2] = [("delay_min", 20_000), ("delay_max", 20_000)];
+pub(super) const EVEN: [Setting; 2] = [param::delay_min.ms(20), param::delay_max.ms(20)];
 
 /// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
@@ -31,7 +32,7 @@ pub static SCENES: &[Scene] = &[
         title: "Impossible, but usually quick",
         about: "Without an adversary, the processes soon decide. FLP says that a decision can't be \
             guaranteed, not that there will never be one.",
-        settings: &[("adversary", 0)],
+        settings: &[param::adversary.off()],
         seed: 1,
         script: Vec::new,
         until: 500 * MS,
@@ -43,7 +44,7 @@ pub static SCENES: &[Scene] = &[
         title: "Saved by a coin",
         about: "An adversary delays messages, but a process that has received no proposal flips a coin for \
             its next value. Sooner or later, enough coins match, and all three processes decide.",
-        settings: &[EVEN[0], EVEN[1], ("coin", 1)],
+        settings: &[EVEN[0], EVEN[1], param::coin.on()],
         seed: 3,
         script: Vec::new,
         until: 1_500 * MS,
@@ -69,7 +70,7 @@ pub static SCENES: &[Scene] = &[
         about: "Each message waits until you deliver it. The first four are delivered for you, then it's \
             your turn: keep both 0 and 1 possible for as long as you can. The table of possible outcomes \
             shows how you're doing.",
-        settings: &[("by_hand", 1)],
+        settings: &[param::by_hand.on()],
         seed: 1,
         script: by_hand,
         until: 1_000 * MS,
@@ -82,7 +83,7 @@ pub static SCENES: &[Scene] = &[
         about: "Five processes tolerate two crashes, and three of them start with 0. That's a majority, but \
             each process waits for only three reports, so the adversary can still keep both outcomes \
             possible.",
-        settings: &[("processes", 5), ("faults", 2)],
+        settings: &[param::processes.is(5), param::faults.is(2)],
         seed: 1,
         script: Vec::new,
         until: 500 * MS,
@@ -95,7 +96,7 @@ pub static SCENES: &[Scene] = &[
         about: "Four of five processes start with 0, and each process waits for four reports. Any four \
             contain a majority for 0, so the adversary is powerless. FLP only shows that some initial \
             configuration is bivalent, not that all are.",
-        settings: &[("processes", 5), ("ones", 1)],
+        settings: &[param::processes.is(5), param::ones.is(1)],
         seed: 1,
         script: Vec::new,
         until: 200 * MS,
@@ -107,7 +108,7 @@ pub static SCENES: &[Scene] = &[
         title: "Decided too early",
         about: "A process proposes a value once a majority has reported it. Here, a single proposal is \
             enough to decide: p2 decides 1, while the others flip coins, get 0 and decide 0.",
-        settings: &[("adversary", 0), ("certain", 0), ("coin", 1)],
+        settings: &[param::adversary.off(), param::certain.off(), param::coin.on()],
         seed: 5,
         script: Vec::new,
         until: 1_000 * MS,

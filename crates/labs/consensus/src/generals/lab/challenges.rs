@@ -2,12 +2,13 @@
 
 use super::scenes::{C, EVEN, L2, L3};
 use crate::generals::byzantine::{AS_TOLD, BYZANTINE_FAULTS, OPPOSITE, TWO_FACED};
+use crate::generals::{Traitor, param};
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{byzantine, run_command};
-use netsplit_sim::MS;
+use netsplit_sim::{MS, Setting};
 
 /// A setting that makes every general start out loyal.
-const LOYAL: (&str, i64) = ("liar", 0);
+const LOYAL: Setting = param::liar.is(Traitor::Nobody);
 
 pub static CHALLENGES: &[Challenge] = &[
     Challenge {
@@ -15,7 +16,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Loyal but disobedient",
         caption: "There are three generals, and all of them are loyal. Turn one into a traitor so that a \
             loyal lieutenant disobeys a loyal commander.",
-        settings: &[EVEN[0], EVEN[1], LOYAL, ("generals", 3)],
+        settings: &[EVEN[0], EVEN[1], LOYAL, param::generals.is(3)],
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("IC2"),
@@ -26,7 +27,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Be the traitor",
         caption: "C is a traitor and lies to the generals that you choose. The lieutenants don't compare \
             what they have heard. Make two loyal ones disagree.",
-        settings: &[EVEN[0], EVEN[1], LOYAL, ("compare", 0)],
+        settings: &[EVEN[0], EVEN[1], LOYAL, param::compare.off()],
         seed: 1,
         script: || vec![(0, byzantine(C, &AS_TOLD, BYZANTINE_FAULTS))],
         aim: Aim::Violate("IC1"),
@@ -59,7 +60,7 @@ pub static COMPARISONS: &[Comparison] = &[
             With signed messages, L2 can't change the order: all L2 can do is withhold it.",
         scene: "three",
         with: None,
-        right: &[("signed", 1)],
+        right: &[param::signed.on()],
     },
     Comparison {
         id: "compare",
@@ -68,7 +69,7 @@ pub static COMPARISONS: &[Comparison] = &[
             agree. On the right, each one obeys the order it received, so they disagree.",
         scene: "traitor-commander",
         with: None,
-        right: &[("compare", 0)],
+        right: &[param::compare.off()],
     },
     Comparison {
         id: "rounds",
@@ -78,6 +79,6 @@ pub static COMPARISONS: &[Comparison] = &[
             order to L2, so both retreat.",
         scene: "one-round-short",
         with: None,
-        right: &[("traitors", 2)],
+        right: &[param::traitors.is(2)],
     },
 ];

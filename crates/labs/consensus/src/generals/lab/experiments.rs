@@ -17,6 +17,7 @@ netsplit_sim::config! {
         traitors: u64 = 1, 0..=2, Unit::Count, live, "Tolerated traitors (m)",
             "OM(m) needs 3m + 1 generals.";
     }
+    pub mod trial;
 }
 
 /// A time after the end of the first day and before the start of the second.
@@ -30,7 +31,7 @@ impl Trial for Messages {
             and the lieutenants relay (n − 1)(n − 2). With m = 2, a third round adds (n − 1)(n − 2)(n − 3).",
         source: "Lamport, Shostak and Pease, The Byzantine Generals Problem, 1982, section 3",
         measures: MESSAGES,
-        axis: "traitors",
+        axis: trial::traitors.key,
         heading: Some(msg!("Generals")),
         points: &[1, 2],
         trials: 20,

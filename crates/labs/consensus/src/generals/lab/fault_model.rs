@@ -1,5 +1,6 @@
 //! The faults that a search may inject when looking for a violation.
 
+use crate::generals::{Traitor, param};
 use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::{MS, Sim};
 
@@ -8,19 +9,20 @@ use netsplit_sim::{MS, Sim};
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["commander", "lieutenant"],
     tolerated,
-    required_settings: &[("signatures", &[("signed", 1)])],
+    required_settings: &[(param::signatures.key, &[param::signed.on()])],
     prologues: &[],
-    clusters: &[&[("liar", 0)]],
+    clusters: &[&[param::liar.is(Traitor::Nobody)]],
     command: |_, _| None,
     length: 2_000 * MS,
     gap: 300 * MS,
 };
 
 fn tolerated(world: &dyn Sim) -> Faults {
-    let setting = |key| world.setting(key).unwrap_or_default();
-    let enough = setting("signed") > 0 || setting("generals") > 3 * setting("traitors");
+    let traitors = param::traitors.value_in(world);
+    let enough = param::signed.on().holds_in(world) || param::generals.value_in(world) > 3 * traitors;
     // A general who is a traitor from the start counts as one of the m traitors.
-    let further = (setting("traitors") as u16).saturating_sub(u16::from(setting("liar") > 0));
+    let has_traitor = !param::liar.is(Traitor::Nobody).holds_in(world);
+    let further = (traitors as u16).saturating_sub(u16::from(has_traitor));
     let liars = if enough { further } else { 0 };
     Faults {
         crash: false,

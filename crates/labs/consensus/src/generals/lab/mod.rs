@@ -12,6 +12,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::generals::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -55,7 +56,13 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
     measured: Measured {
-        loads: &[(msg!("4 generals"), &[]), (msg!("7 generals"), &[("generals", 7), ("traitors", 2)])],
-        sizes: &[(msg!("4 generals"), &[]), (msg!("7 generals"), &[("generals", 7), ("traitors", 2)])],
+        loads: &[
+            (msg!("4 generals"), &[]),
+            (msg!("7 generals"), &[param::generals.is(7), param::traitors.is(2)]),
+        ],
+        sizes: &[
+            (msg!("4 generals"), &[]),
+            (msg!("7 generals"), &[param::generals.is(7), param::traitors.is(2)]),
+        ],
     },
 };

@@ -1,6 +1,7 @@
 //! The lab's challenges and side-by-side comparisons.
 
 use super::scenes::{C1, C2, EVEN, N1, N2, N3, N4, N5, PATIENT, QUIET, lead, write};
+use crate::multi_paxos::param;
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{cut, lose};
 use netsplit_sim::MS;
@@ -11,7 +12,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "The second overtakes the first",
         caption: "n1 is about to propose commands for slots 1 and 2. Get the command for slot 2 chosen \
             first, so that slot 1 becomes a gap.",
-        settings: &[QUIET, ("servers", 3), EVEN[0], EVEN[1], PATIENT[0], PATIENT[1]],
+        settings: &[QUIET, param::servers.is(3), EVEN[0], EVEN[1], PATIENT[0], PATIENT[1]],
         seed: 1,
         script: || {
             let [c1, c2] = [N4, N5];
@@ -26,7 +27,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Two commands, one slot",
         caption: "Here, a new leader ignores what other servers have accepted. Get two different commands \
             chosen for the same slot.",
-        settings: &[QUIET, EVEN[0], EVEN[1], ("adopt", 0)],
+        settings: &[QUIET, EVEN[0], EVEN[1], param::adopt.off()],
         seed: 1,
         script: || vec![(10 * MS, lead(N1)), (300 * MS, write(C1, "n1", "1"))],
         aim: Aim::Violate("Agreement"),
@@ -82,6 +83,6 @@ pub static COMPARISONS: &[Comparison] = &[
             same data.",
         scene: "out-of-order-bug",
         with: None,
-        right: &[("in_order", 1)],
+        right: &[param::in_order.on()],
     },
 ];

@@ -1,5 +1,6 @@
 //! The faults that a search may inject when looking for a violation.
 
+use crate::multi_paxos::param;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::{cut, run_command};
 use netsplit_sim::{CommandCall, Input, MS, Micros, RandomStream};
@@ -10,11 +11,11 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     tolerated: |_| Faults::ALL,
     required_settings: &[
         // The client must retry while its first request can still be chosen.
-        ("once", &[("client_timeout", 60_000), ("servers", 3)]),
-        ("staged", &[("servers", 3), ("spares", 2)]),
+        (param::once.key, &[param::client_timeout.ms(60), param::servers.is(3)]),
+        (param::staged.key, &[param::servers.is(3), param::spares.is(2)]),
     ],
-    prologues: &[("staged", halves)],
-    clusters: &[&[], &[("servers", 3)], &[("servers", 3), ("clients", 1)]],
+    prologues: &[(param::staged.key, halves)],
+    clusters: &[&[], &[param::servers.is(3)], &[param::servers.is(3), param::clients.is(1)]],
     command,
     length: 5_000 * MS,
     gap: 100 * MS,

@@ -12,6 +12,7 @@ mod view;
 pub use glossary::GLOSSARY;
 
 use super::properties::MODEL;
+use crate::multi_paxos::param;
 use netsplit_kit::client;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
@@ -56,10 +57,10 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: Some(MODEL),
     measured: Measured {
-        loads: &[(msg!("idle"), &[]), (msg!("under load"), &[("rate", 500)])],
+        loads: &[(msg!("idle"), &[]), (msg!("under load"), &[param::rate.per_second(5)])],
         sizes: &[
-            (msg!("5 servers"), &[("rate", 200)]),
-            (msg!("31 servers"), &[("servers", 31), ("rate", 200)]),
+            (msg!("5 servers"), &[param::rate.per_second(2)]),
+            (msg!("31 servers"), &[param::servers.is(31), param::rate.per_second(2)]),
         ],
     },
 };

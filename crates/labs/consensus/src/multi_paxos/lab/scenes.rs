@@ -1,8 +1,10 @@
 //! One-click scenarios.
 
+use crate::multi_paxos::param;
+use crate::multi_paxos::parameters::Preset;
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, delay, heal, kill, lose, restart, run_command, set};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 pub(super) const N1: NodeId = NodeId(0);
 pub(super) const N2: NodeId = NodeId(1);
@@ -14,13 +16,13 @@ pub(super) const C1: NodeId = NodeId(5);
 pub(super) const C2: NodeId = NodeId(6);
 
 /// Settings that give every message a delay of exactly 20 ms.
-pub(super) const EVEN: [(&str, i64); 2] = [("delay_min", 20_000), ("delay_max", 20_000)];
+pub(super) const EVEN: [Setting; 2] = [param::delay_min.ms(20), param::delay_max.ms(20)];
 
 /// Timeouts so long that no server tries to become leader during a scene unless the script tells it to.
-pub(super) const PATIENT: [(&str, i64); 2] = [("timeout_min", 4_000_000), ("timeout_max", 8_000_000)];
+pub(super) const PATIENT: [Setting; 2] = [param::timeout_min.ms(4_000), param::timeout_max.ms(8_000)];
 
 /// A setting that stops clients from sending requests on their own.
-pub(super) const QUIET: (&str, i64) = ("rate", 0);
+pub(super) const QUIET: Setting = param::rate.per_second(0);
 
 /// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
@@ -33,11 +35,11 @@ pub static SCENES: &[Scene] = &[
             QUIET,
             EVEN[0],
             EVEN[1],
-            ("servers", 3),
-            ("clients", 3),
-            ("heartbeat", 150_000),
-            ("timeout_min", 300_000),
-            ("timeout_max", 450_000),
+            param::servers.is(3),
+            param::clients.is(3),
+            param::heartbeat.ms(150),
+            param::timeout_min.ms(300),
+            param::timeout_max.ms(450),
         ],
         seed: 1,
         script: hole,
@@ -75,7 +77,15 @@ pub static SCENES: &[Scene] = &[
         about: "n1, the new leader, knows what was chosen for slots 1–134, 138 and 139. The promises tell it \
             which commands were accepted for 135 and 140, so it proposes those again. It fills 136 and 137 \
             with no-ops, so that later commands can be executed.",
-        settings: &[QUIET, EVEN[0], EVEN[1], PATIENT[0], PATIENT[1], ("preset", 1), ("window", 10)],
+        settings: &[
+            QUIET,
+            EVEN[0],
+            EVEN[1],
+            PATIENT[0],
+            PATIENT[1],
+            param::preset.is(Preset::WithGaps),
+            param::window.is(10),
+        ],
         seed: 1,
         script: gaps,
         until: 700 * MS,
@@ -87,7 +97,7 @@ pub static SCENES: &[Scene] = &[
         title: "Chosen out of order, executed in order",
         about: "n1's messages about slot 1 get lost, so x←2 in slot 2 is chosen first. But x←2 has to wait \
             its turn: servers don't execute it until x←1 has been chosen and executed.",
-        settings: &[QUIET, ("servers", 3), EVEN[0], EVEN[1], PATIENT[0], PATIENT[1]],
+        settings: &[QUIET, param::servers.is(3), EVEN[0], EVEN[1], PATIENT[0], PATIENT[1]],
         seed: 1,
         script: out_of_order,
         until: 600 * MS,
@@ -99,7 +109,15 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: executed early",
         about: "Servers execute each command as soon as they know it's chosen. n2 hears about slots 1 and 2 \
             in a different order from the others, so it ends up with a different value of x.",
-        settings: &[QUIET, ("servers", 3), EVEN[0], EVEN[1], PATIENT[0], PATIENT[1], ("in_order", 0)],
+        settings: &[
+            QUIET,
+            param::servers.is(3),
+            EVEN[0],
+            EVEN[1],
+            PATIENT[0],
+            PATIENT[1],
+            param::in_order.off(),
+        ],
         seed: 1,
         script: out_of_order_bug,
         until: 800 * MS,
@@ -112,7 +130,15 @@ pub static SCENES: &[Scene] = &[
         about: "n3 proposes x←1, then y←2, but only y←2 is ever chosen. Paxos allows that: it decides \
             each slot separately, and no client has seen x←1. But it would break a system whose primary bases \
             each change on earlier, uncommitted ones.",
-        settings: &[QUIET, EVEN[0], EVEN[1], PATIENT[0], PATIENT[1], ("servers", 3), ("clients", 3)],
+        settings: &[
+            QUIET,
+            EVEN[0],
+            EVEN[1],
+            PATIENT[0],
+            PATIENT[1],
+            param::servers.is(3),
+            param::clients.is(3),
+        ],
         seed: 1,
         script: figure_1,
         until: 900 * MS,
@@ -124,7 +150,15 @@ pub static SCENES: &[Scene] = &[
         title: "Two members are replaced",
         about: "n4 and n5 replace n2 and n3. The reconfiguration is itself a command in the log and takes \
             effect α slots later. n1 fills the slots in between with no-ops.",
-        settings: &[QUIET, EVEN[0], EVEN[1], PATIENT[0], PATIENT[1], ("servers", 3), ("spares", 2)],
+        settings: &[
+            QUIET,
+            EVEN[0],
+            EVEN[1],
+            PATIENT[0],
+            PATIENT[1],
+            param::servers.is(3),
+            param::spares.is(2),
+        ],
         seed: 1,
         script: members,
         until: 900 * MS,
@@ -137,7 +171,7 @@ pub static SCENES: &[Scene] = &[
         about: "A network partition leaves n1 able to reach only n2. n1 still believes that it's the leader, \
             but can't get a command chosen. The majority elects a new leader. When the partition heals, n1 \
             steps down.",
-        settings: &[QUIET, ("client_timeout", 1_300_000)],
+        settings: &[QUIET, param::client_timeout.ms(1_300)],
         seed: 1,
         script: leader_in_minority,
         until: 2_400 * MS,
@@ -150,7 +184,7 @@ pub static SCENES: &[Scene] = &[
         about: "n1 and n2 can't reach each other, but n3 reaches both. Whichever of the two doesn't lead misses \
             the heartbeats and takes over with n3's promise. These duelling leaders replace each other for as \
             long as the link is down.",
-        settings: &[QUIET, ("servers", 3)],
+        settings: &[QUIET, param::servers.is(3)],
         seed: 1,
         script: one_link,
         until: 2_000 * MS,
@@ -179,7 +213,7 @@ fn hole() -> Vec<(Micros, Input)> {
         (172 * MS, lose(N1, N3, 6)),
         (240 * MS, write(c3, "n1", "5")),
         // The lab opens on this scene, so the clients carry on afterwards.
-        (470 * MS, set("rate", 200)),
+        (470 * MS, set(param::rate.per_second(2))),
     ]
 }
 

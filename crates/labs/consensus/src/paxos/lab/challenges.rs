@@ -1,6 +1,7 @@
 //! The lab's challenges and side-by-side comparisons.
 
 use super::scenes::{A1, A2, DUEL, EVEN, P1, P2, slow_accepts};
+use crate::paxos::param;
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{delay, kill, restart};
 use netsplit_sim::MS;
@@ -22,7 +23,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "A late accept request",
         caption: "Here, acceptors break their promises and accept proposals that they should refuse. Get two \
             different values chosen.",
-        settings: &[EVEN[0], EVEN[1], ("promise", 0), ("apart", 200_000)],
+        settings: &[EVEN[0], EVEN[1], param::promise.off(), param::apart.ms(200)],
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("Agreement"),
@@ -34,7 +35,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Bad memory",
         caption: "Here, an acceptor that restarts forgets what it has promised and accepted. Get two \
             different values chosen.",
-        settings: &[EVEN[0], EVEN[1], ("stable", 0)],
+        settings: &[EVEN[0], EVEN[1], param::stable.off()],
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("Agreement"),
@@ -53,7 +54,7 @@ pub static COMPARISONS: &[Comparison] = &[
             proposer first waits for a random time, so one of them gets through and a value is chosen.",
         scene: "duel",
         with: None,
-        right: &[("backoff", 200_000)],
+        right: &[param::backoff.ms(200)],
     },
     Comparison {
         id: "own-value",
@@ -62,6 +63,6 @@ pub static COMPARISONS: &[Comparison] = &[
             adopts p1's value, so only one value is chosen.",
         scene: "own-value-bug",
         with: None,
-        right: &[("adopt", 1)],
+        right: &[param::adopt.on()],
     },
 ];

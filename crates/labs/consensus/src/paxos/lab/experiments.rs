@@ -18,6 +18,7 @@ netsplit_sim::config! {
         learners: u64 = 2, 1..=3, Unit::Count, live, "Learners",
             "Number of nodes that learn the chosen value.";
     }
+    pub mod trial;
 }
 
 /// A time by which all messages have been sent.
@@ -32,7 +33,7 @@ impl Trial for Messages {
             grows with the number of acceptors.",
         source: "Lamport, Paxos Made Simple, 2001, sections 2.2 and 2.3",
         measures: MESSAGES,
-        axis: "acceptors",
+        axis: trial::acceptors.key,
         heading: None,
         points: &[3, 5, 7, 9],
         trials: 20,

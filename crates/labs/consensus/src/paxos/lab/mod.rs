@@ -12,6 +12,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::paxos::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -58,7 +59,7 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
     measured: Measured {
-        loads: &[(msg!("a duel"), &[("backoff", 0), ("apart", 45_000)])],
-        sizes: &[(msg!("3 acceptors"), &[]), (msg!("9 acceptors"), &[("acceptors", 9)])],
+        loads: &[(msg!("a duel"), &[param::backoff.ms(0), param::apart.ms(45)])],
+        sizes: &[(msg!("3 acceptors"), &[]), (msg!("9 acceptors"), &[param::acceptors.is(9)])],
     },
 };

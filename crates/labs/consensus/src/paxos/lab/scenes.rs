@@ -1,8 +1,9 @@
 //! One-click scenarios.
 
+use crate::paxos::param;
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, heal, kill, lose, restart, run_command};
-use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId, NodeSet};
+use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId, NodeSet, Setting};
 
 pub(super) const P1: NodeId = NodeId(0);
 pub(super) const P2: NodeId = NodeId(1);
@@ -15,10 +16,10 @@ const L2: NodeId = NodeId(6);
 
 /// Settings that give every message a delay of exactly 20 ms, so that a script can rely on which messages are
 /// in flight.
-pub(super) const EVEN: [(&str, i64); 2] = [("delay_min", 20_000), ("delay_max", 20_000)];
+pub(super) const EVEN: [Setting; 2] = [param::delay_min.ms(20), param::delay_max.ms(20)];
 
 /// Settings under which each of two proposers keeps interrupting the other between phase 1 and phase 2.
-pub(super) const DUEL: &[(&str, i64)] = &[EVEN[0], EVEN[1], ("apart", 45_000), ("backoff", 0)];
+pub(super) const DUEL: &[Setting] = &[EVEN[0], EVEN[1], param::apart.ms(45), param::backoff.ms(0)];
 
 /// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
@@ -39,7 +40,7 @@ pub static SCENES: &[Scene] = &[
         title: "A proposer dies halfway",
         about: "p1 crashes, and its accept request reaches only a1. p2 can't tell whether p1's value has \
             been chosen, so it plays safe: it adopts that value and gets it chosen.",
-        settings: &[EVEN[0], EVEN[1], ("apart", 250_000)],
+        settings: &[EVEN[0], EVEN[1], param::apart.ms(250)],
         seed: 1,
         script: halfway,
         until: 500 * MS,
@@ -51,7 +52,7 @@ pub static SCENES: &[Scene] = &[
         title: "Only a majority can choose",
         about: "A network partition leaves p1 with one acceptor out of three. p1 can't get a majority, but \
             p2 can. When the partition heals, p1 hears which value was accepted and adopts it.",
-        settings: &[EVEN[0], EVEN[1], ("apart", 150_000)],
+        settings: &[EVEN[0], EVEN[1], param::apart.ms(150)],
         seed: 1,
         script: minority,
         until: 1_200 * MS,
@@ -64,7 +65,7 @@ pub static SCENES: &[Scene] = &[
         about: "l1 is down while “debit 500” is chosen, and the acceptors don't repeat themselves. After its \
             restart, l1 asks p1 for a new proposal. The same value is chosen again, and this time l1 learns \
             it.",
-        settings: &[EVEN[0], EVEN[1], ("apart", 60_000_000), ("learner_timeout", 150_000)],
+        settings: &[EVEN[0], EVEN[1], param::apart.ms(60_000), param::learner_timeout.ms(150)],
         seed: 1,
         script: || vec![(100 * MS, kill(L1)), (140 * MS, restart(L1))],
         until: 500 * MS,
@@ -100,7 +101,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: p2 insists on its own value",
         about: "p1's value has been chosen. p2 hears that this value has been accepted, but proposes its own \
             anyway, and a second value is chosen.",
-        settings: &[EVEN[0], EVEN[1], ("adopt", 0)],
+        settings: &[EVEN[0], EVEN[1], param::adopt.off()],
         seed: 1,
         script: Vec::new,
         until: 800 * MS,
@@ -112,7 +113,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: acceptors forget",
         about: "a1 and a2 restart and forget their promises and the value they had accepted. They have \
             nothing to report to p2, so p2 proposes its own value, and a second value is chosen.",
-        settings: &[EVEN[0], EVEN[1], ("stable", 0)],
+        settings: &[EVEN[0], EVEN[1], param::stable.off()],
         seed: 1,
         script: forgotten,
         until: 800 * MS,

@@ -2,12 +2,12 @@
 
 use super::scenes::lying::lie;
 use super::scenes::{QUIET, R0, R1, R2, R3, time_out};
-use crate::pbft::byzantine;
+use crate::pbft::{byzantine, param};
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
-use netsplit_sim::MS;
+use netsplit_sim::{MS, Setting};
 
 /// A setting that makes clients send requests frequently.
-const BUSY: (&str, i64) = ("rate", 400);
+const BUSY: Setting = param::rate.per_second(4);
 
 pub static CHALLENGES: &[Challenge] = &[
     Challenge {
@@ -15,7 +15,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "One Byzantine replica is enough",
         caption: "A quorum here is only f + 1 replicas, not 2f + 1. Use one Byzantine replica to make two \
             honest ones disagree about the order of requests.",
-        settings: &[BUSY, ("quorums", 0)],
+        settings: &[BUSY, param::quorums.off()],
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("Safety"),
@@ -57,7 +57,7 @@ pub static COMPARISONS: &[Comparison] = &[
             Compare the number of messages.",
         scene: "price",
         with: Some("raft"),
-        right: &[("servers", 3)],
+        right: &[crate::raft::param::servers.is(3)],
     },
     Comparison {
         id: "commit",
@@ -67,7 +67,7 @@ pub static COMPARISONS: &[Comparison] = &[
             which request gets number 1 in the next view.",
         scene: "no-commit-bug",
         with: None,
-        right: &[("commit_phase", 1)],
+        right: &[param::commit_phase.on()],
     },
     Comparison {
         id: "silence",
@@ -76,7 +76,7 @@ pub static COMPARISONS: &[Comparison] = &[
             view change. On the right, they wait for ever.",
         scene: "silent-primary",
         with: None,
-        right: &[("new_primary", 0)],
+        right: &[param::new_primary.off()],
     },
     Comparison {
         id: "quorums",
@@ -85,7 +85,7 @@ pub static COMPARISONS: &[Comparison] = &[
             right, two quorums might share only r0, which votes for both requests.",
         scene: "two-faced",
         with: None,
-        right: &[("quorums", 0)],
+        right: &[param::quorums.off()],
     },
     Comparison {
         id: "first-reply",
@@ -94,7 +94,7 @@ pub static COMPARISONS: &[Comparison] = &[
             it accepts the first reply.",
         scene: "forged-reply",
         with: None,
-        right: &[("equal_replies", 0)],
+        right: &[param::equal_replies.off()],
     },
     Comparison {
         id: "proofs",
@@ -103,6 +103,6 @@ pub static COMPARISONS: &[Comparison] = &[
             other replicas check its NEW-VIEW and refuse it. On the right, they trust it.",
         scene: "hidden-votes",
         with: None,
-        right: &[("proofs", 0)],
+        right: &[param::proofs.off()],
     },
 ];

@@ -16,6 +16,7 @@ netsplit_sim::config! {
         f: u64 = 1, 1..=3, Unit::Count, live, "Tolerated faults (f)",
             "PBFT needs 3f + 1 replicas.";
     }
+    pub mod trial;
 }
 
 /// A time by which all messages have been sent.
@@ -30,7 +31,7 @@ impl Trial for Messages {
             total grows with the square of n.",
         source: "Castro and Liskov, Practical Byzantine Fault Tolerance, 1999, Figure 1 and section 4.2",
         measures: MESSAGES,
-        axis: "f",
+        axis: trial::f.key,
         heading: Some(msg!("Replicas")),
         points: &[1, 2, 3],
         trials: 20,

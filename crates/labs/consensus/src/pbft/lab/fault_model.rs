@@ -2,6 +2,7 @@
 
 use super::scenes::lying::lie;
 use crate::pbft::byzantine::TWO_REQUESTS;
+use crate::pbft::param;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{CommandCall, Input, MS, RandomStream, Sim};
 
@@ -18,7 +19,7 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
 };
 
 fn tolerated(world: &dyn Sim) -> Faults {
-    Faults { liars: world.setting("f").unwrap_or_default() as u16, ..Faults::ALL }
+    Faults { liars: param::f.value_in(world) as u16, ..Faults::ALL }
 }
 
 /// Returns a random input: a client sends a request or turns Byzantine, or a replica times out. Faulty

@@ -14,6 +14,7 @@ mod votes;
 pub use glossary::GLOSSARY;
 
 use super::properties::MODEL;
+use crate::pbft::param;
 use netsplit_kit::client;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
@@ -65,7 +66,13 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: Some(MODEL),
     measured: Measured {
-        loads: &[(msg!("idle"), &[("rate", 0)]), (msg!("moderate load"), &[("rate", 500)])],
-        sizes: &[(msg!("4 replicas"), &[("rate", 200)]), (msg!("10 replicas"), &[("f", 3), ("rate", 200)])],
+        loads: &[
+            (msg!("idle"), &[param::rate.per_second(0)]),
+            (msg!("moderate load"), &[param::rate.per_second(5)]),
+        ],
+        sizes: &[
+            (msg!("4 replicas"), &[param::rate.per_second(2)]),
+            (msg!("10 replicas"), &[param::f.is(3), param::rate.per_second(2)]),
+        ],
     },
 };

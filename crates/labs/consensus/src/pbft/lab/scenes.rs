@@ -3,9 +3,10 @@
 pub(super) mod lying;
 mod trap;
 
+use crate::pbft::param;
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::run_command;
-use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId, NodeSet};
+use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId, NodeSet, Setting};
 
 pub(super) const R0: NodeId = NodeId(0);
 pub(super) const R1: NodeId = NodeId(1);
@@ -16,7 +17,7 @@ pub(super) const C1: NodeId = NodeId(4);
 pub(super) const C2: NodeId = NodeId(5);
 
 /// A setting that stops clients from sending requests on their own.
-pub(super) const QUIET: (&str, i64) = ("rate", 0);
+pub(super) const QUIET: Setting = param::rate.per_second(0);
 
 /// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
@@ -49,10 +50,10 @@ pub static SCENES: &[Scene] = &[
             checkpoint is stable.",
         settings: &[
             QUIET,
-            ("clients", 3),
-            ("checkpoint", 1),
-            ("client_timeout", 600_000),
-            ("resend", 600_000),
+            param::clients.is(3),
+            param::checkpoint.is(1),
+            param::client_timeout.ms(600),
+            param::resend.ms(600),
         ],
         seed: 1,
         script: checkpoints,

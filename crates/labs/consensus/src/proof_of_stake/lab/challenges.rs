@@ -2,12 +2,13 @@
 
 use super::scenes::{V1, V2};
 use crate::proof_of_stake::byzantine::{BYZANTINE_FAULTS, TWO_FACED};
+use crate::proof_of_stake::param;
 use netsplit_kit::lab::{Aim, Challenge, Comparison, Settings};
 use netsplit_kit::script::byzantine;
 use netsplit_sim::MS;
 
 /// Short slots and delays, so that the effects of an action appear quickly.
-const FAST: Settings = &[("slot", 50_000), ("delay_min", 5_000), ("delay_max", 5_000)];
+const FAST: Settings = &[param::slot.ms(50), param::delay_min.ms(5), param::delay_max.ms(5)];
 
 pub static CHALLENGES: &[Challenge] = &[
     Challenge {
@@ -48,7 +49,7 @@ pub static COMPARISONS: &[Comparison] = &[
             the right, two thirds are needed, so neither side can finalize anything.",
         scene: "half-bug",
         with: None,
-        right: &[("two_thirds", 1)],
+        right: &[param::two_thirds.on()],
     },
     Comparison {
         id: "leak-or-wait",
@@ -58,6 +59,6 @@ pub static COMPARISONS: &[Comparison] = &[
             finality stops, and resumes on a single chain once the partition heals.",
         scene: "leak-split",
         with: None,
-        right: &[("leak", 0)],
+        right: &[param::leak.off()],
     },
 ];

@@ -1,6 +1,7 @@
 //! The faults that a search may inject when trying to break finality.
 
 use crate::proof_of_stake::byzantine::{BYZANTINE_FAULTS, TWO_FACED};
+use crate::proof_of_stake::param;
 use netsplit_kit::lab::{FaultModel, Faults, Prologue};
 use netsplit_kit::script::{byzantine, cut};
 use netsplit_sim::{MS, Sim};
@@ -10,8 +11,8 @@ use netsplit_sim::{MS, Sim};
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["validator"],
     tolerated,
-    required_settings: &[("two_thirds", &[("validators", 5)])],
-    prologues: &[("two_thirds", SPLIT_BY_A_LIAR)],
+    required_settings: &[(param::two_thirds.key, &[param::validators.is(5)])],
+    prologues: &[(param::two_thirds.key, SPLIT_BY_A_LIAR)],
     clusters: &[],
     command: |_, _| None,
     length: 6_000 * MS,
@@ -31,7 +32,7 @@ const SPLIT_BY_A_LIAR: Prologue = |cast, _| {
 };
 
 fn tolerated(world: &dyn Sim) -> Faults {
-    let setting = |key| world.setting(key).unwrap_or_default();
-    let liars = if setting("deposit") == 1 { (setting("validators") - 1) / 3 } else { 0 };
+    let liars =
+        if param::deposit.on().holds_in(world) { (param::validators.value_in(world) - 1) / 3 } else { 0 };
     Faults { liars: liars as u16, ..Faults::ALL }
 }

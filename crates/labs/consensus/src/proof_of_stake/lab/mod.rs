@@ -10,6 +10,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::proof_of_stake::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -50,6 +51,6 @@ pub static ABOUT: About = About {
     judged: None,
     measured: Measured {
         loads: &[(msg!("4 validators"), &[])],
-        sizes: &[(msg!("4 validators"), &[]), (msg!("20 validators"), &[("validators", 20)])],
+        sizes: &[(msg!("4 validators"), &[]), (msg!("20 validators"), &[param::validators.is(20)])],
     },
 };

@@ -1,6 +1,7 @@
 //! One-click scenarios.
 
 use crate::proof_of_stake::byzantine::{BYZANTINE_FAULTS, SURROUND, TWO_FACED};
+use crate::proof_of_stake::param;
 use netsplit_kit::lab::{Aim, Scene, Settings};
 use netsplit_kit::script::{byzantine, cut, heal, kill};
 use netsplit_sim::{Input, MS, Micros, NodeId};
@@ -12,7 +13,7 @@ pub(super) const V4: NodeId = NodeId(3);
 pub(super) const V5: NodeId = NodeId(4);
 
 /// An inactivity leak that is fast enough to watch.
-const LEAK: Settings = &[("leak", 1), ("leak_rate", 3_000)];
+const LEAK: Settings = &[param::leak.on(), param::leak_rate.percent(30)];
 
 /// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
@@ -59,7 +60,7 @@ pub static SCENES: &[Scene] = &[
         about: "The Byzantine validator v1 has a third of the stake. During a network partition, it votes on \
             both sides, so the two sides finalize conflicting checkpoints. Its signed votes are the evidence \
             needed to slash it.",
-        settings: &[("validators", 5), ("deposit", 2)],
+        settings: &[param::validators.is(5), param::deposit.is(2)],
         seed: 1,
         script: two_faced,
         until: 4_000 * MS,
@@ -84,7 +85,7 @@ pub static SCENES: &[Scene] = &[
         about: "Here, the votes of more than half of the stake are enough to finalize a checkpoint. The \
             Byzantine validator v1 votes on both sides of a network partition, so each side finalizes its \
             own checkpoint.",
-        settings: &[("two_thirds", 0), ("validators", 5)],
+        settings: &[param::two_thirds.off(), param::validators.is(5)],
         seed: 1,
         script: two_faced,
         until: 4_000 * MS,

@@ -1,14 +1,14 @@
 //! The lab's challenges and side-by-side comparisons.
 
 use super::scenes::{M1, M2, M3, M4, M5};
-use crate::proof_of_work::SHOP;
 use crate::proof_of_work::byzantine::{BYZANTINE_FAULTS, TWICE};
+use crate::proof_of_work::{SHOP, param};
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{byzantine, cut, run_command};
-use netsplit_sim::MS;
+use netsplit_sim::{MS, Setting};
 
 /// Settings that make blocks ten times as frequent, so that the effects of an action appear quickly.
-const FAST: [(&str, i64); 3] = [("interval", 100_000), ("delay_min", 2_000), ("delay_max", 2_000)];
+const FAST: [Setting; 3] = [param::interval.ms(100), param::delay_min.ms(2), param::delay_max.ms(2)];
 
 pub static CHALLENGES: &[Challenge] = &[
     Challenge {
@@ -16,7 +16,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Free shopping",
         caption: "m1 has 60% of the hash rate. Make it double-spend a coin, so that it gets the goods and \
             keeps the coin.",
-        settings: &[FAST[0], FAST[1], FAST[2], ("share", 6_000)],
+        settings: &[FAST[0], FAST[1], FAST[2], param::share.percent(60)],
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("coin spent twice"),
@@ -61,7 +61,7 @@ pub static COMPARISONS: &[Comparison] = &[
             likely to succeed.",
         scene: "double-spend",
         with: None,
-        right: &[("confirmations", 6)],
+        right: &[param::confirmations.is(6)],
     },
     Comparison {
         id: "latency",
@@ -70,6 +70,6 @@ pub static COMPARISONS: &[Comparison] = &[
             arrives, they keep building on the previous block, so forks are more common.",
         scene: "chain",
         with: None,
-        right: &[("delay_min", 500_000), ("delay_max", 500_000)],
+        right: &[param::delay_min.ms(500), param::delay_max.ms(500)],
     },
 ];

@@ -2,6 +2,7 @@
 
 use super::scenes::A_MINUTE_AHEAD;
 use crate::proof_of_work::byzantine::{BYZANTINE_FAULTS, IDLE, THIEF};
+use crate::proof_of_work::param;
 use netsplit_kit::lab::{FaultModel, Faults, Participants, Prologue};
 use netsplit_kit::script::byzantine;
 use netsplit_sim::{ByzantineFault, CommandCall, Input, MS, Micros, RandomStream};
@@ -12,9 +13,13 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["miner"],
     tolerated: |_| Faults { cut: false, ..Faults::ALL },
     required_settings: &[],
-    prologues: &[("work", WITHOUT_WORK), ("check", A_THIEF), ("timestamps", A_WRONG_CLOCK)],
+    prologues: &[
+        (param::work.key, WITHOUT_WORK),
+        (param::check.key, A_THIEF),
+        (param::timestamps.key, A_WRONG_CLOCK),
+    ],
     // A lower hash rate speeds up the search and changes nothing else.
-    clusters: &[&[("rate", 8)], &[("rate", 8), ("miners", 3)]],
+    clusters: &[&[param::rate.is(8)], &[param::rate.is(8), param::miners.is(3)]],
     command,
     length: 8_000 * MS,
     gap: 400 * MS,

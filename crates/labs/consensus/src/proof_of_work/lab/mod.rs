@@ -13,6 +13,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::proof_of_work::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -53,10 +54,13 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
     measured: Measured {
-        loads: &[(msg!("5 miners"), &[]), (msg!("100 miners"), &[("miners", 100)])],
+        loads: &[(msg!("5 miners"), &[]), (msg!("100 miners"), &[param::miners.is(100)])],
         sizes: &[
             (msg!("5 miners"), &[]),
-            (msg!("100 miners"), &[("miners", 100), ("delay_min", 100_000), ("delay_max", 100_000)]),
+            (
+                msg!("100 miners"),
+                &[param::miners.is(100), param::delay_min.ms(100), param::delay_max.ms(100)],
+            ),
         ],
     },
 };

@@ -1,7 +1,7 @@
 //! One-click scenarios.
 
-use crate::proof_of_work::SHOP;
 use crate::proof_of_work::byzantine::{BYZANTINE_FAULTS, IDLE, SELFISH, THIEF, TWICE};
+use crate::proof_of_work::{SHOP, param};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{byzantine, cut, heal, run_command, set};
 use netsplit_sim::{Input, MS, Micros, NodeId};
@@ -48,7 +48,7 @@ pub static SCENES: &[Scene] = &[
         about: "Blocks travel slowly here, so two miners find different blocks at the same height: a fork. \
             Each miner builds on the block that it saw first. When one branch gets longer, all miners switch \
             to it, and the block on the other branch becomes stale (orphaned).",
-        settings: &[("delay_min", 100_000), ("delay_max", 500_000)],
+        settings: &[param::delay_min.ms(100), param::delay_max.ms(500)],
         seed: 8,
         script: Vec::new,
         until: 6_000 * MS,
@@ -61,7 +61,7 @@ pub static SCENES: &[Scene] = &[
         about: "During a network partition, each side builds its own chain. When the partition heals, the \
             longer chain wins. The shop has already delivered the goods, but the payment for them was in the \
             shorter chain and is now gone.",
-        settings: &[("confirmations", 1)],
+        settings: &[param::confirmations.is(1)],
         seed: 38,
         script: split,
         until: 5_000 * MS,
@@ -74,7 +74,7 @@ pub static SCENES: &[Scene] = &[
         about: "m1 is Byzantine and has 30% of the hash rate. It pays the shop while mining a secret chain \
             without the payment. Once m1 has the goods and its secret chain is the longer one, it publishes \
             that chain.",
-        settings: &[("share", 3_000), ("confirmations", 1)],
+        settings: &[param::share.percent(30), param::confirmations.is(1)],
         seed: 13,
         script: || vec![(0, byzantine(M1, &TWICE, BYZANTINE_FAULTS))],
         until: 8_000 * MS,
@@ -87,7 +87,7 @@ pub static SCENES: &[Scene] = &[
         about: "m1 is Byzantine and has 60% of the hash rate. It can outpace all the others, but it \
             can't forge their signatures. The others reject every block in which m1 steals a coin, however \
             much work went into it.",
-        settings: &[("share", 6_000)],
+        settings: &[param::share.percent(60)],
         seed: 8,
         script: || vec![(0, byzantine(M1, &THIEF, BYZANTINE_FAULTS))],
         until: 5_000 * MS,
@@ -100,7 +100,7 @@ pub static SCENES: &[Scene] = &[
         about: "m1 is Byzantine and has 40% of the hash rate. It keeps its blocks secret until the honest \
             miners have almost caught up. Then it publishes them, and the others' work is wasted. Under \
             Revenue, you can see why: m1 earns more than 40% of all rewards.",
-        settings: &[("share", 4_000)],
+        settings: &[param::share.percent(40)],
         seed: 21,
         script: || vec![(0, byzantine(M1, &SELFISH, BYZANTINE_FAULTS))],
         until: 12_000 * MS,
@@ -127,9 +127,9 @@ pub static SCENES: &[Scene] = &[
         title: "The difficulty adjusts",
         about: "After two seconds, all miners become four times as fast, so they find blocks too quickly. \
             Every eight blocks, the difficulty is adjusted to restore the intended block interval.",
-        settings: &[("retarget", 8)],
+        settings: &[param::retarget.is(8)],
         seed: 21,
-        script: || vec![(2_000 * MS, set("rate", 256))],
+        script: || vec![(2_000 * MS, set(param::rate.is(256)))],
         until: 12_000 * MS,
         point: Aim::Reach("difficulty changed"),
         opens: 2_400 * MS,
@@ -139,7 +139,7 @@ pub static SCENES: &[Scene] = &[
         title: "Without proof of work",
         about: "Here, nodes don't verify the proof of work. m1 is Byzantine: it makes up blocks without \
             searching for a nonce, and the others build on them.",
-        settings: &[("work", 0)],
+        settings: &[param::work.off()],
         seed: 1,
         script: || vec![(0, byzantine(M1, &IDLE, BYZANTINE_FAULTS))],
         until: 3_000 * MS,
@@ -151,7 +151,7 @@ pub static SCENES: &[Scene] = &[
         title: "Without payment checks",
         about: "Here, nodes don't verify payments, so they accept a block in which m1 steals a coin. m1 is \
             Byzantine.",
-        settings: &[("check", 0), ("share", 6_000)],
+        settings: &[param::check.off(), param::share.percent(60)],
         seed: 8,
         script: || vec![(0, byzantine(M1, &THIEF, BYZANTINE_FAULTS))],
         until: 6_000 * MS,
@@ -164,7 +164,7 @@ pub static SCENES: &[Scene] = &[
         about: "m1's clock jumps a minute ahead, just before the difficulty is adjusted. The other nodes \
             reject m1's blocks because of their timestamps. The difficulty drops to a quarter only on m1's \
             own branch, which m1 soon abandons.",
-        settings: &[("retarget", 8), ("share", 3_000)],
+        settings: &[param::retarget.is(8), param::share.percent(30)],
         seed: 11,
         script: wrong_clock,
         until: 11_000 * MS,
@@ -177,7 +177,7 @@ pub static SCENES: &[Scene] = &[
         about: "Here, nodes don't verify timestamps. m1's clock jumps a minute ahead, and m1 finds the last \
             block before the difficulty is adjusted. The last eight blocks now seem to have taken more than \
             a minute, so the difficulty drops to a quarter for all miners.",
-        settings: &[("timestamps", 0), ("retarget", 8), ("share", 3_000)],
+        settings: &[param::timestamps.off(), param::retarget.is(8), param::share.percent(30)],
         seed: 11,
         script: wrong_clock,
         until: 11_000 * MS,

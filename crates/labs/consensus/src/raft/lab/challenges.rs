@@ -1,13 +1,15 @@
 //! The lab's challenges and side-by-side comparisons.
 
 use super::scenes::{C1, C2, N1, N2, N3, N4, N5, client_write_input, election_timeout_input};
-use crate::raft::parameters::CheckQuorum;
+use crate::raft::param;
+use crate::raft::parameters::{CheckQuorum, InitialLogsPreset};
+use crate::raft::reads::ReadMode;
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{cut, lose};
-use netsplit_sim::{Input, MS, Micros};
+use netsplit_sim::{Input, MS, Micros, Setting};
 
 /// Election timeouts long enough not to expire while the user is thinking.
-const PATIENT: [(&str, i64); 2] = [("timeout_min", 30_000_000), ("timeout_max", 60_000_000)];
+const PATIENT: [Setting; 2] = [param::timeout_min.ms(30_000), param::timeout_max.ms(60_000)];
 
 /// The five challenges, from easiest to hardest.
 pub static CHALLENGES: &[Challenge] = &[
@@ -27,7 +29,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Two leaders in one term",
         caption: "Here, a server can vote for more than one candidate in a term, and timeouts are so long \
             that elections start only when you say so. Get two leaders elected in the same term.",
-        settings: &[("vote_once", 0), PATIENT[0], PATIENT[1]],
+        settings: &[param::vote_once.off(), PATIENT[0], PATIENT[1]],
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("Election Safety"),
@@ -38,7 +40,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "A vanishing log entry",
         caption: "n1 is the leader. Get an entry deleted from a server's log. Raft allows that as long as \
             the entry hasn't been committed.",
-        settings: &[("noop", 0)],
+        settings: &[param::noop.off()],
         seed: 14,
         script: Vec::new,
         aim: Aim::Reach("log repaired"),
@@ -53,7 +55,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "A committed write is lost",
         caption: "n1 is the leader. Here, servers also vote for candidates whose logs are out of date. Make \
             the cluster lose a write that it has committed.",
-        settings: &[("vote_log_check", 0), ("noop", 0), PATIENT[0], PATIENT[1]],
+        settings: &[param::vote_log_check.off(), param::noop.off(), PATIENT[0], PATIENT[1]],
         seed: 5,
         script: n1_leads,
         aim: Aim::Violate("Leader Completeness"),
@@ -68,7 +70,13 @@ pub static CHALLENGES: &[Challenge] = &[
         caption: "The servers start with the logs from Figure 8 in the Raft paper. Here, a leader commits \
             any entry that a majority has stored, even one from an earlier term. Make the cluster lose a \
             committed entry.",
-        settings: &[("commit_own_term", 0), ("noop", 0), ("preset", 2), PATIENT[0], PATIENT[1]],
+        settings: &[
+            param::commit_own_term.off(),
+            param::noop.off(),
+            param::preset.is(InitialLogsPreset::Figure8),
+            PATIENT[0],
+            PATIENT[1],
+        ],
         seed: 3,
         script: Vec::new,
         aim: Aim::Violate("Leader Completeness"),
@@ -108,7 +116,7 @@ pub static COMPARISONS: &[Comparison] = &[
             unchanged, so the leader carries on.",
         scene: "rejoin",
         with: None,
-        right: &[("prevote", 1)],
+        right: &[param::prevote.on()],
     },
     Comparison {
         id: "read-costs",
@@ -118,7 +126,7 @@ pub static COMPARISONS: &[Comparison] = &[
             has to store.",
         scene: "read-index",
         with: None,
-        right: &[("reads", 0)],
+        right: &[param::reads.is(ReadMode::Log)],
     },
     Comparison {
         id: "figure-8",
@@ -128,7 +136,7 @@ pub static COMPARISONS: &[Comparison] = &[
             because it's from an earlier term.",
         scene: "figure-8-bug",
         with: None,
-        right: &[("commit_own_term", 1)],
+        right: &[param::commit_own_term.on()],
     },
     Comparison {
         id: "check-quorum",
@@ -137,7 +145,7 @@ pub static COMPARISONS: &[Comparison] = &[
             CheckQuorum is off: n1 remains leader, and no write is acknowledged any more.",
         scene: "quorum-loss",
         with: None,
-        right: &[("check_quorum", CheckQuorum::Off as i64)],
+        right: &[param::check_quorum.is(CheckQuorum::Off)],
     },
     Comparison {
         id: "one-link",
@@ -146,6 +154,6 @@ pub static COMPARISONS: &[Comparison] = &[
             still hear from n1 and refuse n2 their pre-votes, so n1 carries on.",
         scene: "one-link",
         with: None,
-        right: &[("prevote", 1)],
+        right: &[param::prevote.on()],
     },
 ];

@@ -1,6 +1,7 @@
 //! The faults that a search may inject when looking for a violation of Raft's properties.
 
 use crate::raft::leases::HUNDRED_PERCENT;
+use crate::raft::param;
 use crate::raft::reads::ReadMode;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{CommandCall, Input, MS, Micros, NodeId, RandomStream, Sim};
@@ -12,25 +13,28 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     required_settings: &[
         // A new leader's no-op would be replicated along with the older entries, so an old entry would never
         // be counted on its own.
-        ("commit_own_term", &[("noop", 0)]),
-        ("joint_consensus", &[("servers", 3), ("spares", 2)]),
+        (param::commit_own_term.key, &[param::noop.off()]),
+        (param::joint_consensus.key, &[param::servers.is(3), param::spares.is(2)]),
         // The earlier leader couldn't be re-elected once other servers had received the new leader's no-op.
-        ("change_in_own_term", &[("servers", 4), ("spares", 1), ("noop", 0), ("clients", 0)]),
+        (
+            param::change_in_own_term.key,
+            &[param::servers.is(4), param::spares.is(1), param::noop.off(), param::clients.is(0)],
+        ),
         // Clock drift must stretch a lease by more than the time that an election and a write take.
         (
-            "lease_drift",
+            param::lease_drift.key,
             &[
-                ("reads", 2),
-                ("timeout_min", 1_000_000),
-                ("timeout_max", 1_300_000),
-                ("drift_bound", 10_000),
-                ("servers", 3),
-                ("client_timeout", 200_000),
+                param::reads.is(ReadMode::Lease),
+                param::timeout_min.ms(1_000),
+                param::timeout_max.ms(1_300),
+                param::drift_bound.percent(100),
+                param::servers.is(3),
+                param::client_timeout.ms(200),
             ],
         ),
     ],
-    prologues: &[("lease_drift", slow_leader), ("vote_log_check", absent_server)],
-    clusters: &[&[], &[("servers", 3)], &[("servers", 3), ("clients", 1)]],
+    prologues: &[(param::lease_drift.key, slow_leader), (param::vote_log_check.key, absent_server)],
+    clusters: &[&[], &[param::servers.is(3)], &[param::servers.is(3), param::clients.is(1)]],
     command,
     length: 5_000 * MS,
     gap: 100 * MS,
@@ -39,13 +43,12 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
 /// Leases are the only part of the protocol that relies on clocks (dissertation, §6.4.1). With leases, clocks
 /// must not jump, and may drift only within the bound.
 fn tolerated(world: &dyn Sim) -> Faults {
-    let setting = |key| world.setting(key).unwrap_or_default().unsigned_abs();
-    if setting("reads") != ReadMode::Lease as u64 {
+    if !param::reads.is(ReadMode::Lease).holds_in(world) {
         return Faults::ALL;
     }
     // If one clock is slow and another is fast, each by a fraction d, then (1 + d) / (1 − d) must be at most
     // 1 + bound.
-    let bound = setting("drift_bound");
+    let bound = param::drift_bound.value_in(world);
     Faults { offset: 0, drift: (1_000_000 * bound / (2 * HUNDRED_PERCENT + bound)) as u32, ..Faults::ALL }
 }
 

@@ -9,9 +9,11 @@ mod partitions;
 mod reads;
 mod snapshots;
 
+use crate::raft::param;
+use crate::raft::parameters::InitialLogsPreset;
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, heal, kill, restart, run_command, set};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 pub(super) const N1: NodeId = NodeId(0);
 pub(super) const N2: NodeId = NodeId(1);
@@ -23,7 +25,7 @@ pub(super) const C1: NodeId = NodeId(5);
 pub(super) const C2: NodeId = NodeId(6);
 
 /// Election timeouts long enough not to expire during a scene.
-const PATIENT: [(&str, i64); 2] = [("timeout_min", 4_000_000), ("timeout_max", 8_000_000)];
+const PATIENT: [Setting; 2] = [param::timeout_min.ms(4_000), param::timeout_max.ms(8_000)];
 
 /// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
@@ -57,7 +59,7 @@ pub static SCENES: &[Scene] = &[
         about: "All five servers have the same election timeout, so they become candidates at the same \
             moment. Each votes for itself, so none of them wins. This happens again and again, until the \
             timeouts become random.",
-        settings: &[("timeout_min", 200_000), ("timeout_max", 200_000)],
+        settings: &[param::timeout_min.ms(200), param::timeout_max.ms(200)],
         seed: 1,
         script: split_vote,
         until: 1_600 * MS,
@@ -70,7 +72,7 @@ pub static SCENES: &[Scene] = &[
         about: "A network partition leaves n1, the leader, able to reach only n2. n1 still accepts a write \
             but can't commit it. The other three servers elect a leader that can commit writes. Once the \
             partition heals, n1's uncommitted entry is overwritten.",
-        settings: &[("client_timeout", 1_300_000)],
+        settings: &[param::client_timeout.ms(1_300)],
         seed: 14,
         script: leader_in_minority,
         until: 2_400 * MS,
@@ -83,7 +85,13 @@ pub static SCENES: &[Scene] = &[
         about: "The servers start with the logs from Figure 7 in the Raft paper: a follower can lack \
             entries, have extra ones, or both. n1 is elected for term 8 and makes every other log match its \
             own.",
-        settings: &[("servers", 7), ("clients", 1), ("preset", 1), PATIENT[0], PATIENT[1]],
+        settings: &[
+            param::servers.is(7),
+            param::clients.is(1),
+            param::preset.is(InitialLogsPreset::Figure7),
+            PATIENT[0],
+            PATIENT[1],
+        ],
         seed: 1,
         script: figure_7,
         until: 900 * MS,
@@ -95,7 +103,7 @@ pub static SCENES: &[Scene] = &[
         title: "Figure 8",
         about: "n1 is the leader of term 4 and replicates an entry from term 2 to a majority. It doesn't \
             commit that entry, and rightly so: n1 crashes, then n5 is elected and overwrites the entry.",
-        settings: &[("preset", 2), ("noop", 0), PATIENT[0], PATIENT[1]],
+        settings: &[param::preset.is(InitialLogsPreset::Figure8), param::noop.off(), PATIENT[0], PATIENT[1]],
         seed: 1,
         script: figure_8,
         until: 1_000 * MS,
@@ -107,7 +115,13 @@ pub static SCENES: &[Scene] = &[
         title: "Figure 8: committed too early",
         about: "Here, n1 commits an entry from an earlier term as soon as a majority has stored it. As in \
             Figure 8, n5 then overwrites that entry, so a committed entry is lost.",
-        settings: &[("preset", 2), ("noop", 0), ("commit_own_term", 0), PATIENT[0], PATIENT[1]],
+        settings: &[
+            param::preset.is(InitialLogsPreset::Figure8),
+            param::noop.off(),
+            param::commit_own_term.off(),
+            PATIENT[0],
+            PATIENT[1],
+        ],
         seed: 1,
         script: figure_8,
         until: 1_000 * MS,
@@ -120,7 +134,7 @@ pub static SCENES: &[Scene] = &[
         about: "Here, n1 also replicates an entry from its own term. Committing that entry also commits the \
             older one, from term 2. After that, n5 can't win an election any more, because its log is out of \
             date.",
-        settings: &[("preset", 2), ("noop", 0), PATIENT[0], PATIENT[1]],
+        settings: &[param::preset.is(InitialLogsPreset::Figure8), param::noop.off(), PATIENT[0], PATIENT[1]],
         seed: 1,
         script: figure_8_safe,
         until: 1_200 * MS,
@@ -145,7 +159,7 @@ pub static SCENES: &[Scene] = &[
         title: "Pre-vote prevents disruption",
         about: "With pre-vote, n5 first asks whether the others would vote for it. While n5 is cut off, it \
             gets no reply, so its term doesn't change. When n5 returns, the leader carries on.",
-        settings: &[("prevote", 1)],
+        settings: &[param::prevote.on()],
         seed: 1,
         script: rejoin,
         until: 2_200 * MS,
@@ -158,7 +172,7 @@ pub static SCENES: &[Scene] = &[
         about: "The leader sends a heartbeat every 150 ms, but a follower's election timeout can also be as \
             short as 150 ms. Followers then start elections although the leader is running, and the leader \
             has to step down. Heartbeats must be much more frequent.",
-        settings: &[("heartbeat", 150_000)],
+        settings: &[param::heartbeat.ms(150)],
         seed: 50,
         script: Vec::new,
         until: 1_800 * MS,
@@ -206,7 +220,7 @@ fn leader_dies() -> Vec<(Micros, Input)> {
 }
 
 fn split_vote() -> Vec<(Micros, Input)> {
-    vec![(900 * MS, set("timeout_max", 400_000))]
+    vec![(900 * MS, set(param::timeout_max.ms(400)))]
 }
 
 fn replication() -> Vec<(Micros, Input)> {

@@ -1,6 +1,7 @@
 //! Challenges and side-by-side comparisons.
 
 use super::scenes::{C1, C2, EVEN, N1, N2, N3, QUIET, THREE, write};
+use crate::zab::param;
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{delay, kill, restart, run_command};
 use netsplit_sim::MS;
@@ -25,7 +26,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Undo a commit",
         caption: "x = 1 is committed while n3 is down, and the rule “Start from the newest history” is off. \
             Break Primary Integrity: make a leader propose a write without ever having seen x = 1.",
-        settings: &[QUIET, EVEN[0], EVEN[1], ("newest", 0), THREE],
+        settings: &[QUIET, EVEN[0], EVEN[1], param::newest.off(), THREE],
         seed: 1,
         script: || vec![(10 * MS, kill(N3)), (600 * MS, write(C1, "n1", "1"))],
         aim: Aim::Violate("Primary Integrity"),
@@ -42,7 +43,7 @@ pub static COMPARISONS: &[Comparison] = &[
             it first catches up with the leader.",
         scene: "past",
         with: None,
-        right: &[("sync", 1)],
+        right: &[param::sync.on()],
     },
     Comparison {
         id: "raft",
@@ -69,7 +70,7 @@ pub static COMPARISONS: &[Comparison] = &[
             immediately with the old value. On the right, c1's last zxid tells n1 to catch up first.",
         scene: "own-write-bug",
         with: None,
-        right: &[("session_zxid", 1)],
+        right: &[param::session_zxid.on()],
     },
     Comparison {
         id: "confirm-sync",
@@ -78,6 +79,6 @@ pub static COMPARISONS: &[Comparison] = &[
             n3 first tries to commit a no-op. That fails, so c2 has to ask another server.",
         scene: "stale-sync-bug",
         with: None,
-        right: &[("confirm_sync", 1)],
+        right: &[param::confirm_sync.on()],
     },
 ];

@@ -1,5 +1,6 @@
 //! The faults and commands that the search uses to try to break the protocol.
 
+use crate::zab::param;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{CommandCall, Input, MS, RandomStream};
 
@@ -9,12 +10,17 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     tolerated: |_| Faults::ALL,
     required_settings: &[
         // A leader must be able to crash before its followers have received its history.
-        ("synchronize", &[("servers", 3), ("settle", 0), ("timeout_min", 100_000)]),
+        (param::synchronize.key, &[param::servers.is(3), param::settle.ms(0), param::timeout_min.ms(100)]),
         // A deposed leader must keep acting as leader until its successor has committed a transaction.
-        ("confirm_sync", &[("servers", 3), ("sync", 1), ("timeout_max", 900_000)]),
+        (param::confirm_sync.key, &[param::servers.is(3), param::sync.on(), param::timeout_max.ms(900)]),
     ],
     prologues: &[],
-    clusters: &[&[], &[("servers", 3)], &[("servers", 3), ("clients", 1)], &[("servers", 3), ("sync", 1)]],
+    clusters: &[
+        &[],
+        &[param::servers.is(3)],
+        &[param::servers.is(3), param::clients.is(1)],
+        &[param::servers.is(3), param::sync.on()],
+    ],
     command,
     length: 5_000 * MS,
     gap: 100 * MS,

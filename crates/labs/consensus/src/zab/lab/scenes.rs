@@ -1,8 +1,9 @@
 //! One-click scenarios.
 
+use crate::zab::param;
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, heal, kill, restart, run_command, set};
-use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId, NodeSet};
+use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId, NodeSet, Setting};
 
 pub(super) const N1: NodeId = NodeId(0);
 pub(super) const N2: NodeId = NodeId(1);
@@ -12,16 +13,16 @@ pub(super) const C1: NodeId = NodeId(3);
 pub(super) const C2: NodeId = NodeId(4);
 
 /// Three servers. The first leader is n3, because all histories are equal and it has the highest id.
-pub(super) const THREE: (&str, i64) = ("servers", 3);
+pub(super) const THREE: Setting = param::servers.is(3);
 
 /// Every message takes 20 ms.
-pub(super) const EVEN: [(&str, i64); 2] = [("delay_min", 20_000), ("delay_max", 20_000)];
+pub(super) const EVEN: [Setting; 2] = [param::delay_min.ms(20), param::delay_max.ms(20)];
 
 /// Timeouts long enough that delayed messages don't trigger an election.
-const PATIENT: [(&str, i64); 2] = [("timeout_min", 500_000), ("timeout_max", 900_000)];
+const PATIENT: [Setting; 2] = [param::timeout_min.ms(500), param::timeout_max.ms(900)];
 
 /// Clients send requests only on command.
-pub(super) const QUIET: (&str, i64) = ("rate", 0);
+pub(super) const QUIET: Setting = param::rate.per_second(0);
 
 /// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
@@ -67,7 +68,7 @@ pub static SCENES: &[Scene] = &[
         title: "Sync, then read",
         about: "n1 has fallen behind, but it syncs with the leader before it answers c2. The read takes \
             longer, but returns the latest value, x = 2.",
-        settings: &[QUIET, THREE, EVEN[0], EVEN[1], PATIENT[0], PATIENT[1], ("sync", 1)],
+        settings: &[QUIET, THREE, EVEN[0], EVEN[1], PATIENT[0], PATIENT[1], param::sync.on()],
         seed: 1,
         script: || past(C2),
         until: 1_000 * MS,
@@ -92,7 +93,7 @@ pub static SCENES: &[Scene] = &[
         title: "A client misses its own write",
         about: "Here, servers ignore the last zxid in a client's session. c1 writes x = 2 at n3, then moves to \
             n1, which has fallen behind, and reads x = 1. That violates FIFO client order.",
-        settings: &[QUIET, THREE, EVEN[0], EVEN[1], PATIENT[0], PATIENT[1], ("session_zxid", 0)],
+        settings: &[QUIET, THREE, EVEN[0], EVEN[1], PATIENT[0], PATIENT[1], param::session_zxid.off()],
         seed: 1,
         script: || past(C1),
         until: 1_000 * MS,
@@ -109,9 +110,9 @@ pub static SCENES: &[Scene] = &[
             THREE,
             EVEN[0],
             EVEN[1],
-            ("timeout_max", 900_000),
-            ("sync", 1),
-            ("confirm_sync", 0),
+            param::timeout_max.ms(900),
+            param::sync.on(),
+            param::confirm_sync.off(),
         ],
         seed: 3,
         script: stale_sync,
@@ -141,7 +142,7 @@ fn new_epoch() -> Vec<(Micros, Input)> {
         (1_540 * MS, write(C1, "n1", "4")),
         (1_670 * MS, restart(N2)),
         // The lab opens on this scene, so the clients carry on afterwards.
-        (1_840 * MS, set("rate", 200)),
+        (1_840 * MS, set(param::rate.per_second(2))),
     ]
 }
 

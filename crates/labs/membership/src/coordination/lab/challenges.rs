@@ -1,6 +1,7 @@
 //! Challenges and side-by-side comparisons.
 
 use super::scenes::{BY_HAND, C1, C2, CONFIGURATION, MAX_10, QUEUED_LOCK, publish, queue, read};
+use crate::coordination::param;
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::kill;
 use netsplit_sim::{Input, MS};
@@ -22,7 +23,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "A false alarm",
         caption: "In this run, a client takes the lock as soon as its watch fires. In one action, make two \
             clients hold the lock while both their sessions are alive.",
-        settings: &[BY_HAND, MAX_10, ("recheck", 0)],
+        settings: &[BY_HAND, MAX_10, param::recheck.off()],
         seed: 1,
         script: || queue(5_000, &[]),
         aim: Aim::Violate("One Live Holder"),
@@ -33,7 +34,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Mix two configurations",
         caption: "Watch notifications arrive later than the new data. Make C2 combine the host from one \
             configuration with the port from another.",
-        settings: &[CONFIGURATION, BY_HAND, MAX_10, ("notify_first", 0)],
+        settings: &[CONFIGURATION, BY_HAND, MAX_10, param::notify_first.off()],
         seed: 1,
         script: || vec![(70 * MS, read(C2))],
         aim: Aim::Violate("Whole Configuration"),
@@ -58,6 +59,6 @@ pub static COMPARISONS: &[Comparison] = &[
             the right, the znode is deleted when the session expires.",
         scene: "regular-znode-bug",
         with: None,
-        right: &[("ephemeral", 1)],
+        right: &[param::ephemeral.on()],
     },
 ];

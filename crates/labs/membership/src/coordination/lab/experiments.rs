@@ -22,6 +22,7 @@ netsplit_sim::config! {
             "All clients compete for one znode. With this setting off, they form a queue using sequential \
              znodes.";
     }
+    pub mod trial;
 }
 
 impl Trial for WakeUps {
@@ -33,7 +34,7 @@ impl Trial for WakeUps {
             − 1 waiting clients.",
         source: "Hunt et al. 2010, §2.4",
         measures: &[Measure { key: "woken", label: msg!("Clients woken"), kind: Kind::Numbers("") }],
-        axis: "clients",
+        axis: trial::clients.key,
         heading: None,
         points: &[2, 4, 6],
         trials: 20,

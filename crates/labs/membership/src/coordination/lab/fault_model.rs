@@ -1,6 +1,7 @@
 //! The faults that the search injects.
 
 use super::scenes::{CONFIGURATION, QUEUED_LOCK, SIMPLE_LOCK, lock, publish, read};
+use crate::coordination::param;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{Input, MS, RandomStream};
 
@@ -8,17 +9,17 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["client", "service"],
     tolerated: |_| Faults::ALL,
     required_settings: &[
-        ("ephemeral", &[QUEUED_LOCK]),
-        ("predecessor", &[QUEUED_LOCK]),
-        ("recheck", &[QUEUED_LOCK, ("work", 600_000)]),
-        ("notify_first", &[CONFIGURATION]),
+        (param::ephemeral.key, &[QUEUED_LOCK]),
+        (param::predecessor.key, &[QUEUED_LOCK]),
+        (param::recheck.key, &[QUEUED_LOCK, param::work.ms(600)]),
+        (param::notify_first.key, &[CONFIGURATION]),
     ],
     prologues: &[],
     clusters: &[
         &[],
         &[SIMPLE_LOCK],
         &[CONFIGURATION],
-        &[("clients", 5), ("work", 20_000), ("timeout", 100_000)],
+        &[param::clients.is(5), param::work.ms(20), param::timeout.ms(100)],
     ],
     command,
     length: 1_500 * MS,

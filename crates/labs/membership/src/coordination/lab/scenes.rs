@@ -1,22 +1,22 @@
 //! One-click scenarios.
 
-use crate::coordination::Recipe;
+use crate::coordination::{Recipe, param};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, run_command};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 pub(super) const C1: NodeId = NodeId(0);
 pub(super) const C2: NodeId = NodeId(1);
 pub(super) const C3: NodeId = NodeId(2);
 
-pub(super) const QUEUED_LOCK: (&str, i64) = ("recipe", Recipe::QueuedLock as i64);
-pub(super) const SIMPLE_LOCK: (&str, i64) = ("recipe", Recipe::SimpleLock as i64);
-pub(super) const CONFIGURATION: (&str, i64) = ("recipe", Recipe::Configuration as i64);
+pub(super) const QUEUED_LOCK: Setting = param::recipe.is(Recipe::QueuedLock);
+pub(super) const SIMPLE_LOCK: Setting = param::recipe.is(Recipe::SimpleLock);
+pub(super) const CONFIGURATION: Setting = param::recipe.is(Recipe::Configuration);
 /// Clients act only when they are told to.
-pub(super) const BY_HAND: (&str, i64) = ("pause", 0);
+pub(super) const BY_HAND: Setting = param::pause.ms(0);
 /// Every message takes 10 ms, which is the usual minimum.
-pub(super) const MAX_10: (&str, i64) = ("delay_max", 10_000);
-const SHORT_SESSIONS: (&str, i64) = ("timeout", 120_000);
+pub(super) const MAX_10: Setting = param::delay_max.ms(10);
+const SHORT_SESSIONS: Setting = param::timeout.ms(120);
 
 pub(super) fn lock(client: NodeId, ms: u64) -> Input {
     run_command(client, "lock", &[("ms", &ms.to_string())])
@@ -91,7 +91,7 @@ pub static SCENES: &[Scene] = &[
         title: "A watch fires only once",
         about: "C1 publishes two configurations while C3 is paused. C3 gets a single notification and never \
             sees the first of the two configurations.",
-        settings: &[CONFIGURATION, BY_HAND, MAX_10, ("timeout", 600_000)],
+        settings: &[CONFIGURATION, BY_HAND, MAX_10, param::timeout.ms(600)],
         seed: 1,
         script: || {
             vec![
@@ -110,7 +110,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: a lock that outlives its holder",
         about: "C1 crashes while holding the lock. C1's znode isn't ephemeral, so it remains after the \
             session has ended, and the other clients wait for ever.",
-        settings: &[BY_HAND, MAX_10, SHORT_SESSIONS, ("ephemeral", 0)],
+        settings: &[BY_HAND, MAX_10, SHORT_SESSIONS, param::ephemeral.off()],
         seed: 1,
         script: || queue(500, &[(80 * MS, kill(C1))]),
         until: 250 * MS,
@@ -122,7 +122,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: woken by the wrong client",
         about: "C2 crashes while waiting for the lock, so C3's watch fires. C3 doesn't check the queue of \
             znodes again, so it takes the lock while C1 is still the holder.",
-        settings: &[BY_HAND, MAX_10, SHORT_SESSIONS, ("recheck", 0)],
+        settings: &[BY_HAND, MAX_10, SHORT_SESSIONS, param::recheck.off()],
         seed: 1,
         script: || queue(500, &[(80 * MS, kill(C2))]),
         until: 250 * MS,
@@ -134,7 +134,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: half a configuration",
         about: "C1 changes the configuration while C2 is reading it. The notification comes too late, so C2 combines \
             the old host with the new port.",
-        settings: &[CONFIGURATION, BY_HAND, MAX_10, ("notify_first", 0)],
+        settings: &[CONFIGURATION, BY_HAND, MAX_10, param::notify_first.off()],
         seed: 1,
         script: || vec![(5 * MS, publish(2))],
         until: 200 * MS,

@@ -1,6 +1,7 @@
 //! Challenges and side-by-side comparisons.
 
 use super::scenes::{N1, N3};
+use crate::detectors::{Method, param};
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{cut, heal, set};
 use netsplit_sim::{Input, MS, NodeId};
@@ -12,7 +13,7 @@ pub static CHALLENGES: &[Challenge] = &[
         caption: "In one action, make a member suspect another one that is still running.",
         settings: &[],
         seed: 1,
-        script: || vec![(200 * MS, set("every", 500_000))],
+        script: || vec![(200 * MS, set(param::every.ms(500)))],
         aim: Aim::Reach("wrongly suspected"),
         solution: || {
             vec![(
@@ -29,9 +30,9 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Back from the dead",
         caption: "Get the others to suspect a member that is still running. Then let that member hear of the \
             suspicion, so that it can refute it. Two actions are enough.",
-        settings: &[("method", 2)],
+        settings: &[param::method.is(Method::Swim)],
         seed: 1,
-        script: || vec![(200 * MS, set("every", 500_000))],
+        script: || vec![(200 * MS, set(param::every.ms(500)))],
         aim: Aim::Reach("contradicts"),
         solution: || {
             let others: Vec<NodeId> = [0, 1, 3, 4].map(NodeId).into();
@@ -49,7 +50,7 @@ pub static COMPARISONS: &[Comparison] = &[
             waits longer.",
         scene: "uneven",
         with: None,
-        right: &[("method", 1)],
+        right: &[param::method.is(Method::Accrual)],
     },
     Comparison {
         id: "slow-or-guarded",
@@ -59,6 +60,6 @@ pub static COMPARISONS: &[Comparison] = &[
             longer.",
         scene: "slow-member",
         with: None,
-        right: &[("lifeguard", 1)],
+        right: &[param::lifeguard.on()],
     },
 ];

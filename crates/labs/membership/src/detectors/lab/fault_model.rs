@@ -1,5 +1,6 @@
 //! The faults that the search injects.
 
+use crate::detectors::{Method, param};
 use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::MS;
 
@@ -8,14 +9,17 @@ use netsplit_sim::MS;
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["member"],
     tolerated: |_| Faults { offset: 0, drift: 0, ..Faults::ALL },
-    required_settings: &[("refute", &[("method", 2)]), ("turns", &[("method", 2), ("members", 3)])],
+    required_settings: &[
+        (param::refute.key, &[param::method.is(Method::Swim)]),
+        (param::turns.key, &[param::method.is(Method::Swim), param::members.is(3)]),
+    ],
     prologues: &[],
     clusters: &[
         &[],
-        &[("method", 1)],
-        &[("method", 2)],
-        &[("method", 2), ("members", 3)],
-        &[("method", 2), ("lifeguard", 1)],
+        &[param::method.is(Method::Accrual)],
+        &[param::method.is(Method::Swim)],
+        &[param::method.is(Method::Swim), param::members.is(3)],
+        &[param::method.is(Method::Swim), param::lifeguard.on()],
     ],
     command: |_, _| None,
     length: 5_000 * MS,

@@ -13,6 +13,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::detectors::{Method, param};
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -84,7 +85,7 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
     measured: Measured {
-        loads: &[(msg!("5 members"), &[]), (msg!("5 members, SWIM"), &[("method", 2)])],
-        sizes: &[(msg!("5 members"), &[]), (msg!("50 members"), &[("members", 50)])],
+        loads: &[(msg!("5 members"), &[]), (msg!("5 members, SWIM"), &[param::method.is(Method::Swim)])],
+        sizes: &[(msg!("5 members"), &[]), (msg!("50 members"), &[param::members.is(50)])],
     },
 };

@@ -1,8 +1,9 @@
 //! One-click scenarios.
 
+use crate::detectors::{Method, param};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, heal, kill, restart};
-use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId};
+use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId, Setting};
 
 pub(super) const N1: NodeId = NodeId(0);
 pub(super) const N3: NodeId = NodeId(2);
@@ -22,10 +23,10 @@ fn delays(from: &[NodeId], to: &[NodeId], min: Micros, max: Micros) -> Input {
     Input::Rule(DelayRule { from, to, kind: None, delay: DelayDistribution::Uniform { min, max } })
 }
 
-const ACCRUAL: (&str, i64) = ("method", 1);
-const SWIM: (&str, i64) = ("method", 2);
+const ACCRUAL: Setting = param::method.is(Method::Accrual);
+const SWIM: Setting = param::method.is(Method::Swim);
 /// Playback speed depends on the typical message delay. With these delays, a run plays in real time.
-const REAL_TIME: [(&str, i64); 2] = [("delay_min", 50_000), ("delay_max", 200_000)];
+const REAL_TIME: [Setting; 2] = [param::delay_min.ms(50), param::delay_max.ms(200)];
 /// By this time, φ accrual's sampling windows are full.
 const WINDOWS_FULL: Micros = 17_000 * MS;
 
@@ -85,7 +86,7 @@ pub static SCENES: &[Scene] = &[
         title: "Suspicion grows in the silence",
         about: "n3 crashes, and its heartbeats stop. The longer the silence lasts, the higher the \
             suspicion level, φ, rises. At φ = 8, the others suspect n3.",
-        settings: &[ACCRUAL, ("members", 3), ("delay_min", 60_000), ("delay_max", 90_000)],
+        settings: &[ACCRUAL, param::members.is(3), param::delay_min.ms(60), param::delay_max.ms(90)],
         seed: 1,
         script: || vec![(0, jitter(800 * MS)), (WINDOWS_FULL + 300 * MS, kill(N3))],
         until: WINDOWS_FULL + 5_000 * MS,
@@ -98,7 +99,7 @@ pub static SCENES: &[Scene] = &[
         about: "n3 crashes, so n1's suspicion level, φ, rises. At φ = 2, n1's load balancer avoids n3. At φ \
             = 5, its job scheduler gives up on n3. At φ = 8, n1 suspects that n3 has crashed. Then n3 \
             restarts.",
-        settings: &[ACCRUAL, ("delay_min", 20_000), ("delay_max", 90_000)],
+        settings: &[ACCRUAL, param::delay_min.ms(20), param::delay_max.ms(90)],
         seed: 1,
         script: || {
             vec![
@@ -167,7 +168,7 @@ pub static SCENES: &[Scene] = &[
         title: "Maybe I'm the slow one",
         about: "The acks for n3's pings arrive late. With Lifeguard, n3 takes this as a sign that it might \
             be the slow one, so it waits longer before it suspects others.",
-        settings: &[SWIM, ("lifeguard", 1)],
+        settings: &[SWIM, param::lifeguard.on()],
         seed: 1,
         script: || vec![(40 * MS, slow(&[], N3, 700 * MS))],
         until: 4_000 * MS,
@@ -179,7 +180,7 @@ pub static SCENES: &[Scene] = &[
         title: "Suspected for ever",
         about: "n3 was cut off for 1.6 s, so the others suspected it. Its heartbeats are now arriving again, \
             but in this scenario, a suspected member is never trusted again.",
-        settings: &[("trust", 0)],
+        settings: &[param::trust.off()],
         seed: 1,
         script: || {
             let others: Vec<NodeId> = [0, 1, 3, 4].map(NodeId).into();
@@ -194,7 +195,7 @@ pub static SCENES: &[Scene] = &[
         title: "Declared dead for ever",
         about: "The others declared n3 dead during a network partition. The partition has healed, but \
             refutation is switched off. n3 can't announce that it's alive, so they never trust it again.",
-        settings: &[SWIM, ("refute", 0)],
+        settings: &[SWIM, param::refute.off()],
         seed: 1,
         script: || {
             let others: Vec<NodeId> = [0, 1, 3, 4].map(NodeId).into();

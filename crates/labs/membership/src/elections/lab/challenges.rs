@@ -1,6 +1,7 @@
 //! Challenges and side-by-side comparisons.
 
 use super::scenes::{BY_HAND, P2, P3, P4, P5, RING, elect, suspect};
+use crate::elections::{RingOrder, param};
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::kill;
 use netsplit_sim::{Input, MS};
@@ -60,6 +61,6 @@ pub static COMPARISONS: &[Comparison] = &[
             and only 9 messages are needed.",
         scene: "all-start",
         with: None,
-        right: &[("order", crate::elections::RingOrder::Ascending as i64)],
+        right: &[param::order.is(RingOrder::Ascending)],
     },
 ];

@@ -28,6 +28,7 @@ netsplit_sim::config! {
             "In the best case, the eventual winner starts the election. In the worst case, the \
              lowest-numbered process starts it. On the ring, that process comes just after the winner.";
     }
+    pub mod trial;
 }
 
 impl Trial for Cost {
@@ -39,7 +40,7 @@ impl Trial for Cost {
             needs between N − 2 and N² − N − 1 messages.",
         source: "Coulouris et al., Distributed Systems, 5th edition, §15.3 (Bully's worst case: O(N²))",
         measures: MESSAGES,
-        axis: "processes",
+        axis: trial::processes.key,
         heading: None,
         points: &[4, 8, 16],
         trials: 20,

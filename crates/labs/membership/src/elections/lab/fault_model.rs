@@ -1,6 +1,7 @@
 //! The faults that the search injects.
 
 use super::scenes::{BULLY, DESCENDING, RING, elect};
+use crate::elections::{RingOrder, param};
 use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::MS;
 
@@ -9,7 +10,7 @@ use netsplit_sim::MS;
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["process"],
     tolerated: |world| {
-        if world.setting(RING.0) == Some(RING.1) {
+        if RING.holds_in(world) {
             Faults { crash: false, restart: false, ..Faults::ALL }
         } else {
             Faults {
@@ -23,13 +24,17 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
             }
         }
     },
-    required_settings: &[("full_wait", &[BULLY]), ("retry", &[BULLY]), ("discard", &[RING])],
+    required_settings: &[
+        (param::full_wait.key, &[BULLY]),
+        (param::retry.key, &[BULLY]),
+        (param::discard.key, &[RING]),
+    ],
     prologues: &[],
     clusters: &[
         &[],
         &[RING],
-        &[("processes", 7), ("delay_min", 1_000)],
-        &[RING, DESCENDING, ("delay_min", 1_000)],
+        &[param::processes.is(7), param::delay_min.ms(1)],
+        &[RING, DESCENDING, param::delay_min.ms(1)],
     ],
     command: |participants, rng| participants.random_with_role("process", rng).map(elect),
     length: 1_500 * MS,

@@ -11,6 +11,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::elections::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -61,6 +62,6 @@ pub static ABOUT: About = About {
     judged: None,
     measured: Measured {
         loads: &[(msg!("5 processes"), &[])],
-        sizes: &[(msg!("5 processes"), &[]), (msg!("16 processes"), &[("processes", 16)])],
+        sizes: &[(msg!("5 processes"), &[]), (msg!("16 processes"), &[param::processes.is(16)])],
     },
 };

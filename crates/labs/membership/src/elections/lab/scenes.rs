@@ -1,9 +1,9 @@
 //! One-click scenarios.
 
-use crate::elections::{Algorithm, RingOrder};
+use crate::elections::{Algorithm, RingOrder, param};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, kill, restart, run_command};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 pub(super) const P1: NodeId = NodeId(0);
 pub(super) const P2: NodeId = NodeId(1);
@@ -11,11 +11,11 @@ pub(super) const P3: NodeId = NodeId(2);
 pub(super) const P4: NodeId = NodeId(3);
 pub(super) const P5: NodeId = NodeId(4);
 
-pub(super) const BULLY: (&str, i64) = ("algorithm", Algorithm::Bully as i64);
-pub(super) const RING: (&str, i64) = ("algorithm", Algorithm::Ring as i64);
-pub(super) const DESCENDING: (&str, i64) = ("order", RingOrder::Descending as i64);
+pub(super) const BULLY: Setting = param::algorithm.is(Algorithm::Bully);
+pub(super) const RING: Setting = param::algorithm.is(Algorithm::Ring);
+pub(super) const DESCENDING: Setting = param::order.is(RingOrder::Descending);
 /// Processes start an election only when they are told to.
-pub(super) const BY_HAND: (&str, i64) = ("automatic", 0);
+pub(super) const BY_HAND: Setting = param::automatic.off();
 
 pub(super) fn elect(process: NodeId) -> Input {
     run_command(process, "elect", &[])
@@ -122,7 +122,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: the OK comes too late",
         about: "P3 waits for less than one round-trip time. It declares itself the leader while P4's OK is \
             still on its way, and then P4 declares itself the leader too.",
-        settings: &[BY_HAND, ("full_wait", 0), ("delay_min", 16_000)],
+        settings: &[BY_HAND, param::full_wait.off(), param::delay_min.ms(16)],
         seed: 1,
         script: || vec![(5 * MS, kill(P5)), (10 * MS, suspect(P3))],
         until: 90 * MS,
@@ -134,7 +134,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: waiting for a crashed winner",
         about: "P4 answers P3 with an OK and then crashes. P3 waits for the announcement without a timeout, so the \
             group never gets a leader.",
-        settings: &[BY_HAND, ("retry", 0)],
+        settings: &[BY_HAND, param::retry.off()],
         seed: 1,
         script: winner_crashes,
         until: 250 * MS,
@@ -146,7 +146,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: every number gets round",
         about: "P1 and P3 both start an election on the ring. No process discards lower numbers, so P1 and \
             P3 both get their own numbers back, and both win.",
-        settings: &[RING, BY_HAND, ("processes", 3), ("discard", 0)],
+        settings: &[RING, BY_HAND, param::processes.is(3), param::discard.off()],
         seed: 1,
         script: || vec![(2 * MS, elect(P1)), (2 * MS, elect(P3))],
         until: 70 * MS,

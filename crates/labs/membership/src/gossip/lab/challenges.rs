@@ -1,6 +1,7 @@
 //! Side-by-side comparisons, and challenges with their minimal solutions.
 
 use super::scenes::{N4, N8, RUMOUR, SHORT_RETENTION, SPLIT};
+use crate::gossip::param;
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{kill, restart, run_command, set};
 use netsplit_sim::{MS, NodeId};
@@ -15,14 +16,14 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 9,
         script: Vec::new,
         aim: Aim::Reach("everybody knows"),
-        solution: || vec![(250 * MS, set("k", 4))],
+        solution: || vec![(250 * MS, set(param::k.is(4)))],
     },
     Challenge {
         id: "overwritten",
         title: "Stale data wins",
         caption: "Here, a node accepts any update that differs from its own, even an older one. Make an \
             older update overwrite a newer one.",
-        settings: &[SPLIT[0], SPLIT[1], SPLIT[2], ("newest_wins", 0)],
+        settings: &[SPLIT[0], SPLIT[1], SPLIT[2], param::newest_wins.off()],
         seed: 5,
         script: Vec::new,
         aim: Aim::Violate("Newest Wins"),
@@ -48,5 +49,5 @@ pub static COMPARISONS: &[Comparison] = &[Comparison {
         just erases its copy, and another node gives it the item again in the next cycle.",
     scene: "deleted",
     with: None,
-    right: &[("certificates", 0)],
+    right: &[param::certificates.off()],
 }];

@@ -1,5 +1,7 @@
 //! The faults and commands that the search uses to try to break gossip.
 
+use crate::gossip::param;
+use crate::gossip::parameters::{Mode, Spread};
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{CommandCall, Input, MS, RandomStream, Sim};
 
@@ -9,11 +11,15 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     tolerated,
     required_settings: &[
         // With pull, a node that is never picked still gets the update.
-        ("choose_all", &[("spread", 1), ("mode", 0)]),
-        ("removed_is_final", &[("spread", 0)]),
+        (param::choose_all.key, &[param::spread.is(Spread::AntiEntropy), param::mode.is(Mode::Push)]),
+        (param::removed_is_final.key, &[param::spread.is(Spread::RumourMongering)]),
     ],
     prologues: &[],
-    clusters: &[&[("nodes", 10)], &[("nodes", 10), ("spread", 2)], &[("nodes", 10), ("spread", 1)]],
+    clusters: &[
+        &[param::nodes.is(10)],
+        &[param::nodes.is(10), param::spread.is(Spread::Both)],
+        &[param::nodes.is(10), param::spread.is(Spread::AntiEntropy)],
+    ],
     command,
     length: 3_000 * MS,
     gap: 150 * MS,

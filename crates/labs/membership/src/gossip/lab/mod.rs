@@ -12,6 +12,8 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::gossip::param;
+use crate::gossip::parameters::{Mode, Spread};
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -54,8 +56,14 @@ pub static ABOUT: About = About {
     measured: Measured {
         loads: &[
             (msg!("rumours, push"), &[]),
-            (msg!("anti-entropy, push-pull"), &[("spread", 1), ("mode", 2)]),
+            (
+                msg!("anti-entropy, push-pull"),
+                &[param::spread.is(Spread::AntiEntropy), param::mode.is(Mode::PushPull)],
+            ),
         ],
-        sizes: &[(msg!("50 nodes"), &[]), (msg!("1,000 nodes"), &[("nodes", 1_000), ("mode", 2)])],
+        sizes: &[
+            (msg!("50 nodes"), &[]),
+            (msg!("1,000 nodes"), &[param::nodes.is(1_000), param::mode.is(Mode::PushPull)]),
+        ],
     },
 };

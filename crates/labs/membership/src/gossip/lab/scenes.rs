@@ -2,26 +2,29 @@
 //!
 //! The scenes `push`, `pull` and `push-pull` differ only in their mode.
 
-use crate::gossip::FIRST;
+use crate::gossip::parameters::{Feedback, Loss, Mode, Spread};
+use crate::gossip::{FIRST, param};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, heal, kill, restart, run_command};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 pub(super) const N4: NodeId = NodeId(3);
 pub(super) const N8: NodeId = NodeId(7);
 const N11: NodeId = NodeId(10);
 
 /// Sixteen nodes that run push anti-entropy.
-const PUSH: [(&str, i64); 3] = [("nodes", 16), ("spread", 1), ("mode", 0)];
+const PUSH: [Setting; 3] =
+    [param::nodes.is(16), param::spread.is(Spread::AntiEntropy), param::mode.is(Mode::Push)];
 
 /// Twenty nodes that push a rumour and lose interest after one unnecessary contact.
-pub(super) const RUMOUR: [(&str, i64); 3] = [("nodes", 20), ("mode", 0), ("k", 1)];
+pub(super) const RUMOUR: [Setting; 3] = [param::nodes.is(20), param::mode.is(Mode::Push), param::k.is(1)];
 
 /// Ten nodes that run push-pull anti-entropy.
-const TEN: [(&str, i64); 3] = [("nodes", 10), ("spread", 1), ("mode", 2)];
+const TEN: [Setting; 3] =
+    [param::nodes.is(10), param::spread.is(Spread::AntiEntropy), param::mode.is(Mode::PushPull)];
 
 /// Ten nodes that run push-pull anti-entropy and discard death certificates after seven cycles.
-pub(super) const SHORT_RETENTION: [(&str, i64); 4] = [TEN[0], TEN[1], TEN[2], ("retention", 700_000)];
+pub(super) const SHORT_RETENTION: [Setting; 4] = [TEN[0], TEN[1], TEN[2], param::retention.ms(700)];
 
 /// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
@@ -30,7 +33,7 @@ pub static SCENES: &[Scene] = &[
         title: "A rumour spreads",
         about: "n1 has news. In each cycle, every infective node tells a random partner. A node loses \
             interest, and counts as removed, after two calls in a row to nodes that already knew.",
-        settings: &[("nodes", 12), ("mode", 0), ("k", 2)],
+        settings: &[param::nodes.is(12), param::mode.is(Mode::Push), param::k.is(2)],
         seed: 1,
         script: Vec::new,
         until: 2_000 * MS,
@@ -55,7 +58,7 @@ pub static SCENES: &[Scene] = &[
         title: "Pull: slow to start",
         about: "In each cycle, every node asks a random partner for updates. At first, only n1 has the \
             update, and few nodes happen to ask n1. Once most nodes have it, the rest get it quickly.",
-        settings: &[PUSH[0], PUSH[1], ("mode", 1)],
+        settings: &[PUSH[0], PUSH[1], param::mode.is(Mode::Pull)],
         seed: 7,
         script: Vec::new,
         until: 1_600 * MS,
@@ -67,7 +70,7 @@ pub static SCENES: &[Scene] = &[
         title: "Push-pull: fast throughout",
         about: "Updates travel both ways: push spreads them quickly at first, and pull soon reaches the last \
             nodes.",
-        settings: &[PUSH[0], PUSH[1], ("mode", 2)],
+        settings: &[PUSH[0], PUSH[1], param::mode.is(Mode::PushPull)],
         seed: 7,
         script: Vec::new,
         until: 1_600 * MS,
@@ -92,7 +95,7 @@ pub static SCENES: &[Scene] = &[
         title: "Anti-entropy reaches the rest",
         about: "The rumour dies out before it has reached every node. But every ten cycles, the nodes also \
             compare their databases (anti-entropy), so the remaining nodes get the update after all.",
-        settings: &[RUMOUR[0], RUMOUR[1], RUMOUR[2], ("spread", 2)],
+        settings: &[RUMOUR[0], RUMOUR[1], RUMOUR[2], param::spread.is(Spread::Both)],
         seed: 9,
         script: Vec::new,
         until: 4_500 * MS,
@@ -104,7 +107,13 @@ pub static SCENES: &[Scene] = &[
         title: "Blind, with a coin",
         about: "Here, nodes get no feedback. Each time a node passes the rumour on, it tosses a coin to \
             decide whether to stop. So it might stop even though its partner hadn't heard the rumour before.",
-        settings: &[RUMOUR[0], RUMOUR[1], ("k", 2), ("feedback", 1), ("counter", 1)],
+        settings: &[
+            RUMOUR[0],
+            RUMOUR[1],
+            param::k.is(2),
+            param::feedback.is(Feedback::Blind),
+            param::counter.is(Loss::Coin),
+        ],
         seed: 3,
         script: Vec::new,
         until: 2_500 * MS,
@@ -129,7 +138,12 @@ pub static SCENES: &[Scene] = &[
         title: "No single point of failure",
         about: "Six of the 20 nodes are down from the start, and n1 crashes soon after making its update, \
             but the update still spreads. n2 also crashes, and gets the update after it restarts.",
-        settings: &[("nodes", 20), ("spread", 1), ("mode", 2), ("dead", 3_000)],
+        settings: &[
+            param::nodes.is(20),
+            param::spread.is(Spread::AntiEntropy),
+            param::mode.is(Mode::PushPull),
+            param::dead.percent(30),
+        ],
         seed: 1,
         script: crashes,
         until: 2_200 * MS,
@@ -165,7 +179,7 @@ pub static SCENES: &[Scene] = &[
         title: "Erasing isn't deleting",
         about: "Here, there are no death certificates, so n4 just erases its copy. To its next partner, n4 \
             looks like a node that has missed the update, and anti-entropy restores the item.",
-        settings: &[TEN[0], TEN[1], TEN[2], ("certificates", 0)],
+        settings: &[TEN[0], TEN[1], TEN[2], param::certificates.off()],
         seed: 1,
         script: deletion,
         until: 1_000 * MS,
@@ -177,7 +191,7 @@ pub static SCENES: &[Scene] = &[
         title: "An older update wins",
         about: "Here, nodes accept any update that differs from their own, whatever its timestamp. When the \
             network partition heals, n1's older update replaces n11's newer one on some nodes.",
-        settings: &[SPLIT[0], SPLIT[1], SPLIT[2], ("newest_wins", 0)],
+        settings: &[SPLIT[0], SPLIT[1], SPLIT[2], param::newest_wins.off()],
         seed: 5,
         script: split,
         until: 2_500 * MS,
@@ -189,7 +203,7 @@ pub static SCENES: &[Scene] = &[
         title: "A rumour without end",
         about: "Here, a node that has lost interest in the rumour starts spreading it again whenever it \
             hears it. So the nodes keep telling each other old news.",
-        settings: &[RUMOUR[0], RUMOUR[1], RUMOUR[2], ("removed_is_final", 0)],
+        settings: &[RUMOUR[0], RUMOUR[1], RUMOUR[2], param::removed_is_final.off()],
         seed: 9,
         script: Vec::new,
         until: 1_500 * MS,
@@ -201,7 +215,7 @@ pub static SCENES: &[Scene] = &[
         title: "The node that's never called",
         about: "Here, no node ever picks n16 as its partner. With push, a node gets an update only if \
             another node contacts it, so n16 never gets the update, however long you wait.",
-        settings: &[PUSH[0], PUSH[1], PUSH[2], ("choose_all", 0)],
+        settings: &[PUSH[0], PUSH[1], PUSH[2], param::choose_all.off()],
         seed: 7,
         script: Vec::new,
         until: 30_100 * MS,
@@ -211,7 +225,8 @@ pub static SCENES: &[Scene] = &[
 ];
 
 /// Twenty nodes that run push-pull anti-entropy.
-pub(super) const SPLIT: [(&str, i64); 3] = [("nodes", 20), ("spread", 1), ("mode", 2)];
+pub(super) const SPLIT: [Setting; 3] =
+    [param::nodes.is(20), param::spread.is(Spread::AntiEntropy), param::mode.is(Mode::PushPull)];
 
 /// A script that partitions the network, makes an update on each side, and then heals the partition.
 fn split() -> Vec<(Micros, Input)> {

@@ -1,6 +1,7 @@
 //! Challenges and side-by-side comparisons.
 
 use super::scenes::{BY_HAND, COORDINATOR, LAMPORT, MAEKAWA, P1, P2, P3, TOKEN_RING, delegate, print};
+use crate::mutual_exclusion::param;
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{kill, restart};
 use netsplit_sim::{MS, NodeId};
@@ -14,7 +15,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Jump the queue",
         caption: "P5 is waiting for the token. In one action, get another process to make a request that \
             causally follows P5's but is granted first.",
-        settings: &[TOKEN_RING, BY_HAND, ("processes", 5)],
+        settings: &[TOKEN_RING, BY_HAND, param::processes.is(5)],
         seed: 1,
         script: || vec![(2 * MS, print(NodeId(4)))],
         aim: Aim::Violate("Happened-Before Order"),
@@ -25,7 +26,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "The forgetful coordinator",
         caption: "P1 has started a long print job. All the rules are switched on, but the coordinator keeps \
             its state only in memory. Get a second process into the critical section.",
-        settings: &[COORDINATOR, BY_HAND, ("printing", 1_500_000)],
+        settings: &[COORDINATOR, BY_HAND, param::printing.ms(1_500)],
         seed: 1,
         script: || vec![(2 * MS, print(P1))],
         aim: Aim::Violate("Mutual Exclusion"),
@@ -36,7 +37,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "A circular wait",
         caption: "In this run of Maekawa's algorithm, voters never ask for their votes back. Make the \
             processes deadlock.",
-        settings: &[MAEKAWA, BY_HAND, ("relinquish", 0)],
+        settings: &[MAEKAWA, BY_HAND, param::relinquish.off()],
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("deadlock"),
@@ -72,6 +73,6 @@ pub static COMPARISONS: &[Comparison] = &[
             processes get to print.",
         scene: "deadlock-bug",
         with: None,
-        right: &[("relinquish", 1)],
+        right: &[param::relinquish.on()],
     },
 ];

@@ -20,6 +20,7 @@ netsplit_sim::config! {
         contention: bool = false, live, "Contention",
             "All processes ask to print at the same time. With this setting off, only one process asks.";
     }
+    pub mod trial;
 }
 
 impl Cost {
@@ -42,7 +43,7 @@ impl Trial for Cost {
             label: msg!("Messages per entry"),
             kind: Kind::Numbers(msg!("messages")),
         }],
-        axis: "processes",
+        axis: trial::processes.key,
         heading: None,
         points: &[3, 7, 13],
         trials: 20,

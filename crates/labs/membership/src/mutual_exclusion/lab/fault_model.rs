@@ -1,22 +1,23 @@
 //! The faults that the search injects.
 
 use super::scenes::{COORDINATOR, LAMPORT, MAEKAWA, TOKEN_RING, delegate, print};
+use crate::mutual_exclusion::{Algorithm, param};
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
-use netsplit_sim::{Input, MS, RandomStream};
+use netsplit_sim::{Input, MS, RandomStream, Setting};
 
 /// The algorithms tolerate any delay, but neither crashes nor lost messages. Only reliable channels turn a
 /// partition into a mere delay.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["process"],
     tolerated: |world| {
-        let is_reliable = world.setting("fifo") == Some(1);
+        let is_reliable = param::fifo.on().holds_in(world);
         Faults { crash: false, restart: false, cut: is_reliable, network: is_reliable, ..Faults::ALL }
     },
     required_settings: &[
-        ("tie_break", &[RICART_AGRAWALA]),
-        ("clocks", &[RICART_AGRAWALA]),
-        ("fifo", &[LAMPORT, ("delay_min", 1_000)]),
-        ("relinquish", &[MAEKAWA]),
+        (param::tie_break.key, &[RICART_AGRAWALA]),
+        (param::clocks.key, &[RICART_AGRAWALA]),
+        (param::fifo.key, &[LAMPORT, param::delay_min.ms(1)]),
+        (param::relinquish.key, &[MAEKAWA]),
     ],
     prologues: &[],
     clusters: &[
@@ -25,15 +26,15 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
         &[TOKEN_RING],
         &[LAMPORT],
         &[MAEKAWA],
-        &[MAEKAWA, ("processes", 5), ("pause", 100_000)],
-        &[MAEKAWA, ("processes", 7), ("delay_min", 1_000)],
+        &[MAEKAWA, param::processes.is(5), param::pause.ms(100)],
+        &[MAEKAWA, param::processes.is(7), param::delay_min.ms(1)],
     ],
     command,
     length: 1_500 * MS,
     gap: 30 * MS,
 };
 
-const RICART_AGRAWALA: (&str, i64) = ("algorithm", crate::mutual_exclusion::Algorithm::RicartAgrawala as i64);
+const RICART_AGRAWALA: Setting = param::algorithm.is(Algorithm::RicartAgrawala);
 
 fn command(participants: &Participants, rng: &mut RandomStream) -> Option<Input> {
     let process = participants.random_with_role("process", rng)?;

@@ -11,6 +11,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::mutual_exclusion::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -58,6 +59,6 @@ pub static ABOUT: About = About {
     judged: None,
     measured: Measured {
         loads: &[(msg!("3 processes"), &[])],
-        sizes: &[(msg!("3 processes"), &[]), (msg!("13 processes"), &[("processes", 13)])],
+        sizes: &[(msg!("3 processes"), &[]), (msg!("13 processes"), &[param::processes.is(13)])],
     },
 };

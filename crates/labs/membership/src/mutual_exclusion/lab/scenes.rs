@@ -1,20 +1,20 @@
 //! One-click scenarios.
 
-use crate::mutual_exclusion::{Algorithm, name};
+use crate::mutual_exclusion::{Algorithm, name, param};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{delay, kill, run_command};
-use netsplit_sim::{Input, MS, NodeId};
+use netsplit_sim::{Input, MS, NodeId, Setting};
 
 pub(super) const P1: NodeId = NodeId(0);
 pub(super) const P2: NodeId = NodeId(1);
 pub(super) const P3: NodeId = NodeId(2);
 
-pub(super) const COORDINATOR: (&str, i64) = ("algorithm", Algorithm::Coordinator as i64);
-pub(super) const TOKEN_RING: (&str, i64) = ("algorithm", Algorithm::TokenRing as i64);
-pub(super) const LAMPORT: (&str, i64) = ("algorithm", Algorithm::Lamport as i64);
-pub(super) const MAEKAWA: (&str, i64) = ("algorithm", Algorithm::Maekawa as i64);
+pub(super) const COORDINATOR: Setting = param::algorithm.is(Algorithm::Coordinator);
+pub(super) const TOKEN_RING: Setting = param::algorithm.is(Algorithm::TokenRing);
+pub(super) const LAMPORT: Setting = param::algorithm.is(Algorithm::Lamport);
+pub(super) const MAEKAWA: Setting = param::algorithm.is(Algorithm::Maekawa);
 /// Processes print only when they are told to.
-pub(super) const BY_HAND: (&str, i64) = ("pause", 0);
+pub(super) const BY_HAND: Setting = param::pause.ms(0);
 
 pub(super) fn print(process: NodeId) -> Input {
     run_command(process, "print", &[])
@@ -55,7 +55,7 @@ pub static SCENES: &[Scene] = &[
         title: "A token goes round",
         about: "Only the process that holds the token can print. P5 asks first, but the token reaches P3 first. \
             The token keeps moving even when no process needs it.",
-        settings: &[TOKEN_RING, BY_HAND, ("processes", 5)],
+        settings: &[TOKEN_RING, BY_HAND, param::processes.is(5)],
         seed: 1,
         script: || vec![(2 * MS, print(NodeId(4))), (12 * MS, print(P3))],
         until: 240 * MS,
@@ -79,7 +79,7 @@ pub static SCENES: &[Scene] = &[
         title: "Maekawa: three votes out of seven",
         about: "P1 and P3 each ask only their own voting set. P4 belongs to both sets but has only one vote, \
             so P1 and P3 can't both enter the critical section.",
-        settings: &[MAEKAWA, BY_HAND, ("processes", 7)],
+        settings: &[MAEKAWA, BY_HAND, param::processes.is(7)],
         seed: 1,
         script: || vec![(2 * MS, print(P1)), (14 * MS, print(P3))],
         until: 220 * MS,
@@ -103,7 +103,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: a tie with no winner",
         about: "P1 and P3 send requests with the same timestamp. Without a tie-break, neither request has \
             priority, so each process replies to the other and both print.",
-        settings: &[BY_HAND, ("tie_break", 0)],
+        settings: &[BY_HAND, param::tie_break.off()],
         seed: 1,
         script: || vec![(2 * MS, print(P1)), (4 * MS, print(P3))],
         until: 80 * MS,
@@ -115,7 +115,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: an acknowledgement overtakes a request",
         about: "Without FIFO channels, P1's acknowledgement reaches P2 before P1's request does. As a \
             result, P1 and P2 each believe that their own request is first in the queue.",
-        settings: &[LAMPORT, BY_HAND, ("processes", 2), ("fifo", 0), ("printing", 100_000)],
+        settings: &[LAMPORT, BY_HAND, param::processes.is(2), param::fifo.off(), param::printing.ms(100)],
         seed: 1,
         script: || vec![(2 * MS, print(P1)), (3 * MS, delay(P1, P2, 1, 30 * MS)), (4 * MS, print(P2))],
         until: 110 * MS,
@@ -127,7 +127,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: votes that never come back",
         about: "All three processes vote for themselves, but each one also needs its neighbour's vote. Votes \
             are never taken back, so Maekawa's algorithm deadlocks.",
-        settings: &[MAEKAWA, BY_HAND, ("relinquish", 0)],
+        settings: &[MAEKAWA, BY_HAND, param::relinquish.off()],
         seed: 1,
         script: || vec![(2 * MS, print(P1)), (4 * MS, print(P2)), (6 * MS, print(P3))],
         until: 120 * MS,

@@ -1,6 +1,7 @@
 //! Challenges and side-by-side comparisons.
 
 use super::scenes::{C1, C2, M, N1, N2, N3, QUIET, read, write};
+use crate::chain::param;
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{cut, kill};
 use netsplit_sim::MS;
@@ -21,7 +22,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Two answers",
         caption: "Here, the tail answers reads without a lease. Get a client to read an old value after a \
             newer one has been acknowledged.",
-        settings: &[QUIET, ("leased", 0)],
+        settings: &[QUIET, param::leased.off()],
         seed: 1,
         script: || vec![(30 * MS, write("1"))],
         aim: Aim::Violate("Strong Consistency"),
@@ -45,7 +46,7 @@ pub static COMPARISONS: &[Comparison] = &[
             correct answer.",
         scene: "head-answers-bug",
         with: None,
-        right: &[("tail_answers", 1)],
+        right: &[param::tail_answers.on()],
     },
     Comparison {
         id: "sure",
@@ -54,7 +55,7 @@ pub static COMPARISONS: &[Comparison] = &[
             data. On the right, n3's lease has expired, so it doesn't answer.",
         scene: "stale-tail-bug",
         with: None,
-        right: &[("leased", 1)],
+        right: &[param::leased.on()],
     },
     Comparison {
         id: "chain-primary",

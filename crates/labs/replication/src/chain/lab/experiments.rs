@@ -21,6 +21,7 @@ netsplit_sim::config! {
         servers: u64 = 3, 2..=7, Unit::Count, live, "Servers",
             "Number of servers that store the data.";
     }
+    pub mod trial;
 }
 
 // The paper's parameters.
@@ -58,7 +59,7 @@ impl Trial for Throughput {
                 kind: Kind::Numbers(msg!("requests/s")),
             },
         ],
-        axis: "updates",
+        axis: trial::updates.key,
         heading: None,
         points: &[0, 5, 10, 15, 25, 50, 100],
         trials: 20,

@@ -1,5 +1,6 @@
 //! The faults and commands that the search uses to try to break the protocol.
 
+use crate::chain::param;
 use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::{MS, Sim};
 
@@ -10,7 +11,7 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     tolerated: |world| Faults { offset: 0, drift: drift(world), ..Faults::ALL },
     required_settings: &[],
     prologues: &[],
-    clusters: &[&[], &[("servers", 2)], &[("servers", 4)]],
+    clusters: &[&[], &[param::servers.is(2)], &[param::servers.is(4)]],
     command: |cast, rng| cast.request(2, rng),
     length: 5_000 * MS,
     gap: 100 * MS,
@@ -19,7 +20,7 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
 /// The largest drift, in ppm, at which a lease on a slow clock still expires before the timeout on a fast
 /// one.
 fn drift(world: &dyn Sim) -> u32 {
-    let of = |key| world.setting(key).unwrap_or_default();
-    let (lease, patience) = (of("lease"), of("patience"));
-    (1_000_000 * (patience - lease) / (patience + lease).max(1)).clamp(0, i64::from(Faults::ALL.drift)) as u32
+    let (lease, patience) = (param::lease.value_in(world), param::patience.value_in(world));
+    (1_000_000 * patience.saturating_sub(lease) / (patience + lease).max(1)).min(u64::from(Faults::ALL.drift))
+        as u32
 }

@@ -13,6 +13,7 @@ mod view;
 pub use glossary::GLOSSARY;
 
 use super::properties::MODEL;
+use crate::chain::param;
 use netsplit_kit::client;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
@@ -62,10 +63,10 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: Some(MODEL),
     measured: Measured {
-        loads: &[(msg!("idle"), &[]), (msg!("under load"), &[("rate", 500)])],
+        loads: &[(msg!("idle"), &[]), (msg!("under load"), &[param::rate.per_second(5)])],
         sizes: &[
-            (msg!("3 servers"), &[("rate", 200)]),
-            (msg!("7 servers"), &[("servers", 7), ("rate", 200)]),
+            (msg!("3 servers"), &[param::rate.per_second(2)]),
+            (msg!("7 servers"), &[param::servers.is(7), param::rate.per_second(2)]),
         ],
     },
 };

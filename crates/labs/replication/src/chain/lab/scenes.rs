@@ -1,8 +1,9 @@
 //! One-click scenarios.
 
+use crate::chain::param;
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, delay, heal, kill, restart, run_command, set};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 pub(super) const N1: NodeId = NodeId(0);
 pub(super) const N2: NodeId = NodeId(1);
@@ -13,10 +14,10 @@ pub(super) const C2: NodeId = NodeId(4);
 pub(super) const M: NodeId = NodeId(5);
 
 /// Every message takes 20 ms.
-const EVEN: [(&str, i64); 2] = [("delay_min", 20_000), ("delay_max", 20_000)];
+const EVEN: [Setting; 2] = [param::delay_min.ms(20), param::delay_max.ms(20)];
 
 /// Clients send only the requests in the script.
-pub(super) const QUIET: (&str, i64) = ("rate", 0);
+pub(super) const QUIET: Setting = param::rate.per_second(0);
 
 /// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
@@ -36,7 +37,7 @@ pub static SCENES: &[Scene] = &[
                 (255 * MS, read(C2)),
                 (300 * MS, write("4")),
                 // The lab opens on this scene, so the clients carry on afterwards.
-                (410 * MS, set("rate", 200)),
+                (410 * MS, set(param::rate.per_second(2))),
             ]
         },
         until: 420 * MS,
@@ -50,7 +51,9 @@ pub static SCENES: &[Scene] = &[
             and c2 then reads the new value from the tail.",
         settings: &[QUIET, EVEN[0], EVEN[1]],
         seed: 1,
-        script: || vec![(30 * MS, write("1")), (150 * MS, read(C2)), (380 * MS, set("rate", 200))],
+        script: || {
+            vec![(30 * MS, write("1")), (150 * MS, read(C2)), (380 * MS, set(param::rate.per_second(2)))]
+        },
         until: 400 * MS,
         point: Aim::Reach("answered"),
         opens: 0,
@@ -122,7 +125,7 @@ pub static SCENES: &[Scene] = &[
         about: "n3 has been cut off, and n2 has replaced it as the tail. Leases are switched off, so n3 \
             still answers reads. It gives c2 the old value, 1, even though c1's write of 2 has been \
             acknowledged.",
-        settings: &[QUIET, EVEN[0], EVEN[1], ("leased", 0)],
+        settings: &[QUIET, EVEN[0], EVEN[1], param::leased.off()],
         seed: 1,
         script: cut_off,
         until: 1_500 * MS,
@@ -135,7 +138,7 @@ pub static SCENES: &[Scene] = &[
         about: "n3 is cut off. With no master, n2 decides on its own that n3 is dead, becomes the tail and \
             acknowledges c1's write. But n3 still acts as the tail, too (split brain), and gives c2 stale \
             data.",
-        settings: &[QUIET, EVEN[0], EVEN[1], ("master", 0)],
+        settings: &[QUIET, EVEN[0], EVEN[1], param::master.off()],
         seed: 1,
         script: || {
             vec![
@@ -155,7 +158,7 @@ pub static SCENES: &[Scene] = &[
         title: "The head replies too soon",
         about: "The head acknowledges c1's write immediately. The update is still on its way to the tail, so \
             c2 reads a stale value there.",
-        settings: &[QUIET, EVEN[0], EVEN[1], ("tail_answers", 0)],
+        settings: &[QUIET, EVEN[0], EVEN[1], param::tail_answers.off()],
         seed: 1,
         script: || {
             vec![
@@ -177,11 +180,11 @@ pub static SCENES: &[Scene] = &[
             takes 94 ms.",
         settings: &[
             QUIET,
-            ("delay_min", 1_000),
-            ("delay_max", 1_000),
-            ("query_time", 5_000),
-            ("update_time", 50_000),
-            ("apply_time", 20_000),
+            param::delay_min.ms(1),
+            param::delay_max.ms(1),
+            param::query_time.ms(5),
+            param::update_time.ms(50),
+            param::apply_time.ms(20),
         ],
         seed: 1,
         script: || {

@@ -1,6 +1,7 @@
 //! Challenges and side-by-side comparisons.
 
 use super::scenes::{C1, C3, EVEN, N1, N3, read, write};
+use crate::consistency::{Promise, param};
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::delay;
 use netsplit_sim::MS;
@@ -11,7 +12,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Out of order",
         caption: "c1 writes x = 1, then x = 2. Make the second write reach a server first, so that the \
             server has to hold it back.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("promise", 1)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::promise.is(Promise::Sequential)],
         seed: 1,
         script: || vec![(10 * MS, write(C1, "x", "1")), (12 * MS, write(C1, "x", "2"))],
         aim: Aim::Reach("held back"),
@@ -23,7 +24,13 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "A stale read",
         caption: "c1 writes x = 1. Once this write is acknowledged, c3 reads x. Here, each server answers \
             reads from its own copy without waiting. Break linearizability: make c3's read stale.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("promise", 0), ("reads_in_turn", 0)],
+        settings: &[
+            EVEN[0],
+            EVEN[1],
+            EVEN[2],
+            param::promise.is(Promise::Linearizable),
+            param::reads_in_turn.off(),
+        ],
         seed: 1,
         // The first read takes as long as the write.
         script: || vec![(10 * MS, write(C1, "x", "1")), (12 * MS, read(C3, "y")), (13 * MS, read(C3, "x"))],
@@ -42,7 +49,7 @@ pub static COMPARISONS: &[Comparison] = &[
             returns the new value.",
         scene: "old-answer",
         with: None,
-        right: &[("promise", 0)],
+        right: &[param::promise.is(Promise::Linearizable)],
     },
     Comparison {
         id: "with-or-without-cause",
@@ -52,7 +59,7 @@ pub static COMPARISONS: &[Comparison] = &[
             has the question.",
         scene: "any-order",
         with: None,
-        right: &[("promise", 2)],
+        right: &[param::promise.is(Promise::Causal)],
     },
     Comparison {
         id: "split-wait-or-go-on",
@@ -61,7 +68,7 @@ pub static COMPARISONS: &[Comparison] = &[
             write waits for the partition to heal. On the right (causal), n3 accepts it immediately.",
         scene: "split-ordered",
         with: None,
-        right: &[("promise", 2)],
+        right: &[param::promise.is(Promise::Causal)],
     },
     Comparison {
         id: "without-and-with-token",
@@ -70,6 +77,6 @@ pub static COMPARISONS: &[Comparison] = &[
             On the right, its request carries a causal token, so n3 catches up before it replies.",
         scene: "other-server",
         with: None,
-        right: &[("tokens", 1)],
+        right: &[param::tokens.on()],
     },
 ];

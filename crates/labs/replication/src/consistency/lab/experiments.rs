@@ -20,6 +20,7 @@ netsplit_sim::config! {
         latency: u64 = 10_000, 1_000..=100_000, Unit::Ms, live, "Latency",
             "How long each message takes.";
     }
+    pub mod trial;
 }
 
 /// The times of the client's write and read, in µs.
@@ -38,7 +39,7 @@ impl Trial for ResponseTimes {
             Measure { key: "write", label: msg!("Time per write"), kind: Kind::Times },
             Measure { key: "read", label: msg!("Time per read"), kind: Kind::Times },
         ],
-        axis: "promise",
+        axis: trial::promise.key,
         heading: None,
         points: &[0, 1, 2, 3],
         trials: 100,

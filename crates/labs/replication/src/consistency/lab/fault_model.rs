@@ -1,5 +1,6 @@
 //! The faults and commands that the search uses to try to break the store.
 
+use crate::consistency::{Promise, param};
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{Input, MS, RandomStream};
 
@@ -8,17 +9,17 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["server"],
     tolerated: |_| Faults::ALL,
     required_settings: &[
-        ("reads_in_turn", &[("promise", 0)]),
-        ("causes_first", &[("promise", 2)]),
-        ("latest_stays", &[("promise", 3)]),
+        (param::reads_in_turn.key, &[param::promise.is(Promise::Linearizable)]),
+        (param::causes_first.key, &[param::promise.is(Promise::Causal)]),
+        (param::latest_stays.key, &[param::promise.is(Promise::Eventual)]),
     ],
     prologues: &[],
     clusters: &[
         &[],
-        &[("promise", 0)],
-        &[("promise", 2)],
-        &[("promise", 3)],
-        &[("servers", 2), ("clients", 2)],
+        &[param::promise.is(Promise::Linearizable)],
+        &[param::promise.is(Promise::Causal)],
+        &[param::promise.is(Promise::Eventual)],
+        &[param::servers.is(2), param::clients.is(2)],
     ],
     command,
     length: 5_000 * MS,

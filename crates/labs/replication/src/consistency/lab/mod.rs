@@ -13,6 +13,7 @@ mod view;
 pub use glossary::GLOSSARY;
 
 use super::properties::MODEL;
+use crate::consistency::param;
 use netsplit_kit::client;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
@@ -59,11 +60,11 @@ pub static ABOUT: About = About {
     measured: Measured {
         loads: &[
             (msg!("2 requests/s per client"), &[]),
-            (msg!("10 requests/s per client"), &[("rate", 1_000)]),
+            (msg!("10 requests/s per client"), &[param::rate.per_second(10)]),
         ],
         sizes: &[
-            (msg!("3 servers"), &[("rate", 1_000)]),
-            (msg!("5 servers"), &[("rate", 1_000), ("servers", 5), ("clients", 5)]),
+            (msg!("3 servers"), &[param::rate.per_second(10)]),
+            (msg!("5 servers"), &[param::rate.per_second(10), param::servers.is(5), param::clients.is(5)]),
         ],
     },
 };

@@ -1,8 +1,9 @@
 //! The scenarios: mostly the same requests under different consistency models.
 
+use crate::consistency::{Promise, param};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, delay, heal, run_command};
-use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId};
+use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId, Setting};
 
 pub(super) const N1: NodeId = NodeId(0);
 pub(super) const N2: NodeId = NodeId(1);
@@ -12,7 +13,8 @@ const C2: NodeId = NodeId(4);
 pub(super) const C3: NodeId = NodeId(5);
 
 /// Clients send only scripted requests, and every message takes 20 ms.
-pub(super) const EVEN: [(&str, i64); 3] = [("rate", 0), ("delay_min", 20_000), ("delay_max", 20_000)];
+pub(super) const EVEN: [Setting; 3] =
+    [param::rate.per_second(0), param::delay_min.ms(20), param::delay_max.ms(20)];
 
 /// Returns a command that makes `client` write at its usual server.
 pub(super) fn write(client: NodeId, key: &str, value: &str) -> Input {
@@ -90,7 +92,7 @@ pub static SCENES: &[Scene] = &[
         about: "c1's write of x = 1 has been acknowledged, but reaches n3 late. c3 reads x at n3 and gets no \
             value. Sequential consistency allows this stale read: in the common order, the read comes before \
             the write.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("promise", 1)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::promise.is(Promise::Sequential)],
         seed: 1,
         script: old_answer,
         until: 300 * MS,
@@ -102,7 +104,7 @@ pub static SCENES: &[Scene] = &[
         title: "Linearizable: the read waits",
         about: "c1 writes x = 1, then c3 reads x at n3. In a linearizable store, reads need a place in the \
             order, too, so n3 asks n1, the sequencer, to assign one. c3 waits longer, but reads x = 1.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("promise", 0)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::promise.is(Promise::Linearizable)],
         seed: 1,
         script: old_answer,
         until: 300 * MS,
@@ -114,7 +116,7 @@ pub static SCENES: &[Scene] = &[
         title: "Causal: question, then answer",
         about: "c1 asks “lunch?”. c2 reads the question and answers “yes!”. The answer reaches n3 first, so \
             n3 holds it back until the question arrives.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("promise", 2)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::promise.is(Promise::Causal)],
         seed: 1,
         script: answer_first,
         until: 400 * MS,
@@ -126,7 +128,7 @@ pub static SCENES: &[Scene] = &[
         title: "Eventual: answer, then question",
         about: "c2 answers c1's question, but the answer reaches n3 first. n3 doesn't hold it back, so c3 \
             sees “yes!” but not the question. Eventually, n3 has both.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("promise", 3)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::promise.is(Promise::Eventual)],
         seed: 1,
         script: answer_first,
         until: 400 * MS,
@@ -138,7 +140,7 @@ pub static SCENES: &[Scene] = &[
         title: "Concurrent writes",
         about: "c1 and c2 write x at the same time, at different servers. n1, the sequencer, numbers both \
             writes, and all servers apply them in that order.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("promise", 1)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::promise.is(Promise::Sequential)],
         seed: 1,
         script: at_once,
         until: 300 * MS,
@@ -150,7 +152,13 @@ pub static SCENES: &[Scene] = &[
         title: "Cut off from the sequencer",
         about: "A network partition separates n3 from n1, the sequencer. c3 can still read at n3, but its \
             write has to wait until the partition heals.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("promise", 1), ("client_timeout", 200_000)],
+        settings: &[
+            EVEN[0],
+            EVEN[1],
+            EVEN[2],
+            param::promise.is(Promise::Sequential),
+            param::client_timeout.ms(200),
+        ],
         seed: 1,
         script: split,
         until: 600 * MS,
@@ -162,7 +170,13 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: my write is missing",
         about: "n3 acknowledges c3's write of x before applying it. c3 then reads x at the same server, but \
             its own write isn't there yet.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("promise", 1), ("wait_for_turn", 0)],
+        settings: &[
+            EVEN[0],
+            EVEN[1],
+            EVEN[2],
+            param::promise.is(Promise::Sequential),
+            param::wait_for_turn.off(),
+        ],
         seed: 1,
         script: || {
             vec![
@@ -180,7 +194,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: two servers, two orders",
         about: "c1 and c2 both write x. n3 receives the second write first and doesn't wait for the first. \
             It ends up with x = 1, the other servers with x = 2.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("promise", 1), ("in_order", 0)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::promise.is(Promise::Sequential), param::in_order.off()],
         seed: 1,
         script: || [at_once(), vec![(35 * MS, delay(N1, N3, 1, 60 * MS))]].concat(),
         until: 300 * MS,
@@ -193,7 +207,7 @@ pub static SCENES: &[Scene] = &[
         about: "c1 writes x = 1 at n1, but its next request goes to n3, which lags behind. c1 doesn't find \
             its own write. Every server follows the protocol: the model only holds for clients that stay \
             with one server.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("promise", 1), ("sticky", 0)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::promise.is(Promise::Sequential), param::sticky.off()],
         seed: 1,
         script: changes_servers,
         until: 300 * MS,
@@ -206,7 +220,14 @@ pub static SCENES: &[Scene] = &[
         about: "c1 writes x = 1 at n1 and gets a token with the acknowledgement. It sends this token with \
             its read to n3, which lags behind. n3 waits until it has caught up with the token, so c1 reads \
             its own write.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("promise", 1), ("sticky", 0), ("tokens", 1)],
+        settings: &[
+            EVEN[0],
+            EVEN[1],
+            EVEN[2],
+            param::promise.is(Promise::Sequential),
+            param::sticky.off(),
+            param::tokens.on(),
+        ],
         seed: 1,
         script: changes_servers,
         until: 300 * MS,
@@ -220,7 +241,7 @@ pub static SCENES: &[Scene] = &[
             replica, and still gets 0. Sequential consistency allows this stale read; linearizability doesn't.",
         // The lab opens with this scene, so clients keep generating requests. At this rate, the first request
         // comes no earlier than 500 ms.
-        settings: &[("rate", 100), EVEN[1], EVEN[2]],
+        settings: &[param::rate.per_second(1), EVEN[1], EVEN[2]],
         seed: 1,
         script: || {
             vec![

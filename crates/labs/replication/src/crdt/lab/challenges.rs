@@ -1,6 +1,7 @@
 //! Challenges and side-by-side comparisons.
 
 use super::scenes::{LAPTOP, PHONE, SCRIPTED, add_guest, titles};
+use crate::crdt::param;
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::delay;
 use netsplit_sim::MS;
@@ -22,7 +23,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Count one guest twice",
         caption: "Here, a device applies an increment every time it arrives. The laptop adds one guest. Make \
             another device count that guest twice.",
-        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], SCRIPTED[3], ("once", 0)],
+        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], SCRIPTED[3], param::once.off()],
         seed: 1,
         script: || vec![(30 * MS, add_guest(LAPTOP))],
         aim: Aim::Violate("Every Guest Once"),
@@ -33,7 +34,14 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Overbook the party",
         caption: "There's only one seat, and each device checks its own replica before it adds a guest. The \
             laptop is adding one now. Get the guest count to 2.",
-        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], SCRIPTED[3], ("seats", 1), ("escrow", 0)],
+        settings: &[
+            SCRIPTED[0],
+            SCRIPTED[1],
+            SCRIPTED[2],
+            SCRIPTED[3],
+            param::seats.is(1),
+            param::escrow.off(),
+        ],
         seed: 1,
         script: || vec![(30 * MS, add_guest(LAPTOP))],
         aim: Aim::Violate("No Overbooking"),
@@ -50,7 +58,7 @@ pub static COMPARISONS: &[Comparison] = &[
             the laptop can't tell where “!” belongs. On the right, a tombstone marks the place.",
         scene: "lost-place-bug",
         with: None,
-        right: &[("marked", 1)],
+        right: &[param::marked.on()],
     },
     Comparison {
         id: "number-or-parts",
@@ -59,7 +67,7 @@ pub static COMPARISONS: &[Comparison] = &[
             total, and a guest is lost. On the right, each device has its own count, and the sum is 2.",
         scene: "one-number-bug",
         with: None,
-        right: &[("once", 1)],
+        right: &[param::once.on()],
     },
     Comparison {
         id: "check-or-escrow",
@@ -68,6 +76,6 @@ pub static COMPARISONS: &[Comparison] = &[
             party is overbooked. On the right, that seat belongs to the phone, so the laptop rejects its guest.",
         scene: "overbooked",
         with: None,
-        right: &[("escrow", 1)],
+        right: &[param::escrow.on()],
     },
 ];

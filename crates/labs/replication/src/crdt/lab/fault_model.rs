@@ -1,5 +1,7 @@
 //! The faults and edits that the search injects.
 
+use crate::crdt::param;
+use crate::crdt::parameters::ReplicationMethod;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, RandomStream};
@@ -8,9 +10,15 @@ use netsplit_sim::{Input, MS, RandomStream};
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["device"],
     tolerated: |_| Faults::ALL,
-    required_settings: &[("escrow", &[("seats", 4)])],
+    required_settings: &[(param::escrow.key, &[param::seats.is(4)])],
     prologues: &[],
-    clusters: &[&[], &[("sends", 1)], &[("devices", 2)], &[("devices", 4), ("sends", 1)], &[("seats", 4)]],
+    clusters: &[
+        &[],
+        &[param::sends.is(ReplicationMethod::State)],
+        &[param::devices.is(2)],
+        &[param::devices.is(4), param::sends.is(ReplicationMethod::State)],
+        &[param::seats.is(4)],
+    ],
     command,
     length: 5_000 * MS,
     gap: 100 * MS,

@@ -11,6 +11,8 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::crdt::param;
+use crate::crdt::parameters::ReplicationMethod;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -58,11 +60,18 @@ pub static ABOUT: About = About {
     measured: Measured {
         loads: &[
             (msg!("3 changes/s per device"), &[]),
-            (msg!("20 changes/s per device"), &[("rate", 2_000)]),
+            (msg!("20 changes/s per device"), &[param::rate.per_second(20)]),
         ],
         sizes: &[
-            (msg!("3 devices"), &[("rate", 1_000)]),
-            (msg!("4 devices, state-based"), &[("rate", 1_000), ("devices", 4), ("sends", 1)]),
+            (msg!("3 devices"), &[param::rate.per_second(10)]),
+            (
+                msg!("4 devices, state-based"),
+                &[
+                    param::rate.per_second(10),
+                    param::devices.is(4),
+                    param::sends.is(ReplicationMethod::State),
+                ],
+            ),
         ],
     },
 };

@@ -1,16 +1,18 @@
 //! One-click scenarios.
 
+use crate::crdt::param;
+use crate::crdt::parameters::ReplicationMethod;
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, delay, duplicate, heal, run_command};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 pub(super) const LAPTOP: NodeId = NodeId(0);
 pub(super) const PHONE: NodeId = NodeId(1);
 pub(super) const TABLET: NodeId = NodeId(2);
 
 /// Devices make only scripted edits, every message takes 20 ms, and anti-entropy is rare.
-pub(super) const SCRIPTED: [(&str, i64); 4] =
-    [("rate", 0), ("delay_min", 20_000), ("delay_max", 20_000), ("catch_up", 500_000)];
+pub(super) const SCRIPTED: [Setting; 4] =
+    [param::rate.per_second(0), param::delay_min.ms(20), param::delay_max.ms(20), param::catch_up.ms(500)];
 
 fn types(device: NodeId, at: u32, text: &str) -> Input {
     run_command(device, "insert", &[("at", &at.to_string()), ("text", text)])
@@ -102,7 +104,13 @@ pub static SCENES: &[Scene] = &[
             again, each merges in the other's edit, and both show the same text.",
         // The lab opens on this scene, so devices keep making random edits afterwards. At this rate, the
         // first random edit comes no earlier than 333 ms.
-        settings: &[("rate", 150), SCRIPTED[1], SCRIPTED[2], ("catch_up", 100_000), ("devices", 2)],
+        settings: &[
+            param::rate.per_100_seconds(150),
+            SCRIPTED[1],
+            SCRIPTED[2],
+            param::catch_up.ms(100),
+            param::devices.is(2),
+        ],
         seed: 1,
         script: || {
             vec![
@@ -126,7 +134,7 @@ pub static SCENES: &[Scene] = &[
             partition heals, they merge their changes, and all replicas converge on “big cake, tea” and 2 \
             guests.",
         // At this rate, the first random edit comes no earlier than 333 ms.
-        settings: &[("rate", 150), SCRIPTED[1], SCRIPTED[2], ("catch_up", 100_000)],
+        settings: &[param::rate.per_100_seconds(150), SCRIPTED[1], SCRIPTED[2], param::catch_up.ms(100)],
         seed: 1,
         script: || {
             vec![
@@ -167,7 +175,7 @@ pub static SCENES: &[Scene] = &[
         about: "The phone is offline. It adds “cups” and then “forks” at the top of a list, while the \
             laptop adds “milk” and then “eggs”. The replicas converge, but the two lists are interleaved: \
             forks, eggs, cups, milk.",
-        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], ("catch_up", 100_000)],
+        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], param::catch_up.ms(100)],
         seed: 1,
         script: || {
             vec![
@@ -278,7 +286,13 @@ pub static SCENES: &[Scene] = &[
         title: "State-based replication",
         about: "Here, devices send their whole state. The guest counter (a PN-counter) has an entry for each \
             device. Merging keeps the larger value of each entry, which gives a total of 2 guests.",
-        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], SCRIPTED[3], ("sends", 1)],
+        settings: &[
+            SCRIPTED[0],
+            SCRIPTED[1],
+            SCRIPTED[2],
+            SCRIPTED[3],
+            param::sends.is(ReplicationMethod::State),
+        ],
         seed: 1,
         script: two_guests,
         until: 300 * MS,
@@ -294,9 +308,9 @@ pub static SCENES: &[Scene] = &[
             SCRIPTED[0],
             SCRIPTED[1],
             SCRIPTED[2],
-            ("catch_up", 100_000),
-            ("seats", 3),
-            ("escrow", 0),
+            param::catch_up.ms(100),
+            param::seats.is(3),
+            param::escrow.off(),
         ],
         seed: 1,
         script: last_seat,
@@ -309,7 +323,7 @@ pub static SCENES: &[Scene] = &[
         title: "Escrow: a share for each device",
         about: "Each device owns one of the three seats. The laptop has used its seat, so it rejects a second \
             guest, although a seat is still free. The phone can fill that seat even while it's offline.",
-        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], ("catch_up", 100_000), ("seats", 3)],
+        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], param::catch_up.ms(100), param::seats.is(3)],
         seed: 1,
         script: last_seat,
         until: 300 * MS,
@@ -321,7 +335,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: no tombstones",
         about: "The phone types “!” after the “s” that the laptop deletes from “cakes”. The laptop has kept \
             no tombstone, so “!” lands at the end of the laptop's text, and the replicas diverge.",
-        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], SCRIPTED[3], ("marked", 0)],
+        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], SCRIPTED[3], param::marked.off()],
         seed: 1,
         script: after_a_deleted_letter,
         until: 250 * MS,
@@ -333,7 +347,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: ordered by arrival",
         about: "The laptop and the phone type in the same place, and each device inserts the other's word \
             before its own. The laptop ends up with “red big cake”, the phone with “big red cake”.",
-        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], SCRIPTED[3], ("by_stamp", 0)],
+        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], SCRIPTED[3], param::by_stamp.off()],
         seed: 1,
         script: same_place,
         until: 250 * MS,
@@ -346,7 +360,7 @@ pub static SCENES: &[Scene] = &[
         about: "The phone removes juice while the tablet adds it again. Here, a removal also cancels \
             additions that it hasn't seen, so the tablet loses the juice, while the other two devices keep \
             it.",
-        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], SCRIPTED[3], ("by_tag", 0)],
+        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], SCRIPTED[3], param::by_tag.off()],
         seed: 1,
         script: off_and_on,
         until: 250 * MS,
@@ -358,7 +372,14 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: one shared total",
         about: "The laptop and the phone each add a guest to the same total. Both now show 1, and merging \
             keeps the larger number, which is still 1. One guest is lost.",
-        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], SCRIPTED[3], ("sends", 1), ("once", 0)],
+        settings: &[
+            SCRIPTED[0],
+            SCRIPTED[1],
+            SCRIPTED[2],
+            SCRIPTED[3],
+            param::sends.is(ReplicationMethod::State),
+            param::once.off(),
+        ],
         seed: 1,
         script: two_guests,
         until: 250 * MS,

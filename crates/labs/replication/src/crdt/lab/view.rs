@@ -2,8 +2,9 @@
 
 use super::commands::COMMANDS;
 use super::picture;
-use crate::crdt::{Config, Message, Monitors, Note, Replica, Timer};
+use crate::crdt::{Config, Message, Monitors, Note, Replica, Timer, param};
 use crate::replica_ids::{host, vector};
+use netsplit_kit::script::set;
 use netsplit_sim::{
     CommandCall, CommandParser, CommandSpec, DocumentCharacter, DocumentField, DocumentReplica, Glyph,
     GlyphShape, Input, NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext,
@@ -89,7 +90,7 @@ fn sheet(node: NodeId, slot: &NodeState<Replica>, config: &Config) -> DocumentRe
         undo,
         redo,
         // Random edits stop as soon as the user starts typing.
-        first: (config.rate > 0).then(|| Input::Set { key: "rate".to_owned(), value: 0 }),
+        first: (config.rate > 0).then(|| set(param::rate.per_second(0))),
         entries: vec![
             entry(msg!("Title"), title.value().into(), titles.into()),
             entry(

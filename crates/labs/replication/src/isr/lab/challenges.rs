@@ -1,6 +1,7 @@
 //! Challenges and side-by-side comparisons.
 
 use super::scenes::{B1, B2, B3, P1, QUIET, UNCLEAN, produce};
+use crate::isr::{Acks, param};
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{cut, kill, run_command};
 use netsplit_sim::{Input, MS, NodeId};
@@ -40,7 +41,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "The leader isn't in the ISR",
         caption: "Fencing is off here: requests from older leader epochs aren't refused. Get the current \
             leader removed from the ISR.",
-        settings: &[QUIET[0], QUIET[1], ("fencing", 0)],
+        settings: &[QUIET[0], QUIET[1], param::fencing.off()],
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("LeaderInIsr"),
@@ -64,7 +65,7 @@ pub static COMPARISONS: &[Comparison] = &[
             waiting (acks=all), so it sends y to the new leader.",
         scene: "acks-1",
         with: None,
-        right: &[("acks", 2)],
+        right: &[param::acks.is(Acks::All)],
     },
     Comparison {
         id: "truncation",
@@ -74,7 +75,7 @@ pub static COMPARISONS: &[Comparison] = &[
             asks b2 where their logs diverge. It gets no reply, so it keeps x.",
         scene: "kip-101-loss",
         with: None,
-        right: &[("truncate_by_epoch", 1)],
+        right: &[param::truncate_by_epoch.on()],
     },
     Comparison {
         id: "min-insync",
@@ -84,7 +85,7 @@ pub static COMPARISONS: &[Comparison] = &[
             until two replicas are in sync.",
         scene: "alone",
         with: None,
-        right: &[("min_insync_replicas", 2)],
+        right: &[param::min_insync_replicas.is(2)],
     },
     Comparison {
         id: "kip-966",
@@ -94,6 +95,6 @@ pub static COMPARISONS: &[Comparison] = &[
             and b2 has to delete x.",
         scene: "eligible",
         with: None,
-        right: &[("eligible_leaders", 0)],
+        right: &[param::eligible_leaders.off()],
     },
 ];

@@ -21,6 +21,7 @@ netsplit_sim::config! {
         delay: u64 = 10_000, 1_000..=100_000, Unit::Ms, live, "Message delay",
             "How long each message takes, one way.";
     }
+    pub mod trial;
 }
 
 /// The time by which all nodes know the leader and the followers are waiting for records.
@@ -43,7 +44,7 @@ impl Trial for AcksLatency {
             label: msg!("Latency for the producer"),
             kind: Kind::Numbers(msg!("message delays")),
         }],
-        axis: "acks",
+        axis: trial::acks.key,
         heading: None,
         points: &[0, 1, 2],
         trials: 100,

@@ -1,5 +1,6 @@
 //! The faults and commands that the search uses to try to break the protocol.
 
+use crate::isr::param;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, RandomStream};
@@ -9,9 +10,9 @@ use netsplit_sim::{Input, MS, RandomStream};
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["broker", "controller"],
     tolerated: |_| Faults::ALL,
-    required_settings: &[("eligible_leaders", &[("min_insync_replicas", 2)])],
+    required_settings: &[(param::eligible_leaders.key, &[param::min_insync_replicas.is(2)])],
     prologues: &[],
-    clusters: &[&[], &[("brokers", 2)], &[("producers", 1), ("rate", 500)]],
+    clusters: &[&[], &[param::brokers.is(2)], &[param::producers.is(1), param::rate.per_second(5)]],
     command,
     length: 5_000 * MS,
     gap: 100 * MS,

@@ -14,6 +14,7 @@ mod warnings;
 
 pub use glossary::GLOSSARY;
 
+use crate::isr::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -71,8 +72,11 @@ pub static ABOUT: About = About {
     measured: Measured {
         loads: &[
             (msg!("2 records/s per producer"), &[]),
-            (msg!("10 records/s per producer"), &[("rate", 1_000)]),
+            (msg!("10 records/s per producer"), &[param::rate.per_second(10)]),
         ],
-        sizes: &[(msg!("3 brokers"), &[]), (msg!("5 brokers"), &[("brokers", 5), ("consumers", 3)])],
+        sizes: &[
+            (msg!("3 brokers"), &[]),
+            (msg!("5 brokers"), &[param::brokers.is(5), param::consumers.is(3)]),
+        ],
     },
 };

@@ -3,9 +3,10 @@
 mod kip_101;
 mod kip_966;
 
+use crate::isr::{Acks, param};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, heal, kill, restart, run_command, set};
-use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId, NodeSet};
+use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId, NodeSet, Setting};
 
 pub(super) const B1: NodeId = NodeId(0);
 pub(super) const B2: NodeId = NodeId(1);
@@ -15,15 +16,15 @@ pub(super) const P1: NodeId = NodeId(3);
 const P2: NodeId = NodeId(4);
 
 /// One producer, which sends records only on command.
-pub(super) const QUIET: [(&str, i64); 2] = [("producers", 1), ("rate", 0)];
+pub(super) const QUIET: [Setting; 2] = [param::producers.is(1), param::rate.per_second(0)];
 /// Every message takes 15 ms.
-pub(super) const EVEN: [(&str, i64); 2] = [("delay_min", 15_000), ("delay_max", 15_000)];
+pub(super) const EVEN: [Setting; 2] = [param::delay_min.ms(15), param::delay_max.ms(15)];
 /// A short session timeout, so that the user doesn't have to wait long after a crash.
-pub(super) const SHORT_SESSION: (&str, i64) = ("session_timeout", 120_000);
+pub(super) const SHORT_SESSION: Setting = param::session_timeout.ms(120);
 /// `min.insync.replicas=2`.
-const TWO_IN_SYNC: (&str, i64) = ("min_insync_replicas", 2);
+const TWO_IN_SYNC: Setting = param::min_insync_replicas.is(2);
 /// Unclean leader elections are allowed.
-pub(super) const UNCLEAN: (&str, i64) = ("clean_election", 0);
+pub(super) const UNCLEAN: Setting = param::clean_election.off();
 
 /// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
@@ -71,7 +72,7 @@ pub static SCENES: &[Scene] = &[
         about: "Messages from b3 to b1 now take half a second, so b1 doesn't know that b3 has stored y, and \
             y stays uncommitted. When b3 has lagged behind for 500 ms, b1 gets it removed from the ISR and \
             commits y without it. Later, b3 catches up and rejoins the ISR.",
-        settings: &[QUIET[0], QUIET[1], ("request_timeout", 800_000)],
+        settings: &[QUIET[0], QUIET[1], param::request_timeout.ms(800)],
         seed: 1,
         script: slow_follower,
         until: 1_600 * MS,
@@ -84,7 +85,13 @@ pub static SCENES: &[Scene] = &[
         about: "With acks=1, the leader acknowledges a record without waiting for its followers, so p2 gets \
             its acknowledgement for y. Then the leader, b1, crashes before any follower has fetched y. The \
             new leader doesn't have y, and p2 never finds out.",
-        settings: &[("producers", 2), ("rate", 0), ("acks", 1), EVEN[0], EVEN[1]],
+        settings: &[
+            param::producers.is(2),
+            param::rate.per_second(0),
+            param::acks.is(Acks::One),
+            EVEN[0],
+            EVEN[1],
+        ],
         seed: 1,
         script: leader_dies,
         until: 1_300 * MS,
@@ -165,7 +172,14 @@ pub static SCENES: &[Scene] = &[
         about: "A network partition cuts b1 and p1 off, and b2 is elected. b1 doesn't know that. With acks=1, \
             it needs no follower, so it still acknowledges y. When the network heals, b1 truncates its log to \
             match b2's, and y is gone.",
-        settings: &[("producers", 2), ("rate", 0), ("acks", 1), EVEN[0], EVEN[1], SHORT_SESSION],
+        settings: &[
+            param::producers.is(2),
+            param::rate.per_second(0),
+            param::acks.is(Acks::One),
+            EVEN[0],
+            EVEN[1],
+            SHORT_SESSION,
+        ],
         seed: 1,
         script: isolated_leader,
         until: 1_100 * MS,
@@ -193,7 +207,7 @@ fn follower_cut_off() -> Vec<(Micros, Input)> {
         &[(450 * MS, cut(&[&[B3], &[B1, B2, P1, consumer, controller]]))],
         &[(455, "e"), (640, "f"), (740, "g")].map(record),
         // The lab opens on this scene, so the producer carries on afterwards.
-        &[(900 * MS, heal()), (1_300 * MS, set("rate", 200))],
+        &[(900 * MS, heal()), (1_300 * MS, set(param::rate.per_second(2)))],
     ]
     .concat()
 }
@@ -207,7 +221,7 @@ fn one_crash_at_a_time() -> Vec<(Micros, Input)> {
         (650 * MS, kill(B1)),
         (700 * MS, produce(P1, "w")),
         (900 * MS, restart(B1)),
-        (1_350 * MS, set("rate", 200)),
+        (1_350 * MS, set(param::rate.per_second(2))),
     ]
 }
 

@@ -1,6 +1,8 @@
 //! Challenges and side-by-side comparisons.
 
 use super::scenes::{N1, N2, SCRIPTED, one_after_the_other};
+use crate::multi_leader::param;
+use netsplit_kit::conflicts::Conflicts;
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::delay;
 use netsplit_sim::MS;
@@ -11,7 +13,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Create a conflict",
         caption: "c1 writes x = 1 at n1, and a little later c2 writes x = 2 at n2. Normally, the second \
             write just replaces the first. Make the two writes concurrent, so that they conflict.",
-        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], ("conflicts", 1)],
+        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], param::conflicts.is(Conflicts::KeepBoth)],
         seed: 1,
         script: one_after_the_other,
         aim: Aim::Reach("conflict"),
@@ -23,7 +25,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Make the replicas diverge",
         caption: "Here, each leader keeps the write that reaches it last. c1 writes x = 1, then c2 writes x \
             = 2. Make two leaders end up with different values, although both have received both writes.",
-        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], ("by_stamp", 0)],
+        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], param::by_stamp.off()],
         seed: 1,
         script: one_after_the_other,
         aim: Aim::Violate("Convergence"),
@@ -41,7 +43,7 @@ pub static COMPARISONS: &[Comparison] = &[
             timestamp.",
         scene: "by-arrival-bug",
         with: None,
-        right: &[("by_stamp", 1)],
+        right: &[param::by_stamp.on()],
     },
     Comparison {
         id: "leaders-or-majority",
@@ -51,6 +53,6 @@ pub static COMPARISONS: &[Comparison] = &[
             so conflicts can't arise.",
         scene: "both-sides-write",
         with: Some("raft"),
-        right: &[("servers", 3)],
+        right: &[param::servers.is(3)],
     },
 ];

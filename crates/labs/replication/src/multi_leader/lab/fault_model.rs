@@ -1,5 +1,7 @@
 //! The faults that the search injects.
 
+use crate::multi_leader::{Topology, param};
+use netsplit_kit::conflicts::Conflicts;
 use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::MS;
 
@@ -10,7 +12,13 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     tolerated: |_| Faults { crash: false, ..Faults::ALL },
     required_settings: &[],
     prologues: &[],
-    clusters: &[&[], &[("links", 1)], &[("conflicts", 1)], &[("conflicts", 2)], &[("servers", 2)]],
+    clusters: &[
+        &[],
+        &[param::links.is(Topology::Ring)],
+        &[param::conflicts.is(Conflicts::KeepBoth)],
+        &[param::conflicts.is(Conflicts::Merge)],
+        &[param::servers.is(2)],
+    ],
     command: |cast, rng| cast.request(5, rng),
     length: 5_000 * MS,
     gap: 100 * MS,

@@ -11,6 +11,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::multi_leader::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_kit::model::Model;
 use netsplit_kit::{client, conflicts};
@@ -63,11 +64,14 @@ pub static ABOUT: About = About {
     measured: Measured {
         loads: &[
             (msg!("2 requests/s per client"), &[]),
-            (msg!("10 requests/s per client"), &[("rate", 1_000)]),
+            (msg!("10 requests/s per client"), &[param::rate.per_second(10)]),
         ],
         sizes: &[
-            (msg!("3 data centres"), &[("rate", 1_000)]),
-            (msg!("5 data centres"), &[("rate", 1_000), ("servers", 5), ("clients", 5)]),
+            (msg!("3 data centres"), &[param::rate.per_second(10)]),
+            (
+                msg!("5 data centres"),
+                &[param::rate.per_second(10), param::servers.is(5), param::clients.is(5)],
+            ),
         ],
     },
 };

@@ -1,8 +1,10 @@
 //! One-click scenarios.
 
+use crate::multi_leader::{Topology, param};
+use netsplit_kit::conflicts::Conflicts;
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, delay, heal, kill, restart, run_command};
-use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId};
+use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId, Setting};
 
 pub(super) const N1: NodeId = NodeId(0);
 pub(super) const N2: NodeId = NodeId(1);
@@ -11,7 +13,8 @@ const C1: NodeId = NodeId(3);
 const C2: NodeId = NodeId(4);
 
 /// Clients send only scripted requests, and every message takes 20 ms.
-pub(super) const SCRIPTED: [(&str, i64); 3] = [("rate", 0), ("delay_min", 20_000), ("delay_max", 20_000)];
+pub(super) const SCRIPTED: [Setting; 3] =
+    [param::rate.per_second(0), param::delay_min.ms(20), param::delay_max.ms(20)];
 
 /// Returns a command that makes `client` write at its nearest leader.
 fn write(client: NodeId, key: &str, value: &str) -> Input {
@@ -79,7 +82,7 @@ pub static SCENES: &[Scene] = &[
             write is lost.",
         // The lab opens with this scene, so clients keep generating requests. At this rate, the first request
         // comes no earlier than 250 ms.
-        settings: &[("servers", 2), SCRIPTED[1], SCRIPTED[2]],
+        settings: &[param::servers.is(2), SCRIPTED[1], SCRIPTED[2]],
         seed: 1,
         script: || {
             let far = DelayDistribution::Uniform { min: 60 * MS, max: 60 * MS };
@@ -103,7 +106,7 @@ pub static SCENES: &[Scene] = &[
             acknowledged, but every leader keeps only the one with the later timestamp, so c1's write is \
             lost.",
         // At this rate, the first random request comes no earlier than 125 ms.
-        settings: &[("rate", 400), SCRIPTED[1], SCRIPTED[2]],
+        settings: &[param::rate.per_second(4), SCRIPTED[1], SCRIPTED[2]],
         seed: 1,
         script: both_write,
         until: 120 * MS,
@@ -115,7 +118,7 @@ pub static SCENES: &[Scene] = &[
         title: "Siblings: both values kept",
         about: "c1 and c2 write x concurrently, and the leaders keep both values as siblings. c1 then reads \
             both and resolves the conflict by writing x = 3.",
-        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], ("conflicts", 1)],
+        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], param::conflicts.is(Conflicts::KeepBoth)],
         seed: 1,
         script: || {
             let mut script = both_write();
@@ -132,7 +135,7 @@ pub static SCENES: &[Scene] = &[
         title: "Merging two shopping lists",
         about: "c1 puts “milk” on a shopping list while c2 puts “eggs” on it at another leader. The leaders \
             merge the two versions, so neither item is lost.",
-        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], ("conflicts", 2)],
+        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], param::conflicts.is(Conflicts::Merge)],
         seed: 1,
         script: || vec![(30 * MS, write(C1, "list", "milk")), (35 * MS, write(C2, "list", "eggs"))],
         until: 300 * MS,
@@ -176,7 +179,13 @@ pub static SCENES: &[Scene] = &[
         title: "A gap in the ring",
         about: "In a ring, each leader forwards writes only to the next one. While n2 is down, c1's write \
             can't reach n3 either. When n2 restarts, it fetches the write from n1 and forwards it.",
-        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], ("links", 1), ("catch_up", 100_000)],
+        settings: &[
+            SCRIPTED[0],
+            SCRIPTED[1],
+            SCRIPTED[2],
+            param::links.is(Topology::Ring),
+            param::catch_up.ms(100),
+        ],
         seed: 1,
         script: || vec![(5 * MS, kill(N2)), (10 * MS, write(C1, "x", "1")), (120 * MS, restart(N2))],
         until: 500 * MS,
@@ -188,7 +197,13 @@ pub static SCENES: &[Scene] = &[
         title: "Writing during a partition",
         about: "A network partition separates n1 from n2, and each accepts a write to x. They only detect \
             the conflict when the partition has healed and they exchange their writes.",
-        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], ("conflicts", 1), ("catch_up", 150_000)],
+        settings: &[
+            SCRIPTED[0],
+            SCRIPTED[1],
+            SCRIPTED[2],
+            param::conflicts.is(Conflicts::KeepBoth),
+            param::catch_up.ms(150),
+        ],
         seed: 1,
         script: split,
         until: 1_200 * MS,
@@ -219,7 +234,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: the last write to arrive wins",
         about: "Here, leaders ignore timestamps. n1 and n2 receive the writes x = 1 and x = 2 in opposite \
             orders, and each keeps the one that arrives last. n1 ends up with x = 2, n2 with x = 1.",
-        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], ("by_stamp", 0)],
+        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], param::by_stamp.off()],
         seed: 1,
         script: both_write,
         until: 300 * MS,
@@ -231,7 +246,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: answer before question",
         about: "c2 answers c1's question, but the answer reaches n3 first. Causal order is off, so for a \
             while, n3 has the answer without the question.",
-        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], ("causal", 0)],
+        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], param::causal.off()],
         seed: 1,
         script: answer_first,
         until: 400 * MS,

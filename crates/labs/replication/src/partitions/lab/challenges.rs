@@ -1,6 +1,7 @@
 //! Challenges and side-by-side comparisons.
 
 use super::scenes::{C1, C2, N1, N2, SCRIPTED, isolate_n1, write};
+use crate::partitions::{Strategy, param};
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::delay;
 use netsplit_sim::MS;
@@ -11,7 +12,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Make the store unavailable",
         caption: "c1 is writing x = 1 at n1, which needs replies from a majority of the servers. Make n1 \
             refuse the write.",
-        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], ("strategy", 1)],
+        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], param::strategy.is(Strategy::AskMajority)],
         seed: 1,
         script: || vec![(50 * MS, write(C1, "1"))],
         aim: Aim::Reach("refused"),
@@ -23,7 +24,7 @@ pub static CHALLENGES: &[Challenge] = &[
         caption: "Here, servers accept writes without coordinating. c1 writes x = 1, then c2 writes x = 2, \
             which normally replaces it. Make the two writes concurrent, so that a server keeps both values \
             as siblings.",
-        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], ("strategy", 3)],
+        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], param::strategy.is(Strategy::KeepBoth)],
         seed: 1,
         script: || vec![(50 * MS, write(C1, "1")), (80 * MS, write(C2, "2"))],
         aim: Aim::Reach("conflict"),
@@ -42,7 +43,7 @@ pub static COMPARISONS: &[Comparison] = &[
             when the partition heals.",
         scene: "split-majority",
         with: None,
-        right: &[("strategy", 2)],
+        right: &[param::strategy.is(Strategy::LatestWins)],
     },
     Comparison {
         id: "right-or-quick",
@@ -52,7 +53,7 @@ pub static COMPARISONS: &[Comparison] = &[
             stale.",
         scene: "without-split",
         with: None,
-        right: &[("strategy", 3)],
+        right: &[param::strategy.is(Strategy::KeepBoth)],
     },
     Comparison {
         id: "majority-or-raft",
@@ -61,7 +62,7 @@ pub static COMPARISONS: &[Comparison] = &[
             On the right, Raft has to elect a leader first.",
         scene: "split-majority",
         with: Some("raft"),
-        right: &[("servers", 3)],
+        right: &[param::servers.is(3)],
     },
     Comparison {
         id: "stale-or-refused",
@@ -70,6 +71,6 @@ pub static COMPARISONS: &[Comparison] = &[
             which violates Linearizability. On the right (CP), it refuses, which violates Availability.",
         scene: "read-stale",
         with: None,
-        right: &[("strategy", 1)],
+        right: &[param::strategy.is(Strategy::AskMajority)],
     },
 ];

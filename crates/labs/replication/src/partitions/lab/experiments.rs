@@ -20,6 +20,7 @@ netsplit_sim::config! {
         latency: u64 = 10_000, 0..=100_000, Unit::Ms, live, "Latency",
             "Minimum time that a message takes. The maximum is twice as long.";
     }
+    pub mod trial;
 }
 
 /// The times, in µs, at which the partition begins and heals, and by which the replicas have converged.
@@ -41,7 +42,7 @@ impl Trial for SameSplit {
             Measure { key: "lost", label: msg!("Acknowledged write lost"), kind: Kind::Shares },
             Measure { key: "wait", label: msg!("Response time without a partition"), kind: Kind::Times },
         ],
-        axis: "strategy",
+        axis: trial::strategy.key,
         heading: None,
         points: &[0, 1, 2, 3, 4],
         trials: 1_000,

@@ -1,5 +1,6 @@
 //! The faults that the search injects.
 
+use crate::partitions::{Strategy, param};
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::{cut, heal, run_command};
 use netsplit_sim::{Input, MS, Micros, RandomStream};
@@ -10,16 +11,16 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     tolerated: |_| Faults::ALL,
     required_settings: &[
         // Frequent anti-entropy would hide a write that only one server has stored.
-        ("write_back", &[("spread", 700_000)]),
+        (param::write_back.key, &[param::spread.ms(700)]),
     ],
-    prologues: &[("write_back", read_twice)],
+    prologues: &[(param::write_back.key, read_twice)],
     clusters: &[
-        &[("rate", 1_000)],
+        &[param::rate.per_second(10)],
         &[],
-        &[("strategy", 0)],
-        &[("strategy", 2), ("rate", 0)],
-        &[("strategy", 3), ("rate", 0)],
-        &[("strategy", 4), ("rate", 0)],
+        &[param::strategy.is(Strategy::WaitForAll)],
+        &[param::strategy.is(Strategy::LatestWins), param::rate.per_second(0)],
+        &[param::strategy.is(Strategy::KeepBoth), param::rate.per_second(0)],
+        &[param::strategy.is(Strategy::Merge), param::rate.per_second(0)],
     ],
     command,
     length: 5_000 * MS,

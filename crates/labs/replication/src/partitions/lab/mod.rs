@@ -13,6 +13,7 @@ mod view;
 pub use glossary::GLOSSARY;
 
 use super::properties::MODEL;
+use crate::partitions::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_kit::{client, conflicts};
 use netsplit_sim::Factory;
@@ -54,11 +55,11 @@ pub static ABOUT: About = About {
     measured: Measured {
         loads: &[
             (msg!("2 requests/s per client"), &[]),
-            (msg!("10 requests/s per client"), &[("rate", 1_000)]),
+            (msg!("10 requests/s per client"), &[param::rate.per_second(10)]),
         ],
         sizes: &[
-            (msg!("3 servers"), &[("rate", 1_000)]),
-            (msg!("7 servers"), &[("rate", 1_000), ("servers", 7)]),
+            (msg!("3 servers"), &[param::rate.per_second(10)]),
+            (msg!("7 servers"), &[param::rate.per_second(10), param::servers.is(7)]),
         ],
     },
 };

@@ -1,8 +1,9 @@
 //! One-click scenarios. Five of them run the same partition, one for each strategy.
 
+use crate::partitions::{Strategy, param};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, heal, kill, restart, run_command};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 pub(super) const N1: NodeId = NodeId(0);
 pub(super) const N2: NodeId = NodeId(1);
@@ -11,10 +12,11 @@ pub(super) const C1: NodeId = NodeId(3);
 pub(super) const C2: NodeId = NodeId(4);
 
 /// Clients send only scripted requests, and every message takes 20 ms.
-pub(super) const SCRIPTED: [(&str, i64); 3] = [("rate", 0), ("delay_min", 20_000), ("delay_max", 20_000)];
+pub(super) const SCRIPTED: [Setting; 3] =
+    [param::rate.per_second(0), param::delay_min.ms(20), param::delay_max.ms(20)];
 
 /// A timeout just long enough for both phases of a request, which together take 80 ms.
-const QUICK_TIMEOUT: (&str, i64) = ("patience", 90_000);
+const QUICK_TIMEOUT: Setting = param::patience.ms(90);
 
 /// Separates n1 and its client from the other nodes.
 pub(super) fn isolate_n1() -> Input {
@@ -64,7 +66,7 @@ pub static SCENES: &[Scene] = &[
             it refuses c1's read. The store stays consistent but gives up availability.",
         // The lab opens with this scene, so clients keep generating requests. At this rate, the first request
         // comes no earlier than 500 ms.
-        settings: &[("rate", 100), SCRIPTED[1], SCRIPTED[2], QUICK_TIMEOUT],
+        settings: &[param::rate.per_second(1), SCRIPTED[1], SCRIPTED[2], QUICK_TIMEOUT],
         script: missed_write,
         until: 480 * MS,
         opens: 250 * MS,
@@ -75,7 +77,13 @@ pub static SCENES: &[Scene] = &[
         title: "AP: a stale answer",
         about: "A network partition cuts off n1, which misses c2's write x = 2. n1 still answers c1's read, \
             but with the stale value 1. The store stays available but gives up consistency.",
-        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], QUICK_TIMEOUT, ("strategy", 2)],
+        settings: &[
+            SCRIPTED[0],
+            SCRIPTED[1],
+            SCRIPTED[2],
+            QUICK_TIMEOUT,
+            param::strategy.is(Strategy::LatestWins),
+        ],
         script: missed_write,
         until: 400 * MS,
         point: Aim::Violate("Linearizability"),
@@ -87,7 +95,7 @@ pub static SCENES: &[Scene] = &[
         about: "A network partition cuts off n1 and its client, c1. n2 can still reach a majority, so c2's \
             write succeeds. n1 can't, so it refuses c1's write. The store stays consistent, but it isn't \
             available to c1.",
-        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], ("strategy", 1)],
+        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], param::strategy.is(Strategy::AskMajority)],
         ..SPLIT
     },
     Scene {
@@ -95,7 +103,7 @@ pub static SCENES: &[Scene] = &[
         title: "CP: wait for all",
         about: "Here, a request needs a reply from every server, so both clients' writes are refused during \
             the network partition. The store stays consistent, but it isn't available on either side.",
-        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], ("strategy", 0)],
+        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], param::strategy.is(Strategy::WaitForAll)],
         ..SPLIT
     },
     Scene {
@@ -104,7 +112,13 @@ pub static SCENES: &[Scene] = &[
         about: "Both sides of a network partition accept a write, so the store stays available. When the \
             partition heals, the write with the later timestamp wins, and c1's write is lost even though it \
             was acknowledged.",
-        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], ("strategy", 2), ("spread", 100_000)],
+        settings: &[
+            SCRIPTED[0],
+            SCRIPTED[1],
+            SCRIPTED[2],
+            param::strategy.is(Strategy::LatestWins),
+            param::spread.ms(100),
+        ],
         script: || split(80 * MS),
         point: Aim::Reach("write lost"),
         opens: 0,
@@ -115,7 +129,13 @@ pub static SCENES: &[Scene] = &[
         title: "AP: keep both values",
         about: "Both sides of a network partition accept a write. When the partition heals, the servers \
             keep both values as siblings and leave it to a client to resolve the conflict.",
-        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], ("strategy", 3), ("spread", 100_000)],
+        settings: &[
+            SCRIPTED[0],
+            SCRIPTED[1],
+            SCRIPTED[2],
+            param::strategy.is(Strategy::KeepBoth),
+            param::spread.ms(100),
+        ],
         script: || split(80 * MS),
         point: Aim::Reach("conflict"),
         opens: 0,
@@ -126,7 +146,13 @@ pub static SCENES: &[Scene] = &[
         title: "AP: merge the values",
         about: "Both sides of a network partition accept a write. When the partition heals, the servers \
             merge the two values into one list. That suits a shopping cart, but not a bank balance.",
-        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], ("strategy", 4), ("spread", 100_000)],
+        settings: &[
+            SCRIPTED[0],
+            SCRIPTED[1],
+            SCRIPTED[2],
+            param::strategy.is(Strategy::Merge),
+            param::spread.ms(100),
+        ],
         script: || split(80 * MS),
         point: Aim::Reach("merged"),
         opens: 0,
@@ -172,7 +198,7 @@ pub static SCENES: &[Scene] = &[
         about: "Consistency has a price even without a partition: n1 needs two round trips to a majority \
             before it can reply. That's the second half of PACELC, the trade-off between latency and \
             consistency.",
-        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], ("strategy", 1)],
+        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], param::strategy.is(Strategy::AskMajority)],
         seed: 1,
         script: || vec![(10 * MS, write(C1, "1"))],
         until: 300 * MS,
@@ -185,7 +211,7 @@ pub static SCENES: &[Scene] = &[
         about: "The network is fine, but n3 has crashed. n1 waits for all three servers, so it has to \
             refuse c1's write. With a majority quorum, the write would have succeeded, and the store would \
             be just as consistent.",
-        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], ("strategy", 0)],
+        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], param::strategy.is(Strategy::WaitForAll)],
         seed: 1,
         script: || vec![(5 * MS, kill(N3)), (10 * MS, write(C1, "1")), (400 * MS, restart(N3))],
         until: 700 * MS,
@@ -202,10 +228,10 @@ pub static SCENES: &[Scene] = &[
             SCRIPTED[0],
             SCRIPTED[1],
             SCRIPTED[2],
-            ("strategy", 1),
-            ("write_back", 0),
-            ("patience", 400_000),
-            ("spread", 1_000_000),
+            param::strategy.is(Strategy::AskMajority),
+            param::write_back.off(),
+            param::patience.ms(400),
+            param::spread.ms(1_000),
         ],
         seed: 1,
         script: older_later,

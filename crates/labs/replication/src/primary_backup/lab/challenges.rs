@@ -1,6 +1,8 @@
 //! Challenges and side-by-side comparisons.
 
 use super::scenes::{C1, C2, N1, N2, N3, QUIET, write};
+use crate::primary_backup::param;
+use crate::primary_backup::parameters::Synchrony;
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{cut, kill};
 use netsplit_sim::MS;
@@ -21,7 +23,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Saved, then lost",
         caption: "Replication is asynchronous here: the primary doesn't wait for its backups. Make it lose a \
             write that it has acknowledged.",
-        settings: &[QUIET, ("copies_first", 0)],
+        settings: &[QUIET, param::copies_first.off()],
         seed: 1,
         script: || vec![(30 * MS, write(C1, "n1", "1"))],
         aim: Aim::Violate("No Acknowledged Write Lost"),
@@ -39,7 +41,7 @@ pub static COMPARISONS: &[Comparison] = &[
             retries.",
         scene: "lost-bug",
         with: None,
-        right: &[("copies_first", 1)],
+        right: &[param::copies_first.on()],
     },
     Comparison {
         id: "one-or-all",
@@ -48,7 +50,7 @@ pub static COMPARISONS: &[Comparison] = &[
             n2 is enough.",
         scene: "all-wait",
         with: None,
-        right: &[("copies", 0)],
+        right: &[param::copies.is(Synchrony::OneBackup)],
     },
     Comparison {
         id: "raft",
@@ -66,7 +68,7 @@ pub static COMPARISONS: &[Comparison] = &[
             reads 1. On the right, n1 hides the write while it's waiting, so c2 reads 1 both times.",
         scene: "dirty-read-bug",
         with: None,
-        right: &[("committed_reads", 1)],
+        right: &[param::committed_reads.on()],
     },
     Comparison {
         id: "timeout",
@@ -75,6 +77,6 @@ pub static COMPARISONS: &[Comparison] = &[
             then lost. On the right, n1 keeps waiting, so c1 sends the write again, to the new primary.",
         scene: "fallback",
         with: None,
-        right: &[("fallback", 0)],
+        right: &[param::fallback.ms(0)],
     },
 ];

@@ -1,5 +1,7 @@
 //! The faults and commands that the search uses to try to break the protocol.
 
+use crate::primary_backup::param;
+use crate::primary_backup::parameters::Synchrony;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{CommandCall, Input, MS, RandomStream};
 
@@ -9,7 +11,7 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     tolerated: |_| Faults::ALL,
     required_settings: &[],
     prologues: &[],
-    clusters: &[&[], &[("copies", 1)], &[("servers", 5)]],
+    clusters: &[&[], &[param::copies.is(Synchrony::AllBackups)], &[param::servers.is(5)]],
     command,
     length: 5_000 * MS,
     gap: 100 * MS,

@@ -12,6 +12,7 @@ mod view;
 pub use glossary::GLOSSARY;
 
 use super::properties::MODEL;
+use crate::primary_backup::param;
 use netsplit_kit::client;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
@@ -58,10 +59,10 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: Some(MODEL),
     measured: Measured {
-        loads: &[(msg!("idle"), &[]), (msg!("under load"), &[("rate", 500)])],
+        loads: &[(msg!("idle"), &[]), (msg!("under load"), &[param::rate.per_second(5)])],
         sizes: &[
-            (msg!("3 servers"), &[("rate", 200)]),
-            (msg!("9 servers"), &[("servers", 9), ("rate", 200)]),
+            (msg!("3 servers"), &[param::rate.per_second(2)]),
+            (msg!("9 servers"), &[param::servers.is(9), param::rate.per_second(2)]),
         ],
     },
 };

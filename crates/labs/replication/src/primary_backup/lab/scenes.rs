@@ -1,8 +1,10 @@
 //! One-click scenarios.
 
+use crate::primary_backup::param;
+use crate::primary_backup::parameters::{Readers, Synchrony};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, delay, heal, kill, restart, run_command, set};
-use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId};
+use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId, Setting};
 
 pub(super) const N1: NodeId = NodeId(0);
 pub(super) const N2: NodeId = NodeId(1);
@@ -12,10 +14,10 @@ pub(super) const C1: NodeId = NodeId(3);
 pub(super) const C2: NodeId = NodeId(4);
 
 /// Every message takes 20 ms.
-const EVEN: [(&str, i64); 2] = [("delay_min", 20_000), ("delay_max", 20_000)];
+const EVEN: [Setting; 2] = [param::delay_min.ms(20), param::delay_max.ms(20)];
 
 /// Clients send only the requests in the script.
-pub(super) const QUIET: (&str, i64) = ("rate", 0);
+pub(super) const QUIET: Setting = param::rate.per_second(0);
 
 /// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
@@ -24,7 +26,14 @@ pub static SCENES: &[Scene] = &[
         title: "A backup falls behind",
         about: "The primary, n1, sends each write to both backups, but only waits for one. The link to n3 is \
             slow, so n3's replication lag grows, and c2 reads a stale value there.",
-        settings: &[QUIET, EVEN[0], EVEN[1], ("reads", 1), ("heartbeat", 350_000), ("patience", 400_000)],
+        settings: &[
+            QUIET,
+            EVEN[0],
+            EVEN[1],
+            param::reads.is(Readers::AnyServer),
+            param::heartbeat.ms(350),
+            param::patience.ms(400),
+        ],
         seed: 1,
         script: slow_backup,
         until: 640 * MS,
@@ -48,7 +57,7 @@ pub static SCENES: &[Scene] = &[
         title: "Failover",
         about: "n1 acknowledges c1's write once a backup has it, and then crashes. n2 misses its heartbeats, \
             collects n3's log and takes over, so the write survives. Later, n1 rejoins as a backup.",
-        settings: &[QUIET, EVEN[0], EVEN[1], ("patience", 140_000)],
+        settings: &[QUIET, EVEN[0], EVEN[1], param::patience.ms(140)],
         seed: 1,
         script: || {
             vec![
@@ -56,8 +65,8 @@ pub static SCENES: &[Scene] = &[
                 (90 * MS, kill(N1)),
                 (340 * MS, read(C2, "n2")),
                 (450 * MS, restart(N1)),
-                (600 * MS, set("patience", 300_000)),
-                (600 * MS, set("rate", 200)),
+                (600 * MS, set(param::patience.ms(300))),
+                (600 * MS, set(param::rate.per_second(2))),
             ]
         },
         until: 650 * MS,
@@ -70,7 +79,7 @@ pub static SCENES: &[Scene] = &[
         about: "Replication is asynchronous, so n1 acknowledges c1's write although no backup has it. Then \
             n1 crashes, and n2 takes over without the write. c2 reads the old value. When n1 returns, it \
             discards the write.",
-        settings: &[QUIET, EVEN[0], EVEN[1], ("copies_first", 0)],
+        settings: &[QUIET, EVEN[0], EVEN[1], param::copies_first.off()],
         seed: 1,
         script: write_then_crash,
         until: 1_500 * MS,
@@ -94,7 +103,13 @@ pub static SCENES: &[Scene] = &[
         title: "A dead backup blocks all writes",
         about: "With synchronous replication, every backup must have the write. n3 is down, so c1 waits \
             until it's back.",
-        settings: &[QUIET, EVEN[0], EVEN[1], ("copies", 1), ("client_timeout", 2_000_000)],
+        settings: &[
+            QUIET,
+            EVEN[0],
+            EVEN[1],
+            param::copies.is(Synchrony::AllBackups),
+            param::client_timeout.ms(2_000),
+        ],
         seed: 1,
         script: || {
             vec![
@@ -131,7 +146,7 @@ pub static SCENES: &[Scene] = &[
         title: "Replication lag",
         about: "Backups answer reads here, too. c1's write is acknowledged before it reaches n3, so c2 reads \
             a stale value from n3.",
-        settings: &[QUIET, EVEN[0], EVEN[1], ("reads", 1)],
+        settings: &[QUIET, EVEN[0], EVEN[1], param::reads.is(Readers::AnyServer)],
         seed: 1,
         script: || {
             vec![
@@ -183,7 +198,7 @@ pub static SCENES: &[Scene] = &[
         title: "Two primaries",
         about: "n3 is cut off and makes itself the primary without waiting for the others' logs: split \
             brain. When the network heals, n3's newer view wins, and c1's acknowledged write is lost.",
-        settings: &[QUIET, EVEN[0], EVEN[1], ("overlap", 0)],
+        settings: &[QUIET, EVEN[0], EVEN[1], param::overlap.off()],
         seed: 1,
         script: cut_off,
         until: 2_000 * MS,
@@ -195,7 +210,7 @@ pub static SCENES: &[Scene] = &[
         title: "A dirty read",
         about: "n1 is cut off from its backups, so c1's write of 5 has to wait. But n1 already lets c2 read \
             the 5. Then n1 crashes, and n2 takes over without that write. When c2 reads again, x is back to 1.",
-        settings: &[QUIET, EVEN[0], EVEN[1], ("committed_reads", 0), ("client_timeout", 2_000_000)],
+        settings: &[QUIET, EVEN[0], EVEN[1], param::committed_reads.off(), param::client_timeout.ms(2_000)],
         seed: 1,
         script: || {
             vec![
@@ -218,7 +233,7 @@ pub static SCENES: &[Scene] = &[
         about: "n1 is cut off from its backups. After 150 ms, it stops waiting for them and acknowledges \
             c1's write anyway, as MySQL does after 10 s. c1 can't tell the difference. Then n1 crashes, and \
             the write is lost.",
-        settings: &[QUIET, EVEN[0], EVEN[1], ("fallback", 150_000)],
+        settings: &[QUIET, EVEN[0], EVEN[1], param::fallback.ms(150)],
         seed: 1,
         script: || {
             vec![
@@ -256,7 +271,7 @@ fn slow_backup() -> Vec<(Micros, Input)> {
         (270 * MS, write(C1, "n1", "4")),
         // The lab opens on this scene, so the clients carry on afterwards.
         (490 * MS, Input::ClearRules),
-        (630 * MS, set("rate", 200)),
+        (630 * MS, set(param::rate.per_second(2))),
     ]
 }
 

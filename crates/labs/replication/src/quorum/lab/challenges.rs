@@ -1,6 +1,7 @@
 //! Challenges and side-by-side comparisons.
 
 use super::scenes::{C1, C2, N1, N2, N3, N4, N5, delete, read, write};
+use crate::quorum::param;
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{cut, kill, restart};
 use netsplit_sim::{Input, MS, Micros};
@@ -11,7 +12,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "A stale read",
         caption: "R and W are both 1, so a read quorum and a write quorum needn't overlap. x is 1 on every \
             replica. Get a client to read an old value of x after a new one has been acknowledged.",
-        settings: &[("r", 1), ("w", 1), ("rate", 0), ("read_repair", 0)],
+        settings: &[param::r.is(1), param::w.is(1), param::rate.per_second(0), param::read_repair.off()],
         seed: 3,
         script: x_is_1,
         aim: Aim::Reach("stale read"),
@@ -28,7 +29,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "One key, two values",
         caption: "Make two writes to x conflict, so that the store keeps both versions as siblings and a \
             client reads them.",
-        settings: &[("rate", 0)],
+        settings: &[param::rate.per_second(0)],
         seed: 3,
         script: x_is_1,
         aim: Aim::Reach("siblings"),
@@ -45,7 +46,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Back from the dead",
         caption: "x is 1 on n1, n2 and n3, and tombstones are purged after 500 ms. Delete x, then make the \
             deleted value return to a replica without writing it again.",
-        settings: &[("keep_tombstones", 0), ("rate", 0)],
+        settings: &[param::keep_tombstones.off(), param::rate.per_second(0)],
         seed: 3,
         script: x_is_1,
         aim: Aim::Violate("No Resurrection"),
@@ -67,7 +68,7 @@ pub static COMPARISONS: &[Comparison] = &[
             x = 2.",
         scene: "stale-read",
         with: None,
-        right: &[("r", 2), ("w", 2)],
+        right: &[param::r.is(2), param::w.is(2)],
     },
     Comparison {
         id: "sloppy-and-strict",
@@ -77,7 +78,7 @@ pub static COMPARISONS: &[Comparison] = &[
             and c2 never reads stale data.",
         scene: "sloppy-stale",
         with: None,
-        right: &[("sloppy", 0)],
+        right: &[param::sloppy.off()],
     },
     Comparison {
         id: "siblings-and-last-write",
@@ -86,7 +87,7 @@ pub static COMPARISONS: &[Comparison] = &[
             a client merges them. On the right, the later timestamp wins, and an item is lost.",
         scene: "siblings",
         with: None,
-        right: &[("siblings", 0)],
+        right: &[param::siblings.off()],
     },
     Comparison {
         id: "grace-periods",
@@ -96,6 +97,6 @@ pub static COMPARISONS: &[Comparison] = &[
             n3.",
         scene: "resurrection",
         with: None,
-        right: &[("grace", 1_000_000)],
+        right: &[param::grace.ms(1_000)],
     },
 ];

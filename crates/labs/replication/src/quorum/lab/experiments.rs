@@ -30,6 +30,7 @@ netsplit_sim::config! {
             "How many replicas must acknowledge the write before it succeeds.";
     }
     conflict |trial| trial.config().describe_conflict();
+    pub mod trial;
 }
 
 /// A timeout that practically never expires.
@@ -55,7 +56,7 @@ impl Trial for Staleness {
             Measure { key: "read", label: msg!("Read latency"), kind: Kind::Times },
             Measure { key: "write", label: msg!("Write latency"), kind: Kind::Times },
         ],
-        axis: "distribution",
+        axis: trial::distribution.key,
         heading: None,
         points: &[1, 2],
         trials: 10_000,

@@ -1,5 +1,6 @@
 //! The faults and commands that the search uses to try to break the store.
 
+use crate::quorum::param;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{CommandCall, Input, MS, RandomStream, Sim};
 
@@ -9,12 +10,16 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     tolerated,
     required_settings: &[
         // With overlapping quorums, a client reads its own writes anyway.
-        ("own_writes", &[("session", 1), ("r", 1), ("w", 1)]),
+        (param::own_writes.key, &[param::session.on(), param::r.is(1), param::w.is(1)]),
         // Read repair would mask the effect of turning anti-entropy off.
-        ("anti_entropy", &[("read_repair", 0)]),
+        (param::anti_entropy.key, &[param::read_repair.off()]),
     ],
     prologues: &[],
-    clusters: &[&[("rate", 0)], &[("rate", 0), ("nodes", 3)], &[("rate", 0), ("read_first", 0)]],
+    clusters: &[
+        &[param::rate.per_second(0)],
+        &[param::rate.per_second(0), param::nodes.is(3)],
+        &[param::rate.per_second(0), param::read_first.off()],
+    ],
     command,
     length: 5_000 * MS,
     gap: 100 * MS,

@@ -13,6 +13,7 @@ mod view;
 pub use glossary::GLOSSARY;
 
 use super::properties::MODEL;
+use crate::quorum::param;
 use netsplit_kit::client;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
@@ -67,7 +68,10 @@ pub static ABOUT: About = About {
     family: None,
     comparisons: challenges::COMPARISONS,
     measured: Measured {
-        loads: &[(msg!("idle"), &[("rate", 0)]), (msg!("moderate load"), &[("rate", 500)])],
-        sizes: &[(msg!("5 nodes"), &[]), (msg!("12 nodes"), &[("nodes", 12)])],
+        loads: &[
+            (msg!("idle"), &[param::rate.per_second(0)]),
+            (msg!("moderate load"), &[param::rate.per_second(5)]),
+        ],
+        sizes: &[(msg!("5 nodes"), &[]), (msg!("12 nodes"), &[param::nodes.is(12)])],
     },
 };

@@ -1,8 +1,9 @@
 //! The scenarios. The replicas of x are n1, n2 and n3, so n4 and n5 are the stand-ins.
 
+use crate::quorum::param;
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, heal, kill, restart, run_command};
-use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId};
+use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId, Setting};
 
 pub(super) const N1: NodeId = NodeId(0);
 pub(super) const N2: NodeId = NodeId(1);
@@ -14,11 +15,11 @@ pub(super) const C1: NodeId = NodeId(5);
 pub(super) const C2: NodeId = NodeId(6);
 
 /// Clients send only scripted requests.
-const QUIET: (&str, i64) = ("rate", 0);
+const QUIET: Setting = param::rate.per_second(0);
 /// A coordinator timeout that is longer than any delay in these scenarios.
-const PATIENT: (&str, i64) = ("patience", 1_000_000);
+const PATIENT: Setting = param::patience.ms(1_000);
 /// Turns anti-entropy off, so that another mechanism has the chance to repair the replica.
-const NO_COMPARING: (&str, i64) = ("anti_entropy", 0);
+const NO_COMPARING: Setting = param::anti_entropy.off();
 
 /// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
@@ -27,7 +28,7 @@ pub static SCENES: &[Scene] = &[
         title: "R = 1, W = 1: a stale read",
         about: "W is 1, so x = 2 is acknowledged as soon as n1 has stored it. n1's message to n3 is slow. c2 \
             reads from n3 and gets x = 1: a stale read. c2's next read finds x = 2.",
-        settings: &[("r", 1), ("w", 1), ("read_repair", 0), PATIENT, QUIET],
+        settings: &[param::r.is(1), param::w.is(1), param::read_repair.off(), PATIENT, QUIET],
         seed: 1,
         script: slow_write,
         until: 1_400 * MS,
@@ -40,7 +41,7 @@ pub static SCENES: &[Scene] = &[
         about: "n1's message to n3 is slow. But a write needs two acknowledgements, and a read needs two \
             replies. R + W > N, so at least one replica is in both quorums: c2 reads x = 2, even through \
             n3.",
-        settings: &[("read_repair", 0), PATIENT, QUIET],
+        settings: &[param::read_repair.off(), PATIENT, QUIET],
         seed: 1,
         script: slow_write,
         until: 1_400 * MS,
@@ -53,7 +54,7 @@ pub static SCENES: &[Scene] = &[
         about: "A network partition separates c1 from n1 and n2, two of the three replicas of x. n4 and n5 \
             stand in for them, so c1 can still write x = 2. On the other side, c2 reads the stale value x = \
             1, although R + W > N. Once the partition has healed, n4 and n5 hand over their hints.",
-        settings: &[("sloppy", 1), QUIET],
+        settings: &[param::sloppy.on(), QUIET],
         seed: 2,
         script: sloppy,
         until: 3_000 * MS,
@@ -90,7 +91,7 @@ pub static SCENES: &[Scene] = &[
         title: "Read repair",
         about: "n3 has missed x = 2, and n1 crashed before it could ask another node to keep a hint. When c2 \
             reads x, the replies show n2 that n3 has an old version, so n2 sends it the new one.",
-        settings: &[NO_COMPARING, ("patience", 300_000), QUIET],
+        settings: &[NO_COMPARING, param::patience.ms(300), QUIET],
         seed: 1,
         script: missed_and_read,
         until: 2_000 * MS,
@@ -103,7 +104,7 @@ pub static SCENES: &[Scene] = &[
         about: "n3 has missed x = 2, and no client reads x. The replicas compare the roots of their Merkle \
             trees. The roots differ, so the replicas follow the differing branches down to the leaf with x \
             and exchange only the data stored there.",
-        settings: &[("patience", 300_000), QUIET],
+        settings: &[param::patience.ms(300), QUIET],
         seed: 1,
         script: missed,
         until: 4_000 * MS,
@@ -117,7 +118,7 @@ pub static SCENES: &[Scene] = &[
             and returns x = 1: its reads aren't monotonic. R + W > N only guarantees that reads see \
             acknowledged writes, and x = 2 isn't acknowledged yet. So overlapping quorums alone don't make a \
             store linearizable.",
-        settings: &[("read_repair", 0), NO_COMPARING, PATIENT, ("client_timeout", 2_000_000), QUIET],
+        settings: &[param::read_repair.off(), NO_COMPARING, PATIENT, param::client_timeout.ms(2_000), QUIET],
         seed: 1,
         script: partial,
         until: 2_000 * MS,
@@ -143,7 +144,7 @@ pub static SCENES: &[Scene] = &[
         about: "c1 puts milk into a shopping cart while c2 puts eggs in. The store keeps only the version \
             with the later timestamp. Both clients are told that their item is stored, but one of the items \
             is gone: a lost write.",
-        settings: &[("siblings", 0), QUIET],
+        settings: &[param::siblings.off(), QUIET],
         seed: 1,
         script: carts,
         until: 1_500 * MS,
@@ -156,7 +157,7 @@ pub static SCENES: &[Scene] = &[
         about: "The last write wins, and n2's clock is a second slow. c2 reads x = 1, then writes x = 2 \
             through n2. By its timestamp, x = 2 is the older version, so the replicas discard it, although \
             c2 is told that it's stored.",
-        settings: &[("siblings", 0), QUIET],
+        settings: &[param::siblings.off(), QUIET],
         seed: 1,
         script: slow_clock,
         until: 1_500 * MS,
@@ -182,7 +183,14 @@ pub static SCENES: &[Scene] = &[
         about: "c1 has just written x = 2, but n3 doesn't have it yet. c1 reads x through n3 and asks for a \
             result that includes its own write, so n3 waits for a replica that has it. This session \
             guarantee is called read your writes.",
-        settings: &[("r", 1), ("w", 1), ("session", 1), ("read_repair", 0), PATIENT, QUIET],
+        settings: &[
+            param::r.is(1),
+            param::w.is(1),
+            param::session.on(),
+            param::read_repair.off(),
+            PATIENT,
+            QUIET,
+        ],
         seed: 1,
         script: own_writes,
         until: 1_400 * MS,
@@ -195,11 +203,11 @@ pub static SCENES: &[Scene] = &[
         about: "c1 has just written x = 2, but n3 doesn't have it yet. c1 reads x through n3, which doesn't \
             wait: with R = 1, its own version is enough. So c1 gets x = 1.",
         settings: &[
-            ("r", 1),
-            ("w", 1),
-            ("session", 1),
-            ("own_writes", 0),
-            ("read_repair", 0),
+            param::r.is(1),
+            param::w.is(1),
+            param::session.on(),
+            param::own_writes.off(),
+            param::read_repair.off(),
             PATIENT,
             QUIET,
         ],
@@ -228,7 +236,7 @@ pub static SCENES: &[Scene] = &[
         about: "n3 misses the delete of x and stays down for longer than the grace period, so the other \
             nodes purge their tombstones. When n3 returns, its x = 1 looks like a write that they have \
             missed. c2 reads it, and read repair copies it back to them.",
-        settings: &[("keep_tombstones", 0), ("grace", 300_000), ("handoff_every", 200_000), QUIET],
+        settings: &[param::keep_tombstones.off(), param::grace.ms(300), param::handoff_every.ms(200), QUIET],
         seed: 1,
         script: missed_delete,
         until: 1_600 * MS,

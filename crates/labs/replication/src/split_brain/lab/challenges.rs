@@ -1,6 +1,7 @@
 //! Challenges and side-by-side comparisons.
 
 use super::scenes::{NO_FENCING, NO_MAJORITY, NO_STONITH, QUIET, R1, R2, R3, STEADY, W1, W2, ask, w1_asks};
+use crate::split_brain::param;
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::cut;
 use netsplit_sim::{Input, MS};
@@ -54,7 +55,7 @@ pub static COMPARISONS: &[Comparison] = &[
             the right, only w2 can reach a majority, so only w2 gets it.",
         scene: "split",
         with: None,
-        right: &[("majority", 1)],
+        right: &[param::majority.on()],
     },
     Comparison {
         id: "pause",
@@ -63,6 +64,6 @@ pub static COMPARISONS: &[Comparison] = &[
             the right, the bank rejects w1's old token.",
         scene: "pause",
         with: None,
-        right: &[("fencing", 1)],
+        right: &[param::fencing.on()],
     },
 ];

@@ -1,5 +1,6 @@
 //! The faults and commands that the search uses to try to break the protocol.
 
+use crate::split_brain::param;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, RandomStream, Sim};
@@ -9,9 +10,12 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["replica", "worker", "storage", "power switch"],
     tolerated: |world| Faults { offset: 0, drift: drift(world), ..Faults::ALL },
     // Either rule is enough on its own, so turning one off only causes a violation if the other is off too.
-    required_settings: &[("fencing", &[("stonith", 0)]), ("stonith", &[("fencing", 0)])],
+    required_settings: &[
+        (param::fencing.key, &[param::stonith.off()]),
+        (param::stonith.key, &[param::fencing.off()]),
+    ],
     prologues: &[],
-    clusters: &[&[], &[("workers", 3)], &[("replicas", 5)]],
+    clusters: &[&[], &[param::workers.is(3)], &[param::replicas.is(5)]],
     command,
     length: 6_000 * MS,
     gap: 150 * MS,
@@ -21,8 +25,8 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
 /// before a replica with a fast clock expires it, as long as ε is at least twice the drift that accumulates
 /// over one lease.
 fn drift(world: &dyn Sim) -> u32 {
-    let of = |key| world.setting(key).unwrap_or_default();
-    (of("epsilon") * 1_000_000 / (2 * of("lease").max(1))).min(i64::from(Faults::ALL.drift)) as u32
+    (param::epsilon.value_in(world) * 1_000_000 / (2 * param::lease.value_in(world).max(1)))
+        .min(u64::from(Faults::ALL.drift)) as u32
 }
 
 /// Makes a random worker ask for the lease.

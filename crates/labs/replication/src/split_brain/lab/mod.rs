@@ -11,6 +11,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::split_brain::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -65,8 +66,11 @@ pub static ABOUT: About = About {
     measured: Measured {
         loads: &[
             (msg!("2 workers"), &[]),
-            (msg!("4 workers, 5 replicas"), &[("workers", 4), ("replicas", 5)]),
+            (msg!("4 workers, 5 replicas"), &[param::workers.is(4), param::replicas.is(5)]),
         ],
-        sizes: &[(msg!("3 replicas"), &[]), (msg!("5 replicas"), &[("replicas", 5), ("workers", 4)])],
+        sizes: &[
+            (msg!("3 replicas"), &[]),
+            (msg!("5 replicas"), &[param::replicas.is(5), param::workers.is(4)]),
+        ],
     },
 };

@@ -1,8 +1,9 @@
 //! One-click scenarios. Workers request the lease only on command, and every message takes 20 ms.
 
+use crate::split_brain::param;
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, delay, drift, heal, run_command};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 pub(super) const R1: NodeId = NodeId(0);
 pub(super) const R2: NodeId = NodeId(1);
@@ -12,13 +13,13 @@ pub(super) const W2: NodeId = NodeId(4);
 const BANK: NodeId = NodeId(5);
 
 /// Workers request the lease only on command.
-pub(super) const QUIET: (&str, i64) = ("asks", 0);
+pub(super) const QUIET: Setting = param::asks.off();
 /// Every message takes 20 ms.
-pub(super) const STEADY: [(&str, i64); 2] = [("delay_min", 20_000), ("delay_max", 20_000)];
-pub(super) const NO_MAJORITY: (&str, i64) = ("majority", 0);
-pub(super) const NO_FENCING: (&str, i64) = ("fencing", 0);
-pub(super) const NO_STONITH: (&str, i64) = ("stonith", 0);
-const CONDITIONAL: (&str, i64) = ("conditional", 1);
+pub(super) const STEADY: [Setting; 2] = [param::delay_min.ms(20), param::delay_max.ms(20)];
+pub(super) const NO_MAJORITY: Setting = param::majority.off();
+pub(super) const NO_FENCING: Setting = param::fencing.off();
+pub(super) const NO_STONITH: Setting = param::stonith.off();
+const CONDITIONAL: Setting = param::conditional.on();
 
 /// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
@@ -113,7 +114,7 @@ pub static SCENES: &[Scene] = &[
         title: "A write delayed by the network",
         about: "w1 sends a write while it has the lease, but the message is delayed by 1.4 s. When it \
             arrives, w2 is the leader. No check by w1 could have prevented that.",
-        settings: &[QUIET, STEADY[0], STEADY[1], NO_FENCING, NO_STONITH, ("patience", 1_000_000)],
+        settings: &[QUIET, STEADY[0], STEADY[1], NO_FENCING, NO_STONITH, param::patience.ms(1_000)],
         seed: 1,
         script: late_message,
         until: 2_400 * MS,

@@ -1,5 +1,5 @@
 use super::scenes::release;
-use crate::deployment::FIRST_SERVER;
+use crate::deployment::{FIRST_SERVER, Strategy, param};
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{kill, set};
 use netsplit_sim::{MS, NodeId};
@@ -10,9 +10,9 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Closed for updates",
         caption: "Here, a release restarts all servers at the same time. Make a request fail because no \
             server is ready. One action is enough.",
-        settings: &[("strategy", 0), ("by_itself", 0)],
+        settings: &[param::strategy.is(Strategy::AllAtOnce), param::by_itself.off()],
         seed: 1,
-        script: || vec![(400 * MS, set("rate", 1_000))],
+        script: || vec![(400 * MS, set(param::rate.per_second(10)))],
         aim: Aim::Reach("nobody there"),
         solution: || vec![(500 * MS, release())],
     },
@@ -21,7 +21,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Bad timing",
         caption: "Two servers are being updated, one after the other. In one action, make a request time \
             out.",
-        settings: &[("servers", 2), ("by_itself", 0)],
+        settings: &[param::servers.is(2), param::by_itself.off()],
         seed: 1,
         script: || vec![(500 * MS, release())],
         aim: Aim::Reach("no answer"),
@@ -37,7 +37,7 @@ pub static COMPARISONS: &[Comparison] = &[
             recreate strategy restarts all three together, so requests fail.",
         scene: "one-by-one",
         with: None,
-        right: &[("strategy", 0)],
+        right: &[param::strategy.is(Strategy::AllAtOnce)],
     },
     Comparison {
         id: "canary-or-not",
@@ -46,7 +46,7 @@ pub static COMPARISONS: &[Comparison] = &[
             problem, and the new version is withdrawn. On the right, every server gets the new version.",
         scene: "canary",
         with: None,
-        right: &[("strategy", 1)],
+        right: &[param::strategy.is(Strategy::Rolling)],
     },
     Comparison {
         id: "control-or-not",
@@ -56,6 +56,6 @@ pub static COMPARISONS: &[Comparison] = &[
             the blame.",
         scene: "control-group",
         with: None,
-        right: &[("control", 0)],
+        right: &[param::control.off()],
     },
 ];

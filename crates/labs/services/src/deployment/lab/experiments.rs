@@ -18,6 +18,7 @@ netsplit_sim::config! {
         time: u64 = 10_000_000, 1_000_000..=600_000_000, Unit::Ms, live, "Bake time",
             "How long the canary is watched.";
     }
+    pub mod trial;
 }
 
 /// Requests per second.
@@ -35,7 +36,7 @@ impl Trial for BadCanary {
             label: msg!("Failed requests"),
             kind: Kind::Numbers(msg!("requests")),
         }],
-        axis: "servers",
+        axis: trial::servers.key,
         heading: None,
         points: &[2, 5, 10],
         trials: 60,

@@ -1,3 +1,4 @@
+use crate::deployment::{Strategy, param};
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, RandomStream};
@@ -8,15 +9,18 @@ use netsplit_sim::{Input, MS, RandomStream};
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["balancer", "server", "database"],
     tolerated: |_| Faults { offset: 0, drift: 0, ..Faults::ALL },
-    required_settings: &[("judge", &[("strategy", 3), ("bad", 10_000)]), ("linger", &[("rate", 5_000)])],
+    required_settings: &[
+        (param::judge.key, &[param::strategy.is(Strategy::Canary), param::bad.percent(100)]),
+        (param::linger.key, &[param::rate.per_second(50)]),
+    ],
     prologues: &[],
     clusters: &[
         &[],
-        &[("strategy", 0)],
-        &[("strategy", 2), ("servers", 2)],
-        &[("strategy", 3), ("bad", 10_000)],
-        &[("strategy", 4), ("bad", 10_000)],
-        &[("strategy", 3), ("noise", 2_000), ("sample", 5)],
+        &[param::strategy.is(Strategy::AllAtOnce)],
+        &[param::strategy.is(Strategy::BlueGreen), param::servers.is(2)],
+        &[param::strategy.is(Strategy::Canary), param::bad.percent(100)],
+        &[param::strategy.is(Strategy::FeatureFlag), param::bad.percent(100)],
+        &[param::strategy.is(Strategy::Canary), param::noise.percent(20), param::sample.is(5)],
     ],
     command,
     length: 5_000 * MS,

@@ -10,6 +10,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::deployment::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -76,7 +77,7 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
     measured: Measured {
-        loads: &[(msg!("moderate load"), &[]), (msg!("heavy load"), &[("rate", 10_000)])],
-        sizes: &[(msg!("4 servers"), &[]), (msg!("12 servers"), &[("servers", 12)])],
+        loads: &[(msg!("moderate load"), &[]), (msg!("heavy load"), &[param::rate.per_second(100)])],
+        sizes: &[(msg!("4 servers"), &[]), (msg!("12 servers"), &[param::servers.is(12)])],
     },
 };

@@ -1,4 +1,4 @@
-use crate::deployment::BALANCER;
+use crate::deployment::{BALANCER, Strategy, param};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS};
@@ -14,7 +14,12 @@ pub static SCENES: &[Scene] = &[
         title: "Rolling update",
         about: "One server at a time restarts with the new version. Once it's ready, the next one follows, \
             so two of the three servers can always take requests.",
-        settings: &[("servers", 3), ("boot", 250_000), ("delay_min", 40_000), ("delay_max", 60_000)],
+        settings: &[
+            param::servers.is(3),
+            param::boot.ms(250),
+            param::delay_min.ms(40),
+            param::delay_max.ms(60),
+        ],
         seed: 1,
         script: Vec::new,
         until: 3_000 * MS,
@@ -26,7 +31,7 @@ pub static SCENES: &[Scene] = &[
         title: "Recreate",
         about: "All four servers stop, and only then start with the new version. Until the first one is \
             ready, every new request fails. That's downtime.",
-        settings: &[("strategy", 0)],
+        settings: &[param::strategy.is(Strategy::AllAtOnce)],
         seed: 1,
         script: Vec::new,
         until: 3_000 * MS,
@@ -38,7 +43,7 @@ pub static SCENES: &[Scene] = &[
         title: "Blue-green",
         about: "The three green servers get the new version while the blue ones serve all requests. Then the \
             balancer switches the traffic to green.",
-        settings: &[("strategy", 2), ("servers", 3)],
+        settings: &[param::strategy.is(Strategy::BlueGreen), param::servers.is(3)],
         seed: 1,
         script: Vec::new,
         until: 3_000 * MS,
@@ -50,7 +55,7 @@ pub static SCENES: &[Scene] = &[
         title: "Canary release",
         about: "The canary, one of four servers, gets the new version. About half of its requests fail, \
             while the other servers' requests succeed, so the balancer rolls back to the old version.",
-        settings: &[("strategy", 3), ("bad", 5_000), ("rate", 3_000)],
+        settings: &[param::strategy.is(Strategy::Canary), param::bad.percent(50), param::rate.per_second(30)],
         seed: 2,
         script: Vec::new,
         until: 4_000 * MS,
@@ -63,7 +68,7 @@ pub static SCENES: &[Scene] = &[
         about: "All servers run the new code, with its new feature switched off. Then the feature is \
             switched on for a quarter of the requests, and many of those fail. Switching it off again \
             needs no restart.",
-        settings: &[("strategy", 4), ("bad", 5_000)],
+        settings: &[param::strategy.is(Strategy::FeatureFlag), param::bad.percent(50)],
         seed: 1,
         script: Vec::new,
         until: 7_000 * MS,
@@ -75,7 +80,7 @@ pub static SCENES: &[Scene] = &[
         title: "Rolling back",
         about: "Half of the new version's requests fail, and there was no canary to reveal the problem \
             early. The rollback replaces one server at a time, as the rollout did.",
-        settings: &[("bad", 5_000)],
+        settings: &[param::bad.percent(50)],
         seed: 1,
         script: || vec![(3_500 * MS, run_command(BALANCER, "back", &[]))],
         until: 7_500 * MS,
@@ -87,7 +92,7 @@ pub static SCENES: &[Scene] = &[
         title: "Old code, new records",
         about: "Servers with the new version write records in a new format. Servers that still run the old \
             version can't read these records, so their requests fail.",
-        settings: &[("careful", 0)],
+        settings: &[param::careful.off()],
         seed: 16,
         script: Vec::new,
         until: 4_000 * MS,
@@ -99,7 +104,7 @@ pub static SCENES: &[Scene] = &[
         title: "No readiness check",
         about: "The balancer doesn't wait for a restarted server to be ready before it replaces the next \
             one. Soon no server is left to take requests.",
-        settings: &[("ready", 0)],
+        settings: &[param::ready.off()],
         seed: 1,
         script: Vec::new,
         until: 2_500 * MS,
@@ -111,7 +116,7 @@ pub static SCENES: &[Scene] = &[
         title: "Restart without draining",
         about: "Servers restart while they are still handling requests. Those requests are lost and \
             eventually time out.",
-        settings: &[("drain", 0), ("rate", 3_000)],
+        settings: &[param::drain.off(), param::rate.per_second(30)],
         seed: 4,
         script: Vec::new,
         until: 2_500 * MS,
@@ -123,7 +128,7 @@ pub static SCENES: &[Scene] = &[
         title: "A canary that isn't watched",
         about: "About half of the canary's requests fail, but the balancer doesn't check the error rate. \
             Every server gets the bad version.",
-        settings: &[("strategy", 3), ("bad", 5_000), ("judge", 0)],
+        settings: &[param::strategy.is(Strategy::Canary), param::bad.percent(50), param::judge.off()],
         seed: 1,
         script: Vec::new,
         until: 6_500 * MS,
@@ -135,7 +140,11 @@ pub static SCENES: &[Scene] = &[
         title: "A canary with a control group",
         about: "About a fifth of the canary's requests fail. But the servers with the old version, its \
             control group, fail about as often. The new version isn't to blame, so it's promoted.",
-        settings: &[("strategy", 3), ("noise", 2_000), ("rate", 6_000)],
+        settings: &[
+            param::strategy.is(Strategy::Canary),
+            param::noise.percent(20),
+            param::rate.per_second(60),
+        ],
         seed: 4,
         script: Vec::new,
         until: 5_500 * MS,
@@ -148,11 +157,11 @@ pub static SCENES: &[Scene] = &[
         about: "Every request to the new version fails, but the shop is so quiet that the bake time passes \
             without an error. That proves nothing, so the balancer keeps watching until it has evidence.",
         settings: &[
-            ("strategy", 3),
-            ("bad", 10_000),
-            ("rate", 100),
-            ("delay_min", 40_000),
-            ("delay_max", 60_000),
+            param::strategy.is(Strategy::Canary),
+            param::bad.percent(100),
+            param::rate.per_second(1),
+            param::delay_min.ms(40),
+            param::delay_max.ms(60),
         ],
         seed: 1,
         script: Vec::new,
@@ -165,7 +174,7 @@ pub static SCENES: &[Scene] = &[
         title: "A request arrives too late",
         about: "The command to restart overtakes a request on its way to Server 1. The server is idle, so \
             it restarts immediately, and the request is lost. A short wait before shutting down would save it.",
-        settings: &[("linger", 0), ("rate", 3_000)],
+        settings: &[param::linger.off(), param::rate.per_second(30)],
         seed: 8,
         script: Vec::new,
         until: 2_000 * MS,

@@ -1,4 +1,5 @@
 use super::scenes::{SHOP1, SHOP2};
+use crate::load_balancing::{Algorithm, param};
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_sim::{Input, MS};
 
@@ -8,7 +9,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "One long queue",
         caption: "The load is only 50%, and round robin gives every server the same number of requests. Make \
             one server's queue grow to ten requests.",
-        settings: &[("load", 5_000)],
+        settings: &[param::load.percent(50)],
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("long queue"),
@@ -19,7 +20,13 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "No server in rotation",
         caption: "The balancer removes servers that fail their health checks, however few are left. Make it \
             remove both servers.",
-        settings: &[("servers", 2), ("patience", 100_000), ("check", 50_000), ("load", 1_000), ("half", 0)],
+        settings: &[
+            param::servers.is(2),
+            param::patience.ms(100),
+            param::check.ms(50),
+            param::load.percent(10),
+            param::half.off(),
+        ],
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("Half Stay In Use"),
@@ -35,7 +42,7 @@ pub static COMPARISONS: &[Comparison] = &[
             On the right, the balancer compares two random servers and picks the less busy one.",
         scene: "slow-server",
         with: None,
-        right: &[("choice", 2)],
+        right: &[param::choice.is(Algorithm::BestOfSome)],
     },
     Comparison {
         id: "two-or-all",
@@ -44,7 +51,7 @@ pub static COMPARISONS: &[Comparison] = &[
             balancer on the right compares all four. Are its queues much shorter?",
         scene: "better-of-two",
         with: None,
-        right: &[("choice", 3)],
+        right: &[param::choice.is(Algorithm::FewestOpen)],
     },
     Comparison {
         id: "black-hole-or-turn",
@@ -53,6 +60,6 @@ pub static COMPARISONS: &[Comparison] = &[
             the requests. On the right, round robin sends it only a quarter.",
         scene: "black-hole",
         with: None,
-        right: &[("choice", 0)],
+        right: &[param::choice.is(Algorithm::RoundRobin)],
     },
 ];

@@ -21,6 +21,7 @@ netsplit_sim::config! {
             "Length of the measurement, in mean service times. Before that, the system warms up for just as \
              long.";
     }
+    pub mod trial;
 }
 
 /// The mean service time, in µs.
@@ -39,7 +40,7 @@ impl Trial for Supermarket {
             label: msg!("Time in the system"),
             kind: Kind::Numbers(msg!("service times")),
         }],
-        axis: "choices",
+        axis: trial::choices.key,
         heading: None,
         points: &[1, 2, 3],
         trials: 10,

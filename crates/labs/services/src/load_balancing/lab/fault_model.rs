@@ -1,3 +1,4 @@
+use crate::load_balancing::{Algorithm, param};
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, RandomStream};
@@ -11,10 +12,16 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     prologues: &[],
     clusters: &[
         &[],
-        &[("servers", 2), ("patience", 200_000)],
-        &[("choice", 3)],
-        &[("reserve", 1), ("patience", 500_000)],
-        &[("choice", 3), ("workers", 2), ("broken", 1), ("eject", 5), ("load", 5_000)],
+        &[param::servers.is(2), param::patience.ms(200)],
+        &[param::choice.is(Algorithm::FewestOpen)],
+        &[param::reserve.is(1), param::patience.ms(500)],
+        &[
+            param::choice.is(Algorithm::FewestOpen),
+            param::workers.is(2),
+            param::broken.on(),
+            param::eject.is(5),
+            param::load.percent(50),
+        ],
     ],
     command,
     length: 2_000 * MS,

@@ -10,6 +10,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::load_balancing::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -58,10 +59,10 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
     measured: Measured {
-        loads: &[(msg!("112 requests/s"), &[]), (msg!("2,800 requests/s"), &[("work", 1_000)])],
+        loads: &[(msg!("112 requests/s"), &[]), (msg!("2,800 requests/s"), &[param::work.ms(1)])],
         sizes: &[
-            (msg!("4 servers"), &[("work", 5_000)]),
-            (msg!("12 servers"), &[("work", 5_000), ("servers", 12)]),
+            (msg!("4 servers"), &[param::work.ms(5)]),
+            (msg!("12 servers"), &[param::work.ms(5), param::servers.is(12)]),
         ],
     },
 };

@@ -1,4 +1,4 @@
-use crate::load_balancing::BALANCER;
+use crate::load_balancing::{Algorithm, BALANCER, param};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, heal, kill, restart, run_command, set};
 use netsplit_sim::{Input, MS, Micros, NodeId};
@@ -10,7 +10,7 @@ pub(super) const SHOP2: NodeId = NodeId(2);
 const C1: NodeId = NodeId(5);
 
 fn shop1_breaks() -> Vec<(Micros, Input)> {
-    vec![(1_000 * MS, set("broken", 1))]
+    vec![(1_000 * MS, set(param::broken.on()))]
 }
 
 /// The scenarios, in display order.
@@ -32,7 +32,7 @@ pub static SCENES: &[Scene] = &[
         title: "One server is slower",
         about: "Round robin sends as many requests to shop1 as to the others, although shop1 takes four \
             times as long for each. Its queue keeps growing.",
-        settings: &[("slow", 4), ("patience", 20_000_000)],
+        settings: &[param::slow.is(4), param::patience.ms(20_000)],
         seed: 1,
         script: || vec![(320 * MS, run_command(C1, "ask", &[]))],
         until: 3_000 * MS,
@@ -44,7 +44,7 @@ pub static SCENES: &[Scene] = &[
         title: "Power of two choices",
         about: "For each request, the balancer compares two random servers and picks the one with fewer open \
             requests. Even at 90% load, the queues stay about equally long.",
-        settings: &[("choice", 2), ("load", 9_000)],
+        settings: &[param::choice.is(Algorithm::BestOfSome), param::load.percent(90)],
         seed: 1,
         script: Vec::new,
         until: 3_000 * MS,
@@ -56,7 +56,7 @@ pub static SCENES: &[Scene] = &[
         title: "A server crashes",
         about: "When shop2 crashes, its open requests go to other servers. Once shop2 has restarted and \
             passed a health check, it gets requests again.",
-        settings: &[("choice", 3)],
+        settings: &[param::choice.is(Algorithm::FewestOpen)],
         seed: 1,
         script: || vec![(1_000 * MS, kill(SHOP2)), (2_000 * MS, restart(SHOP2))],
         until: 3_000 * MS,
@@ -68,9 +68,9 @@ pub static SCENES: &[Scene] = &[
         title: "Autoscaling takes time",
         about: "The load jumps to 130%. The balancer starts two standby servers, one after the other, and \
             each takes 0.6 seconds to start. Until both are running, the queues keep growing.",
-        settings: &[("choice", 3), ("reserve", 2), ("load", 6_000)],
+        settings: &[param::choice.is(Algorithm::FewestOpen), param::reserve.is(2), param::load.percent(60)],
         seed: 1,
-        script: || vec![(500 * MS, set("load", 13_000))],
+        script: || vec![(500 * MS, set(param::load.percent(130)))],
         until: 4_000 * MS,
         point: Aim::Reach("reserve helps"),
         opens: 450 * MS,
@@ -81,7 +81,7 @@ pub static SCENES: &[Scene] = &[
         about: "At 140% load, servers answer their health checks too late. Removing them would only overload \
             the rest. So if fewer than half of the servers are healthy (the panic threshold), the balancer \
             uses all of them.",
-        settings: &[("patience", 100_000), ("check", 50_000), ("load", 14_000)],
+        settings: &[param::patience.ms(100), param::check.ms(50), param::load.percent(140)],
         seed: 1,
         script: Vec::new,
         until: 2_000 * MS,
@@ -93,7 +93,12 @@ pub static SCENES: &[Scene] = &[
         title: "Health checks make it worse",
         about: "At 140% load and without a panic threshold, each server that is removed leaves more requests \
             for the rest, until they fail their health checks too: a cascading failure.",
-        settings: &[("patience", 100_000), ("check", 50_000), ("load", 14_000), ("half", 0)],
+        settings: &[
+            param::patience.ms(100),
+            param::check.ms(50),
+            param::load.percent(140),
+            param::half.off(),
+        ],
         seed: 1,
         script: Vec::new,
         until: 2_000 * MS,
@@ -105,7 +110,7 @@ pub static SCENES: &[Scene] = &[
         title: "Two replies",
         about: "The connection to shop1 breaks, so other servers get its requests. But shop1 still finishes \
             the one it was working on, and the client gets a second reply.",
-        settings: &[("slow", 8), ("check", 20_000), ("first", 0)],
+        settings: &[param::slow.is(8), param::check.ms(20), param::first.off()],
         seed: 1,
         script: || vec![(500 * MS, cut(&[&[SHOP1], &[BALANCER]])), (560 * MS, heal())],
         until: 1_500 * MS,
@@ -117,7 +122,12 @@ pub static SCENES: &[Scene] = &[
         title: "The black hole",
         about: "shop1 starts to answer every request with an immediate error, but it still passes its health \
             checks. Its requests end so quickly that least connections sends it most of the traffic.",
-        settings: &[("choice", 3), ("workers", 8), ("work", 400_000), ("long", 20)],
+        settings: &[
+            param::choice.is(Algorithm::FewestOpen),
+            param::workers.is(8),
+            param::work.ms(400),
+            param::long.is(20),
+        ],
         seed: 7,
         script: shop1_breaks,
         until: 4_000 * MS,
@@ -129,7 +139,13 @@ pub static SCENES: &[Scene] = &[
         title: "Outlier detection",
         about: "shop1 starts to fail fast, and its health checks don't show it. But the balancer also watches \
             the real replies: after five errors in a row, it ejects shop1 for a while.",
-        settings: &[("choice", 3), ("workers", 8), ("work", 400_000), ("long", 20), ("eject", 5)],
+        settings: &[
+            param::choice.is(Algorithm::FewestOpen),
+            param::workers.is(8),
+            param::work.ms(400),
+            param::long.is(20),
+            param::eject.is(5),
+        ],
         seed: 7,
         script: shop1_breaks,
         until: 4_000 * MS,

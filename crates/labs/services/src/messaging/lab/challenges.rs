@@ -1,5 +1,5 @@
 use super::scenes::{EVEN, PACK1, cut_one_way, orders};
-use crate::messaging::QUEUE;
+use crate::messaging::{QUEUE, param};
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::kill;
 use netsplit_sim::MS;
@@ -9,7 +9,7 @@ pub static CHALLENGES: &[Challenge] = &[
         id: "two-lamps",
         title: "One order, two lamps",
         caption: "Ann orders one lamp. Get her order packed twice.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("patience", 600_000)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::patience.ms(600)],
         seed: 1,
         script: || vec![(60 * MS, orders("ann"))],
         aim: Aim::Reach("packed twice"),
@@ -20,7 +20,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "An order vanishes",
         caption: "Here, an order counts as acknowledged as soon as the queue has sent it to a packer. Ann \
             orders a lamp. Make her order vanish.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("before", 1)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::before.on()],
         seed: 1,
         script: || vec![(60 * MS, orders("ann"))],
         aim: Aim::Reach("lost"),
@@ -36,7 +36,7 @@ pub static COMPARISONS: &[Comparison] = &[
             already been acknowledged, so it's lost. On the right, the queue delivers it again.",
         scene: "acknowledged-before",
         with: None,
-        right: &[("before", 0)],
+        right: &[param::before.off()],
     },
     Comparison {
         id: "one-or-four",
@@ -46,6 +46,6 @@ pub static COMPARISONS: &[Comparison] = &[
             (stop-and-wait).",
         scene: "lost-order",
         with: None,
-        right: &[("window", 1)],
+        right: &[param::window.is(1)],
     },
 ];

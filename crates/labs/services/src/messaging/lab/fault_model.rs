@@ -1,3 +1,4 @@
+use crate::messaging::{Deduplication, param};
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_kit::shop::CUSTOMERS;
@@ -7,16 +8,19 @@ use netsplit_sim::{Input, MS, RandomStream};
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["shop", "queue", "packer"],
     tolerated: |_| Faults::ALL,
-    required_settings: &[("owner", &[("by_customer", 1)]), ("atomic", &[("deduplication", 2)])],
+    required_settings: &[
+        (param::owner.key, &[param::by_customer.on()]),
+        (param::atomic.key, &[param::deduplication.is(Deduplication::Shared)]),
+    ],
     prologues: &[],
     clusters: &[
         &[],
-        &[("by_customer", 1)],
-        &[("by_customer", 1), ("packers", 3)],
-        &[("before", 1)],
-        &[("window", 1)],
-        &[("deduplication", 1), ("by_customer", 1)],
-        &[("deduplication", 2)],
+        &[param::by_customer.on()],
+        &[param::by_customer.on(), param::packers.is(3)],
+        &[param::before.on()],
+        &[param::window.is(1)],
+        &[param::deduplication.is(Deduplication::PerPacker), param::by_customer.on()],
+        &[param::deduplication.is(Deduplication::Shared)],
     ],
     command,
     length: 5_000 * MS,

@@ -9,6 +9,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::messaging::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -56,7 +57,13 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
     measured: Measured {
-        loads: &[(msg!("2 orders/s"), &[]), (msg!("many orders"), &[("rate", 2_000), ("work", 50_000)])],
-        sizes: &[(msg!("2 packers"), &[]), (msg!("6 packers"), &[("packers", 6), ("rate", 600)])],
+        loads: &[
+            (msg!("2 orders/s"), &[]),
+            (msg!("many orders"), &[param::rate.per_second(20), param::work.ms(50)]),
+        ],
+        sizes: &[
+            (msg!("2 packers"), &[]),
+            (msg!("6 packers"), &[param::packers.is(6), param::rate.per_second(6)]),
+        ],
     },
 };

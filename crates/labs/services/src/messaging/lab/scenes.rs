@@ -1,7 +1,7 @@
-use crate::messaging::{QUEUE, SHOP};
+use crate::messaging::{Deduplication, QUEUE, SHOP, param};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{heal, kill, lose, restart, run_command, set};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 pub(super) const PACK1: NodeId = NodeId(2);
 const PACK2: NodeId = NodeId(3);
@@ -10,7 +10,8 @@ const DATABASE: NodeId = NodeId(4);
 
 /// Only the script places orders, and every message takes 20 ms, so that a script can predict what is in
 /// flight.
-pub(super) const EVEN: [(&str, i64); 3] = [("rate", 0), ("delay_min", 20_000), ("delay_max", 20_000)];
+pub(super) const EVEN: [Setting; 3] =
+    [param::rate.per_second(0), param::delay_min.ms(20), param::delay_max.ms(20)];
 
 pub(super) fn orders(customer: &str) -> Input {
     run_command(SHOP, "order", &[("customer", customer)])
@@ -76,10 +77,10 @@ pub static SCENES: &[Scene] = &[
         about: "Packer 1 crashes before it can acknowledge Ann's order. When the visibility timeout \
             expires, the queue delivers the order again, to Packer 2. Then Packer 1 restarts, and more \
             orders arrive.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("patience", 600_000)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::patience.ms(600)],
         seed: 1,
         script: || {
-            let afterwards = vec![(1_200 * MS, restart(PACK1)), (1_200 * MS, set("rate", 200))];
+            let afterwards = vec![(1_200 * MS, restart(PACK1)), (1_200 * MS, set(param::rate.per_second(2)))];
             [one_order(), vec![(300 * MS, kill(PACK1))], afterwards].concat()
         },
         until: 1_400 * MS,
@@ -91,7 +92,7 @@ pub static SCENES: &[Scene] = &[
         title: "No acknowledgement, so once more",
         about: "Four orders are in the queue. Packer 1 crashes with the first, which stays in flight until its \
             visibility timeout expires. Then the queue redelivers it to Packer 2.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("work", 520_000), ("patience", 600_000)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::work.ms(520), param::patience.ms(600)],
         seed: 1,
         script: || {
             vec![
@@ -101,7 +102,7 @@ pub static SCENES: &[Scene] = &[
                 (240 * MS, orders("ben")),
                 (300 * MS, kill(PACK1)),
                 (1_000 * MS, restart(PACK1)),
-                (1_000 * MS, set("rate", 200)),
+                (1_000 * MS, set(param::rate.per_second(2))),
             ]
         },
         until: 1_000 * MS,
@@ -115,13 +116,13 @@ pub static SCENES: &[Scene] = &[
             Then the queue redelivers it to Packer 2. Every fifth order can't be packed, and ends up in the \
             dead-letter queue.",
         settings: &[
-            ("rate", 400),
-            ("delay_min", 40_000),
-            ("delay_max", 40_000),
-            ("work", 300_000),
-            ("broken", 5),
-            ("tries", 2),
-            ("patience", 600_000),
+            param::rate.per_second(4),
+            param::delay_min.ms(40),
+            param::delay_max.ms(40),
+            param::work.ms(300),
+            param::broken.is(5),
+            param::tries.is(2),
+            param::patience.ms(600),
         ],
         seed: 1,
         script: || vec![(2_180 * MS, kill(PACK1)), (3_600 * MS, restart(PACK1))],
@@ -134,7 +135,7 @@ pub static SCENES: &[Scene] = &[
         title: "The acknowledgement is lost",
         about: "Packer 1 has packed Ann's order, but its acknowledgement is lost. So the queue delivers \
             the order to Packer 2 as well, and Ann gets two lamps.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("patience", 600_000)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::patience.ms(600)],
         seed: 1,
         script: acknowledgement_lost,
         until: 1_400 * MS,
@@ -146,7 +147,7 @@ pub static SCENES: &[Scene] = &[
         title: "Acknowledged too soon",
         about: "Here, the queue deletes Ann's order as soon as it has sent it to Packer 1 (automatic \
             acknowledgement). Then Packer 1 crashes, and the order is lost: at-most-once delivery.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("before", 1)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::before.on()],
         seed: 1,
         script: crash_at_work,
         until: 1_400 * MS,
@@ -158,7 +159,7 @@ pub static SCENES: &[Scene] = &[
         title: "A poison message",
         about: "No packer can pack Ben's order. After three attempts, the queue moves it to the \
             dead-letter queue, so it no longer takes up the packers' time.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("broken", 2), ("tries", 3), ("work", 150_000)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::broken.is(2), param::tries.is(3), param::work.ms(150)],
         seed: 1,
         script: || vec![(60 * MS, orders("ann")), (65 * MS, orders("ben")), (70 * MS, orders("cleo"))],
         until: 1_200 * MS,
@@ -170,7 +171,12 @@ pub static SCENES: &[Scene] = &[
         title: "Partitioned by customer",
         about: "Each packer serves one customer, as each consumer in a Kafka consumer group reads its own \
             partitions. After Packer 2 crashes, the queue rebalances the customers between the other two.",
-        settings: &[("by_customer", 1), ("packers", 3), ("rate", 400), ("patience", 700_000)],
+        settings: &[
+            param::by_customer.on(),
+            param::packers.is(3),
+            param::rate.per_second(4),
+            param::patience.ms(700),
+        ],
         seed: 1,
         script: || vec![(1_000 * MS, kill(PACK2)), (2_600 * MS, restart(PACK2))],
         until: 3_500 * MS,
@@ -182,7 +188,7 @@ pub static SCENES: &[Scene] = &[
         title: "A growing backlog",
         about: "Four orders arrive per second, but the only packer can't even pack three. A queue can absorb \
             a burst, but not a permanent overload.",
-        settings: &[("packers", 1), ("rate", 400)],
+        settings: &[param::packers.is(1), param::rate.per_second(4)],
         seed: 1,
         script: Vec::new,
         until: 8_000 * MS,
@@ -194,7 +200,7 @@ pub static SCENES: &[Scene] = &[
         title: "Accepted out of order",
         about: "Ann's order is lost on the way. Here, the queue doesn't wait for it: it accepts Ben's \
             order first, although Ann ordered earlier.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("in_order", 0)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::in_order.off()],
         seed: 1,
         script: || vec![(60 * MS, orders("ann")), (61 * MS, orders("ben")), (70 * MS, lose(SHOP, QUEUE, 1))],
         until: 500 * MS,
@@ -206,7 +212,7 @@ pub static SCENES: &[Scene] = &[
         title: "A duplicate is accepted",
         about: "The queue's acknowledgement is lost, so the shop sends Ann's order again. Here, the queue \
             doesn't recognise duplicates: it accepts the order again and delivers it to a second packer.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("once", 0)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::once.off()],
         seed: 1,
         script: || vec![(60 * MS, orders("ann")), (90 * MS, lose(QUEUE, SHOP, 1))],
         until: 500 * MS,
@@ -219,7 +225,7 @@ pub static SCENES: &[Scene] = &[
         about: "Here, the queue acknowledges Ann's order before writing it to disk. Then the queue and \
             Packer 1 crash. The shop believes that the order is safe and doesn't send it again, so it's \
             lost.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("stable", 0), ("packers", 1)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::stable.off(), param::packers.is(1)],
         seed: 1,
         script: || {
             vec![
@@ -238,7 +244,7 @@ pub static SCENES: &[Scene] = &[
         title: "The second overtakes the first",
         about: "Ann has ordered twice, and two packers work on her orders at the same time. Packer 1 \
             crashes with the first order, so her second order is packed first.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("by_customer", 1), ("owner", 0)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::by_customer.on(), param::owner.off()],
         seed: 1,
         script: || {
             vec![
@@ -257,7 +263,13 @@ pub static SCENES: &[Scene] = &[
         title: "Each packer keeps its own list",
         about: "Packer 1 remembers that it has packed Ann's order, but its acknowledgement is lost. The \
             queue redelivers the order to Packer 2, whose list is empty, so Ann still gets two lamps.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("patience", 600_000), ("deduplication", 1)],
+        settings: &[
+            EVEN[0],
+            EVEN[1],
+            EVEN[2],
+            param::patience.ms(600),
+            param::deduplication.is(Deduplication::PerPacker),
+        ],
         seed: 1,
         script: acknowledgement_lost,
         until: 1_400 * MS,
@@ -269,7 +281,13 @@ pub static SCENES: &[Scene] = &[
         title: "An idempotent consumer",
         about: "The packers share a database, which stores each order's ID with its shipment. Packer 1's \
             acknowledgement is lost and Packer 2 gets Ann's order too, but only one lamp is shipped.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("patience", 600_000), ("deduplication", 2)],
+        settings: &[
+            EVEN[0],
+            EVEN[1],
+            EVEN[2],
+            param::patience.ms(600),
+            param::deduplication.is(Deduplication::Shared),
+        ],
         seed: 1,
         script: acknowledgement_lost,
         until: 1_400 * MS,
@@ -281,7 +299,14 @@ pub static SCENES: &[Scene] = &[
         title: "The ID is stored too late",
         about: "The database records Ann's shipment, then crashes before it has stored the order's ID. \
             When the order is redelivered, it looks new, and a second lamp is shipped.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("patience", 600_000), ("deduplication", 2), ("atomic", 0)],
+        settings: &[
+            EVEN[0],
+            EVEN[1],
+            EVEN[2],
+            param::patience.ms(600),
+            param::deduplication.is(Deduplication::Shared),
+            param::atomic.off(),
+        ],
         seed: 1,
         script: || {
             [acknowledgement_lost(), vec![(565 * MS, kill(DATABASE)), (650 * MS, restart(DATABASE))]].concat()

@@ -1,4 +1,5 @@
 use super::scenes::{CHAIN_CROWD, LEDGER, PAYMENT, orders};
+use crate::retries::{Backoff, param};
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::kill;
 use netsplit_sim::{Input, MS};
@@ -9,7 +10,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Trip the breaker",
         caption: "Each of the two groups of users has a circuit breaker that opens after five failed calls \
             in a row. Make one of the breakers open.",
-        settings: &[("breaker", 5)],
+        settings: &[param::breaker.is(5)],
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("breaker opens"),
@@ -21,7 +22,13 @@ pub static CHALLENGES: &[Challenge] = &[
         caption: "An order passes through four services, and each caller makes up to three attempts. No \
             orders arrive until you place one. Make a single order cause at least ten calls to the ledger \
             service.",
-        settings: &[("load", 0), ("layers", 4), ("budget", 0), ("wait", 0), ("patience", 250_000)],
+        settings: &[
+            param::load.percent(0),
+            param::layers.is(4),
+            param::budget.off(),
+            param::wait.is(Backoff::None),
+            param::patience.ms(250),
+        ],
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("ten for one"),
@@ -38,7 +45,7 @@ pub static COMPARISONS: &[Comparison] = &[
             and goodput recovers.",
         scene: "slow-moment-bug",
         with: None,
-        right: &[("budget", 1)],
+        right: &[param::budget.on()],
     },
     Comparison {
         id: "jitter",
@@ -47,6 +54,6 @@ pub static COMPARISONS: &[Comparison] = &[
             colliding. On the right, jitter spreads their retries out.",
         scene: "all-at-once",
         with: None,
-        right: &[("wait", 2)],
+        right: &[param::wait.is(Backoff::FullJitter)],
     },
 ];

@@ -20,6 +20,7 @@ netsplit_sim::config! {
         cap: u64 = 2_000_000, 1_000..=60_000_000, Unit::Ms, live, "Maximum delay",
             "Longest possible backoff.";
     }
+    pub mod trial;
 }
 
 /// The range of message delays, in µs: a mean of 10 ms and a standard deviation of 2 ms, as in the source.
@@ -44,7 +45,7 @@ impl Trial for Jitter {
             },
             Measure { key: "time", label: msg!("Completion time"), kind: Kind::Times },
         ],
-        axis: "wait",
+        axis: trial::wait.key,
         heading: None,
         points: &[0, 1, 2, 3, 4],
         trials: 20,

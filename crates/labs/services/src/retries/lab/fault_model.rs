@@ -1,3 +1,4 @@
+use crate::retries::param;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, RandomStream};
@@ -7,9 +8,9 @@ use netsplit_sim::{Input, MS, RandomStream};
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["service", "crowd"],
     tolerated: |_| Faults { drift: 0, ..Faults::ALL },
-    required_settings: &[("probe", &[("breaker", 5)])],
+    required_settings: &[(param::probe.key, &[param::breaker.is(5)])],
     prologues: &[],
-    clusters: &[&[], &[("breaker", 5)], &[("breaker", 3), ("rest", 200_000)]],
+    clusters: &[&[], &[param::breaker.is(5)], &[param::breaker.is(3), param::rest.ms(200)]],
     command,
     length: 3_000 * MS,
     gap: 150 * MS,

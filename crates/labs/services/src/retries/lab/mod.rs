@@ -11,6 +11,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::retries::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -61,10 +62,10 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
     measured: Measured {
-        loads: &[(msg!("25 requests/s"), &[]), (msg!("500 requests/s"), &[("work", 1_000)])],
+        loads: &[(msg!("25 requests/s"), &[]), (msg!("500 requests/s"), &[param::work.ms(1)])],
         sizes: &[
-            (msg!("1 service"), &[("work", 2_000)]),
-            (msg!("4 services"), &[("work", 2_000), ("layers", 4)]),
+            (msg!("1 service"), &[param::work.ms(2)]),
+            (msg!("4 services"), &[param::work.ms(2), param::layers.is(4)]),
         ],
     },
 };

@@ -1,3 +1,4 @@
+use crate::retries::{Backoff, param};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, run_command};
 use netsplit_sim::{Input, MS, Micros, NodeId};
@@ -30,7 +31,7 @@ pub static SCENES: &[Scene] = &[
         about: "The payment service stalls for 0.4 seconds. Its callers time out and retry, and soon every \
             reply comes too late. The stall ends, but retries keep the load above capacity and the goodput at zero: \
             a metastable failure.",
-        settings: &[("budget", 0), ("delay_min", 25_000), ("delay_max", 35_000)],
+        settings: &[param::budget.off(), param::delay_min.ms(25), param::delay_max.ms(35)],
         seed: 1,
         script: slow_moment,
         until: 13_000 * MS,
@@ -42,7 +43,7 @@ pub static SCENES: &[Scene] = &[
         title: "A retry budget",
         about: "The payment service stalls for 0.4 seconds, and its callers soon use up their retry budgets. \
             The retries stop, the queue drains, and goodput recovers.",
-        settings: &[("delay_min", 25_000), ("delay_max", 35_000)],
+        settings: &[param::delay_min.ms(25), param::delay_max.ms(35)],
         seed: 1,
         script: slow_moment,
         until: 5_000 * MS,
@@ -54,7 +55,7 @@ pub static SCENES: &[Scene] = &[
         title: "A circuit breaker",
         about: "After five failures in a row, a circuit breaker opens and new calls fail immediately. The \
             queue drains, a probe succeeds, and the breaker closes.",
-        settings: &[("breaker", 5), ("delay_min", 25_000), ("delay_max", 35_000)],
+        settings: &[param::breaker.is(5), param::delay_min.ms(25), param::delay_max.ms(35)],
         seed: 1,
         script: slow_moment,
         until: 4_000 * MS,
@@ -67,7 +68,13 @@ pub static SCENES: &[Scene] = &[
         about: "The ledger service is down, and one user orders a lamp. Each of the four callers in the \
             chain makes three attempts, and the attempts multiply: 3 × 3 × 3 × 3 = 81 calls to the ledger \
             service. It's better to retry in only one layer.",
-        settings: &[("load", 0), ("layers", 4), ("budget", 0), ("wait", 0), ("patience", 100_000)],
+        settings: &[
+            param::load.percent(0),
+            param::layers.is(4),
+            param::budget.off(),
+            param::wait.is(Backoff::None),
+            param::patience.ms(100),
+        ],
         seed: 1,
         script: || vec![(20 * MS, kill(LEDGER)), (50 * MS, orders(CHAIN_CROWD))],
         until: 2_000 * MS,
@@ -80,7 +87,7 @@ pub static SCENES: &[Scene] = &[
         about: "Twenty clients try to update the same row, and one succeeds. The others all back off for the \
             same length of time, so they collide again. Even exponential backoff hardly spreads their \
             retries out.",
-        settings: &[("contend", 1), ("wait", 1), ("base", 5_000)],
+        settings: &[param::contend.on(), param::wait.is(Backoff::Exponential), param::base.ms(5)],
         seed: 1,
         script: Vec::new,
         until: 20_000 * MS,
@@ -92,7 +99,7 @@ pub static SCENES: &[Scene] = &[
         title: "Backoff with jitter",
         about: "Each client backs off for a random time, up to a limit that doubles with each failure. This \
             spreads the retries out, and fewer of them collide.",
-        settings: &[("contend", 1), ("wait", 2), ("base", 5_000)],
+        settings: &[param::contend.on(), param::wait.is(Backoff::FullJitter), param::base.ms(5)],
         seed: 1,
         script: Vec::new,
         until: 20_000 * MS,
@@ -104,7 +111,7 @@ pub static SCENES: &[Scene] = &[
         title: "Every call is a probe",
         about: "The payment service is still stalled when the circuit breakers go half-open. Each breaker \
             should let a single probe through, but here, every call gets through.",
-        settings: &[("breaker", 5), ("probe", 0)],
+        settings: &[param::breaker.is(5), param::probe.off()],
         seed: 1,
         script: || vec![(400 * MS, Input::Pause(PAYMENT)), (2_400 * MS, Input::Resume(PAYMENT))],
         until: 3_000 * MS,

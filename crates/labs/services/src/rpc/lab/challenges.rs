@@ -1,5 +1,5 @@
 use super::scenes::{ANN, EVEN, pays};
-use crate::rpc::PAYMENT;
+use crate::rpc::{PAYMENT, Semantics, param};
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{kill, lose, restart};
 use netsplit_sim::MS;
@@ -10,7 +10,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Lose one message",
         caption: "Calls have at-least-once semantics, and Ann pays for a lamp. In one action, make her pay \
             for it twice.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("semantics", 1)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::semantics.is(Semantics::AtLeastOnce)],
         seed: 1,
         script: || vec![(60 * MS, pays(ANN))],
         aim: Aim::Reach("paid twice"),
@@ -21,7 +21,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "At most once, paid twice",
         caption: "Here, every call is executed at most once, but Ann tries again if her call fails. Make her \
             pay twice for the same lamp.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("again", 1)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::again.on()],
         seed: 1,
         script: || vec![(60 * MS, pays(ANN))],
         aim: Aim::Reach("paid twice"),
@@ -38,7 +38,7 @@ pub static COMPARISONS: &[Comparison] = &[
             reply.",
         scene: "pays-twice",
         with: None,
-        right: &[("semantics", 2)],
+        right: &[param::semantics.is(Semantics::AtMostOnce)],
     },
     Comparison {
         id: "memory-or-key",
@@ -48,7 +48,7 @@ pub static COMPARISONS: &[Comparison] = &[
             idempotency key on disk and confirms the payment.",
         scene: "crash-before-answer",
         with: None,
-        right: &[("semantics", 3)],
+        right: &[param::semantics.is(Semantics::ByKey)],
     },
     Comparison {
         id: "deadline-or-orphan",
@@ -57,6 +57,6 @@ pub static COMPARISONS: &[Comparison] = &[
             her deadline, so the server drops it. On the right, the server takes her money anyway.",
         scene: "deadline",
         with: None,
-        right: &[("propagate", 0)],
+        right: &[param::propagate.off()],
     },
 ];

@@ -1,3 +1,4 @@
+use crate::rpc::{Semantics, param};
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, RandomStream};
@@ -7,18 +8,23 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["server", "customer"],
     tolerated: |_| Faults::ALL,
     required_settings: &[
-        ("together", &[("semantics", 3)]),
-        ("propagate", &[("deadline", 150_000), ("queueing", 200_000)]),
+        (param::together.key, &[param::semantics.is(Semantics::ByKey)]),
+        (param::propagate.key, &[param::deadline.ms(150), param::queueing.ms(200)]),
     ],
     prologues: &[],
     clusters: &[
         &[],
-        &[("customers", 1)],
-        &[("semantics", 3)],
-        &[("semantics", 1)],
-        &[("again", 1)],
-        &[("semantics", 3), ("again", 1), ("deadline", 250_000), ("queueing", 120_000)],
-        &[("semantics", 1), ("work", 300_000)],
+        &[param::customers.is(1)],
+        &[param::semantics.is(Semantics::ByKey)],
+        &[param::semantics.is(Semantics::AtLeastOnce)],
+        &[param::again.on()],
+        &[
+            param::semantics.is(Semantics::ByKey),
+            param::again.on(),
+            param::deadline.ms(250),
+            param::queueing.ms(120),
+        ],
+        &[param::semantics.is(Semantics::AtLeastOnce), param::work.ms(300)],
     ],
     command,
     length: 4_000 * MS,

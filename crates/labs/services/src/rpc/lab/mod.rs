@@ -9,6 +9,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::rpc::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -58,11 +59,11 @@ pub static ABOUT: About = About {
     measured: Measured {
         loads: &[
             (msg!("1 payment/s per customer"), &[]),
-            (msg!("20 payments/s per customer"), &[("rate", 2_000)]),
+            (msg!("20 payments/s per customer"), &[param::rate.per_second(20)]),
         ],
         sizes: &[
-            (msg!("2 customers"), &[("rate", 1_000)]),
-            (msg!("3 customers"), &[("rate", 1_000), ("customers", 3)]),
+            (msg!("2 customers"), &[param::rate.per_second(10)]),
+            (msg!("3 customers"), &[param::rate.per_second(10), param::customers.is(3)]),
         ],
     },
 };

@@ -1,17 +1,18 @@
-use crate::rpc::PAYMENT;
+use crate::rpc::{PAYMENT, Semantics, param};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, lose, restart, run_command};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 pub(super) const ANN: NodeId = NodeId(1);
 
 /// Only the script makes payments, and every message takes 20 ms, so that a script can predict what is in
 /// flight.
-pub(super) const EVEN: [(&str, i64); 3] = [("rate", 0), ("delay_min", 20_000), ("delay_max", 20_000)];
+pub(super) const EVEN: [Setting; 3] =
+    [param::rate.per_second(0), param::delay_min.ms(20), param::delay_max.ms(20)];
 
 /// Calls are queued at the server for longer than their deadline allows, and aren't retransmitted in the
 /// meantime.
-const BUSY: [(&str, i64); 3] = [("deadline", 150_000), ("queueing", 200_000), ("patience", 300_000)];
+const BUSY: [Setting; 3] = [param::deadline.ms(150), param::queueing.ms(200), param::patience.ms(300)];
 
 /// Returns a command that makes `customer` pay for a lamp. Customers are bound to the export by 40 ms.
 pub(super) fn pays(customer: NodeId) -> Input {
@@ -70,7 +71,7 @@ pub static SCENES: &[Scene] = &[
         title: "Paid twice for one lamp",
         about: "The reply is lost, so Ann's call is sent again. With at-least-once semantics, the server \
             executes it again: she pays twice.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("semantics", 1)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::semantics.is(Semantics::AtLeastOnce)],
         seed: 1,
         script: answer_lost,
         until: 400 * MS,
@@ -82,7 +83,13 @@ pub static SCENES: &[Scene] = &[
         title: "No reply: has Ann paid?",
         about: "The server takes Ann's money, but its reply is lost. She can't tell that from a lost call, so \
             her stub retries. This server executes every call that it gets, and she pays twice.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("semantics", 1), ("customers", 1)],
+        settings: &[
+            EVEN[0],
+            EVEN[1],
+            EVEN[2],
+            param::semantics.is(Semantics::AtLeastOnce),
+            param::customers.is(1),
+        ],
         seed: 1,
         script: answer_lost,
         until: 400 * MS,
@@ -94,7 +101,7 @@ pub static SCENES: &[Scene] = &[
         title: "A harmless retry",
         about: "Ann calls paid(), and the reply is lost. But paid() only reads, so executing it twice does \
             no harm: it's idempotent.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("semantics", 1)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::semantics.is(Semantics::AtLeastOnce)],
         seed: 1,
         script: || vec![(60 * MS, run_command(ANN, "paid", &[])), (100 * MS, lose(PAYMENT, ANN, 2))],
         until: 400 * MS,
@@ -118,7 +125,7 @@ pub static SCENES: &[Scene] = &[
         title: "The customer tries again",
         about: "The server takes Ann's money, but her call fails, so she makes a new one for the same order. \
             Each call is executed at most once, yet she pays twice.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("again", 1)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::again.on()],
         seed: 1,
         script: crash_between,
         until: 600 * MS,
@@ -130,7 +137,7 @@ pub static SCENES: &[Scene] = &[
         title: "Saved by the key",
         about: "The server crashes before it replies, but it has stored the idempotency key of Ann's order. \
             It recognises the retry and takes no more money.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("semantics", 3)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::semantics.is(Semantics::ByKey)],
         seed: 1,
         script: crash_between,
         until: 600 * MS,
@@ -142,7 +149,7 @@ pub static SCENES: &[Scene] = &[
         title: "The key is stored too late",
         about: "The server takes Ann's money, then crashes before it has stored the idempotency key. After \
             the restart, it takes the money again.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("semantics", 3), ("together", 0)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::semantics.is(Semantics::ByKey), param::together.off()],
         seed: 1,
         script: crash_between,
         until: 600 * MS,
@@ -154,7 +161,7 @@ pub static SCENES: &[Scene] = &[
         title: "A call outlives the crash",
         about: "The restarted server doesn't notice that Ann's call dates from before the crash, so it \
             executes the call a second time.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("epoch", 0)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::epoch.off()],
         seed: 1,
         script: crash_between,
         until: 600 * MS,
@@ -166,7 +173,7 @@ pub static SCENES: &[Scene] = &[
         title: "Two calls, one identifier",
         about: "Ann restarts and reuses a call identifier. The server mistakes her second payment for a \
             repeat of the first, so it just resends the old reply.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("unique", 0)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::unique.off()],
         seed: 1,
         script: || {
             vec![(60 * MS, pays(ANN)), (130 * MS, kill(ANN)), (150 * MS, restart(ANN)), (200 * MS, pays(ANN))]
@@ -180,7 +187,7 @@ pub static SCENES: &[Scene] = &[
         title: "An unreliable network",
         about: "This network loses one message in five. The server takes Ann's money, but the reply is lost, \
             so she can't tell whether she has paid. When she retries, the server recognises the duplicate.",
-        settings: &[EVEN[1], EVEN[2], ("loss", 2_000)],
+        settings: &[EVEN[1], EVEN[2], param::loss.percent(20)],
         seed: 32,
         script: Vec::new,
         until: 400 * MS,
@@ -204,7 +211,7 @@ pub static SCENES: &[Scene] = &[
         title: "Charged after giving up",
         about: "Ann gives up after 150 ms, but the busy server doesn't know her deadline. It executes the \
             orphan call and takes her money after she has been told that the call failed.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], BUSY[0], BUSY[1], BUSY[2], ("propagate", 0)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], BUSY[0], BUSY[1], BUSY[2], param::propagate.off()],
         seed: 1,
         script: || vec![(60 * MS, pays(ANN))],
         until: 400 * MS,

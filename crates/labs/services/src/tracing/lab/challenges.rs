@@ -1,4 +1,5 @@
 use super::scenes::{EVEN, PAYMENT, order};
+use crate::tracing::param;
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::kill;
 use netsplit_sim::{Input, MS, NodeId};
@@ -9,7 +10,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "A failed order",
         caption: "Ann orders a lamp. Make her order fail, then see what the trace tells you about the \
             failure.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], EVEN[3], ("patience", 300_000)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], EVEN[3], param::patience.ms(300)],
         seed: 1,
         script: || vec![(60 * MS, order())],
         aim: Aim::Reach("failed"),
@@ -36,7 +37,7 @@ pub static COMPARISONS: &[Comparison] = &[
             tail sampling waits for the whole trace and keeps it if the order was slow or failed.",
         scene: "head",
         with: None,
-        right: &[("tail", 1)],
+        right: &[param::tail.on()],
     },
     Comparison {
         id: "in-turn-or-at-once",
@@ -46,6 +47,6 @@ pub static COMPARISONS: &[Comparison] = &[
             slowest chain of calls, the critical path.",
         scene: "order",
         with: None,
-        right: &[("at_once", 1)],
+        right: &[param::at_once.on()],
     },
 ];

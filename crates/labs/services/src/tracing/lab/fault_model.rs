@@ -1,3 +1,4 @@
+use crate::tracing::param;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, RandomStream};
@@ -6,9 +7,14 @@ use netsplit_sim::{Input, MS, RandomStream};
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["service", "collector"],
     tolerated: |_| Faults::ALL,
-    required_settings: &[("decision", &[("share", 5_000)])],
+    required_settings: &[(param::decision.key, &[param::share.percent(50)])],
     prologues: &[],
-    clusters: &[&[], &[("share", 5_000)], &[("at_once", 1)], &[("vary", 1), ("off", 100_000)]],
+    clusters: &[
+        &[],
+        &[param::share.percent(50)],
+        &[param::at_once.on()],
+        &[param::vary.on(), param::off.ms(100)],
+    ],
     command: |participants: &Participants, rng: &mut RandomStream| -> Option<Input> {
         Some(run_command(participants.random_with_role("customer", rng)?, "order", &[]))
     },

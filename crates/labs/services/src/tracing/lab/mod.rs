@@ -11,6 +11,7 @@ mod waterfall;
 
 pub use glossary::GLOSSARY;
 
+use crate::tracing::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -67,7 +68,7 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
     measured: Measured {
-        loads: &[(msg!("few orders"), &[]), (msg!("many orders"), &[("rate", 2_000)])],
-        sizes: &[(msg!("8 services"), &[]), (msg!("8 services, more orders"), &[("rate", 500)])],
+        loads: &[(msg!("few orders"), &[]), (msg!("many orders"), &[param::rate.per_second(20)])],
+        sizes: &[(msg!("8 services"), &[]), (msg!("8 services, more orders"), &[param::rate.per_second(5)])],
     },
 };

@@ -1,11 +1,11 @@
-use crate::tracing::{CUSTOMER, WEB};
+use crate::tracing::{CUSTOMER, Times, WEB, param};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, restart, run_command};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 /// Settings with no random orders, no slow orders and a fixed message delay of 10 ms.
-pub(super) const EVEN: [(&str, i64); 4] =
-    [("rate", 0), ("delay_min", 10_000), ("delay_max", 10_000), ("slow", 0)];
+pub(super) const EVEN: [Setting; 4] =
+    [param::rate.per_second(0), param::delay_min.ms(10), param::delay_max.ms(10), param::slow.is(0)];
 
 pub(super) const PAYMENT: NodeId = NodeId(WEB.0 + 5);
 
@@ -49,7 +49,7 @@ pub static SCENES: &[Scene] = &[
         about: "The services' clocks differ by up to 100 ms. This is called clock skew. The web service \
             calls the cart service, but the timestamps say that the cart's span started 20 ms before the web \
             service's.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], EVEN[3], ("off", 100_000)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], EVEN[3], param::off.ms(100)],
         seed: 1,
         script: one,
         until: 1_200 * MS,
@@ -61,7 +61,7 @@ pub static SCENES: &[Scene] = &[
         title: "Adjusting for clock skew",
         about: "The services' clocks disagree, so some spans seem to start before their parents. Like the \
             tracing tool Jaeger, the waterfall shifts them into place, but the new times are only estimates.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], EVEN[3], ("off", 100_000), ("times", 1)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], EVEN[3], param::off.ms(100), param::times.is(Times::Adjusted)],
         seed: 1,
         script: one,
         until: 1_200 * MS,
@@ -73,7 +73,7 @@ pub static SCENES: &[Scene] = &[
         title: "Trace one order in four",
         about: "Tracing every order is expensive, so head sampling picks a random quarter of the orders as \
             they begin. It can't know yet which ones will be slow, so it misses most of those.",
-        settings: &[("share", 2_500)],
+        settings: &[param::share.percent(25)],
         seed: 5,
         script: Vec::new,
         until: 6_000 * MS,
@@ -85,7 +85,7 @@ pub static SCENES: &[Scene] = &[
         title: "Keep the slow traces",
         about: "With tail sampling, every span goes to the collector, which waits until the order has \
             finished. It keeps the trace if the order was slow or failed, and drops it otherwise.",
-        settings: &[("tail", 1)],
+        settings: &[param::tail.on()],
         seed: 1,
         script: Vec::new,
         until: 6_000 * MS,
@@ -97,7 +97,7 @@ pub static SCENES: &[Scene] = &[
         title: "The payment service crashes",
         about: "The payment service crashes during an order, so it never calls the bank or reports its span. \
             The services that are waiting for a reply give up after 300 ms and mark their spans as failed.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], EVEN[3], ("patience", 300_000)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], EVEN[3], param::patience.ms(300)],
         seed: 1,
         script: || vec![(60 * MS, order()), (250 * MS, kill(PAYMENT)), (900 * MS, restart(PAYMENT))],
         until: 1_800 * MS,
@@ -109,7 +109,7 @@ pub static SCENES: &[Scene] = &[
         title: "The trace context is lost",
         about: "Without context propagation, each call gets a new trace ID and no parent. Instead of one \
             trace with eight spans, the collector has eight traces with one span each.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], EVEN[3], ("context", 0)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], EVEN[3], param::context.off()],
         seed: 1,
         script: one,
         until: 1_200 * MS,
@@ -121,7 +121,7 @@ pub static SCENES: &[Scene] = &[
         title: "Each call is sampled separately",
         about: "The sampling decision is made for each call instead of once per order. About half of the \
             spans are missing, and the rest no longer form a tree.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], EVEN[3], ("decision", 0), ("share", 5_000)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], EVEN[3], param::decision.off(), param::share.percent(50)],
         seed: 1,
         script: one,
         until: 1_200 * MS,
@@ -133,7 +133,7 @@ pub static SCENES: &[Scene] = &[
         title: "The parent doesn't wait",
         about: "No service waits for the reply to its last call, so Ann's order is confirmed before the \
             payment has been made. Child spans outlive their parents.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], EVEN[3], ("wait", 0)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], EVEN[3], param::wait.off()],
         seed: 1,
         script: one,
         until: 1_200 * MS,

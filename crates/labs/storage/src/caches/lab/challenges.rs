@@ -1,6 +1,7 @@
 //! Challenges and side-by-side comparisons.
 
 use super::scenes::{BY_HAND, DATABASE, LEASES, MAX_15, MIN_15, W1, W2, read, write};
+use crate::caches::param;
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::kill;
 use netsplit_sim::{Input, MS};
@@ -22,7 +23,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Outlive the lease",
         caption: "W1 holds a long read lease, and all the rules are switched on. But leases rely on clocks. \
             Make W1 serve a stale price.",
-        settings: &[LEASES, BY_HAND, MIN_15, MAX_15, ("term", 1_500_000)],
+        settings: &[LEASES, BY_HAND, MIN_15, MAX_15, param::term.ms(1_500)],
         seed: 1,
         script: || vec![(2 * MS, read(W1)), (40 * MS, read(W1))],
         aim: Aim::Violate("No Stale Read"),
@@ -42,7 +43,7 @@ pub static COMPARISONS: &[Comparison] = &[
             token is invalid.",
         scene: "stale-set-bug",
         with: None,
-        right: &[("tokens", 1)],
+        right: &[param::tokens.on()],
     },
     Comparison {
         id: "herd-or-one",
@@ -52,7 +53,7 @@ pub static COMPARISONS: &[Comparison] = &[
             a cache hit.",
         scene: "herd-bug",
         with: None,
-        right: &[("ration", 1)],
+        right: &[param::ration.on()],
     },
     Comparison {
         id: "callback-or-lease",

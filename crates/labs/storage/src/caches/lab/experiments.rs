@@ -19,6 +19,7 @@ netsplit_sim::config! {
             "After one web server gets a miss, the cache tells the others to wait. With this rule off, all \
              the web servers query the database at the same time.";
     }
+    pub mod trial;
 }
 
 impl Trial for Herd {
@@ -31,7 +32,7 @@ impl Trial for Herd {
             traffic, so this lab doesn't reproduce them.",
         source: "Nishtala et al. 2013, §3.2.1",
         measures: &[Measure { key: "queries", label: msg!("Database queries"), kind: Kind::Numbers("") }],
-        axis: "web_servers",
+        axis: trial::web_servers.key,
         heading: None,
         points: &[2, 4, 8],
         trials: 20,

@@ -1,14 +1,18 @@
 //! The faults that the search injects.
 
 use super::scenes::{CALLBACKS, EXPIRY, LEASES, read, write};
-use crate::caches::Scheme;
+use crate::caches::{Scheme, param};
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
-use netsplit_sim::{Input, MS, RandomStream, Sim};
+use netsplit_sim::{Input, MS, RandomStream, Setting, Sim};
 
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["web server", "database", "cache"],
     tolerated,
-    required_settings: &[("tokens", &[LOOK_ASIDE]), ("ration", &[LOOK_ASIDE]), ("wait_out", &[LEASES])],
+    required_settings: &[
+        (param::tokens.key, &[LOOK_ASIDE]),
+        (param::ration.key, &[LOOK_ASIDE]),
+        (param::wait_out.key, &[LEASES]),
+    ],
     prologues: &[],
     clusters: &[&[], &[LEASES], &[EXPIRY], &[CALLBACKS], &[BUSY, THREE], &[LEASES, BUSY, THREE]],
     command,
@@ -16,18 +20,17 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     gap: 30 * MS,
 };
 
-const LOOK_ASIDE: (&str, i64) = ("scheme", Scheme::LookAside as i64);
-const BUSY: (&str, i64) = ("pause", 100_000);
-const THREE: (&str, i64) = ("web_servers", 3);
+const LOOK_ASIDE: Setting = param::scheme.is(Scheme::LookAside);
+const BUSY: Setting = param::pause.ms(100);
+const THREE: Setting = param::web_servers.is(3);
 
 /// A look-aside writer must live to send its delete, a callback must arrive, and a lease needs good clocks.
 fn tolerated(world: &dyn Sim) -> Faults {
-    let is = |(key, value): (&str, i64)| world.setting(key) == Some(value);
-    if is(LOOK_ASIDE) {
+    if LOOK_ASIDE.holds_in(world) {
         Faults { crash: false, restart: false, ..Faults::ALL }
-    } else if is(CALLBACKS) {
+    } else if CALLBACKS.holds_in(world) {
         Faults { cut: false, network: false, ..Faults::ALL }
-    } else if is(LEASES) {
+    } else if LEASES.holds_in(world) {
         Faults { offset: 0, drift: 10_000, ..Faults::ALL }
     } else {
         Faults::ALL

@@ -11,6 +11,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::caches::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -61,6 +62,6 @@ pub static ABOUT: About = About {
     judged: None,
     measured: Measured {
         loads: &[(msg!("2 web servers"), &[])],
-        sizes: &[(msg!("2 web servers"), &[]), (msg!("8 web servers"), &[("web_servers", 8)])],
+        sizes: &[(msg!("2 web servers"), &[]), (msg!("8 web servers"), &[param::web_servers.is(8)])],
     },
 };

@@ -1,9 +1,9 @@
 //! One-click scenarios.
 
-use crate::caches::Scheme;
+use crate::caches::{Scheme, param};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, delay, run_command};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 pub(super) const W1: NodeId = NodeId(0);
 pub(super) const W2: NodeId = NodeId(1);
@@ -11,14 +11,14 @@ pub(super) const W2: NodeId = NodeId(1);
 pub(super) const DATABASE: NodeId = NodeId(2);
 const CACHE: NodeId = NodeId(3);
 
-pub(super) const EXPIRY: (&str, i64) = ("scheme", Scheme::Expiry as i64);
-pub(super) const CALLBACKS: (&str, i64) = ("scheme", Scheme::Callbacks as i64);
-pub(super) const LEASES: (&str, i64) = ("scheme", Scheme::Leases as i64);
+pub(super) const EXPIRY: Setting = param::scheme.is(Scheme::Expiry);
+pub(super) const CALLBACKS: Setting = param::scheme.is(Scheme::Callbacks);
+pub(super) const LEASES: Setting = param::scheme.is(Scheme::Leases);
 /// Web servers act only when they are told to.
-pub(super) const BY_HAND: (&str, i64) = ("pause", 0);
+pub(super) const BY_HAND: Setting = param::pause.ms(0);
 /// Together, these make every message take 15 ms.
-pub(super) const MIN_15: (&str, i64) = ("delay_min", 15_000);
-pub(super) const MAX_15: (&str, i64) = ("delay_max", 15_000);
+pub(super) const MIN_15: Setting = param::delay_min.ms(15);
+pub(super) const MAX_15: Setting = param::delay_max.ms(15);
 
 pub(super) fn read(web_server: NodeId) -> Input {
     run_command(web_server, "read", &[])
@@ -72,7 +72,7 @@ pub static SCENES: &[Scene] = &[
         title: "Stale until it expires",
         about: "The web servers never delete the cached price. After W2's write, the cache serves the old \
             price until the time to live has run out.",
-        settings: &[EXPIRY, BY_HAND, MIN_15, MAX_15, ("ttl", 150_000)],
+        settings: &[EXPIRY, BY_HAND, MIN_15, MAX_15, param::ttl.ms(150)],
         seed: 1,
         script: || {
             vec![(2 * MS, read(W1)), (95 * MS, write(W2, 12)), (130 * MS, read(W1)), (235 * MS, read(W1))]
@@ -87,7 +87,7 @@ pub static SCENES: &[Scene] = &[
         about: "W1 has read a price of €10, but its request to cache that price is delayed. Meanwhile, W2 \
             writes €12 and deletes the key. Without lease tokens, W1 then puts the old price back in the \
             cache.",
-        settings: &[BY_HAND, MIN_15, MAX_15, ("tokens", 0)],
+        settings: &[BY_HAND, MIN_15, MAX_15, param::tokens.off()],
         seed: 1,
         script: slow_reader,
         until: 270 * MS,
@@ -111,7 +111,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: a thundering herd",
         about: "Three web servers get a cache miss at the same time. The cache lets all of them fetch the \
             price, so the database answers the same query three times.",
-        settings: &[BY_HAND, MIN_15, MAX_15, ("web_servers", 3), ("ration", 0)],
+        settings: &[BY_HAND, MIN_15, MAX_15, param::web_servers.is(3), param::ration.off()],
         seed: 1,
         script: three_readers,
         until: 125 * MS,
@@ -137,7 +137,7 @@ pub static SCENES: &[Scene] = &[
         title: "A callback that never arrives",
         about: "A network partition cuts W1 off. The database's callback can't reach W1, and eventually the \
             write commits anyway. W1 hears nothing, so it keeps serving the old price.",
-        settings: &[CALLBACKS, BY_HAND, MIN_15, MAX_15, ("term", 300_000)],
+        settings: &[CALLBACKS, BY_HAND, MIN_15, MAX_15, param::term.ms(300)],
         seed: 1,
         script: unreachable_holder,
         until: 400 * MS,
@@ -149,7 +149,7 @@ pub static SCENES: &[Scene] = &[
         title: "The write waits out a lease",
         about: "A network partition cuts W1 off while it holds a lease. W2's write waits until that lease \
             has expired. By then, W1 has stopped using its cached copy.",
-        settings: &[LEASES, BY_HAND, MIN_15, MAX_15, ("term", 300_000)],
+        settings: &[LEASES, BY_HAND, MIN_15, MAX_15, param::term.ms(300)],
         seed: 1,
         script: unreachable_holder,
         until: 400 * MS,

@@ -1,4 +1,5 @@
 use super::scenes::{QUIET, looks_up};
+use crate::chord::param;
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::kill;
 use netsplit_sim::{MS, NodeId};
@@ -9,7 +10,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Force a detour",
         caption: "n1 is looking up a key. Make its lookup hit a node that doesn't answer, so that it has to \
             take another route.",
-        settings: &[QUIET, ("nodes", 10)],
+        settings: &[QUIET, param::nodes.is(10)],
         seed: 1,
         script: || vec![(50 * MS, looks_up(NodeId(0), "lamp"))],
         aim: Aim::Reach("went round"),
@@ -20,7 +21,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Isolate a node",
         caption: "A node stays on the ring as long as at least one node in its successor list is alive. Make \
             a node lose every successor in its list.",
-        settings: &[QUIET, ("nodes", 3)],
+        settings: &[QUIET, param::nodes.is(3)],
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("alone"),
@@ -37,7 +38,7 @@ pub static COMPARISONS: &[Comparison] = &[
             On the right, they don't try, and the rings stay separate.",
         scene: "ring-split",
         with: None,
-        right: &[("merge", 0)],
+        right: &[param::merge.off()],
     },
     Comparison {
         id: "original-or-corrected",
@@ -47,6 +48,6 @@ pub static COMPARISONS: &[Comparison] = &[
             correction, n1 contacts n6 first, gets no reply and keeps n5 as its successor.",
         scene: "broken-ring-bug",
         with: None,
-        right: &[("verify", 1)],
+        right: &[param::verify.on()],
     },
 ];

@@ -13,6 +13,7 @@ netsplit_sim::config! {
         nodes: u64 = 64, 2..=4_096, Unit::Count, live, "Nodes",
             "Number of nodes on the ring, all with correct finger tables.";
     }
+    pub mod trial;
 }
 
 impl Trial for Steps {
@@ -27,7 +28,7 @@ impl Trial for Steps {
             label: msg!("Hops per lookup"),
             kind: Kind::Numbers(msg!("hops")),
         }],
-        axis: "nodes",
+        axis: trial::nodes.key,
         heading: None,
         points: &[16, 64, 256, 1_024],
         trials: 200,

@@ -1,3 +1,4 @@
+use crate::chord::param;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, RandomStream};
@@ -7,12 +8,12 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["node"],
     tolerated: |_| Faults::ALL,
     required_settings: &[
-        ("between", &[("outside", 2)]),
-        ("verify", &[("successors", 2)]),
-        ("join_with_list", &[("outside", 2)]),
+        (param::between.key, &[param::outside.is(2)]),
+        (param::verify.key, &[param::successors.is(2)]),
+        (param::join_with_list.key, &[param::outside.is(2)]),
     ],
     prologues: &[],
-    clusters: &[&[], &[("nodes", 5)], &[("outside", 2)]],
+    clusters: &[&[], &[param::nodes.is(5)], &[param::outside.is(2)]],
     command,
     length: 5_000 * MS,
     gap: 250 * MS,

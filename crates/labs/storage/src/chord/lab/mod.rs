@@ -11,6 +11,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::chord::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -64,7 +65,10 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
     measured: Measured {
-        loads: &[(msg!("8 nodes"), &[]), (msg!("60 nodes"), &[("nodes", 60)])],
-        sizes: &[(msg!("8 nodes"), &[("rate", 500)]), (msg!("60 nodes"), &[("nodes", 60), ("rate", 100)])],
+        loads: &[(msg!("8 nodes"), &[]), (msg!("60 nodes"), &[param::nodes.is(60)])],
+        sizes: &[
+            (msg!("8 nodes"), &[param::rate.per_second(5)]),
+            (msg!("60 nodes"), &[param::nodes.is(60), param::rate.per_second(1)]),
+        ],
     },
 };

@@ -1,13 +1,14 @@
+use crate::chord::param;
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, heal, kill, run_command, set};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 const fn n(number: u16) -> NodeId {
     NodeId(number - 1)
 }
 
 /// Turns off random lookups, leaving only the script's.
-pub(super) const QUIET: (&str, i64) = ("rate", 0);
+pub(super) const QUIET: Setting = param::rate.per_second(0);
 
 pub(super) fn looks_up(node: NodeId, key: &str) -> Input {
     run_command(node, "look-up", &[("key", key)])
@@ -26,10 +27,10 @@ pub static SCENES: &[Scene] = &[
         title: "Following the fingers",
         about: "n1 looks up “lamp”, which hashes to key 50. Its last finger before the key is n9, which refers \
             it to n2. The key lies between n2 and its successor, so it belongs to n8.",
-        settings: &[QUIET, ("nodes", 10)],
+        settings: &[QUIET, param::nodes.is(10)],
         seed: 1,
         // This is the lab's opening scene, so turn on random lookups once it ends.
-        script: || vec![(50 * MS, looks_up(n(1), "lamp")), (900 * MS, set("rate", 10))],
+        script: || vec![(50 * MS, looks_up(n(1), "lamp")), (900 * MS, set(param::rate.per_100_seconds(10)))],
         until: 900 * MS,
         point: Aim::Reach("found"),
         opens: 45 * MS,
@@ -40,9 +41,9 @@ pub static SCENES: &[Scene] = &[
         about: "n8 looks up the key “bird”. It asks the node in its tables that most closely precedes the \
             key. That node refers it to a closer one, and so on, until n6 replies that its successor, n5, \
             has the key.",
-        settings: &[QUIET, ("nodes", 12), ("successors", 2)],
+        settings: &[QUIET, param::nodes.is(12), param::successors.is(2)],
         seed: 1,
-        script: || vec![(50 * MS, looks_up(n(8), "bird")), (400 * MS, set("rate", 20))],
+        script: || vec![(50 * MS, looks_up(n(8), "bird")), (400 * MS, set(param::rate.per_100_seconds(20)))],
         until: 400 * MS,
         point: Aim::Reach("found"),
         opens: 45 * MS,
@@ -52,7 +53,7 @@ pub static SCENES: &[Scene] = &[
         title: "A lookup gets round a dead node",
         about: "n1 is looking up a key. n9 names n2 as the next hop, but n2 has crashed. After a timeout, n1 \
             goes back to n9 and asks for a different node.",
-        settings: &[QUIET, ("nodes", 10)],
+        settings: &[QUIET, param::nodes.is(10)],
         seed: 1,
         script: || vec![(45 * MS, kill(n(2))), (50 * MS, looks_up(n(1), "lamp"))],
         until: 900 * MS,
@@ -65,7 +66,7 @@ pub static SCENES: &[Scene] = &[
         about: "n9 joins between n5 and n2. It looks up its successor, n2, and notifies it. The next time n5 \
             stabilizes, it hears about n9 from n2 and makes n9 its successor. Finger tables are updated \
             later.",
-        settings: &[QUIET, ("outside", 1)],
+        settings: &[QUIET, param::outside.is(1)],
         seed: 1,
         script: || vec![(300 * MS, run_command(n(9), "join", &[]))],
         until: 2_000 * MS,
@@ -103,7 +104,7 @@ pub static SCENES: &[Scene] = &[
         about: "A network partition splits the ring in two. Here, nodes never try to reach lost contacts \
             again, so the two rings stay separate after the partition heals. Lookups can then end at the \
             wrong node.",
-        settings: &[QUIET, ("merge", 0)],
+        settings: &[QUIET, param::merge.off()],
         seed: 1,
         script: split,
         until: 16_500 * MS,
@@ -116,7 +117,13 @@ pub static SCENES: &[Scene] = &[
         about: "n6 joins between n1 and n5. Then n6 and n2 crash. n1 hears about n6 and, under Chord's \
             original rules, replaces n5 with n6 without checking it. Now n1's successor list holds only dead \
             nodes: n6 and n2.",
-        settings: &[QUIET, ("nodes", 5), ("outside", 1), ("successors", 2), ("verify", 0)],
+        settings: &[
+            QUIET,
+            param::nodes.is(5),
+            param::outside.is(1),
+            param::successors.is(2),
+            param::verify.off(),
+        ],
         seed: 1,
         script: || {
             vec![(50 * MS, run_command(n(6), "join", &[])), (220 * MS, kill(n(6))), (220 * MS, kill(n(2)))]
@@ -131,7 +138,7 @@ pub static SCENES: &[Scene] = &[
         about: "n5 crashes just before n6 joins. n1 hasn't noticed yet and tells n6 that its successor is \
             n5. Under Chord's original rules, n6 doesn't check this, so it joins with a dead node as its \
             only successor.",
-        settings: &[QUIET, ("nodes", 5), ("outside", 1), ("join_with_list", 0)],
+        settings: &[QUIET, param::nodes.is(5), param::outside.is(1), param::join_with_list.off()],
         seed: 1,
         script: || vec![(50 * MS, kill(n(5))), (60 * MS, run_command(n(6), "join", &[]))],
         until: 1_000 * MS,

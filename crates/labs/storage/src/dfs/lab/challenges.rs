@@ -1,4 +1,6 @@
 use super::scenes::{ANN, BEN, EVEN, V1, append};
+use crate::dfs::param;
+use crate::dfs::parameters::System;
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::kill;
 use netsplit_sim::MS;
@@ -19,7 +21,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "A lost line",
         caption: "The file is on an NFS server, and Ann appends a line. Get her line overwritten without \
             touching the server or the network.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("system", 1)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::system.is(System::OneServer)],
         seed: 1,
         script: || vec![(60 * MS, append(ANN))],
         aim: Aim::Reach("overwritten"),
@@ -36,7 +38,7 @@ pub static COMPARISONS: &[Comparison] = &[
             survive.",
         scene: "one-server",
         with: None,
-        right: &[("system", 0)],
+        right: &[param::system.is(System::ManyServers)],
     },
     Comparison {
         id: "one-rack-or-two",
@@ -45,6 +47,6 @@ pub static COMPARISONS: &[Comparison] = &[
             the right, two are, but they share a rack, so one more outage could take both down.",
         scene: "rack-burns",
         with: None,
-        right: &[("spread", 0)],
+        right: &[param::spread.off()],
     },
 ];

@@ -1,3 +1,4 @@
+use crate::dfs::param;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, RandomStream};
@@ -8,7 +9,12 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     tolerated: |_| Faults { offset: 0, drift: 0, ..Faults::ALL },
     required_settings: &[],
     prologues: &[],
-    clusters: &[&[], &[("racks", 2)], &[("copies", 2)], &[("racks", 2), ("copies", 2), ("size", 20)]],
+    clusters: &[
+        &[],
+        &[param::racks.is(2)],
+        &[param::copies.is(2)],
+        &[param::racks.is(2), param::copies.is(2), param::size.is(20)],
+    ],
     command,
     length: 5_000 * MS,
     gap: 120 * MS,

@@ -10,6 +10,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::dfs::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -67,8 +68,8 @@ pub static ABOUT: About = About {
     measured: Measured {
         loads: &[
             (msg!("1 request/s per client"), &[]),
-            (msg!("10 requests/s per client"), &[("rate", 1_000)]),
+            (msg!("10 requests/s per client"), &[param::rate.per_second(10)]),
         ],
-        sizes: &[(msg!("3 racks"), &[]), (msg!("6 racks"), &[("racks", 6)])],
+        sizes: &[(msg!("3 racks"), &[]), (msg!("6 racks"), &[param::racks.is(6)])],
     },
 };

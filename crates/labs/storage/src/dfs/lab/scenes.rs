@@ -1,7 +1,8 @@
-use crate::dfs::MASTER;
+use crate::dfs::parameters::System;
+use crate::dfs::{MASTER, param};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, kill, lose, restart, run_command, set};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 pub(super) const ANN: NodeId = NodeId(1);
 pub(super) const BEN: NodeId = NodeId(2);
@@ -11,7 +12,8 @@ pub(super) const V1: NodeId = NodeId(5);
 const V2: NodeId = NodeId(6);
 
 /// Settings with no random requests and a fixed message delay of 10 ms.
-pub(super) const EVEN: [(&str, i64); 3] = [("rate", 0), ("delay_min", 10_000), ("delay_max", 10_000)];
+pub(super) const EVEN: [Setting; 3] =
+    [param::rate.per_second(0), param::delay_min.ms(10), param::delay_max.ms(10)];
 
 pub(super) fn append(client: NodeId) -> Input {
     run_command(client, "append", &[])
@@ -67,13 +69,13 @@ pub static SCENES: &[Scene] = &[
         title: "Three chunks, and a rack fails",
         about: "Ann's file has three chunks, each with three replicas on two racks. Then Rack 2 loses power. \
             The master notices the missing heartbeats, and has the surviving replicas copied.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("size", 2)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::size.is(2)],
         seed: 1,
         script: || {
             let lines = (0..5).map(|nth| ((60 + 260 * nth) * MS, append(ANN)));
             let outage = [(1_500 * MS, kill(V1)), (1_500 * MS, kill(V2)), (3_100 * MS, read(BEN))];
             // The lab opens on this scene, so the clients carry on afterwards.
-            lines.chain(outage).chain([(3_300 * MS, set("rate", 100))]).collect()
+            lines.chain(outage).chain([(3_300 * MS, set(param::rate.per_second(1)))]).collect()
         },
         until: 3_300 * MS,
         point: Aim::Reach("copied anew"),
@@ -88,7 +90,7 @@ pub static SCENES: &[Scene] = &[
         seed: 1,
         script: || {
             let outage = vec![(400 * MS, kill(V1)), (400 * MS, kill(V2))];
-            let afterwards = vec![(2_000 * MS, read(BEN)), (2_200 * MS, set("rate", 100))];
+            let afterwards = vec![(2_000 * MS, read(BEN)), (2_200 * MS, set(param::rate.per_second(1)))];
             [one_line(), outage, afterwards].concat()
         },
         until: 2_200 * MS,
@@ -126,7 +128,7 @@ pub static SCENES: &[Scene] = &[
         about: "The master loses contact with the primary, u1, and declares it dead. But u1 might still be \
             serving clients, so the master waits until u1's lease has expired before it makes v1 the \
             primary.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("lease", 1_700_000)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::lease.ms(1_700)],
         seed: 1,
         script: || [one_line(), vec![(400 * MS, cut(&[&[U1], &[MASTER]]))]].concat(),
         until: 2_400 * MS,
@@ -153,7 +155,7 @@ pub static SCENES: &[Scene] = &[
         title: "Two clients append with NFS",
         about: "Ann and Ben both ask where the file ends, and both write there. The second write replaces \
             the first, so Ann's line is lost.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("system", 1)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::system.is(System::OneServer)],
         seed: 1,
         script: || vec![(60 * MS, append(ANN)), (62 * MS, append(BEN))],
         until: 400 * MS,
@@ -165,7 +167,7 @@ pub static SCENES: &[Scene] = &[
         title: "A stale cache",
         about: "Ben caches the file and doesn't check for changes for 3 s. Meanwhile, Ann adds a line, so \
             his second read returns stale data.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("system", 1)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::system.is(System::OneServer)],
         seed: 1,
         script: || {
             vec![
@@ -184,7 +186,7 @@ pub static SCENES: &[Scene] = &[
         title: "Acknowledged too early",
         about: "u1 can't reach the other replicas, but acknowledges Ann's second line anyway. After a new \
             primary has taken over, the line is missing.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("all", 0)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::all.off()],
         seed: 1,
         script: || {
             let others = [MASTER, ANN, BEN, U2, V1, V2, NodeId(7), NodeId(8)];
@@ -205,7 +207,7 @@ pub static SCENES: &[Scene] = &[
         title: "No version numbers",
         about: "v1 returns without Ann's second line. Without version numbers, the master can't tell that \
             v1's replica is stale, and Ben reads it.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("versions", 0), ("copies", 2)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::versions.off(), param::copies.is(2)],
         seed: 3,
         script: || {
             let away = vec![(400 * MS, kill(V1)), (1_800 * MS, append(ANN)), (2_300 * MS, restart(V1))];
@@ -221,7 +223,7 @@ pub static SCENES: &[Scene] = &[
         title: "No re-replication",
         about: "v1 crashes, and its replica isn't replaced. When v1 returns, the replica is stale and gets \
             deleted, leaving the chunk with only two replicas.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("repair", 0)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::repair.off()],
         seed: 1,
         script: || [one_line(), vec![(400 * MS, kill(V1)), (2_000 * MS, restart(V1))]].concat(),
         until: 12_500 * MS,
@@ -233,7 +235,7 @@ pub static SCENES: &[Scene] = &[
         title: "A reader keeps the duplicate",
         about: "A retried append has left a duplicate in two of the replicas. Here, readers don't drop \
             duplicates, so Ann gets her second line twice.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("filter", 0)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::filter.off()],
         seed: 1,
         script: missed_write_and_reads,
         until: 1_250 * MS,

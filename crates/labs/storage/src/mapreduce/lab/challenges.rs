@@ -1,4 +1,5 @@
 use super::scenes::{EVEN, W1, W2};
+use crate::mapreduce::param;
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{kill, set};
 use netsplit_sim::MS;
@@ -8,9 +9,9 @@ pub static CHALLENGES: &[Challenge] = &[
         id: "work-for-nothing",
         title: "Completed, but lost",
         caption: "In one action, get the master to schedule a completed map task again.",
-        settings: &[EVEN[0], EVEN[1], ("ping", 60_000)],
+        settings: &[EVEN[0], EVEN[1], param::ping.ms(60)],
         seed: 1,
-        script: || vec![(50 * MS, set("word", 40_000))],
+        script: || vec![(50 * MS, set(param::word.ms(40)))],
         aim: Aim::Reach("mapped again"),
         solution: || vec![(360 * MS, kill(W1))],
     },
@@ -18,9 +19,9 @@ pub static CHALLENGES: &[Challenge] = &[
         id: "two-helpers",
         title: "A task changes hands",
         caption: "In one action, make the master reassign a task that is still in progress.",
-        settings: &[EVEN[0], EVEN[1], ("ping", 60_000)],
+        settings: &[EVEN[0], EVEN[1], param::ping.ms(60)],
         seed: 1,
-        script: || vec![(50 * MS, set("word", 40_000))],
+        script: || vec![(50 * MS, set(param::word.ms(40)))],
         aim: Aim::Reach("given to another"),
         solution: || vec![(100 * MS, kill(W2))],
     },
@@ -34,7 +35,7 @@ pub static COMPARISONS: &[Comparison] = &[
             it. On the right, a backup task on another worker finishes first.",
         scene: "straggler",
         with: None,
-        right: &[("backup", 1)],
+        right: &[param::backup.on()],
     },
     Comparison {
         id: "pairs-or-sums",
@@ -43,6 +44,6 @@ pub static COMPARISONS: &[Comparison] = &[
             up each split's pairs first, so only (la, 4) is sent.",
         scene: "own-text",
         with: None,
-        right: &[("combine", 1)],
+        right: &[param::combine.on()],
     },
 ];

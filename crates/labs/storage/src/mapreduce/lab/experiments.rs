@@ -21,6 +21,7 @@ netsplit_sim::config! {
         workers: u64 = 10, 2..=30, Unit::Count, live, "Workers",
             "Number of machines that execute map and reduce tasks.";
     }
+    pub mod trial;
 }
 
 /// The number of times the default text is repeated, so that there is enough work for all workers.
@@ -34,7 +35,7 @@ impl Trial for SlowMachine {
             tasks, a second worker executes the slow machine's task as well, and the first result counts.",
         source: "Dean and Ghemawat 2004, §5.4: sorting took 44% longer without backup tasks; §3.6",
         measures: &[Measure { key: "time", label: msg!("Job completion time"), kind: Kind::Times }],
-        axis: "backup",
+        axis: trial::backup.key,
         heading: None,
         points: &[0, 1],
         trials: 20,

@@ -1,3 +1,4 @@
+use crate::mapreduce::param;
 use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::MS;
 
@@ -10,10 +11,10 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     prologues: &[],
     clusters: &[
         &[],
-        &[("workers", 2), ("next", 0)],
-        &[("straggler", 5), ("next", 0)],
-        &[("backup", 0), ("next", 0)],
-        &[("combine", 1), ("parts", 3), ("next", 0)],
+        &[param::workers.is(2), param::next.ms(0)],
+        &[param::straggler.is(5), param::next.ms(0)],
+        &[param::backup.off(), param::next.ms(0)],
+        &[param::combine.on(), param::parts.is(3), param::next.ms(0)],
     ],
     command: |_, _| None,
     length: 3_000 * MS,

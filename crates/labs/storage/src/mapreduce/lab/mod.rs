@@ -12,6 +12,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::mapreduce::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -61,7 +62,10 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
     measured: Measured {
-        loads: &[(msg!("5 splits"), &[]), (msg!("20 splits"), &[("splits", 20)])],
-        sizes: &[(msg!("4 workers"), &[]), (msg!("12 workers"), &[("workers", 12), ("splits", 20)])],
+        loads: &[(msg!("5 splits"), &[]), (msg!("20 splits"), &[param::splits.is(20)])],
+        sizes: &[
+            (msg!("4 workers"), &[]),
+            (msg!("12 workers"), &[param::workers.is(12), param::splits.is(20)]),
+        ],
     },
 };

@@ -1,4 +1,5 @@
 use super::scenes::{QUIET, change_map};
+use crate::placement::{FailureDomain, Scheme, param};
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, NodeId};
@@ -22,7 +23,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Lose track of a key",
         caption: "n6 is about to join, and nodes reply without waiting for keys that are still on their way. \
             In two actions, make a client believe that k1 doesn't exist.",
-        settings: &[QUIET, ("way", 0), ("wait", 0)],
+        settings: &[QUIET, param::way.is(Scheme::Modulo), param::wait.off()],
         seed: 1,
         script: || vec![(50 * MS, change_map("take-in", "n6"))],
         aim: Aim::Violate("Found Where It Is"),
@@ -40,7 +41,7 @@ pub static COMPARISONS: &[Comparison] = &[
             with consistent hashing, only 8 keys move: those that n6 takes over.",
         scene: "modulo",
         with: None,
-        right: &[("way", 1)],
+        right: &[param::way.is(Scheme::Ring)],
     },
     Comparison {
         id: "racks-or-nodes",
@@ -50,6 +51,6 @@ pub static COMPARISONS: &[Comparison] = &[
             and some keys had both in rack A.",
         scene: "rack-fails",
         with: None,
-        right: &[("domain", 1)],
+        right: &[param::domain.is(FailureDomain::Node)],
     },
 ];

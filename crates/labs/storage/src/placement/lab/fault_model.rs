@@ -1,3 +1,4 @@
+use crate::placement::{Scheme, param};
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, RandomStream};
@@ -10,11 +11,11 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     prologues: &[],
     clusters: &[
         &[],
-        &[("way", 0)],
-        &[("way", 2), ("nodes", 3)],
-        &[("way", 3)],
-        &[("replicas", 3)],
-        &[("way", 3), ("replicas", 2)],
+        &[param::way.is(Scheme::Modulo)],
+        &[param::way.is(Scheme::Rendezvous), param::nodes.is(3)],
+        &[param::way.is(Scheme::Crush)],
+        &[param::replicas.is(3)],
+        &[param::way.is(Scheme::Crush), param::replicas.is(2)],
     ],
     command,
     length: 3_000 * MS,

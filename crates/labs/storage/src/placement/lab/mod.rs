@@ -11,6 +11,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::placement::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -50,10 +51,13 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
     measured: Measured {
-        loads: &[(msg!("2 reads/s per client"), &[]), (msg!("20 reads/s per client"), &[("rate", 2_000)])],
+        loads: &[
+            (msg!("2 reads/s per client"), &[]),
+            (msg!("20 reads/s per client"), &[param::rate.per_second(20)]),
+        ],
         sizes: &[
-            (msg!("5 nodes"), &[("rate", 1_000)]),
-            (msg!("12 nodes"), &[("rate", 1_000), ("nodes", 12)]),
+            (msg!("5 nodes"), &[param::rate.per_second(10)]),
+            (msg!("12 nodes"), &[param::rate.per_second(10), param::nodes.is(12)]),
         ],
     },
 };

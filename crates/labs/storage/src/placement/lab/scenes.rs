@@ -1,9 +1,9 @@
-use crate::placement::KEEPER;
+use crate::placement::{FailureDomain, KEEPER, Scheme, param};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, run_command, set};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
-pub(super) const QUIET: (&str, i64) = ("rate", 0);
+pub(super) const QUIET: Setting = param::rate.per_second(0);
 
 pub(super) fn change_map(command: &str, node: &str) -> Input {
     run_command(KEEPER, command, &[("node", node)])
@@ -27,12 +27,16 @@ pub static SCENES: &[Scene] = &[
         about: "Nodes and keys are hashed to positions from 0 to 99, and each key belongs to the next node \
             clockwise. When n5 joins, it takes over part of one neighbour's arc. All other keys stay where \
             they are.",
-        settings: &[QUIET, ("points", 1), ("nodes", 4), ("clients", 1)],
+        settings: &[QUIET, param::points.is(1), param::nodes.is(4), param::clients.is(1)],
         seed: 1,
         // This is the lab's opening scene, so turn on random reads once it ends.
         script: || {
             let read = run_command(NodeId(6), "read", &[("key", "k22")]);
-            vec![(50 * MS, change_map("take-in", "n5")), (240 * MS, read), (800 * MS, set("rate", 200))]
+            vec![
+                (50 * MS, change_map("take-in", "n5")),
+                (240 * MS, read),
+                (800 * MS, set(param::rate.per_second(2))),
+            ]
         },
         until: 800 * MS,
         point: Aim::Reach("keys move"),
@@ -44,7 +48,7 @@ pub static SCENES: &[Scene] = &[
         about: "A key belongs to the node given by its hash modulo the number of nodes. When n6 joins, that \
             number changes from 5 to 6, and 36 of the 40 keys have to move, most of them between nodes that \
             were already there.",
-        settings: &[QUIET, ("way", 0)],
+        settings: &[QUIET, param::way.is(Scheme::Modulo)],
         seed: 1,
         script: joins,
         until: 800 * MS,
@@ -58,7 +62,7 @@ pub static SCENES: &[Scene] = &[
             When n6 joins, it takes over ten short arcs, and only the 8 keys on them have to move.",
         settings: &[QUIET],
         seed: 1,
-        script: || [joins(), vec![(800 * MS, set("rate", 200))]].concat(),
+        script: || [joins(), vec![(800 * MS, set(param::rate.per_second(2)))]].concat(),
         until: 800 * MS,
         point: Aim::Reach("keys move"),
         opens: 45 * MS,
@@ -68,7 +72,7 @@ pub static SCENES: &[Scene] = &[
         title: "One point per node",
         about: "With a single point per node, the arcs of the ring differ widely in length: n5 has 14 keys, \
             n1 only 5. When n6 joins, it takes 13 keys, all of them from n5. Virtual nodes even this out.",
-        settings: &[QUIET, ("points", 1)],
+        settings: &[QUIET, param::points.is(1)],
         seed: 1,
         script: joins,
         until: 800 * MS,
@@ -80,7 +84,7 @@ pub static SCENES: &[Scene] = &[
         title: "Double the weight",
         about: "With rendezvous hashing, each node gets a score for each key, and the highest score wins. \
             n1's weight is doubled, so it wins 6 more keys. No other key moves.",
-        settings: &[QUIET, ("way", 2)],
+        settings: &[QUIET, param::way.is(Scheme::Rendezvous)],
         seed: 1,
         script: || vec![(50 * MS, change_map("double", "n1"))],
         until: 800 * MS,
@@ -93,7 +97,7 @@ pub static SCENES: &[Scene] = &[
         about: "CRUSH chooses a rack first, then a node in that rack; more weight means more keys. When n1 \
             leaves, its 7 keys move, and so do 7 others: its rack now has less weight, so it loses keys to \
             the other rack.",
-        settings: &[QUIET, ("way", 3), ("nodes", 6)],
+        settings: &[QUIET, param::way.is(Scheme::Crush), param::nodes.is(6)],
         seed: 1,
         script: || vec![(50 * MS, change_map("take-out", "n1"))],
         until: 800 * MS,
@@ -105,7 +109,7 @@ pub static SCENES: &[Scene] = &[
         title: "Reading with a stale map",
         about: "c1 still has the old cluster map, so it asks n4 for k1. n4 replies with the new map, and c1 \
             asks n3, where the key belongs now.",
-        settings: &[QUIET, ("way", 0)],
+        settings: &[QUIET, param::way.is(Scheme::Modulo)],
         seed: 1,
         script: || {
             let client = NodeId(7);
@@ -124,7 +128,13 @@ pub static SCENES: &[Scene] = &[
         about: "n1's weight is doubled, so keys move to it. But n1 still has the old map and sends a key \
             back while its acknowledgement is on the way. Now each node believes that the other has the key, \
             and both delete it.",
-        settings: &[QUIET, ("same_map", 0), ("nodes", 3), ("outside", 0), ("clients", 1)],
+        settings: &[
+            QUIET,
+            param::same_map.off(),
+            param::nodes.is(3),
+            param::outside.is(0),
+            param::clients.is(1),
+        ],
         seed: 19,
         script: || vec![(1_000 * MS, change_map("double", "n1"))],
         until: 7_500 * MS,
@@ -136,7 +146,7 @@ pub static SCENES: &[Scene] = &[
         title: "Deleted before it arrived",
         about: "n6 joins. Nodes delete each key as soon as they have sent it, without waiting for an \
             acknowledgement. A lost message now means a lost key.",
-        settings: &[QUIET, ("hand_over", 0), ("loss", 3_000)],
+        settings: &[QUIET, param::hand_over.off(), param::loss.percent(30)],
         seed: 1,
         script: joins,
         until: 7_000 * MS,
@@ -149,7 +159,14 @@ pub static SCENES: &[Scene] = &[
         about: "Every key has two replicas, and CRUSH puts them in different racks. Rack A loses power, so \
             half of the nodes crash, but every key is still available. c1 gets no reply from rack A and \
             reads k1 from rack B.",
-        settings: &[QUIET, ("way", 3), ("nodes", 6), ("outside", 0), ("clients", 1), ("replicas", 2)],
+        settings: &[
+            QUIET,
+            param::way.is(Scheme::Crush),
+            param::nodes.is(6),
+            param::outside.is(0),
+            param::clients.is(1),
+            param::replicas.is(2),
+        ],
         seed: 1,
         script: rack_a_fails,
         until: 600 * MS,
@@ -163,12 +180,12 @@ pub static SCENES: &[Scene] = &[
             8 keys had both replicas there. c1 asks for k1 again and again, and gets no reply.",
         settings: &[
             QUIET,
-            ("way", 3),
-            ("nodes", 6),
-            ("outside", 0),
-            ("clients", 1),
-            ("replicas", 2),
-            ("domain", 1),
+            param::way.is(Scheme::Crush),
+            param::nodes.is(6),
+            param::outside.is(0),
+            param::clients.is(1),
+            param::replicas.is(2),
+            param::domain.is(FailureDomain::Node),
         ],
         seed: 1,
         script: rack_a_fails,

@@ -15,6 +15,7 @@ netsplit_sim::config! {
         groups: u64 = 3, 2..=6, Unit::Count, live, "Replica groups", "Number of groups after the new group has joined.";
         shards: u64 = 10, 2..=16, Unit::Count, live, "Shards", "Number of shards to divide among the groups.";
     }
+    pub mod trial;
 }
 
 impl Trial for Moves {
@@ -30,7 +31,7 @@ impl Trial for Moves {
             label: msg!("Shards moved"),
             kind: Kind::Numbers(msg!("shards")),
         }],
-        axis: "groups",
+        axis: trial::groups.key,
         heading: None,
         points: &[2, 3, 4, 5, 6],
         trials: 3,

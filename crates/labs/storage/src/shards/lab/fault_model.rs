@@ -1,4 +1,4 @@
-use crate::shards::CONTROLLER;
+use crate::shards::{CONTROLLER, param};
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, RandomStream};
@@ -8,7 +8,11 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     tolerated: |_| Faults::ALL,
     required_settings: &[],
     prologues: &[],
-    clusters: &[&[("rate", 0), ("shards", 2)], &[], &[("shards", 2), ("rate", 1_000), ("hot", 4)]],
+    clusters: &[
+        &[param::rate.per_second(0), param::shards.is(2)],
+        &[],
+        &[param::shards.is(2), param::rate.per_second(10), param::hot.is(4)],
+    ],
     command,
     length: 2_000 * MS,
     gap: 40 * MS,

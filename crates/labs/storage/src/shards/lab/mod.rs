@@ -10,6 +10,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::shards::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_kit::model::Model;
 use netsplit_sim::Factory;
@@ -55,5 +56,8 @@ pub static ABOUT: About = About {
     experiments: experiments::EXPERIMENTS,
     fault_model: fault_model::FAULT_MODEL,
     judged: Some(Model::KeyValue),
-    measured: Measured { loads: &[(msg!("3 groups"), &[])], sizes: &[(msg!("6 groups"), &[("groups", 6)])] },
+    measured: Measured {
+        loads: &[(msg!("3 groups"), &[])],
+        sizes: &[(msg!("6 groups"), &[param::groups.is(6)])],
+    },
 };

@@ -1,22 +1,22 @@
 //! In all scenes, a message takes 30 ms unless the script delays it. Key K starts at Group 1.
 
-use crate::shards::{CONTROLLER, group_name};
+use crate::shards::{CONTROLLER, group_name, param};
 use netsplit_kit::lab::{Aim, Comparison, Scene, Settings};
 use netsplit_kit::script::{delay, duplicate, kill, lose, restart, run_command};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 pub(super) const G1: NodeId = NodeId(1);
 pub(super) const G3: NodeId = NodeId(3);
 pub(super) const ANN: NodeId = NodeId(4);
 const BEN: NodeId = NodeId(5);
 
-const MIN: (&str, i64) = ("delay_min", 30_000);
-const MAX: (&str, i64) = ("delay_max", 30_000);
-const NO_REQUESTS: (&str, i64) = ("rate", 0);
+const MIN: Setting = param::delay_min.ms(30);
+const MAX: Setting = param::delay_max.ms(30);
+const NO_REQUESTS: Setting = param::rate.per_second(0);
 
 pub(super) const QUIET: Settings = &[MIN, MAX, NO_REQUESTS];
-pub(super) const NO_FREEZE: Settings = &[MIN, MAX, NO_REQUESTS, ("freeze", 0)];
-pub(super) const NO_TABLE: Settings = &[MIN, MAX, NO_REQUESTS, ("table", 0)];
+pub(super) const NO_FREEZE: Settings = &[MIN, MAX, NO_REQUESTS, param::freeze.off()];
+pub(super) const NO_TABLE: Settings = &[MIN, MAX, NO_REQUESTS, param::table.off()];
 
 /// The lab's scenes, in display order.
 pub static SCENES: &[Scene] = &[
@@ -25,7 +25,7 @@ pub static SCENES: &[Scene] = &[
         title: "A third group joins",
         about: "Group 3 joins and gets one of the five shards. Ann has just written key K, and her cached map \
             still points to the old owner. Will she find her value?",
-        settings: &[MIN, MAX, ("rate", 100), ("shards", 5), ("clients", 1)],
+        settings: &[MIN, MAX, param::rate.per_second(1), param::shards.is(5), param::clients.is(1)],
         seed: 1,
         script: || vec![(2 * MS, write(ANN, "K", "5")), (35 * MS, join(G3)), (130 * MS, read(ANN, "K"))],
         until: 325 * MS,
@@ -37,7 +37,7 @@ pub static SCENES: &[Scene] = &[
         title: "Ten shards, three moves",
         about: "Two groups have five shards each, and a third group joins. The most even split is four, \
             three and three shards, so only three shards have to move.",
-        settings: &[MIN, MAX, NO_REQUESTS, ("shards", 10)],
+        settings: &[MIN, MAX, NO_REQUESTS, param::shards.is(10)],
         seed: 1,
         script: || vec![(5 * MS, join(G3))],
         until: 140 * MS,
@@ -49,7 +49,7 @@ pub static SCENES: &[Scene] = &[
         title: "A hot shard splits",
         about: "All requests are for keys in shard I–M. The shard's owner asks the controller to split it. \
             The controller gives half of the shard to another group, so that the two groups share the load.",
-        settings: &[MIN, MAX, NO_REQUESTS, ("shards", 6), ("hot", 4)],
+        settings: &[MIN, MAX, NO_REQUESTS, param::shards.is(6), param::hot.is(4)],
         seed: 1,
         script: || {
             vec![
@@ -114,7 +114,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: an old copy arrives late",
         about: "The network delivers shard J–M to its new owner, Group 3, twice. Between the two deliveries, \
             Ann writes to key K. Group 3 installs the second copy too, so Ann's next read is stale.",
-        settings: &[MIN, MAX, NO_REQUESTS, ("check_number", 0)],
+        settings: &[MIN, MAX, NO_REQUESTS, param::check_number.off()],
         seed: 1,
         script: late_copy,
         until: 345 * MS,
@@ -131,7 +131,7 @@ pub static COMPARISONS: &[Comparison] = &[
             then lost. On the right, the old owner rejects the write, and Ann resends it to the new owner.",
         scene: "copy-bug",
         with: None,
-        right: &[("freeze", 1)],
+        right: &[param::freeze.on()],
     },
     Comparison {
         id: "table",
@@ -140,7 +140,7 @@ pub static COMPARISONS: &[Comparison] = &[
             and the value becomes 77. On the right, the new owner recognises the duplicate.",
         scene: "table-bug",
         with: None,
-        right: &[("table", 1)],
+        right: &[param::table.on()],
     },
 ];
 

@@ -1,5 +1,5 @@
 use super::scenes::{BY_HAND, MAX, MIN, add, early_crash, slow_barrier_and_crash};
-use crate::streams::SOURCES;
+use crate::streams::{SOURCES, param};
 use netsplit_kit::lab::{Aim, Challenge};
 use netsplit_sim::MS;
 
@@ -9,7 +9,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Prove the watermark wrong",
         caption: "In this run, the watermark lags so far behind that none of the ten events is late. Add an \
             event of your own that arrives after its window has fired.",
-        settings: &[MIN, MAX, ("lag", 4)],
+        settings: &[MIN, MAX, param::lag.is(4)],
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("late event"),
@@ -20,7 +20,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Publish a sum twice",
         caption: "In this run, the sink publishes each sum immediately, without waiting for a checkpoint. \
             Make the sink publish the same sum twice.",
-        settings: &[MIN, MAX, BY_HAND, ("transactional", 0)],
+        settings: &[MIN, MAX, BY_HAND, param::transactional.off()],
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("No Output Twice"),
@@ -31,7 +31,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Count an event twice",
         caption: "In this run, the operator doesn't align barriers. Start a checkpoint at the sink, and get \
             the checkpoint to include an event that arrives after a barrier. Then force the job to recover.",
-        settings: &[MIN, MAX, BY_HAND, ("align", 0)],
+        settings: &[MIN, MAX, BY_HAND, param::align.off()],
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("event counted twice"),

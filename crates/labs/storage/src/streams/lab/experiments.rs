@@ -17,6 +17,7 @@ netsplit_sim::config! {
             "The order in which the sources read the ten events. The event times are the same in every \
              order.";
     }
+    pub mod trial;
 }
 
 impl Trial for Sums {
@@ -32,7 +33,7 @@ impl Trial for Sums {
             Measure { key: "third", label: msg!("Sum from 12:04"), kind: Kind::Numbers("") },
             Measure { key: "fourth", label: msg!("Sum from 12:06"), kind: Kind::Numbers("") },
         ],
-        axis: "order",
+        axis: trial::order.key,
         heading: None,
         points: &[0, 1],
         trials: 20,

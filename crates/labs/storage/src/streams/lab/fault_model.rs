@@ -1,5 +1,7 @@
 use super::scenes::{add, checkpoint};
 use crate::streams::input::END;
+use crate::streams::param;
+use crate::streams::parameters::Order;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{Input, MS, RandomStream};
 
@@ -8,7 +10,11 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     tolerated: |_| Faults::ALL,
     required_settings: &[],
     prologues: &[],
-    clusters: &[&[], &[("order", 1), ("pace", 20_000), ("every", 30_000)], &[("lag", 3), ("every", 400_000)]],
+    clusters: &[
+        &[],
+        &[param::order.is(Order::Reversed), param::pace.ms(20), param::every.ms(30)],
+        &[param::lag.is(3), param::every.ms(400)],
+    ],
     command,
     length: 1_000 * MS,
     gap: 50 * MS,

@@ -2,14 +2,15 @@
 //! at 45, 125, 205… ms.
 
 use crate::streams::input::{Minute, clock};
-use crate::streams::{OPERATOR, SINK, SOURCES};
+use crate::streams::parameters::Order;
+use crate::streams::{OPERATOR, SINK, SOURCES, param};
 use netsplit_kit::lab::{Aim, Comparison, Scene};
 use netsplit_kit::script::{delay, kill, restart, run_command};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
-pub(super) const MIN: (&str, i64) = ("delay_min", 30_000);
-pub(super) const MAX: (&str, i64) = ("delay_max", 30_000);
-pub(super) const BY_HAND: (&str, i64) = ("every", 0);
+pub(super) const MIN: Setting = param::delay_min.ms(30);
+pub(super) const MAX: Setting = param::delay_max.ms(30);
+pub(super) const BY_HAND: Setting = param::every.ms(0);
 
 /// The lab's scenes, in display order.
 pub static SCENES: &[Scene] = &[
@@ -19,7 +20,7 @@ pub static SCENES: &[Scene] = &[
         about: "Ten events arrive out of order, and each event is assigned to a window by its event time. \
             When the watermark reaches the end of a window, the window fires and emits its sum. Is that sum \
             final?",
-        settings: &[MIN, MAX, ("every", 450_000)],
+        settings: &[MIN, MAX, param::every.ms(450)],
         seed: 1,
         script: Vec::new,
         until: 590 * MS,
@@ -43,7 +44,7 @@ pub static SCENES: &[Scene] = &[
         title: "The same events, backwards",
         about: "The newest events arrive first, so the watermark races ahead and most of the other events \
             are late. There are more corrections, but the final sums are the same: 14, 22, 3 and 12.",
-        settings: &[MIN, MAX, ("order", 1)],
+        settings: &[MIN, MAX, param::order.is(Order::Reversed)],
         seed: 1,
         script: Vec::new,
         until: 590 * MS,
@@ -80,7 +81,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: windows by arrival",
         about: "The sources stamp each event with the processing time. The events land in the wrong windows, \
             so the sums reflect when the events arrived, not when they happened.",
-        settings: &[MIN, MAX, ("event_time", 0)],
+        settings: &[MIN, MAX, param::event_time.off()],
         seed: 1,
         script: Vec::new,
         until: 590 * MS,
@@ -92,7 +93,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: the watermark is trusted",
         about: "The operator drops any event that is older than the watermark. The late event with the value \
             9 is never counted, so the first window's sum is 5 instead of 14.",
-        settings: &[MIN, MAX, ("late", 0)],
+        settings: &[MIN, MAX, param::late.off()],
         seed: 1,
         script: Vec::new,
         until: 590 * MS,
@@ -105,7 +106,7 @@ pub static SCENES: &[Scene] = &[
         about: "While the operator waits for the slow barrier, it counts an event that arrived after the \
             other input's barrier. The checkpoint therefore contains that event, but after a crash the \
             source replays the event too.",
-        settings: &[MIN, MAX, BY_HAND, ("align", 0)],
+        settings: &[MIN, MAX, BY_HAND, param::align.off()],
         seed: 1,
         script: slow_barrier_and_crash,
         until: 420 * MS,
@@ -117,7 +118,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: the sink doesn't wait",
         about: "The sink publishes the first sum before any checkpoint covers it. After a crash, the job computes \
             that sum again, and the sink publishes it a second time.",
-        settings: &[MIN, MAX, BY_HAND, ("transactional", 0)],
+        settings: &[MIN, MAX, BY_HAND, param::transactional.off()],
         seed: 1,
         script: early_crash,
         until: 430 * MS,
@@ -135,7 +136,7 @@ pub static COMPARISONS: &[Comparison] = &[
             happened.",
         scene: "processing-time-bug",
         with: None,
-        right: &[("event_time", 1)],
+        right: &[param::event_time.on()],
     },
     Comparison {
         id: "lag",
@@ -145,7 +146,7 @@ pub static COMPARISONS: &[Comparison] = &[
             published much later.",
         scene: "dropped-bug",
         with: None,
-        right: &[("lag", 4)],
+        right: &[param::lag.is(4)],
     },
 ];
 

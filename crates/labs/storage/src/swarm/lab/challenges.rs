@@ -1,5 +1,5 @@
 use super::scenes::EVEN;
-use crate::swarm::SEED;
+use crate::swarm::{PieceOrder, SEED, param};
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{kill, set};
 use netsplit_sim::{MS, NodeId};
@@ -11,7 +11,7 @@ pub static CHALLENGES: &[Challenge] = &[
         caption: "Make one piece of the file disappear from the whole swarm. One action is enough.",
         settings: &EVEN,
         seed: 1,
-        script: || vec![(50 * MS, set("slots", 2))],
+        script: || vec![(50 * MS, set(param::slots.is(2)))],
         aim: Aim::Reach("piece gone"),
         solution: || vec![(300 * MS, kill(SEED))],
     },
@@ -37,7 +37,7 @@ pub static COMPARISONS: &[Comparison] = &[
             piece to every peer.",
         scene: "spreads",
         with: None,
-        right: &[("together", 0)],
+        right: &[param::together.off()],
     },
     Comparison {
         id: "rarest-or-in-order",
@@ -46,6 +46,6 @@ pub static COMPARISONS: &[Comparison] = &[
             them by then. On the right, they've requested the pieces in order, so the last ones are lost.",
         scene: "seed-leaves",
         with: None,
-        right: &[("order", 2)],
+        right: &[param::order.is(PieceOrder::InOrder)],
     },
 ];

@@ -16,6 +16,7 @@ netsplit_sim::config! {
         together: bool = true, live, "Peers upload, too",
             "With this off, only the seed uploads.";
     }
+    pub mod trial;
 }
 
 /// The time to upload one piece, in µs.
@@ -32,7 +33,7 @@ impl Trial for Spread {
             uploads every copy itself; in a swarm, the peers help.",
         source: "Cohen 2003, §1; a single server needs peers × pieces × time per piece",
         measures: &[Measure { key: "time", label: msg!("Distribution time"), kind: Kind::Times }],
-        axis: "peers",
+        axis: trial::peers.key,
         heading: None,
         points: &[2, 5, 20],
         trials: 10,

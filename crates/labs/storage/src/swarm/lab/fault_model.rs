@@ -1,3 +1,4 @@
+use crate::swarm::{PieceOrder, param};
 use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::MS;
 
@@ -7,7 +8,13 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     tolerated: |_| Faults { offset: 0, drift: 0, liars: 1, ..Faults::ALL },
     required_settings: &[],
     prologues: &[],
-    clusters: &[&[], &[("peers", 2)], &[("order", 2)], &[("tit_for_tat", 0)], &[("slots", 1), ("peers", 4)]],
+    clusters: &[
+        &[],
+        &[param::peers.is(2)],
+        &[param::order.is(PieceOrder::InOrder)],
+        &[param::tit_for_tat.off()],
+        &[param::slots.is(1), param::peers.is(4)],
+    ],
     command: |_, _| None,
     length: 3_000 * MS,
     gap: 200 * MS,

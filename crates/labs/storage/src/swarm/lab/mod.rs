@@ -10,6 +10,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::swarm::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -69,7 +70,7 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
     measured: Measured {
-        loads: &[(msg!("5 peers"), &[]), (msg!("12 peers"), &[("peers", 12)])],
-        sizes: &[(msg!("5 peers"), &[]), (msg!("20 peers"), &[("peers", 20)])],
+        loads: &[(msg!("5 peers"), &[]), (msg!("12 peers"), &[param::peers.is(12)])],
+        sizes: &[(msg!("5 peers"), &[]), (msg!("20 peers"), &[param::peers.is(20)])],
     },
 };

@@ -1,11 +1,11 @@
-use crate::swarm::{CORRUPT_DATA, SEED};
+use crate::swarm::{CORRUPT_DATA, SEED, param};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{byzantine, cut, heal, kill, run_command};
-use netsplit_sim::{Input, MS, NodeId};
+use netsplit_sim::{Input, MS, NodeId, Setting};
 
 pub(super) const P1: NodeId = NodeId(1);
 
-pub(super) const EVEN: [(&str, i64); 2] = [("delay_min", 10_000), ("delay_max", 10_000)];
+pub(super) const EVEN: [Setting; 2] = [param::delay_min.ms(10), param::delay_max.ms(10)];
 
 fn corrupt(peer: NodeId) -> Input {
     byzantine(peer, &CORRUPT_DATA, &[CORRUPT_DATA])
@@ -19,12 +19,12 @@ pub static SCENES: &[Scene] = &[
         about: "The file is cut into six pieces. The seed sends each peer different ones, and the peers get the \
             rest from each other.",
         settings: &[
-            ("delay_min", 140_000),
-            ("delay_max", 140_000),
-            ("peers", 3),
-            ("slots", 3),
-            ("pieces", 6),
-            ("upload", 150_000),
+            param::delay_min.ms(140),
+            param::delay_max.ms(140),
+            param::peers.is(3),
+            param::slots.is(3),
+            param::pieces.is(6),
+            param::upload.ms(150),
         ],
         seed: 1,
         script: Vec::new,
@@ -38,11 +38,11 @@ pub static SCENES: &[Scene] = &[
         about: "The seed has all eight pieces of the file, and sends different ones to different peers. As soon \
             as a peer has a piece, it can pass that piece on.",
         settings: &[
-            ("delay_min", 100_000),
-            ("delay_max", 140_000),
-            ("peers", 4),
-            ("pieces", 8),
-            ("upload", 40_000),
+            param::delay_min.ms(100),
+            param::delay_max.ms(140),
+            param::peers.is(4),
+            param::pieces.is(8),
+            param::upload.ms(40),
         ],
         seed: 1,
         script: Vec::new,
@@ -90,7 +90,7 @@ pub static SCENES: &[Scene] = &[
         id: "one-server",
         title: "Only the seed uploads",
         about: "This is the client-server model: the seed sends every piece to each of the five peers.",
-        settings: &[EVEN[0], EVEN[1], ("together", 0)],
+        settings: &[EVEN[0], EVEN[1], param::together.off()],
         seed: 1,
         script: Vec::new,
         until: 9_000 * MS,
@@ -103,7 +103,7 @@ pub static SCENES: &[Scene] = &[
         about: "Each card says which peers are unchoked, and a line is an upload. Each peer unchokes its best \
             recent uploader (tit-for-tat) and a random peer (optimistic unchoke). The Uploads panel shows \
             which is which.",
-        settings: &[EVEN[0], EVEN[1], ("pieces", 18)],
+        settings: &[EVEN[0], EVEN[1], param::pieces.is(18)],
         seed: 1,
         script: Vec::new,
         until: 4_000 * MS,
@@ -116,7 +116,7 @@ pub static SCENES: &[Scene] = &[
         about: "p5 never uploads, so no peer unchokes it in return. But it still gets pieces from peers \
             that have the whole file and through optimistic unchokes. Real swarms share this \
             weakness. In a swarm this small, p5 even finishes first.",
-        settings: &[EVEN[0], EVEN[1], ("riders", 1)],
+        settings: &[EVEN[0], EVEN[1], param::riders.is(1)],
         seed: 3,
         script: Vec::new,
         until: 8_000 * MS,
@@ -152,7 +152,7 @@ pub static SCENES: &[Scene] = &[
         title: "Hashes aren't checked",
         about: "p1 is Byzantine. Without the hash check, the others keep its corrupt pieces and pass them \
             on.",
-        settings: &[EVEN[0], EVEN[1], ("check", 0)],
+        settings: &[EVEN[0], EVEN[1], param::check.off()],
         seed: 1,
         script: || vec![(50 * MS, corrupt(P1))],
         until: 3_000 * MS,
@@ -164,7 +164,7 @@ pub static SCENES: &[Scene] = &[
         title: "Stuck for ever",
         about: "A network partition lasts only 150 ms, but a requested piece is lost in it. Here, peers \
             don't repeat requests, so one of them waits for ever.",
-        settings: &[EVEN[0], EVEN[1], ("again", 0)],
+        settings: &[EVEN[0], EVEN[1], param::again.off()],
         seed: 1,
         script: || {
             let others: Vec<NodeId> = [0, 3, 4, 5].map(NodeId).into();

@@ -1,4 +1,5 @@
 use super::scenes::{ANN, BEN, CAT, FIFO, MAX, MIN, QUIET, SEQ, SEQUENCER, say};
+use crate::broadcast::param;
 use netsplit_kit::lab::{Aim, Challenge};
 use netsplit_kit::script::{cut, delay};
 use netsplit_sim::MS;
@@ -37,7 +38,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "FIFO, but not causal",
         caption: "The group uses FIFO broadcast without relaying. Get a member to deliver an answer before \
             the question, which must come from a different member.",
-        settings: &[MIN, MAX, QUIET, FIFO, ("relay", 0)],
+        settings: &[MIN, MAX, QUIET, FIFO, param::relay.off()],
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("effect before cause"),

@@ -12,12 +12,14 @@ netsplit_sim::config! {
     pub struct Relaying {
         members: u64 = 3, 2..=5, Unit::Count, live, "Members", "Number of members in the group chat.";
     }
+    pub mod relaying;
 }
 
 netsplit_sim::config! {
     pub struct Priorities {
         members: u64 = 3, 2..=5, Unit::Count, live, "Members", "Number of members in the group chat.";
     }
+    pub mod priorities;
 }
 
 /// Counts the messages of one broadcast, apart from the links' acknowledgements.
@@ -40,7 +42,7 @@ impl Trial for Relaying {
             reliable broadcast therefore costs n(n − 1) messages.",
         source: "Kleppmann, Distributed Systems, lecture notes, University of Cambridge",
         measures: MESSAGES,
-        axis: "members",
+        axis: relaying::members.key,
         heading: None,
         points: &[2, 3, 4, 5],
         trials: 3,
@@ -67,7 +69,7 @@ impl Trial for Priorities {
             announces the agreed priority. Without relaying, that takes 3(n − 1) messages in total.",
         source: "Birman and Joseph 1987 (ABCAST)",
         measures: MESSAGES,
-        axis: "members",
+        axis: priorities::members.key,
         heading: None,
         points: &[2, 3, 4, 5],
         trials: 3,

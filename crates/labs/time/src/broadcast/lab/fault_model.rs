@@ -1,12 +1,12 @@
 use super::scenes::{AGREED, FIFO, SEQUENCER, UNORDERED, say};
-use crate::broadcast::Order;
+use crate::broadcast::{Order, param};
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{Input, MS, RandomStream, Sim};
 
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["member"],
     tolerated,
-    required_settings: &[("wait", &[AGREED])],
+    required_settings: &[(param::wait.key, &[AGREED])],
     prologues: &[],
     clusters: &[
         &[],
@@ -14,8 +14,8 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
         &[AGREED],
         &[FIFO],
         &[UNORDERED],
-        &[("members", 4)],
-        &[AGREED, ("members", 4)],
+        &[param::members.is(4)],
+        &[AGREED, param::members.is(4)],
     ],
     command,
     length: 1_500 * MS,
@@ -24,7 +24,7 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
 
 /// Relaying makes up for a sender that never comes back, but agreed priorities need every node to restart.
 fn tolerated(world: &dyn Sim) -> Faults {
-    Faults { restart: world.setting("order") == Some(Order::Agreed as i64), ..Faults::ALL }
+    Faults { restart: param::order.is(Order::Agreed).holds_in(world), ..Faults::ALL }
 }
 
 fn command(participants: &Participants, rng: &mut RandomStream) -> Option<Input> {

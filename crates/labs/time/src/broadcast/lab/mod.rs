@@ -9,6 +9,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::broadcast::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -57,6 +58,6 @@ pub static ABOUT: About = About {
     judged: None,
     measured: Measured {
         loads: &[(msg!("3 members"), &[])],
-        sizes: &[(msg!("5 members"), &[("members", 5)])],
+        sizes: &[(msg!("5 members"), &[param::members.is(5)])],
     },
 };

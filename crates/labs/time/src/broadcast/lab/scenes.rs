@@ -1,23 +1,23 @@
 //! In all scenes, a message takes 30 ms unless the script delays it.
 
-use crate::broadcast::Order;
+use crate::broadcast::{Order, param};
 use netsplit_kit::lab::{Aim, Comparison, Scene};
 use netsplit_kit::script::{delay, kill, lose, run_command};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 pub(super) const ANN: NodeId = NodeId(0);
 pub(super) const BEN: NodeId = NodeId(1);
 pub(super) const CAT: NodeId = NodeId(2);
 pub(super) const SEQ: NodeId = NodeId(3);
 
-pub(super) const MIN: (&str, i64) = ("delay_min", 30_000);
-pub(super) const MAX: (&str, i64) = ("delay_max", 30_000);
-pub(super) const QUIET: (&str, i64) = ("rate", 0);
-pub(super) const UNORDERED: (&str, i64) = ("order", Order::Unordered as i64);
-pub(super) const FIFO: (&str, i64) = ("order", Order::Fifo as i64);
-pub(super) const SEQUENCER: (&str, i64) = ("order", Order::Sequencer as i64);
-pub(super) const AGREED: (&str, i64) = ("order", Order::Agreed as i64);
-const CAUSAL: (&str, i64) = ("order", Order::Causal as i64);
+pub(super) const MIN: Setting = param::delay_min.ms(30);
+pub(super) const MAX: Setting = param::delay_max.ms(30);
+pub(super) const QUIET: Setting = param::rate.per_second(0);
+pub(super) const UNORDERED: Setting = param::order.is(Order::Unordered);
+pub(super) const FIFO: Setting = param::order.is(Order::Fifo);
+pub(super) const SEQUENCER: Setting = param::order.is(Order::Sequencer);
+pub(super) const AGREED: Setting = param::order.is(Order::Agreed);
+const CAUSAL: Setting = param::order.is(Order::Causal);
 
 /// The lab's scenes, in display order.
 pub static SCENES: &[Scene] = &[
@@ -38,7 +38,7 @@ pub static SCENES: &[Scene] = &[
         title: "A message overtakes another",
         about: "Ann's second message reaches Ben before her first one does. Ben sees the gap in the sequence \
             numbers and holds the second message back.",
-        settings: &[MIN, MAX, QUIET, FIFO, ("members", 2)],
+        settings: &[MIN, MAX, QUIET, FIFO, param::members.is(2)],
         seed: 1,
         script: || {
             vec![
@@ -56,7 +56,7 @@ pub static SCENES: &[Scene] = &[
         title: "FIFO isn't causal",
         about: "Relaying is off, and every link keeps its messages in order. Even so, Cat delivers Ben's \
             answer before Ann's question, because FIFO order doesn't cover messages from different senders.",
-        settings: &[MIN, MAX, QUIET, FIFO, ("relay", 0)],
+        settings: &[MIN, MAX, QUIET, FIFO, param::relay.off()],
         seed: 1,
         script: slow_question,
         until: 140 * MS,
@@ -135,7 +135,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: no member relays",
         about: "Ann's message to Cat is lost, and Ann crashes. Only Ben has the message, and he doesn't \
             relay it. Cat never gets Ann's message, so she can't deliver Ben's answer either.",
-        settings: &[MIN, MAX, QUIET, ("relay", 0)],
+        settings: &[MIN, MAX, QUIET, param::relay.off()],
         seed: 1,
         script: || [sender_crashes(), vec![(45 * MS, say(BEN, "Sure"))]].concat(),
         until: 4_100 * MS,
@@ -147,7 +147,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: the vector is ignored",
         about: "Cat doesn't compare the answer's vector timestamp with her own vector, so she delivers the \
             answer before the question.",
-        settings: &[MIN, MAX, QUIET, ("vector", 0)],
+        settings: &[MIN, MAX, QUIET, param::vector.off()],
         seed: 1,
         script: slow_question_and_relay,
         until: 150 * MS,
@@ -159,7 +159,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: no member waits for the agreed priority",
         about: "Each member delivers a message as soon as it has proposed a priority for it. Ann and Ben \
             each see their own message first, so their delivery orders differ.",
-        settings: &[MIN, MAX, QUIET, AGREED, ("wait", 0)],
+        settings: &[MIN, MAX, QUIET, AGREED, param::wait.off()],
         seed: 1,
         script: concurrent,
         until: 130 * MS,
@@ -195,7 +195,7 @@ pub static COMPARISONS: &[Comparison] = &[
             On the right, Ben relays it to her.",
         scene: "best-effort-bug",
         with: None,
-        right: &[("relay", 1)],
+        right: &[param::relay.on()],
     },
 ];
 

@@ -1,4 +1,5 @@
 use super::scenes::{EVEN, N1, TIME, make_falseticker};
+use crate::clock_sync::{Adjustment, Method, param};
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::delay;
 use netsplit_sim::{MS, NodeId};
@@ -11,7 +12,7 @@ pub static CHALLENGES: &[Challenge] = &[
             than 5 ms off anyway.",
         settings: &EVEN,
         seed: 1,
-        script: || vec![(60 * MS, netsplit_kit::script::set("every", 1_000_000))],
+        script: || vec![(60 * MS, netsplit_kit::script::set(param::every.ms(1_000)))],
         aim: Aim::Reach("off after all"),
         solution: || vec![(90 * MS, delay(TIME, N1, 1, 40 * MS))],
     },
@@ -20,9 +21,9 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "A false majority",
         caption: "n1 asks four time servers and trusts the majority. Get n1 to set its clock to a time that \
             is off by more than its error bound.",
-        settings: &[("method", 1), ("computers", 1)],
+        settings: &[param::method.is(Method::Ntp), param::computers.is(1)],
         seed: 1,
-        script: || vec![(10 * MS, netsplit_kit::script::set("every", 1_000_000))],
+        script: || vec![(10 * MS, netsplit_kit::script::set(param::every.ms(1_000)))],
         aim: Aim::Violate("Within Its Bound"),
         solution: || {
             vec![
@@ -42,7 +43,7 @@ pub static COMPARISONS: &[Comparison] = &[
             correct servers outvote it.",
         scene: "wrong-server",
         with: None,
-        right: &[("method", 1)],
+        right: &[param::method.is(Method::Ntp)],
     },
     Comparison {
         id: "last-or-best",
@@ -51,7 +52,7 @@ pub static COMPARISONS: &[Comparison] = &[
             always uses the latest reply.",
         scene: "best-of-eight",
         with: None,
-        right: &[("samples", 1)],
+        right: &[param::samples.is(1)],
     },
     Comparison {
         id: "step-or-slew",
@@ -60,6 +61,6 @@ pub static COMPARISONS: &[Comparison] = &[
             out of order. On the right, it is slewed: that takes longer, but keeps them in order.",
         scene: "step",
         with: None,
-        right: &[("adjust", 0)],
+        right: &[param::adjust.is(Adjustment::NeverBack)],
     },
 ];

@@ -14,6 +14,7 @@ netsplit_sim::config! {
         back: u64 = 30_000, 10_000..=400_000, Unit::Ms, live, "Reply delay",
             "How long a reply takes. A request takes 10 ms.";
     }
+    pub mod trial;
 }
 
 /// The request's delay, in µs.
@@ -27,7 +28,7 @@ impl Trial for Asymmetry {
             don't, the clock is off by half the difference.",
         source: "RFC 5905, §8; Cristian 1989, §3",
         measures: &[Measure { key: "off", label: msg!("Offset"), kind: Kind::Times }],
-        axis: "back",
+        axis: trial::back.key,
         heading: None,
         points: &[10_000, 30_000, 50_000, 110_000],
         trials: 3,

@@ -1,3 +1,4 @@
+use crate::clock_sync::{Method, param};
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, RandomStream, Sim};
@@ -13,14 +14,14 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
         liars: liars(world),
         ..Faults::ALL
     },
-    required_settings: &[("majority", &[("method", 1)])],
+    required_settings: &[(param::majority.key, &[param::method.is(Method::Ntp)])],
     prologues: &[],
     clusters: &[
         &[],
-        &[("computers", 1)],
-        &[("method", 1), ("computers", 1)],
-        &[("method", 2)],
-        &[("samples", 8)],
+        &[param::computers.is(1)],
+        &[param::method.is(Method::Ntp), param::computers.is(1)],
+        &[param::method.is(Method::Berkeley)],
+        &[param::samples.is(8)],
     ],
     command: |participants: &Participants, rng: &mut RandomStream| -> Option<Input> {
         let command = if rng.random_in_range(0, 2) == 0 { "job" } else { "ask" };
@@ -31,6 +32,9 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
 };
 
 fn liars(world: &dyn Sim) -> u16 {
-    let of = |key| world.setting(key).unwrap_or_default();
-    if of("method") == 1 { (of("sources").max(1) as u16 - 1) / 2 } else { 0 }
+    if param::method.is(Method::Ntp).holds_in(world) {
+        (param::sources.value_in(world).max(1) as u16 - 1) / 2
+    } else {
+        0
+    }
 }

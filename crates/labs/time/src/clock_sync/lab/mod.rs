@@ -10,6 +10,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::clock_sync::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -79,8 +80,8 @@ pub static ABOUT: About = About {
     measured: Measured {
         loads: &[
             (msg!("1 request/s per computer"), &[]),
-            (msg!("20 requests/s per computer"), &[("every", 50_000)]),
+            (msg!("20 requests/s per computer"), &[param::every.ms(50)]),
         ],
-        sizes: &[(msg!("3 computers"), &[]), (msg!("6 computers"), &[("computers", 6)])],
+        sizes: &[(msg!("3 computers"), &[]), (msg!("6 computers"), &[param::computers.is(6)])],
     },
 };

@@ -1,7 +1,7 @@
-use crate::clock_sync::FALSETICKER;
+use crate::clock_sync::{Adjustment, FALSETICKER, Method, param};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{byzantine, delay, run_command};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 /// The first time server, or the first computer if there are no time servers.
 pub(super) const TIME: NodeId = NodeId(0);
@@ -10,11 +10,11 @@ const N2: NodeId = NodeId(2);
 
 /// Settings with one drift-free computer and a fixed message delay of 20 ms, which isolate the effect of the
 /// network.
-pub(super) const EVEN: [(&str, i64); 4] =
-    [("computers", 1), ("drift", 0), ("delay_min", 20_000), ("delay_max", 20_000)];
+pub(super) const EVEN: [Setting; 4] =
+    [param::computers.is(1), param::drift.percent(0), param::delay_min.ms(20), param::delay_max.ms(20)];
 
 /// Two computers that correct their clocks like NTP: n1 is 120 ms behind, and n2 is 160 ms ahead.
-const LIKE_NTP: [(&str, i64); 2] = [("computers", 2), ("adjust", 1)];
+const LIKE_NTP: [Setting; 2] = [param::computers.is(2), param::adjust.is(Adjustment::Ntp)];
 
 /// Starts a job on n2 shortly before n2 corrects its clock.
 fn job_at_n2() -> Vec<(Micros, Input)> {
@@ -33,7 +33,7 @@ pub static SCENES: &[Scene] = &[
         title: "Clocks drift apart",
         about: "All three clocks start out correct, but no two run at the same speed. Without \
             synchronisation, they are 600 ms apart after 3 s.",
-        settings: &[("every", 0), ("off", 0), ("drift", 1_000)],
+        settings: &[param::every.ms(0), param::off.ms(0), param::drift.percent(10)],
         seed: 1,
         script: Vec::new,
         until: 3_000 * MS,
@@ -46,11 +46,11 @@ pub static SCENES: &[Scene] = &[
         about: "One clock runs too fast and the other too slowly. Once a second, each computer asks the time \
             server and corrects its clock, which then starts to drift again.",
         settings: &[
-            ("computers", 2),
-            ("drift", 1_000),
-            ("off", 0),
-            ("delay_min", 30_000),
-            ("delay_max", 40_000),
+            param::computers.is(2),
+            param::drift.percent(10),
+            param::off.ms(0),
+            param::delay_min.ms(30),
+            param::delay_max.ms(40),
         ],
         seed: 1,
         script: Vec::new,
@@ -63,7 +63,7 @@ pub static SCENES: &[Scene] = &[
         title: "Cristian's algorithm",
         about: "n1 asks the time server for the time. When the reply arrives, the time in it is already out \
             of date, so n1 adds half the round trip.",
-        settings: &[("computers", 1)],
+        settings: &[param::computers.is(1)],
         seed: 1,
         script: Vec::new,
         until: 1_500 * MS,
@@ -75,7 +75,7 @@ pub static SCENES: &[Scene] = &[
         title: "A clock that is ahead",
         about: "n2's clock is ahead. Instead of setting it back, n2 slews it: the clock runs at half speed \
             until it is correct, so it never shows the same time twice.",
-        settings: &[("computers", 2)],
+        settings: &[param::computers.is(2)],
         seed: 1,
         script: Vec::new,
         until: 1_500 * MS,
@@ -87,7 +87,7 @@ pub static SCENES: &[Scene] = &[
         title: "Replies slower than requests",
         about: "Requests take 20 ms, replies 60 ms. n1 only knows the round trip, so it assumes 40 ms each \
             way, and its clock ends up 20 ms off.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], EVEN[3], ("back", 60_000)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], EVEN[3], param::back.ms(60)],
         seed: 1,
         script: Vec::new,
         until: 1_500 * MS,
@@ -100,12 +100,12 @@ pub static SCENES: &[Scene] = &[
         about: "Messages take 10 to 200 ms. Of the last eight replies, n1 uses the one with the smallest \
             error bound, which is usually the one with the shortest round trip.",
         settings: &[
-            ("computers", 1),
-            ("drift", 20),
-            ("delay_min", 10_000),
-            ("delay_max", 200_000),
-            ("samples", 8),
-            ("every", 300_000),
+            param::computers.is(1),
+            param::drift.basis_points(20),
+            param::delay_min.ms(10),
+            param::delay_max.ms(200),
+            param::samples.is(8),
+            param::every.ms(300),
         ],
         seed: 12,
         script: Vec::new,
@@ -118,7 +118,7 @@ pub static SCENES: &[Scene] = &[
         title: "The time server is wrong",
         about: "The time server is 400 ms ahead. With no other server to compare it with, the computers set \
             their clocks 400 ms ahead, too.",
-        settings: &[("drift", 0)],
+        settings: &[param::drift.percent(0)],
         seed: 1,
         script: || vec![(10 * MS, make_falseticker(TIME))],
         until: 1_500 * MS,
@@ -130,7 +130,7 @@ pub static SCENES: &[Scene] = &[
         title: "One falseticker among four",
         about: "The server time1 is 400 ms ahead: it is a falseticker. n1 asks all four servers and trusts \
             the three that agree.",
-        settings: &[("method", 1), ("computers", 1)],
+        settings: &[param::method.is(Method::Ntp), param::computers.is(1)],
         seed: 1,
         script: || vec![(10 * MS, make_falseticker(TIME))],
         until: 1_500 * MS,
@@ -142,7 +142,7 @@ pub static SCENES: &[Scene] = &[
         title: "The Berkeley algorithm",
         about: "No computer here knows the true time. The master, n1, asks the others what their clocks \
             show. It averages all four clocks and tells each computer how much to adjust its clock.",
-        settings: &[("method", 2), ("computers", 4)],
+        settings: &[param::method.is(Method::Berkeley), param::computers.is(4)],
         seed: 1,
         script: Vec::new,
         until: 2_500 * MS,
@@ -154,7 +154,7 @@ pub static SCENES: &[Scene] = &[
         title: "A broken clock",
         about: "n4's clock is about 3 s ahead. The master, n1, leaves it out of the average, but still sends \
             n4 a correction.",
-        settings: &[("method", 2), ("computers", 4)],
+        settings: &[param::method.is(Method::Berkeley), param::computers.is(4)],
         seed: 1,
         script: || vec![(10 * MS, Input::Skew { node: NodeId(3), offset: 3_000_000, drift: 0 })],
         until: 2_500 * MS,
@@ -166,7 +166,7 @@ pub static SCENES: &[Scene] = &[
         title: "The reply is out of date",
         about: "Here, n1 sets its clock to the time in the reply and ignores how long the reply took. Its \
             clock ends up 30 ms behind.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], EVEN[3], ("halfway", 0), ("back", 30_000)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], EVEN[3], param::halfway.off(), param::back.ms(30)],
         seed: 1,
         script: Vec::new,
         until: 1_000 * MS,
@@ -178,7 +178,7 @@ pub static SCENES: &[Scene] = &[
         title: "A reply to an earlier request",
         about: "The reply to n1's first request arrives just after n1 has sent a second one. n1 mistakes it \
             for the reply to the second request and trusts a time that is 200 ms old.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], EVEN[3], ("origin", 0)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], EVEN[3], param::origin.off()],
         seed: 1,
         script: || vec![(90 * MS, delay(TIME, N1, 1, 180 * MS)), (280 * MS, run_command(N1, "ask", &[]))],
         until: 1_000 * MS,
@@ -190,7 +190,7 @@ pub static SCENES: &[Scene] = &[
         title: "Back in time",
         about: "n2's clock is ahead, and here it is set back instead of slewed. A file saved afterwards can \
             seem older than one saved before.",
-        settings: &[("computers", 2), ("slew", 0)],
+        settings: &[param::computers.is(2), param::slew.off()],
         seed: 1,
         script: Vec::new,
         until: 1_000 * MS,
@@ -202,7 +202,7 @@ pub static SCENES: &[Scene] = &[
         title: "Misled by an average",
         about: "The server time1 is 400 ms ahead. Here, n1 averages the times of all four servers instead of \
             trusting the majority, so its clock ends up 100 ms ahead.",
-        settings: &[("method", 1), ("computers", 1), ("majority", 0)],
+        settings: &[param::method.is(Method::Ntp), param::computers.is(1), param::majority.off()],
         seed: 1,
         script: || vec![(10 * MS, make_falseticker(TIME))],
         until: 1_000 * MS,
@@ -227,7 +227,7 @@ pub static SCENES: &[Scene] = &[
         about: "Here, n2 times its 500 ms lease with the wall clock, which is then stepped back by 160 ms. \
             n2 keeps working after the lease has expired, even though another computer could hold it by \
             then.",
-        settings: &[LIKE_NTP[0], LIKE_NTP[1], EVEN[1], EVEN[2], EVEN[3], ("monotonic", 0)],
+        settings: &[LIKE_NTP[0], LIKE_NTP[1], EVEN[1], EVEN[2], EVEN[3], param::monotonic.off()],
         seed: 1,
         script: job_at_n2,
         until: 800 * MS,

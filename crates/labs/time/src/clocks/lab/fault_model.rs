@@ -1,3 +1,4 @@
+use crate::clocks::param;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{CommandCall, Input, MS, RandomStream};
 
@@ -8,7 +9,7 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     tolerated: |_| Faults::ALL,
     required_settings: &[],
     prologues: &[],
-    clusters: &[&[], &[("processes", 2)]],
+    clusters: &[&[], &[param::processes.is(2)]],
     command,
     length: 1_500 * MS,
     gap: 50 * MS,

@@ -9,6 +9,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::clocks::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -57,6 +58,6 @@ pub static ABOUT: About = About {
     judged: None,
     measured: Measured {
         loads: &[(msg!("3 processes"), &[])],
-        sizes: &[(msg!("8 processes"), &[("processes", 8)])],
+        sizes: &[(msg!("8 processes"), &[param::processes.is(8)])],
     },
 };

@@ -1,20 +1,21 @@
 //! In all scenes, processes only do what the script says, and every message takes 20 ms.
 
 use super::commands::ITEM;
+use crate::clocks::{ShownClock, param};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, restart, run_command};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 pub(super) const A: NodeId = NodeId(0);
 pub(super) const B: NodeId = NodeId(1);
 pub(super) const C: NodeId = NodeId(2);
 
 /// No random events.
-pub(super) const QUIET: (&str, i64) = ("rate", 0);
-pub(super) const STEADY: [(&str, i64); 2] = [("delay_min", 20_000), ("delay_max", 20_000)];
-pub(super) const BOTH: (&str, i64) = ("shown", 2);
-const LAMPORT: (&str, i64) = ("shown", 1);
-const HYBRID: (&str, i64) = ("shown", 4);
+pub(super) const QUIET: Setting = param::rate.per_second(0);
+pub(super) const STEADY: [Setting; 2] = [param::delay_min.ms(20), param::delay_max.ms(20)];
+pub(super) const BOTH: Setting = param::shown.is(ShownClock::Both);
+const LAMPORT: Setting = param::shown.is(ShownClock::Lamport);
+const HYBRID: Setting = param::shown.is(ShownClock::Hybrid);
 
 /// The lab's scenes, in display order.
 pub static SCENES: &[Scene] = &[
@@ -87,7 +88,7 @@ pub static SCENES: &[Scene] = &[
         about: "A sends C two messages and B sends one, but none arrives until you deliver it. Before each \
             delivery, work out C's new vector. Does the order of delivery change the vector that C ends up \
             with?",
-        settings: &[QUIET, ("by_hand", 1)],
+        settings: &[QUIET, param::by_hand.on()],
         seed: 1,
         script: by_hand,
         until: 100 * MS,
@@ -125,7 +126,7 @@ pub static SCENES: &[Scene] = &[
         title: "Last write wins: the eggs are lost",
         about: "Here, C keeps no siblings. When two versions are concurrent, only the one with the later \
             timestamp survives. That is B's version, with the bread, so the eggs that A added are lost.",
-        settings: &[QUIET, STEADY[0], STEADY[1], ("siblings", 0)],
+        settings: &[QUIET, STEADY[0], STEADY[1], param::siblings.off()],
         seed: 1,
         script: cart,
         until: 280 * MS,
@@ -137,7 +138,7 @@ pub static SCENES: &[Scene] = &[
         title: "A clock that doesn't tick",
         about: "Here, clocks don't tick, so two of B's events have the same timestamp although one happened \
             before the other.",
-        settings: &[QUIET, STEADY[0], STEADY[1], BOTH, ("tick", 0)],
+        settings: &[QUIET, STEADY[0], STEADY[1], BOTH, param::tick.off()],
         seed: 1,
         script: concurrent,
         until: 140 * MS,
@@ -149,7 +150,7 @@ pub static SCENES: &[Scene] = &[
         title: "Received before it was sent",
         about: "A sends a message at Lamport time 3. B ignores the timestamp, so its own clock says that the \
             message arrived at time 1.",
-        settings: &[QUIET, STEADY[0], STEADY[1], BOTH, ("take_max", 0)],
+        settings: &[QUIET, STEADY[0], STEADY[1], BOTH, param::take_max.off()],
         seed: 1,
         script: ahead,
         until: 140 * MS,
@@ -161,7 +162,7 @@ pub static SCENES: &[Scene] = &[
         title: "A cause that looks concurrent",
         about: "B ignores the vector that A's message carries, so the vectors say that sending and receiving \
             the message were concurrent.",
-        settings: &[QUIET, STEADY[0], STEADY[1], BOTH, ("merge", 0)],
+        settings: &[QUIET, STEADY[0], STEADY[1], BOTH, param::merge.off()],
         seed: 1,
         script: ahead,
         until: 140 * MS,
@@ -173,7 +174,7 @@ pub static SCENES: &[Scene] = &[
         title: "A crash sets the clock back",
         about: "After a restart, A's clocks begin at 0 again, so a new event gets a smaller timestamp than \
             an earlier one.",
-        settings: &[QUIET, STEADY[0], STEADY[1], BOTH, ("persist", 0)],
+        settings: &[QUIET, STEADY[0], STEADY[1], BOTH, param::persist.off()],
         seed: 1,
         script: forgets,
         until: 200 * MS,
@@ -198,7 +199,7 @@ pub static SCENES: &[Scene] = &[
         title: "Physical time isn't enough",
         about: "A's physical clock is 100 ms ahead, and here timestamps come from physical clocks alone. \
             According to the timestamps, A sent its message at 120 ms, and B received it at 40 ms.",
-        settings: &[QUIET, STEADY[0], STEADY[1], HYBRID, ("hybrid_max", 0)],
+        settings: &[QUIET, STEADY[0], STEADY[1], HYBRID, param::hybrid_max.off()],
         seed: 1,
         script: clock_ahead,
         until: 180 * MS,

@@ -1,6 +1,7 @@
 use super::scenes::{A, B, C, HAND, QUIET, TWO_BANKS, pay, record};
+use crate::snapshots::param;
 use netsplit_kit::lab::{Aim, Challenge};
-use netsplit_sim::MS;
+use netsplit_sim::{MS, Setting};
 
 pub static CHALLENGES: &[Challenge] = &[
     Challenge {
@@ -38,4 +39,4 @@ pub static CHALLENGES: &[Challenge] = &[
     },
 ];
 
-const HAND_WITH_TWO: &[(&str, i64)] = &[HAND[0], HAND[1], HAND[2], HAND[3], ("banks", 2)];
+const HAND_WITH_TWO: &[Setting] = &[HAND[0], HAND[1], HAND[2], HAND[3], param::banks.is(2)];

@@ -14,6 +14,7 @@ netsplit_sim::config! {
     pub struct Markers {
         banks: u64 = 3, 2..=6, Unit::Count, live, "Banks", "Number of banks that take part in the snapshot.";
     }
+    pub mod trial;
 }
 
 impl Trial for Markers {
@@ -24,7 +25,7 @@ impl Trial for Markers {
             other bank, a snapshot costs N(N − 1) markers.",
         source: "Chandy and Lamport 1985, §3.2",
         measures: MESSAGES,
-        axis: "banks",
+        axis: trial::banks.key,
         heading: None,
         points: &[2, 3, 4, 5, 6],
         trials: 3,

@@ -1,4 +1,5 @@
 use super::scenes::record;
+use crate::snapshots::param;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, RandomStream, Sim};
@@ -8,7 +9,7 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     tolerated,
     required_settings: &[],
     prologues: &[],
-    clusters: &[&[], &[("banks", 2)], &[("banks", 4)]],
+    clusters: &[&[], &[param::banks.is(2)], &[param::banks.is(4)]],
     command,
     length: 1_500 * MS,
     gap: 40 * MS,
@@ -17,7 +18,7 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
 /// The paper allows any finite delay, but no crash and no lost message (§2). Only the simulator's FIFO channels
 /// keep their messages through network faults, so without them those faults would hide the effect of reordering.
 fn tolerated(world: &dyn Sim) -> Faults {
-    let is_reliable = world.setting("fifo") == Some(1);
+    let is_reliable = param::fifo.on().holds_in(world);
     Faults { crash: false, restart: false, cut: is_reliable, network: is_reliable, ..Faults::ALL }
 }
 

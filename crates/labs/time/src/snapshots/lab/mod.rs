@@ -10,6 +10,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::snapshots::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -54,5 +55,8 @@ pub static ABOUT: About = About {
     experiments: experiments::EXPERIMENTS,
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
-    measured: Measured { loads: &[(msg!("3 banks"), &[])], sizes: &[(msg!("6 banks"), &[("banks", 6)])] },
+    measured: Measured {
+        loads: &[(msg!("3 banks"), &[])],
+        sizes: &[(msg!("6 banks"), &[param::banks.is(6)])],
+    },
 };

@@ -1,22 +1,22 @@
 //! In all scenes, a message takes 30 ms unless the script delays it.
 
-use crate::snapshots::name;
+use crate::snapshots::{name, param};
 use netsplit_kit::lab::{Aim, Comparison, Scene, Settings};
 use netsplit_kit::script::{cut, delay, heal, run_command};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 pub(super) const A: NodeId = NodeId(0);
 pub(super) const B: NodeId = NodeId(1);
 pub(super) const C: NodeId = NodeId(2);
 
-const MIN: (&str, i64) = ("delay_min", 30_000);
-const MAX: (&str, i64) = ("delay_max", 30_000);
-const NO_PAYMENTS: (&str, i64) = ("rate", 0);
-const NO_SNAPSHOTS: (&str, i64) = ("every", 0);
+const MIN: Setting = param::delay_min.ms(30);
+const MAX: Setting = param::delay_max.ms(30);
+const NO_PAYMENTS: Setting = param::rate.per_second(0);
+const NO_SNAPSHOTS: Setting = param::every.ms(0);
 
 pub(super) const QUIET: Settings = &[MIN, MAX, NO_PAYMENTS, NO_SNAPSHOTS];
-pub(super) const TWO_BANKS: Settings = &[MIN, MAX, NO_PAYMENTS, NO_SNAPSHOTS, ("banks", 2)];
-pub(super) const HAND: Settings = &[MIN, MAX, NO_PAYMENTS, ("by_hand", 1)];
+pub(super) const TWO_BANKS: Settings = &[MIN, MAX, NO_PAYMENTS, NO_SNAPSHOTS, param::banks.is(2)];
+pub(super) const HAND: Settings = &[MIN, MAX, NO_PAYMENTS, param::by_hand.on()];
 
 /// The lab's scenes, in display order.
 pub static SCENES: &[Scene] = &[
@@ -25,7 +25,7 @@ pub static SCENES: &[Scene] = &[
         title: "Count the money",
         about: "The banks have €300 between them. Bank A starts a snapshot while €30 is on its way from Bank \
             C. No recorded balance includes that payment, so where does the snapshot find it?",
-        settings: &[MIN, MAX, ("rate", 500)],
+        settings: &[MIN, MAX, param::rate.per_second(5)],
         seed: 1,
         script: one_in_transit,
         until: 95 * MS,
@@ -117,7 +117,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: only the balances are recorded",
         about: "The banks don't record their channels. Bank C has already sent €30, but Bank A hasn't \
             received the money yet, so it's missing from the snapshot.",
-        settings: &[MIN, MAX, NO_PAYMENTS, NO_SNAPSHOTS, ("channels", 0)],
+        settings: &[MIN, MAX, NO_PAYMENTS, NO_SNAPSHOTS, param::channels.off()],
         seed: 1,
         script: one_in_transit,
         until: 95 * MS,
@@ -129,7 +129,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: the marker is sent too late",
         about: "Bank A records its balance, but pays Bank B before sending the markers. Bank B receives the \
             money before recording its own balance, so the snapshot counts the money twice.",
-        settings: &[MIN, MAX, NO_PAYMENTS, NO_SNAPSHOTS, ("markers_first", 0)],
+        settings: &[MIN, MAX, NO_PAYMENTS, NO_SNAPSHOTS, param::markers_first.off()],
         seed: 1,
         script: || vec![(2 * MS, record(A)), (12 * MS, pay(A, B, 20))],
         until: 140 * MS,
@@ -141,7 +141,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: a payment overtakes the marker",
         about: "The channels aren't FIFO. Bank A pays after sending its marker, but the payment reaches Bank \
             B first. The snapshot counts the payment twice.",
-        settings: &[MIN, MAX, NO_PAYMENTS, NO_SNAPSHOTS, ("banks", 2), ("fifo", 0)],
+        settings: &[MIN, MAX, NO_PAYMENTS, NO_SNAPSHOTS, param::banks.is(2), param::fifo.off()],
         seed: 1,
         script: || vec![(2 * MS, record(A)), (3 * MS, delay(A, B, 1, 30 * MS)), (12 * MS, pay(A, B, 20))],
         until: 110 * MS,
@@ -158,7 +158,7 @@ pub static COMPARISONS: &[Comparison] = &[
             their balances and count €270. On the right, they also record their channels and count €300.",
         scene: "balances-only-bug",
         with: None,
-        right: &[("channels", 1)],
+        right: &[param::channels.on()],
     },
     Comparison {
         id: "fifo",
@@ -167,7 +167,7 @@ pub static COMPARISONS: &[Comparison] = &[
             counted twice. On the right, the payment has to stay behind the marker.",
         scene: "overtaken-bug",
         with: None,
-        right: &[("fifo", 1)],
+        right: &[param::fifo.on()],
     },
 ];
 

@@ -1,5 +1,6 @@
 use super::scenes::{C1, C2, DOCTORS, EVEN, READ_COMMITTED, transfer, type_line};
 use crate::acid::DATABASE as DB;
+use crate::acid::{Level, param};
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{kill, restart};
 use netsplit_sim::MS;
@@ -10,7 +11,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Half a transfer",
         caption: "Here, recovery doesn't undo changes. Make half of a transfer permanent, so that €50 leaves \
             alice's account but never reaches bob's.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("undo", 0), ("write_after", 10_000)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::undo.off(), param::write_after.ms(10)],
         seed: 1,
         script: || transfer().into_iter().take(1).collect(),
         aim: Aim::Violate("Atomic"),
@@ -66,7 +67,7 @@ pub static COMPARISONS: &[Comparison] = &[
             them wait for each other. One is rolled back, so a doctor stays on call.",
         scene: "write-skew",
         with: None,
-        right: &[("isolation", 5)],
+        right: &[param::isolation.is(Level::Serializable)],
     },
     Comparison {
         id: "lost-update",
@@ -76,6 +77,6 @@ pub static COMPARISONS: &[Comparison] = &[
             back, and no update is lost.",
         scene: "lost-update",
         with: None,
-        right: &[("isolation", 3)],
+        right: &[param::isolation.is(Level::RepeatableRead)],
     },
 ];

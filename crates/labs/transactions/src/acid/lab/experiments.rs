@@ -15,6 +15,7 @@ netsplit_sim::config! {
         isolation: Level = Level::Serializable, live, "Isolation",
             "The isolation level at which the two random transactions run.";
     }
+    pub mod trial;
 }
 
 const fn can(key: &'static str, phenomenon: Phenomenon) -> Measure {
@@ -41,7 +42,7 @@ impl Trial for Phenomena {
             can("read-skew", Phenomenon::ReadSkew),
             can("write-skew", Phenomenon::WriteSkew),
         ],
-        axis: "isolation",
+        axis: trial::isolation.key,
         heading: None,
         points: &[0, 1, 2, 3, 4, 5],
         // A fifth of this number is enough to find nearly every phenomenon. With the full number, no

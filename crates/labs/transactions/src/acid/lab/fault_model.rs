@@ -1,3 +1,4 @@
+use crate::acid::{Level, param};
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, RandomStream};
@@ -7,9 +8,9 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["database", "client"],
     tolerated: |_| Faults { network: false, offset: 0, drift: 0, ..Faults::ALL },
     // Write conflicts at commit only arise under snapshot isolation.
-    required_settings: &[("first_committer", &[("isolation", 4)])],
+    required_settings: &[(param::first_committer.key, &[param::isolation.is(Level::Snapshot)])],
     prologues: &[],
-    clusters: &[&[], &[("clients", 3)]],
+    clusters: &[&[], &[param::clients.is(3)]],
     command,
     length: 4_000 * MS,
     gap: 60 * MS,

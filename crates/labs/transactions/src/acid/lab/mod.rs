@@ -13,6 +13,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::acid::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -72,10 +73,10 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
     measured: Measured {
-        loads: &[(msg!("1 transaction/s"), &[]), (msg!("10 transactions/s"), &[("rate", 1_000)])],
+        loads: &[(msg!("1 transaction/s"), &[]), (msg!("10 transactions/s"), &[param::rate.per_second(10)])],
         sizes: &[
-            (msg!("2 clients"), &[("rate", 1_000)]),
-            (msg!("4 clients"), &[("clients", 4), ("rate", 1_000)]),
+            (msg!("2 clients"), &[param::rate.per_second(10)]),
+            (msg!("4 clients"), &[param::clients.is(4), param::rate.per_second(10)]),
         ],
     },
 };

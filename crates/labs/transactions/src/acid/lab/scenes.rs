@@ -1,30 +1,34 @@
 //! The lab's scenes, each a script of statements typed at the terminals.
 
 use crate::acid::DATABASE as DB;
+use crate::acid::parameters::Dataset;
+use crate::acid::{Level, param};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, restart, run_command, set};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 pub const C1: NodeId = NodeId(1);
 pub const C2: NodeId = NodeId(2);
 const C3: NodeId = NodeId(3);
 
 /// No random transactions.
-pub const QUIET: (&str, i64) = ("rate", 0);
+pub const QUIET: Setting = param::rate.per_second(0);
 /// Settings with a fixed message delay of 20 ms, so that scripts can predict when replies arrive.
-pub const EVEN: [(&str, i64); 3] = [QUIET, ("delay_min", 20_000), ("delay_max", 20_000)];
+pub const EVEN: [Setting; 3] = [QUIET, param::delay_min.ms(20), param::delay_max.ms(20)];
 
 /// Returns the `EVEN` settings with the given isolation level.
-const fn at(level: i64) -> [(&'static str, i64); 4] {
-    [EVEN[0], EVEN[1], EVEN[2], ("isolation", level)]
+const fn at(level: Level) -> [Setting; 4] {
+    [EVEN[0], EVEN[1], EVEN[2], param::isolation.is(level)]
 }
 
-pub const READ_UNCOMMITTED: [(&str, i64); 4] = at(0);
-pub const READ_COMMITTED: [(&str, i64); 4] = at(1);
-const REPEATABLE_READ: [(&str, i64); 4] = at(3);
+pub const READ_UNCOMMITTED: [Setting; 4] = at(Level::ReadUncommitted);
+pub const READ_COMMITTED: [Setting; 4] = at(Level::ReadCommitted);
+const REPEATABLE_READ: [Setting; 4] = at(Level::RepeatableRead);
 /// Settings for the doctors dataset under snapshot isolation.
-pub const DOCTORS: [(&str, i64); 5] = [EVEN[0], EVEN[1], EVEN[2], ("isolation", 4), ("keeps", 1)];
-const DOCTORS_SERIALIZABLE: [(&str, i64); 5] = [EVEN[0], EVEN[1], EVEN[2], ("isolation", 5), ("keeps", 1)];
+pub const DOCTORS: [Setting; 5] =
+    [EVEN[0], EVEN[1], EVEN[2], param::isolation.is(Level::Snapshot), param::keeps.is(Dataset::Doctors)];
+const DOCTORS_SERIALIZABLE: [Setting; 5] =
+    [EVEN[0], EVEN[1], EVEN[2], param::isolation.is(Level::Serializable), param::keeps.is(Dataset::Doctors)];
 
 /// Turns a line such as `add alice -50` into an input for `client` at `at` ms.
 pub fn type_line(at: Micros, client: NodeId, line: &str) -> (Micros, Input) {
@@ -72,7 +76,7 @@ pub static SCENES: &[Scene] = &[
         title: "A crash mid-transfer",
         about: "When the database crashes, c1's uncommitted change is already in the rows on disk, but c2's \
             committed change is only in the log. Watch recovery redo c2's change and undo c1's.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("write_after", 70_000)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::write_after.ms(70)],
         seed: 1,
         script: crash,
         until: 350 * MS,
@@ -85,7 +89,7 @@ pub static SCENES: &[Scene] = &[
         title: "Committed, then lost in a crash",
         about: "c1 is told that its transfer has committed, but the log isn't on disk yet. The database \
             crashes, and the transfer is lost.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("force_log", 0), ("write_after", 1_000_000)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::force_log.off(), param::write_after.ms(1_000)],
         seed: 1,
         script: power_goes,
         until: 350 * MS,
@@ -292,7 +296,7 @@ pub static SCENES: &[Scene] = &[
         about: "Taking the total below €200 costs a €1 fee. c2 sees €200, withdraws €10 and pays the fee, \
             while c1 deposits €20. c3 sees the deposit but not the withdrawal. In a serial order, the \
             deposit would come first and c2 would pay no fee. Yet snapshot isolation allows this run.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("isolation", 4), ("clients", 3)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::isolation.is(Level::Snapshot), param::clients.is(3)],
         seed: 1,
         script: || {
             dialogue(&[
@@ -327,7 +331,7 @@ fn reader_waits() -> Vec<(Micros, Input)> {
         (170, C1, "commit"),
         (220, C2, "commit"),
     ];
-    [dialogue(&typed), vec![(290 * MS, set("rate", 100))]].concat()
+    [dialogue(&typed), vec![(290 * MS, set(param::rate.per_second(1)))]].concat()
 }
 
 /// Crashes the database mid-transfer. Rows are flushed 70 ms after the first change, so the uncommitted

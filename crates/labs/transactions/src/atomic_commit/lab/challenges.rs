@@ -1,10 +1,11 @@
 use super::scenes::{EVEN, P1, P2, TM, transfer};
+use crate::atomic_commit::param;
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{cut, kill, restart};
-use netsplit_sim::MS;
+use netsplit_sim::{MS, Setting};
 
 /// Leaves the player enough time to intervene between two sends.
-const SLOW: (&str, i64) = ("send_gap", 20_000);
+const SLOW: Setting = param::send_gap.ms(20);
 
 /// The lab's challenges, in order of difficulty.
 pub static TWO_PHASE: &[Challenge] = &[
@@ -37,7 +38,7 @@ pub static TWO_PHASE: &[Challenge] = &[
         title: "A forgotten Yes vote",
         caption: "Here, banks send a Yes vote without forcing it to disk first. Get one bank to commit and \
             the other to abort.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("force_vote", 0)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::force_vote.off()],
         seed: 1,
         script: transfer,
         aim: Aim::Violate("AC1 Agreement"),
@@ -65,7 +66,7 @@ pub static THREE_PHASE: &[Challenge] = &[
         title: "Without PRE-COMMIT",
         caption: "Here, the coordinator skips PRE-COMMIT and commits as soon as every bank has voted Yes. \
             Get one bank to commit and the other to abort. Two crashes are enough.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], SLOW, ("precommit", 0)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], SLOW, param::precommit.off()],
         seed: 1,
         script: transfer,
         aim: Aim::Violate("AC1 Agreement"),
@@ -102,7 +103,7 @@ pub static TWO_PHASE_COMPARISONS: &[Comparison] = &[
             decide, so the banks are blocked until it recovers and aborts.",
         scene: "replicated",
         with: None,
-        right: &[("replicated", 0)],
+        right: &[param::replicated.off()],
     },
 ];
 
@@ -125,6 +126,6 @@ pub static THREE_PHASE_COMPARISONS: &[Comparison] = &[
             right (plain 3PC), p3 assumes that the others have crashed, so it aborts.",
         scene: "quorum",
         with: None,
-        right: &[("quorum", 0)],
+        right: &[param::quorum.off()],
     },
 ];

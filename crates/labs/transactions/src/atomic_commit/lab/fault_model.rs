@@ -1,3 +1,4 @@
+use crate::atomic_commit::param;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::{Input, MS, Micros, NodeId, RandomStream};
@@ -8,10 +9,10 @@ pub const TWO_PHASE_FAULT_MODEL: FaultModel = FaultModel {
     tolerated: |_| Faults::ALL,
     required_settings: &[
         // Without presumed abort, all answers about a transaction agree.
-        ("decide_once", &[("presumed_abort", 1)]),
+        (param::decide_once.key, &[param::presumed_abort.on()]),
     ],
     prologues: &[],
-    clusters: &[&[], &[("participants", 3)], &[("coordinators", 2)]],
+    clusters: &[&[], &[param::participants.is(3)], &[param::coordinators.is(2)]],
     command,
     length: 5_000 * MS,
     gap: 100 * MS,
@@ -22,13 +23,13 @@ pub const TWO_PHASE_FAULT_MODEL: FaultModel = FaultModel {
 pub const THREE_PHASE_FAULT_MODEL: FaultModel = FaultModel {
     tolerated: |world| {
         let crashes = Faults { pause: false, cut: false, network: false, offset: 0, drift: 0, ..Faults::ALL };
-        if world.setting("quorum") == Some(1) { Faults::ALL } else { crashes }
+        if param::quorum.on().holds_in(world) { Faults::ALL } else { crashes }
     },
     required_settings: &[],
     prologues: &[
-        ("precommit", crash_between_decisions),
-        ("force_decision", all_crash),
-        ("recovered_silent", left_behind),
+        (param::precommit.key, crash_between_decisions),
+        (param::force_decision.key, all_crash),
+        (param::recovered_silent.key, left_behind),
     ],
     ..TWO_PHASE_FAULT_MODEL
 };

@@ -10,31 +10,38 @@ mod view;
 pub use glossary::GLOSSARY;
 
 use self::fault_model::{THREE_PHASE_FAULT_MODEL, TWO_PHASE_FAULT_MODEL};
+use crate::atomic_commit::param;
+use crate::atomic_commit::parameters::Phases;
 use netsplit_kit::lab::{About, Measured, Opening};
-use netsplit_sim::Factory;
+use netsplit_sim::{Factory, Setting};
 use netsplit_text::msg;
 
 pub static FACTORY: Factory = Factory::of::<super::Commit>();
 
 /// Settings that only matter for three-phase commit keep their defaults.
-pub const TWO_PHASE_FIXED: &[(&str, i64)] = &[
-    ("phases", 0),
-    ("ack_timeout", 100_000),
-    ("precommit", 1),
-    ("elect", 1),
-    ("recovered_silent", 1),
-    ("quorum", 0),
+pub const TWO_PHASE_FIXED: &[Setting] = &[
+    param::phases.is(Phases::Two),
+    param::ack_timeout.ms(100),
+    param::precommit.on(),
+    param::elect.on(),
+    param::recovered_silent.on(),
+    param::quorum.off(),
 ];
 
 /// Settings that only matter for two-phase commit keep their defaults.
-pub const THREE_PHASE_FIXED: &[(&str, i64)] =
-    &[("phases", 1), ("cooperative", 1), ("presumed_abort", 0), ("decide_once", 1), ("replicated", 0)];
+pub const THREE_PHASE_FIXED: &[Setting] = &[
+    param::phases.is(Phases::Three),
+    param::cooperative.on(),
+    param::presumed_abort.off(),
+    param::decide_once.on(),
+    param::replicated.off(),
+];
 
 const MEASURED: Measured = Measured {
-    loads: &[(msg!("a transfer every 2 s"), &[]), (msg!("10 transfers/s"), &[("rate", 1_000)])],
+    loads: &[(msg!("a transfer every 2 s"), &[]), (msg!("10 transfers/s"), &[param::rate.per_second(10)])],
     sizes: &[
-        (msg!("2 banks"), &[("rate", 1_000)]),
-        (msg!("7 banks"), &[("participants", 7), ("rate", 1_000)]),
+        (msg!("2 banks"), &[param::rate.per_second(10)]),
+        (msg!("7 banks"), &[param::participants.is(7), param::rate.per_second(10)]),
     ],
 };
 

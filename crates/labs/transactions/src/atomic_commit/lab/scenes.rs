@@ -7,9 +7,10 @@ mod two_phase;
 pub use three_phase::THREE_PHASE;
 pub use two_phase::TWO_PHASE;
 
+use crate::atomic_commit::param;
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, restart, run_command};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 /// The first coordinator. If there are no other coordinators, the banks' IDs come directly after it.
 pub(super) const TM: NodeId = NodeId(0);
@@ -17,9 +18,9 @@ pub(super) const P1: NodeId = NodeId(1);
 pub(super) const P2: NodeId = NodeId(2);
 
 /// Turns off random transfers, leaving only the scripted ones.
-const QUIET: (&str, i64) = ("rate", 0);
+const QUIET: Setting = param::rate.per_second(0);
 /// Settings with a fixed message delay of 20 ms, so that scripts can predict which messages are in flight.
-pub(super) const EVEN: [(&str, i64); 3] = [QUIET, ("delay_min", 20_000), ("delay_max", 20_000)];
+pub(super) const EVEN: [Setting; 3] = [QUIET, param::delay_min.ms(20), param::delay_max.ms(20)];
 
 /// At 100 ms p1 pays p2 €30.
 fn pays() -> (Micros, Input) {

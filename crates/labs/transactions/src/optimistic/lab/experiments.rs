@@ -35,6 +35,7 @@ netsplit_sim::config! {
     pub struct Contention {
         clients: u64 = 4, 1..=6, Unit::Count, live, "Clients", "Number of clients that update the row at the same time.";
     }
+    pub mod contention;
 }
 
 impl Trial for Contention {
@@ -70,7 +71,7 @@ impl Trial for Contention {
                 kind: Kind::Numbers("ms"),
             },
         ],
-        axis: "clients",
+        axis: contention::clients.key,
         heading: None,
         points: &[1, 2, 3, 4, 5, 6],
         trials: 40,
@@ -102,6 +103,7 @@ netsplit_sim::config! {
     pub struct Figure4 {
         amount: u64 = 7, 1..=10, Unit::Count, live, "Amount in euros", "How much Bob pays Joe.";
     }
+    pub mod figure4;
 }
 
 impl Trial for Figure4 {
@@ -117,7 +119,7 @@ impl Trial for Figure4 {
             Measure { key: "data", label: msg!("Timestamp of the data"), kind: Kind::Numbers("") },
             Measure { key: "write", label: msg!("Timestamp of the write record"), kind: Kind::Numbers("") },
         ],
-        axis: "amount",
+        axis: figure4::amount.key,
         heading: None,
         points: &[1, 4, 7, 10],
         trials: 3,

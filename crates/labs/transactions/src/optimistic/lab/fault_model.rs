@@ -1,4 +1,5 @@
 use super::scenes::{order, read};
+use crate::optimistic::param;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{Input, MS, RandomStream};
 
@@ -8,7 +9,12 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     tolerated: |_| Faults::ALL,
     required_settings: &[],
     prologues: &[],
-    clusters: &[&[], &[("clients", 3), ("lifetime", 40_000)], &[("clients", 3)], &[("pessimistic", 1)]],
+    clusters: &[
+        &[],
+        &[param::clients.is(3), param::lifetime.ms(40)],
+        &[param::clients.is(3)],
+        &[param::pessimistic.on()],
+    ],
     command,
     length: 2_000 * MS,
     gap: 60 * MS,

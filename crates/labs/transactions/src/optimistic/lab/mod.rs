@@ -10,6 +10,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::optimistic::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -56,6 +57,6 @@ pub static ABOUT: About = About {
     judged: None,
     measured: Measured {
         loads: &[(msg!("2 clients"), &[])],
-        sizes: &[(msg!("6 clients"), &[("clients", 6)])],
+        sizes: &[(msg!("6 clients"), &[param::clients.is(6)])],
     },
 };

@@ -1,22 +1,22 @@
 //! In all scenes, a message takes 10 ms. A transfer that starts at 0 therefore locks its rows at 70 and 90 ms, and
 //! commits them at 130 and 150 ms.
 
-use crate::optimistic::{BOB, JOE, account, client_id};
+use crate::optimistic::{BOB, JOE, account, client_id, param};
 use netsplit_kit::lab::{Aim, Comparison, Scene, Settings};
 use netsplit_kit::script::{delay, kill, run_command};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 pub(super) const FIRST: NodeId = client_id(0);
 pub(super) const SECOND: NodeId = client_id(1);
 
-const MIN: (&str, i64) = ("delay_min", 10_000);
-const MAX: (&str, i64) = ("delay_max", 10_000);
-const IDLE: (&str, i64) = ("rate", 0);
+const MIN: Setting = param::delay_min.ms(10);
+const MAX: Setting = param::delay_max.ms(10);
+const IDLE: Setting = param::rate.per_second(0);
 /// Long enough for a client that is alive, and short enough to watch.
-const LIFETIME: (&str, i64) = ("lifetime", 100_000);
+const LIFETIME: Setting = param::lifetime.ms(100);
 
 pub(super) const QUIET: Settings = &[MIN, MAX, IDLE, LIFETIME];
-pub(super) const NO_VALIDATION: Settings = &[MIN, MAX, IDLE, LIFETIME, ("validate", 0)];
+pub(super) const NO_VALIDATION: Settings = &[MIN, MAX, IDLE, LIFETIME, param::validate.off()];
 
 /// The lab's scenes, in display order.
 pub static SCENES: &[Scene] = &[
@@ -98,7 +98,7 @@ pub static SCENES: &[Scene] = &[
         title: "Four clients, one row",
         about: "Four clients pay into Bob's account at the same time. Only one client can commit in each \
             round, and the others throw their work away.",
-        settings: &[MIN, MAX, IDLE, LIFETIME, ("clients", 4)],
+        settings: &[MIN, MAX, IDLE, LIFETIME, param::clients.is(4)],
         seed: 1,
         script: || {
             (0..4)
@@ -127,7 +127,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: a lost update",
         about: "Client 2 writes Bob's row even though Client 1 has changed it since Client 2 took its \
             snapshot. Bob starts with €10 and receives €5 and €3, but ends up with only €13.",
-        settings: &[MIN, MAX, IDLE, LIFETIME, ("write_check", 0)],
+        settings: &[MIN, MAX, IDLE, LIFETIME, param::write_check.off()],
         seed: 1,
         script: two_deposits,
         until: 165 * MS,
@@ -139,7 +139,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: clean-up ignores the primary",
         about: "Client 2 erases the expired lock in Joe's row without checking the primary row, which shows \
             that the transfer has committed. Bob has paid €7, but Joe never gets the money.",
-        settings: &[MIN, MAX, IDLE, LIFETIME, ("ask_primary", 0)],
+        settings: &[MIN, MAX, IDLE, LIFETIME, param::ask_primary.off()],
         seed: 1,
         script: crash_after_the_primary,
         until: 275 * MS,
@@ -157,7 +157,7 @@ pub static COMPARISONS: &[Comparison] = &[
             never abort.",
         scene: "contention",
         with: None,
-        right: &[("pessimistic", 1)],
+        right: &[param::pessimistic.on()],
     },
     Comparison {
         id: "validation",
@@ -166,7 +166,7 @@ pub static COMPARISONS: &[Comparison] = &[
             also checks the row that it only read, so the conflict is detected.",
         scene: "write-skew-bug",
         with: None,
-        right: &[("validate", 1)],
+        right: &[param::validate.on()],
     },
 ];
 

@@ -1,5 +1,5 @@
 use super::scenes::{ANN, BEN, EVEN, PAYMENT, buys, refuse_next_parcel};
-use crate::saga::ORDER_SERVICE;
+use crate::saga::{Coordination, ORDER_SERVICE, param};
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::delay;
 use netsplit_sim::MS;
@@ -10,7 +10,7 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Sold out, but not sold",
         caption: "Only one lamp is left. Ann orders it, and Ben places his order just after her. Make the \
             shop turn Ben down, even though the lamp ends up back in stock.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("lamps", 1)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::lamps.is(1)],
         seed: 1,
         script: || vec![(50 * MS, buys(ANN)), (55 * MS, buys(BEN))],
         aim: Aim::Reach("refused in vain"),
@@ -21,7 +21,14 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Paid, but no lamp",
         caption: "Here, services don't remember cancelled steps, and the order service gives up after 60 ms \
             without a reply. Make Ann pay for an order that has been cancelled.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("retry", 60_000), ("tries", 1), ("remember", 0)],
+        settings: &[
+            EVEN[0],
+            EVEN[1],
+            EVEN[2],
+            param::retry.ms(60),
+            param::tries.is(1),
+            param::remember.off(),
+        ],
         seed: 1,
         script: || vec![(50 * MS, buys(ANN))],
         aim: Aim::Violate("Nothing Half Done"),
@@ -39,7 +46,7 @@ pub static COMPARISONS: &[Comparison] = &[
             for a lock, but gets the lamp.",
         scene: "last-lamp",
         with: None,
-        right: &[("way", 2)],
+        right: &[param::way.is(Coordination::TwoPhaseCommit)],
     },
     Comparison {
         id: "who-directs",
@@ -49,7 +56,7 @@ pub static COMPARISONS: &[Comparison] = &[
             service only hears the outcome.",
         scene: "parcel-fails",
         with: None,
-        right: &[("way", 1)],
+        right: &[param::way.is(Coordination::Choreography)],
     },
     Comparison {
         id: "ship-first-or-last",
@@ -59,6 +66,6 @@ pub static COMPARISONS: &[Comparison] = &[
             cancelled in time.",
         scene: "shipped-too-early-bug",
         with: None,
-        right: &[("pivot_last", 1)],
+        right: &[param::pivot_last.on()],
     },
 ];

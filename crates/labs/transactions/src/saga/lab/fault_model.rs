@@ -1,3 +1,4 @@
+use crate::saga::{Coordination, param};
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, RandomStream};
@@ -6,15 +7,15 @@ use netsplit_sim::{Input, MS, RandomStream};
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["order service", "service"],
     tolerated: |_| Faults::ALL,
-    required_settings: &[("pivot_last", &[("irreversible", 1)])],
+    required_settings: &[(param::pivot_last.key, &[param::irreversible.on()])],
     prologues: &[],
     clusters: &[
         &[],
-        &[("customers", 1)],
-        &[("way", 1)],
-        &[("way", 2)],
-        &[("lamps", 1), ("backward", 1)],
-        &[("irreversible", 1), ("backward", 1)],
+        &[param::customers.is(1)],
+        &[param::way.is(Coordination::Choreography)],
+        &[param::way.is(Coordination::TwoPhaseCommit)],
+        &[param::lamps.is(1), param::backward.on()],
+        &[param::irreversible.on(), param::backward.on()],
     ],
     command,
     length: 5_000 * MS,

@@ -9,6 +9,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use crate::saga::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -59,14 +60,22 @@ pub static ABOUT: About = About {
             (msg!("1 order/s per customer"), &[]),
             (
                 msg!("10 orders/s per customer"),
-                &[("rate", 1_000), ("money", 1_000_000), ("lamps", 1_000_000)],
+                &[param::rate.per_second(10), param::money.is(1_000_000), param::lamps.is(1_000_000)],
             ),
         ],
         sizes: &[
-            (msg!("2 customers"), &[("rate", 1_000), ("money", 1_000_000), ("lamps", 1_000_000)]),
+            (
+                msg!("2 customers"),
+                &[param::rate.per_second(10), param::money.is(1_000_000), param::lamps.is(1_000_000)],
+            ),
             (
                 msg!("3 customers"),
-                &[("rate", 1_000), ("customers", 3), ("money", 1_000_000), ("lamps", 1_000_000)],
+                &[
+                    param::rate.per_second(10),
+                    param::customers.is(3),
+                    param::money.is(1_000_000),
+                    param::lamps.is(1_000_000),
+                ],
             ),
         ],
     },

@@ -1,7 +1,7 @@
-use crate::saga::ORDER_SERVICE;
+use crate::saga::{Coordination, ORDER_SERVICE, param};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{delay, kill, lose, restart, run_command, set};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 pub(super) const PAYMENT: NodeId = NodeId(1);
 pub(super) const SHIPPING: NodeId = NodeId(3);
@@ -9,9 +9,9 @@ pub(super) const ANN: NodeId = NodeId(4);
 pub(super) const BEN: NodeId = NodeId(5);
 
 /// Turns off random orders.
-pub(super) const QUIET: (&str, i64) = ("rate", 0);
+pub(super) const QUIET: Setting = param::rate.per_second(0);
 /// Makes every message take 20 ms, so that scripts can predict which messages are in flight.
-pub(super) const EVEN: [(&str, i64); 3] = [QUIET, ("delay_min", 20_000), ("delay_max", 20_000)];
+pub(super) const EVEN: [Setting; 3] = [QUIET, param::delay_min.ms(20), param::delay_max.ms(20)];
 
 pub(super) fn buys(customer: NodeId) -> Input {
     run_command(customer, "buy", &[])
@@ -54,7 +54,7 @@ pub static SCENES: &[Scene] = &[
         settings: &EVEN,
         seed: 1,
         // This is the lab's opening scene, so keep the customers ordering after it ends.
-        script: || [last_step_fails(), vec![(390 * MS, set("rate", 100))]].concat(),
+        script: || [last_step_fails(), vec![(390 * MS, set(param::rate.per_second(1)))]].concat(),
         until: 400 * MS,
         point: Aim::Reach("money back"),
         opens: 90 * MS,
@@ -64,7 +64,7 @@ pub static SCENES: &[Scene] = &[
         title: "Choreography: no orchestrator",
         about: "No service is in charge: each one tells the next what it has done. When Ann's parcel can't \
             be sent, they undo their steps in the same way. The order service only hears the outcome.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("way", 1)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::way.is(Coordination::Choreography)],
         seed: 1,
         script: last_step_fails,
         until: 400 * MS,
@@ -90,7 +90,7 @@ pub static SCENES: &[Scene] = &[
         title: "Asked twice, paid once",
         about: "The payment service's reply is lost, so the order service asks again. The step is \
             idempotent: Ann pays only once.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("retry", 60_000)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::retry.ms(60)],
         seed: 1,
         script: || vec![(10 * MS, buys(ANN)), (60 * MS, lose(PAYMENT, ORDER_SERVICE, 1))],
         until: 400 * MS,
@@ -102,7 +102,7 @@ pub static SCENES: &[Scene] = &[
         title: "The cancellation arrives first",
         about: "The payment request is delayed, so the order service gives up after 60 ms and cancels it. \
             The cancellation arrives first. The payment service remembers it and refuses the late request.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("retry", 60_000), ("tries", 1)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::retry.ms(60), param::tries.is(1)],
         seed: 1,
         script: || vec![(10 * MS, buys(ANN)), (40 * MS, delay(ORDER_SERVICE, PAYMENT, 1, 120 * MS))],
         until: 400 * MS,
@@ -115,7 +115,7 @@ pub static SCENES: &[Scene] = &[
         about: "Ann's saga reserves the last lamp, so Ben's order is refused. Then Ann's parcel can't be \
             sent, and the lamp goes back into stock. Sagas aren't isolated: Ben's saga has seen an \
             intermediate state.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("lamps", 1)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::lamps.is(1)],
         seed: 1,
         script: last_lamp,
         until: 500 * MS,
@@ -128,7 +128,13 @@ pub static SCENES: &[Scene] = &[
         about: "Ann and Ben both want the last lamp, and each order is one atomic transaction. Ann's \
             transaction locks the payment service, so Ben's has to wait. When hers is aborted, Ben gets the \
             lamp.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("lamps", 1), ("way", 2)],
+        settings: &[
+            EVEN[0],
+            EVEN[1],
+            EVEN[2],
+            param::lamps.is(1),
+            param::way.is(Coordination::TwoPhaseCommit),
+        ],
         seed: 1,
         script: last_lamp,
         until: 500 * MS,
@@ -141,7 +147,7 @@ pub static SCENES: &[Scene] = &[
         about: "Here, the shop spends Ann's payment on new stock before her order is complete. Then her \
             parcel can't be sent. The till is empty, so the compensating transaction fails: Ann gets no \
             refund until Ben pays.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("earned", 0)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::earned.off()],
         seed: 1,
         script: || {
             vec![
@@ -160,7 +166,7 @@ pub static SCENES: &[Scene] = &[
         title: "Charged twice",
         about: "The payment service's reply is lost, so the order service asks again. Here, steps aren't \
             idempotent: Ann pays €40 twice.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("retry", 60_000), ("once", 0)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::retry.ms(60), param::once.off()],
         seed: 1,
         script: || vec![(10 * MS, buys(ANN)), (60 * MS, lose(PAYMENT, ORDER_SERVICE, 1))],
         until: 400 * MS,
@@ -172,7 +178,14 @@ pub static SCENES: &[Scene] = &[
         title: "Shipped, but never paid for",
         about: "Here, shipping can't be undone, yet it comes before the payment. Ann has only €10, so her \
             payment is refused. The saga can't be completed, and the shop can't get the lamp back.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("money", 10), ("irreversible", 1), ("pivot_last", 0)],
+        settings: &[
+            EVEN[0],
+            EVEN[1],
+            EVEN[2],
+            param::money.is(10),
+            param::irreversible.on(),
+            param::pivot_last.off(),
+        ],
         seed: 1,
         script: || vec![(10 * MS, buys(ANN))],
         until: 350 * MS,
@@ -185,7 +198,14 @@ pub static SCENES: &[Scene] = &[
         about: "The shipping service's reply is lost. The order service would normally give up after 60 ms, \
             but the parcel might have been sent and can't be recalled. So it asks again and completes the \
             saga.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("retry", 60_000), ("tries", 1), ("irreversible", 1)],
+        settings: &[
+            EVEN[0],
+            EVEN[1],
+            EVEN[2],
+            param::retry.ms(60),
+            param::tries.is(1),
+            param::irreversible.on(),
+        ],
         seed: 1,
         script: || vec![(10 * MS, buys(ANN)), (140 * MS, lose(SHIPPING, ORDER_SERVICE, 1))],
         until: 400 * MS,

@@ -16,6 +16,7 @@ netsplit_sim::config! {
             "The time from the first poll until the transaction commits. The machines poll the time master \
              every 30 seconds.";
     }
+    pub mod trial;
 }
 
 impl Trial for Sawtooth {
@@ -30,7 +31,7 @@ impl Trial for Sawtooth {
             Measure { key: "epsilon", label: msg!("Uncertainty ε"), kind: Kind::Numbers("ms") },
             Measure { key: "wait", label: msg!("Commit wait"), kind: Kind::Numbers("ms") },
         ],
-        axis: "seconds",
+        axis: trial::seconds.key,
         heading: None,
         points: &[0, 15, 29, 30, 45, 59, 60],
         trials: 3,

@@ -1,17 +1,18 @@
 use super::scenes::{deposit, read, transfer};
+use crate::spanner::param;
 use netsplit_kit::lab::{FaultModel, Faults, Participants, Settings};
 use netsplit_sim::{Input, MS, RandomStream};
 
 /// A timestamp is only out of order if the clocks differ by more than a message takes.
-const POOR_CLOCKS: Settings = &[("epsilon", 50_000)];
+const POOR_CLOCKS: Settings = &[param::epsilon.ms(50)];
 
 /// Clock faults are left out, because Spanner relies on the drift bound (§3). The clocks are wrong all the same.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["shard", "client", "time master"],
     tolerated: |_| Faults { offset: 0, drift: 0, slight_drift: false, ..Faults::ALL },
-    required_settings: &[("commit_wait", POOR_CLOCKS), ("uncertainty", POOR_CLOCKS)],
+    required_settings: &[(param::commit_wait.key, POOR_CLOCKS), (param::uncertainty.key, POOR_CLOCKS)],
     prologues: &[],
-    clusters: &[&[], POOR_CLOCKS, &[("epsilon", 30_000), ("poll", 400_000), ("rate", 2_000)]],
+    clusters: &[&[], POOR_CLOCKS, &[param::epsilon.ms(30), param::poll.ms(400), param::rate.per_second(20)]],
     command,
     length: 1_500 * MS,
     gap: 40 * MS,

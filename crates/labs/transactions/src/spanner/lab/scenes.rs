@@ -1,21 +1,22 @@
 //! In all scenes, a message takes 3 ms unless the script delays it.
 
-use crate::spanner::{CLIENTS, SHARDS, TIME_MASTER, account};
+use crate::spanner::{CLIENTS, SHARDS, TIME_MASTER, account, param};
 use netsplit_kit::lab::{Aim, Comparison, Scene, Settings};
 use netsplit_kit::script::{delay, kill, run_command};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 pub(super) const A: NodeId = SHARDS[0];
 pub(super) const B: NodeId = SHARDS[1];
 pub(super) const ALICE: NodeId = CLIENTS[0];
 pub(super) const BOB: NodeId = CLIENTS[1];
 
-const MIN: (&str, i64) = ("delay_min", 3_000);
-const MAX: (&str, i64) = ("delay_max", 3_000);
-const IDLE: (&str, i64) = ("rate", 0);
+const MIN: Setting = param::delay_min.ms(3);
+const MAX: Setting = param::delay_max.ms(3);
+const IDLE: Setting = param::rate.per_second(0);
 
 pub(super) const QUIET: Settings = &[MIN, MAX, IDLE];
-pub(super) const POOR_CLOCKS_NO_WAIT: Settings = &[MIN, MAX, IDLE, ("epsilon", 20_000), ("commit_wait", 0)];
+pub(super) const POOR_CLOCKS_NO_WAIT: Settings =
+    &[MIN, MAX, IDLE, param::epsilon.ms(20), param::commit_wait.off()];
 
 /// The lab's scenes, in display order.
 pub static SCENES: &[Scene] = &[
@@ -86,7 +87,7 @@ pub static SCENES: &[Scene] = &[
         about: "Shard A's clock is fast, and the shard commits without waiting. Bob starts to read after \
             Alice's deposit has been acknowledged. But his slow clock gives him an earlier timestamp, so he \
             misses the deposit.",
-        settings: &[MIN, MAX, IDLE, ("commit_wait", 0)],
+        settings: &[MIN, MAX, IDLE, param::commit_wait.off()],
         seed: 1,
         script: read_after_deposit,
         until: 30 * MS,
@@ -99,7 +100,7 @@ pub static SCENES: &[Scene] = &[
         about: "TrueTime reports an uncertainty of 0, although Shard A's clock is 3 ms fast and Bob's clock \
             is 3 ms slow. The commit wait ends immediately, and Bob misses a deposit that has already \
             finished.",
-        settings: &[MIN, MAX, IDLE, ("uncertainty", 0)],
+        settings: &[MIN, MAX, IDLE, param::uncertainty.off()],
         seed: 1,
         script: read_after_deposit,
         until: 30 * MS,
@@ -111,7 +112,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: a read ignores the safe time",
         about: "Shard B answers Bob's read while the transfer is prepared there but not yet committed. Bob \
             sees that €10 has left account x, but not that the money has reached account y.",
-        settings: &[MIN, MAX, IDLE, ("safe_time", 0)],
+        settings: &[MIN, MAX, IDLE, param::safe_time.off()],
         seed: 1,
         script: slow_outcome,
         until: 46 * MS,
@@ -123,7 +124,7 @@ pub static SCENES: &[Scene] = &[
         title: "Bug: each waits for the other",
         about: "Without the wound-wait rule, Alice and Bob each wait for the other to release a read lock on \
             account x. Neither deposit ever commits.",
-        settings: &[MIN, MAX, IDLE, ("wound_wait", 0)],
+        settings: &[MIN, MAX, IDLE, param::wound_wait.off()],
         seed: 1,
         script: two_deposits,
         until: 24 * MS,
@@ -141,7 +142,7 @@ pub static COMPARISONS: &[Comparison] = &[
             concurrent.",
         scene: "no-wait-bug",
         with: None,
-        right: &[("commit_wait", 1)],
+        right: &[param::commit_wait.on()],
     },
     Comparison {
         id: "safe-reads",
@@ -150,7 +151,7 @@ pub static COMPARISONS: &[Comparison] = &[
             waits and sees the full €200.",
         scene: "half-a-transfer-bug",
         with: None,
-        right: &[("safe_time", 1)],
+        right: &[param::safe_time.on()],
     },
 ];
 

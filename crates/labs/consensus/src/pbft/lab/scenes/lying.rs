@@ -2,20 +2,21 @@
 
 use super::{C1, C2, QUIET, R0, R1, R2, R3, read, time_out, write};
 use crate::pbft::byzantine::{self, BYZANTINE_FAULTS};
+use crate::pbft::param;
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{self, cut, heal};
-use netsplit_sim::{ByzantineFault, Input, MS, Micros, NodeId};
+use netsplit_sim::{ByzantineFault, Input, MS, Micros, NodeId, Setting};
 
 /// A setting that makes replicas ask for retransmissions only rarely. Nothing is lost in these scenes, so the
 /// requests would just clutter the stage.
-const RARELY: (&str, i64) = ("resend", 400_000);
+const RARELY: Setting = param::resend.ms(400);
 
 pub(super) const OUTVOTED: Scene = Scene {
     id: "three-against-one",
     title: "Three against one",
     about: "r3 is Byzantine and lies in every vote. The request still passes through all three phases, because \
         the three honest replicas are a quorum of 2f + 1.",
-    settings: &[QUIET, ("clients", 1), ("delay_min", 15_000), ("delay_max", 15_000)],
+    settings: &[QUIET, param::clients.is(1), param::delay_min.ms(15), param::delay_max.ms(15)],
     seed: 1,
     script: other_digest,
     until: 250 * MS,
@@ -29,7 +30,7 @@ pub(super) const SILENT: Scene = Scene {
     about: "r0 is Byzantine and stops sending messages, so c1 gets no reply to its second request. After a \
         timeout, c1 sends the request to all replicas. When the backups still see no progress, they start a \
         view change, and r1 becomes the primary.",
-    settings: &[QUIET, ("client_timeout", 220_000), ("view_timeout", 100_000), RARELY],
+    settings: &[QUIET, param::client_timeout.ms(220), param::view_timeout.ms(100), RARELY],
     seed: 1,
     script: silent,
     until: 620 * MS,
@@ -69,7 +70,7 @@ pub(super) const PRICE: Scene = Scene {
     title: "A Byzantine replica under load",
     about: "The clients keep sending requests. r3 is Byzantine and votes with wrong digests, so the other \
         replicas agree without it. Watch how many messages each request takes.",
-    settings: &[("rate", 400)],
+    settings: &[param::rate.per_second(4)],
     seed: 1,
     script: || vec![(0, script::byzantine(R3, &byzantine::OTHER_DIGEST, BYZANTINE_FAULTS))],
     until: 3_000 * MS,
@@ -152,7 +153,7 @@ pub(super) const QUORUM_BUG: Scene = Scene {
     about: "r0 is Byzantine, and a quorum is only f + 1 replicas instead of 2f + 1. Two quorums no longer \
         have to share an honest replica, so honest replicas execute different requests with the same \
         number.",
-    settings: &[QUIET, RARELY, ("quorums", 0)],
+    settings: &[QUIET, RARELY, param::quorums.off()],
     seed: 1,
     script: two_faced,
     until: 400 * MS,

@@ -1,18 +1,19 @@
 //! Scenes that show why a request must not be executed as soon as it is prepared.
 
 use super::{C1, C2, QUIET, R0, R1, R2, R3, write};
+use crate::pbft::param;
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, lose};
-use netsplit_sim::{Input, MS, Micros};
+use netsplit_sim::{Input, MS, Micros, Setting};
 
 /// Settings with a fixed 15 ms delay and no retransmissions, so that a script can rely on which messages are
 /// in flight.
-const EVEN: [(&str, i64); 5] = [
-    ("delay_min", 15_000),
-    ("delay_max", 15_000),
-    ("client_timeout", 3_000_000),
-    ("view_timeout", 100_000),
-    ("resend", 3_000_000),
+const EVEN: [Setting; 5] = [
+    param::delay_min.ms(15),
+    param::delay_max.ms(15),
+    param::client_timeout.ms(3_000),
+    param::view_timeout.ms(100),
+    param::resend.ms(3_000),
 ];
 
 pub(super) const NO_COMMIT_BUG: Scene = Scene {
@@ -21,7 +22,7 @@ pub(super) const NO_COMMIT_BUG: Scene = Scene {
     about: "The COMMIT phase is off, so r0 executes a request as soon as it's prepared. Because some \
         messages are lost, the request isn't prepared at any other replica when r0 crashes. In the next \
         view, the request's number goes to a different request.",
-    settings: &[QUIET, EVEN[0], EVEN[1], EVEN[2], EVEN[3], EVEN[4], ("commit_phase", 0)],
+    settings: &[QUIET, EVEN[0], EVEN[1], EVEN[2], EVEN[3], EVEN[4], param::commit_phase.off()],
     seed: 1,
     script: lost_prepares,
     until: 300 * MS,

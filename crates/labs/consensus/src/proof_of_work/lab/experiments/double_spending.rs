@@ -18,6 +18,7 @@ netsplit_sim::config! {
             "The shop delivers once the payment has this many confirmations. The block that holds the \
              payment counts as the first.";
     }
+    pub mod trial;
 }
 
 const ATTACKER: NodeId = NodeId(1);
@@ -32,7 +33,7 @@ impl Trial for DoubleSpending {
             gives.",
         source: "Rosenfeld, Analysis of Hashrate-Based Double Spending, 2014, section 4",
         measures: &[Measure { key: "undone", label: msg!("successful double spends"), kind: Kind::Shares }],
-        axis: "confirmations",
+        axis: trial::confirmations.key,
         heading: None,
         points: &[1, 2, 3, 4, 5, 6],
         trials: 2_000,

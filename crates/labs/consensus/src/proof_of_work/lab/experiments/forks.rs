@@ -14,6 +14,7 @@ netsplit_sim::config! {
             "How long a block takes to reach the other miners, as a percentage of the block interval. \
              Bitcoin in 2013: about 2%.";
     }
+    pub mod trial;
 }
 
 const INTERVAL: Micros = 1_000 * MS;
@@ -27,7 +28,7 @@ impl Trial for Forks {
             the chain forks, next to the probability that a Poisson model predicts.",
         source: "Decker and Wattenhofer, Information Propagation in the Bitcoin Network, 2013, section 4",
         measures: &[Measure { key: "forks", label: msg!("runs with a fork"), kind: Kind::Shares }],
-        axis: "delay",
+        axis: trial::delay.key,
         heading: None,
         points: &[100, 500, 1_000, 2_000, 5_000, 10_000],
         trials: 2_000,

@@ -20,6 +20,7 @@ netsplit_sim::config! {
             "The share of honest miners that build on the pool's branch when it is exactly as long as the \
              honest miners' branch.";
     }
+    pub mod trial;
 }
 
 const POOL: NodeId = NodeId(1);
@@ -41,7 +42,7 @@ impl Trial for Selfish {
             label: msg!("the pool's relative revenue"),
             kind: Kind::Numbers(""),
         }],
-        axis: "alpha",
+        axis: trial::alpha.key,
         heading: None,
         points: &[1_000, 2_000, 2_500, 3_000, 3_333, 4_000, 4_500],
         trials: 20,

@@ -2,7 +2,7 @@
 //! and Figure 16).
 
 use super::{cluster, first_leader, range};
-use crate::raft::{Config, Raft};
+use crate::raft::{Config, Raft, param};
 use netsplit_kit::experiment::{About, Kind, Measure, PublishedFigure, Sample, Trial};
 use netsplit_kit::script::{cut, heal, kill, restart, run_command, set};
 use netsplit_sim::{
@@ -28,6 +28,7 @@ netsplit_sim::config! {
         5, 5,
         &[("timeout", (trial.timeout_min, trial.timeout_max)), ("delay", (trial.delay_min, trial.delay_max))],
     );
+    pub mod trial;
 }
 
 /// The leader.
@@ -60,7 +61,7 @@ impl Trial for LeaderCrashExperiment {
             a rough match.",
         source: "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, 2014, §9.3 and Figure 16",
         measures: &[Measure { key: "time", label: msg!("Time without a leader"), kind: Kind::Times }],
-        axis: "timeout_max",
+        axis: trial::timeout_max.key,
         heading: Some(msg!("Election timeout")),
         points: &[150_000, 151_000, 155_000, 175_000, 200_000, 300_000],
         trials: 1_000,
@@ -109,7 +110,10 @@ impl LeaderCrashExperiment {
         let spoke = first_leader(world, Micros::MAX).map_or(0, |(at, _)| at);
         act(
             world,
-            &[set("timeout_min", self.timeout_min as i64), set("timeout_max", self.timeout_max as i64)],
+            &[
+                set(param::timeout_min.micros(self.timeout_min)),
+                set(param::timeout_max.micros(self.timeout_max)),
+            ],
         );
         let crash = spoke + RandomStream::new(seed, CHANCE).random_in_range(0, heartbeat - 1);
         world.run(When::after_all_events_at(crash), None);

@@ -27,6 +27,7 @@ netsplit_sim::config! {
         trial.servers, trial.up,
         &[("timeout", (trial.timeout_min, trial.timeout_max)), ("delay", (trial.delay_min, trial.delay_max))],
     );
+    pub mod trial;
 }
 
 /// A trial that has no leader by this time counts as having failed to elect one.
@@ -45,7 +46,7 @@ impl Trial for ElectionTimeExperiment {
             label: msg!("Time until a leader is elected"),
             kind: Kind::Times,
         }],
-        axis: "timeout_max",
+        axis: trial::timeout_max.key,
         heading: Some(msg!("Election timeout")),
         points: &[320_000, 400_000, 600_000, 900_000],
         trials: 1_000,

@@ -26,6 +26,7 @@ netsplit_sim::config! {
     conflict |trial| conflict(
         trial.servers, trial.up, &[("timeout", (trial.timeout_min, trial.timeout_max))],
     );
+    pub mod trial;
 }
 
 /// A trial counts as a split vote if it still has no leader after this many times the maximum timeout.
@@ -41,7 +42,7 @@ impl Trial for SplitVoteExperiment {
             Ongaro's dissertation.",
         source: CHAPTER_9,
         measures: &[Measure { key: "split", label: msg!("Elections with a split vote"), kind: Kind::Shares }],
-        axis: "latency",
+        axis: trial::latency.key,
         heading: None,
         points: &[250, 500, 1_000, 1_500, 2_000, 3_000, 4_000, 5_000],
         trials: 2_000,

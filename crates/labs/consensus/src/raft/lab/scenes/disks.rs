@@ -1,6 +1,7 @@
 //! Scenes about disks that fail.
 
 use super::{N1, N2, N3, PATIENT, client_write_input, election_timeout_input};
+use crate::raft::param;
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, heal, kill, restart};
 use netsplit_sim::{Input, MS, Micros, NodeId};
@@ -25,7 +26,7 @@ pub(super) const WIPED_DISK: Scene = Scene {
     about: "n1 and n2 commit a write while n3 is cut off. Then n1 crashes, and n2 returns with a wiped disk. n2 \
         has forgotten the write, so it helps to elect n3, which never had it. Raft assumes that disks survive: \
         a server that has lost its disk must be removed and added again as a new member.",
-    settings: &[("servers", 3), ("clients", 1), PATIENT[0], PATIENT[1]],
+    settings: &[param::servers.is(3), param::clients.is(1), PATIENT[0], PATIENT[1]],
     seed: 1,
     script: wiped_disk,
     until: 1_000 * MS,

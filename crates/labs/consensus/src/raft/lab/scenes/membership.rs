@@ -1,6 +1,7 @@
 //! Scenes about membership changes.
 
 use super::{C1, C2, N1, N2, N3, N4, N5, PATIENT, client_write_input, election_timeout_input};
+use crate::raft::param;
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, heal, kill, restart, run_command};
 use netsplit_sim::{Input, MS, Micros, NodeId};
@@ -11,7 +12,7 @@ pub(super) const ADD_SERVER: Scene = Scene {
     about: "n4 joins the cluster. The leader first brings n4's log up to date, and only then makes n4 a \
         member. Next, the leader tries to add n5, which is down. After an election timeout without a reply, \
         the leader aborts the change.",
-    settings: &[("servers", 3), ("spares", 2), PATIENT[0], ("timeout_max", 4_100_000)],
+    settings: &[param::servers.is(3), param::spares.is(2), PATIENT[0], param::timeout_max.ms(4_100)],
     seed: 1,
     script: add_server,
     until: 6_000 * MS,
@@ -25,7 +26,7 @@ pub(super) const REMOVE_LEADER: Scene = Scene {
     about: "n1, the leader, replicates a configuration that no longer includes it. Until that configuration \
         is committed, n1 still leads but doesn't count towards the majority. Then n1 steps down, and the \
         others elect a new leader.",
-    settings: &[("heed_leader", 1)],
+    settings: &[param::heed_leader.on()],
     seed: 14,
     script: remove_leader,
     until: 1_600 * MS,
@@ -39,7 +40,7 @@ pub(super) const JOINT: Scene = Scene {
     about: "The membership changes from n1, n2 and n3 to n3, n4 and n5. During the change, every decision \
         needs a majority in each of the two groups. n2 is cut off and starts an election, but it can't win \
         with its own vote alone.",
-    settings: &[("servers", 3), ("spares", 2), PATIENT[0], PATIENT[1]],
+    settings: &[param::servers.is(3), param::spares.is(2), PATIENT[0], PATIENT[1]],
     seed: 1,
     script: joint,
     until: 1_600 * MS,
@@ -53,7 +54,13 @@ pub(super) const NAIVE_SWAP_BUG: Scene = Scene {
     about: "A cluster grows from three members to five in one step, during a network partition. n1 and n2 \
         still think that two votes are a majority. n3, n4 and n5 know that it takes three. Each side has \
         enough votes by its own count, so two leaders are elected for the same term.",
-    settings: &[("servers", 3), ("spares", 2), ("joint_consensus", 0), PATIENT[0], PATIENT[1]],
+    settings: &[
+        param::servers.is(3),
+        param::spares.is(2),
+        param::joint_consensus.off(),
+        PATIENT[0],
+        PATIENT[1],
+    ],
     seed: 1,
     script: naive_swap,
     until: 1_000 * MS,
@@ -68,10 +75,10 @@ pub(super) const SINGLE_SERVER_BUG: Scene = Scene {
         new configurations have majorities that don't overlap, so n1 can win an election without knowing \
         what n2 has committed. Had n2 first committed an entry from its own term, n1 couldn't have won.",
     settings: &[
-        ("servers", 4),
-        ("spares", 1),
-        ("noop", 0),
-        ("change_in_own_term", 0),
+        param::servers.is(4),
+        param::spares.is(1),
+        param::noop.off(),
+        param::change_in_own_term.off(),
         PATIENT[0],
         PATIENT[1],
     ],

@@ -1,6 +1,7 @@
 //! Scenes about partial partitions.
 
 use super::{C1, N1, N2, N3, N4, N5, client_write_input};
+use crate::raft::param;
 use crate::raft::parameters::CheckQuorum;
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, set};
@@ -26,7 +27,7 @@ pub(super) const QUORUM_LOSS: Scene = Scene {
     about: "All links between servers fail, except those of n3. Only n3 could lead now, but it still hears \
         n1's heartbeats, and with pre-vote no other server can depose n1. CheckQuorum ends that: n1 steps \
         down, and n3 is elected.",
-    settings: &[("prevote", 1)],
+    settings: &[param::prevote.on()],
     seed: 14,
     script: quorum_loss,
     until: 2_400 * MS,
@@ -40,7 +41,7 @@ pub(super) const DEAF_LEADER: Scene = Scene {
     about: "n1's heartbeats still arrive, but the replies don't. n1 can't commit anything, and no follower has \
         a reason to start an election. The cluster is unavailable until CheckQuorum is switched on. Pre-vote \
         then keeps n1 from disrupting the new leader.",
-    settings: &[("prevote", 1), ("check_quorum", CheckQuorum::Off as i64)],
+    settings: &[param::prevote.on(), param::check_quorum.is(CheckQuorum::Off)],
     seed: 14,
     script: deaf_leader,
     until: 2_600 * MS,
@@ -66,6 +67,6 @@ fn deaf_leader() -> Vec<(Micros, Input)> {
         (350 * MS, client_write_input(C1, "n1", "1")),
         (500 * MS, Input::Cut { sides, one_way: true }),
         (1_100 * MS, client_write_input(C1, "n1", "2")),
-        (1_150 * MS, set("check_quorum", CheckQuorum::On as i64)),
+        (1_150 * MS, set(param::check_quorum.is(CheckQuorum::On))),
     ]
 }

@@ -1,15 +1,20 @@
 //! Scenes about leadership transfer and reads that bypass the log.
 
 use super::{C1, C2, N1, N2, N3, N4, N5, client_write_input, election_timeout_input, read};
+use crate::raft::param;
 use crate::raft::reads::ReadMode;
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, drift, heal, kill, restart, run_command};
-use netsplit_sim::{Input, MS, Micros};
+use netsplit_sim::{Input, MS, Micros, Setting};
 
 /// Lease settings with long timeouts, so that clock drift can stretch a lease by more than the time that a
 /// write takes.
-const LEASES: [(&str, i64); 4] =
-    [("reads", 2), ("timeout_min", 1_000_000), ("timeout_max", 8_000_000), ("drift_bound", 5_000)];
+const LEASES: [Setting; 4] = [
+    param::reads.is(ReadMode::Lease),
+    param::timeout_min.ms(1_000),
+    param::timeout_max.ms(8_000),
+    param::drift_bound.percent(50),
+];
 
 pub(super) const TRANSFER: Scene = Scene {
     id: "transfer",
@@ -17,7 +22,7 @@ pub(super) const TRANSFER: Scene = Scene {
     about: "n1 hands over to n3. It first sends n3 the entry that n3 has missed, then tells n3 to start an \
         election. Meanwhile, n1 accepts no requests. Later, n3 tries to hand over to n4, which is down. \
         After an election timeout, n3 aborts the transfer and carries on as leader.",
-    settings: &[("heed_leader", 1)],
+    settings: &[param::heed_leader.on()],
     seed: 14,
     script: transfer,
     until: 1_500 * MS,
@@ -31,7 +36,7 @@ pub(super) const READ_INDEX: Scene = Scene {
     about: "Before n1 answers a read, it confirms with a round of heartbeats that it's still the leader. \
         Once n1 is cut off from the majority, it can't confirm that, so c2's read has to wait. This prevents \
         a stale read: for all n1 knows, a new leader has already changed x.",
-    settings: &[("reads", 1), ("client_timeout", 900_000)],
+    settings: &[param::reads.is(ReadMode::ReadIndex), param::client_timeout.ms(900)],
     seed: 14,
     script: read_index,
     until: 1_900 * MS,
@@ -45,7 +50,7 @@ pub(super) const LEASE: Scene = Scene {
     about: "While its lease lasts, n1 answers reads immediately, without asking the others. That's safe even \
         when n1 has just been cut off, because no other server can be elected yet. Once the lease has \
         expired, c2's read has to wait: there might be a new leader.",
-    settings: &[("reads", 2), ("client_timeout", 900_000)],
+    settings: &[param::reads.is(ReadMode::Lease), param::client_timeout.ms(900)],
     seed: 14,
     script: lease,
     until: 1_900 * MS,
@@ -73,7 +78,7 @@ pub(super) const LEASE_BUG: Scene = Scene {
     about: "n1's clock is slow and the others' clocks are fast, but n1's lease doesn't allow for clock \
         drift. n2 becomes leader and changes x while n1 still trusts its lease. n1 answers c2 with the old \
         value: a stale read.",
-    settings: &[LEASES[0], LEASES[1], LEASES[2], LEASES[3], ("lease_drift", 0)],
+    settings: &[LEASES[0], LEASES[1], LEASES[2], LEASES[3], param::lease_drift.off()],
     seed: 1,
     script: lease_drift,
     until: 2_200 * MS,
@@ -86,7 +91,7 @@ pub(super) const LOCAL_READ_BUG: Scene = Scene {
     title: "A stale read from the old leader",
     about: "Here, the leader answers reads from its own data, as early versions of etcd and Consul did. n1 is \
         cut off and doesn't know that a new leader has changed x, so c2 gets a stale read.",
-    settings: &[("reads", ReadMode::Local as i64)],
+    settings: &[param::reads.is(ReadMode::Local)],
     seed: 14,
     script: local_read,
     until: 1_400 * MS,

@@ -1,6 +1,7 @@
 //! Scenes about log compaction.
 
 use super::{C1, N3, N5, client_write_input};
+use crate::raft::param;
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, restart};
 use netsplit_sim::{Input, MS, Micros};
@@ -11,7 +12,7 @@ pub(super) const SNAPSHOT: Scene = Scene {
     about: "With log compaction, each server replaces its log with a snapshot after every six entries. n5 \
         has been down and needs entries that n1 has discarded, so n1 sends a snapshot instead. When n3 \
         restarts, it loads its own snapshot.",
-    settings: &[("snapshot_after", 6)],
+    settings: &[param::snapshot_after.is(6)],
     seed: 14,
     script: snapshot,
     until: 2_000 * MS,

@@ -12,6 +12,7 @@ netsplit_sim::config! {
         members: u64 = 30, 3..=100, Unit::Count, live, "Members",
             "Number of members that monitor each other.";
     }
+    pub mod trial;
 }
 
 /// The length of a protocol period, in µs.
@@ -32,7 +33,7 @@ impl Trial for Detection {
             label: msg!("Periods until detection"),
             kind: Kind::Numbers(msg!("periods")),
         }],
-        axis: "members",
+        axis: trial::members.key,
         heading: None,
         points: &[5, 30, 100],
         trials: 400,

@@ -14,6 +14,7 @@ netsplit_sim::config! {
         swim: bool = true, live, "SWIM",
             "Members use SWIM's pings. With this off, each member sends heartbeats to all the others.";
     }
+    pub mod trial;
 }
 
 const PERIOD: Micros = 1_000 * MS;
@@ -31,7 +32,7 @@ impl Trial for Load {
             label: msg!("Messages per member and period"),
             kind: Kind::Numbers(msg!("messages")),
         }],
-        axis: "members",
+        axis: trial::members.key,
         heading: None,
         points: &[5, 20, 100],
         trials: 3,

@@ -27,6 +27,7 @@ netsplit_sim::config! {
              unnecessary if the partner already knows the rumour. If nodes toss a coin instead of counting, \
              this is the average number.";
     }
+    pub mod trial;
 }
 
 /// Returns the number of nodes in the given phase.
@@ -55,7 +56,7 @@ impl Trial for Demers {
             Measure { key: "t_ave", label: msg!("Average delay t_ave (cycles)"), kind: Kind::Numbers("") },
             Measure { key: "t_last", label: msg!("Longest delay t_last (cycles)"), kind: Kind::Numbers("") },
         ],
-        axis: "k",
+        axis: trial::k.key,
         heading: None,
         points: &[1, 2, 3, 4, 5],
         trials: 100,

@@ -19,6 +19,7 @@ netsplit_sim::config! {
         fanout: u64 = 1, 1..=8, Unit::Count, live, "Fanout",
             "Number of partners that a node contacts in each cycle.";
     }
+    pub mod trial;
 }
 
 impl Trial for Pittel {
@@ -35,7 +36,7 @@ impl Trial for Pittel {
             label: msg!("Cycles to reach all nodes"),
             kind: Kind::Numbers(""),
         }],
-        axis: "nodes",
+        axis: trial::nodes.key,
         heading: None,
         points: &[10, 30, 100, 300, 1_000, 3_000],
         trials: 50,

@@ -2,16 +2,17 @@
 //! watermark.
 
 use super::{B1, B2, EVEN, P1, QUIET, SHORT_SESSION, produce};
+use crate::isr::param;
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, restart};
-use netsplit_sim::{Input, MS, Micros};
+use netsplit_sim::{Input, MS, Micros, Setting};
 
 /// New followers truncate to their high watermark.
-const BY_WATERMARK: (&str, i64) = ("truncate_by_epoch", 0);
+const BY_WATERMARK: Setting = param::truncate_by_epoch.off();
 /// Brokers flush their logs to disk only periodically.
-const FLUSH: (&str, i64) = ("flush_interval", 600_000);
+const FLUSH: Setting = param::flush_interval.ms(600);
 /// A short request timeout, so that the producer quickly looks for a new leader.
-const SHORT_TIMEOUT: (&str, i64) = ("request_timeout", 300_000);
+const SHORT_TIMEOUT: Setting = param::request_timeout.ms(300);
 
 pub(super) const LOSS: Scene = Scene {
     id: "kip-101-loss",
@@ -43,7 +44,16 @@ pub(super) const DIVERGE: Scene = Scene {
     about: "Both brokers lose power. b1 had flushed y to disk, but b2 hadn't. b2 restarts first, becomes the \
         leader and stores z at the offset that y had. Then b1 restarts. It truncates its log only to its \
         high watermark, so it keeps y. The two logs differ, and neither broker notices.",
-    settings: &[("brokers", 2), QUIET[0], QUIET[1], EVEN[0], EVEN[1], FLUSH, SHORT_TIMEOUT, BY_WATERMARK],
+    settings: &[
+        param::brokers.is(2),
+        QUIET[0],
+        QUIET[1],
+        EVEN[0],
+        EVEN[1],
+        FLUSH,
+        SHORT_TIMEOUT,
+        BY_WATERMARK,
+    ],
     // With this seed, b1 flushes its log after storing y and before the crash, but b2 doesn't.
     seed: 4,
     script: power_fails,
@@ -58,7 +68,7 @@ pub(super) const DIVERGE_EPOCHS: Scene = Scene {
     about: "Both brokers lose power. After b1 has restarted, it asks b2 where their logs diverge, deletes y \
         and copies z. The logs match again, but y is lost although it was committed: b2 hadn't flushed it to \
         disk.",
-    settings: &[("brokers", 2), QUIET[0], QUIET[1], EVEN[0], EVEN[1], FLUSH, SHORT_TIMEOUT],
+    settings: &[param::brokers.is(2), QUIET[0], QUIET[1], EVEN[0], EVEN[1], FLUSH, SHORT_TIMEOUT],
     point: Aim::Reach("log truncated"),
     ..DIVERGE
 };

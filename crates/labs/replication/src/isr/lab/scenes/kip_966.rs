@@ -2,6 +2,7 @@
 //! replicas that drop out remain eligible to lead.
 
 use super::{B1, B2, B3, EVEN, P1, QUIET, SHORT_SESSION, TWO_IN_SYNC, produce};
+use crate::isr::{Acks, param};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, restart};
 use netsplit_sim::{Input, MS};
@@ -11,7 +12,7 @@ pub(super) const WATERMARK_STOPS: Scene = Scene {
     title: "KIP-966: the high watermark stops",
     about: "b2 and b3 are down, and min.insync.replicas is 2. With acks=1, b1 still accepts y, but it doesn't \
         commit it. k1 can't read y until b2 is back in the ISR.",
-    settings: &[QUIET[0], QUIET[1], EVEN[0], EVEN[1], SHORT_SESSION, TWO_IN_SYNC, ("acks", 1)],
+    settings: &[QUIET[0], QUIET[1], EVEN[0], EVEN[1], SHORT_SESSION, TWO_IN_SYNC, param::acks.is(Acks::One)],
     seed: 1,
     script: || {
         vec![
@@ -41,7 +42,7 @@ pub(super) const ELIGIBLE: Scene = Scene {
         EVEN[1],
         SHORT_SESSION,
         TWO_IN_SYNC,
-        ("flush_interval", 60_000_000),
+        param::flush_interval.ms(60_000),
     ],
     seed: 1,
     script: || {

@@ -15,6 +15,7 @@ netsplit_sim::config! {
         points: u64 = 10, 1..=1_000, Unit::Count, live, "Points per node",
             "Number of virtual nodes that each node has on the hash ring.";
     }
+    pub mod trial;
 }
 
 /// A salt that keeps the hash of a trial's key distinct from the hashes of its nodes.
@@ -29,7 +30,7 @@ impl Trial for Moved {
             gets heavier and takes keys from the other rack.",
         source: "Karger et al. 1997; Thaler and Ravishankar 1998",
         measures: &[Measure { key: "moved", label: msg!("Keys that move"), kind: Kind::Shares }],
-        axis: "way",
+        axis: trial::way.key,
         heading: None,
         points: &[0, 1, 2, 3],
         trials: 2_000,

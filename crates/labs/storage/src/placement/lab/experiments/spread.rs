@@ -12,6 +12,7 @@ netsplit_sim::config! {
         nodes: u64 = 100, 2..=1_000, Unit::Count, live, "Nodes",
             "Number of nodes on the hash ring.";
     }
+    pub mod trial;
 }
 
 impl Trial for Spread {
@@ -27,7 +28,7 @@ impl Trial for Spread {
             label: msg!("Standard deviation of the shares"),
             kind: Kind::Numbers(""),
         }],
-        axis: "points",
+        axis: trial::points.key,
         heading: None,
         points: &[1, 10, 100],
         trials: 50,

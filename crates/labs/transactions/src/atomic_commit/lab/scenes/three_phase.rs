@@ -1,7 +1,8 @@
 use super::{EVEN, ONE_NO, P1, P2, QUIET, TM, bank_recovers, coordinator_crash, pays, transfer};
+use crate::atomic_commit::param;
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, delay, heal, kill, restart, run_command, set};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 /// The lab's scenes, in display order.
 pub static THREE_PHASE: &[Scene] = &[
@@ -27,7 +28,12 @@ pub static THREE_PHASE: &[Scene] = &[
         seed: 1,
         // This is the lab's opening scene, so random transfers follow it.
         script: || {
-            vec![pays(), (183 * MS, kill(TM)), (1_000 * MS, restart(TM)), (1_200 * MS, set("rate", 50))]
+            vec![
+                pays(),
+                (183 * MS, kill(TM)),
+                (1_000 * MS, restart(TM)),
+                (1_200 * MS, set(param::rate.per_100_seconds(50))),
+            ]
         },
         until: 1_300 * MS,
         point: Aim::Reach("new coordinator"),
@@ -113,7 +119,7 @@ pub static THREE_PHASE: &[Scene] = &[
         about: "p2's Yes vote is delayed by 600 ms. The banks assume that the coordinator has crashed, elect \
             p1 and abort. Then the vote arrives, and the coordinator commits. No process has failed: one \
             slow message was enough.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("vote_timeout", 1_000_000)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::vote_timeout.ms(1_000)],
         seed: 1,
         script: late,
         until: 1_200 * MS,
@@ -160,7 +166,7 @@ pub static THREE_PHASE: &[Scene] = &[
     },
 ];
 
-const QUORUM: [(&str, i64); 5] = [EVEN[0], EVEN[1], EVEN[2], ("participants", 3), ("quorum", 1)];
+const QUORUM: [Setting; 5] = [EVEN[0], EVEN[1], EVEN[2], param::participants.is(3), param::quorum.on()];
 const P3: NodeId = NodeId(3);
 
 /// p1 pays both other banks. The first PRE-COMMIT leaves at 144 ms, and the network is partitioned just

@@ -1,7 +1,8 @@
 use super::{EVEN, ONE_NO, P2, QUIET, TM, bank_recovers, coordinator_crash, pays, transfer};
+use crate::atomic_commit::param;
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, restart, run_command, set};
-use netsplit_sim::{Input, MS, Micros, NodeId};
+use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 /// The lab's scenes, in display order.
 pub static TWO_PHASE: &[Scene] = &[
@@ -27,7 +28,12 @@ pub static TWO_PHASE: &[Scene] = &[
         seed: 1,
         // This is the lab's opening scene, so random transfers follow it.
         script: || {
-            vec![pays(), (141 * MS, kill(TM)), (2_200 * MS, restart(TM)), (2_500 * MS, set("rate", 50))]
+            vec![
+                pays(),
+                (141 * MS, kill(TM)),
+                (2_200 * MS, restart(TM)),
+                (2_500 * MS, set(param::rate.per_100_seconds(50))),
+            ]
         },
         until: 2_600 * MS,
         point: Aim::Reach("blocked"),
@@ -43,9 +49,9 @@ pub static TWO_PHASE: &[Scene] = &[
             EVEN[0],
             EVEN[1],
             EVEN[2],
-            ("coordinators", 2),
-            ("lock_timeout", 1_000_000),
-            ("vote_timeout", 1_300_000),
+            param::coordinators.is(2),
+            param::lock_timeout.ms(1_000),
+            param::vote_timeout.ms(1_300),
         ],
         seed: 1,
         script: blocked,
@@ -95,7 +101,7 @@ pub static TWO_PHASE: &[Scene] = &[
         about: "The coordinator crashes and restarts with no record of T1. When the banks ask, it presumes \
             that T1 was aborted. T2 commits, so the coordinator must remember T2 until both banks have sent \
             an ACK.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("presumed_abort", 1)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::presumed_abort.on()],
         seed: 1,
         script: presumed,
         until: 1_300 * MS,
@@ -107,7 +113,7 @@ pub static TWO_PHASE: &[Scene] = &[
         title: "An impatient coordinator",
         about: "The coordinator waits just 25 ms for the votes, but a round trip takes 40 ms. It aborts, \
             although no process has failed and both banks vote Yes.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("vote_timeout", 25_000)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::vote_timeout.ms(25)],
         seed: 1,
         script: transfer,
         until: 400 * MS,
@@ -119,7 +125,7 @@ pub static TWO_PHASE: &[Scene] = &[
         title: "Bug: p2 decides on its own",
         about: "The coordinator crashes after sending COMMIT only to p1. p2 is in doubt, but it stops \
             waiting and aborts: p1 has paid €30 that p2 never receives.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("wait_in_doubt", 0)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::wait_in_doubt.off()],
         seed: 1,
         script: between_commits,
         until: 1_000 * MS,
@@ -153,7 +159,8 @@ pub static TWO_PHASE: &[Scene] = &[
     },
 ];
 
-const REPLICATED: [(&str, i64); 5] = [EVEN[0], EVEN[1], EVEN[2], ("coordinators", 3), ("replicated", 1)];
+const REPLICATED: [Setting; 5] =
+    [EVEN[0], EVEN[1], EVEN[2], param::coordinators.is(3), param::replicated.on()];
 
 /// The second coordinator, in scenes that have several.
 const TM2: NodeId = NodeId(1);
