@@ -115,7 +115,7 @@ impl VersionSet {
         let part = |part: &Part| {
             let mut shown = if part.up_to == 0 { Vec::new() } else { vec![part.up_to.to_string()] };
             shown.extend(part.beyond.iter().map(|count| format!("#{count}")));
-            (part.node.into(), Value::Text(shown.join("+")))
+            (part.node.into(), Value::from(part.up_to).shown_as(shown.join("+")))
         };
         Value::Map(self.0.iter().map(part).collect())
     }

@@ -74,8 +74,8 @@ pub use trace::{
     StoryRecord, Trace, Traffic, first_index_where,
 };
 pub use value::{
-    ClockDial, Countdown, Epoch, Glyph, GlyphShape, Health, InspectorField, LogCell, NodeView, StagePosition,
-    Tone, Value,
+    ClockDial, Countdown, Epoch, FormattedValue, Glyph, GlyphShape, Health, InspectorField, LogCell,
+    NodeView, StagePosition, Tone, Value,
 };
 pub use view::{
     CommandGestures, CommandParser, Message, MessageRole, MessageStyle, NodeContext, ProtocolView,

@@ -202,6 +202,9 @@ pub struct DependencyGraph {
     pub title: &'static str,
     /// The vertices, each with a short label (`T3`) and a colour family.
     pub nodes: Vec<(String, Tone)>,
+    /// The number of each vertex's transaction.
+    #[serde(skip)]
+    pub transactions: Vec<u32>,
     pub edges: Vec<GraphEdge>,
     /// A one-sentence caption, such as a description of the cycle.
     pub caption: Option<String>,

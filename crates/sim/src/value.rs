@@ -118,6 +118,18 @@ pub enum Value {
     List(Vec<Value>),
     /// Key-value pairs, such as `nextIndex` for each server.
     Map(Vec<(Value, Value)>),
+    /// Data with its own notation, such as `€20`. It is displayed and exported as text.
+    #[serde(rename = "Text")]
+    Formatted(Box<FormattedValue>),
+}
+
+/// A text together with the data that it shows, so that no program has to parse the text.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(transparent)]
+pub struct FormattedValue {
+    text: String,
+    #[serde(skip)]
+    data: Value,
 }
 
 impl From<&str> for Value {
@@ -157,6 +169,22 @@ impl<T: Into<Value>> From<Option<T>> for Value {
 }
 
 impl Value {
+    /// Gives the value its own notation. People see `text`, and programs read [`Value::data`].
+    #[must_use]
+    pub fn shown_as(self, text: String) -> Value {
+        Value::Formatted(Box::new(FormattedValue { text, data: self }))
+    }
+
+    /// Returns the value without its notation.
+    pub fn data(&self) -> &Value {
+        if let Value::Formatted(formatted) = self { &formatted.data } else { self }
+    }
+
+    /// Returns the integer that the value holds, in whichever notation.
+    pub fn as_int(&self) -> Option<i64> {
+        if let Value::Int(number) = self.data() { Some(*number) } else { None }
+    }
+
     /// Formats the value as plain text, looking up nodes in `names`.
     pub fn display_text(&self, names: &[String]) -> String {
         match self {
@@ -165,6 +193,7 @@ impl Value {
             Value::Bool(yes) => if *yes { t!("yes") } else { t!("no") }.to_owned(),
             Value::Time(time) => super::ids::FormattedMs(*time).to_string(),
             Value::Text(text) => text.clone(),
+            Value::Formatted(formatted) => formatted.text.clone(),
             Value::Node(node) => names.get(node.index()).cloned().unwrap_or_else(|| format!("#{}", node.0)),
             Value::Epoch(epoch) => format!("{}{}", epoch.mark, epoch.number),
             Value::Clock(entries) => {

@@ -12,7 +12,13 @@ fn graph(count: u16, edges: &[(u16, u16, bool)]) -> DependencyGraph {
         lit: *lit,
     };
     let nodes = (1..=count).map(|number| (format!("T{number}"), Tone::Follow)).collect();
-    DependencyGraph { title: "Dependencies", nodes, edges: edges.iter().map(edge).collect(), caption: None }
+    DependencyGraph {
+        title: "Dependencies",
+        nodes,
+        transactions: Vec::new(),
+        edges: edges.iter().map(edge).collect(),
+        caption: None,
+    }
 }
 
 /// Builds a graph that has a highlighted cycle through the first `long` nodes, plus about one plain edge per

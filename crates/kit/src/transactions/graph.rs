@@ -67,8 +67,10 @@ impl Graph {
     ) -> netsplit_sim::DependencyGraph {
         let lit = |edge: &Edge| wrong.is_some_and(|anomaly| anomaly.cycle.contains(edge));
         let mut nodes = vec![(String::new(), Tone::Follow); self.arrows.len()];
+        let mut transactions = vec![0; self.arrows.len()];
         for (transaction, place) in self.places.iter() {
             nodes[*place as usize] = look(*transaction);
+            transactions[*place as usize] = *transaction;
         }
         let mut edges = Vec::new();
         for (from, arrows) in (0..).zip(&self.arrows) {
@@ -79,7 +81,7 @@ impl Graph {
             }
         }
         let told = wrong.map(|anomaly| anomaly.explain(|transaction| look(transaction).0));
-        netsplit_sim::DependencyGraph { title, nodes, edges, caption: told }
+        netsplit_sim::DependencyGraph { title, nodes, transactions, edges, caption: told }
     }
 }
 

@@ -4,8 +4,7 @@ use crate::run::Run;
 use netsplit_core::labs::Lab;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{
-    DeliveryStatus, Input, MS, MessageId, MessageRecord, Micros, NodeId, Setting, StoryRecord, Value,
-    network_param,
+    DeliveryStatus, Input, MS, MessageId, MessageRecord, Micros, NodeId, Setting, StoryRecord, network_param,
 };
 
 /// The delay of every message in a run that [`in_lockstep`] has started.
@@ -75,15 +74,9 @@ pub fn lines_of<'a>(run: &'a Run, node: usize, ids: &[&str]) -> impl Iterator<It
     lines(run, ids).filter(move |record| record.line.args.first() == Some(&NodeId::from(node).into()))
 }
 
-/// Returns the groups of digits in a value as it is displayed, such as 20 for `€20`, in any language.
-pub fn numbers_in(value: &Value) -> Vec<u32> {
-    let text = value.display_text(&[]);
-    text.split(|letter: char| !letter.is_ascii_digit()).filter_map(|digits| digits.parse().ok()).collect()
-}
-
 /// Returns the whole number in one of a line's arguments.
 pub fn number(record: &StoryRecord, argument: usize) -> u32 {
-    numbers_in(&record.line.args[argument])[0]
+    record.line.args[argument].as_int().expect("the argument is a number") as u32
 }
 
 /// Rounds a time to a tenth of a millisecond, which hides the few µs that the labs add as a safety margin.

@@ -65,4 +65,6 @@ pub struct Finger {
     pub start: String,
     /// The name of the start's successor.
     pub node: String,
+    /// That node's position on the ring.
+    pub id: u32,
 }

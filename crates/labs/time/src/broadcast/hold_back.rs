@@ -1,6 +1,6 @@
 //! The hold-back queue, in which a received post waits until the chosen order allows its delivery.
 
-use super::story::{self, quoted};
+use super::story::{self, quotation};
 use super::{Config, Context, Disk, Held, Order, Post, PostId, priorities, sequencer};
 use netsplit_sim::narrate;
 
@@ -24,10 +24,10 @@ pub fn enqueue(post: Post, cx: &mut Context) {
     let held = Held { post, place, is_final: place.is_some() && cx.config.order == Order::Sequencer };
     match obstacle(&held, cx.disk, cx.config) {
         Some(Obstacle::Post(PostId { sender, number })) => {
-            narrate!(cx, story::HOLDS_BACK, quoted(&held.post), sender, number);
+            narrate!(cx, story::HOLDS_BACK, quotation(&held.post), sender, number);
         }
         Some(Obstacle::NoPlace) if cx.config.order == Order::Sequencer => {
-            narrate!(cx, story::AWAITS_NUMBER, quoted(&held.post));
+            narrate!(cx, story::AWAITS_NUMBER, quotation(&held.post));
         }
         _ => {}
     }
@@ -67,12 +67,12 @@ pub fn deliver_ready(cx: &mut Context) {
         let Held { post, place, is_final } = cx.disk.queue.remove(ready);
         match place.filter(|_| is_final) {
             Some(place) => {
-                narrate!(cx, story::DELIVERS_IN_PLACE, quoted(&post), story::place(place, cx.config));
+                narrate!(cx, story::DELIVERS_IN_PLACE, quotation(&post), story::place(place, cx.config));
             }
             // A member's own post is delivered as it is broadcast, which the story has just said.
             None if post.id.sender == cx.me => {}
-            None if has_waited => narrate!(cx, story::RELEASES, quoted(&post)),
-            None => narrate!(cx, story::DELIVERS, quoted(&post), post.id.sender),
+            None if has_waited => narrate!(cx, story::RELEASES, quotation(&post)),
+            None => narrate!(cx, story::DELIVERS, quotation(&post), post.id.sender),
         }
         has_waited = true;
         cx.disk.delivered.insert(post.id);

@@ -2,7 +2,7 @@
 //! proposal wins. A post's priority can therefore only rise, so one that is final and first stays first.
 
 use super::message::Purpose;
-use super::story::{self, quoted};
+use super::story::{self, quotation};
 use super::{Context, Disk, Held, Message, Place, Post, PostId, link};
 use netsplit_sim::narrate;
 
@@ -10,7 +10,7 @@ use netsplit_sim::narrate;
 pub fn propose(post: &Post, cx: &mut Context) -> Place {
     cx.disk.highest += 1;
     let (id, place) = (post.id, Place { number: cx.disk.highest, by: cx.me });
-    narrate!(cx, story::PROPOSES, quoted(post), story::place(place, cx.config));
+    narrate!(cx, story::PROPOSES, quotation(post), story::place(place, cx.config));
     if id.sender == cx.me {
         cx.disk.proposals.push((id, vec![place]));
     } else {
@@ -29,7 +29,7 @@ pub fn on_proposal(id: PostId, place: Place, cx: &mut Context) {
     if proposals.len() as u64 == cx.config.members {
         let place = cx.disk.proposals.remove(open).1.into_iter().fold(place, Place::max);
         if let Some(post) = cx.disk.written.get(id.number as usize - 1) {
-            narrate!(cx, story::AGREES, quoted(post), story::place(place, cx.config));
+            narrate!(cx, story::AGREES, quotation(post), story::place(place, cx.config));
         }
         link::send_to_other_members(&Message::Agreed { id, place }, Purpose::Original, cx);
         on_agreed(id, place, cx);

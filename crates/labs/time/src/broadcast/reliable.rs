@@ -2,7 +2,7 @@
 //! sender crashes.
 
 use super::message::Purpose;
-use super::story::{self, quoted};
+use super::story::{self, quotation};
 use super::{Context, Message, Order, Post, PostId, hold_back, link};
 use netsplit_sim::narrate;
 
@@ -15,7 +15,7 @@ pub fn broadcast(text: String, cx: &mut Context) {
         vector[cx.me.index()] = id.number;
     }
     let post = Post { id, text, vector };
-    narrate!(cx, story::BROADCASTS, quoted(&post));
+    narrate!(cx, story::BROADCASTS, quotation(&post));
     cx.disk.written.push(post.clone());
     cx.disk.received.insert(id);
     send_to_all(&post, Purpose::Original, cx);
@@ -30,7 +30,7 @@ pub fn on_post(post: Post, cx: &mut Context) {
         relay(&post, cx);
         hold_back::enqueue(post, cx);
     } else if !cx.config.discard && cx.disk.delivered.contains(post.id) {
-        narrate!(cx, story::DELIVERS_AGAIN, quoted(&post));
+        narrate!(cx, story::DELIVERS_AGAIN, quotation(&post));
         cx.disk.chat.push(post);
     }
 }

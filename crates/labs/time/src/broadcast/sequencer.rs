@@ -1,7 +1,7 @@
 //! Total order by a sequencer: one node numbers the posts as they reach it, and the members follow its numbers.
 
 use super::message::Purpose;
-use super::story::{self, quoted};
+use super::story::{self, quotation};
 use super::{Context, Disk, Held, Message, Place, Post, PostId, link, reliable};
 use netsplit_sim::narrate;
 
@@ -10,7 +10,7 @@ pub fn on_post(post: &Post, cx: &mut Context) {
     if cx.disk.received.insert(post.id) {
         cx.disk.highest += 1;
         let place = Place { number: cx.disk.highest, by: cx.me };
-        narrate!(cx, story::NUMBERS; quoted(post), place.number);
+        narrate!(cx, story::NUMBERS; quotation(post), place.number);
         link::send_to_other_members(&Message::Order { id: post.id, place }, Purpose::Original, cx);
         // A number whose post never arrives would hold up all later posts.
         reliable::relay(post, cx);

@@ -1,6 +1,7 @@
 //! The story's sentences, and helpers that format the values in them.
 
 use super::{Config, Order, Place, Post, chat};
+use netsplit_sim::Value;
 use netsplit_text::t;
 
 netsplit_sim::story! {
@@ -39,4 +40,9 @@ pub fn place(place: Place, config: &Config) -> String {
 
 pub fn priority(place: Place) -> String {
     format!("{}.{}", place.number, place.by.0 + 1)
+}
+
+/// Returns the text that the sender wrote, which is shown translated and in quotation marks.
+pub fn quotation(post: &Post) -> Value {
+    Value::from(post.text.as_str()).shown_as(quoted(post))
 }

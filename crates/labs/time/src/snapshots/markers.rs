@@ -1,6 +1,6 @@
 //! The algorithm of §3.2. The paper takes one snapshot; here each has a number and runs independently.
 
-use super::story::{self, amounts, euros};
+use super::story::{self, amounts, money};
 use super::{Channel, Context, Message, Payment, Recording, Timer};
 use netsplit_sim::{MS, Micros, NodeId, narrate};
 
@@ -13,7 +13,7 @@ pub fn initiate(cx: &mut Context) {
     if cx.disk.is_recording() {
         return narrate!(cx, story::STILL_RECORDING);
     }
-    narrate!(cx, story::STARTS, euros(cx.disk.balance));
+    narrate!(cx, story::STARTS, money(cx.disk.balance));
     record_state(incoming_channels(cx), cx);
     announce(cx);
 }
@@ -53,7 +53,7 @@ pub fn on_marker(from: NodeId, snapshot: u32, cx: &mut Context) {
     channel.is_closed = true;
     let recorded = channel.amounts.clone();
     if is_first {
-        narrate!(cx, story::FIRST_MARKER, from, euros(cx.disk.balance));
+        narrate!(cx, story::FIRST_MARKER, from, money(cx.disk.balance));
     } else if recorded.is_empty() {
         narrate!(cx, story::CLOSES_EMPTY, from);
     } else {
@@ -77,7 +77,7 @@ pub fn record_in_channel(payment: Payment, cx: &mut Context) -> bool {
 /// Records the balance and tells no other bank, for a cut that the reader makes by hand.
 pub fn record_without_markers(cx: &mut Context) {
     record_state(Vec::new(), cx);
-    narrate!(cx, story::RECORDS, euros(cx.disk.balance), cx.disk.latest_snapshot());
+    narrate!(cx, story::RECORDS, money(cx.disk.balance), cx.disk.latest_snapshot());
 }
 
 fn record_state(channels: Vec<Channel>, cx: &mut Context) {

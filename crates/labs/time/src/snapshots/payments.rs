@@ -1,6 +1,6 @@
 //! The underlying computation (§2): banks pay each other, so the total amount of money never changes.
 
-use super::story::{self, euros};
+use super::story::{self, money};
 use super::{Context, Message, Payment, Timer, markers};
 use netsplit_sim::{NodeId, narrate};
 
@@ -9,20 +9,20 @@ pub fn pay(to: NodeId, amount: u64, cx: &mut Context) {
         return narrate!(cx, story::PAYS_ITSELF);
     }
     let Some(rest) = cx.disk.balance.checked_sub(amount) else {
-        return narrate!(cx, story::CANNOT_PAY, euros(amount), euros(cx.disk.balance));
+        return narrate!(cx, story::CANNOT_PAY, money(amount), money(cx.disk.balance));
     };
     let payment = Payment { from: cx.me, to, amount, serial: cx.disk.transfers };
     book(payment, rest, cx);
     cx.send(to, Message::Payment(payment));
-    narrate!(cx, story::PAYS, to, euros(amount), euros(rest));
+    narrate!(cx, story::PAYS, to, money(amount), money(rest));
 }
 
 pub fn receive(payment: Payment, cx: &mut Context) {
     book(payment, cx.disk.balance + payment.amount, cx);
     if markers::record_in_channel(payment, cx) {
-        narrate!(cx, story::CATCHES, payment.from, euros(payment.amount));
+        narrate!(cx, story::CATCHES, payment.from, money(payment.amount));
     } else {
-        narrate!(cx, story::RECEIVES, payment.from, euros(payment.amount), euros(cx.disk.balance));
+        narrate!(cx, story::RECEIVES, payment.from, money(payment.amount), money(cx.disk.balance));
     }
 }
 

@@ -179,7 +179,7 @@ impl Monitors {
     /// Judges a cut as soon as the last bank has recorded its balance.
     fn check_cut(&self, snapshot: &Snapshot, config: &Config, report: &mut PropertyReport) {
         if let Some(Payment { from, to, amount, .. }) = self.orphans(snapshot.number).next() {
-            let line = story::INCONSISTENT.fill_placeholders([from.into(), to.into(), euros(amount).into()]);
+            let line = story::INCONSISTENT.fill_placeholders([from.into(), to.into(), story::money(amount)]);
             if config.by_hand {
                 report.add_story_line(line.clone());
             }
@@ -188,7 +188,7 @@ impl Monitors {
             let in_banks = euros(snapshot.recorded().in_banks()).into();
             report.add_story_line(match self.in_transit(snapshot.number).map(|one| one.amount).sum() {
                 0 => story::CONSISTENT.fill_placeholders([in_banks]),
-                rest => story::CONSISTENT_IN_TRANSIT.fill_placeholders([in_banks, euros(rest).into()]),
+                rest => story::CONSISTENT_IN_TRANSIT.fill_placeholders([in_banks, story::money(rest)]),
             });
         }
     }

@@ -1,5 +1,6 @@
 //! The story's sentences, and helpers that format the money in them.
 
+use netsplit_sim::Value;
 use netsplit_text::t;
 
 netsplit_sim::story! {
@@ -36,4 +37,9 @@ pub fn euros(amount: u64) -> String {
 /// Formats several payments, such as `€10 + €30`.
 pub fn amounts(amounts: &[u64]) -> String {
     amounts.iter().copied().map(euros).collect::<Vec<_>>().join(" + ")
+}
+
+/// Returns an amount, which is shown in euros.
+pub fn money(amount: u64) -> Value {
+    Value::from(amount).shown_as(euros(amount))
 }

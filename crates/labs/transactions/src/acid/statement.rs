@@ -109,7 +109,7 @@ impl fmt::Display for Tx {
 
 impl From<Tx> for Value {
     fn from(tx: Tx) -> Self {
-        Value::Text(tx.to_string())
+        Value::from(tx.0).shown_as(tx.to_string())
     }
 }
 

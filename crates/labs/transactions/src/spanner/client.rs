@@ -1,6 +1,6 @@
 //! Clients, which buffer their writes and drive the commit (§4.2.1), or read at one timestamp (§4.2.2).
 
-use super::story::{self, euros, ms};
+use super::story::{self, euros, timestamp};
 use super::{
     Context, Interval, Message, RESEND, SHARDS, Timer, Timestamp, Txn, Version, Write, account, other_shard,
     true_time,
@@ -86,7 +86,7 @@ pub fn begin(running: &mut Option<Running>, job: Job, cx: &mut Context) {
             narrate!(cx, story::TRANSFERS, euros(amount), account(from), account(other_shard(from)));
         }
         Job::Deposit { into, amount } => narrate!(cx, story::DEPOSITS, euros(amount), account(into)),
-        Job::ReadOnly => narrate!(cx, story::READS, story::interval(now), ms(attempt.s_read())),
+        Job::ReadOnly => narrate!(cx, story::READS, story::bounds(now), timestamp(attempt.s_read())),
     }
 }
 
@@ -106,7 +106,7 @@ pub fn on_value(running: &mut Option<Running>, shard: NodeId, txn: Txn, version:
     match (open.job, open.read) {
         (Job::ReadOnly, [Some(x), Some(y)]) => {
             let at = open.s_read();
-            narrate!(cx, story::SEES, euros(x.euros), euros(y.euros), ms(at));
+            narrate!(cx, story::SEES, euros(x.euros), euros(y.euros), timestamp(at));
             finish(running, at, cx);
         }
         (Job::Transfer { from: coordinator, .. } | Job::Deposit { into: coordinator, .. }, _)
@@ -122,7 +122,7 @@ pub fn on_value(running: &mut Option<Running>, shard: NodeId, txn: Txn, version:
 pub fn on_outcome(running: &mut Option<Running>, txn: Txn, committed: Option<Timestamp>, cx: &mut Context) {
     let Some(open) = running.filter(|open| open.txn == txn) else { return };
     if let Some(s) = committed {
-        narrate!(cx, story::COMMITTED, ms(s));
+        narrate!(cx, story::COMMITTED, timestamp(s));
         finish(running, s, cx);
     } else {
         narrate!(cx, story::RETRIES);

@@ -1,6 +1,6 @@
 //! Two-phase commit, the choice of timestamps, and commit wait (§4.1.2, §4.2.1).
 
-use super::story::{self, ms};
+use super::story::{self, timestamp};
 use super::{
     CommitWait, Context, Entry, Message, RESEND, Stage, Timer, Timestamp, Txn, Write, locks, other_shard,
     true_time,
@@ -46,7 +46,7 @@ fn assign(txn: Txn, least: Timestamp, stage: impl Fn(Timestamp) -> Stage, cx: &m
 fn prepare(txn: Txn, write: Write, cx: &mut Context) {
     let at = assign(txn, true_time::now(cx).earliest, |at| Stage::Prepared(write, at), cx);
     cx.send(write.coordinator, Message::Prepared { txn, at });
-    narrate!(cx, story::PREPARES, txn.client, ms(at));
+    narrate!(cx, story::PREPARES, txn.client, timestamp(at));
 }
 
 pub fn on_prepared(txn: Txn, at: Timestamp, cx: &mut Context) {
@@ -62,7 +62,7 @@ fn pick_timestamp(txn: Txn, write: Write, prepared: Timestamp, cx: &mut Context)
     let s = assign(txn, prepared.max(now.latest + 1), |s| Stage::CommitWait(write, s), cx);
     cx.disk.shard.wait = Some(CommitWait { s, first: now, last: now, is_over: false });
     if cx.config.commit_wait {
-        narrate!(cx, story::PICKS, story::interval(now), ms(s));
+        narrate!(cx, story::PICKS, story::bounds(now), timestamp(s));
     }
     check_commit_wait(cx);
 }
@@ -85,9 +85,9 @@ pub fn check_commit_wait(cx: &mut Context) {
         cx.disk.shard.coordinated = Some((txn, s));
     }
     if cx.config.commit_wait {
-        narrate!(cx, story::WAIT_OVER, story::interval(now), ms(s));
+        narrate!(cx, story::WAIT_OVER, story::bounds(now), timestamp(s));
     } else {
-        narrate!(cx, story::SKIPS_WAIT, ms(s));
+        narrate!(cx, story::SKIPS_WAIT, timestamp(s));
     }
     announce(txn, Some(s), write.is_distributed, cx);
 }
@@ -122,7 +122,7 @@ pub fn on_outcome(txn: Txn, committed: Option<Timestamp>, cx: &mut Context) {
     if cx.disk.shard.entry(txn).is_some() {
         cx.disk.shard.end(txn, committed);
         if let Some(s) = committed {
-            narrate!(cx, story::APPLIES, ms(s));
+            narrate!(cx, story::APPLIES, timestamp(s));
         }
     }
 }

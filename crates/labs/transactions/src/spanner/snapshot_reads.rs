@@ -1,6 +1,6 @@
 //! Serving reads at a timestamp, without locks (§4.1.3).
 
-use super::story::{self, euros, ms};
+use super::story::{self, euros, timestamp};
 use super::{Context, Message, Timestamp, Txn};
 use netsplit_sim::narrate;
 
@@ -12,7 +12,7 @@ pub fn on_read(txn: Txn, at: Timestamp, cx: &mut Context) {
     reads.retain(|(other, _)| other.client != txn.client);
     reads.push((txn, at));
     if !is_safe(at, cx) {
-        narrate!(cx, story::NOT_SAFE, txn.client, ms(at));
+        narrate!(cx, story::NOT_SAFE, txn.client, timestamp(at));
     }
 }
 
@@ -30,7 +30,7 @@ pub fn serve(cx: &mut Context) {
         cx.disk.shard.s_max = cx.disk.shard.s_max.max(at);
         if let Some(version) = cx.disk.shard.version_at(at) {
             cx.send(txn.client, Message::Value { txn, version });
-            narrate!(cx, story::SERVES, ms(at), euros(version.euros), ms(version.at));
+            narrate!(cx, story::SERVES, timestamp(at), euros(version.euros), timestamp(version.at));
         } else {
             cx.send(txn.client, Message::Outcome { txn, committed: None });
         }

@@ -1,7 +1,7 @@
 //! The story's sentences, and helpers that format the values in them.
 
 use super::Interval;
-use netsplit_sim::format_decimal;
+use netsplit_sim::{Value, format_decimal};
 use netsplit_text::{marked, t};
 
 netsplit_sim::story! {
@@ -50,4 +50,14 @@ pub fn ms(micros: i64) -> String {
 
 pub fn interval(now: Interval) -> String {
     t!("[{earliest}, {latest}]", earliest = ms(now.earliest), latest = ms(now.latest))
+}
+
+/// Returns a timestamp in µs, which is shown in milliseconds.
+pub fn timestamp(micros: i64) -> Value {
+    Value::Int(micros).shown_as(ms(micros))
+}
+
+/// Returns the two ends of an interval in µs, which are shown in milliseconds.
+pub fn bounds(now: Interval) -> Value {
+    Value::List(vec![Value::Int(now.earliest), Value::Int(now.latest)]).shown_as(interval(now))
 }

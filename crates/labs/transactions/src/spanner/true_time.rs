@@ -1,6 +1,6 @@
 //! `TrueTime` (§3): each machine's daemon corrects the local clock, and knows how wrong the result can be.
 
-use super::story::{self, ms};
+use super::story::{self, timestamp};
 use super::{Config, Context, Message, TIME_MASTER, Timer};
 use netsplit_sim::{Micros, NodeId, narrate};
 use serde::Serialize;
@@ -92,6 +92,6 @@ pub fn on_time(sent: Micros, time: Timestamp, cx: &mut Context) {
     if epsilon <= old.epsilon + worst_drift(cx.now.abs_diff(old.polled), cx.config) {
         let correction = time + (round_trip / 2) as i64 - cx.now as i64;
         cx.disk.daemon = Daemon { polled: cx.now, correction, epsilon };
-        narrate!(cx, story::POLLED, ms(before), ms(now(cx).epsilon()));
+        narrate!(cx, story::POLLED, timestamp(before), timestamp(now(cx).epsilon()));
     }
 }

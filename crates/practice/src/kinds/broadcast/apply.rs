@@ -4,13 +4,13 @@ use super::causal_rules;
 use super::chat::{Causal, Chat, DELIVERIES, MEMBERS, Message, NAMES};
 use crate::dice::Dice;
 use crate::kinds::finding::{Finding, Question, boxes};
-use crate::kinds::scripted::{lines_of, numbers_in};
+use crate::kinds::scripted::lines_of;
 use crate::kinds::selection::{answer, names};
 use crate::kinds::space_time::vector_text;
 use crate::words::list;
 use crate::{Exercise, Form, Part};
 use netsplit_core::labs::Lab;
-use netsplit_sim::StoryRecord;
+use netsplit_sim::{StoryRecord, Value};
 use netsplit_text::t;
 use netsplit_time::broadcast::Order;
 
@@ -123,7 +123,7 @@ fn timestamp(chat: &Chat, message: Message) -> Part {
                 played.events.iter().position(|event| event.1 == message).expect("the message is sent");
             let run = Chat { events: played.events[..=sent].to_vec(), ..played }.start(Order::Causal);
             let vector = run.field(message.sender.into(), "VT (delivered per sender)");
-            let vector = numbers_in(&vector.expect("the sender is a member"));
+            let Some(Value::Clock(vector)) = vector else { unreachable!("the sender is a member") };
             vector.iter().map(|entry| Finding::now(&run, *entry, explain(&delivered, &vector))).collect()
         },
     )

@@ -4,7 +4,7 @@ use crate::Figure;
 use crate::dice::Dice;
 use crate::figure::Table;
 use crate::kinds::finding::Finding;
-use crate::kinds::scripted::{command, deliver, lines_of};
+use crate::kinds::scripted::{command, deliver, in_flight, lines_of};
 use crate::kinds::selection::except;
 use crate::kinds::space_time::vector_text;
 use crate::run::Run;
@@ -32,9 +32,9 @@ impl std::fmt::Display for Message {
 }
 
 impl Message {
-    /// Returns whether a value in the lab shows this message's text.
+    /// Returns whether a value in the lab is this message's text.
     pub fn is_in(self, value: &Value) -> bool {
-        value.display_text(&[]).contains(&self.to_string())
+        *value.data() == Value::Text(self.to_string())
     }
 }
 
@@ -166,11 +166,14 @@ impl Chat {
         run.apply(Input::Hold(true));
         for &(member, message) in &self.events {
             run.advance(15 * MS);
-            let text = message.to_string();
             if member == message.sender {
-                command(&mut run, member, "say", &[("text", &text)]);
+                command(&mut run, member, "say", &[("text", &message.to_string())]);
             } else {
-                deliver(&mut run, |it| it.name.to.index() == member && it.label.contains(&text));
+                let fields = |id| run.world().message_fields(id).unwrap_or_default();
+                let mut arriving =
+                    in_flight(&run, |it| it.name.to.index() == member).into_iter().map(|it| it.name);
+                let carrier = arriving.find(|id| fields(*id).iter().any(|field| message.is_in(&field.value)));
+                deliver(&mut run, |it| Some(it.name) == carrier);
             }
         }
         run

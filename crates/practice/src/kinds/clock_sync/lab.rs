@@ -1,10 +1,10 @@
 //! Plays requests for the time in the lab. All times are in ms, unless their type says otherwise.
 
 use crate::dice::Dice;
-use crate::kinds::scripted::{advance_to, command, deliver_next, numbers_in, rounded, skew};
+use crate::kinds::scripted::{advance_to, command, deliver_next, rounded, skew};
 use crate::run::Run;
 use netsplit_core::labs::Lab;
-use netsplit_sim::{Input, Micros, Setting, Value};
+use netsplit_sim::{Input, MS, Micros, Setting, Value};
 use netsplit_time::clock_sync::param;
 
 const SERVER: usize = 0;
@@ -15,11 +15,11 @@ pub fn quiet(lab: &Lab, settings: &[Setting]) -> Run {
     Run::new(lab, &[&[param::off.ms(0), param::drift.percent(0), param::every.ms(0)], settings].concat(), 1)
 }
 
-/// Returns what a computer has decided to add to its hardware clock.
+/// Returns what a computer has decided to add to its hardware clock, to the nearest ms.
 pub fn correction(run: &Run, computer: usize) -> i32 {
-    let text = run.field(computer.into(), "correction").expect("the node is a computer");
-    let size = numbers_in(&text)[0] as i32;
-    if text.display_text(&[]).starts_with('-') { -size } else { size }
+    let field = run.field(computer.into(), "correction");
+    let micros = field.and_then(|value| value.as_int()).expect("the node is a computer");
+    (micros as f64 / MS as f64).round() as i32
 }
 
 pub fn error_bound(run: &Run) -> Micros {

@@ -1,10 +1,10 @@
 //! Questions that look for the limits of external consistency. The judges play the reader's numbers.
 
-use super::lab::{BOB, PICKS, SHARD_A, System, TIME_MASTER, WAIT_OVER, wait_for};
+use super::lab::{BOB, PICKS, SHARD_A, System, TIME_MASTER, WAIT_OVER, timestamp_in, wait_for};
 use crate::Part;
 use crate::dice::Dice;
 use crate::kinds::finding::{Extreme, Finding, Question, boxes};
-use crate::kinds::scripted::{advance_to, command, micros, number, rounded};
+use crate::kinds::scripted::{advance_to, command, micros, rounded};
 use netsplit_core::labs::Lab;
 use netsplit_kit::script::kill;
 use netsplit_sim::{FormattedMs, MS};
@@ -42,7 +42,7 @@ fn observe(mut system: System, has_wait: bool, slow: u32, gap: u32) -> Finding<b
     let acknowledged = wait_for(&mut run, &["spanner.committed"]);
     advance_to(&mut run, (acknowledged.when.at / MS) as u32 + gap);
     command(&mut run, BOB, "read", &[]);
-    let (s, read) = (number(&acknowledged, 1), number(&wait_for(&mut run, &["spanner.sees"]), 3));
+    let (s, read) = (timestamp_in(&acknowledged, 1), timestamp_in(&wait_for(&mut run, &["spanner.sees"]), 3));
     let is_violated = run.world().verdicts()[0].violation.is_some();
     let explanation = if is_violated {
         t!(

@@ -1,10 +1,9 @@
 //! Questions about a commit on a single shard.
 
-use super::lab::{PICKS, SHARD_A, System, WAIT_OVER, random_error, wait_for};
+use super::lab::{PICKS, SHARD_A, System, WAIT_OVER, interval_in, random_error, timestamp_in, wait_for};
 use crate::Part;
 use crate::dice::Dice;
 use crate::kinds::finding::{Finding, Question, boxes};
-use crate::kinds::scripted::{number, numbers_in};
 use crate::run::Run;
 use netsplit_core::labs::Lab;
 use netsplit_sim::{MS, StoryRecord};
@@ -42,7 +41,7 @@ impl Deposit {
         let question = Question::new(1, t!("What does TT.now() return at that moment?"), [explain(&key)]);
         question.exactly(boxes(["earliest", "latest"], 0..=999), key, move || {
             let (picks, run) = self.play_until(PICKS);
-            let ends = numbers_in(&picks.line.args[1]);
+            let ends = interval_in(&picks);
             ends.iter().map(|end| Finding::now(&run, *end, explain(&ends))).collect()
         })
     }
@@ -65,7 +64,7 @@ impl Deposit {
         let form = boxes(["s", t!("Clock reading")], 0..=999);
         Question::new(2, question, explain(s, end)).exactly(form, vec![s, end], move || {
             let ((picks, before), (over, after)) = (self.play_until(PICKS), self.play_until(WAIT_OVER));
-            let (s, ends) = (number(&picks, 2), numbers_in(&over.line.args[1]));
+            let (s, ends) = (timestamp_in(&picks, 2), interval_in(&over));
             let reading = ends[0].midpoint(ends[1]);
             let [first, second] = explain(s, reading);
             vec![Finding::now(&before, s, first), Finding::now(&after, reading, second)]

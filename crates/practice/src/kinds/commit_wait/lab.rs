@@ -1,10 +1,10 @@
 //! Plays transactions in the lab, with chosen clock errors. All times are in ms.
 
 use crate::dice::Dice;
-use crate::kinds::scripted::{advance_to, command, lines, micros};
+use crate::kinds::scripted::{advance_to, command, lines, micros, rounded};
 use crate::run::Run;
 use netsplit_core::labs::Lab;
-use netsplit_sim::{Input, MS, Setting, StoryRecord};
+use netsplit_sim::{Input, MS, Setting, StoryRecord, Value};
 use netsplit_transactions::spanner::param;
 
 pub const SHARD_A: usize = 0;
@@ -68,4 +68,19 @@ pub fn random_error(epsilon: u32, dice: &mut Dice) -> i32 {
 pub fn wait_for(run: &mut Run, ids: &[&str]) -> StoryRecord {
     run.advance_until(micros(1_000), |run| lines(run, ids).next().is_some());
     lines(run, ids).next().expect("every transaction finishes").clone()
+}
+
+/// Returns the timestamp in one of a line's arguments, in ms.
+pub fn timestamp_in(record: &StoryRecord, argument: usize) -> u32 {
+    whole_ms(&record.line.args[argument])
+}
+
+/// Returns the ends of the interval that `TT.now()` has returned, in ms.
+pub fn interval_in(record: &StoryRecord) -> Vec<u32> {
+    let Value::List(ends) = record.line.args[1].data() else { unreachable!("the line has an interval") };
+    ends.iter().map(whole_ms).collect()
+}
+
+fn whole_ms(timestamp: &Value) -> u32 {
+    (rounded(timestamp.as_int().expect("a timestamp is a number").unsigned_abs()) / MS) as u32
 }

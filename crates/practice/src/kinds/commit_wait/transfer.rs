@@ -1,10 +1,12 @@
 //! Questions about a two-phase commit, and the snapshot reads that arrive during it.
 
-use super::lab::{ALICE, BOB, PICKS, SHARD_A, SHARD_B, System, WAIT_OVER, random_error, wait_for};
+use super::lab::{
+    ALICE, BOB, PICKS, SHARD_A, SHARD_B, System, WAIT_OVER, random_error, timestamp_in, wait_for,
+};
 use crate::Part;
 use crate::dice::Dice;
 use crate::kinds::finding::{Finding, Question, boxes};
-use crate::kinds::scripted::{advance_to, command, lines_of, micros, number};
+use crate::kinds::scripted::{advance_to, command, lines_of, micros};
 use crate::kinds::selection::{names, sample, select};
 use crate::run::Run;
 use netsplit_core::labs::Lab;
@@ -63,8 +65,9 @@ impl Transfer {
     fn read(self, timestamp: u32) -> (Run, u32) {
         let mut run = self.play(Some(timestamp));
         // Shard B serves Alice's read first.
-        let version =
-            |run: &Run| lines_of(run, SHARD_B, &["spanner.serves"]).nth(1).map(|record| number(record, 3));
+        let version = |run: &Run| {
+            lines_of(run, SHARD_B, &["spanner.serves"]).nth(1).map(|record| timestamp_in(record, 3))
+        };
         run.advance_until(micros(200), |run| version(run).is_some());
         let version = version(&run).expect("the decision arrives eventually");
         (run, version)
@@ -93,7 +96,7 @@ impl Transfer {
             Question::new(1, t!("Which commit timestamp s does Shard A pick?"), [explain(self.s())]);
         question.exactly(boxes(["s"], 0..=999), vec![self.s()], move || {
             let mut run = self.play(None);
-            let s = number(&wait_for(&mut run, PICKS), 2);
+            let s = timestamp_in(&wait_for(&mut run, PICKS), 2);
             vec![Finding::now(&run, s, explain(s))]
         })
     }

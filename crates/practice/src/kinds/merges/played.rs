@@ -85,7 +85,7 @@ impl Played {
         let Value::Map(entries) = self.field(device, "version vector") else { return Counter::default() };
         std::array::from_fn(|author| {
             let entry = entries.iter().find(|entry| entry.0 == Value::Node(NodeId::from(author)));
-            entry.and_then(|entry| entry.1.display_text(&[]).parse().ok()).unwrap_or(0)
+            entry.and_then(|entry| entry.1.as_int()).unwrap_or(0) as u32
         })
     }
 

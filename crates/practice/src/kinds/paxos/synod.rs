@@ -119,8 +119,8 @@ fn proposer(number: u32) -> NodeId {
 
 /// Reads the value from a line of the story whose arguments are a node, a value and perhaps a number.
 fn value(record: &StoryRecord) -> usize {
-    let text = record.line.args[1].display_text(&[]);
-    VALUES.iter().position(|value| *value == text).expect("every value belongs to a proposer")
+    let is_named = |value: &&str| record.line.args[1] == Value::from(*value);
+    VALUES.iter().position(is_named).expect("every value belongs to a proposer")
 }
 
 fn proposal(record: &StoryRecord) -> Proposal {

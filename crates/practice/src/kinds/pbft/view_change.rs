@@ -58,9 +58,7 @@ impl Prepared {
             sent.first().and_then(|message| run.world().message_fields(message.name)).unwrap_or_default();
         fields.retain(|field| field.name == "O");
         let kept = match fields.pop().map(|field| field.value) {
-            Some(Value::List(entries)) => {
-                entries.iter().map(|it| it.display_text(&[]).contains('←')).collect()
-            }
+            Some(Value::List(entries)) => entries.iter().map(|it| *it.data() != Value::None).collect(),
             _ => Vec::new(),
         };
         (run, kept)

@@ -131,10 +131,8 @@ impl Played {
         let mut arrows = Vec::new();
         for panel in self.run.world().panels() {
             let Panel::Graph(graph) = panel else { continue };
-            let node = |index: u16| named(&graph.nodes[usize::from(index)].0);
-            arrows.extend(
-                graph.edges.iter().filter_map(|it| Some(((node(it.ends.0)?, node(it.ends.1)?), it.lit))),
-            );
+            let node = |index: u16| Tx(graph.transactions[usize::from(index)]);
+            arrows.extend(graph.edges.iter().map(|it| ((node(it.ends.0), node(it.ends.1)), it.lit)));
         }
         arrows
     }
@@ -173,9 +171,5 @@ fn command(step: Step) -> Input {
 }
 
 fn transaction(value: &Value) -> Option<Tx> {
-    if let Value::Text(name) = value { named(name) } else { None }
-}
-
-fn named(name: &str) -> Option<Tx> {
-    name.strip_prefix('T')?.parse().ok().map(Tx)
+    value.as_int().map(|number| Tx(number as u32))
 }

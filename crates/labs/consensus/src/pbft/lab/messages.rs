@@ -136,7 +136,8 @@ impl netsplit_sim::Message for Message {
 
 /// Formats a vote's sequence number and request, such as `3: x←1`.
 fn proposal(vote: &Signed<Vote>) -> Value {
-    Value::Text(format!("{}: {}", vote.n, vote.d))
+    let digest = (!vote.d.is_null()).then(|| vote.d.digits());
+    Value::from(digest).shown_as(format!("{}: {}", vote.n, vote.d))
 }
 
 impl Request {

@@ -1,5 +1,5 @@
 use crate::broadcast::message::Purpose;
-use crate::broadcast::story::{priority, quoted};
+use crate::broadcast::story::{priority, quotation, quoted};
 use crate::broadcast::{Message, Packet, PostId};
 use netsplit_sim::{InspectorField, MessageRole, MessageStyle, Tone, Value, label};
 use netsplit_text::{msg, t};
@@ -43,7 +43,7 @@ impl netsplit_sim::Message for Packet {
         let mut fields = Vec::new();
         if let Packet::Data { message, .. } = self {
             let (PostId { sender, number }, content) = match message {
-                Message::Post(post) => (post.id, field(msg!("text"), quoted(post).into())),
+                Message::Post(post) => (post.id, field(msg!("text"), quotation(post))),
                 Message::Order { id, place } => (*id, field(msg!("position"), place.number.into())),
                 Message::Propose { id, place } | Message::Agreed { id, place } => {
                     (*id, field(msg!("priority"), priority(*place).into()))

@@ -63,7 +63,9 @@ impl ProtocolView for Node {
 }
 
 fn view_computer(computer: &Computer, config: &Config, out: &mut NodeView) {
-    out.add_memory_field(msg!("correction"), FormattedClockOffset(computer.clock.correction).to_string());
+    let correction = computer.clock.correction;
+    let text = FormattedClockOffset(correction).to_string();
+    out.add_memory_field(msg!("correction"), Value::Int(correction).shown_as(text));
     let last = computer.last.as_ref().filter(|_| config.method != Method::Berkeley);
     out.add_memory_field(msg!("error bound"), last.map_or(Value::None, |last| Value::Time(last.error)));
 }
