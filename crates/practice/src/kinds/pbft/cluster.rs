@@ -30,7 +30,7 @@ pub fn start(lab: &Lab, f: u32, clients: u32) -> Run {
 }
 
 pub fn replicas(run: &Run) -> u32 {
-    3 * param::f.value_in(run.world()) as u32 + 1
+    run.world().frame().nodes.iter().filter(|node| node.kind == "replica").count() as u32
 }
 
 /// Makes the `nth` client, counting from 1, send a request to the primary, and waits until it has arrived.
