@@ -109,7 +109,7 @@ fn protocols() -> BTreeSet<String> {
 
 /// Returns the names of the downloads that need a source file's strings. A protocol's strings are downloaded
 /// with that protocol, but the home page (`catalogue`), its search box (`find`) and the glossary (`words`)
-/// show some of them without loading the protocol.
+/// show some of them without loading the protocol. Only the exercises show its variants.
 fn parts_with<'a>(file: &'a str, protocols: &BTreeSet<String>) -> Vec<&'a str> {
     let steps: Vec<&str> = file.trim_end_matches(".rs").split('/').collect();
     match steps[..] {
@@ -118,6 +118,7 @@ fn parts_with<'a>(file: &'a str, protocols: &BTreeSet<String>) -> Vec<&'a str> {
                 ["lab", "mod", ..] => vec![protocol, "catalogue"],
                 ["lab", "scenes" | "comparisons" | "challenges", ..] => vec![protocol, "find"],
                 ["lab", "glossary", ..] => vec!["words"],
+                ["lab", "variants"] => vec!["practice"],
                 _ => vec![protocol],
             }
         }

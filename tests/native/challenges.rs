@@ -99,7 +99,7 @@ fn the_shrinker_matches_but_does_not_beat_par_in_three_raft_challenges() {
             shrinker.best().inputs
         };
         let aimed = |found: &Failure| found.property == *challenge.aim.name();
-        let par = u32::from(challenge.par());
+        let par = u32::from(challenge.par);
         let found = search.attempt(run).failure.filter(aimed).expect("it is found");
         assert_eq!(shortest(found), par, "{id}");
         let others = (0..crate::effort::effort(300, 3_000))
@@ -260,14 +260,16 @@ fn concurrent_events_solve_the_clocks_challenge_in_either_order() {
     }
 }
 
-/// The page lists challenges without loading their labs, so it reads each par from this file.
 #[test]
-fn the_list_of_pars_is_up_to_date() {
-    let lines = |lab: &Lab| {
-        let line = |challenge: &Challenge| format!("{}/{} {}\n", lab.about.id, challenge.id, challenge.par());
-        lab.about.challenges.iter().map(line).collect::<String>()
+fn every_listed_par_is_the_length_of_the_solution() {
+    let pars = |lab: &'static Lab| {
+        let par = |it: &Challenge| (lab.about.id, it.id, (it.solution)().len());
+        lab.about.challenges.iter().map(par)
     };
-    let pars: String = netsplit_core::labs::all().into_iter().map(lines).collect();
-    let differs = crate::golden_files::difference("crates/core/src/labs/pars.txt", &pars);
-    crate::golden_files::assert_unchanged(differs.as_slice(), "challenges");
+    let wanted: Vec<_> = netsplit_core::labs::all().into_iter().flat_map(pars).collect();
+    let listed = netsplit_core::labs::challenges();
+    assert_eq!(listed.len(), wanted.len());
+    for (card, wanted) in listed.iter().zip(wanted) {
+        assert_eq!((card.lab.id, card.id, usize::from(card.par)), wanted);
+    }
 }

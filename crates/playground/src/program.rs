@@ -263,6 +263,7 @@ fn about(id: &'static str, title: &'static str, manifest: &Manifest, has_clients
     static STORY: [&[&StoryTemplate]; 3] = [node::STORY, properties::STORY, mistake::STORY];
     About {
         id,
+        standard_name: None,
         title,
         group: msg!("Playground"),
         hook: "",

@@ -16,6 +16,7 @@ pub static CHALLENGES: &[Challenge] = &[Challenge {
     seed: 1,
     script: Vec::new,
     aim: Aim::Violate("In Order, Once"),
+    par: 1,
     // A delayed copy of message 1 arrives when B expects message 3, which has the same bit.
     solution: || vec![(10 * MS, delay(SENDER, RECEIVER, 1, 100 * MS))],
 }];

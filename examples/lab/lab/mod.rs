@@ -6,9 +6,11 @@ mod fault_model;
 mod glossary;
 mod messages;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
@@ -19,6 +21,7 @@ pub static FACTORY: Factory = Factory::of::<super::Station>();
 /// The alternating bit protocol as a lab.
 pub static ABOUT: About = About {
     id: "alternating-bit",
+    standard_name: None,
     title: "Alternating bit",
     group: "Foundations",
     hook: "Is that a new message, or the last one again?",

@@ -198,7 +198,7 @@ fn write_all(folder: &Path, plan: &Plan, exam: &Exam, site: &str) -> Result<Stri
 
 fn list() -> String {
     let mut out = String::new();
-    let safety = (t!("safety-LAB, for example safety-raft"), &kinds::safety::KINDS[0]);
+    let safety = (t!("safety-LAB, for example safety-raft"), &kinds::safety::kinds()[0]);
     for (id, kind) in kinds::ALL.iter().map(|kind| (kind.id, *kind)).chain([safety]) {
         let _ = writeln!(out, "{id}: {}", tr(kind.title));
         for (level, about) in Level::ALL.into_iter().zip(kind.levels) {

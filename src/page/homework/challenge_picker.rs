@@ -36,7 +36,7 @@ pub fn ChallengePicker(props: &Props) -> Html {
             <li key={item.id()}>
                 <label>
                     <input type="checkbox" {checked} onchange={props.toggle.reform(move |_| item)} />
-                    <span><b>{ tr(title) }</b>{ " · " }{ t!("Par {par}", par = item.challenge.par()) }<small>{ tr(caption) }</small></span>
+                    <span><b>{ tr(title) }</b>{ " · " }{ t!("Par {par}", par = item.challenge.par) }<small>{ tr(caption) }</small></span>
                 </label>
             </li>
         }

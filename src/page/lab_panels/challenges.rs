@@ -55,7 +55,7 @@ fn item(
             <button class={class!("scene", on.then_some("on"))} data-challenge={challenge.id} data-solved={solved.to_string()}
                 aria-current={on.then_some("true")} title={tr(challenge.caption)} {onclick}>
                 <span>{ tr(challenge.title) }</span>
-                <span class="par num">{ " " }{ t!("par {par}", par = challenge.par()) }</span>
+                <span class="par num">{ " " }{ t!("par {par}", par = challenge.par) }</span>
                 if solved { <span class="tick" aria-hidden="true">{ "✔" }</span><span class="unseen">{ ", " }{ t!("solved") }</span> }
             </button>
         </li>

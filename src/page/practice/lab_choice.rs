@@ -20,7 +20,7 @@ pub fn lab_choice_view(chosen: Option<&'static Kind>, choose: Callback<&'static 
     html! {
         <select class="field lab-choice" aria-label={t!("Lab for the question “Is this variant safe?”")} {onchange}>
             if chosen.is_none() { <option value="" selected=true>{ t!("Choose a lab…") }</option> }
-            { for kinds::safety::KINDS.iter().map(option) }
+            { for kinds::safety::kinds().iter().map(option) }
         </select>
     }
 }

@@ -19,7 +19,7 @@ pub fn Overview(props: &Props) -> Html {
     use_effect_with((), |()| platform::set_title(&format!("{} · Netsplit", t!("Practice"))));
     let progress = use_state(storage::load_progress);
     let among = use_state(|| props.among.clone());
-    let safety = use_state(|| &kinds::safety::KINDS[0]);
+    let safety = use_state(|| &kinds::safety::kinds()[0]);
     let card = |kind: &'static Kind| {
         let toggled: Selection =
             kinds::every().filter(|other| among.contains(other) != (*other == kind)).collect();

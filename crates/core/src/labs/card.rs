@@ -8,6 +8,8 @@ use netsplit_kit::lab::About;
 pub struct Card {
     /// The lab's id in links, such as `raft`.
     pub id: &'static str,
+    /// Another name that links accept.
+    pub standard_name: Option<&'static str>,
     /// The lab's display name.
     pub title: &'static str,
     /// The lab's family. Labs in the same family can be compared side by side.
@@ -16,7 +18,7 @@ pub struct Card {
 
 impl Card {
     pub(super) const fn of(about: &About) -> Self {
-        Card { id: about.id, title: about.title, family: about.family }
+        Card { id: about.id, standard_name: about.standard_name, title: about.title, family: about.family }
     }
 
     /// Returns whether two cards belong to the same lab or the same family, so that their labs can be
@@ -40,6 +42,8 @@ pub struct Contents {
     pub also: &'static str,
     /// The titles of the lab's one-click scenarios, comparisons and challenges, in that order.
     pub titles: [Vec<Title>; 3],
+    /// The par of each challenge.
+    pub pars: Vec<u16>,
 }
 
 /// The id and title of a scene, comparison or challenge.
@@ -67,6 +71,7 @@ impl<const N: usize> Lines<N> {
     }
 
     /// Joins the strings of a lab's contents. Empty lines separate the scenes, comparisons and challenges.
+    /// The last line has a character for each par.
     pub const fn contents(about: &About) -> Self {
         let mut lines = Lines { bytes: [0; N], length: 0 };
         lines.add(about.also);
@@ -88,6 +93,13 @@ impl<const N: usize> Lines<N> {
         while n < about.challenges.len() {
             lines.add(about.challenges[n].id);
             lines.add(about.challenges[n].title);
+            n += 1;
+        }
+        lines.add("");
+        let mut n = 0;
+        while n < about.challenges.len() {
+            assert!(about.challenges[n].par < 64, "a par must fit in one ASCII character");
+            lines.put(b'0' + about.challenges[n].par as u8);
             n += 1;
         }
         lines
@@ -129,6 +141,7 @@ impl Contents {
             };
             std::iter::from_fn(title).collect()
         };
-        Contents { also, titles: [titles(), titles(), titles()] }
+        let titles = [titles(), titles(), titles()];
+        Contents { also, titles, pars: next().bytes().map(|digit| u16::from(digit - b'0')).collect() }
     }
 }

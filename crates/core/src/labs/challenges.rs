@@ -2,10 +2,6 @@
 
 use super::Card;
 
-/// A line for each challenge with its name and par. Counting a solution's actions would need the lab's code,
-/// so `tests/native/challenges.rs` keeps this list up to date.
-const PARS: &str = include_str!("pars.txt");
-
 /// What a list shows of a challenge.
 #[derive(Clone, Copy)]
 pub struct ChallengeCard {
@@ -27,14 +23,11 @@ impl ChallengeCard {
 
 /// Returns all challenges, in the order of the labs.
 pub fn challenges() -> Vec<ChallengeCard> {
-    let par =
-        |name: &str| PARS.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' ')?.parse().ok());
     let mut cards = Vec::new();
     for (lab, contents) in super::cards().zip(super::contents()) {
         let [_, _, titles] = contents.titles;
-        for title in titles {
-            let card = ChallengeCard { lab, id: title.id, title: title.title, par: 0 };
-            cards.extend(par(&card.name()).map(|par| ChallengeCard { par, ..card }));
+        for (title, par) in titles.into_iter().zip(contents.pars) {
+            cards.push(ChallengeCard { lab, id: title.id, title: title.title, par });
         }
     }
     cards

@@ -21,7 +21,7 @@ use crate::lazy::{Lazy, LoadError, lazy};
 use card::Lines;
 use netsplit_consensus::{flp, generals, multi_paxos, paxos, pbft, proof_of_stake, proof_of_work, raft, zab};
 use netsplit_kit::glossary::Word;
-use netsplit_kit::lab::{About, Challenge, Faults, Scene};
+use netsplit_kit::lab::{About, Challenge, Faults, Scene, Variants};
 use netsplit_membership::{coordination, detectors, elections, gossip, mutual_exclusion};
 use netsplit_playground::Program;
 use netsplit_replication::{
@@ -72,10 +72,20 @@ macro_rules! lines {
     }};
 }
 
+macro_rules! variants_in {
+    ($folder:ident) => {
+        &$folder::lab::VARIANTS
+    };
+    ($folder:ident $variants:ident) => {
+        &$folder::lab::$variants
+    };
+}
+
 /// Declares the registry. Each line gives the lab's id (with `_` for `-`), its protocol's folder, and the
-/// [`About`] in that folder's `lab` module. Labs that share a protocol add `with` and their fixed settings.
+/// [`About`] in that folder's `lab` module. Labs that share a protocol add `with`, their fixed settings and
+/// their variants.
 macro_rules! labs {
-    ($($file:ident, $folder:ident: $about:ident $(with $fixed:ident)?;)+) => {
+    ($($file:ident, $folder:ident: $about:ident $(with $fixed:ident, $variants:ident)?;)+) => {
         static LABS: [Entry; [$(stringify!($file)),+].len()] = [$(Entry {
             card: Card::of(&$folder::lab::$about),
             lab: lazy!($file: &'static Lab = const { &Lab {
@@ -94,6 +104,12 @@ macro_rules! labs {
         /// Returns every lab's searchable contents, in card order.
         pub fn contents() -> impl Iterator<Item = Contents> {
             [$(lines!(contents of &$folder::lab::$about)),+].into_iter().map(Contents::read)
+        }
+
+        /// Returns the variants of the lab with this id. In the browser, they are loaded with the exercises.
+        pub fn variants(id: &str) -> Option<&'static Variants> {
+            static VARIANTS: &[&Variants] = &[$(variants_in!($folder $($variants)?)),+];
+            cards().position(|card| card.id == id).map(|place| VARIANTS[place])
         }
 
         /// Every lab's glossary, in card order.
@@ -117,8 +133,8 @@ labs! {
     proof_of_work, proof_of_work: ABOUT;
     proof_of_stake, proof_of_stake: ABOUT;
     acid, acid: ABOUT;
-    two_phase_commit, atomic_commit: TWO_PHASE with TWO_PHASE_FIXED;
-    three_phase_commit, atomic_commit: THREE_PHASE with THREE_PHASE_FIXED;
+    two_phase_commit, atomic_commit: TWO_PHASE with TWO_PHASE_FIXED, TWO_PHASE_VARIANTS;
+    three_phase_commit, atomic_commit: THREE_PHASE with THREE_PHASE_FIXED, THREE_PHASE_VARIANTS;
     saga, saga: ABOUT;
     spanner, spanner: ABOUT;
     optimistic, optimistic: ABOUT;
@@ -166,22 +182,9 @@ pub fn all() -> Vec<&'static Lab> {
     LABS.iter().filter_map(|entry| entry.lab.get()).collect()
 }
 
-/// The standard names of subjects whose lab or lesson has another id. Links accept both.
-const STANDARD_NAMES: [(&str, &str); 9] = [
-    ("bittorrent", "swarm"),
-    ("cap", "partitions"),
-    ("consistent-hashing", "placement"),
-    ("failure-detectors", "detectors"),
-    ("gfs", "dfs"),
-    ("kafka", "isr"),
-    ("2pc", "two-phase-commit"),
-    ("3pc", "three-phase-commit"),
-    ("vector-clocks", "clocks"),
-];
-
 /// Returns the id that a standard name such as `bittorrent` stands for, or else the name itself.
 pub fn id_for(name: &str) -> &str {
-    STANDARD_NAMES.iter().find(|(standard, _)| *standard == name).map_or(name, |(_, id)| id)
+    cards().find(|card| card.standard_name == Some(name)).map_or(name, |card| card.id)
 }
 
 /// Returns the id of the lesson that a standard name stands for, or else the name itself.

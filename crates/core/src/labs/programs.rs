@@ -10,7 +10,8 @@ use netsplit_text::msg;
 use std::sync::{Mutex, PoisonError};
 
 /// The card shared by all playground labs.
-pub static PLAYGROUND: Card = Card { id: "playground", title: msg!("Playground"), family: None };
+pub static PLAYGROUND: Card =
+    Card { id: "playground", standard_name: None, title: msg!("Playground"), family: None };
 
 /// The entry point to the playground's lazily loaded code.
 pub struct Playground {

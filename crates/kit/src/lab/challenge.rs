@@ -52,13 +52,8 @@ pub struct Challenge {
     pub script: fn() -> Vec<(Micros, Input)>,
     /// The condition that completes the challenge.
     pub aim: Aim<&'static str>,
+    /// The number of actions in `solution`. Lists show it without loading the lab's code.
+    pub par: u16,
     /// Returns the shortest known solution, as inputs with their times in µs.
     pub solution: fn() -> Vec<(Micros, Input)>,
-}
-
-impl Challenge {
-    /// Returns the number of actions in the shortest known solution.
-    pub fn par(&self) -> u16 {
-        (self.solution)().len() as u16
-    }
 }

@@ -5,11 +5,13 @@ mod challenge;
 mod comparison;
 mod fault_model;
 mod scene;
+mod variants;
 
 pub use challenge::{Aim, Challenge, GOAL_TIMEOUT};
 pub use comparison::Comparison;
 pub use fault_model::{FaultModel, Faults, Participants, Prologue, SLIGHT_DRIFT};
 pub use scene::Scene;
+pub use variants::{RuleOff, SafeVariant, Variants};
 
 use crate::experiment::Experiment;
 use crate::model::Model;
@@ -59,6 +61,8 @@ impl About {
 pub struct About {
     /// The identifier used in links, such as `raft`.
     pub id: &'static str,
+    /// The subject's usual name if it differs from the id, such as `kafka` for `isr`. Links accept both.
+    pub standard_name: Option<&'static str>,
     /// The title shown on the page.
     pub title: &'static str,
     /// The heading under which the home page lists the lab. Must be a heading from

@@ -65,7 +65,7 @@ pub static ALL: &[&Kind] = &[
 
 /// Returns [`ALL`], followed by the [`safety`] kind of each lab.
 pub fn every() -> impl Iterator<Item = &'static Kind> {
-    ALL.iter().copied().chain(safety::KINDS)
+    ALL.iter().copied().chain(safety::kinds())
 }
 
 /// Looks up a kind by its id.

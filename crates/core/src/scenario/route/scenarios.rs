@@ -71,7 +71,7 @@ pub fn from_challenge(lab: &Lab, id: &str) -> Result<Scenario, RouteError> {
     let mut scenario = scripted(lab, challenge.id, run);
     let given = scenario.inputs.len() as u32;
     let aim = challenge.aim.map(|name| (*name).to_owned());
-    scenario.goal = Some(Goal { aim, par: challenge.par(), given });
+    scenario.goal = Some(Goal { aim, par: challenge.par, given });
     Ok(scenario)
 }
 

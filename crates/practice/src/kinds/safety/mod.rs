@@ -3,19 +3,16 @@
 mod faults;
 mod questions;
 mod replay;
-mod rules_off;
-mod safe_variants;
 mod variant;
 
-pub use rules_off::behaviour;
-pub use safe_variants::KINDS;
 pub use variant::{Truth, Variant};
 
 use crate::dice::Dice;
 use crate::{Exercise, Kind, Level};
-use netsplit_core::labs::Lab;
+use netsplit_core::labs::{self, Card, Lab};
 use netsplit_core::scenario::Evidence;
 use netsplit_text::{msg, t, tr};
+use std::sync::OnceLock;
 
 /// The title that all these kinds share.
 pub const TITLE: &str = msg!("Is this variant safe?");
@@ -23,9 +20,21 @@ pub const TITLE: &str = msg!("Is this variant safe?");
 /// How often a variant is safe. It is less than half, because calling a variant safe takes no work.
 const SAFE_PERCENT: u32 = 45;
 
-const fn kind(id: &'static str, labs: &'static [&'static str]) -> Kind {
+/// Returns a kind for each lab that has a safe variant, so that an exercise needs to load only its own lab.
+pub fn kinds() -> &'static [Kind] {
+    static KINDS: OnceLock<Vec<Kind>> = OnceLock::new();
+    let has_safe_variant = |lab: &&Card| labs::variants(lab.id).is_some_and(|it| !it.safe.is_empty());
+    KINDS.get_or_init(|| labs::cards().filter(has_safe_variant).map(kind).collect())
+}
+
+/// Returns the behaviour of a lab's nodes without a rule, marked for translation.
+pub fn behaviour(lab: &str, rule: &str) -> Option<&'static str> {
+    labs::variants(lab)?.rules_off.iter().find(|off| off.rule.key == rule).map(|off| off.behaviour)
+}
+
+fn kind(lab: &'static Card) -> Kind {
     Kind {
-        id,
+        id: format!("safety-{}", lab.id).leak(),
         title: TITLE,
         levels: [
             msg!("Decide whether a protocol keeps a property after a change."),
@@ -45,7 +54,7 @@ const fn kind(id: &'static str, labs: &'static [&'static str]) -> Kind {
                  the protocol claims to tolerate."
             ),
         ],
-        labs,
+        labs: std::slice::from_ref(&lab.id),
         evidence: Evidence::Stage,
         lessons: &[],
         generate,

@@ -1,7 +1,7 @@
 //! Describes a variant, asks about it and marks the answer.
 
+use super::behaviour;
 use super::replay::Violation;
-use super::rules_off::behaviour;
 use super::variant::{Truth, Variant};
 use crate::kinds::selection::verdict;
 use crate::run::link_to;

@@ -1,15 +1,10 @@
 //! The variants of a lab that an exercise can ask about.
 
-use super::safe_variants::{SAFE_VARIANTS, SafeVariant};
-use netsplit_core::labs::Lab;
+use netsplit_core::labs::{self, Lab};
 use netsplit_core::scenario::{Scenario, link, route};
-use netsplit_kit::lab::Aim;
+use netsplit_kit::lab::{Aim, SafeVariant};
 use netsplit_sim::{Config, NetworkConfig, Param, PropertyDescription, Sim, TimedInput, When};
 use std::rc::Rc;
-
-/// A run for each rule of each lab that violates a property when that rule is off. `tests/native/labs/rules.rs`
-/// finds the runs and keeps this file up to date.
-const COUNTEREXAMPLES: &str = include_str!("counterexamples.txt");
 
 /// A lab with a rule switched off or with other settings, and a property to ask about.
 #[derive(Clone)]
@@ -39,7 +34,8 @@ pub enum Truth {
 
 /// Returns the recorded counterexamples of a lab, each with its rule and property.
 fn recorded(lab: &Lab) -> impl Iterator<Item = (&'static str, &'static str, Scenario)> {
-    COUNTEREXAMPLES.lines().filter_map(|line| {
+    let counterexamples = labs::variants(lab.about.id).map_or("", |variants| variants.counterexamples);
+    counterexamples.lines().filter_map(|line| {
         let (rule, rest) = line.strip_prefix(lab.about.id)?.strip_prefix(" without ")?.split_once(": ")?;
         let (property, rest) = rest.split_once(", in schedule ")?;
         Some((rule, property, link::decode(rest.split_once("#/m/")?.1).ok()?))
@@ -67,23 +63,20 @@ impl Variant {
     /// Returns the variants of a lab that keep a property.
     pub fn safe(lab: &'static Lab) -> Vec<Variant> {
         let variant = |safe: &SafeVariant| {
-            let change = |pair: &str| {
-                let (key, value) = pair.split_once('=')?;
-                let param = lab.param(key).ok()?;
-                Some((param.key, param.parse(value).ok()?))
-            };
-            let changes: Vec<_> = safe.change.split('&').map(change).collect::<Option<_>>()?;
-            let like = recorded(lab).find(|(rule, ..)| *rule == changes[0].0);
+            let like = recorded(lab).find(|(rule, ..)| *rule == safe.change[0].key);
             let mut run = like.map(|(.., run)| run).unwrap_or_default();
-            for (key, value) in &changes {
-                route::set(&mut run.settings, key, *value);
+            for setting in safe.change {
+                route::set(&mut run.settings, setting.key, setting.value);
             }
-            let variant = Variant::new(lab, &run, safe.property, Truth::Safe(safe.argument))?;
-            Some(Variant { causes: changes.iter().map(|(key, _)| *key).collect(), ..variant })
+            let variant = Variant::new(lab, &run, safe.keeps, Truth::Safe(safe.because))?;
+            Some(Variant { causes: safe.change.iter().map(|setting| setting.key).collect(), ..variant })
         };
-        let own = SAFE_VARIANTS.iter().filter(|safe| safe.lab == lab.about.id);
-        own.map(|safe| variant(safe).unwrap_or_else(|| panic!("{} has no variant {}", safe.lab, safe.change)))
-            .collect()
+        let own = labs::variants(lab.about.id).into_iter().flat_map(|variants| variants.safe);
+        own.map(|safe| {
+            variant(safe)
+                .unwrap_or_else(|| panic!("{} has no valid variant that keeps {}", lab.about.id, safe.keeps))
+        })
+        .collect()
     }
 
     /// Returns the variants of a lab for which a violating run is known that stays within the fault model.

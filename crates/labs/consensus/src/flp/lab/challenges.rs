@@ -16,6 +16,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("round for nothing"),
+        par: 1,
         solution: || vec![(5 * MS, delay(P1, P2, 1, 30 * MS))],
     },
     Challenge {
@@ -27,6 +28,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 2,
         script: Vec::new,
         aim: Aim::Violate("Agreement"),
+        par: 2,
         solution: || vec![(10 * MS, kill(P1)), (50 * MS, restart(P1))],
     },
 ];

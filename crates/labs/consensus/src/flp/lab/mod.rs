@@ -6,9 +6,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::flp::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -20,6 +22,7 @@ pub static FACTORY: Factory = Factory::of::<super::Process>();
 /// The description of the FLP lab.
 pub static ABOUT: About = About {
     id: "flp",
+    standard_name: None,
     title: "FLP impossibility",
     group: "Consensus",
     hook: "Three processes, one bit to agree on, and a proof that they might never finish.",

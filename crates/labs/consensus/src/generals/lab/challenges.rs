@@ -20,6 +20,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("IC2"),
+        par: 1,
         solution: || vec![(10 * MS, byzantine(L2, &OPPOSITE, BYZANTINE_FAULTS))],
     },
     Challenge {
@@ -31,6 +32,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(0, byzantine(C, &AS_TOLD, BYZANTINE_FAULTS))],
         aim: Aim::Violate("IC1"),
+        par: 1,
         solution: || vec![(10 * MS, run_command(C, "lie-to", &[("to", "L2")]))],
     },
     Challenge {
@@ -42,6 +44,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("IC1"),
+        par: 2,
         solution: || {
             vec![
                 (10 * MS, byzantine(C, &TWO_FACED, BYZANTINE_FAULTS)),

@@ -8,9 +8,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::generals::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -22,6 +24,7 @@ pub static FACTORY: Factory = Factory::of::<super::General>();
 /// The description of the Byzantine generals lab.
 pub static ABOUT: About = About {
     id: "generals",
+    standard_name: None,
     title: "Byzantine generals",
     group: "Consensus",
     hook: "Attack or retreat? One general is a traitor.",

@@ -19,6 +19,7 @@ pub static CHALLENGES: &[Challenge] = &[
             vec![(10 * MS, lead(N1)), (300 * MS, write(c1, "n1", "1")), (305 * MS, write(c2, "n1", "2"))]
         },
         aim: Aim::Reach("out of order"),
+        par: 2,
         // The first accept request leaves n1 at 320 ms, after one prepare request and five heartbeats.
         solution: || [N2, N3].map(|server| (325 * MS, lose(N1, server, 7))).to_vec(),
     },
@@ -31,6 +32,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(10 * MS, lead(N1)), (300 * MS, write(C1, "n1", "1"))],
         aim: Aim::Violate("Agreement"),
+        par: 2,
         // At 360 ms, only n1 has learned that its command is chosen.
         solution: || vec![(361 * MS, cut(&[&[N1], &[N2, N3, N4, N5]])), (1_000 * MS, write(C2, "n2", "2"))],
     },

@@ -7,9 +7,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use super::properties::MODEL;
 use crate::multi_paxos::param;
@@ -23,6 +25,7 @@ pub static FACTORY: Factory = Factory::of::<super::MultiPaxos>();
 /// The description of the Multi-Paxos lab.
 pub static ABOUT: About = About {
     id: "multi-paxos",
+    standard_name: None,
     title: "Multi-Paxos",
     group: "Consensus",
     hook: "Paxos agrees on one value. Your database needs millions.",

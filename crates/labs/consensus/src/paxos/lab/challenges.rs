@@ -16,6 +16,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: slow_accepts,
         aim: Aim::Reach("chosen"),
+        par: 1,
         solution: || vec![(300 * MS, kill(P2))],
     },
     Challenge {
@@ -27,6 +28,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("Agreement"),
+        par: 2,
         // The accept requests leave p1 at 90 ms, and p2 begins at 250 ms.
         solution: || vec![(100 * MS, delay(P1, A1, 2, 400 * MS)), (100 * MS, delay(P1, A2, 2, 400 * MS))],
     },
@@ -39,6 +41,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("Agreement"),
+        par: 4,
         solution: || {
             vec![(300 * MS, kill(A1)), (310 * MS, restart(A1)), (320 * MS, kill(A2)), (330 * MS, restart(A2))]
         },

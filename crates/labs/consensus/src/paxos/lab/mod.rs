@@ -8,9 +8,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::paxos::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -22,6 +24,7 @@ pub static FACTORY: Factory = Factory::of::<super::Paxos>();
 /// The description of the Paxos lab.
 pub static ABOUT: About = About {
     id: "paxos",
+    standard_name: None,
     title: "Paxos",
     group: "Consensus",
     hook: "Two proposers want different values. Which one is chosen for good?",

@@ -19,6 +19,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("Safety"),
+        par: 1,
         solution: || vec![(100 * MS, lie(R0, &byzantine::TWO_FACED))],
     },
     Challenge {
@@ -30,6 +31,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("view changed"),
+        par: 2,
         solution: || vec![(100 * MS, time_out(R1)), (100 * MS, time_out(R2))],
     },
     Challenge {
@@ -41,6 +43,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("Safety"),
+        par: 2,
         solution: || {
             vec![(100 * MS, lie(R0, &byzantine::TWO_FACED)), (100 * MS, lie(R3, &byzantine::TWO_FACED))]
         },

@@ -8,10 +8,12 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 mod votes;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use super::properties::MODEL;
 use crate::pbft::param;
@@ -25,6 +27,7 @@ pub static FACTORY: Factory = Factory::of::<super::Pbft>();
 /// The description of the PBFT lab.
 pub static ABOUT: About = About {
     id: "pbft",
+    standard_name: None,
     title: "PBFT",
     group: "Consensus",
     hook: "One replica lies. Can the others agree?",

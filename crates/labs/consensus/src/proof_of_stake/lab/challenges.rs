@@ -19,6 +19,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("stake lost"),
+        par: 1,
         solution: || vec![(10 * MS, byzantine(V1, &TWO_FACED, BYZANTINE_FAULTS))],
     },
     Challenge {
@@ -30,6 +31,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("two histories final"),
+        par: 2,
         solution: || {
             vec![
                 (10 * MS, byzantine(V1, &TWO_FACED, BYZANTINE_FAULTS)),

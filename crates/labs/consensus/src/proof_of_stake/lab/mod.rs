@@ -6,9 +6,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::proof_of_stake::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -20,6 +22,7 @@ pub static FACTORY: Factory = Factory::of::<super::Validator>();
 /// The description of the proof-of-stake lab.
 pub static ABOUT: About = About {
     id: "proof-of-stake",
+    standard_name: None,
     title: "Proof of stake",
     group: "Consensus",
     hook: "Vote for both sides, and you lose your stake.",

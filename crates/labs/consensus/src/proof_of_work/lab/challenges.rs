@@ -20,6 +20,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("coin spent twice"),
+        par: 1,
         solution: || vec![(10 * MS, byzantine(M1, &TWICE, BYZANTINE_FAULTS))],
     },
     Challenge {
@@ -31,6 +32,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("Common Prefix"),
+        par: 1,
         solution: || vec![(10 * MS, cut(&[&[M1, M2, SHOP], &[M3, M4, M5]]))],
     },
     Challenge {
@@ -42,6 +44,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(0, cut(&[&[M1, M2, SHOP], &[M3, M4, M5]]))],
         aim: Aim::Reach("payment gone"),
+        par: 2,
         solution: || {
             vec![
                 (10 * MS, run_command(M2, "pay", &[("to", "shop")])),

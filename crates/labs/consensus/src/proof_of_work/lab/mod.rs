@@ -9,9 +9,11 @@ mod messages;
 mod panels;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::proof_of_work::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -23,6 +25,7 @@ pub static FACTORY: Factory = Factory::of::<super::Node>();
 /// The description of the proof-of-work lab.
 pub static ABOUT: About = About {
     id: "proof-of-work",
+    standard_name: None,
     title: "Proof of work",
     group: "Consensus",
     hook: "To rewrite history, you must outwork everyone else.",

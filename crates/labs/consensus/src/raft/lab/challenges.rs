@@ -22,6 +22,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 14,
         script: Vec::new,
         aim: Aim::Reach("two leaders at once"),
+        par: 1,
         solution: || vec![(400 * MS, cut(&[&[N1], &[N2, N3, N4, N5, C1, C2]]))],
     },
     Challenge {
@@ -33,6 +34,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("Election Safety"),
+        par: 2,
         solution: || vec![(500 * MS, election_timeout_input(N2)), (500 * MS, election_timeout_input(N4))],
     },
     Challenge {
@@ -44,6 +46,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 14,
         script: Vec::new,
         aim: Aim::Reach("log repaired"),
+        par: 2,
         // n2 starts an election while n1's entry is in flight, so the servers that have voted for n2 reject
         // the entry.
         solution: || {
@@ -59,6 +62,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 5,
         script: n1_leads,
         aim: Aim::Violate("Leader Completeness"),
+        par: 2,
         // n2 starts an election after the entry is committed but before it reaches n2.
         solution: || {
             vec![(300 * MS, client_write_input(C1, "n1", "1")), (332 * MS, election_timeout_input(N2))]
@@ -80,6 +84,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 3,
         script: Vec::new,
         aim: Aim::Violate("Leader Completeness"),
+        par: 3,
         // Drop the message with which n1 would repair n5's log.
         solution: || {
             vec![

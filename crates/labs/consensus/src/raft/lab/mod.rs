@@ -8,10 +8,12 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 mod warnings;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use super::properties::MODEL;
 use crate::raft::param;
@@ -25,6 +27,7 @@ pub static FACTORY: Factory = Factory::of::<super::Raft>();
 /// The description of the Raft lab.
 pub static ABOUT: About = About {
     id: "raft",
+    standard_name: None,
     title: "Raft",
     group: "Consensus",
     hook: "The leader dies. What happens to your write?",

@@ -16,6 +16,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(300 * MS, write(C1, "n2", "1")), (500 * MS, write(C1, "n2", "2"))],
         aim: Aim::Reach("read the past"),
+        par: 2,
         solution: || {
             let read = run_command(C2, "read", &[("to", "n1"), ("key", "x")]);
             vec![(545 * MS, delay(N3, N1, 15, 300 * MS)), (625 * MS, read)]
@@ -30,6 +31,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(10 * MS, kill(N3)), (600 * MS, write(C1, "n1", "1"))],
         aim: Aim::Violate("Primary Integrity"),
+        par: 3,
         solution: || vec![(800 * MS, kill(N2)), (805 * MS, restart(N3)), (1_200 * MS, write(C1, "n1", "2"))],
     },
 ];

@@ -7,9 +7,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use super::properties::MODEL;
 use crate::zab::param;
@@ -23,6 +25,7 @@ pub static FACTORY: Factory = Factory::of::<super::Zab>();
 /// The description of the Zab lab.
 pub static ABOUT: About = About {
     id: "zab",
+    standard_name: None,
     title: "Zab (ZooKeeper)",
     group: "Consensus",
     hook: "ZooKeeper's leader crashes mid-write. Did the write happen?",

@@ -16,6 +16,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || queue(5_000, &[]),
         aim: Aim::Reach("two clients believe they hold the lock"),
+        par: 1,
         solution: || vec![(80 * MS, Input::Pause(C1))],
     },
     Challenge {
@@ -27,6 +28,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || queue(5_000, &[]),
         aim: Aim::Violate("One Live Holder"),
+        par: 1,
         solution: || vec![(80 * MS, kill(C2))],
     },
     Challenge {
@@ -38,6 +40,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(70 * MS, read(C2))],
         aim: Aim::Violate("Whole Configuration"),
+        par: 1,
         solution: || vec![(75 * MS, publish(2))],
     },
 ];

@@ -7,9 +7,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::coordination::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -21,6 +23,7 @@ pub static FACTORY: Factory = Factory::of::<super::Node>();
 /// The description of the lab.
 pub static ABOUT: About = About {
     id: "coordination",
+    standard_name: None,
     title: "Locks and watches (ZooKeeper)",
     group: "Membership and failures",
     hook: "You took the lock. Do you still have it?",

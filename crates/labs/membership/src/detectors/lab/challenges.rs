@@ -15,6 +15,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(200 * MS, set(param::every.ms(500)))],
         aim: Aim::Reach("wrongly suspected"),
+        par: 1,
         solution: || {
             vec![(
                 300 * MS,
@@ -34,6 +35,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(200 * MS, set(param::every.ms(500)))],
         aim: Aim::Reach("contradicts"),
+        par: 2,
         solution: || {
             let others: Vec<NodeId> = [0, 1, 3, 4].map(NodeId).into();
             vec![(300 * MS, cut(&[&[N3], &others])), (1_700 * MS, heal())]

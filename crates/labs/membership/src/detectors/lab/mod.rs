@@ -9,9 +9,11 @@ mod messages;
 mod picture;
 mod plot;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::detectors::{Method, param};
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -23,6 +25,7 @@ pub static FACTORY: Factory = Factory::of::<super::Member>();
 /// The description of the failure detectors lab.
 pub static ABOUT: About = About {
     id: "detectors",
+    standard_name: Some("failure-detectors"),
     title: "Failure detectors",
     group: "Membership and failures",
     hook: "Has the server crashed, or is it just slow?",

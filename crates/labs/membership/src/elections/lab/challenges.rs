@@ -16,6 +16,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("Highest Number Wins"),
+        par: 1,
         solution: || vec![(20 * MS, Input::Pause(P5))],
     },
     Challenge {
@@ -27,6 +28,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(5 * MS, kill(P5))],
         aim: Aim::Reach("election repeated"),
+        par: 2,
         solution: || vec![(10 * MS, suspect(P3)), (55 * MS, kill(P4))],
     },
     Challenge {
@@ -38,6 +40,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("number discarded"),
+        par: 2,
         solution: || vec![(5 * MS, elect(P2)), (6 * MS, elect(P5))],
     },
 ];

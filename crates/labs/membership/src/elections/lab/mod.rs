@@ -7,9 +7,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::elections::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -21,6 +23,7 @@ pub static FACTORY: Factory = Factory::of::<super::Process>();
 /// The description of the elections lab.
 pub static ABOUT: About = About {
     id: "elections",
+    standard_name: None,
     title: "Bully and ring elections",
     group: "Membership and failures",
     hook: "The highest number wins. What could go wrong?",

@@ -16,6 +16,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 9,
         script: Vec::new,
         aim: Aim::Reach("everybody knows"),
+        par: 1,
         solution: || vec![(250 * MS, set(param::k.is(4)))],
     },
     Challenge {
@@ -27,6 +28,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 5,
         script: Vec::new,
         aim: Aim::Violate("Newest Wins"),
+        par: 1,
         solution: || vec![(400 * MS, run_command(NodeId(10), "tell", &[]))],
     },
     Challenge {
@@ -38,6 +40,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(750 * MS, run_command(N4, "delete", &[]))],
         aim: Aim::Violate("No Resurrection"),
+        par: 2,
         solution: || vec![(780 * MS, kill(N8)), (1_550 * MS, restart(N8))],
     },
 ];

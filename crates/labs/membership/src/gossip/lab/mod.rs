@@ -8,9 +8,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::gossip::param;
 use crate::gossip::parameters::{Mode, Spread};
@@ -23,6 +25,7 @@ pub static FACTORY: Factory = Factory::of::<super::Gossip>();
 /// The description of the gossip lab.
 pub static ABOUT: About = About {
     id: "gossip",
+    standard_name: None,
     title: "Gossip",
     group: "Membership and failures",
     hook: "One node has news. How do 10,000 others hear it?",

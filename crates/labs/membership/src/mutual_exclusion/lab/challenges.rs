@@ -19,6 +19,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(2 * MS, print(NodeId(4)))],
         aim: Aim::Violate("Happened-Before Order"),
+        par: 1,
         solution: || vec![(5 * MS, delegate(NodeId(4), NodeId(3)))],
     },
     Challenge {
@@ -30,6 +31,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(2 * MS, print(P1))],
         aim: Aim::Violate("Mutual Exclusion"),
+        par: 3,
         solution: || vec![(50 * MS, kill(C)), (60 * MS, restart(C)), (70 * MS, print(P2))],
     },
     Challenge {
@@ -41,6 +43,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("deadlock"),
+        par: 3,
         solution: || vec![(5 * MS, print(P1)), (6 * MS, print(P2)), (7 * MS, print(P3))],
     },
 ];

@@ -7,9 +7,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::mutual_exclusion::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -21,6 +23,7 @@ pub static FACTORY: Factory = Factory::of::<super::Process>();
 /// The description of the mutual exclusion lab.
 pub static ABOUT: About = About {
     id: "mutual-exclusion",
+    standard_name: None,
     title: "Mutual exclusion",
     group: "Membership and failures",
     hook: "One printer, no shared memory. Whose turn is it?",

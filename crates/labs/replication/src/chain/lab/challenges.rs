@@ -15,6 +15,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(30 * MS, write("1"))],
         aim: Aim::Reach("new tail"),
+        par: 1,
         solution: || vec![(200 * MS, kill(N3))],
     },
     Challenge {
@@ -26,6 +27,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(30 * MS, write("1"))],
         aim: Aim::Violate("Strong Consistency"),
+        par: 3,
         solution: || {
             vec![
                 (200 * MS, cut(&[&[N1, N2, C1, M], &[N3, C2]])),

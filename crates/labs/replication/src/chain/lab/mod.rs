@@ -8,9 +8,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use super::properties::MODEL;
 use crate::chain::param;
@@ -24,6 +26,7 @@ pub static FACTORY: Factory = Factory::of::<super::ChainReplication>();
 /// The lab's description.
 pub static ABOUT: About = About {
     id: "chain",
+    standard_name: None,
     title: "Chain replication",
     group: "Replication",
     hook: "If the last server has it, they all do.",

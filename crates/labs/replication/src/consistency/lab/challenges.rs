@@ -16,6 +16,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(10 * MS, write(C1, "x", "1")), (12 * MS, write(C1, "x", "2"))],
         aim: Aim::Reach("held back"),
+        par: 1,
         // Delays the first write on its way to n3.
         solution: || vec![(35 * MS, delay(N1, N3, 1, 100 * MS))],
     },
@@ -35,6 +36,7 @@ pub static CHALLENGES: &[Challenge] = &[
         // The first read takes as long as the write.
         script: || vec![(10 * MS, write(C1, "x", "1")), (12 * MS, read(C3, "y")), (13 * MS, read(C3, "x"))],
         aim: Aim::Violate("Linearizability"),
+        par: 1,
         solution: || vec![(35 * MS, delay(N1, N3, 1, 100 * MS))],
     },
 ];

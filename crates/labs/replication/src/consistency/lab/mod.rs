@@ -8,9 +8,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use super::properties::MODEL;
 use crate::consistency::param;
@@ -24,6 +26,7 @@ pub static FACTORY: Factory = Factory::of::<super::SharedMemory>();
 /// The lab's description.
 pub static ABOUT: About = About {
     id: "consistency",
+    standard_name: None,
     title: "Consistency models",
     group: "Replication",
     hook: "You write 1. A friend reads 0. Is that allowed?",

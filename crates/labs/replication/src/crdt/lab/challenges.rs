@@ -16,6 +16,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(30 * MS, titles(LAPTOP, "Party"))],
         aim: Aim::Reach("title lost"),
+        par: 1,
         solution: || vec![(35 * MS, titles(PHONE, "Picnic"))],
     },
     Challenge {
@@ -27,6 +28,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(30 * MS, add_guest(LAPTOP))],
         aim: Aim::Violate("Every Guest Once"),
+        par: 1,
         solution: || vec![(35 * MS, delay(LAPTOP, PHONE, 1, 600 * MS))],
     },
     Challenge {
@@ -45,6 +47,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(30 * MS, add_guest(LAPTOP))],
         aim: Aim::Violate("No Overbooking"),
+        par: 1,
         solution: || vec![(35 * MS, add_guest(PHONE))],
     },
 ];

@@ -7,9 +7,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::crdt::param;
 use crate::crdt::parameters::ReplicationMethod;
@@ -22,6 +24,7 @@ pub static FACTORY: Factory = Factory::of::<super::Replica>();
 /// The description of the lab on replicated data types.
 pub static ABOUT: About = About {
     id: "crdt",
+    standard_name: None,
     title: "CRDTs",
     group: "Replication",
     hook: "Two people edit the same note offline. Whose text survives?",

@@ -20,6 +20,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("log truncated"),
+        par: 2,
         // b2 becomes the leader before it has received x from b1.
         solution: || vec![(300 * MS, produce(P1, "x")), (305 * MS, elect("b2"))],
     },
@@ -32,6 +33,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("No Committed Record Lost"),
+        par: 3,
         solution: || {
             vec![(200 * MS, cut(&[&[B1], &[B2, B3]])), (250 * MS, produce(P1, "x")), (1_000 * MS, kill(B1))]
         },
@@ -45,6 +47,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("LeaderInIsr"),
+        par: 3,
         solution: || {
             vec![(200 * MS, Input::Pause(B1)), (210 * MS, produce(P1, "x")), (900 * MS, Input::Resume(B1))]
         },

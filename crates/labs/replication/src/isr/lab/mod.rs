@@ -9,10 +9,12 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 mod warnings;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::isr::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -24,6 +26,7 @@ pub static FACTORY: Factory = Factory::of::<super::Isr>();
 /// The lab's description.
 pub static ABOUT: About = About {
     id: "isr",
+    standard_name: Some("kafka"),
     title: "In-sync replicas",
     group: "Replication",
     hook: "Kafka says your record is stored. Stored where?",

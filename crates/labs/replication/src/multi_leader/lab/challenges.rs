@@ -17,6 +17,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: one_after_the_other,
         aim: Aim::Reach("conflict"),
+        par: 1,
         // At 65 ms, n1's write is in flight to n2.
         solution: || vec![(65 * MS, delay(N1, N2, 1, 100 * MS))],
     },
@@ -29,6 +30,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: one_after_the_other,
         aim: Aim::Violate("Convergence"),
+        par: 1,
         solution: || vec![(65 * MS, delay(N1, N2, 1, 100 * MS))],
     },
 ];

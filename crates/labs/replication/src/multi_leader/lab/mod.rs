@@ -7,9 +7,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::multi_leader::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -23,6 +25,7 @@ pub static FACTORY: Factory = Factory::of::<super::MultiLeader>();
 /// The description of the multi-leader lab.
 pub static ABOUT: About = About {
     id: "multi-leader",
+    standard_name: None,
     title: "Multi-leader",
     group: "Replication",
     hook: "Two data centres accept different writes. Which one wins?",

@@ -16,6 +16,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(50 * MS, write(C1, "1"))],
         aim: Aim::Reach("refused"),
+        par: 1,
         solution: || vec![(60 * MS, isolate_n1())],
     },
     Challenge {
@@ -28,6 +29,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(50 * MS, write(C1, "1")), (80 * MS, write(C2, "2"))],
         aim: Aim::Reach("conflict"),
+        par: 1,
         // At 85 ms, the write x←1 is in flight to n2.
         solution: || vec![(85 * MS, delay(N1, N2, 1, 100 * MS))],
     },

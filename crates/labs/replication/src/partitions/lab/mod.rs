@@ -8,9 +8,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use super::properties::MODEL;
 use crate::partitions::param;
@@ -24,6 +26,7 @@ pub static FACTORY: Factory = Factory::of::<super::Register>();
 /// The description of the CAP lab.
 pub static ABOUT: About = About {
     id: "partitions",
+    standard_name: Some("cap"),
     title: "The CAP theorem",
     group: "Replication",
     hook: "The network splits. Should servers answer or refuse?",

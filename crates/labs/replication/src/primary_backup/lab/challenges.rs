@@ -16,6 +16,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(30 * MS, write(C1, "n1", "1"))],
         aim: Aim::Reach("taken over"),
+        par: 1,
         solution: || vec![(200 * MS, kill(N1))],
     },
     Challenge {
@@ -27,6 +28,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(30 * MS, write(C1, "n1", "1"))],
         aim: Aim::Violate("No Acknowledged Write Lost"),
+        par: 2,
         solution: || vec![(200 * MS, cut(&[&[N1, C1], &[N2, N3, C2]])), (250 * MS, write(C1, "n1", "2"))],
     },
 ];

@@ -7,9 +7,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use super::properties::MODEL;
 use crate::primary_backup::param;
@@ -23,6 +25,7 @@ pub static FACTORY: Factory = Factory::of::<super::PrimaryBackup>();
 /// The lab's description.
 pub static ABOUT: About = About {
     id: "primary-backup",
+    standard_name: None,
     title: "Primary-backup",
     group: "Replication",
     hook: "Your data was saved. Then the server died.",

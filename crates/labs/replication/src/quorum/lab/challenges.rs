@@ -16,6 +16,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 3,
         script: x_is_1,
         aim: Aim::Reach("stale read"),
+        par: 3,
         solution: || {
             vec![
                 (400 * MS, cut(&[&[N3], &[N1, N2, N4, N5]])),
@@ -33,6 +34,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 3,
         script: x_is_1,
         aim: Aim::Reach("siblings"),
+        par: 3,
         solution: || {
             vec![
                 (400 * MS, write(C1, "n1", "x", "2")),
@@ -50,6 +52,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 3,
         script: x_is_1,
         aim: Aim::Violate("No Resurrection"),
+        par: 3,
         solution: || vec![(400 * MS, kill(N3)), (410 * MS, delete(C1, "n1")), (1_600 * MS, restart(N3))],
     },
 ];

@@ -8,9 +8,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use super::properties::MODEL;
 use crate::quorum::param;
@@ -24,6 +26,7 @@ pub static FACTORY: Factory = Factory::of::<super::Quorum>();
 /// The lab's description.
 pub static ABOUT: About = About {
     id: "quorum",
+    standard_name: None,
     title: "Dynamo-style quorums",
     group: "Replication",
     hook: "Three replicas disagree. Which value do you get?",

@@ -16,6 +16,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: w1_asks,
         aim: Aim::Reach("STONITH"),
+        par: 2,
         solution: || vec![(200 * MS, Input::Pause(W1)), (1_200 * MS, ask(W2))],
     },
     Challenge {
@@ -27,6 +28,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("One Holder"),
+        par: 3,
         solution: || {
             vec![(100 * MS, cut(&[&[R3, W1], &[R1, R2, W2]])), (200 * MS, ask(W1)), (200 * MS, ask(W2))]
         },
@@ -40,6 +42,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: w1_asks,
         aim: Aim::Violate("Balance"),
+        par: 3,
         solution: || {
             vec![(200 * MS, Input::Pause(W1)), (1_200 * MS, ask(W2)), (1_750 * MS, Input::Resume(W1))]
         },

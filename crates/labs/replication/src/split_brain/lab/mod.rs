@@ -7,9 +7,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::split_brain::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -21,6 +23,7 @@ pub static FACTORY: Factory = Factory::of::<super::SplitBrain>();
 /// The description of the split-brain lab.
 pub static ABOUT: About = About {
     id: "split-brain",
+    standard_name: None,
     title: "Split brain",
     group: "Replication",
     hook: "Two leaders, one bank account.",

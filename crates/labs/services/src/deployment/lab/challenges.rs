@@ -14,6 +14,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(400 * MS, set(param::rate.per_second(10)))],
         aim: Aim::Reach("nobody there"),
+        par: 1,
         solution: || vec![(500 * MS, release())],
     },
     Challenge {
@@ -25,6 +26,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(500 * MS, release())],
         aim: Aim::Reach("no answer"),
+        par: 1,
         solution: || vec![(700 * MS, kill(NodeId(FIRST_SERVER.0 + 1)))],
     },
 ];

@@ -6,9 +6,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::deployment::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -19,6 +21,7 @@ pub static FACTORY: Factory = Factory::of::<super::Deployment>();
 
 pub static ABOUT: About = About {
     id: "deployment",
+    standard_name: None,
     title: "Deployment strategies",
     group: "Microservices",
     hook: "How do you replace every server without closing the shop?",

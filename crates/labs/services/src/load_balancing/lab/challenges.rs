@@ -13,6 +13,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("long queue"),
+        par: 1,
         solution: || vec![(500 * MS, Input::Pause(SHOP1))],
     },
     Challenge {
@@ -30,6 +31,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("Half Stay In Use"),
+        par: 2,
         solution: || vec![(500 * MS, Input::Pause(SHOP1)), (520 * MS, Input::Pause(SHOP2))],
     },
 ];

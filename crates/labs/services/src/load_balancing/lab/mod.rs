@@ -6,9 +6,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::load_balancing::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -19,6 +21,7 @@ pub static FACTORY: Factory = Factory::of::<super::Balancing>();
 
 pub static ABOUT: About = About {
     id: "load-balancing",
+    standard_name: None,
     title: "Load balancing",
     group: "Microservices",
     hook: "Why check every queue when two will do?",

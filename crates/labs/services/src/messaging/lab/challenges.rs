@@ -13,6 +13,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(60 * MS, orders("ann"))],
         aim: Aim::Reach("packed twice"),
+        par: 1,
         solution: || vec![(490 * MS, cut_one_way(PACK1, QUEUE))],
     },
     Challenge {
@@ -24,6 +25,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(60 * MS, orders("ann"))],
         aim: Aim::Reach("lost"),
+        par: 1,
         solution: || vec![(300 * MS, kill(PACK1))],
     },
 ];

@@ -5,9 +5,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::messaging::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -18,6 +20,7 @@ pub static FACTORY: Factory = Factory::of::<super::Messaging>();
 
 pub static ABOUT: About = About {
     id: "messaging",
+    standard_name: None,
     title: "Message queues",
     group: "Microservices",
     hook: "The packer crashes. Is your order lost, or packed twice?",

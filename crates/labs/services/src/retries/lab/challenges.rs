@@ -14,6 +14,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("breaker opens"),
+        par: 1,
         solution: || vec![(500 * MS, Input::Pause(PAYMENT))],
     },
     Challenge {
@@ -32,6 +33,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("ten for one"),
+        par: 2,
         solution: || vec![(100 * MS, kill(LEDGER)), (110 * MS, orders(CHAIN_CROWD))],
     },
 ];

@@ -7,9 +7,11 @@ mod load_chart;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::retries::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -20,6 +22,7 @@ pub static FACTORY: Factory = Factory::of::<super::Retries>();
 
 pub static ABOUT: About = About {
     id: "retries",
+    standard_name: None,
     title: "Retries and backoff",
     group: "Microservices",
     hook: "The service was slow for a moment. Why is it still down?",

@@ -14,6 +14,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(60 * MS, pays(ANN))],
         aim: Aim::Reach("paid twice"),
+        par: 1,
         solution: || vec![(100 * MS, lose(PAYMENT, ANN, 2))],
     },
     Challenge {
@@ -25,6 +26,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(60 * MS, pays(ANN))],
         aim: Aim::Reach("paid twice"),
+        par: 2,
         solution: || vec![(85 * MS, kill(PAYMENT)), (130 * MS, restart(PAYMENT))],
     },
 ];

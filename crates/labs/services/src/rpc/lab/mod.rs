@@ -5,9 +5,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::rpc::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -18,6 +20,7 @@ pub static FACTORY: Factory = Factory::of::<super::Rpc>();
 
 pub static ABOUT: About = About {
     id: "rpc",
+    standard_name: None,
     title: "Remote procedure calls",
     group: "Microservices",
     hook: "No reply. Have I paid, or not?",

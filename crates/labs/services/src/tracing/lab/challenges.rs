@@ -14,6 +14,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(60 * MS, order())],
         aim: Aim::Reach("failed"),
+        par: 1,
         solution: || vec![(200 * MS, kill(PAYMENT))],
     },
     Challenge {
@@ -24,6 +25,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(60 * MS, order())],
         aim: Aim::Reach("before its cause"),
+        par: 1,
         // Set the order service's clock ahead of the clocks of the services it calls.
         solution: || vec![(70 * MS, Input::Skew { node: NodeId(3), offset: 500_000, drift: 0 })],
     },

@@ -6,10 +6,12 @@ mod messages;
 mod otlp;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 mod waterfall;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::tracing::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -20,6 +22,7 @@ pub static FACTORY: Factory = Factory::of::<super::Tracing>();
 
 pub static ABOUT: About = About {
     id: "tracing",
+    standard_name: None,
     title: "Distributed tracing",
     group: "Microservices",
     hook: "One slow order, eight services. Whose fault is it?",

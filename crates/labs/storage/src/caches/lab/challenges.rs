@@ -16,6 +16,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(2 * MS, read(W1)), (95 * MS, write(W2, 12))],
         aim: Aim::Reach("cache stays stale"),
+        par: 1,
         solution: || vec![(100 * MS, kill(W2))],
     },
     Challenge {
@@ -27,6 +28,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(2 * MS, read(W1)), (40 * MS, read(W1))],
         aim: Aim::Violate("No Stale Read"),
+        par: 3,
         solution: || {
             let jump = Input::Skew { node: DATABASE, offset: 2_000_000, drift: 0 };
             vec![(45 * MS, jump), (50 * MS, write(W2, 12)), (90 * MS, read(W1))]

@@ -7,9 +7,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::caches::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -21,6 +23,7 @@ pub static FACTORY: Factory = Factory::of::<super::Node>();
 /// The description of the lab.
 pub static ABOUT: About = About {
     id: "caches",
+    standard_name: None,
     title: "Caches and invalidation",
     group: "Storage and processing",
     hook: "You deleted the key. Why is the old price back?",

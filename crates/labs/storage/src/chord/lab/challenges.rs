@@ -14,6 +14,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(50 * MS, looks_up(NodeId(0), "lamp"))],
         aim: Aim::Reach("went round"),
+        par: 1,
         solution: || vec![(52 * MS, kill(NodeId(1)))],
     },
     Challenge {
@@ -25,6 +26,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("alone"),
+        par: 2,
         solution: || vec![(50 * MS, kill(NodeId(1))), (60 * MS, kill(NodeId(2)))],
     },
 ];

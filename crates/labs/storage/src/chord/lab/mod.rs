@@ -7,9 +7,11 @@ mod messages;
 mod numbers;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::chord::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -20,6 +22,7 @@ pub static FACTORY: Factory = Factory::of::<super::Chord>();
 
 pub static ABOUT: About = About {
     id: "chord",
+    standard_name: None,
     title: "Chord (DHT)",
     group: "Storage and processing",
     hook: "A thousand nodes, no directory. Who has your file?",

@@ -14,6 +14,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(60 * MS, append(ANN)), (300 * MS, append(ANN))],
         aim: Aim::Reach("twice"),
+        par: 1,
         solution: || vec![(375 * MS, kill(V1))],
     },
     Challenge {
@@ -25,6 +26,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(60 * MS, append(ANN))],
         aim: Aim::Reach("overwritten"),
+        par: 1,
         solution: || vec![(65 * MS, append(BEN))],
     },
 ];

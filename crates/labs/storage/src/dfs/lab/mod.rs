@@ -6,9 +6,11 @@ mod messages;
 mod people;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::dfs::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -19,6 +21,7 @@ pub static FACTORY: Factory = Factory::of::<super::Files>();
 
 pub static ABOUT: About = About {
     id: "dfs",
+    standard_name: Some("gfs"),
     title: "Google File System",
     group: "Storage and processing",
     hook: "A rack loses power. Is your file still there?",

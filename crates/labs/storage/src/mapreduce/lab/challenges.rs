@@ -13,6 +13,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(50 * MS, set(param::word.ms(40)))],
         aim: Aim::Reach("mapped again"),
+        par: 1,
         solution: || vec![(360 * MS, kill(W1))],
     },
     Challenge {
@@ -23,6 +24,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(50 * MS, set(param::word.ms(40)))],
         aim: Aim::Reach("given to another"),
+        par: 1,
         solution: || vec![(100 * MS, kill(W2))],
     },
 ];

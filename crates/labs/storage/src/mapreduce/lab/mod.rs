@@ -8,9 +8,11 @@ mod panels;
 mod picture;
 mod reduce_card;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::mapreduce::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -21,6 +23,7 @@ pub static FACTORY: Factory = Factory::of::<super::MapReduce>();
 
 pub static ABOUT: About = About {
     id: "mapreduce",
+    standard_name: None,
     title: "MapReduce",
     group: "Storage and processing",
     hook: "Your job runs on a thousand machines. What if one dies?",

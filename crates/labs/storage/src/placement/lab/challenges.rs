@@ -16,6 +16,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("keys move"),
+        par: 1,
         solution: || vec![(50 * MS, change_map("take-in", "n6"))],
     },
     Challenge {
@@ -27,6 +28,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(50 * MS, change_map("take-in", "n6"))],
         aim: Aim::Violate("Found Where It Is"),
+        par: 2,
         solution: || {
             vec![(60 * MS, Input::Pause(OLD)), (70 * MS, run_command(NodeId(7), "read", &[("key", "k1")]))]
         },

@@ -7,9 +7,11 @@ mod messages;
 mod picture;
 mod ring;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::placement::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -20,6 +22,7 @@ pub static FACTORY: Factory = Factory::of::<super::Placement>();
 
 pub static ABOUT: About = About {
     id: "placement",
+    standard_name: Some("consistent-hashing"),
     title: "Consistent hashing",
     group: "Storage and processing",
     hook: "You add one server. Why does nearly all your data move?",

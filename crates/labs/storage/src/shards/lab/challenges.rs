@@ -12,6 +12,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("wrong group"),
+        par: 2,
         solution: || vec![(20 * MS, move_shard("K", G3)), (30 * MS, read(ANN, "K"))],
     },
     Challenge {
@@ -23,6 +24,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("write left behind"),
+        par: 2,
         solution: || vec![(20 * MS, move_shard("K", G3)), (30 * MS, write(ANN, "K", "5"))],
     },
     Challenge {
@@ -34,6 +36,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("No Update Executed Twice"),
+        par: 3,
         solution: lost_reply,
     },
 ];

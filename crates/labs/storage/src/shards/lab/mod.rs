@@ -6,9 +6,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::shards::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -20,6 +22,7 @@ pub static FACTORY: Factory = Factory::of::<super::Node>();
 
 pub static ABOUT: About = About {
     id: "shards",
+    standard_name: None,
     title: "Moving shards",
     group: "Storage and processing",
     hook: "Move the data while clients keep writing to it.",

@@ -13,6 +13,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("late event"),
+        par: 1,
         solution: || vec![(400 * MS, add(SOURCES[0], 6, 1))],
     },
     Challenge {
@@ -24,6 +25,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("No Output Twice"),
+        par: 2,
         solution: early_crash,
     },
     Challenge {
@@ -35,6 +37,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("event counted twice"),
+        par: 4,
         solution: slow_barrier_and_crash,
     },
 ];

@@ -6,9 +6,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
@@ -18,6 +20,7 @@ pub static FACTORY: Factory = Factory::of::<super::Task>();
 
 pub static ABOUT: About = About {
     id: "streams",
+    standard_name: None,
     title: "Stream processing",
     group: "Storage and processing",
     hook: "Events arrive out of order. When is a sum final?",

@@ -13,6 +13,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(50 * MS, set(param::slots.is(2)))],
         aim: Aim::Reach("piece gone"),
+        par: 1,
         solution: || vec![(300 * MS, kill(SEED))],
     },
     Challenge {
@@ -25,6 +26,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(1_900 * MS, kill(SEED))],
         aim: Aim::Reach("piece gone"),
+        par: 2,
         solution: || vec![(1_910 * MS, kill(NodeId(2))), (1_910 * MS, kill(NodeId(3)))],
     },
 ];

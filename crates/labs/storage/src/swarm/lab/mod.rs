@@ -6,9 +6,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::swarm::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -22,6 +24,7 @@ pub const TEXT: &str = "Many hands make light work.";
 
 pub static ABOUT: About = About {
     id: "swarm",
+    standard_name: Some("bittorrent"),
     title: "BitTorrent",
     group: "Storage and processing",
     hook: "A thousand downloads, one small server. How?",

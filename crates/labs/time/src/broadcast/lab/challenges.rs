@@ -14,6 +14,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("orders differ"),
+        par: 2,
         solution: || vec![(20 * MS, say(ANN, "Pizza?")), (25 * MS, say(BEN, "Soup"))],
     },
     Challenge {
@@ -25,6 +26,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("out of FIFO order"),
+        par: 3,
         solution: || {
             vec![
                 (20 * MS, say(ANN, "Lunch?")),
@@ -42,6 +44,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("effect before cause"),
+        par: 3,
         solution: || {
             vec![
                 (20 * MS, say(ANN, "Lunch?")),

@@ -5,9 +5,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::broadcast::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -18,6 +20,7 @@ pub static FACTORY: Factory = Factory::of::<super::Node>();
 
 pub static ABOUT: About = About {
     id: "broadcast",
+    standard_name: None,
     title: "Ordered broadcast",
     group: "Time",
     hook: "The answer arrives before the question.",

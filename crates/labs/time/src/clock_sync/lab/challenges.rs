@@ -14,6 +14,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(60 * MS, netsplit_kit::script::set(param::every.ms(1_000)))],
         aim: Aim::Reach("off after all"),
+        par: 1,
         solution: || vec![(90 * MS, delay(TIME, N1, 1, 40 * MS))],
     },
     Challenge {
@@ -25,6 +26,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(10 * MS, netsplit_kit::script::set(param::every.ms(1_000)))],
         aim: Aim::Violate("Within Its Bound"),
+        par: 3,
         solution: || {
             vec![
                 (20 * MS, make_falseticker(TIME)),

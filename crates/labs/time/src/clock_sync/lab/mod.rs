@@ -6,9 +6,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::clock_sync::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -19,6 +21,7 @@ pub static FACTORY: Factory = Factory::of::<super::Node>();
 
 pub static ABOUT: About = About {
     id: "clock-sync",
+    standard_name: None,
     title: "Clock synchronisation",
     group: "Time",
     hook: "By the time you're told the time, it's wrong.",

@@ -13,6 +13,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("ordered, yet concurrent"),
+        par: 2,
         solution: || vec![(20 * MS, run_command(A, "send", &[("to", "B")])), (60 * MS, local(C))],
     },
     Challenge {
@@ -24,6 +25,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("siblings"),
+        par: 3,
         solution: siblings,
     },
     Challenge {
@@ -34,6 +36,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("siblings merged"),
+        par: 4,
         solution: || [siblings(), vec![(80 * MS, add(B, "tea"))]].concat(),
     },
 ];

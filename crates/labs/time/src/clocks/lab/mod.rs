@@ -5,9 +5,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::clocks::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -18,6 +20,7 @@ pub static FACTORY: Factory = Factory::of::<super::Process>();
 
 pub static ABOUT: About = About {
     id: "clocks",
+    standard_name: Some("vector-clocks"),
     title: "Lamport and vector clocks",
     group: "Time",
     hook: "Could this have caused that?",

@@ -13,6 +13,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("payment in transit"),
+        par: 2,
         solution: || vec![(20 * MS, pay(C, A, 20)), (25 * MS, record(A))],
     },
     Challenge {
@@ -24,6 +25,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("inconsistent cut"),
+        par: 3,
         solution: || vec![(20 * MS, record(A)), (30 * MS, pay(A, B, 20)), (80 * MS, record(B))],
     },
     Challenge {
@@ -35,6 +37,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("state never occurred"),
+        par: 3,
         solution: || vec![(20 * MS, record(A)), (25 * MS, pay(A, B, 20)), (30 * MS, pay(B, A, 30))],
     },
 ];

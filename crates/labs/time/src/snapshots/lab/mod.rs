@@ -6,9 +6,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::snapshots::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -19,6 +21,7 @@ pub static FACTORY: Factory = Factory::of::<super::Bank>();
 
 pub static ABOUT: About = About {
     id: "snapshots",
+    standard_name: None,
     title: "Global snapshots",
     group: "Time",
     hook: "Count the money while it keeps moving.",

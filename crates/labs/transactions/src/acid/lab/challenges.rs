@@ -15,6 +15,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || transfer().into_iter().take(1).collect(),
         aim: Aim::Violate("Atomic"),
+        par: 2,
         // alice's row is on disk at 40 ms.
         solution: || vec![(50 * MS, kill(DB)), (150 * MS, restart(DB))],
     },
@@ -27,6 +28,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("Consistent"),
+        par: 4,
         solution: || {
             vec![
                 type_line(50, C1, "write alice off"),
@@ -45,6 +47,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("Total Money"),
+        par: 5,
         // c2 writes a value based on what it read before c1's change.
         solution: || {
             vec![

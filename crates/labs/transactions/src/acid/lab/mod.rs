@@ -9,9 +9,11 @@ mod picture;
 mod products;
 mod scenes;
 mod table_4;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::acid::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -22,6 +24,7 @@ pub static FACTORY: Factory = Factory::of::<super::Acid>();
 
 pub static ABOUT: About = About {
     id: "acid",
+    standard_name: None,
     title: "ACID transactions",
     group: "Transactions",
     hook: "Both transactions were right. The data is wrong.",

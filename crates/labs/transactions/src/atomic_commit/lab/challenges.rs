@@ -18,6 +18,7 @@ pub static TWO_PHASE: &[Challenge] = &[
         seed: 1,
         script: transfer,
         aim: Aim::Reach("blocked"),
+        par: 1,
         // Crash the coordinator while both votes are in flight.
         solution: || vec![(130 * MS, kill(TM))],
     },
@@ -30,6 +31,7 @@ pub static TWO_PHASE: &[Challenge] = &[
         seed: 1,
         script: transfer,
         aim: Aim::Reach("helped"),
+        par: 1,
         // COMMIT goes to p1 at 160 ms, and would go to p2 at 180 ms.
         solution: || vec![(170 * MS, kill(TM))],
     },
@@ -42,6 +44,7 @@ pub static TWO_PHASE: &[Challenge] = &[
         seed: 1,
         script: transfer,
         aim: Aim::Violate("AC1 Agreement"),
+        par: 2,
         // p2 forgets its vote, and is back up by the time COMMIT arrives.
         solution: || vec![(130 * MS, kill(P2)), (150 * MS, restart(P2))],
     },
@@ -58,6 +61,7 @@ pub static THREE_PHASE: &[Challenge] = &[
         seed: 1,
         script: transfer,
         aim: Aim::Violate("AC1 Agreement"),
+        par: 1,
         // p1's PRE-COMMIT arrives, but p2's doesn't.
         solution: || vec![(150 * MS, cut(&[&[TM, P1], &[P2]]))],
     },
@@ -70,6 +74,7 @@ pub static THREE_PHASE: &[Challenge] = &[
         seed: 1,
         script: transfer,
         aim: Aim::Violate("AC1 Agreement"),
+        par: 2,
         // p1 has committed, but p2 is left alone and uncertain, so it aborts.
         solution: || vec![(170 * MS, kill(TM)), (190 * MS, kill(P1))],
     },

@@ -5,9 +5,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::{THREE_PHASE_VARIANTS, TWO_PHASE_VARIANTS};
 
 use self::fault_model::{THREE_PHASE_FAULT_MODEL, TWO_PHASE_FAULT_MODEL};
 use crate::atomic_commit::param;
@@ -47,6 +49,7 @@ const MEASURED: Measured = Measured {
 
 pub static TWO_PHASE: About = About {
     id: "two-phase-commit",
+    standard_name: Some("2pc"),
     title: "Two-phase commit",
     group: "Transactions",
     hook: "Both banks voted Yes. Then silence.",
@@ -90,6 +93,7 @@ pub static TWO_PHASE: About = About {
 
 pub static THREE_PHASE: About = About {
     id: "three-phase-commit",
+    standard_name: Some("3pc"),
     title: "Three-phase commit",
     group: "Transactions",
     hook: "The coordinator dies. Life goes on.",

@@ -14,6 +14,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("Serializability"),
+        par: 2,
         solution: || {
             vec![(20 * MS, order(FIRST, "withdraw", BOB, 10)), (25 * MS, order(SECOND, "withdraw", JOE, 10))]
         },
@@ -27,6 +28,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("rolled forward"),
+        par: 3,
         solution: || vec![(20 * MS, transfer()), (155 * MS, kill(FIRST)), (170 * MS, read(SECOND))],
     },
 ];

@@ -6,9 +6,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::optimistic::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -19,6 +21,7 @@ pub static FACTORY: Factory = Factory::of::<super::Node>();
 
 pub static ABOUT: About = About {
     id: "optimistic",
+    standard_name: None,
     title: "Optimistic transactions",
     group: "Transactions",
     hook: "Do the work first, and check for conflicts when you commit.",

@@ -14,6 +14,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(50 * MS, buys(ANN)), (55 * MS, buys(BEN))],
         aim: Aim::Reach("refused in vain"),
+        par: 1,
         solution: || vec![(60 * MS, refuse_next_parcel())],
     },
     Challenge {
@@ -32,6 +33,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(50 * MS, buys(ANN))],
         aim: Aim::Violate("Nothing Half Done"),
+        par: 1,
         // Delay the request to the payment service.
         solution: || vec![(80 * MS, delay(ORDER_SERVICE, PAYMENT, 1, 120 * MS))],
     },

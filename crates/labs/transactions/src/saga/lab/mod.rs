@@ -5,9 +5,11 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use crate::saga::param;
 use netsplit_kit::lab::{About, Measured, Opening};
@@ -18,6 +20,7 @@ pub static FACTORY: Factory = Factory::of::<super::Shop>();
 
 pub static ABOUT: About = About {
     id: "saga",
+    standard_name: None,
     title: "Sagas",
     group: "Transactions",
     hook: "You can't roll back a payment. You can refund it.",

@@ -12,6 +12,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("read waits for safe time"),
+        par: 2,
         solution: || vec![(20 * MS, transfer(ALICE, A)), (30 * MS, read(BOB))],
     },
     Challenge {
@@ -24,6 +25,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("External Consistency"),
+        par: 2,
         solution: || vec![(20 * MS, deposit(ALICE, A)), (36 * MS, read(BOB))],
     },
 ];

@@ -7,9 +7,11 @@ mod messages;
 mod picture;
 mod scenes;
 mod time_axis;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
@@ -19,6 +21,7 @@ pub static FACTORY: Factory = Factory::of::<super::Node>();
 
 pub static ABOUT: About = About {
     id: "spanner",
+    standard_name: None,
     title: "Spanner and TrueTime",
     group: "Transactions",
     hook: "No clock is exact, so wait out the uncertainty.",
