@@ -65,6 +65,6 @@ pub struct Finger {
     pub start: String,
     /// The name of the start's successor.
     pub node: String,
-    /// That node's position on the ring.
-    pub id: u32,
+    /// That node's position on the ring, if it is known.
+    pub id: Option<u32>,
 }

@@ -107,7 +107,7 @@ pub fn finger_table(field: &Field) -> Result<FingerTable, Mistake> {
         row.check_object(&["sum", "start", "node", "chosen"], EXAMPLE)?;
         let [sum, start, node] =
             [("sum", 12), ("start", 5), ("node", 6)].map(|(name, max)| row.get(name).text(max));
-        table.fingers.push(Finger { sum, start, node });
+        table.fingers.push(Finger { id: None, sum, start, node });
         table.chosen = row.has("chosen").then_some(nth).or(table.chosen);
     }
     Ok(table)

@@ -84,7 +84,7 @@ impl Overlay {
             match figure {
                 Figure::HashRing(ring) => path.extend(ring.path.iter().map(|node| self.ids[node.index()])),
                 Figure::FingerTable(table) => {
-                    fingers.extend(table.fingers.iter().map(|finger| finger.id));
+                    fingers.extend(table.fingers.iter().filter_map(|finger| finger.id));
                 }
                 _ => {}
             }

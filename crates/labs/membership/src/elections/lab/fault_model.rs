@@ -1,7 +1,7 @@
 //! The faults that the search injects.
 
 use super::scenes::{BULLY, DESCENDING, RING, elect};
-use crate::elections::{RingOrder, param};
+use crate::elections::param;
 use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::MS;
 

@@ -7,7 +7,7 @@ use crate::replica_ids::{host, vector};
 use netsplit_kit::script::set;
 use netsplit_sim::{
     CommandCall, CommandParser, CommandSpec, DocumentCharacter, DocumentField, DocumentReplica, Glyph,
-    GlyphShape, Input, NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext,
+    GlyphShape, NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext,
     ProtocolView, Tone, Value, label,
 };
 use netsplit_text::msg;

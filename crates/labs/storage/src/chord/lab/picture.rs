@@ -83,7 +83,7 @@ fn finger_table(world: &World, node: NodeId, trail: Option<&Trail>) -> FingerTab
             sum: format!("{own} + {step}{modulo} {sign}"),
             start: start.to_string(),
             node: short_name(world, peer.node),
-            id: number(world.node(peer.node).disk.me.id, world.config),
+            id: Some(number(world.node(peer.node).disk.me.id, world.config)),
         }
     };
     let first_hop = trail.and_then(|trail| trail.path.get(1));
