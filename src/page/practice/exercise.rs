@@ -8,7 +8,7 @@ use super::storage;
 use super::worksheet::WorksheetHandIn;
 use crate::page::header::page_header;
 use crate::platform;
-use netsplit_core::scenario::{ExerciseVisit, route};
+use netsplit_catalogue::route::{self, ExerciseVisit};
 use netsplit_draw::class::class;
 use netsplit_practice::homework::Homework;
 use netsplit_practice::plan::Plan;

@@ -3,7 +3,7 @@
 use crate::dice::Dice;
 use crate::kinds::scripted::{advance_to, command, deliver_next, rounded, skew};
 use crate::run::Run;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_sim::{Input, MS, Micros, Setting, Value};
 use netsplit_time::clock_sync::param;
 

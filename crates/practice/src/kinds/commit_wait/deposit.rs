@@ -5,7 +5,7 @@ use crate::Part;
 use crate::dice::Dice;
 use crate::kinds::finding::{Finding, Question, boxes};
 use crate::run::Run;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_sim::{MS, StoryRecord};
 use netsplit_text::t;
 

@@ -3,7 +3,7 @@
 use crate::dice::Dice;
 use crate::kinds::scripted::{advance_to, command, lines, micros, rounded};
 use crate::run::Run;
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_sim::{Input, MS, Setting, StoryRecord, Value};
 use netsplit_transactions::spanner::param;
 

@@ -5,7 +5,7 @@ use crate::kinds::finding::Finding;
 use crate::kinds::scripted::{DELAY, NEVER, in_lockstep, lines};
 use crate::run::Run;
 use netsplit_consensus::{generals, paxos, pbft};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_kit::script::{kill, run_command};
 use netsplit_replication::chain;
 use netsplit_sim::{MS, Micros, NodeId, When};

@@ -9,8 +9,9 @@ pub use variant::{Truth, Variant};
 
 use crate::dice::Dice;
 use crate::{Exercise, Kind, Level};
-use netsplit_core::labs::{self, Card, Lab};
-use netsplit_core::scenario::Evidence;
+use netsplit_catalogue::labs::{self, Card};
+use netsplit_catalogue::route::Evidence;
+use netsplit_engine::lab::Lab;
 use netsplit_text::{msg, t, tr};
 use std::sync::OnceLock;
 

@@ -1,7 +1,9 @@
 //! The variants of a lab that an exercise can ask about.
 
-use netsplit_core::labs::{self, Lab};
-use netsplit_core::scenario::{Scenario, link, route};
+use netsplit_catalogue::labs;
+use netsplit_catalogue::link;
+use netsplit_engine::lab::Lab;
+use netsplit_engine::scenario::{Scenario, preset};
 use netsplit_kit::lab::{Aim, SafeVariant};
 use netsplit_sim::{Config, NetworkConfig, Param, PropertyDescription, Sim, TimedInput, When};
 use std::rc::Rc;
@@ -47,11 +49,11 @@ fn authored(lab: &Lab) -> impl Iterator<Item = (&'static str, Scenario)> {
     let scenes = lab.about.scenes.iter().filter_map(|scene| {
         let Aim::Violate(property) = scene.point else { return None };
         let shown = When::after_all_events_at(scene.until);
-        Some((property, Scenario { shown, scene: None, ..route::from_scene(lab, scene.id).ok()? }))
+        Some((property, Scenario { shown, scene: None, ..preset::from_scene(lab, scene.id).ok()? }))
     });
     let challenges = lab.about.challenges.iter().filter_map(|challenge| {
         let Aim::Violate(property) = challenge.aim else { return None };
-        let mut run = Scenario { scene: None, goal: None, ..route::from_challenge(lab, challenge.id).ok()? };
+        let mut run = Scenario { scene: None, goal: None, ..preset::from_challenge(lab, challenge.id).ok()? };
         let timed = |(at, input)| TimedInput { when: When::after_all_events_at(at), input };
         run.inputs.extend((challenge.solution)().into_iter().map(timed));
         Some((property, run))
@@ -66,7 +68,7 @@ impl Variant {
             let like = recorded(lab).find(|(rule, ..)| *rule == safe.change[0].key);
             let mut run = like.map(|(.., run)| run).unwrap_or_default();
             for setting in safe.change {
-                route::set(&mut run.settings, setting.key, setting.value);
+                preset::set(&mut run.settings, setting.key, setting.value);
             }
             let variant = Variant::new(lab, &run, safe.keeps, Truth::Safe(safe.because))?;
             Some(Variant { causes: safe.change.iter().map(|setting| setting.key).collect(), ..variant })

@@ -1,0 +1,591 @@
+//! Browser-independent playback of one run, or of two runs in lockstep. Given the elapsed time and the user's
+//! actions, this module works out what to draw, what to announce and what to put in the URL. The pages in
+//! `src/page` are views of its state.
+
+pub mod achievement;
+mod announcements;
+mod catching_up;
+mod cause_replay;
+mod comparison_target;
+mod disk_actions;
+mod handle;
+pub mod host_events;
+pub mod keys;
+mod msg;
+mod notice;
+mod pair_controller;
+pub mod presentation_messages;
+mod requesting_client;
+mod runs;
+mod screen_reader;
+pub mod search;
+pub mod text_editing;
+
+pub use comparison_target::ComparisonTarget;
+pub use disk_actions::disk_actions;
+pub use handle::PlayerHandle;
+pub use msg::{Dialog, LessonAction, Msg, Selection, Tool, primary_protocol_command};
+pub use notice::{Notice, caption_of_run, current_challenge};
+pub use requesting_client::requesting_client;
+pub use runs::{RunController, SingleRun};
+pub use screen_reader::{describe_current_moment, describe_events_since, describe_pruned_history};
+
+use crate::lab::Lab;
+use crate::player::{Cues, Player, Setup, Side, StopReason, in_slices};
+use crate::scenario::{Scenario, ScenarioError};
+use cause_replay::CauseReplay;
+use netsplit_sim::{Input, Micros, SortedSet, When};
+use netsplit_text::{capital, t, tr};
+use std::cell::{Ref, RefMut};
+use std::rc::Rc;
+
+/// Seconds between panel refreshes during playback.
+const PANEL_REFRESH_SECONDS: f64 = 0.1;
+/// Seconds between URL updates during playback. Browsers rate-limit these updates.
+const URL_UPDATE_SECONDS: f64 = 2.0;
+/// After this many events, the URL is updated less often, because it includes a hash of the state, and the
+/// state keeps growing.
+const URL_SLOWDOWN_EVENTS: u64 = 200_000;
+
+/// What needs redrawing after time has advanced.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum AdvanceOutcome {
+    /// Nothing needs redrawing.
+    Unchanged,
+    /// Time has passed, so the parts that update on every frame need redrawing.
+    TimePassed,
+    /// The throttled panels need redrawing too.
+    PanelsDue,
+    /// Something other than the time has changed, so the caller must
+    /// [refresh](Playback::refresh_after_change) the playback.
+    Jumped,
+    /// Playback paused for the given reason. The caller must refresh the playback.
+    Stopped(StopReason),
+}
+
+/// If the goal was reached, the instant at which that happened and the number of actions taken. The flag is
+/// set if the goal was missed.
+type GoalStatus = (Option<(When, usize)>, bool);
+
+fn goal_status(player: &Player) -> GoalStatus {
+    player.goal_progress().map_or((None, false), |now| (now.reached, now.missed))
+}
+
+/// One run, or two runs in lockstep, along with the user's selection, tool and notices.
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
+pub struct Playback {
+    runs: Box<dyn RunController>,
+    /// Handles to the players at their current revisions.
+    current_players: Vec<PlayerHandle>,
+    /// Handles to the players as of the last panel refresh. The panels are refreshed ten times a second
+    /// during playback.
+    throttled: Vec<PlayerHandle>,
+    /// The simulated time of the last panel refresh, in µs.
+    throttled_at: Micros,
+    throttled_age: f64,
+    address_age: f64,
+    /// The side on which something was last selected.
+    pub side: Side,
+    /// The current selection on `side`.
+    pub selection: Option<Selection>,
+    /// The active tool.
+    pub tool: Tool,
+    /// The tool that becomes active again once the reader has drawn a cut or pressed Escape.
+    pub default_tool: Tool,
+    /// Whether the reader has yet to use the tool that they picked up.
+    is_tool_unused: bool,
+    /// Whether nodes, messages and events show their vector clocks.
+    pub shows_vector_clocks: bool,
+    /// The notice in the banner, if any.
+    pub notice: Option<Notice>,
+    /// Whether the user has dismissed the caption.
+    pub is_caption_hidden: bool,
+    highlight: Rc<SortedSet<u64>>,
+    cause_replay: Option<CauseReplay>,
+    /// The goal's status at the last check.
+    goal: GoalStatus,
+    announcement: String,
+    /// How many lines of the story have already been announced for each side.
+    announced: Vec<usize>,
+    speech_age: f64,
+    /// Whether the run is catching up after an edit. If so, any violation still needs to be shown.
+    is_replaying_edit: bool,
+    /// The instant at which the run was opened.
+    opened_at: When,
+    /// If set, playback loops back to `opened_at` after this much simulated time.
+    pub loop_after_us: Option<Micros>,
+}
+
+impl Playback {
+    /// Creates a playback of `runs` in their current state.
+    pub fn new(runs: Box<dyn RunController>) -> Self {
+        let now = runs.player_handles();
+        let first = now[0].clone();
+        let first = first.get();
+        Playback {
+            runs,
+            throttled: now.clone(),
+            announced: vec![0; now.len()],
+            current_players: now,
+            throttled_at: first.current_instant().at,
+            throttled_age: 0.0,
+            address_age: 0.0,
+            side: Side::Left,
+            selection: None,
+            tool: Tool::Select,
+            default_tool: Tool::Select,
+            is_tool_unused: false,
+            shows_vector_clocks: false,
+            notice: Notice::for_stuck_run(&first)
+                .or_else(|| Notice::for_reached_goal(&first))
+                .or_else(|| Notice::for_missed_goal(&first)),
+            is_caption_hidden: false,
+            highlight: Rc::default(),
+            cause_replay: None,
+            goal: goal_status(&first),
+            announcement: String::new(),
+            speech_age: 0.0,
+            is_replaying_edit: false,
+            opened_at: first.destination(),
+            loop_after_us: None,
+        }
+    }
+
+    /// Creates a playback of a single run.
+    pub fn from_player(player: Player) -> Self {
+        Playback::new(Box::new(SingleRun::new(player)))
+    }
+
+    /// Opens the scenario from a URL. The run starts playing, unless the URL links to a specific moment.
+    ///
+    /// # Errors
+    /// Fails if the scenario is invalid for its lab.
+    pub fn open(lab: &'static Lab, scenario: &Scenario) -> Result<Self, ScenarioError> {
+        let mut scenario = scenario.clone();
+        if scenario.shown == When::default() {
+            scenario.check(lab)?;
+            scenario.shown = Setup::from_scenario(lab, &scenario).opening_for_reader(&scenario.inputs);
+        }
+        let (mut player, faithful) = in_slices(|| Player::from_scenario(lab, &scenario))?;
+        let fell_short = Notice::fell_short(&player, scenario.shown.at);
+        // A link doesn't record who changed the network. In the playground, a link with network changes
+        // usually comes from a student reloading a failing schedule.
+        if player.lab().program().is_some() {
+            player.mark_as_injected(&scenario.inputs);
+        }
+        player.set_cues(Cues::PaceAndPause);
+        player.set_playing(scenario.digest.is_none() && fell_short.is_none());
+        let violation = Notice::for_violation_here(&player);
+        let mut playback = Playback::from_player(player);
+        playback.notice =
+            if faithful { fell_short.or(playback.notice).or(violation) } else { Some(Notice::OtherVersion) };
+        Ok(playback)
+    }
+
+    /// Returns the only player, or the left player of a pair.
+    pub fn player(&self) -> Ref<'_, Player> {
+        self.current_players[0].get()
+    }
+
+    /// Mutably borrows the only (or left) player. Call [`Playback::refresh_after_change`] afterwards.
+    pub fn player_mut(&self) -> RefMut<'_, Player> {
+        self.current_players[0].get_mut()
+    }
+
+    /// Returns the up-to-date handle to a side's player.
+    pub fn current_player(&self, side: Side) -> &PlayerHandle {
+        &self.current_players[self.place(side)]
+    }
+
+    /// Returns the handle to a side's player as of the last panel refresh.
+    pub fn player_at_last_panel_refresh(&self, side: Side) -> &PlayerHandle {
+        &self.throttled[self.place(side)]
+    }
+
+    /// Returns the player handles that the controls should use. They are throttled during playback and up to
+    /// date while paused.
+    pub fn players_for_controls(&self) -> &[PlayerHandle] {
+        if self.is_playing() { &self.throttled } else { &self.current_players }
+    }
+
+    /// Returns a number that combines the players' revisions as of the last panel refresh.
+    pub fn revision_at_last_panel_refresh(&self) -> u64 {
+        self.throttled.iter().fold(0, |sum, run| sum.wrapping_add(run.revision()))
+    }
+
+    /// Returns the simulated time of the last panel refresh, in µs. It advances even when there are no
+    /// events.
+    pub fn time_at_last_panel_refresh(&self) -> Micros {
+        self.throttled_at
+    }
+
+    fn place(&self, side: Side) -> usize {
+        (side as usize).min(self.current_players.len() - 1)
+    }
+
+    /// Returns the playhead's time in fractional µs.
+    pub fn playhead_time_us(&self) -> f64 {
+        self.player().playhead_time_us()
+    }
+
+    pub fn is_playing(&self) -> bool {
+        self.player().is_playing()
+    }
+
+    /// Starts or pauses playback.
+    pub fn set_playing(&mut self, running: bool) {
+        self.cause_replay = None;
+        self.for_each_player(|player| player.set_playing(running));
+    }
+
+    fn for_each_player(&self, act: impl Fn(&mut Player)) {
+        self.current_players.iter().for_each(|run| act(&mut run.get_mut()));
+    }
+
+    pub fn is_replaying_causes(&self) -> bool {
+        self.cause_replay.is_some()
+    }
+
+    /// Returns the highlighted events. These are the causes found by the latest *Why?* request.
+    pub fn highlighted_events(&self) -> &Rc<SortedSet<u64>> {
+        &self.highlight
+    }
+
+    /// Returns the current screen reader announcement.
+    pub fn screen_reader_text(&self) -> &str {
+        &self.announcement
+    }
+
+    /// Returns the URL fragment that reopens the current view.
+    pub fn url_fragment(&self) -> String {
+        self.runs.url_fragment()
+    }
+
+    /// Returns whether the URL is due for an update, and restarts the timer if so.
+    pub fn take_url_update_due(&mut self) -> bool {
+        let times = 1 + self.player().current_instant().events / URL_SLOWDOWN_EVENTS;
+        let due = self.address_age >= URL_UPDATE_SECONDS * times as f64;
+        if due {
+            self.address_age = 0.0;
+        }
+        due
+    }
+
+    /// Advances playback by `seconds` of real time. `clock` returns the time in ms, and is used to limit how
+    /// long a tick takes.
+    pub fn advance_by_real_seconds(&mut self, seconds: f64, clock: fn() -> f64) -> AdvanceOutcome {
+        if self.is_catching_up() { self.catch_up(seconds) } else { self.play_for(seconds, clock) }
+    }
+
+    /// Like [`Playback::advance_by_real_seconds`], but never catches up. A page that calls this doesn't need
+    /// the code for catching up before its first frame.
+    pub fn play_for(&mut self, seconds: f64, clock: fn() -> f64) -> AdvanceOutcome {
+        self.speech_age += seconds;
+        if self.cause_replay.is_some() {
+            return self.advance_cause_replay(seconds);
+        }
+        if !self.is_playing() {
+            return if self.announce_news() { AdvanceOutcome::TimePassed } else { AdvanceOutcome::Unchanged };
+        }
+        let begun = clock();
+        let met = self.runs.tick(seconds);
+        let took = clock() - begun;
+        self.for_each_player(|player| player.adapt_event_budget(took, seconds));
+        for (met, side) in met.into_iter().zip(Side::BOTH) {
+            self.report_stop(met, side);
+        }
+        if let Some(met) = met.into_iter().find(|met| *met != StopReason::NotStopped) {
+            return AdvanceOutcome::Stopped(met);
+        }
+        if self.repeat_if_due() {
+            return AdvanceOutcome::Jumped;
+        }
+        self.current_players = self.runs.player_handles();
+        self.address_age += seconds;
+        self.announce_news();
+        self.throttled_age += seconds;
+        if self.throttled_age < PANEL_REFRESH_SECONDS {
+            return AdvanceOutcome::TimePassed;
+        }
+        self.update_throttled();
+        if goal_status(&self.player()) == self.goal {
+            AdvanceOutcome::PanelsDue
+        } else {
+            AdvanceOutcome::Jumped
+        }
+    }
+
+    /// Updates the player handles used by the throttled panels.
+    fn update_throttled(&mut self) {
+        self.throttled.clone_from(&self.current_players);
+        (self.throttled_at, self.throttled_age) = (self.player().current_instant().at, 0.0);
+    }
+
+    /// Shows a notice that explains why a side has stopped.
+    fn report_stop(&mut self, met: StopReason, side: Side) {
+        match met {
+            StopReason::NotStopped | StopReason::Goal | StopReason::WaitEnded => {}
+            StopReason::Violation => {
+                let mut notice = Notice::for_latest_violation(&self.current_player(side).get());
+                if let Some(Notice::Violation { text, .. }) = &mut notice {
+                    *text = self.on_side(side, std::mem::take(text));
+                }
+                self.notice = notice;
+            }
+            StopReason::RecordingFull => {
+                self.notice = Some(Notice::Error(tr(notice::RECORDING_FULL).to_owned()));
+            }
+            StopReason::Stuck => self.say_stuck(),
+            StopReason::SceneEnd => self.notice = Some(Notice::SceneEnd),
+            StopReason::ReadersTurn => self.notice = Some(Notice::ReadersTurn),
+        }
+    }
+
+    /// Shows a notice if any run is stuck.
+    fn say_stuck(&mut self) {
+        if let Some(notice) = self.current_players.iter().find_map(|run| Notice::for_stuck_run(&run.get())) {
+            self.notice = Some(notice);
+        }
+    }
+
+    /// Prefixes a sentence with the side's name if there are two sides.
+    fn on_side(&self, side: Side, sentence: String) -> String {
+        if self.current_players.len() == 1 {
+            sentence
+        } else {
+            format!("{}: {sentence}", capital(tr(side.as_str())))
+        }
+    }
+
+    /// Rewinds to the opening instant if it is time to loop, and returns whether it rewound. A run never
+    /// loops once the user has acted in it.
+    fn repeat_if_due(&self) -> bool {
+        let Some(length) = self.loop_after_us else { return false };
+        let mut player = self.player_mut();
+        if player.undo_description().is_some() || player.current_instant().at < self.opened_at.at + length {
+            return false;
+        }
+        player.seek(self.opened_at);
+        player.set_playing(true);
+        true
+    }
+
+    /// Brings the handles, notices and announcements up to date with the runs. Returns whether the goal has
+    /// just been reached.
+    pub fn refresh_after_change(&mut self) -> bool {
+        let reached = self.update_goal();
+        self.drop_past_cue();
+        self.current_players = self.runs.player_handles();
+        self.update_throttled();
+        self.address_age = f64::INFINITY;
+        self.announce_news();
+        reached
+    }
+
+    /// Clears the notice about a scripted pause once that pause is over.
+    fn drop_past_cue(&mut self) {
+        let is_past = match self.notice {
+            Some(Notice::SceneEnd) => self.is_playing() || self.player().cue_here().is_none(),
+            Some(Notice::ReadersTurn) => self.is_playing(),
+            _ => false,
+        };
+        self.notice.take_if(|_| is_past);
+    }
+
+    /// Updates the goal's status and its notice. Returns whether the goal has just been reached.
+    fn update_goal(&mut self) -> bool {
+        let now = goal_status(&self.player());
+        if now == self.goal {
+            return false;
+        }
+        self.goal = now;
+        let (done, missed) =
+            (Notice::for_reached_goal(&self.player()), Notice::for_missed_goal(&self.player()));
+        let reached = done.is_some();
+        if let Some(Notice::GoalReached { text, .. }) = &done {
+            self.set_playing(false);
+            self.announce_to_screen_reader(t!("Goal reached. {text}", text));
+        } else if let Some(Notice::GoalMissed(text)) = &missed {
+            self.announce_to_screen_reader(text.clone());
+        }
+        let said = self.notice.as_ref().is_some_and(Notice::is_result);
+        self.notice = done.or(missed).or_else(|| self.notice.take().filter(|_| !said));
+        reached
+    }
+
+    /// Handles a message for one side. Hands the message back if it doesn't concern the runs.
+    pub fn handle_msg(&mut self, side: Side, asked: Msg) -> Option<Msg> {
+        self.cause_replay = None;
+        if self.tool == Tool::Kill && asked.starts_another_task() {
+            self.put_tool_away();
+        }
+        match asked {
+            Msg::SetRunning(running) => self.set_playing(running),
+            Msg::TogglePlay => self.set_playing(!self.is_playing()),
+            Msg::Seek(when) => {
+                self.set_playing(false);
+                self.runs.seek(side, when);
+                self.announce_position();
+                self.say_stuck();
+            }
+            Msg::SeekTime(at) => {
+                self.set_playing(false);
+                self.runs.seek_time(at);
+                if let Some(notice) =
+                    self.current_players.iter().find_map(|run| Notice::fell_short(&run.get(), at))
+                {
+                    self.notice = Some(notice);
+                }
+            }
+            Msg::SeekToEnd => self.runs.seek_to_end(),
+            Msg::Forward(step) => {
+                if self.runs.step_to_next(step) {
+                    self.announce_position();
+                } else {
+                    self.notice = Some(Notice::Error(tr(notice::NO_NEXT_STEP).to_owned()));
+                    self.say_stuck();
+                }
+            }
+            Msg::Back(step) => {
+                self.runs.step_to_previous(step);
+                self.announce_position();
+            }
+            Msg::Pace(pace) => self.for_each_player(|player| player.set_pace(pace)),
+            Msg::Act(input) => self.act(side, &[input]),
+            Msg::ActAll(inputs) => self.act(side, &inputs),
+            Msg::Undo => {
+                (self.notice, self.highlight) = (None, Rc::default());
+                self.runs.undo();
+            }
+            Msg::Branch(branch) => {
+                (self.notice, self.highlight) = (None, Rc::default());
+                self.runs.switch_branch(branch);
+            }
+            Msg::Select(selection) => self.select(side, selection),
+            Msg::Tool(tool) => self.pick_up_tool(tool),
+            Msg::ToggleVectorClocks => self.toggle_vector_clocks(),
+            Msg::ReplayCauses(event) => self.start_cause_replay(side, event),
+            Msg::CodeChanged => {
+                self.clear_selection();
+                let notice = Notice::for_latest_violation(&self.player());
+                self.is_replaying_edit = self.is_catching_up();
+                self.notice = notice.filter(|_| !self.is_replaying_edit);
+            }
+            Msg::ShowError(text) => self.notice = Some(Notice::Error(text)),
+            other => match self.runs.start_requested_run(&other) {
+                None => return Some(other),
+                Some(begun) => self.on_run_started(begun),
+            },
+        }
+        None
+    }
+
+    fn toggle_vector_clocks(&mut self) {
+        self.shows_vector_clocks = !self.shows_vector_clocks;
+        let key = Notice::for_vector_clocks(&self.player()).filter(|_| self.shows_vector_clocks);
+        self.notice = self.notice.take().filter(|notice| !notice.is_transient()).or(key);
+    }
+
+    fn select(&mut self, side: Side, selection: Option<Selection>) {
+        (self.side, self.selection) = (side, selection);
+        if selection.is_none() {
+            self.highlight = Rc::default();
+            self.put_tool_away();
+        }
+    }
+
+    /// Returns the tool that needs a hint on how to use it. After the first use, the hint makes way for the
+    /// story.
+    pub fn tool_to_explain(&self) -> Option<Tool> {
+        let has_error = self.notice.as_ref().is_some_and(Notice::is_error);
+        Some(self.tool).filter(|tool| self.is_tool_unused && *tool != self.default_tool && !has_error)
+    }
+
+    fn pick_up_tool(&mut self, tool: Tool) {
+        (self.tool, self.is_tool_unused) = (tool, true);
+        self.notice.take_if(|notice| notice.is_error());
+    }
+
+    fn put_tool_away(&mut self) {
+        if self.tool != Tool::Select {
+            self.tool = self.default_tool;
+        }
+    }
+
+    fn act(&mut self, side: Side, inputs: &[Input]) {
+        // Only the hint shows that the tool for links is active, so that hint stays.
+        self.is_tool_unused &= self.tool == Tool::Links;
+        // On a touch screen, the tool for cuts keeps the page from scrolling.
+        if self.tool == Tool::Cut {
+            self.put_tool_away();
+        }
+        // The highlighted events might no longer happen.
+        self.highlight = Rc::default();
+        let before = self.violation_counts();
+        for input in inputs {
+            match self.runs.act(side, input) {
+                Ok(notice) => {
+                    self.notice = notice.or(self.notice.take_if(|said| *said == Notice::ReadersTurn));
+                }
+                Err(why) => {
+                    self.notice = Some(Notice::Error(t!("That's not possible: {why}.", why)));
+                    return;
+                }
+            }
+        }
+        // Playback pauses only at violations that lie ahead, so it would miss one that the action itself causes.
+        if let Some(side) = self.violation_counts().iter().zip(&before).position(|(now, before)| now > before)
+        {
+            self.set_playing(false);
+            self.report_stop(StopReason::Violation, Side::BOTH[side]);
+        }
+        self.say_stuck();
+        self.speech_age = f64::INFINITY;
+        if !self.is_playing() && matches!(inputs, [Input::Deliver(_)]) {
+            // A message delivered by hand should arrive immediately, even while playback is paused.
+            let at = self.player().current_instant().at;
+            self.runs.seek_time(at);
+        }
+    }
+
+    fn violation_counts(&self) -> Vec<usize> {
+        self.current_players.iter().map(|player| player.get().world().violation_count()).collect()
+    }
+
+    /// Starts playing a new run, or shows why the run couldn't be created.
+    fn on_run_started(&mut self, begun: Result<(), String>) {
+        self.clear_selection();
+        match begun {
+            Ok(()) => self.set_playing(true),
+            Err(why) => self.notice = Some(Notice::Error(format!("{why}."))),
+        }
+    }
+
+    /// Resets the selection, highlight and notice when switching to another run.
+    fn clear_selection(&mut self) {
+        (self.selection, self.highlight, self.notice, self.cause_replay) = (None, Rc::default(), None, None);
+        self.is_caption_hidden = false;
+    }
+
+    /// Plays a recorded run as a new branch called `name`, starting shortly before its end but not before
+    /// `earliest`.
+    ///
+    /// # Errors
+    /// Fails if the scenario is invalid for its lab.
+    pub fn play_scenario_as_new_branch(
+        &mut self,
+        lab: &'static Lab,
+        run: &Scenario,
+        name: String,
+        earliest: When,
+    ) -> Result<(), ScenarioError> {
+        self.clear_selection();
+        let before = self.player().node_names().len();
+        self.player_mut().play_scenario_as_new_branch(lab, run, name, earliest)?;
+        if self.player().node_names().len() < before {
+            let why = t!("This replay leaves out the nodes that play no part in the problem.");
+            self.notice = Some(Notice::Explanation(why.to_owned()));
+        }
+        Ok(())
+    }
+}

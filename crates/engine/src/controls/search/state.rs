@@ -1,0 +1,331 @@
+//! The state of a search: the request, the workers' progress and the result. This is pure data; the caller
+//! controls the workers by following each [`WorkerInstruction`] that is returned.
+
+use super::describe;
+use crate::lab::{Lab, UserProgram};
+use crate::player::Player;
+use crate::scenario::{Scenario, payload};
+use crate::search::{Failure, Job, JobProgress, JobUpdate, SearchProgress, SearchQuestion};
+use netsplit_sim::{Micros, NetworkConfig, When};
+
+/// The number of schedules that a solution must pass. The command line uses the same number when marking
+/// solutions.
+pub const SCHEDULES_TO_PASS: u64 = 1_000;
+
+/// The default number of schedules to try in the playground, where JavaScript runs far more slowly than the
+/// built-in protocols.
+pub const PROGRAM_RUNS: u64 = 10_000;
+
+/// An action that the reader can take on the search card.
+#[derive(Clone, Debug, PartialEq)]
+pub enum SearchCardAction {
+    /// Show the card and start a search, unless one is already running.
+    OpenAndStart,
+    /// Search again with the form's current values.
+    Restart,
+    /// Continue searching with the next seed.
+    ContinueWithNextSeed,
+    /// Stop immediately. If a schedule was being shrunk, the shortest version so far is kept.
+    Cancel,
+    /// Close the card.
+    Close,
+    /// The form was edited.
+    EditRequest(SearchRequest),
+    /// Play the failing schedule, and keep the card open.
+    PlayBesideCard,
+    /// Play the failing schedule, and close the card if space is tight.
+    PlayAndCloseDrawer,
+    /// Copy a link to the failing schedule.
+    CopyLink,
+    /// Save the failing schedule as a scenario file.
+    SaveScenario,
+}
+
+/// The options in the search form.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SearchRequest {
+    /// Whether to search from the instant shown rather than from the start.
+    pub from_shown: bool,
+    /// Whether to inject any kind of fault, rather than only those that the protocol should tolerate.
+    pub any_fault: bool,
+    /// The maximum number of schedules to try.
+    pub runs: u64,
+    /// The time limit, in seconds.
+    pub seconds: u64,
+    /// The search's seed.
+    pub seed: u64,
+}
+
+impl Default for SearchRequest {
+    fn default() -> Self {
+        SearchRequest { from_shown: false, any_fault: false, runs: 100_000, seconds: 60, seed: 1 }
+    }
+}
+
+/// A failing schedule, with details of how it was shrunk.
+#[derive(Clone, Debug, PartialEq)]
+pub struct FoundFailure {
+    pub failure: Failure,
+    /// The number of inputs before shrinking.
+    pub first: u32,
+    /// The number of shorter schedules tried.
+    pub tried: u64,
+    /// The time and description of each input.
+    pub steps: Vec<(Micros, String)>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub enum SearchPhase {
+    #[default]
+    NotStarted,
+    /// The workers are trying schedules.
+    Searching,
+    /// A failing schedule has been found and is being shrunk.
+    Shrinking(FoundFailure),
+    /// A failing schedule was found. The flag is set if shrinking ran to completion.
+    Found(FoundFailure, bool),
+    /// No schedule failed before the schedule limit or the time limit was reached.
+    NothingFound {
+        /// Whether the search ran out of time.
+        late: bool,
+    },
+    /// The user stopped the search.
+    Stopped,
+    /// The search can't run, for the given reason.
+    Refused(String),
+}
+
+impl SearchPhase {
+    /// Returns the value of the `data-search` attribute.
+    pub fn as_str(&self) -> &'static str {
+        match self {
+            SearchPhase::NotStarted => "asking",
+            SearchPhase::Searching => "searching",
+            SearchPhase::Shrinking(_) => "shrinking",
+            SearchPhase::Found(..) => "found",
+            SearchPhase::NothingFound { .. } => "nothing",
+            SearchPhase::Stopped => "stopped",
+            SearchPhase::Refused(_) => "refused",
+        }
+    }
+}
+
+/// What the search workers should do next.
+#[derive(Clone, Debug, PartialEq)]
+pub enum WorkerInstruction {
+    /// Continue with the current job.
+    Continue,
+    /// Abandon the current jobs and run this job to shrink the failing schedule.
+    Shrink(Box<Job>),
+    /// Abandon all jobs.
+    Stop,
+}
+
+/// The state of the search card and its search.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct SearchState {
+    /// Whether the search card is shown.
+    pub open: bool,
+    /// The form's current values.
+    pub form: SearchRequest,
+    pub phase: SearchPhase,
+    /// The elapsed time of the search, in seconds.
+    pub seconds: f64,
+    /// The number of workers used, or 0 if the search ran on the page's own thread.
+    pub workers: usize,
+    /// Whether the link has been copied.
+    pub copied: bool,
+    /// The question and options that the search was started with.
+    begun: Option<(SearchQuestion, SearchRequest)>,
+    /// The lab being searched. The player moves on to another lab when the user edits a program.
+    lab: Option<&'static Lab>,
+    parts: Vec<SearchProgress>,
+    over: Vec<bool>,
+}
+
+impl SearchState {
+    /// Returns the run to search. Unless the search continues from the moment shown, faults injected by an
+    /// earlier search are removed. If they were kept, they would affect the run without appearing in the
+    /// report, and permanent message loss would excuse a lack of progress.
+    pub fn scenario_to_search(&self, player: &Player) -> Scenario {
+        if self.form.from_shown {
+            return player.to_scenario();
+        }
+        let mut run = player.scenario_without_injected_faults();
+        // An exercise is always marked on the default network.
+        if player.lab().program().is_some_and(UserProgram::is_exercise) {
+            run.settings = run.settings_at(run.shown);
+            run.settings.retain(|(key, _)| !NetworkConfig::has_setting(key));
+            run.inputs.clear();
+        }
+        run
+    }
+
+    /// Starts a search of `scenario` in `parts` pieces. Returns one job per shard.
+    pub fn start_and_create_jobs(
+        &mut self,
+        lab: &'static Lab,
+        scenario: &Scenario,
+        parts: usize,
+    ) -> Vec<Job> {
+        let wish = self.form.clone();
+        let question = SearchQuestion {
+            run: payload::encode(scenario, lab.compression()),
+            from_shown: wish.from_shown,
+            any_fault: wish.any_fault,
+            seed: wish.seed,
+        };
+        let (of, runs) = (parts as u64, wish.runs);
+        let job = |shard| Job::Search { question: question.clone(), shard, of, runs };
+        let jobs = (0..of).map(job).collect();
+        self.parts = vec![SearchProgress::default(); parts];
+        self.over = vec![false; parts];
+        self.lab = Some(lab);
+        self.begun = Some((question, wish));
+        (self.phase, self.seconds, self.copied) = (SearchPhase::Searching, 0.0, false);
+        jobs
+    }
+
+    /// Returns whether searching or shrinking is in progress.
+    pub fn is_running(&self) -> bool {
+        matches!(self.phase, SearchPhase::Searching | SearchPhase::Shrinking(_))
+    }
+
+    /// Returns the options that the search was started with, or the form's values if it hasn't started.
+    pub fn request(&self) -> &SearchRequest {
+        self.begun.as_ref().map_or(&self.form, |(_, wish)| wish)
+    }
+
+    /// Returns the lab being searched.
+    pub fn searched_lab(&self) -> Option<&'static Lab> {
+        self.lab
+    }
+
+    /// Returns the run being searched.
+    pub fn searched_scenario(&self) -> Option<Scenario> {
+        payload::decode(&self.begun.as_ref()?.0.run, self.lab?.compression()).ok()
+    }
+
+    /// Returns the shortest failing schedule found so far.
+    pub fn found_failure(&self) -> Option<&FoundFailure> {
+        match &self.phase {
+            SearchPhase::Shrinking(found) | SearchPhase::Found(found, _) => Some(found),
+            _ => None,
+        }
+    }
+
+    /// Returns the number of schedules tried and the total number of events in them.
+    pub fn schedule_and_event_counts(&self) -> (u64, u64) {
+        let sum = |of: fn(&SearchProgress) -> u64| self.parts.iter().map(of).sum();
+        (sum(|part| part.runs), sum(|part| part.events))
+    }
+
+    /// Returns whether an exercise counts as solved: enough schedules were run from the start, and none
+    /// failed.
+    pub fn has_passed(&self) -> bool {
+        matches!(self.phase, SearchPhase::NothingFound { .. })
+            && self.schedule_and_event_counts().0 >= SCHEDULES_TO_PASS
+            && !self.request().from_shown
+    }
+
+    /// Returns the settings that the search had to override to make a violation possible.
+    pub fn setting_overrides(&self) -> &[(String, i64)] {
+        self.parts.iter().map(|part| &part.assumed[..]).max_by_key(|assumed| assumed.len()).unwrap_or(&[])
+    }
+
+    /// Returns the percentage of the schedule limit or of the time limit that has been used, whichever is
+    /// higher.
+    pub fn progress_percent(&self) -> u64 {
+        let wish = self.request();
+        let share = |done: f64, all: u64| done / all.max(1) as f64 * 100.0;
+        share(self.schedule_and_event_counts().0 as f64, wish.runs)
+            .max(share(self.seconds, wish.seconds))
+            .clamp(0.0, 100.0) as u64
+    }
+
+    /// Handles a progress update from the worker that runs shard `part`.
+    pub fn on_worker_update(&mut self, part: usize, update: JobUpdate) -> WorkerInstruction {
+        match (update.reply, &mut self.phase) {
+            (JobProgress::Refused(why), _) => self.fail_with_reason(why),
+            (JobProgress::SearchProgress(tried), SearchPhase::Searching) if part < self.parts.len() => {
+                (self.parts[part], self.over[part]) = (tried, update.over);
+                self.conclude()
+            }
+            (JobProgress::Shrunk { best, first, tried }, SearchPhase::Shrinking(found)) => {
+                if let Some(lab) = self.lab
+                    && best != found.failure
+                {
+                    found.steps = describe::describe_failure_inputs(lab, &best);
+                }
+                (found.failure, found.first, found.tried) = (best, first, tried);
+                if !update.over {
+                    return WorkerInstruction::Continue;
+                }
+                self.phase = SearchPhase::Found(found.clone(), true);
+                WorkerInstruction::Stop
+            }
+            _ => WorkerInstruction::Continue,
+        }
+    }
+
+    /// Records that `seconds` have elapsed since the search began, and enforces the time limit.
+    pub fn on_time_passed(&mut self, seconds: f64) -> WorkerInstruction {
+        self.seconds = seconds;
+        let late = seconds >= self.request().seconds as f64;
+        if late && self.phase == SearchPhase::Searching && self.lowest().is_none() {
+            self.phase = SearchPhase::NothingFound { late };
+            return WorkerInstruction::Stop;
+        }
+        WorkerInstruction::Continue
+    }
+
+    /// Stops the search, keeping any failure already found.
+    pub fn cancel(&mut self) {
+        self.phase = match std::mem::take(&mut self.phase) {
+            SearchPhase::Searching => SearchPhase::Stopped,
+            SearchPhase::Shrinking(found) => SearchPhase::Found(found, false),
+            other => other,
+        };
+    }
+
+    /// Ends the search with an error.
+    pub fn fail_with_reason(&mut self, why: String) -> WorkerInstruction {
+        self.phase = SearchPhase::Refused(why);
+        WorkerInstruction::Stop
+    }
+
+    /// Returns the lowest-numbered failing schedule found so far.
+    fn lowest(&self) -> Option<&Failure> {
+        self.parts.iter().filter_map(|part| part.failure.as_ref()).min_by_key(|failure| failure.run)
+    }
+
+    /// Decides what to do next, given each shard's progress. The search always reports the lowest-numbered
+    /// failing schedule, regardless of the number or speed of the workers. A failure is therefore only final
+    /// once no shard can find a lower-numbered one.
+    fn conclude(&mut self) -> WorkerInstruction {
+        let parts = || self.parts.iter().zip(&self.over);
+        let Some(failure) = self.lowest().cloned() else {
+            if !parts().all(|(_, over)| *over) {
+                return WorkerInstruction::Continue;
+            }
+            self.phase = SearchPhase::NothingFound { late: false };
+            return WorkerInstruction::Stop;
+        };
+        if !parts().all(|(part, over)| *over || part.next > failure.run) {
+            return WorkerInstruction::Continue;
+        }
+        let Some(((question, _), lab)) = self.begun.clone().zip(self.lab) else {
+            return WorkerInstruction::Stop;
+        };
+        let job = Job::Shrink { question, failure: failure.clone() };
+        let (first, steps) = (failure.inputs, describe::describe_failure_inputs(lab, &failure));
+        self.phase = SearchPhase::Shrinking(FoundFailure { failure, first, tried: 0, steps });
+        WorkerInstruction::Shrink(Box::new(job))
+    }
+
+    /// Returns the earliest instant from which to replay the failure, which is where the search started.
+    pub fn replay_start_instant(&self) -> When {
+        let from_shown = self.request().from_shown;
+        self.searched_scenario().filter(|_| from_shown).map_or(When::after_all_events_at(0), |run| run.shown)
+    }
+}

@@ -1,0 +1,114 @@
+//! Replays a run after its code has been edited, and reconstructs the world at individual events.
+
+use super::Player;
+use super::retention::replay_inputs_until;
+use crate::lab::Lab;
+use crate::scenario::{Scenario, ScenarioError};
+use netsplit_sim::{Micros, PropertyStatus, Sim, When};
+use std::cell::Cell;
+use std::rc::Rc;
+
+/// Remembers the run as it was before a series of edits. Half-finished code might stop early or lack a node,
+/// and that must not discard the faults that the reader injected or reset the playhead.
+#[derive(Default)]
+pub struct EditReplayer {
+    last: Option<Replay>,
+}
+
+struct Replay {
+    /// The scenario that was meant to be replayed.
+    wanted: Scenario,
+    was_playing: bool,
+    /// The time up to which the run had been recorded, in µs.
+    until: Micros,
+    /// The resulting scenario, used to detect whether the reader has acted since the replay.
+    result: Scenario,
+    /// The final playhead position and the outcome, set once the player has caught up.
+    finished: Rc<Cell<Option<(When, ReplayOutcome)>>>,
+}
+
+/// The result of running the new code over the whole recording, which can extend beyond the playhead.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ReplayOutcome {
+    /// The time up to which the run was replayed, in µs.
+    pub until: Micros,
+    /// The name of a property that was violated during the replay, if any.
+    pub violated: Option<&'static str>,
+}
+
+impl EditReplayer {
+    /// Replaces the player's run with the same run in `lab`. Other branches and the undo history belong to
+    /// the old code and are discarded.
+    ///
+    /// # Errors
+    /// Fails if the run's settings conflict in the new lab. The player is then left unchanged.
+    pub fn replay(&mut self, player: &mut Player, lab: &'static Lab) -> Result<(), ScenarioError> {
+        let current = player.to_scenario();
+        let last = self.last.take().filter(|last| is_same_run(&last.result, &current));
+        let until =
+            player.recording_end().max(current.shown).at.max(last.as_ref().map_or(0, |last| last.until));
+        let (wanted, was_playing) = match last {
+            Some(last)
+                if last.finished.get().map_or(last.result.shown, |(shown, _)| shown) == current.shown =>
+            {
+                (last.wanted, last.was_playing)
+            }
+            Some(last) => (Scenario { shown: current.shown, ..last.wanted }, player.is_playing()),
+            None => (current, player.is_playing()),
+        };
+        let whole = Scenario { shown: When::after_all_events_at(until), ..wanted.clone() };
+        let (mut replayed, _) = Player::from_scenario(lab, &whole.replayed_in(lab))?;
+        (replayed.pace, replayed.cues, replayed.revision) =
+            (player.pace, player.cues, player.revision + replayed.revision);
+        replayed.injected_faults = std::mem::take(&mut player.injected_faults);
+        replayed.set_playing(was_playing);
+        let (finished, at) = (Rc::new(Cell::new(None)), wanted.shown.at);
+        let result = finished.clone();
+        replayed.after_catching_up(When::after_all_events_at(at), move |player| {
+            let outcome = outcome_so_far(player);
+            if at < outcome.until {
+                player.seek_time(at);
+            }
+            player.set_playing(player.is_playing() && !player.world().is_stuck());
+            result.set(Some((player.current_instant(), outcome)));
+        });
+        *player = replayed;
+        self.last = Some(Replay { wanted, was_playing, until, result: player.to_scenario(), finished });
+        Ok(())
+    }
+
+    /// Returns the outcome of the last replay, or `None` if the player is still catching up or the reader
+    /// interrupted the replay.
+    pub fn outcome(&self) -> Option<ReplayOutcome> {
+        self.last.as_ref()?.finished.get().map(|(_, outcome)| outcome)
+    }
+}
+
+fn outcome_so_far(player: &Player) -> ReplayOutcome {
+    let mut verdicts = player.world().verdicts().into_iter();
+    let violated = verdicts.find(|verdict| verdict.standing == PropertyStatus::Violated);
+    ReplayOutcome {
+        until: player.current_instant().at,
+        violated: violated.map(|verdict| verdict.property.label.text()),
+    }
+}
+
+/// Whether two scenarios have the same seed, settings and inputs, regardless of playhead position.
+fn is_same_run(a: &Scenario, b: &Scenario) -> bool {
+    let mut pairs = a.inputs.iter().zip(&b.inputs);
+    (a.seed, &a.settings, a.inputs.len()) == (b.seed, &b.settings, b.inputs.len())
+        && pairs.all(|(a, b)| a.when.at == b.when.at && a.input == b.input)
+}
+
+impl Player {
+    /// The world just after event `n`, before any action that follows it.
+    pub fn world_after_event(&self, n: u64) -> Option<Box<dyn Sim>> {
+        let (branch, after) = (self.current_branch(), self.instant_after_event(n)?);
+        let before = When { events: n - 1, ..after };
+        let earlier = &branch.inputs[..branch.inputs.partition_point(|timed| timed.when <= before)];
+        let snapshot = branch.last_snapshot(|snapshot| snapshot.world.when() <= before);
+        let (mut world, mut seen) = (snapshot.world.fork(), snapshot.inputs);
+        replay_inputs_until(&mut *world, &mut seen, earlier, after, None);
+        Some(world)
+    }
+}

@@ -1,0 +1,381 @@
+//! Searches for a property violation by playing blind and aimed schedules in turn.
+//!
+//! Each run is a pure function of the query and the run number, so a search can be spread over any number of
+//! workers. The result is the failing run with the lowest number. If that run merely stalls, the
+//! [shrinker](super::shrink) searches a little further.
+
+use super::candidate::{Candidate, Moment, Outcome, SearchBase};
+use super::family::{FAMILIES, Family, family_of, is_blind};
+use super::schedule::Plan;
+use crate::lab::{Lab, Settings, UserProgram};
+use crate::scenario::payload::{self, LinkError};
+use crate::scenario::{Scenario, ScenarioError, preset};
+use netsplit_kit::lab::{Faults, Prologue};
+use netsplit_sim::{Input, Micros, NodeId, Probability, RandomStream, Setting, Sim};
+use serde::{Deserialize, Serialize};
+use std::cell::RefCell;
+use std::ops::Range;
+use std::rc::Rc;
+
+/// The distance between the run seeds of consecutive searches.
+const SEARCHES_APART: u64 = 1_000_000_000;
+
+/// The distance between the run seeds of consecutive searches of a playground program. These searches are
+/// much shorter.
+const PROGRAM_SEARCHES_APART: u64 = 10_000;
+
+/// The number of extra runs to try after a liveness violation, in the hope of finding a safety violation.
+const RUNS_FOR_SAFETY: u64 = 300;
+
+/// A search query. It is plain data, so it can be sent to workers.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SearchQuestion {
+    /// The run, encoded as a link payload: its lab, settings, inputs and displayed time.
+    pub run: String,
+    /// Whether to continue from the displayed moment. If false, the search starts from time 0 and uses only
+    /// the run's settings.
+    pub from_shown: bool,
+    /// Whether to inject every kind of fault, rather than only the faults that the lab's properties tolerate.
+    pub any_fault: bool,
+    /// The seed of the search. The same seed always gives the same result.
+    pub seed: u64,
+}
+
+/// An error that prevents a search from starting.
+#[derive(Debug, PartialEq, thiserror::Error)]
+pub enum SearchError {
+    /// The run's link could not be decoded.
+    #[error(transparent)]
+    Link(#[from] LinkError),
+    /// The run's scenario is invalid.
+    #[error(transparent)]
+    Scenario(#[from] ScenarioError),
+    /// The playground program has an error that prevents it from loading.
+    #[error("{0}")]
+    Program(String),
+}
+
+/// A randomised search for a run that violates a property.
+#[derive(Clone)]
+pub struct Search {
+    ground: SearchBase,
+    /// The plans that runs are generated from, each with its initial settings. Runs cycle through this list.
+    casts: Vec<(Plan, Settings)>,
+    /// The settings supplied with the query.
+    given: Settings,
+    assumed: Settings,
+    openings: Vec<Prologue>,
+    lacks_a_rule: bool,
+    seed: u64,
+    /// The families in progress. They only save replaying earlier schedules, and never change a result.
+    families: Rc<RefCell<[Family; FAMILIES as usize]>>,
+}
+
+/// The result of a single run.
+#[derive(Debug)]
+pub struct Attempt {
+    /// The number of events in the run.
+    pub events: u64,
+    /// The violation that the run found, if any.
+    pub failure: Option<Failure>,
+    /// Whether the run got stuck. See [`netsplit_sim::RunOutcome::Stuck`].
+    pub stuck: bool,
+}
+
+/// A schedule that violates a property.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Failure {
+    /// The run's number within the search.
+    pub run: u64,
+    /// The name of the violated property.
+    pub property: String,
+    /// Whether the violated property is a safety property rather than a liveness property.
+    pub is_safety: bool,
+    /// A one-sentence description of the violation.
+    pub text: String,
+    /// The run, encoded as the payload of a link that shows the violation.
+    pub link: String,
+    /// The number of inputs applied between the search's starting point and the violation.
+    pub inputs: u32,
+    /// The time of the violation, in µs.
+    pub at: Micros,
+}
+
+impl Search {
+    /// Creates a search for the given query.
+    ///
+    /// # Errors
+    /// Fails if the query's run cannot be decoded or played.
+    pub fn new(lab: &'static Lab, question: &SearchQuestion) -> Result<Self, SearchError> {
+        let mut scenario = payload::decode(&question.run, lab.compression())?;
+        scenario.check(lab)?;
+        if let Some(error) = lab.program().and_then(UserProgram::load_error) {
+            return Err(SearchError::Program(error.plain_text(&[])));
+        }
+        if !question.from_shown {
+            // Treat a rule that was turned off mid-run as off from the start.
+            scenario.settings = scenario.settings_at(scenario.shown);
+        }
+        let shown = scenario.settings_at(scenario.shown);
+        let lacks_a_rule = lab.params().any(|param| param.rule && is_off(&shown, lab, param.key));
+        let attack = &lab.about.fault_model;
+        let build = |settings: &Settings| lab.build(settings, scenario.seed).map_err(ScenarioError::from);
+        let plan = |world: &dyn Sim| {
+            let tolerated = lab.tolerated_faults(world);
+            let liars = if world.byzantine_faults().is_empty() { 0 } else { tolerated.liars + 1 };
+            let faults = if question.any_fault {
+                Faults { liars, wipe: true, stall: true, ..Faults::ALL }
+            } else {
+                tolerated
+            };
+            let plan = Plan::of(world, attack.targets, faults, attack.length, attack.gap);
+            Plan { command: attack.command, is_harsh: lab.program().is_some(), ..plan }
+        };
+        if question.from_shown {
+            let moment = moment_of(&scenario, build(&scenario.settings)?);
+            let casts = vec![(plan(&*moment.world), scenario.settings.clone())];
+            let ground = SearchBase::new(lab, &*moment.world.fork(), Some(moment));
+            return Ok(Search {
+                ground,
+                casts,
+                given: scenario.settings,
+                assumed: Vec::new(),
+                openings: Vec::new(),
+                lacks_a_rule,
+                seed: question.seed,
+                families: Rc::default(),
+            });
+        }
+        let assumed = assumed(&scenario, lab);
+        let settings = [&scenario.settings[..], &assumed].concat();
+        let world = build(&settings)?;
+        let mut casts = Vec::new();
+        let own: &[netsplit_kit::lab::Settings] = &[&[]];
+        for cast in if attack.clusters.is_empty() { own } else { attack.clusters } {
+            let mut settings = settings.clone();
+            settings.extend(unset(&settings, cast));
+            // The cluster's settings might conflict with the user's.
+            if let Ok(world) = build(&settings) {
+                casts.push((plan(&*world), settings));
+            }
+        }
+        if casts.is_empty() {
+            casts.push((plan(&*world), settings));
+        }
+        let ground = SearchBase::new(lab, &*world, None);
+        let off = attack.prologues.iter().filter(|(rule, _)| is_off(&scenario.settings, lab, rule));
+        let openings = off.map(|(_, opening)| *opening).collect();
+        Ok(Search {
+            ground,
+            casts,
+            given: scenario.settings,
+            assumed,
+            openings,
+            lacks_a_rule,
+            seed: question.seed,
+            families: Rc::default(),
+        })
+    }
+
+    /// Returns the settings that the search adds so that a disabled rule can cause a visible failure.
+    pub fn assumed(&self) -> &Settings {
+        &self.assumed
+    }
+
+    /// Returns whether this setting came with the query rather than being chosen by the search.
+    pub(super) fn is_given(&self, key: &str) -> bool {
+        self.given.iter().any(|(given, _)| given == key)
+    }
+
+    pub fn lab(&self) -> &'static Lab {
+        self.ground.lab
+    }
+
+    /// Returns the kinds of fault that the search injects.
+    pub fn faults(&self) -> Faults {
+        self.casts[0].0.faults
+    }
+
+    /// Plays the run with the given number. This is fastest if the runs of a [`Shard`](super::Shard) are played
+    /// in order, because a run can build on earlier ones.
+    pub fn attempt(&self, run: u64) -> Attempt {
+        let Some((trial, outcome)) = self.play(run) else {
+            return Attempt { events: 0, failure: None, stuck: false };
+        };
+        let failure = failure(&self.ground, run, &trial, &outcome);
+        Attempt { events: outcome.events, failure, stuck: outcome.stuck }
+    }
+
+    fn play(&self, run: u64) -> Option<(Candidate, Outcome)> {
+        if is_blind(run) {
+            let trial = self.blind_schedule(run / 2);
+            return self.ground.play(&trial).map(|outcome| (trial, outcome));
+        }
+        let number = family_of(run);
+        let family = &mut self.families.borrow_mut()[(number % FAMILIES) as usize];
+        family.rewind_for(run);
+        let (plan, settings) = &self.casts[(number % self.casts.len() as u64) as usize];
+        loop {
+            let member = family.next;
+            let mut rng = RandomStream::new(self.schedule_seed(member), NodeId(u16::MAX - 1));
+            let choice = rng.random_in_range(0, u32::MAX.into());
+            let inputs = self.with_opening(Vec::new(), plan, choice, &mut rng);
+            let (seed, length) = (self.run_seed(member), self.length(member));
+            let opening = Candidate { settings: settings.clone(), seed, inputs, length };
+            let played = family.play_next(&self.ground, plan, opening, &mut rng);
+            if member == run {
+                return played;
+            }
+        }
+    }
+
+    /// Returns how long the faults of a run last. A program's blind runs are kept short because JavaScript is
+    /// slow, but an adversary needs time for several elections.
+    fn length(&self, run: u64) -> Micros {
+        let plan = &self.casts[0].0;
+        if plan.is_harsh && !is_blind(run) { 2 * plan.length } else { plan.length }
+    }
+
+    /// Returns the schedule that caused a failure of this search.
+    pub(super) fn schedule_of(&self, found: &Failure) -> Candidate {
+        self.ground.candidate(&found.link, self.length(found.run)).expect("the search wrote this link")
+    }
+
+    /// Returns the range of further runs to search for a safety violation. A protocol with a rule disabled
+    /// often stalls before it does anything unsafe, but a safety violation is a better illustration of why
+    /// the rule exists.
+    pub(super) fn runs_for_safety(&self, found: &Failure) -> Range<u64> {
+        let count = if self.lacks_a_rule && !found.is_safety { RUNS_FOR_SAFETY } else { 0 };
+        found.run + 1..found.run + 1 + count
+    }
+
+    /// Generates the blind schedule with the given number. Each uses a random subset of the fault kinds and
+    /// its own fault rate, because a little of everything rarely breaks a protocol (Groce et al., *Swarm
+    /// Testing*, 2012).
+    fn blind_schedule(&self, number: u64) -> Candidate {
+        let (plan, settings) = &self.casts[(number % self.casts.len() as u64) as usize];
+        let mut rng = RandomStream::new(self.schedule_seed(number), NodeId(u16::MAX));
+        let all = plan.faults;
+        let mut some = || rng.random_in_range(0, 2) > 0;
+        let faults = Faults {
+            crash: all.crash && some(),
+            restart: all.restart,
+            pause: all.pause && some(),
+            cut: all.cut && some(),
+            network: all.network && some(),
+            offset: if some() { all.offset } else { 0 },
+            drift: if some() { all.drift } else { 0 },
+            wipe: all.wipe && some(),
+            stall: all.stall && some(),
+            slight_drift: all.slight_drift,
+            // A protocol that claims to tolerate Byzantine nodes faces them in every run.
+            liars: all.liars,
+        };
+        let gap = (plan.gap / 2) << rng.random_in_range(0, 3);
+        let chatter = Probability(rng.random_in_range(100_000, 700_000) as u32);
+        let plan = &Plan { chatter, gap, ..plan.clone() };
+        // Late messages do most harm if nothing else gets in their way.
+        let calm = Faults { crash: false, pause: false, cut: false, ..faults };
+        let late =
+            |faults| Plan { faults: Faults { network: false, ..faults }, gap: 2 * gap, ..plan.clone() };
+        let inputs = match (self.lab().program(), number % 8) {
+            (Some(program), 1) if all.network => {
+                late(calm).draw_slow_kinds(program.handler_names(), &mut rng)
+            }
+            (Some(_), 2) if all.network => late(calm).draw_stragglers(&mut rng),
+            (Some(_), 6) if all.network => late(faults).draw_stragglers(&mut rng),
+            (Some(_), 3 | 7) => plan.draw_lasting_fault(&mut rng),
+            _ => Plan { faults, ..plan.clone() }.draw(&mut rng),
+        };
+        let inputs = self.with_opening(inputs, plan, number, &mut rng);
+        Candidate { settings: settings.clone(), seed: self.run_seed(number), inputs, length: plan.length }
+    }
+
+    /// Adds a slight drift to some schedules, and a prologue for half of the values of `choice`.
+    fn with_opening(
+        &self,
+        mut inputs: Vec<(Micros, Input)>,
+        plan: &Plan,
+        choice: u64,
+        rng: &mut RandomStream,
+    ) -> Vec<(Micros, Input)> {
+        if let Some(opening) = self.openings.get((choice % (2 * self.openings.len() as u64).max(1)) as usize)
+        {
+            inputs.extend(opening(&plan.cast, plan.faults));
+            inputs.sort_by_key(|(at, _)| *at);
+        }
+        if let Some(drift) = plan.slight_drift(rng) {
+            inputs.insert(0, (0, drift));
+        }
+        inputs
+    }
+
+    fn schedule_seed(&self, number: u64) -> u64 {
+        self.seed.wrapping_mul(SEARCHES_APART).wrapping_add(number)
+    }
+
+    fn run_seed(&self, number: u64) -> u64 {
+        // Students see the seed of the failing run above the stage, where ten digits would look like an error.
+        let short = self.seed.saturating_sub(1).wrapping_mul(PROGRAM_SEARCHES_APART).wrapping_add(number);
+        if self.casts[0].0.is_harsh { short } else { self.schedule_seed(number) }
+    }
+
+    /// Returns the base shared by all trials.
+    pub(super) fn ground(&self) -> &SearchBase {
+        &self.ground
+    }
+}
+
+/// Returns the failure in a trial's outcome, if a property was violated.
+pub(super) fn failure(
+    ground: &SearchBase,
+    run: u64,
+    trial: &Candidate,
+    outcome: &Outcome,
+) -> Option<Failure> {
+    let broken = outcome.broken.as_ref()?;
+    Some(Failure {
+        run,
+        property: broken.property.to_owned(),
+        is_safety: broken.is_safety,
+        text: broken.text.clone(),
+        link: ground.link(trial, outcome),
+        inputs: outcome.applied.len() as u32,
+        at: outcome.world.when().at,
+    })
+}
+
+/// Plays `scenario` in a fresh `world` and returns a snapshot of the displayed moment.
+fn moment_of(scenario: &Scenario, mut world: Box<dyn Sim>) -> Moment {
+    let seen = scenario.play(&mut *world, None);
+    let inputs = scenario.inputs[..seen].to_vec();
+    Moment { world: Rc::from(world), inputs, seed: scenario.seed, scene: scenario.scene.clone() }
+}
+
+/// Returns the settings needed to expose the effect of each disabled rule. Settings that are already set or
+/// that conflict with the scenario's are skipped.
+fn assumed(scenario: &Scenario, lab: &Lab) -> Settings {
+    let mut assumed = Settings::new();
+    let required = lab.about.fault_model.required_settings.iter();
+    for (_, settings) in required.filter(|(rule, _)| is_off(&scenario.settings, lab, rule)) {
+        let mut more = assumed.clone();
+        for (key, value) in unset(&scenario.settings, settings) {
+            preset::set(&mut more, &key, value);
+        }
+        if lab.build(&[&scenario.settings[..], &more].concat(), scenario.seed).is_ok() {
+            assumed = more;
+        }
+    }
+    assumed
+}
+
+fn is_off(settings: &Settings, lab: &Lab, rule: &str) -> bool {
+    let set = settings.iter().find(|(key, _)| key == rule).map(|(_, value)| *value);
+    set.or_else(|| Some(lab.param(rule).ok()?.default)) == Some(0)
+}
+
+/// Returns the entries of `wanted` whose keys are not in `set`.
+fn unset(set: &Settings, wanted: &[Setting]) -> Settings {
+    let new = wanted.iter().filter(|wanted| set.iter().all(|(known, _)| known != wanted.key));
+    new.map(Setting::to_pair).collect()
+}

@@ -1,0 +1,156 @@
+//! Diagnostics for lesson authors: every error and warning, with its source position.
+
+use super::guide::{Guide, State};
+use super::moves::aim;
+use super::said::plain;
+use super::{OpenError, open};
+use netsplit_engine::player::Player;
+use netsplit_engine::scenario::text::InputFormat;
+use netsplit_kit::lab::Aim;
+use netsplit_lesson_format::{Action, Lesson, Move, Phrase, Piece, SourcePos, Step, read};
+use std::rc::Rc;
+
+/// The maximum number of words in a step. Longer text distracts the reader from the run.
+const WORDS_MAX: usize = 25;
+
+/// An error or warning in a lesson.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Finding {
+    pub place: SourcePos,
+    /// A description of the problem and how to fix it.
+    pub why: String,
+    /// Whether the lesson can still be played despite the problem.
+    pub warning: bool,
+}
+
+/// Returns all problems in a lesson's source, in source order. A lesson without errors is also played once
+/// from start to finish.
+pub fn findings(text: &str) -> Vec<Finding> {
+    let (lesson, problems) = read(text);
+    let wrong = |place, why| Finding { place, why, warning: false };
+    let mut found: Vec<Finding> = problems.into_iter().map(|p| wrong(p.place, p.wrong.to_string())).collect();
+    let readable = found.is_empty();
+    match open::player(&lesson) {
+        Ok(player) => {
+            found.extend(lesson.steps.iter().flat_map(|step| in_step(step, &player)));
+            found.extend(no_rule(&lesson, &player).map(|why| wrong(lesson.places[3], why)));
+            found.extend(lesson.missing_terms().map(|term| Finding {
+                place: lesson.places[4],
+                why: format!(
+                    "no step uses the term `{term}`; use it where its idea is seen, or remove it here"
+                ),
+                warning: true,
+            }));
+            if readable && found.iter().all(|finding| finding.warning) {
+                found.extend(given(lesson, player).map(|(place, why)| wrong(place, why)));
+            }
+        }
+        Err(OpenError { place, why }) if place != SourcePos::default() => {
+            found.push(wrong(place, why.to_string()));
+        }
+        // The lesson's header table is missing, which has already been reported.
+        Err(_) => {}
+    }
+    found.sort_by_key(|finding| finding.place);
+    found
+}
+
+/// Plays a lesson without interference. If it gets stuck, returns the position and the reason.
+fn given(lesson: Lesson, mut player: Player) -> Option<(SourcePos, String)> {
+    let mut guide = Guide::begin(Rc::new(lesson), &mut player);
+    loop {
+        match guide.state() {
+            State::Over => return None,
+            State::Stuck(why) => {
+                let why = format!("played from the start, the lesson gets stuck here: {}", plain(why));
+                return Some((guide.place(), why));
+            }
+            _ => guide.press(&mut player),
+        }
+    }
+}
+
+impl Guide {
+    /// Returns the source position of the most recent move.
+    fn place(&self) -> SourcePos {
+        self.lesson().steps[self.current.step].moves[self.current.made - 1].place
+    }
+}
+
+/// Returns an error message if the lesson names a rule that can't be switched off in its lab.
+fn no_rule(lesson: &Lesson, player: &Player) -> Option<String> {
+    let named = lesson.rule.as_deref()?;
+    let rules: Vec<&str> =
+        player.lab().params().filter(|param| param.rule && param.live).map(|param| param.key).collect();
+    let known = rules.join(", ");
+    (!rules.contains(&named)).then(|| format!("this lab has no rule `{named}`; it has {known}"))
+}
+
+fn in_step(step: &Step, player: &Player) -> Vec<Finding> {
+    let mut found: Vec<Finding> = step.moves.iter().flat_map(|one| in_move(one, player)).collect();
+    let words: usize = step.moves.iter().map(Move::words).sum();
+    if words > WORDS_MAX {
+        let why = format!(
+            "this step has {words} words; readers watch rather than read when there are at most {WORDS_MAX}"
+        );
+        found.push(Finding { place: step.place, why, warning: true });
+    }
+    found
+}
+
+fn in_move(one: &Move, player: &Player) -> Vec<Finding> {
+    let finding = |why: String, warning| Finding { place: one.place, why, warning };
+    let wrong = |why: String| vec![finding(why, false)];
+    match &one.what {
+        Action::Do(phrase) => {
+            let names = InputFormat { lab: player.lab(), nodes: player.node_names() };
+            let mut found = match names.parse(&example(phrase, player.node_names())) {
+                Err(why) => wrong(why.to_string()),
+                Ok(_) => Vec::new(),
+            };
+            found.extend(named(phrase, player.node_names()).map(|why| finding(why, true)));
+            found
+        }
+        Action::WaitFor { milestone, .. } => {
+            let (what, known): (_, Vec<&str>) = match aim(milestone) {
+                Aim::Reach(_) => {
+                    let ids = player.lab().about.sentences().map(|template| template.id);
+                    ("milestone or sentence", player.lab().milestones().into_iter().chain(ids).collect())
+                }
+                Aim::Violate(_) => {
+                    let verdicts = player.world().verdicts();
+                    ("property", verdicts.iter().map(|verdict| verdict.property.label.id()).collect())
+                }
+            };
+            if known.contains(&aim(milestone).name().as_str()) {
+                return Vec::new();
+            }
+            let name = aim(milestone).name().clone();
+            wrong(format!("this lab has no {what} `{name}`; it has {}", known.join(", ")))
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// Substitutes an arbitrary node for each role in `phrase`, so that the input can be parsed.
+fn example(phrase: &Phrase, names: &[String]) -> String {
+    let mut next = names.iter().map(String::as_str).cycle();
+    let piece = |piece: &Piece| match piece {
+        Piece::Text(words) => words.clone(),
+        Piece::Role(_) => next.next().unwrap_or_default().to_owned(),
+    };
+    phrase.iter().map(piece).collect()
+}
+
+/// Returns a warning if `phrase` refers to a node by name instead of by role.
+fn named(phrase: &Phrase, names: &[String]) -> Option<String> {
+    let words = phrase.iter().filter_map(|piece| match piece {
+        Piece::Text(words) => Some(words),
+        Piece::Role(_) => None,
+    });
+    let mut words = words.flat_map(|words| words.split(|c: char| !c.is_alphanumeric()));
+    let name = words.find(|word| names.iter().any(|name| name == word))?;
+    Some(format!(
+        "`{name}` is a node's name, which means another one with another seed; a role like `{{leader}}` means the same always"
+    ))
+}

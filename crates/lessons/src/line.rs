@@ -1,0 +1,122 @@
+//! Parses an input line from an embedding page. A role in the line stands for the nodes that currently hold
+//! it.
+
+use super::moves::ActionError;
+use super::roles;
+use netsplit_engine::player::Player;
+use netsplit_engine::scenario::text::InputFormat;
+use netsplit_lesson_format::{Phrase, Piece, Role, phrase};
+use netsplit_sim::Input;
+
+/// The actions that take nodes as arguments.
+const SAID_OF_NODES: [&str; 12] = [
+    "kill",
+    "restart",
+    "pause",
+    "resume",
+    "wipe",
+    "stall",
+    "unstall",
+    "byzantine",
+    "honest",
+    "skew",
+    "cut",
+    "cut-one-way",
+];
+
+/// Parses a line such as `kill leader`, `cut {leader} {follower} | others` or `n3 write key=x value=5`.
+///
+/// # Errors
+/// Fails if no node holds a named role, or if the line isn't a valid input.
+pub fn read(line: &str, player: &Player) -> Result<Input, ActionError> {
+    let names = player.node_names();
+    let of_nodes = line.split_whitespace().next().is_some_and(|verb| SAID_OF_NODES.contains(&verb));
+    // A cut with only one side separates those nodes from all the others.
+    let alone = line.trim().starts_with("cut") && !line.contains('|');
+    let line = if alone { format!("{line} | others") } else { line.to_owned() };
+    let mut whole = Phrase::new();
+    for piece in phrase(line.trim())? {
+        match piece {
+            Piece::Text(words) if of_nodes => whole.extend(bare(&words, names)),
+            piece => whole.push(piece),
+        }
+    }
+    let text = roles::fill(&whole, &player.frame(), names, &[])?;
+    Ok(InputFormat { lab: player.lab(), nodes: names }.parse(&text)?)
+}
+
+/// Finds roles written without braces. Any alphabetic word that isn't an action or a node's name is treated
+/// as a role.
+fn bare(words: &str, names: &[String]) -> Phrase {
+    let piece = |word: &str| match word {
+        "others" => Piece::Role(Role::Others),
+        _ if may_be_role(word) && !names.iter().any(|name| name == word) => {
+            Piece::Role(Role::One(word.to_owned(), 1))
+        }
+        _ => Piece::Text(word.to_owned()),
+    };
+    let mut phrase = Phrase::new();
+    for (i, word) in words.split(' ').enumerate() {
+        if i > 0 {
+            phrase.push(Piece::Text(" ".to_owned()));
+        }
+        phrase.push(piece(word));
+    }
+    phrase
+}
+
+/// Returns whether `word` could be a role. Roles contain only letters and hyphens, whereas node names contain
+/// digits.
+fn may_be_role(word: &str) -> bool {
+    let letters = !word.is_empty() && word.chars().all(|letter| letter.is_alphabetic() || letter == '-');
+    letters && !SAID_OF_NODES.contains(&word)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::read;
+    use netsplit_catalogue::labs;
+    use netsplit_engine::player::{Player, Setup};
+    use netsplit_sim::{Input, NodeId};
+
+    #[test]
+    fn a_role_resolves_to_the_node_that_has_it() {
+        let lab = labs::all()[0];
+        let mut player = Player::new(Setup::new(lab, Vec::new(), 1)).expect("the lab as it is");
+        let nobody = read("kill leader", &player).unwrap_err().to_string();
+        assert_eq!(nobody, "there is no leader right now");
+        player.seek_time(1_000_000);
+        let leader = player.frame().nodes.iter().position(|node| node.glyph.role.id() == "leader");
+        let leader = NodeId(leader.expect("one leads after a second") as u16);
+        for line in ["kill leader", "kill {leader}", " kill  leader "] {
+            assert_eq!(
+                read(line, &player).map_err(|why| why.to_string()),
+                Ok(Input::Crash(leader)),
+                "{line}"
+            );
+        }
+        let cut = read("cut leader | others", &player).map_err(|why| why.to_string());
+        assert_eq!(read("cut leader", &player).map_err(|why| why.to_string()), cut);
+        let name = &player.node_names()[leader.index()];
+        assert_eq!(read(&format!("cut {name} | others"), &player).map_err(|why| why.to_string()), cut);
+        let Ok(Input::Cut { sides, one_way: false }) = cut else { panic!("{cut:?}") };
+        assert!(sides[0].iter().eq([leader]) && sides[1].len() == player.node_names().len() - 1, "{sides:?}");
+        assert_eq!(
+            read("restart crashed", &player).unwrap_err().to_string(),
+            "there is no crashed node right now"
+        );
+        player.act(&Input::Crash(leader)).expect("it is up");
+        assert_eq!(
+            read("restart crashed", &player).map_err(|why| why.to_string()),
+            Ok(Input::Restart(leader))
+        );
+        for (line, found, remedy) in [
+            ("kill n9", "`n9`", "n1, n2, n3, n4, n5, c1, c2"),
+            ("kill {}", "`{}`", "`{leader}` or `{follower 2}`; for a plain brace, write `{{`"),
+            ("", "empty", "`kill n1`"),
+        ] {
+            let why = read(line, &player).unwrap_err().to_string();
+            assert!(why.contains(found) && why.contains(remedy), "{line}: {why}");
+        }
+    }
+}

@@ -1,0 +1,157 @@
+//! Executes the moves of a lesson.
+
+use super::guide::{Guide, State};
+use super::roles::{self, RoleNotHeld};
+use super::said;
+use netsplit_engine::lab::RejectedInput;
+use netsplit_engine::player::{Player, Setup, SpeedMode, WaitCondition};
+use netsplit_engine::scenario::preset;
+use netsplit_engine::scenario::text::{InputFormat, TextError};
+use netsplit_kit::lab::Aim;
+use netsplit_lesson_format::{Action, EVERYTHING, PARTS, Pace as Written, Part, Role};
+use netsplit_sim::{NodeId, SettingError, When};
+
+/// The prefix that marks a wait for a property violation rather than for a milestone.
+const VIOLATION: &str = "violation of ";
+
+/// An error from executing a move.
+#[derive(Debug, thiserror::Error)]
+pub enum ActionError {
+    /// No node holds the role.
+    #[error(transparent)]
+    Nobody(#[from] RoleNotHeld),
+    /// The text in braces isn't a valid role.
+    #[error(transparent)]
+    Role(#[from] netsplit_lesson_format::ProblemKind),
+    /// The input could not be parsed.
+    #[error(transparent)]
+    Text(#[from] TextError),
+    /// The run rejected the input.
+    #[error(transparent)]
+    Input(#[from] RejectedInput),
+    /// The settings for a new run are invalid.
+    #[error(transparent)]
+    Setting(#[from] SettingError),
+}
+
+impl Guide {
+    /// Executes a move. Returns the new state if the lesson has to wait, or `None` if the next move can
+    /// follow immediately.
+    pub(super) fn make(&mut self, what: &Action, player: &mut Player) -> Result<Option<State>, ActionError> {
+        let (now, since) = (player.current_instant().at, self.current.told);
+        match what {
+            Action::Say(block) => {
+                let said = said::block(block, &player.frame(), Some(player), &self.current.called);
+                self.current.said.push(said);
+            }
+            Action::Begin(settings) => self.begin_anew(settings, player)?,
+            Action::Do(phrase) => {
+                let text = roles::fill(phrase, &player.frame(), player.node_names(), &self.current.called)?;
+                let input = InputFormat { lab: player.lab(), nodes: player.node_names() }.parse(&text)?;
+                player.act_without_undo(&input)?;
+            }
+            Action::Wait(time) => {
+                return Ok(Some(State::Moving(WaitCondition { aim: None, since, until: now + time })));
+            }
+            Action::WaitFor { milestone, within, .. } => {
+                let wait = WaitCondition { aim: Some(aim(milestone)), since, until: now + within };
+                if !player.is_wait_condition_met(&wait) {
+                    return Ok(Some(State::Moving(wait)));
+                }
+            }
+            // Notes are shown only to the teacher.
+            Action::Note(_) => {}
+            Action::Ask(question) => {
+                self.current.question = Some((question.clone(), self.current.said.len()));
+                return Ok(Some(State::Asking));
+            }
+            Action::Show(parts) => parts.iter().try_for_each(|part| self.show(part, player))?,
+            Action::Hide(parts) => parts.iter().try_for_each(|part| self.hide(part, player))?,
+            Action::Focus(of) => {
+                let nodes = of.iter().map(|role| self.nodes(role, player)).collect::<Result<Vec<_>, _>>()?;
+                self.current.focus = nodes.concat();
+            }
+            Action::Ring(of, _) if of.is_empty() => self.current.rings.clear(),
+            Action::Ring(of, word) => {
+                let nodes = of.iter().map(|role| self.nodes(role, player)).collect::<Result<Vec<_>, _>>()?;
+                self.current.rings.push((nodes.concat(), word.clone()));
+            }
+            Action::Pace(pace) => player.set_pace(speed(*pace)),
+            Action::Call(role, name) => {
+                let node = self.nodes(role, player)?[0];
+                self.current.called.push((name.clone(), node));
+            }
+            Action::Name(role, name) => {
+                let node = self.nodes(role, player)?[0];
+                self.current.called.push((name.clone(), node));
+                self.current.named.push((node, name.clone()));
+                player.set_node_labels(&self.current.named);
+            }
+        }
+        Ok(None)
+    }
+
+    /// Replaces the lesson's run with a fresh run, clearing all highlights, hidden nodes and assigned names.
+    fn begin_anew(&mut self, settings: &[(String, String)], player: &mut Player) -> Result<(), SettingError> {
+        let before = player.current_branch().setup.clone();
+        let mut setup = Setup::new(before.lab, before.settings, before.seed);
+        for (key, value) in settings {
+            preset::set(&mut setup.settings, key, setup.lab.param(key)?.parse(value)?);
+        }
+        player.add_run(setup, Vec::new())?;
+        // As in any newly opened run, all nodes should already have booted.
+        player.seek(When::after_all_events_at(0));
+        player.make_branch_read_only();
+        let current = &mut self.current;
+        (current.branch, current.told) =
+            (player.current_branch_index(), player.story_line_count_at_playhead());
+        (current.called, current.focus, current.hidden) = (Vec::new(), Vec::new(), Vec::new());
+        (current.named, current.rings) = (Vec::new(), Vec::new());
+        player.set_node_labels(&[]);
+        Ok(())
+    }
+
+    /// Resolves a role to its nodes. Here, *others* means all nodes that aren't in focus.
+    pub(super) fn nodes(&self, role: &Role, player: &Player) -> Result<Vec<NodeId>, RoleNotHeld> {
+        roles::find(role, &player.frame(), &self.current.called, &self.current.focus)
+    }
+
+    fn show(&mut self, part: &Part, player: &Player) -> Result<(), RoleNotHeld> {
+        match part {
+            Part::Page(name) if name == EVERYTHING => {
+                self.current.shown = PARTS.map(str::to_owned).to_vec();
+                self.current.hidden.clear();
+            }
+            Part::Page(name) => self.current.shown.push(name.clone()),
+            Part::Nodes(role) => {
+                let nodes = self.nodes(role, player)?;
+                self.current.hidden.retain(|hidden| !nodes.contains(hidden));
+            }
+        }
+        Ok(())
+    }
+
+    fn hide(&mut self, part: &Part, player: &Player) -> Result<(), RoleNotHeld> {
+        match part {
+            Part::Page(name) if name == EVERYTHING => self.current.shown.clear(),
+            Part::Page(name) => self.current.shown.retain(|shown| shown != name),
+            Part::Nodes(role) => self.current.hidden.extend(self.nodes(role, player)?),
+        }
+        Ok(())
+    }
+}
+
+fn speed(pace: Written) -> SpeedMode {
+    match pace {
+        Written::Follow => SpeedMode::Automatic,
+        Written::Fixed(over, under) => SpeedMode::Fixed(libm::log10(f64::from(over) / f64::from(under))),
+    }
+}
+
+/// Parses the target of a wait, which is either a milestone or a property violation.
+pub fn aim(name: &str) -> Aim<String> {
+    match name.strip_prefix(VIOLATION) {
+        Some(property) => Aim::Violate(property.to_owned()),
+        None => Aim::Reach(name.to_owned()),
+    }
+}

@@ -1,0 +1,67 @@
+//! Sets up the run that a lesson starts with.
+
+use netsplit_catalogue::labs::find_lab;
+use netsplit_catalogue::resolve;
+use netsplit_engine::player::{Player, Setup};
+use netsplit_engine::scenario::{Scenario, ScenarioError, preset};
+use netsplit_lesson_format::{Lesson, SourcePos};
+use netsplit_sim::{SettingError, When};
+use netsplit_text::t;
+
+/// An error from setting up a lesson's initial run.
+#[derive(Debug, thiserror::Error)]
+#[error("{why}")]
+pub struct OpenError {
+    /// The position of the error in the lesson's source.
+    pub place: SourcePos,
+    #[source]
+    pub why: Why,
+}
+
+/// The reason why a lesson's initial run could not be set up.
+#[derive(Debug, thiserror::Error)]
+pub enum Why {
+    /// The lab doesn't exist, or the scenario is not valid for it.
+    #[error(transparent)]
+    Scenario(#[from] ScenarioError),
+    /// A setting is invalid.
+    #[error(transparent)]
+    Setting(#[from] SettingError),
+    /// The lab has no such scenario. Holds the requested id and a list of the valid ids.
+    #[error("{}", t!("this lab has no scenario `{id}`. Available scenarios: {known}", id = .0, known = .1))]
+    Scene(String, String),
+}
+
+/// Creates a player at the start of a lesson's run.
+///
+/// # Errors
+/// Fails if the lesson's lab, scenario or settings are invalid.
+pub fn player(lesson: &Lesson) -> Result<Player, OpenError> {
+    let [lab, scenario, settings, ..] = lesson.places;
+    in_lab(lesson).map_err(|why| {
+        let place = match why {
+            Why::Scenario(ScenarioError::NoLab(..)) => lab,
+            Why::Scene(..) => scenario,
+            _ => settings,
+        };
+        OpenError { place, why }
+    })
+}
+
+fn in_lab(lesson: &Lesson) -> Result<Player, Why> {
+    let lab = find_lab(&lesson.lab)?;
+    let mut run = match &lesson.scenario {
+        Some(id) => preset::from_scene(lab, id).map_err(|_| {
+            let known = lab.about.scenes.iter().map(|scene| scene.id).collect::<Vec<_>>().join(", ");
+            Why::Scene(id.clone(), known)
+        })?,
+        None => Scenario { lab: lesson.lab.clone(), seed: preset::DEFAULT_SEED, ..Scenario::default() },
+    };
+    run.seed = lesson.seed.unwrap_or(run.seed);
+    for (key, value) in &lesson.settings {
+        preset::set(&mut run.settings, key, lab.param(key)?.parse(value)?);
+    }
+    preset::rebind_roles(lab, &mut run);
+    resolve::check(&run)?;
+    Ok(Player::from_recording(Setup::from_scenario(lab, &run), run.inputs, When::after_all_events_at(0))?)
+}
