@@ -7,7 +7,7 @@ use netsplit_engine::lab::Lab;
 use netsplit_kit::script::run_command;
 use netsplit_kit::transactions::Level as Isolation;
 use netsplit_sim::{Input, MS, Micros, NodeId, Operation, Outcome, Panel, Setting, StoryRecord, Value, When};
-use netsplit_transactions::acid::param;
+use netsplit_transactions::acid::{Level, param};
 
 /// The delay of every message.
 const DELAY: Micros = 20 * MS;
