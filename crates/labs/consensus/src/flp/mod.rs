@@ -22,6 +22,10 @@ mod properties;
 pub mod story;
 mod valence;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use message::{Message, Value, Vote};
 pub use parameters::{Config, param};
 pub use process::{Disk, Process};

@@ -1,0 +1,218 @@
+//! Tests for Practical Byzantine Fault Tolerance: agreement despite Byzantine replicas.
+
+use crate::every::TestPlan;
+use netsplit_consensus::pbft::byzantine::{BYZANTINE_FAULTS, SLOW, TWO_REQUESTS};
+use netsplit_draw::stage::layout::Detail;
+use netsplit_engine::search::schedule::Plan;
+use netsplit_kit::experiment::PublishedFigure;
+use netsplit_kit::lab::Faults;
+use netsplit_kit::script::byzantine;
+use netsplit_sim::{Input, MS, Micros, NodeId, RandomStream, Sim, Trace};
+use netsplit_test_support::runs::{
+    self, Measured, Played, lab, measured, played, schedule, schedules_hold, told_in_file, world,
+};
+
+pub const PLAN: TestPlan = TestPlan {
+    // A figure shows the subject.
+    low_embed_detail: Detail::Header,
+    events_with_random_settings: (8_000, 200_000),
+    ..TestPlan::DEFAULT
+};
+
+const SECOND: Micros = 1_000 * MS;
+
+fn scene(id: &str) -> Played {
+    played(lab("pbft"), id)
+}
+
+/// Returns the requests that each of the four replicas has executed, in order, such as `x←1 x←2`.
+fn executed(played: &Played) -> [String; 4] {
+    let netsplit_sim::Panel::Grid { rows, .. } = &played.world.panels()[0] else {
+        panic!("the logs come first")
+    };
+    std::array::from_fn(|replica| {
+        let done = rows[replica].cells.iter().filter(|cell| cell.committed).map(|cell| &*cell.value);
+        done.collect::<Vec<_>>().join(" ")
+    })
+}
+
+#[test]
+fn a_request_takes_three_phases_and_29_messages() {
+    let played = scene("one-request");
+    assert!(played.violated().is_empty());
+    assert_eq!((played.milestones("prepared"), played.milestones("executed")), (4, 4));
+    assert_eq!(played.trace.messages.len(), 29);
+    assert_eq!(executed(&played), ["x←1"; 4]);
+}
+
+#[test]
+fn a_view_change_replaces_a_silent_primary() {
+    let played = scene("silent-primary");
+    assert!(played.violated().is_empty());
+    assert_eq!((played.milestones("view changed"), played.milestones("client answered")), (1, 2));
+    assert_eq!(executed(&played)[1..], ["x←1 x←2"; 3]);
+}
+
+#[test]
+fn an_equivocating_primary_is_tolerated_with_quorums_of_three_not_two() {
+    let borne = scene("two-faced");
+    assert!(borne.violated().is_empty());
+    assert_eq!(borne.told("pbft.assigns-twice").len(), 1);
+    assert_eq!(executed(&borne)[1..], ["x←1 x←2"; 3]);
+    let two_of_four = scene("small-quorums-bug");
+    assert_eq!(two_of_four.violated(), ["Safety", "Certificate"]);
+}
+
+#[test]
+fn two_byzantine_replicas_of_four_make_the_honest_ones_diverge() {
+    let played = scene("two-liars");
+    assert!(played.violated().contains(&"Safety"));
+    assert_eq!(executed(&played)[1..3], ["x←1", "x←2"]);
+}
+
+#[test]
+fn a_wrong_digest_or_forged_reply_from_one_replica_is_tolerated() {
+    let other_digest = scene("other-digest");
+    assert!(other_digest.violated().is_empty());
+    assert_eq!(executed(&other_digest), ["x←1"; 4]);
+    let forged = scene("forged-reply");
+    assert!(forged.violated().is_empty());
+    assert_eq!(forged.milestones("lie outvoted"), 1);
+    assert_eq!(
+        forged.reads(5).into_iter().map(|(_, found)| found).collect::<Vec<_>>(),
+        [Some("1".to_owned())]
+    );
+}
+
+#[test]
+fn a_new_primary_cannot_hide_a_prepared_request() {
+    let played = scene("hidden-votes");
+    assert!(played.violated().is_empty());
+    assert_eq!(played.milestones("new view refused"), 3);
+    assert_eq!(executed(&played), ["x←1 x←2"; 4]);
+}
+
+/// §4.4: a view begins with a NEW-VIEW message, which a silent replica never sends.
+#[test]
+fn a_silent_replica_is_not_announced_as_the_new_primary() {
+    let case = r#"{ "version": 1, "lab": "pbft", "config": { "f": "2", "rate": "0" }, "inputs": [
+        { "at_ms": 0, "do": "byzantine r0 silent" }, { "at_ms": 0, "do": "byzantine r1 silent" },
+        { "at_ms": 10, "do": "c1 write to=r0 key=x value=1" } ] }"#;
+    for (id, facts) in [("pbft.view-begun", ["2", "r2"]), ("pbft.begins-silently", ["r1", "1"])] {
+        let (_, told) = told_in_file(case, 2_000, id);
+        assert_eq!(told.into_iter().map(|(_, facts)| facts).collect::<Vec<_>>(), [facts]);
+    }
+    assert_eq!(scene("hidden-votes").facts("pbft.view-begun"), [["2", "r2"]]);
+}
+
+#[test]
+fn all_replicas_skip_the_same_request_when_two_share_a_timestamp() {
+    let played = scene("two-faced-client");
+    assert!(played.violated().is_empty());
+    let skipped = played.facts("pbft.skips");
+    assert!(skipped.len() == 4 && skipped.iter().all(|facts| facts[1] == "x←1'"), "{skipped:?}");
+    assert_eq!(played.reads(5).pop().map(|(_, found)| found), Some(Some("1".to_owned())));
+}
+
+/// Returns the mean latency of completed client requests, in µs.
+fn latency(world: &dyn Sim) -> u64 {
+    let waits =
+        world.client_operations().iter().filter_map(|done| Some(done.ended.as_ref()?.0 - done.invoked));
+    let waits: Vec<u64> = waits.collect();
+    waits.iter().sum::<u64>() / waits.len() as u64
+}
+
+/// Amir et al. 2008: a primary can slow the service down for as long as it likes.
+#[test]
+fn a_slow_primary_is_never_suspected() {
+    let played = scene("slow-primary");
+    assert_eq!((played.milestones("client answered"), played.milestones("primary suspected")), (3, 0));
+    let factor = latency(&*played.world) as f64 / latency(&*scene("one-request").world) as f64;
+    assert!((4.5..5.5).contains(&factor), "{factor}");
+    for seed in 1..=8 {
+        let (mut world, mut trace) =
+            (world(lab("pbft"), &[("clients", seed as i64)], seed), Trace::default());
+        world
+            .apply_input(&byzantine(NodeId(0), &SLOW, BYZANTINE_FAULTS), Some(&mut trace))
+            .expect("r0 can stall");
+        runs::run(&mut *world, 20 * SECOND, &mut trace);
+        assert!(
+            !trace.story.iter().any(|told| told.line.has_id_or_milestone("primary suspected")),
+            "seed {seed}"
+        );
+        assert!(world.violation_count() == 0 && latency(&*world) > 200 * MS, "seed {seed}");
+    }
+}
+
+#[test]
+fn a_request_beyond_the_high_watermark_waits_for_a_stable_checkpoint() {
+    let played = scene("checkpoints");
+    assert!(played.violated().is_empty());
+    let (kept, stable) = (played.told("pbft.buffers"), played.told("pbft.stable"));
+    assert_eq!(kept.len(), 1);
+    let third = played.told("pbft.assigns")[2].0;
+    assert!(kept[0].0 < stable[0].0 && stable[0].0 <= third, "the third waits for a checkpoint");
+    assert_eq!(played.milestones("client answered"), 3);
+}
+
+#[test]
+fn executing_without_the_commit_phase_violates_safety() {
+    let at_once = scene("no-commit-bug");
+    assert_eq!(at_once.violated(), ["Safety"]);
+    assert_eq!(executed(&at_once), ["x←1", "x←2", "x←2", "x←2"]);
+    let with_commits = scene("commit");
+    assert!(with_commits.violated().is_empty());
+    assert_eq!(executed(&with_commits), ["", "x←2", "x←2", "x←2"]);
+}
+
+/// Figure 1 of the paper has 1 REQUEST, n − 1 PRE-PREPARE, (n − 1)² PREPARE, n(n − 1) COMMIT and n REPLY
+/// messages.
+#[test]
+fn the_number_of_messages_per_request_matches_figure_1() {
+    let points = measured(lab("pbft"), "messages", &[]);
+    let counted = points.iter().map(|Measured { label, published, tallies }| {
+        let Some(PublishedFigure::Mean(messages)) = published[0] else {
+            panic!("{label}: it follows from the figure")
+        };
+        assert_eq!(tallies[0].mean(), Some(messages), "{label}");
+        messages as u64
+    });
+    assert_eq!(counted.collect::<Vec<_>>(), [29, 92, 191]);
+}
+
+/// Returns a random fault schedule in which `f` replicas are Byzantine for the whole run, with varying
+/// behaviour.
+fn lies_and_faults(world: &dyn Sim, f: i64, seed: u64) -> Vec<(Micros, Input)> {
+    let plan = runs::plan(lab("pbft"), world, 8 * SECOND, 150 * MS);
+    let plan = Plan { faults: Faults { liars: 0, ..plan.faults }, ..plan };
+    let mut inputs = schedule(&plan, seed);
+    let mut rng = RandomStream::new(seed, NodeId(u16::MAX - 1));
+    let replicas = 3 * f as u64 + 1;
+    let ways = world.byzantine_faults().iter().filter(|way| way.at.contains(&"replica")).count() as u64;
+    if seed.is_multiple_of(5) {
+        inputs.push((0, byzantine(NodeId(replicas as u16), &TWO_REQUESTS, BYZANTINE_FAULTS)));
+    }
+    let first = rng.random_in_range(0, replicas - 1);
+    for liar in (0..f as u64).map(|next| NodeId(((first + next) % replicas) as u16)) {
+        let change = (0..8)
+            .map(|second| (second * SECOND, Input::Byzantine(liar, rng.random_in_range(1, ways) as u8)));
+        inputs.extend(change);
+    }
+    inputs.sort_by_key(|(at, _)| *at);
+    inputs
+}
+
+/// Every client gets a reply even if the faulty replicas stay Byzantine for ever.
+#[test]
+fn f_byzantine_replicas_are_tolerated_under_random_faults() {
+    let lab = lab("pbft");
+    let setup = |seed: u64| {
+        let f = 1 + i64::from(seed.is_multiple_of(4));
+        let (clients, checkpoint) = (1 + (seed % 3) as i64, [1, 2, 5, 20][(seed / 3 % 4) as usize]);
+        let settings = [("f", f), ("clients", clients), ("checkpoint", checkpoint), ("rate", 300)];
+        let world = world(lab, &settings, seed);
+        let inputs = lies_and_faults(&*world, f, seed);
+        (world, inputs)
+    };
+    schedules_hold(24 * SECOND, setup, |_| None);
+}

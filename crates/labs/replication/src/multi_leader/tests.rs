@@ -1,0 +1,166 @@
+//! Tests for the scenes of the multi-leader replication lab.
+
+use crate::every::TestPlan;
+use crate::replay::{broken, replay, violated_at};
+use netsplit_kit::lab::Faults;
+use netsplit_kit::script::{kill, restart, run_command};
+use netsplit_sim::{Input, MS, NodeId, PropertyStatus, Sim, Trace};
+use netsplit_test_support::runs::{Played, lab, plan, play_on, played, run, schedule, told_in_file, world};
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
+
+const DURABILITY: &str = "Acknowledged Writes Survive";
+const N1: NodeId = NodeId(0);
+const C1: NodeId = NodeId(3);
+
+fn scene(id: &str) -> Played {
+    played(lab("multi-leader"), id)
+}
+
+/// Returns the value that each leader discarded in favour of one with a later timestamp.
+fn lost(id: &str) -> Vec<String> {
+    scene(id).facts("conflicts.latest-wins").into_iter().map(|mut facts| facts.remove(4)).collect()
+}
+
+/// Johnson and Thomas 1975: timestamps determine the winner, even if they contradict the real order of the
+/// writes.
+#[test]
+fn the_highest_timestamp_wins_even_over_a_later_write() {
+    let (in_order, clock_ahead) = (lost("latest-wins"), lost("clock-ahead"));
+    assert_eq!((in_order.len(), clock_ahead.len()), (3, 3));
+    assert!(in_order.iter().all(|lost| lost == "1"), "{in_order:?}");
+    assert!(clock_ahead.iter().all(|lost| lost == "2"), "{clock_ahead:?}");
+}
+
+#[test]
+fn an_effect_waits_for_its_cause() {
+    let played = scene("answer-first");
+    let copied = played.facts("multi-leader.copies");
+    let at_n3: Vec<&String> = copied.iter().filter(|facts| facts[0] == "n3").map(|facts| &facts[1]).collect();
+    assert!(at_n3.len() == 2 && at_n3[0].contains("lunch?") && at_n3[1].contains("yes!"), "{at_n3:?}");
+    assert_eq!(scene("answer-first-bug").violated(), ["Cause Before Effect"]);
+}
+
+#[test]
+fn leaders_that_resolve_by_arrival_diverge() {
+    assert_eq!(scene("by-arrival-bug").violated(), ["Convergence"]);
+}
+
+/// Returns the properties that don't hold, with their status.
+fn not_holding(world: &dyn Sim) -> Vec<(&'static str, PropertyStatus)> {
+    let verdicts =
+        world.verdicts().into_iter().map(|verdict| (verdict.property.label.id(), verdict.standing));
+    verdicts.filter(|(_, status)| *status != PropertyStatus::Holds).collect()
+}
+
+#[test]
+fn a_crash_that_loses_an_acknowledged_write_is_reported() {
+    let file = include_str!("cases/multi-leader-lost.json");
+    let (world, losses) = told_in_file(file, 3_000, "multi-leader.unreplicated");
+    assert_eq!(losses, [(60, vec!["c1".to_owned(), "x←1".to_owned()])]);
+    assert!(not_holding(&*world).contains(&(DURABILITY, PropertyStatus::Violated)));
+}
+
+/// The later write to the list doesn't replace the lost one, because the two should have been merged.
+#[test]
+fn a_concurrent_write_does_not_hide_a_lost_one() {
+    let file = include_str!("cases/multi-leader-lost-sibling.json");
+    let (world, losses) = told_in_file(file, 200, "multi-leader.unreplicated");
+    assert_eq!(losses, [(80, vec!["c1".to_owned(), "list←milk".to_owned()])]);
+    assert!(not_holding(&*world).contains(&(DURABILITY, PropertyStatus::Violated)));
+}
+
+#[test]
+fn no_value_is_reported_lost_to_an_equal_one() {
+    let file = include_str!("cases/multi-leader-same-value.json");
+    assert_eq!(told_in_file(file, 200, "multi-leader.copies").1.len(), 4);
+    assert_eq!(told_in_file(file, 200, "conflicts.latest-wins").1, []);
+}
+
+#[test]
+fn a_fire_loses_an_acknowledged_write_for_good() {
+    let mut fire = scene("fire");
+    assert_eq!(fire.facts("multi-leader.unreplicated"), [["c1", "x←1"]]);
+    assert_eq!(fire.violated(), [DURABILITY]);
+    let write = run_command(C1, "write", &[("to", "n2"), ("key", "y"), ("value", "2")]);
+    for input in [Input::HealAll, kill(N1), restart(N1), write] {
+        fire.world.apply_input(&input, None).expect("a valid input");
+    }
+    run(&mut *fire.world, 6_000 * MS, &mut fire.trace);
+    assert_eq!(fire.role(0), "destroyed");
+    assert_eq!(fire.field(2, "data"), "y→2");
+    assert_eq!(not_holding(&*fire.world), [(DURABILITY, PropertyStatus::Violated)]);
+}
+
+#[test]
+fn a_write_that_is_already_in_flight_survives_a_fire() {
+    let mut world =
+        world(lab("multi-leader"), &[("rate", 0), ("delay_min", 20_000), ("delay_max", 20_000)], 1);
+    let inputs = [
+        (10 * MS, run_command(C1, "write", &[("to", "n1"), ("key", "x"), ("value", "1")])),
+        (35 * MS, run_command(N1, "destroy", &[])),
+        (60 * MS, run_command(C1, "read", &[("to", "n2"), ("key", "x")])),
+    ];
+    play_on(&mut *world, &inputs);
+    run(&mut *world, 6_000 * MS, &mut Trace::default());
+    assert_eq!(not_holding(&*world), []);
+}
+
+/// The search leaves out crashes, because they are expected to violate durability.
+#[test]
+fn crashes_violate_nothing_but_durability() {
+    let lab = lab("multi-leader");
+    for seed in 0..24 {
+        let mut world = world(lab, &[("links", seed % 2), ("conflicts", seed % 3)], seed as u64);
+        let mut plan = plan(lab, &*world, 3_000 * MS, 100 * MS);
+        plan.faults = Faults::ALL;
+        play_on(&mut *world, &schedule(&plan, seed as u64));
+        run(&mut *world, 8_100 * MS, &mut Trace::milestones_only());
+        let wrong = not_holding(&*world);
+        assert!(wrong.iter().all(|(property, _)| *property == DURABILITY), "seed {seed}: {wrong:?}");
+    }
+}
+
+#[test]
+fn wiping_the_last_copy_is_reported_immediately() {
+    let inputs = "100 c1 write to=n1 key=x value=1; 500 wipe n1; 510 wipe n2; 520 wipe n3; 600 restart n1; \
+        600 restart n2; 600 restart n3";
+    let played = replay("multi-leader", "rate=0", inputs, 6_000);
+    assert_eq!(violated_at(&played, DURABILITY), Some(520));
+    assert!(played.violated().contains(&"Every Write Everywhere"), "{:?}", played.violated());
+}
+
+#[test]
+fn the_writes_of_a_wiped_server_are_not_taken_for_duplicates() {
+    let inputs = "100 c1 write to=n1 key=x value=1; 500 wipe n1; 510 restart n1; 520 c1 write to=n1 key=x \
+        value=2; 2000 c2 read to=n2 key=x";
+    let played = replay("multi-leader", "rate=0", inputs, 8_000);
+    assert_eq!(played.reads(4)[0].1.as_deref(), Some("2"));
+    assert_eq!(played.violated(), [""; 0]);
+}
+
+#[test]
+fn crashes_are_named_only_once_they_take_down_every_copy() {
+    let inputs = "100 c1 write to=n1 key=x value=1; 500 kill n1; 500 kill n2";
+    let played = replay("multi-leader", "rate=0", inputs, 530);
+    assert_eq!(broken(&played), [""; 0]);
+    let inputs = "100 c1 write to=n1 key=x value=1; 500 kill n1; 510 kill n2; 520 kill n3";
+    let played = replay("multi-leader", "rate=0", inputs, 530);
+    assert_eq!(broken(&played), ["multi-leader.all-copies-down"]);
+    assert_eq!(played.violated(), [""; 0]);
+}
+
+#[test]
+fn a_late_acknowledgement_does_not_hide_the_loss_of_a_newer_write() {
+    let inputs = "100 c1 write to=n1 key=x value=1; 105 pause c1; 150 cut n1 | n2 n3; 200 c2 write to=n1 \
+        key=x value=2; 300 resume c1; 400 n1 destroy";
+    let played = replay("multi-leader", "rate=0", inputs, 410);
+    assert_eq!(violated_at(&played, DURABILITY), Some(400));
+}
+
+#[test]
+fn a_wipe_does_not_rebuild_a_destroyed_data_centre() {
+    let inputs = "100 n1 destroy; 200 wipe n1; 300 restart n1";
+    let played = replay("multi-leader", "rate=0", inputs, 400);
+    assert_eq!(played.role(0), "destroyed");
+}

@@ -1,0 +1,114 @@
+//! Checks that every rule is needed. With a rule off, the search finds a violation and shrinks it. With all
+//! rules on, it finds none.
+//!
+//! The counterexamples are stored as links in the file `FOUND`, where exercises use them too, and are replayed
+//! on every test run.
+//! `UPDATE_GOLDEN=1 cargo test --test labs rules` searches again wherever one is missing or out of date.
+//! If the search finds nothing with a rule off, either the rule is unnecessary or a property is missing.
+
+use netsplit_catalogue::{labs, link, resolve};
+use netsplit_engine::lab::Lab;
+use netsplit_engine::scenario::Scenario;
+use netsplit_engine::search::{Failure, Search, SearchQuestion, Shard, Shrinker};
+use netsplit_sim::PropertyStatus;
+use netsplit_test_support::effort::{effort, first_seed};
+use netsplit_test_support::golden_files;
+use netsplit_test_support::runs::{on_all_cores, schedules_or};
+use std::collections::BTreeMap;
+use std::sync::Mutex;
+
+/// The maximum number of schedules to try when looking for a violation with a rule off.
+const RUNS: u64 = 100_000;
+
+/// The golden file that stores the counterexamples.
+const FOUND: &str = "crates/practice/src/kinds/safety/counterexamples.txt";
+
+fn search(lab: &Lab, off: Option<&str>, seed: u64) -> Search {
+    let settings = off.map(|rule| (rule.to_owned(), 0)).into_iter().collect();
+    let scenario = Scenario { lab: lab.about.id.to_owned(), settings, seed: 1, ..Scenario::default() };
+    let question = SearchQuestion { run: link::encode(&scenario), from_shown: false, any_fault: false, seed };
+    resolve::search(&question).expect("a question that can be asked")
+}
+
+#[test]
+fn a_vote_for_a_stale_log_is_shown_with_three_servers_and_no_membership_change() {
+    let found = without(labs::find("raft").expect("there is such a lab"), "vote_log_check");
+    let payload = found.trim_end().rsplit_once("#/m/").expect("the line ends in a link").1;
+    let run = link::decode(payload).expect("the link can be read");
+    assert!(run.settings.contains(&("servers".to_owned(), 3)), "{:?}", run.settings);
+    let inputs = format!("{:?}", run.inputs);
+    assert!(["-server", "reconfigure"].iter().all(|change| !inputs.contains(change)), "{inputs}");
+}
+
+/// Finds and shrinks a violation with `rule` off. Returns a line with the property, the schedule number, the
+/// input count and a link.
+fn without(lab: &Lab, rule: &str) -> String {
+    let what = format!("{} without {rule}", lab.about.id);
+    let search = search(lab, Some(rule), 1);
+    let found = (0..RUNS).find_map(|run| search.attempt(run).failure);
+    let found = found.unwrap_or_else(|| panic!("{what}: nothing in {RUNS} schedules"));
+    let mut shrinker = Shrinker::new(&search, &found);
+    while shrinker.step() {}
+    let short = shrinker.best();
+    let Failure { run, property, link, inputs, .. } = short;
+    format!("{what}: {property}, in schedule {run}, by {inputs} inputs: #/m/{link}\n")
+}
+
+/// Returns the properties that `run` violates, or an empty list if the replay doesn't exactly match the
+/// recording.
+fn violated(run: &Scenario) -> Vec<&'static str> {
+    let (player, is_faithful) = resolve::player(run).expect("a run of ours");
+    let verdicts = player.world().verdicts();
+    let violated =
+        verdicts.iter().filter(|verdict| is_faithful && verdict.standing == PropertyStatus::Violated);
+    violated.map(|verdict| verdict.property.label.id()).collect()
+}
+
+/// Returns whether a stored line is still valid: its run has the stated number of inputs and violates the
+/// stated property only while `rule` is off.
+fn is_true(line: &str, rule: &str) -> bool {
+    let link = line.split_once("#/m/").and_then(|(_, link)| link::decode(link).ok());
+    let Some(run) = link else { return false };
+    let mut with_it = Scenario { digest: None, ..run.clone() };
+    with_it.settings.retain(|(key, _)| key != rule);
+    let says = |property: &&str| line.contains(&format!(": {property}, in schedule "));
+    line.contains(&format!(" by {} inputs: ", run.inputs.len()))
+        && violated(&run).iter().any(says)
+        && !violated(&with_it).iter().any(says)
+}
+
+#[test]
+fn every_rule_has_a_recorded_run_that_violates_a_property_without_it() {
+    let rules_of =
+        |lab: &'static Lab| lab.params().filter(|param| param.rule).map(move |rule| (lab, rule.key));
+    let rules: Vec<_> = labs::all().into_iter().flat_map(rules_of).collect();
+    let (before, lines) = (golden_files::text(FOUND), Mutex::new(BTreeMap::new()));
+    on_all_cores(rules.len() as u64, |number| {
+        let (lab, rule) = rules[number as usize];
+        let what = format!("{} without {rule}: ", lab.about.id);
+        let known = before.lines().find(|line| line.starts_with(&what) && is_true(line, rule));
+        let line = match known {
+            Some(line) => format!("{line}\n"),
+            None if golden_files::is_updating() => without(lab, rule),
+            None => format!("{what}to be searched for\n"),
+        };
+        lines.lock().expect("no thread panics").insert(number, line);
+    });
+    let text: String = lines.into_inner().expect("no thread panics").into_values().collect();
+    let differ = golden_files::difference(FOUND, &text);
+    golden_files::assert_unchanged(&Vec::from_iter(differ));
+}
+
+/// The number of parts that the cores share out.
+const SHARDS: u64 = 4;
+
+pub fn the_search_finds_no_violation_with_all_rules_on(lab: &'static Lab) {
+    on_all_cores(SHARDS, |index| {
+        let search = search(lab, None, first_seed());
+        let mut attempts = Shard { index, of: SHARDS }
+            .schedules(0..schedules_or(effort(150, 20_000)))
+            .map(|run| search.attempt(run));
+        let wrong = attempts.find(|attempt| attempt.failure.is_some() || attempt.stuck);
+        assert!(wrong.is_none(), "{}: {wrong:?}", lab.about.id);
+    });
+}
