@@ -1,5 +1,6 @@
 // Tests "Try to break it", the search for a schedule that violates a property, with and without workers.
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import { DOWNLOADS, THOROUGH, assert, axe, pageTest, sample } from "./support/lib.mjs";
 import { native } from "./support/native.mjs";
 import { breakIt, button, eventually, frames, fromMenu, go, lab, pause, seek, slider, state, tab } from "./support/lab.mjs";
@@ -246,7 +247,9 @@ pageTest("a search from the current moment finds a later violation and plays fro
 });
 
 // The native tests' results with each rule switched off. For each lab, take the rule whose violation is found soonest.
-const golden = readFileSync(new URL("../../crates/practice/src/kinds/safety/counterexamples.txt", import.meta.url), "utf8");
+const folders = fileURLToPath(new URL("../../crates/labs/", import.meta.url));
+const files = readdirSync(folders, { recursive: true }).filter((file) => file.endsWith("counterexamples.txt"));
+const golden = files.toSorted().map((file) => readFileSync(folders + file, "utf8")).join("");
 const found = [...golden.matchAll(/^(\S+) without (\S+): (.+), in schedule (\d+), by (\d+) inputs: /gm)];
 const soonest = new Map(found.sort((one, other) => other[4] - one[4]).map((one) => [one[1], one]));
 

@@ -255,16 +255,9 @@ fn concurrent_events_solve_the_clocks_challenge_in_either_order() {
     }
 }
 
-#[test]
-fn every_listed_par_is_the_length_of_the_solution() {
-    let pars = |lab: &'static Lab| {
-        let par = |it: &Challenge| (lab.about.id, it.id, (it.solution)().len());
-        lab.about.challenges.iter().map(par)
-    };
-    let wanted: Vec<_> = netsplit_catalogue::labs::all().into_iter().flat_map(pars).collect();
-    let listed = netsplit_catalogue::labs::challenges();
-    assert_eq!(listed.len(), wanted.len());
-    for (card, wanted) in listed.iter().zip(wanted) {
-        assert_eq!((card.lab.id, card.id, usize::from(card.par)), wanted);
-    }
+pub fn every_listed_par_is_the_length_of_the_solution(lab: &'static Lab) {
+    let cards = netsplit_catalogue::labs::challenges().into_iter().filter(|card| card.lab.id == lab.about.id);
+    let listed: Vec<_> = cards.map(|card| (card.id, usize::from(card.par))).collect();
+    let solved: Vec<_> = lab.about.challenges.iter().map(|it| (it.id, (it.solution)().len())).collect();
+    assert_eq!(listed, solved);
 }

@@ -2,7 +2,7 @@
 
 use netsplit_kit::script::{cut, drift, kill, restart, run_command};
 use netsplit_sim::{Cause, Input, MS, NodeId, PropertyStatus, Sim, Verdict};
-use netsplit_test_support::runs::{Played, assert_says, lab, played, scripted, told_in_file};
+use netsplit_test_support::runs::{Played, assert_says, lab, pairs, played, scripted, told_in_file};
 use std::ops::Range;
 
 /// The labs with a replicated log, and how many servers they have. The first client comes after the servers.
@@ -180,7 +180,7 @@ fn a_reversed_payment_is_a_violation_even_if_the_shop_has_forgotten_the_sale() {
     for fault in [kill, Input::Wipe] {
         let mut inputs: Vec<_> = (scene.script)().into_iter().map(|(at, input)| (at / MS, input)).collect();
         inputs.extend([(2_500, fault(NodeId(0))), (2_500, restart(NodeId(0)))]);
-        let played = scripted(lab("proof-of-work"), scene.settings, scene.seed, &inputs, 5_000);
+        let played = scripted(lab("proof-of-work"), &pairs(scene.settings), scene.seed, &inputs, 5_000);
         assert_eq!((played.violated(), played.milestones("payment gone")), (vec!["Persistence"], 0));
     }
 }

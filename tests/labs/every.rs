@@ -51,6 +51,8 @@ macro_rules! common_tests {
         }
         tests_from! { rules, $id:
             quick the_search_finds_no_violation_with_all_rules_on,
+            quick every_rule_has_a_recorded_run_that_violates_a_property_without_it,
+            shipping the_lab_has_counterexamples_and_a_safe_variant,
         }
         tests_from! { settings, $id:
             slow sampled_settings_cause_no_violation_that_the_lab_does_not_announce,
@@ -60,6 +62,7 @@ macro_rules! common_tests {
         }
         tests_from! { challenges, $id:
             quick the_lab_has_challenges_sorted_by_par,
+            quick every_listed_par_is_the_length_of_the_solution,
             quick each_solution_reaches_the_goal_and_needs_all_its_actions,
         }
         tests_from! { outside, $id:

@@ -1,8 +1,8 @@
 //! Checks that every rule is needed. With a rule off, the search finds a violation and shrinks it. With all
 //! rules on, it finds none.
 //!
-//! The counterexamples are stored as links in the file `FOUND`, where exercises use them too, and are replayed
-//! on every test run.
+//! The counterexamples are stored as links in each lab's `lab/counterexamples.txt`, where exercises use them
+//! too, and are replayed on every test run.
 //! `UPDATE_GOLDEN=1 cargo test --test labs rules` searches again wherever one is missing or out of date.
 //! If the search finds nothing with a rule off, either the rule is unnecessary or a property is missing.
 
@@ -10,6 +10,7 @@ use netsplit_catalogue::{labs, link, resolve};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::search::{Failure, Search, SearchQuestion, Shard, Shrinker};
+use netsplit_lab_folders::folder_of;
 use netsplit_sim::PropertyStatus;
 use netsplit_test_support::effort::{effort, first_seed};
 use netsplit_test_support::golden_files;
@@ -19,9 +20,6 @@ use std::sync::Mutex;
 
 /// The maximum number of schedules to try when looking for a violation with a rule off.
 const RUNS: u64 = 100_000;
-
-/// The golden file that stores the counterexamples.
-const FOUND: &str = "crates/practice/src/kinds/safety/counterexamples.txt";
 
 fn search(lab: &Lab, off: Option<&str>, seed: u64) -> Search {
     let settings = off.map(|rule| (rule.to_owned(), 0)).into_iter().collect();
@@ -77,12 +75,20 @@ fn is_true(line: &str, rule: &str) -> bool {
         && !violated(&with_it).iter().any(says)
 }
 
-#[test]
-fn every_rule_has_a_recorded_run_that_violates_a_property_without_it() {
+pub fn every_rule_has_a_recorded_run_that_violates_a_property_without_it(lab: &'static Lab) {
+    let folder = &folder_of(lab.about.id).path;
+    let mut sharing = labs::all();
+    sharing.retain(|other| folder_of(other.about.id).path == *folder);
+    let file = folder.join("lab/counterexamples.txt");
+    let before = golden_files::text(&file);
+    // A new lab can do without the file's lines at first. Of the labs that share a file, the first checks it.
+    if (before.is_empty() && !golden_files::is_updating()) || sharing[0].about.id != lab.about.id {
+        return;
+    }
     let rules_of =
         |lab: &'static Lab| lab.params().filter(|param| param.rule).map(move |rule| (lab, rule.key));
-    let rules: Vec<_> = labs::all().into_iter().flat_map(rules_of).collect();
-    let (before, lines) = (golden_files::text(FOUND), Mutex::new(BTreeMap::new()));
+    let rules: Vec<_> = sharing.into_iter().flat_map(rules_of).collect();
+    let lines = Mutex::new(BTreeMap::new());
     on_all_cores(rules.len() as u64, |number| {
         let (lab, rule) = rules[number as usize];
         let what = format!("{} without {rule}: ", lab.about.id);
@@ -95,8 +101,19 @@ fn every_rule_has_a_recorded_run_that_violates_a_property_without_it() {
         lines.lock().expect("no thread panics").insert(number, line);
     });
     let text: String = lines.into_inner().expect("no thread panics").into_values().collect();
-    let differ = golden_files::difference(FOUND, &text);
+    let differ = golden_files::difference(&file, &text);
     golden_files::assert_unchanged(&Vec::from_iter(differ));
+}
+
+pub fn the_lab_has_counterexamples_and_a_safe_variant(lab: &'static Lab) {
+    let variants = labs::variants(lab.about.id).expect("the lab is registered");
+    let has_rules = lab.params().any(|param| param.rule);
+    assert_eq!(
+        variants.counterexamples.is_empty(),
+        !has_rules,
+        "record the counterexamples with UPDATE_GOLDEN=1"
+    );
+    assert!(!variants.safe.is_empty(), "add a safe variant to lab/variants.rs");
 }
 
 /// The number of parts that the cores share out.

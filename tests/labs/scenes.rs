@@ -11,7 +11,7 @@ use netsplit_kit::lab::{Aim, Participants};
 use netsplit_lab_folders::folder_of;
 use netsplit_sim::{Input, MS, Micros, NodeId, PropertyStatus, RunOutcome, When};
 use netsplit_test_support::golden_files;
-use netsplit_test_support::runs::{Played, play, world};
+use netsplit_test_support::runs::{Played, pairs, play, world};
 use netsplit_test_support::wordless::speak_without_words;
 
 pub fn every_scene_matches_its_golden_transcript_and_is_the_same_without_a_trace(lab: &'static Lab) {
@@ -28,7 +28,7 @@ pub fn every_scene_matches_its_golden_transcript_and_is_the_same_without_a_trace
 
 fn assert_tracing_and_forking_change_nothing(lab: &Lab, played: &Played) {
     let scene = played.scene;
-    let mut world = world(lab, scene.settings, scene.seed);
+    let mut world = world(lab, &pairs(scene.settings), scene.seed);
     for (at, input) in (scene.script)() {
         while world.run(When::after_all_events_at(at), None) == RunOutcome::Violated {}
         world.apply_input(&input, None).expect("a scene's inputs can be");

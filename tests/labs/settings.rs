@@ -16,13 +16,13 @@ use netsplit_engine::lab::{Lab, Settings};
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::search::schedule::Plan;
 use netsplit_kit::lab::Faults;
-use netsplit_kit::script::{cut, heal, set};
+use netsplit_kit::script::{cut, heal};
 use netsplit_sim::{
     Input, Micros, NodeId, Param, PropertyKind, PropertyStatus, RandomStream, RunOutcome, Sim, TimedInput,
     When,
 };
 use netsplit_test_support::effort::effort;
-use netsplit_test_support::runs::{assert_says, lab, on_all_cores, scripted, world};
+use netsplit_test_support::runs::{assert_says, lab, on_all_cores, pairs, scripted, set, world};
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Mutex;
@@ -61,7 +61,7 @@ fn draw_settings(lab: &Lab, number: u64, rng: &mut RandomStream) -> Settings {
     } else {
         let clusters = lab.about.fault_model.clusters;
         let cluster = clusters.get(rng.random_in_range(0, 2 * clusters.len() as u64) as usize);
-        chosen.extend(cluster.copied().unwrap_or_default().iter().copied());
+        chosen.extend(pairs(cluster.copied().unwrap_or_default()));
         for _ in 0..rng.random_in_range(1, 6) {
             let param = params[rng.random_in_range(0, params.len() as u64 - 1) as usize];
             chosen.insert(param.key, draw_value(param, rng));

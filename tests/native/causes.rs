@@ -4,9 +4,9 @@ use crate::command_line::stdout;
 use netsplit_engine::controls::host_events::{EmbedHostEvent, EmbedHostReporter};
 use netsplit_engine::controls::{Msg, Notice, Playback};
 use netsplit_engine::player::{Player, Setup, Side};
-use netsplit_kit::script::{drift, kill, restart, set};
+use netsplit_kit::script::{drift, kill, restart};
 use netsplit_sim::{Cause, Input, MS, NodeId};
-use netsplit_test_support::runs::{assert_says, lab, scripted};
+use netsplit_test_support::runs::{assert_says, lab, scripted, set};
 use serde_json::{Value, json};
 use std::cell::Cell;
 
@@ -43,8 +43,9 @@ fn the_command_line_tells_assumptions_rules_and_settings_apart() {
 
 #[test]
 fn a_missed_deadline_has_a_time_and_a_reason() {
-    let found =
-        netsplit_test_support::golden_files::text("crates/practice/src/kinds/safety/counterexamples.txt");
+    let found = netsplit_test_support::golden_files::text(
+        "crates/labs/transactions/src/spanner/lab/counterexamples.txt",
+    );
     let line = found.lines().find(|line| line.contains(": Every Transaction Finishes,"));
     let link = line.and_then(|line| line.rsplit(' ').next()).expect("a rule prevents deadlock");
     let report = report(&[link]);

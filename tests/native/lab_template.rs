@@ -2,7 +2,7 @@
 //! behave as described.
 
 use alternating_bit::lab::{ABOUT, FACTORY};
-use netsplit_sim::When;
+use netsplit_sim::{Setting, When};
 
 #[path = "../../examples/lab/mod.rs"]
 pub mod alternating_bit;
@@ -10,8 +10,7 @@ pub mod alternating_bit;
 #[test]
 fn the_sample_lab_violates_a_property_only_in_its_bug_scenes() {
     for scene in ABOUT.scenes {
-        let settings: Vec<_> =
-            scene.settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
+        let settings: Vec<_> = scene.settings.iter().map(Setting::to_pair).collect();
         let mut world = (FACTORY.build)(&settings, scene.seed).expect("its settings are valid");
         for (at, input) in (scene.script)() {
             world.run(When::after_all_events_at(at), None);

@@ -6,8 +6,8 @@ use netsplit_engine::search::schedule::Plan as Schedule;
 use netsplit_kit::experiment::{Plan, PublishedFigure, Tally};
 use netsplit_kit::lab::Scene;
 use netsplit_sim::{
-    Input, LogCell, Micros, NodeId, Outcome, Panel, PropertyStatus, RandomStream, RunOutcome, Sim, Trace,
-    When,
+    Input, LogCell, Micros, NodeId, Outcome, Panel, PropertyStatus, RandomStream, RunOutcome, Setting, Sim,
+    Trace, When,
 };
 use std::collections::BTreeSet;
 use std::sync::Mutex;
@@ -25,6 +25,16 @@ pub fn chosen_labs() -> Vec<&'static Lab> {
         .map_or_else(|_| netsplit_catalogue::labs::all(), |ids| ids.split(',').map(lab).collect())
 }
 
+/// Returns settings as keys and stored values, which tests can compute for any lab.
+pub fn pairs(settings: &[Setting]) -> Vec<(&'static str, i64)> {
+    settings.iter().map(|setting| (setting.key, setting.value)).collect()
+}
+
+/// Sets a live parameter to a stored value.
+pub fn set(key: &str, value: i64) -> Input {
+    Input::Set { key: key.to_owned(), value }
+}
+
 /// Builds a world for `lab` with the given settings and seed.
 pub fn world(lab: &Lab, settings: &[(&str, i64)], seed: u64) -> Box<dyn Sim> {
     let settings: Settings = settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
@@ -40,7 +50,7 @@ pub struct Played {
 
 /// Plays a scene to its end.
 pub fn play(lab: &'static Lab, scene: &'static Scene) -> Played {
-    let mut world = world(lab, scene.settings, scene.seed);
+    let mut world = world(lab, &pairs(scene.settings), scene.seed);
     let mut trace = Trace::default();
     for (at, input) in (scene.script)() {
         run(&mut *world, at, &mut trace);

@@ -3,7 +3,7 @@
 
 use super::schedule::Run;
 use netsplit_checkers::clients::judge_operations;
-use netsplit_kit::lab::{Participants, Settings};
+use netsplit_kit::lab::Participants;
 use netsplit_sim::{Input, PropertyStatus};
 
 /// How many configurations an offline checker can examine before it gives up.
@@ -15,7 +15,7 @@ pub struct Judge {
     /// The roles of the clients, which can crash and restart without leaving the fault model.
     pub clients: &'static [&'static str],
     /// Settings to try besides the search's clusters, such as other modes and weaker guarantees.
-    pub variants: &'static [Settings],
+    pub variants: &'static [&'static [(&'static str, i64)]],
     /// Commands that show what has survived. They are given one after another, once the faults have ended.
     pub final_reads: fn(&Participants) -> Vec<Input>,
     /// Whether the judge needs the trace, because the history of operations doesn't have all that clients saw.

@@ -11,6 +11,7 @@ use netsplit_sim::{
     FormattedMs, Input, MS, Micros, NodeId, Probability, PropertyKind, RandomStream, RunOutcome, Sim,
     StoryRecord, TimedInput, Trace, When,
 };
+use netsplit_test_support::runs::pairs;
 use std::fmt;
 
 /// Ends a run in which a missing rule has started a storm of messages.
@@ -112,7 +113,10 @@ impl Schedule {
             Schedule { lab, settings: Vec::new(), seed, inputs: Vec::new(), ending: Vec::new(), until: 0 };
         let clusters = lab.about.fault_model.clusters;
         let usual: &[netsplit_kit::lab::Settings] = if clusters.is_empty() { &[&[]] } else { clusters };
-        let variant = pick(&[usual, judge.variants].concat(), rng).unwrap_or_default();
+        let usual: Vec<_> = usual.iter().copied().map(pairs).collect();
+        let variants: Vec<_> =
+            usual.iter().map(Vec::as_slice).chain(judge.variants.iter().copied()).collect();
+        let variant = pick(&variants, rng).unwrap_or_default();
         schedule.settings = schedule.settings_with(variant);
         schedule
     }
@@ -130,7 +134,7 @@ impl Schedule {
         let Some(rule) = pick(&rules, rng) else { return };
         let required = self.lab.about.fault_model.required_settings.iter().find(|(key, _)| *key == rule);
         let required = required.filter(|_| !one_in(4, rng)).map_or(&[][..], |(_, settings)| settings);
-        let settings = self.settings_with(&[required, &[(rule, 0)]].concat());
+        let settings = self.settings_with(&[pairs(required), vec![(rule, 0)]].concat());
         if self.lab.build(&settings, self.seed).is_ok() {
             self.settings = settings;
         }

@@ -3,8 +3,9 @@
 use super::judge::{Judge, Ruling, STEPS_MAX};
 use super::schedule::Run;
 use netsplit_kit::lab::Participants;
-use netsplit_kit::script::{run_command, set};
+use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, NodeId, Operation, Outcome, StoryRecord, Value};
+use netsplit_test_support::runs::set;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub const JUDGES: &[Judge] = &[

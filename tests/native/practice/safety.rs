@@ -8,20 +8,21 @@ use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::search::SearchQuestion;
 use netsplit_engine::search::schedule::Plan as Schedule;
-use netsplit_kit::script::{kill, run_command, set};
+use netsplit_kit::script::{kill, run_command};
 use netsplit_practice::draw::{Sheets, html, json, moodle};
-use netsplit_practice::kinds::safety::{KINDS, Truth, Variant, behaviour};
+use netsplit_practice::kinds::safety::{Truth, Variant, behaviour};
 use netsplit_practice::plan::Plan;
 use netsplit_practice::{Address, Attempt, Claim, Exam, Kind, Level, kinds};
 use netsplit_sim::{Input, MS, NodeId, RandomStream, TimedInput, When};
 use netsplit_test_support::effort::effort;
 use netsplit_test_support::golden_files;
-use netsplit_test_support::runs::{chosen_labs, lab, on_all_cores};
+use netsplit_test_support::runs::{chosen_labs, lab, on_all_cores, set};
 use std::sync::Mutex;
 
 fn kind_of(lab: &Lab) -> &'static Kind {
     let id = format!("safety-{}", lab.about.id);
-    kinds::find(&id).unwrap_or_else(|| panic!("add a safe variant of {} to safe_variants.rs", lab.about.id))
+    kinds::find(&id)
+        .unwrap_or_else(|| panic!("add a safe variant of {} to its lab/variants.rs", lab.about.id))
 }
 
 fn name(variant: &Variant) -> String {
@@ -44,14 +45,20 @@ fn check_all<T: Sync>(items: &[T], check: impl Fn(&T) -> Vec<String> + Sync) {
     assert!(complaints.is_empty(), "{}", complaints.join("\n"));
 }
 
+/// A new lab can do without the exercise. The full tier demands it in `tests/labs/rules.rs`.
+fn has_exercise(lab: &&Lab) -> bool {
+    labs::variants(lab.about.id).is_some_and(|variants| !variants.safe.is_empty())
+}
+
 fn lab_ids() -> Vec<&'static str> {
-    chosen_labs().into_iter().map(|lab| lab.about.id).collect()
+    chosen_labs().into_iter().filter(has_exercise).map(|lab| lab.about.id).collect()
 }
 
 #[test]
 fn every_lab_has_a_kind_that_loads_only_that_lab() {
-    assert_eq!(KINDS.len(), labs::all().len());
-    for lab in labs::all() {
+    let labs: Vec<_> = labs::all().into_iter().filter(has_exercise).collect();
+    assert_eq!(kinds::safety::kinds().len(), labs.len());
+    for lab in labs {
         let address = Address::parse(&format!("/{}?level=2", kind_of(lab).id)).unwrap();
         assert_eq!(address.labs(), [lab.about.id]);
     }
@@ -61,7 +68,7 @@ fn every_lab_has_a_kind_that_loads_only_that_lab() {
 fn a_question_can_say_what_the_nodes_do_without_any_rule() {
     check_all(&lab_ids(), |id| {
         let untold = lab(id).params().filter(|param| param.rule && behaviour(id, param.key).is_none());
-        untold.map(|rule| format!("add {id}'s rule {} to rules_off.rs", rule.key)).collect()
+        untold.map(|rule| format!("add {id}'s rule {} to its lab/variants.rs", rule.key)).collect()
     });
 }
 

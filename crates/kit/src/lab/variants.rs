@@ -11,7 +11,7 @@ pub struct Variants {
     /// One entry for each rule.
     pub rules_off: &'static [RuleOff],
     /// A line for each rule, with a run that violates a property when the rule is off.
-    /// `tests/native/labs/rules.rs` finds the runs and keeps the file up to date.
+    /// `tests/labs/rules.rs` finds the runs and keeps the file up to date.
     pub counterexamples: &'static str,
 }
 

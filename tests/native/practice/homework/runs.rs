@@ -5,11 +5,10 @@ use super::homework;
 use netsplit_catalogue::link;
 use netsplit_engine::scenario::{Scenario, payload, preset};
 use netsplit_kit::lab::Aim;
-use netsplit_kit::script::set;
 use netsplit_practice::RunError;
 use netsplit_practice::homework::ChallengeItem;
 use netsplit_sim::{Input, MS, NodeId, TimedInput, When};
-use netsplit_test_support::runs::chosen_labs;
+use netsplit_test_support::runs::{chosen_labs, set};
 
 /// Returns the verdict on a challenge's solution after `forge` has tampered with its link.
 fn forged(challenge: &str, forge: impl FnOnce(&mut Scenario)) -> Result<usize, RunError> {

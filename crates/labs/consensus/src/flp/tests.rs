@@ -6,7 +6,7 @@ use netsplit_draw::stage::layout::Detail;
 use netsplit_sim::{
     DeliveryStatus, Input, MS, MessageId, NetworkConfig, NodeId, Panel, RandomStream, Sim, Trace, When, World,
 };
-use netsplit_test_support::runs::{Played, lab, played, run, told_in_file, world};
+use netsplit_test_support::runs::{Played, lab, pairs, played, run, told_in_file, world};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub const PLAN: TestPlan = TestPlan {
@@ -187,7 +187,7 @@ fn valence_matches_brute_force_along_random_runs_of_four_processes() {
 #[test]
 fn with_premature_decisions_neither_value_is_called_impossible() {
     let scene = lab("flp").scene("too-early-bug").expect("the scene exists");
-    let mut world = world(lab("flp"), scene.settings, scene.seed);
+    let mut world = world(lab("flp"), &pairs(scene.settings), scene.seed);
     let mut trace = Trace::default();
     for at in (0..scene.until).step_by(MS as usize) {
         run(&mut *world, at, &mut trace);

@@ -3,10 +3,10 @@
 use crate::every::TestPlan;
 use crate::replay::{broken, typed};
 use netsplit_kit::experiment::PublishedFigure;
-use netsplit_kit::script::{heal, kill, set};
+use netsplit_kit::script::{heal, kill};
 use netsplit_sim::{Figure, MS, NodeId, Plot, PropertyStatus, Sim, Trace};
 use netsplit_test_support::runs::{
-    Played, lab, measured, play_on, played, run, scripted, told_in_file, world,
+    Played, lab, measured, pairs, play_on, played, run, scripted, set, told_in_file, world,
 };
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
@@ -74,7 +74,7 @@ fn each_application_reacts_when_phi_reaches_its_threshold() {
         let mut told = played.told(id).into_iter().zip(played.facts(id));
         let reaction = told.find(|((at, _), facts)| *at > crash && facts[..2] == ["n1", "n3"]);
         let ((at, _), _) = reaction.expect("n1 reacts");
-        let mut world = world(lab("detectors"), played.scene.settings, played.scene.seed);
+        let mut world = world(lab("detectors"), &pairs(played.scene.settings), played.scene.seed);
         play_on(&mut *world, &(played.scene.script)()[..2]);
         run(&mut *world, (at + 1) * MS, &mut Trace::default());
         let (threshold, phi) = (plot(&*world).levels[2 - line].0, level(&*world));

@@ -3,9 +3,9 @@
 use crate::every::TestPlan;
 use crate::replay::{broken, replay, replay_file, violated_at};
 use netsplit_kit::experiment::{Plan, Sample};
-use netsplit_kit::script::{cut, drift, heal, run_command, set};
+use netsplit_kit::script::{cut, drift, heal, run_command};
 use netsplit_sim::{MS, NodeId, PropertyStatus};
-use netsplit_test_support::runs::{Played, lab, play_on, played, scripted, told_in_file, world};
+use netsplit_test_support::runs::{Played, lab, play_on, played, scripted, set, told_in_file, world};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 

@@ -6,10 +6,10 @@ use crate::replay::{broken, replay, replay_file, violated_at};
 use netsplit_catalogue::route::{self, Route};
 use netsplit_engine::search::schedule::Plan;
 use netsplit_kit::lab::Faults;
-use netsplit_kit::script::{delay, drift, duplicate, lose, run_command, set};
+use netsplit_kit::script::{delay, drift, duplicate, lose, run_command};
 use netsplit_sim::{Input, MS, Micros, NodeId, Part, Sim, Trace};
 use netsplit_test_support::runs::{
-    self, Played, lab, play_until, played, schedule, schedules_hold, scripted, world,
+    self, Played, lab, play_until, played, schedule, schedules_hold, scripted, set, world,
 };
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;

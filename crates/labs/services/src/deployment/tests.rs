@@ -4,10 +4,10 @@ use crate::every::TestPlan;
 use crate::replay;
 use crate::replay::{broken, causes, typed};
 use netsplit_kit::experiment::PublishedFigure;
-use netsplit_kit::script::{delay, kill, run_command, set};
+use netsplit_kit::script::{delay, kill, run_command};
 use netsplit_sim::{MS, NodeId, PropertyStatus, Sim, Trace};
 use netsplit_test_support::runs::{
-    Played, lab, measured, plan, played, run, schedule, scripted, told_in_file, world,
+    Played, lab, measured, pairs, plan, played, run, schedule, scripted, set, told_in_file, world,
 };
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
@@ -48,7 +48,7 @@ fn a_canary_with_too_little_traffic_is_not_promoted() {
     let played = scene("too-little-traffic");
     assert_eq!(played.facts("deployment.too-few"), [["balancer", "0", "20"]]);
     assert_eq!((played.milestones("does well"), played.milestones("does badly")), (0, 1));
-    let hasty = [played.scene.settings, &[("sample", 0)]].concat();
+    let hasty = [&pairs(played.scene.settings)[..], &[("sample", 0)]].concat();
     assert_eq!(scripted(lab("deployment"), &hasty, played.scene.seed, &[], 4_000).violated(), [PROMOTED]);
 }
 
@@ -57,7 +57,7 @@ fn a_control_group_clears_a_good_version() {
     let played = scene("control-group");
     let facts = &played.facts("deployment.does-well")[0];
     assert!(facts[1] != "0" && facts[3] != "0", "both groups have failures: {facts:?}");
-    let alone = [played.scene.settings, &[("control", 0)]].concat();
+    let alone = [&pairs(played.scene.settings)[..], &[("control", 0)]].concat();
     let alone = scripted(lab("deployment"), &alone, played.scene.seed, &[], 4_000);
     assert_eq!((alone.milestones("does well"), alone.milestones("does badly")), (0, 1));
 }

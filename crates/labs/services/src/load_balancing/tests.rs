@@ -4,9 +4,9 @@ use crate::every::TestPlan;
 use crate::replay;
 use crate::replay::{broken, typed};
 use netsplit_kit::experiment::PublishedFigure;
-use netsplit_kit::script::{kill, restart, set};
+use netsplit_kit::script::{kill, restart};
 use netsplit_sim::{Input, NodeId, Outcome};
-use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
+use netsplit_test_support::runs::{Played, lab, measured, played, scripted, set};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 

@@ -2,9 +2,8 @@
 
 use crate::every::TestPlan;
 use crate::replay::{broken, typed};
-use netsplit_kit::script::set;
 use netsplit_sim::{Input, NodeId, Panel, PropertyStatus};
-use netsplit_test_support::runs::{Played, lab, measured, played, scripted, told_in_file};
+use netsplit_test_support::runs::{Played, lab, measured, played, scripted, set, told_in_file};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 

@@ -2,9 +2,9 @@
 
 use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
-use netsplit_kit::script::{kill, set};
+use netsplit_kit::script::kill;
 use netsplit_sim::{CellState, MS, NodeId, Panel, Part, Trace, Value};
-use netsplit_test_support::runs::{lab, measured, played, run, scripted, told_in_file, world};
+use netsplit_test_support::runs::{lab, measured, played, run, scripted, set, told_in_file, world};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 

@@ -5,9 +5,9 @@ use crate::fault_script::{assert_outcome, play_script};
 use netsplit_catalogue::resolve;
 use netsplit_catalogue::route::{self, Route};
 use netsplit_kit::experiment::PublishedFigure;
-use netsplit_kit::script::{run_command, set};
+use netsplit_kit::script::run_command;
 use netsplit_sim::{Figure, MS, MessageRecord, Micros, NodeId, PropertyStatus, When};
-use netsplit_test_support::runs::{Measured, lab, measured, play_on, played, scripted, world};
+use netsplit_test_support::runs::{Measured, lab, measured, play_on, played, scripted, set, world};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 

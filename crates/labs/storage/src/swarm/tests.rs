@@ -3,9 +3,8 @@
 use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
 use netsplit_kit::experiment::PublishedFigure;
-use netsplit_kit::script::set;
 use netsplit_sim::{NodeId, Panel, Value};
-use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
+use netsplit_test_support::runs::{Played, lab, measured, played, scripted, set};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
 

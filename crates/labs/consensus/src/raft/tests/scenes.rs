@@ -1,7 +1,7 @@
 //! Tests for the scenes of the Raft lab.
 
 use netsplit_engine::lab::Lab;
-use netsplit_sim::{LogCell, Panel, Trace};
+use netsplit_sim::{LogCell, Panel, Setting, Trace};
 use netsplit_test_support::runs::{self, Played, lab, play, run};
 use std::collections::BTreeSet;
 
@@ -110,7 +110,7 @@ fn the_leader_repairs_the_divergent_logs_of_figure_7() {
 /// Counts the servers whose log has an entry from `term` at index 2, at time `at` in the scene `id`.
 fn had(id: &str, at: u64, term: u64) -> usize {
     let scene = raft().scene(id).expect("the scene exists");
-    let settings: Vec<_> = scene.settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
+    let settings: Vec<_> = scene.settings.iter().map(Setting::to_pair).collect();
     let mut world = raft().build(&settings, scene.seed).expect("a scene's settings can be");
     let mut trace = Trace::default();
     for (time, input) in (scene.script)().into_iter().filter(|(time, _)| *time <= at) {
