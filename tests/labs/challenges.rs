@@ -45,7 +45,7 @@ fn play(lab: &'static Lab, challenge: &Challenge, actions: &[(Micros, Input)]) -
 pub fn the_lab_has_challenges_sorted_by_par(lab: &'static Lab) {
     let challenges = lab.about.challenges;
     assert!(!challenges.is_empty(), "{} has none", lab.about.id);
-    assert!(challenges.is_sorted_by_key(Challenge::par), "{}", lab.about.id);
+    assert!(challenges.is_sorted_by_key(|challenge| challenge.par), "{}", lab.about.id);
     let scenes = lab.about.scenes.iter().map(|scene| scene.id);
     let ids: Vec<&str> = scenes.chain(challenges.iter().map(|challenge| challenge.id)).collect();
     assert_eq!(ids.iter().collect::<BTreeSet<_>>().len(), ids.len(), "ids are unique: {ids:?}");

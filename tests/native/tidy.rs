@@ -22,7 +22,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ("resolve", &["lazy", "labs", "link"]),
     ("file", &["labs", "resolve"]),
     ("route", &["labs", "link", "resolve"]),
-    ("partition_comparison", &["labs", "route"]),
+    ("partition_comparison", &["labs", "route", "protocols"]),
     ("lessons", &["lazy", "languages", "route"]),
     // The page.
     ("platform", &[]),

@@ -6,11 +6,13 @@
 use netsplit_kit::lab::{Faults, Participants, SLIGHT_DRIFT};
 use netsplit_sim::{
     DelayDistribution, DelayRule, Input, MS, Micros, NodeId, NodeSet, Probability, RandomStream, Sim,
+    network_param,
 };
 use std::rc::Rc;
 
 /// The network settings that a schedule changes and later restores.
-const DIALS: [&str; 3] = ["loss", "duplicate", "delay_max"];
+const DIALS: [&str; 3] =
+    [network_param::loss.key, network_param::duplicate.key, network_param::delay_max.key];
 
 /// The fraction of messages that are duplicated during a lasting fault, in hundredths of a per cent.
 const LASTING_DUPLICATION: i64 = 3_000;
@@ -179,7 +181,10 @@ impl Plan {
         inputs.retain(|(at, _)| *at < self.length);
         let mut injector = Injector { plan: self, rng, active: &mut ActiveFaults::default() };
         if self.faults.network && injector.rng.random_in_range(0, 1) == 0 {
-            inputs.push((0, Input::Set { key: "duplicate".to_owned(), value: LASTING_DUPLICATION }));
+            inputs.push((
+                0,
+                Input::Set { key: network_param::duplicate.key.to_owned(), value: LASTING_DUPLICATION },
+            ));
         }
         if self.faults.network && injector.rng.random_in_range(0, 3) == 0 {
             inputs.push((0, injector.slow_down()));

@@ -104,7 +104,7 @@ fn the_plot_follows_a_crash_with_every_method() {
 fn after_warm_up_phi_accrual_avoids_the_false_suspicions_of_a_timeout() {
     let uneven = lab("detectors").scene("uneven").expect("it exists");
     let mistakes = [0, 1].map(|method| {
-        let settings = [uneven.settings, &[("method", method)]].concat();
+        let settings = [pairs(uneven.settings), vec![("method", method)]].concat();
         let (mut world, mut trace) = (world(lab("detectors"), &settings, uneven.seed), Trace::default());
         play_on(&mut *world, &(uneven.script)());
         run(&mut *world, uneven.until, &mut trace);

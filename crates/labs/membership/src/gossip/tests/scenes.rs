@@ -2,7 +2,7 @@
 
 use netsplit_kit::script::{heal, kill, restart, run_command};
 use netsplit_sim::{LineChart, NodeId, Panel, RunOutcome, Trace, When};
-use netsplit_test_support::runs::{Played, lab, played, run, world};
+use netsplit_test_support::runs::{Played, lab, pairs, played, run, world};
 
 fn scene(id: &str) -> Played {
     played(lab("gossip"), id)
@@ -148,7 +148,7 @@ fn a_node_that_is_down_for_longer_than_the_retention_time_resurrects_the_item() 
 
 #[test]
 fn a_node_that_returns_in_time_gets_the_certificate_and_the_item_can_be_written_again() {
-    let mut world = world(lab("gossip"), lab("gossip").scene("resurrected").unwrap().settings, 1);
+    let mut world = world(lab("gossip"), &pairs(lab("gossip").scene("resurrected").unwrap().settings), 1);
     let (n4, n8) = (NodeId(3), NodeId(7));
     let mut act = |at_ms: u64, input| {
         run(&mut *world, at_ms * 1_000, &mut Trace::default());
