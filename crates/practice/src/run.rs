@@ -3,7 +3,7 @@
 use netsplit_catalogue::route;
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::{CAPTION_MAX, Scenario};
-use netsplit_sim::{Input, Micros, NodeId, RunOutcome, Sim, TimedInput, Trace, Value, When};
+use netsplit_sim::{Input, Micros, NodeId, RunOutcome, Setting, Sim, TimedInput, Trace, Value, When};
 use std::rc::Rc;
 
 /// A run in progress. A clone is an independent branch of the run.
@@ -26,9 +26,9 @@ impl Clone for Run {
 }
 
 impl Run {
-    /// Starts a run of `lab`. The `settings` are given as raw stored values.
-    pub fn new(lab: &Lab, settings: &[(&str, i64)], seed: u64) -> Self {
-        let settings: Vec<_> = settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
+    /// Starts a run of `lab`.
+    pub fn new(lab: &Lab, settings: &[Setting], seed: u64) -> Self {
+        let settings: Vec<_> = settings.iter().map(Setting::to_pair).collect();
         let world = lab.build(&settings, seed).expect("a generator chooses valid settings");
         let scenario = Scenario { lab: lab.about.id.to_owned(), settings, seed, ..Scenario::default() };
         let mut run = Run { scenario, start: world.fork().into(), world, trace: Trace::default() };

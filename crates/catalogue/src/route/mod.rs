@@ -20,7 +20,7 @@ use netsplit_engine::scenario::preset::{
 };
 use netsplit_engine::scenario::{Scenario, ScenarioError, pair};
 use netsplit_kit::lab::Comparison;
-use netsplit_sim::{Micros, SettingError, When, parse_fixed_point};
+use netsplit_sim::{Micros, Setting, SettingError, When, parse_fixed_point};
 use netsplit_text::t;
 
 /// The page that a URL refers to.
@@ -361,7 +361,7 @@ fn compare_route(query: &str) -> Result<[Scenario; 2], RouteError> {
 pub fn of_comparison(lab: &'static Lab, comparison: &Comparison) -> Result<[Scenario; 2], RouteError> {
     let left = from_scene(lab, comparison.scene)?;
     let other = comparison.with.map_or(Ok(lab), find_lab)?;
-    let changes: Settings = comparison.right.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
+    let changes: Settings = comparison.right.iter().map(Setting::to_pair).collect();
     let (right, _) = pair::counterpart(lab, &left, other, &changes)?;
     Ok([Scenario { caption: comparison.about.to_owned(), ..left }, right])
 }

@@ -26,7 +26,7 @@ mod tests;
 pub use disk::{Disk, Proposal};
 pub use learner::Learner;
 pub use message::Message;
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use proposer::{Proposer, Step};
 

@@ -28,7 +28,7 @@ mod tests;
 
 pub use client::{Client, PUBLISHER, Phase};
 pub use message::{Answer, Body, Call, Message, Path};
-pub use parameters::{Config, Recipe};
+pub use parameters::{Config, Recipe, param};
 pub use properties::Monitors;
 pub use service::{Service, Tree, Znode};
 

@@ -36,7 +36,7 @@ mod tests;
 
 pub use disk::{Disk, HeldUpdate};
 pub use message::Message;
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use update::Update;
 

@@ -25,7 +25,7 @@ mod windows;
 mod tests;
 
 pub use message::{Body, Message};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 
 use input::{Event, Minute, Sum};

@@ -8,10 +8,13 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::paxos::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -21,6 +24,7 @@ pub static FACTORY: Factory = Factory::of::<super::Paxos>();
 /// The description of the Paxos lab.
 pub static ABOUT: About = About {
     id: "paxos",
+    standard_name: None,
     title: "Paxos",
     group: "Consensus",
     hook: "Two proposers want different values. Which one is chosen for good?",
@@ -58,7 +62,7 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
     measured: Measured {
-        loads: &[(msg!("a duel"), &[("backoff", 0), ("apart", 45_000)])],
-        sizes: &[(msg!("3 acceptors"), &[]), (msg!("9 acceptors"), &[("acceptors", 9)])],
+        loads: &[(msg!("a duel"), &[param::backoff.ms(0), param::apart.ms(45)])],
+        sizes: &[(msg!("3 acceptors"), &[]), (msg!("9 acceptors"), &[param::acceptors.is(9)])],
     },
 };

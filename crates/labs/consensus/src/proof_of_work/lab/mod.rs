@@ -9,10 +9,13 @@ mod messages;
 mod panels;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::proof_of_work::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -22,6 +25,7 @@ pub static FACTORY: Factory = Factory::of::<super::Node>();
 /// The description of the proof-of-work lab.
 pub static ABOUT: About = About {
     id: "proof-of-work",
+    standard_name: None,
     title: "Proof of work",
     group: "Consensus",
     hook: "To rewrite history, you must outwork everyone else.",
@@ -53,10 +57,13 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
     measured: Measured {
-        loads: &[(msg!("5 miners"), &[]), (msg!("100 miners"), &[("miners", 100)])],
+        loads: &[(msg!("5 miners"), &[]), (msg!("100 miners"), &[param::miners.is(100)])],
         sizes: &[
             (msg!("5 miners"), &[]),
-            (msg!("100 miners"), &[("miners", 100), ("delay_min", 100_000), ("delay_max", 100_000)]),
+            (
+                msg!("100 miners"),
+                &[param::miners.is(100), param::delay_min.ms(100), param::delay_max.ms(100)],
+            ),
         ],
     },
 };

@@ -1,6 +1,7 @@
 //! Challenges and side-by-side comparisons.
 
 use super::scenes::{NO_FENCING, NO_MAJORITY, NO_STONITH, QUIET, R1, R2, R3, STEADY, W1, W2, ask, w1_asks};
+use crate::split_brain::param;
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::cut;
 use netsplit_sim::{Input, MS};
@@ -15,6 +16,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: w1_asks,
         aim: Aim::Reach("STONITH"),
+        par: 2,
         solution: || vec![(200 * MS, Input::Pause(W1)), (1_200 * MS, ask(W2))],
     },
     Challenge {
@@ -26,6 +28,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("One Holder"),
+        par: 3,
         solution: || {
             vec![(100 * MS, cut(&[&[R3, W1], &[R1, R2, W2]])), (200 * MS, ask(W1)), (200 * MS, ask(W2))]
         },
@@ -39,6 +42,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: w1_asks,
         aim: Aim::Violate("Balance"),
+        par: 3,
         solution: || {
             vec![(200 * MS, Input::Pause(W1)), (1_200 * MS, ask(W2)), (1_750 * MS, Input::Resume(W1))]
         },
@@ -54,7 +58,7 @@ pub static COMPARISONS: &[Comparison] = &[
             the right, only w2 can reach a majority, so only w2 gets it.",
         scene: "split",
         with: None,
-        right: &[("majority", 1)],
+        right: &[param::majority.on()],
     },
     Comparison {
         id: "pause",
@@ -63,6 +67,6 @@ pub static COMPARISONS: &[Comparison] = &[
             the right, the bank rejects w1's old token.",
         scene: "pause",
         with: None,
-        right: &[("fencing", 1)],
+        right: &[param::fencing.on()],
     },
 ];

@@ -6,10 +6,13 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::load_balancing::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -18,6 +21,7 @@ pub static FACTORY: Factory = Factory::of::<super::Balancing>();
 
 pub static ABOUT: About = About {
     id: "load-balancing",
+    standard_name: None,
     title: "Load balancing",
     group: "Microservices",
     hook: "Why check every queue when two will do?",
@@ -58,10 +62,10 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
     measured: Measured {
-        loads: &[(msg!("112 requests/s"), &[]), (msg!("2,800 requests/s"), &[("work", 1_000)])],
+        loads: &[(msg!("112 requests/s"), &[]), (msg!("2,800 requests/s"), &[param::work.ms(1)])],
         sizes: &[
-            (msg!("4 servers"), &[("work", 5_000)]),
-            (msg!("12 servers"), &[("work", 5_000), ("servers", 12)]),
+            (msg!("4 servers"), &[param::work.ms(5)]),
+            (msg!("12 servers"), &[param::work.ms(5), param::servers.is(12)]),
         ],
     },
 };

@@ -7,10 +7,13 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::caches::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -20,6 +23,7 @@ pub static FACTORY: Factory = Factory::of::<super::Node>();
 /// The description of the lab.
 pub static ABOUT: About = About {
     id: "caches",
+    standard_name: None,
     title: "Caches and invalidation",
     group: "Storage and processing",
     hook: "You deleted the key. Why is the old price back?",
@@ -61,6 +65,6 @@ pub static ABOUT: About = About {
     judged: None,
     measured: Measured {
         loads: &[(msg!("2 web servers"), &[])],
-        sizes: &[(msg!("2 web servers"), &[]), (msg!("8 web servers"), &[("web_servers", 8)])],
+        sizes: &[(msg!("2 web servers"), &[]), (msg!("8 web servers"), &[param::web_servers.is(8)])],
     },
 };

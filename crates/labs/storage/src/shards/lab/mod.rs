@@ -6,10 +6,13 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::shards::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_kit::model::Model;
 use netsplit_sim::Factory;
@@ -19,6 +22,7 @@ pub static FACTORY: Factory = Factory::of::<super::Node>();
 
 pub static ABOUT: About = About {
     id: "shards",
+    standard_name: None,
     title: "Moving shards",
     group: "Storage and processing",
     hook: "Move the data while clients keep writing to it.",
@@ -55,5 +59,8 @@ pub static ABOUT: About = About {
     experiments: experiments::EXPERIMENTS,
     fault_model: fault_model::FAULT_MODEL,
     judged: Some(Model::KeyValue),
-    measured: Measured { loads: &[(msg!("3 groups"), &[])], sizes: &[(msg!("6 groups"), &[("groups", 6)])] },
+    measured: Measured {
+        loads: &[(msg!("3 groups"), &[])],
+        sizes: &[(msg!("6 groups"), &[param::groups.is(6)])],
+    },
 };

@@ -1,6 +1,7 @@
 use super::scenes::{A, B, C, HAND, QUIET, TWO_BANKS, pay, record};
+use crate::snapshots::param;
 use netsplit_kit::lab::{Aim, Challenge};
-use netsplit_sim::MS;
+use netsplit_sim::{MS, Setting};
 
 pub static CHALLENGES: &[Challenge] = &[
     Challenge {
@@ -12,6 +13,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("payment in transit"),
+        par: 2,
         solution: || vec![(20 * MS, pay(C, A, 20)), (25 * MS, record(A))],
     },
     Challenge {
@@ -23,6 +25,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("inconsistent cut"),
+        par: 3,
         solution: || vec![(20 * MS, record(A)), (30 * MS, pay(A, B, 20)), (80 * MS, record(B))],
     },
     Challenge {
@@ -34,8 +37,9 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("state never occurred"),
+        par: 3,
         solution: || vec![(20 * MS, record(A)), (25 * MS, pay(A, B, 20)), (30 * MS, pay(B, A, 30))],
     },
 ];
 
-const HAND_WITH_TWO: &[(&str, i64)] = &[HAND[0], HAND[1], HAND[2], HAND[3], ("banks", 2)];
+const HAND_WITH_TWO: &[Setting] = &[HAND[0], HAND[1], HAND[2], HAND[3], param::banks.is(2)];
