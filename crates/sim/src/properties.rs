@@ -174,9 +174,16 @@ pub struct MonitorContext<'a, P: Protocol> {
     /// keeps.
     pub clock: &'a LogicalClock,
     pub(crate) runtimes: &'a [NodeRuntime],
+    pub(crate) messages: &'a [Option<P::Message>],
 }
 
 impl<P: Protocol> MonitorContext<'_, P> {
+    /// Returns the messages in flight, including those that are waiting for a paused receiver. A message that
+    /// the network dooms when it is sent is never among them.
+    pub fn in_flight(&self) -> impl Iterator<Item = &P::Message> {
+        self.messages.iter().flatten()
+    }
+
     /// Returns every clock that doesn't show the true time, with its node.
     pub fn skewed_clocks(&self) -> impl Iterator<Item = (NodeId, ClockDial)> {
         let clocks = self.runtimes.iter().map(|runtime| runtime.skew).enumerate();
@@ -217,6 +224,14 @@ pub trait Properties: Protocol {
         seen: &MonitorContext<Self>,
         report: &mut PropertyReport,
     );
+    /// Checks the properties after messages [in flight](MonitorContext::in_flight) have been lost. That isn't an
+    /// event, and no node has changed. `seen.node` is the receiver of one of the messages.
+    fn check_after_message_loss(
+        _monitors: &mut Self::Monitors,
+        _seen: &MonitorContext<Self>,
+        _report: &mut PropertyReport,
+    ) {
+    }
     /// Whether the property at this index applies with these settings. A disabled property is neither checked
     /// nor shown.
     fn is_property_enabled(_property: usize, _config: &Self::Config) -> bool {

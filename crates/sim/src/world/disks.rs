@@ -3,7 +3,7 @@
 //! A handler's write must be durable before its messages leave. So a node whose disk has stalled handles
 //! events as usual until one would change the disk. That event then waits, and the node with it.
 
-use super::erased::{ErasedProtocol, HandlerCall, HandlerCallContext};
+use super::erased::{ErasedProtocol, HandlerCall, HandlerCallContext, Occasion};
 use super::inputs::templates;
 use super::{Engine, OptionalTrace};
 use crate::ids::NodeId;
@@ -37,9 +37,9 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         self.faults.wiped.insert(node);
         self.record_appearance(node, trace);
         self.narrate_if_changed(true, &WIPED, vec![node.into()], trace);
-        self.is_wiping = true;
+        self.occasion = Occasion::Wipe;
         self.show_to_monitors(node, trace);
-        self.is_wiping = false;
+        self.occasion = Occasion::Event;
         true
     }
 

@@ -139,7 +139,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             clock: &lane.clock,
             faulty: self.faulty,
             faults: &self.faults,
-            is_wipe: self.is_wiping,
+            occasion: self.occasion,
             runtimes: &self.nodes,
         };
         self.protocol.check_after_event(moment, asked, &mut report);

@@ -1,6 +1,6 @@
 //! The protocol-independent event loop.
 
-use super::erased::{ErasedProtocol, HandlerCall, HandlerCallContext};
+use super::erased::{ErasedProtocol, HandlerCall, HandlerCallContext, Occasion};
 use super::runtime::{NodeRuntime, TimerSlot};
 use crate::assumptions::{FaultHistory, Risk};
 use crate::cause::Cause;
@@ -109,8 +109,9 @@ pub(super) struct Engine<T: ?Sized> {
     /// The risks from before the latest change to a setting or a clock.
     pub earlier_risks: Vec<Risk>,
     pub risks_saved_at: Option<When>,
-    /// Set while the monitors look at a wipe.
-    pub is_wiping: bool,
+    pub occasion: Occasion,
+    /// The receiver of a lost message, until the monitors have been told of the loss.
+    unchecked_loss: Option<NodeId>,
     pub history: SharedVec<Operation>,
     pub forgotten: PrunedOperations,
     pub checks_properties: bool,
@@ -157,7 +158,8 @@ impl<T> Engine<T> {
             longest_delay: 0,
             earlier_risks: Vec::new(),
             risks_saved_at: None,
-            is_wiping: false,
+            occasion: Occasion::Event,
+            unchecked_loss: None,
             history: SharedVec::new(),
             forgotten: PrunedOperations::default(),
             checks_properties: true,
@@ -347,6 +349,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             Health::Paused => self.nodes[node.index()].backlog.push(key),
             Health::Crashed => {
                 self.lose_message(slot, LossReason::Dead, trace);
+                self.check_message_losses(trace);
             }
             Health::Up => {
                 let Some(flight) = self.take_flight(slot) else { return };
@@ -426,12 +429,21 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
     pub fn lose_message(&mut self, slot: u32, loss: LossReason, trace: &mut OptionalTrace) {
         let Some(flight) = self.take_flight(slot) else { return };
         self.protocol.discard_message(slot);
+        self.unchecked_loss = Some(flight.name.to);
         if let Some(trace) = trace {
             trace.update_delivery(flight.number, flight.due, self.now, DeliveryStatus::Lost(loss));
         }
         if self.protocol.link_kind() == LinkKind::Stream {
             self.schedule_disconnect(flight.name.from, flight.name.to);
         }
+    }
+
+    /// Runs the monitors if messages have been lost. A fault must have had its full effect by then.
+    pub fn check_message_losses(&mut self, trace: &mut OptionalTrace) {
+        let Some(receiver) = self.unchecked_loss.take() else { return };
+        self.occasion = Occasion::MessageLoss;
+        self.show_to_monitors(receiver, trace);
+        self.occasion = Occasion::Event;
     }
 
     /// Schedules an immediate notification to `node` that its stream to `peer` has broken.

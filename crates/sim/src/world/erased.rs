@@ -48,6 +48,15 @@ pub struct HandlerCallContext<'a> {
     pub idle: Vec<u16>,
 }
 
+/// Why the monitors are being run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Occasion {
+    /// An event, or a change in a node's health.
+    Event,
+    Wipe,
+    MessageLoss,
+}
+
 /// The details of an event that the world passes to the monitors.
 #[derive(Clone, Copy)]
 pub struct MonitoredEvent<'a> {
@@ -62,7 +71,7 @@ pub struct MonitoredEvent<'a> {
     /// Whether any fault has occurred so far.
     pub faulty: bool,
     pub faults: &'a FaultHistory,
-    pub is_wipe: bool,
+    pub occasion: Occasion,
     pub(super) runtimes: &'a [super::NodeRuntime],
 }
 

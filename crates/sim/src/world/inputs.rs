@@ -68,6 +68,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             trace.inputs.push(InputRecord { when, input: input.clone(), applied: true });
         }
         let applied = self.halt_reason.is_none() && self.apply(input, &mut trace);
+        self.check_message_losses(&mut trace);
         self.reset_loop_guard(self.now);
         if applied {
             self.last_input_at = self.now;
@@ -332,7 +333,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         true
     }
 
-    /// Runs the monitors for a node whose health has changed outside an event.
+    /// Runs the monitors for something that has happened to a node outside an event.
     pub(super) fn show_to_monitors(&mut self, node: NodeId, trace: &mut OptionalTrace) {
         for line in self.check_properties(node, self.history.len() as u32) {
             self.narrate(Some(node), line, trace);

@@ -2,7 +2,7 @@
 
 use super::Scratch;
 use super::erased::{
-    DigestPart, ErasedProtocol, HandlerCall, HandlerCallContext, MessageLocation, MonitoredEvent,
+    DigestPart, ErasedProtocol, HandlerCall, HandlerCallContext, MessageLocation, MonitoredEvent, Occasion,
 };
 use crate::assumptions::Assumptions;
 use crate::byzantine::ByzantineFault;
@@ -331,7 +331,7 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
         asked: OperationUpdates,
         report: &mut PropertyReport,
     ) {
-        let MonitoredEvent { when, node, own, clock, faulty, faults, is_wipe, runtimes } = moment;
+        let MonitoredEvent { when, node, own, clock, faulty, faults, occasion, runtimes } = moment;
         let (slots, config) = (&self.slots, &self.config);
         let seen = MonitorContext {
             when,
@@ -342,11 +342,16 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
             operations: asked,
             faulty,
             faults,
-            is_wipe,
+            is_wipe: occasion == Occasion::Wipe,
             clock,
             runtimes,
+            messages: &self.messages,
         };
-        P::check_after_event(&mut self.monitors, &seen, report);
+        if occasion == Occasion::MessageLoss {
+            P::check_after_message_loss(&mut self.monitors, &seen, report);
+        } else {
+            P::check_after_event(&mut self.monitors, &seen, report);
+        }
     }
 
     fn steps_taken(&self) -> Option<u64> {

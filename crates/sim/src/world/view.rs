@@ -21,6 +21,9 @@ use crate::value::{Health, InspectorField, NodeView, Value};
 use crate::view::{CommandGestures, ProtocolView};
 use netsplit_text::msg;
 
+/// No deadline allows for more drift than this, because it stretches or shortens all of a node's timeouts.
+const DEADLINE_DRIFT_PPM_MAX: u32 = 200_000;
+
 impl<T: ErasedProtocol + ?Sized> Engine<T> {
     /// Builds a node's inspector view.
     fn node_view(&self, node: NodeId) -> NodeView {
@@ -53,6 +56,10 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         }
     }
 
+    fn has_extreme_drift(&self) -> bool {
+        self.nodes.iter().any(|node| node.skew.drift.unsigned_abs() > DEADLINE_DRIFT_PPM_MAX)
+    }
+
     fn standing(&self, property: usize, kind: PropertyKind) -> PropertyStatus {
         if self.violations.iter().any(|(violation, _)| violation.property == property) {
             return PropertyStatus::Violated;
@@ -78,6 +85,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             PropertyStatus::Holds
         } else if self.network.is_too_poor_for(within)
             || !self.protocol.do_liveness_assumptions_hold(&self.network.config)
+            || self.has_extreme_drift() && self.causes_for(property).is_empty()
         {
             PropertyStatus::Unknown
         } else {
