@@ -1,11 +1,10 @@
-//! Durability: once a client has been told that its data is stored, some node always has it.
+//! Durability: once data has been acknowledged or committed, a copy of it always exists.
 //!
 //! A fault that destroys data also destroys the nodes' record of it. So the monitor keeps its own list of
-//! what was acknowledged, and can report a loss when it happens, without waiting for a read.
+//! what must survive, and can report a loss when it happens, without waiting for a read.
 
-use netsplit_sim::{NodeId, PropertyReport, SharedVec};
+use netsplit_sim::{MonitorContext, NodeId, PropertyReport, Protocol, SharedVec, StoryLine, Value};
 use netsplit_text::msg;
-use std::fmt::Display;
 
 netsplit_sim::story! {
     all STORY;
@@ -13,67 +12,146 @@ netsplit_sim::story! {
 }
 
 /// The description of durability in a lab's table of properties.
-pub const ABOUT: &str =
-    msg!("An acknowledged write is never lost. At least one node stores it until a later write replaces it.");
+pub const ABOUT: &str = msg!(
+    "A write that has been acknowledged or read is never lost. A copy of it exists until a later write \
+     replaces it."
+);
 
-/// Remembers what has been acknowledged to which client. Cheap to clone.
-///
-/// An item's `Display` names it in the middle of a sentence, as in `x←1` or `the payment of €40`.
-#[derive(Clone, Debug)]
-pub struct DurabilityMonitor<T> {
-    acknowledged: SharedVec<(NodeId, T)>,
-    /// How many of the items have been looked for at least once.
-    checked: usize,
+/// Something that must survive.
+pub trait Durable: Clone {
+    /// Whether the loss appears in the story as well as in the verdict.
+    const IS_NARRATED: bool = true;
+
+    /// Describes the item's loss, which was noticed after something happened at `node`.
+    fn loss(&self, node: NodeId) -> Loss;
 }
 
-impl<T: Clone> Default for DurabilityMonitor<T> {
-    fn default() -> Self {
-        DurabilityMonitor { acknowledged: SharedVec::new(), checked: 0 }
+/// The sentence that reports a loss, and the nodes involved.
+#[derive(Debug)]
+pub struct Loss {
+    pub nodes: Vec<NodeId>,
+    pub line: StoryLine,
+}
+
+impl Loss {
+    /// The loss of something that was acknowledged to `client`, such as `x←1` or `the payment of €40`.
+    pub fn acknowledged(client: NodeId, what: impl Into<Value>) -> Self {
+        Loss { nodes: vec![client], line: LOST.fill_placeholders([client.into(), what.into()]) }
     }
 }
 
-impl<T: Clone + Display> DurabilityMonitor<T> {
-    /// Records that `client` has been told that `item` is stored.
-    pub fn acknowledge(&mut self, client: NodeId, item: T) {
-        self.acknowledged.push((client, item));
+/// What is left of an item. `true` converts to `Stored`, and `false` to `Gone`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Copies {
+    /// A copy will last until the monitor is next [unsettled](DurabilityMonitor::unsettle).
+    Stored,
+    /// Any event can destroy the remaining copies, so every check has to look for them.
+    Transient,
+    Gone,
+}
+
+impl From<bool> for Copies {
+    fn from(is_stored: bool) -> Self {
+        if is_stored { Copies::Stored } else { Copies::Gone }
+    }
+}
+
+impl Copies {
+    /// Looks for a transient copy if there is no other.
+    #[must_use]
+    pub fn or_transient(self, exists: impl FnOnce() -> bool) -> Self {
+        if self == Copies::Gone && exists() { Copies::Transient } else { self }
+    }
+
+    /// Looks for a message that carries the item if there is no other copy. The lab must then check after every
+    /// event at a possible receiver, and in [`netsplit_sim::Properties::check_after_message_loss`].
+    #[must_use]
+    pub fn or_in_flight<P: Protocol>(
+        self,
+        seen: &MonitorContext<P>,
+        carries: impl Fn(&P::Message) -> bool,
+    ) -> Self {
+        self.or_transient(|| seen.in_flight().any(carries))
+    }
+}
+
+/// Remembers what must survive, and reports the first loss. Cheap to clone.
+#[derive(Clone, Debug)]
+pub struct DurabilityMonitor<T> {
+    items: SharedVec<T>,
+    /// How many of the oldest items are known to be stored. Checks skip them.
+    settled: usize,
+    has_lost: bool,
+}
+
+impl<T> Default for DurabilityMonitor<T> {
+    fn default() -> Self {
+        DurabilityMonitor { items: SharedVec::default(), settled: 0, has_lost: false }
+    }
+}
+
+impl<T: Durable> DurabilityMonitor<T> {
+    /// Records that `item` must survive from now on.
+    pub fn watch(&mut self, item: T) {
+        self.items.push(item);
     }
 
     /// The items that must still exist, oldest first.
     pub fn items(&self) -> impl DoubleEndedIterator<Item = &T> {
-        self.acknowledged.iter().map(|(_, item)| item)
+        self.items.iter()
+    }
+
+    /// Whether a loss has been reported.
+    pub fn has_lost(&self) -> bool {
+        self.has_lost
     }
 
     /// Stops watching items that are allowed to disappear, because they were overwritten, deleted or consumed.
     pub fn release(&mut self, is_obsolete: impl Fn(&T) -> bool) {
         let Some(first) = self.items().position(&is_obsolete) else { return };
-        let before = self.clone();
-        self.acknowledged.truncate(first);
-        for (index, entry) in (first..).zip(before.acknowledged.iter_from(first)) {
-            if is_obsolete(&entry.1) {
-                self.checked -= usize::from(index < before.checked);
+        let (rest, settled): (Vec<_>, _) = (self.items.iter_from(first).cloned().collect(), self.settled);
+        self.items.truncate(first);
+        for (index, item) in (first..).zip(rest) {
+            if is_obsolete(&item) {
+                self.settled -= usize::from(index < settled);
             } else {
-                self.acknowledged.push(entry.clone());
+                self.items.push(item);
             }
         }
     }
 
-    /// Looks for the items that are new since the last check. An acknowledgement can outlive the data while it
-    /// is in flight.
-    pub fn check_new(&mut self, has_copy: impl Fn(&T) -> bool, property: usize, report: &mut PropertyReport) {
-        let first_new = std::mem::replace(&mut self.checked, self.acknowledged.len());
-        let lost = self.acknowledged.iter_from(first_new).find(|(_, item)| !has_copy(item)).cloned();
-        let Some((client, item)) = lost else { return };
-        let line = LOST.fill_placeholders([client.into(), item.to_string().into()]);
-        report.add_story_line(line.clone());
-        report.add_violation(property, &[client], line);
-        self.release(|item| !has_copy(item));
+    /// Makes the next check look for every item. Call it whenever a node might have discarded data: after a
+    /// crash or a wipe, and after it has truncated or replaced what it stores.
+    pub fn unsettle(&mut self) {
+        self.settled = 0;
     }
 
-    /// Looks for every item. Call it whenever a node might have discarded data: after a crash or a wipe, and
-    /// after it has truncated or replaced what it stores.
-    pub fn check_all(&mut self, has_copy: impl Fn(&T) -> bool, property: usize, report: &mut PropertyReport) {
-        self.checked = 0;
-        self.check_new(has_copy, property, report);
+    /// Looks for the items that aren't known to be stored, after something has happened at `node`. That includes
+    /// new items, because an acknowledgement can outlive the data while it is in flight.
+    pub fn check<C: Into<Copies>>(
+        &mut self,
+        node: NodeId,
+        find: impl Fn(&T) -> C,
+        property: usize,
+        report: &mut PropertyReport,
+    ) {
+        if self.has_lost || self.settled == self.items.len() {
+            return;
+        }
+        for (index, item) in (self.settled..).zip(self.items.iter_from(self.settled)) {
+            match find(item).into() {
+                Copies::Stored => self.settled += usize::from(index == self.settled),
+                Copies::Transient => {}
+                Copies::Gone => {
+                    self.has_lost = true;
+                    let Loss { nodes, line } = item.loss(node);
+                    if T::IS_NARRATED {
+                        report.add_story_line(line.clone());
+                    }
+                    return report.add_violation(property, &nodes, line);
+                }
+            }
+        }
     }
 }
 
@@ -81,29 +159,44 @@ impl<T: Clone + Display> DurabilityMonitor<T> {
 mod tests {
     use super::*;
 
-    fn lost(check: impl FnOnce(&mut PropertyReport)) -> Vec<String> {
+    impl Durable for u64 {
+        fn loss(&self, node: NodeId) -> Loss {
+            Loss::acknowledged(node, *self)
+        }
+    }
+
+    fn lost<C: Into<Copies>>(monitor: &mut DurabilityMonitor<u64>, find: impl Fn(&u64) -> C) -> Vec<String> {
         let mut report = PropertyReport::default();
-        check(&mut report);
+        monitor.check(NodeId(0), find, 0, &mut report);
         report.violation_lines().map(|line| line.args[1].display_text(&[])).collect()
     }
 
     #[test]
     fn a_loss_is_reported_once_unless_the_item_was_released() {
         let mut monitor = DurabilityMonitor::default();
-        (1..=3).for_each(|item| monitor.acknowledge(NodeId(0), item));
-        assert!(lost(|report| monitor.check_new(|_| true, 0, report)).is_empty());
+        (1..=3).for_each(|item| monitor.watch(item));
+        assert!(lost(&mut monitor, |_| true).is_empty());
         monitor.release(|item| *item == 1);
-        assert_eq!(lost(|report| monitor.check_all(|item| *item == 3, 0, report)), ["2"]);
-        assert!(lost(|report| monitor.check_all(|item| *item == 3, 0, report)).is_empty());
+        monitor.unsettle();
+        assert_eq!(lost(&mut monitor, |item| *item == 3), ["2"]);
+        assert!(lost(&mut monitor, |item| *item == 3).is_empty());
     }
 
     #[test]
     fn releasing_an_old_item_does_not_hide_a_new_one() {
         let mut monitor = DurabilityMonitor::default();
-        monitor.acknowledge(NodeId(0), 1);
-        lost(|report| monitor.check_new(|_| true, 0, report));
-        monitor.acknowledge(NodeId(0), 2);
+        monitor.watch(1);
+        lost(&mut monitor, |_| true);
+        monitor.watch(2);
         monitor.release(|item| *item == 1);
-        assert_eq!(lost(|report| monitor.check_new(|_| false, 0, report)), ["2"]);
+        assert_eq!(lost(&mut monitor, |_| false), ["2"]);
+    }
+
+    #[test]
+    fn an_item_with_only_a_transient_copy_is_looked_for_again() {
+        let mut monitor = DurabilityMonitor::default();
+        (1..=3).for_each(|item| monitor.watch(item));
+        assert!(lost(&mut monitor, |item| Copies::from(*item != 2).or_transient(|| true)).is_empty());
+        assert_eq!(lost(&mut monitor, |_| false), ["2"]);
     }
 }

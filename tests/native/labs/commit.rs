@@ -1,6 +1,7 @@
 //! Two-phase and three-phase commit.
 
 use crate::labs::leaders::scripted;
+use crate::labs::replay::typed;
 use crate::labs::support::{
     Played, assert_says, lab, log_cells, plan, play_on, played, schedule, schedules_hold, world,
 };
@@ -515,4 +516,17 @@ fn losing_a_banks_part_of_a_committed_transfer_is_reported_immediately() {
         let inputs = [(100, "tm transfer from=p2 to=p1 amount=100"), (500, PAY), (at, "wipe p2")];
         assert_eq!(scripted(lab, STEADY, 1, &inputs, at).violated(), ["Money Conserved"], "{lab}");
     }
+}
+
+#[test]
+fn a_crashed_bystander_does_not_hide_that_money_was_created() {
+    let inputs = "50 kill p3; 50 kill p1; 100 tm transfer from=p1 to=p2 amount=30; 2050 restart p1";
+    let played = typed("two-phase-commit rate=0 participants=3 all_yes=off", inputs, 5_000);
+    assert!(played.violated().contains(&"Money Conserved"));
+}
+
+#[test]
+fn slow_sending_is_named_if_it_makes_timeouts_expire() {
+    let verdicts = typed("three-phase-commit send_gap=400 participants=5", "", 25_000).world.verdicts();
+    assert!(verdicts.iter().any(|verdict| format!("{:?}", verdict.causes).contains("send_gap")));
 }

@@ -159,7 +159,7 @@ fn changing_servers_is_named_only_without_tokens() {
 fn an_acknowledged_write_that_never_reaches_the_sequencer_is_lost() {
     let inputs = "50 cut n1 | n2 n3; 100 c2 write key=x value=1; 200 heal";
     let played = replay("consistency", "rate=0 wait_for_turn=off", inputs, 3_000);
-    assert_eq!(played.violated(), ["Durability"]);
+    assert_eq!(played.violated(), ["One Order", "Durability"]);
 }
 
 #[test]
@@ -168,4 +168,16 @@ fn a_read_misses_a_write_that_its_server_has_applied_and_then_overwritten_with_a
         200 c2 read key=x; 900 c2 read key=x";
     let played = replay("consistency", "rate=0 promise=eventual latest_stays=off", inputs, 1_000);
     assert_eq!(violated_at(&played, "Monotonic Reads"), Some(920));
+}
+
+#[test]
+fn a_write_that_is_acknowledged_early_must_still_fit_the_common_order() {
+    let start = "1 slow from=n2 to=n1 min=200 max=200; 100 c1 write to=n2 key=x value=1";
+    let broken_at = |then| {
+        let settings = "rate=0 promise=sequential wait_for_turn=off";
+        violated_at(&replay("consistency", settings, &format!("{start}; {then}"), 900), "One Order")
+    };
+    let overtaken = "130 c1 read to=n2 key=y; 160 c2 write to=n1 key=y value=2";
+    let endings = ["", "130 c1 read to=n2 key=x", overtaken, "150 cut n1 | n2"];
+    assert_eq!(endings.map(broken_at), [None, Some(310), Some(310), Some(150)]);
 }

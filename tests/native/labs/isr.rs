@@ -387,6 +387,8 @@ fn a_wiped_leader_is_replaced_and_copies_its_records_back() {
 fn a_wiped_follower_rejoins_the_isr() {
     let played = replay_file(include_str!("../../cases/isr-wiped-never-rejoins.json"));
     assert!(played.told("isr.expands").iter().any(|(at, _)| *at > 1_050));
+    // Until the controller hears of the wipe, the empty broker counts as in sync and could be elected.
+    assert_eq!((played.violated(), broken(&played)), (vec!["WeakIsr", "StrongIsr"], vec!["assumption.disk"]));
     assert_eq!(log(&played, 2), log(&played, 0));
 }
 

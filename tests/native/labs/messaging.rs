@@ -93,17 +93,15 @@ fn an_order_is_not_stuck_while_its_visibility_timeout_runs() {
 fn an_automatically_acknowledged_order_is_never_packed_twice() {
     let (_, packed) = told_in_file(include_str!("../../cases/messaging-auto-ack-cut.json"), 5_000, "messaging.packs");
     assert_eq!(packed.len(), 1);
-    let settings = r#""before": "on", "loss": "10", "duplicate": "30", "work": "0""#;
-    let told = |id| told_without_violation(settings, &[], 60_000, id).len();
-    assert_eq!((told("messaging.packed-twice"), told("messaging.lost")), (0, 0));
-    assert!(told("messaging.ignores") > 0 && told("messaging.not-arrived") > 0);
+    let played = typed("messaging before=on loss=10 duplicate=30 work=0 delay_min=20 delay_max=20", "", 60_000);
+    let told = |id| played.told(id).len();
+    assert_eq!((told("messaging.packed-twice"), played.violated()), (0, vec!["No Order Is Lost"]));
+    assert!(told("messaging.ignores") > 0 && told("messaging.lost") > 0);
 }
 
 #[test]
 fn an_order_in_flight_is_not_reported_as_lost() {
-    for id in ["messaging.lost", "messaging.not-arrived"] {
-        assert!(told_without_violation(r#""before": "on""#, &[], 20_000, id).is_empty());
-    }
+    assert!(told_without_violation(r#""before": "on""#, &[], 20_000, "messaging.lost").is_empty());
 }
 
 #[test]

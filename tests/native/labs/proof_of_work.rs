@@ -1,5 +1,6 @@
 //! Tests for the proof-of-work lab: its scenes and the published figures.
 
+use crate::labs::replay::{causes, typed};
 use crate::labs::support::{Played, lab, measured, played, scripted, told_in_file};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::sha256::Hash;
@@ -258,4 +259,25 @@ fn the_picture_shows_that_the_newest_block_contains_the_hash_of_its_parent() {
     let [(tip, remark)] = &remarks[..] else { panic!("the chain has forked: {remarks:?}") };
     let parent = tree.nodes[*tip as usize].parent.expect("the newest block has a parent");
     assert_eq!(remark.text, format!("contains {}", tree.nodes[parent as usize].label));
+}
+
+#[test]
+fn the_shop_delivers_twice_only_if_it_loses_its_disk() {
+    // The announcement of the payment arrives long after the block that contains it.
+    let slow = "1 slow from=m1 to=shop min=12000 max=12000; 100 m1 pay";
+    let after = |fault| typed("proof-of-work", &format!("{slow}; 10000 {fault} shop; 10100 restart shop"), 20_000);
+    let (crashed, wiped) = (after("kill"), after("wipe"));
+    assert_eq!((crashed.told("proof-of-work.delivers").len(), crashed.violated()), (1, vec![]));
+    assert_eq!((wiped.violated(), causes(&wiped, "Delivered Only Once").len()), (vec!["Delivered Only Once"], 1));
+}
+
+#[test]
+fn the_chain_of_a_crashed_miner_counts_for_the_common_prefix() {
+    let inputs = "1 cut m1 | m2 shop; 1 kill m2; 4000 kill m1; 4000 restart m2";
+    assert_eq!(typed("proof-of-work miners=2 interval=100", inputs, 8_000).violated(), ["Common Prefix"]);
+}
+
+#[test]
+fn forks_after_a_rise_in_the_hash_rate_are_blamed_on_that_setting() {
+    assert!(causes(&typed("proof-of-work rate=1", "100 set rate 1000", 300), "Common Prefix").contains(&"setting"));
 }

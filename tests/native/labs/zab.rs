@@ -1,5 +1,6 @@
 //! Tests for the scenes of the Zab lab.
 
+use crate::labs::replay::typed;
 use crate::labs::support::{Played, lab, played};
 
 fn scene(id: &str) -> Played {
@@ -38,4 +39,12 @@ fn reads_violate_fifo_order_or_linearizability_with_their_rules_off() {
     for (id, property) in [("own-write-bug", "FIFO Client Order"), ("stale-sync-bug", "Linearizability")] {
         assert_eq!(scene(id).violated(), [property]);
     }
+}
+
+#[test]
+fn a_contradiction_between_requests_that_look_alike_says_so() {
+    let inputs = "1000 c1 write to=n1 key=x value=1; 2100 wipe n1; 2100 wipe n2; 2100 wipe n3; 2150 restart n1; \
+        2150 restart n2; 2150 restart n3; 3000 c2 write to=n1 key=x value=1";
+    let verdicts = typed("zab rate=0 servers=3", inputs, 5_000).world.verdicts();
+    assert!(verdicts.into_iter().filter_map(|it| it.violation).any(|it| it.line.id == "committed.other-request"));
 }

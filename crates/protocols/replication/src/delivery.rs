@@ -50,11 +50,6 @@ impl<T: Clone> DeliveryMonitor<T> {
         }
     }
 
-    /// Returns the first update that a replica lacks, and all later ones.
-    pub fn undelivered(&self) -> impl Iterator<Item = &T> {
-        self.updates.iter_from(self.delivered).map(|(_, update)| update)
-    }
-
     /// Returns when the oldest undelivered update was created, if a wipe might have erased it. The labs find
     /// any other update in its author's log.
     pub fn waiting_since(&self) -> Option<Micros> {

@@ -1,7 +1,7 @@
-//! Reports the loss of data that is replicated asynchronously. A copy might still be in flight, where no monitor
-//! can see it, so the sentence speaks only of the servers.
+//! How the replication labs word the loss of an acknowledged write.
 
-use netsplit_sim::{NodeId, PropertyReport, Value};
+use netsplit_kit::durability::Loss;
+use netsplit_sim::{NodeId, Value};
 use netsplit_text::msg;
 
 netsplit_sim::story! {
@@ -10,21 +10,10 @@ netsplit_sim::story! {
 
 /// The description of durability in a store that resolves conflicts.
 pub const ABOUT: &str = msg!(
-    "An acknowledged write is never lost. At least one server has it until another write replaces it or wins a \
-     conflict with it. Copies in flight don't count."
+    "A write that has been acknowledged or read is never lost. It's on a server or on its way to one until \
+     another write replaces it or wins a conflict with it."
 );
 
-pub fn report_loss(client: NodeId, what: impl Into<Value>, property: usize, report: &mut PropertyReport) {
-    report.add_violation(property, &[client], ON_NO_SERVER.fill_placeholders([client.into(), what.into()]));
-}
-
-/// Runs a check of the shared durability monitor, and reports its finding in this module's words.
-pub fn reworded(property: usize, report: &mut PropertyReport, check: impl FnOnce(&mut PropertyReport)) {
-    let mut found = PropertyReport::default();
-    check(&mut found);
-    for line in found.violation_lines() {
-        if let [Value::Node(client), what] = &line.args[..] {
-            report_loss(*client, what.clone(), property, report);
-        }
-    }
+pub fn on_no_server(client: NodeId, what: impl Into<Value>) -> Loss {
+    Loss { nodes: vec![client], line: ON_NO_SERVER.fill_placeholders([client.into(), what.into()]) }
 }

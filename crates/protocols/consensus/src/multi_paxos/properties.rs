@@ -4,15 +4,16 @@
 use super::disk::{Command, Entry};
 use super::server::Role;
 use super::{Config, MultiPaxos, Server, story};
-use crate::committed::{self, CommittedWrites, Write};
+use crate::committed::{self, Write};
+use netsplit_kit::durability::{Copies, DurabilityMonitor};
 use netsplit_kit::kv::Store;
 use netsplit_kit::linearizability_monitor::{self, LinearizabilityMonitor};
 use netsplit_kit::liveness::{self, LivenessMonitor};
 use netsplit_kit::model::Model;
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
-    Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
-    PropertyReport, SharedVec, SortedMap, StoryLine, Value,
+    Assumptions, Health, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
+    PropertyDescription, PropertyReport, SharedVec, SortedMap, StoryLine, Value,
 };
 
 /// The sequential model that clients' operations are checked against.
@@ -53,7 +54,7 @@ pub struct Monitors {
     states: SharedVec<Option<(NodeId, Store)>>,
     /// Checks that the replies to clients are linearizable.
     answers: LinearizabilityMonitor,
-    writes: CommittedWrites,
+    writes: DurabilityMonitor<Write>,
     waits: LivenessMonitor,
 }
 
@@ -169,9 +170,13 @@ impl Monitors {
         }
         let disks = || seen.nodes.iter().map(|node| &node.disk);
         let is_learned = |write: &Write| disks().any(|disk| holds(disk.chosen(write.index), write));
-        let is_accepted = |write: &Write| disks().any(|disk| holds(disk.accepted.get(&write.index), write));
-        self.writes.settle(is_learned);
-        self.writes.check(seen.node, |write| is_learned(write) || is_accepted(write), DURABILITY, report);
+        // Without stable storage, a crashed server's votes are gone, although only the restart erases them.
+        let acceptors =
+            || seen.nodes.iter().filter(|node| seen.config.stable || node.health != Health::Crashed);
+        let is_accepted =
+            |write: &Write| acceptors().any(|node| holds(node.disk.accepted.get(&write.index), write));
+        let find = |write: &Write| Copies::from(is_learned(write)).or_transient(|| is_accepted(write));
+        self.writes.check(seen.node, find, DURABILITY, report);
     }
 
     fn compare_learned(
@@ -196,7 +201,7 @@ impl Monitors {
             Some((other, command)) => {
                 let (new, old) = (Value::Text(entry.command.to_string()), Value::Text(command.to_string()));
                 let line = if *other == node {
-                    committed::CONTRADICTS_ITSELF.fill_placeholders([node.into(), slot.into(), new, old])
+                    committed::contradiction([node.into(), slot.into(), new, old])
                 } else {
                     story::TWO_COMMANDS.fill_placeholders([
                         node.into(),
@@ -211,7 +216,7 @@ impl Monitors {
             none => *none = Some((node, entry.command.clone())),
         }
         if let Command::Op { origin, op } = &entry.command {
-            self.writes.add(slot, *origin, op);
+            committed::watch(&mut self.writes, slot, *origin, op);
         }
     }
 

@@ -3,10 +3,11 @@
 
 use super::disk::Proposal;
 use super::{Config, Paxos, Step, story};
+use netsplit_kit::durability::{DurabilityMonitor, Durable, Loss};
 use netsplit_kit::quorum::{Tally, majority};
 use netsplit_sim::{
     Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
-    PropertyDescription, PropertyReport, SortedMap, SortedSet, StoryLine,
+    PropertyDescription, PropertyReport, SortedMap, StoryLine,
 };
 use std::rc::Rc;
 
@@ -42,11 +43,20 @@ pub struct Monitors {
     /// The first proposal that was chosen.
     pub chosen: Option<Proposal>,
     /// The chosen values that some acceptor still stores.
-    stored: SortedSet<Rc<str>>,
+    stored: DurabilityMonitor<Chosen>,
     /// A learner that hasn't learned a value yet.
     unaware: Option<NodeId>,
     /// Every value that a proposer has wanted to get chosen.
     pub wishes: Rc<Vec<Rc<str>>>,
+}
+
+#[derive(Clone, Debug)]
+struct Chosen(Rc<str>);
+
+impl Durable for Chosen {
+    fn loss(&self, node: NodeId) -> Loss {
+        Loss { nodes: vec![node], line: story::LOST.fill_placeholders([(&*self.0).into()]) }
+    }
 }
 
 impl Properties for Paxos {
@@ -140,7 +150,8 @@ impl Monitors {
                 story::UNHEARD_OF.fill_placeholders([(&*proposal.v).into()]),
             );
         }
-        self.stored.insert(proposal.v.clone(), ());
+        self.stored.release(|Chosen(value)| *value == proposal.v);
+        self.stored.watch(Chosen(proposal.v.clone()));
         match &self.chosen {
             Some(first) if first.v != proposal.v => {
                 let args = [(&*first.v).into(), first.n.into(), (&*proposal.v).into(), proposal.n.into()];
@@ -185,16 +196,13 @@ impl Monitors {
     }
 
     fn durability(&mut self, seen: &MonitorContext<Paxos>, report: &mut PropertyReport) {
-        self.stored.retain(|value, ()| {
-            let mut accepted = seen.nodes.iter().filter_map(|node| node.disk.accepted.as_ref());
-            let is_stored = accepted.any(|proposal| proposal.v == *value);
-            if !is_stored {
-                let line = story::LOST.fill_placeholders([(&**value).into()]);
-                report.add_story_line(line.clone());
-                report.add_violation(DURABILITY, &[seen.node], line);
-            }
-            is_stored
-        });
+        // Without stable storage, a crashed acceptor's vote is gone, although only the restart erases it.
+        let acceptors = || seen.nodes.iter().filter(|node| seen.config.stable || node.state.is_some());
+        let is_stored = |Chosen(value): &Chosen| {
+            acceptors().filter_map(|node| node.disk.accepted.as_ref()).any(|proposal| proposal.v == *value)
+        };
+        self.stored.unsettle();
+        self.stored.check(seen.node, is_stored, DURABILITY, report);
     }
 
     fn learning(&self, learned: &Proposal, seen: &MonitorContext<Paxos>, report: &mut PropertyReport) {

@@ -5,7 +5,8 @@ use super::client::Client;
 use super::disk::{Disk, Executed};
 use super::signature::{Digest, Signed};
 use super::{Config, Pbft, Request, story};
-use crate::committed::{self, CommittedWrites, Write};
+use crate::committed::{self, Write};
+use netsplit_kit::durability::{Copies, DurabilityMonitor};
 use netsplit_kit::linearizability_monitor::{self, LinearizabilityMonitor};
 use netsplit_kit::liveness::LivenessMonitor;
 use netsplit_kit::model::Model;
@@ -51,7 +52,7 @@ pub struct Monitors {
     executed: SharedVec<Option<(NodeId, Digest)>>,
     /// Checks that the results accepted by clients are linearizable.
     answers: LinearizabilityMonitor,
-    writes: CommittedWrites,
+    writes: DurabilityMonitor<Write>,
     waits: LivenessMonitor,
 }
 
@@ -176,7 +177,7 @@ impl Monitors {
                 // A state transfer has replaced all that this replica had executed.
                 self.writes.unsettle();
             } else if let Some(Some(request)) = disk.applied.get(place) {
-                self.writes.add(place as u64 + 1, Some(request.t), &request.o);
+                committed::watch(&mut self.writes, place as u64 + 1, Some(request.t), &request.o);
             }
         }
         let disks = || seen.nodes.iter().map(|node| &node.disk);
@@ -190,8 +191,8 @@ impl Monitors {
         let is_logged = |write: &Write| {
             disks().flat_map(|disk| disk.requests.iter()).any(|(_, request)| is(request, write))
         };
-        self.writes.settle(is_applied);
-        self.writes.check(seen.node, |write| is_applied(write) || is_logged(write), DURABILITY, report);
+        let find = |write: &Write| Copies::from(is_applied(write)).or_transient(|| is_logged(write));
+        self.writes.check(seen.node, find, DURABILITY, report);
     }
 
     fn safety(&mut self, node: NodeId, n: u64, executed: &Executed, report: &mut PropertyReport) {
@@ -203,7 +204,7 @@ impl Monitors {
             Some((other, d)) => {
                 let (new, old) = (executed.d.to_string().into(), d.to_string().into());
                 let line = if *other == node {
-                    committed::CONTRADICTS_ITSELF.fill_placeholders([node.into(), n.into(), new, old])
+                    committed::contradiction([node.into(), n.into(), new, old])
                 } else {
                     story::EXECUTED_OTHER.fill_placeholders([
                         node.into(),

@@ -3,6 +3,7 @@
 use super::slashing::is_slashable;
 use super::validator::KEPT;
 use super::{Chain, Config, Disk, Evidence, Validator, Vote, story};
+use netsplit_kit::durability::{DurabilityMonitor, Durable, Loss};
 use netsplit_kit::quorum::Tally;
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::{
@@ -65,8 +66,20 @@ pub struct Monitors {
     behind: Tally,
     /// Whether half of the deadline has passed since `finalized_at`. A shorter wait isn't worth describing.
     is_stalled: bool,
-    /// Whether a finalized block has been lost. The loss is reported only once.
-    has_lost: bool,
+    /// The finalized checkpoints, except those that a later one builds on.
+    checkpoints: DurabilityMonitor<Checkpoint>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Checkpoint {
+    hash: Hash,
+    height: u64,
+}
+
+impl Durable for Checkpoint {
+    fn loss(&self, node: NodeId) -> Loss {
+        Loss { nodes: vec![node], line: story::LOST.fill_placeholders([self.height.into()]) }
+    }
 }
 
 impl Monitors {
@@ -101,14 +114,10 @@ impl Monitors {
     fn durability(&mut self, seen: &MonitorContext<Validator>, report: &mut PropertyReport) {
         let disks =
             || seen.nodes.iter().flat_map(|node| node.disk.twin.as_deref().into_iter().chain([&node.disk]));
-        let lost =
-            self.finalized.iter().filter(|(hash, ())| disks().all(|disk| disk.chain.place(*hash).is_none()));
-        let heights = lost.filter_map(|(hash, ())| Some(self.blocks.get(*hash)?.block.height));
-        let Some(height) = heights.max() else { return };
-        self.has_lost = true;
-        let line = story::LOST.fill_placeholders([height.into()]);
-        report.add_story_line(line.clone());
-        report.add_violation(DURABILITY, &[seen.node], line);
+        let is_stored =
+            |checkpoint: &Checkpoint| disks().any(|disk| disk.chain.place(checkpoint.hash).is_some());
+        self.checkpoints.unsettle();
+        self.checkpoints.check(seen.node, is_stored, DURABILITY, report);
     }
 
     /// Records a newly finalized checkpoint. At the first conflict, returns the validator that finalized the
@@ -116,6 +125,10 @@ impl Monitors {
     /// only the highest needs comparing.
     fn finalize(&mut self, new: Hash, by: NodeId) -> Option<(NodeId, u64)> {
         self.finalized.insert(new, ());
+        if let Some(entry) = self.blocks.get(new) {
+            self.checkpoints.release(|old| self.blocks.common_ancestor(old.hash, new).block.hash == old.hash);
+            self.checkpoints.watch(Checkpoint { hash: new, height: entry.block.height });
+        }
         let Some((highest, first)) = self.highest else {
             self.highest = Some((new, by));
             return None;
@@ -178,7 +191,7 @@ impl Properties for Validator {
                 report.add_violation(FINALITY, &[rival, seen.node], line);
             }
         }
-        if seen.is_wipe && !monitors.has_lost {
+        if seen.is_wipe {
             monitors.durability(seen, report);
         }
         monitors.is_stalled = seen.when.at >= monitors.finalized_at + IN_THE_END / 2;

@@ -127,7 +127,7 @@ impl Protocol for Node {
     fn start(kind: Kind, cx: &mut Context) -> Self {
         let peer = Peer::start(cx);
         match kind {
-            Kind::Shop => Node::Shop(peer, Shop::default()),
+            Kind::Shop => Node::Shop(peer, cx.disk.shop.clone().unwrap_or_default()),
             Kind::Miner => {
                 let mut miner = Miner::default();
                 miner.mine(&peer, cx);

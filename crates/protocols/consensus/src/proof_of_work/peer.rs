@@ -4,7 +4,7 @@
 use super::chain::{allows, first};
 use super::timestamps::{is_backdated, is_in_the_future};
 use super::work::next_target;
-use super::{Block, Chain, Config, Context, Message, Payment, story};
+use super::{Block, Chain, Config, Context, Message, Payment, Shop, story};
 use netsplit_kit::blockchain::OrphanBlocks;
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::{NodeId, narrate};
@@ -25,6 +25,9 @@ pub struct Disk {
     pub spent: u32,
     /// The alteration that the user has requested: a block height and the note to write into that block.
     pub note: Option<(u64, Box<str>)>,
+    /// The shop's orders, once it has any. Without them, it could deliver again after a restart.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub shop: Option<Shop>,
 }
 
 impl Disk {
@@ -32,7 +35,7 @@ impl Disk {
     pub fn new(config: &Config) -> Self {
         let chain = Chain::new(first(config));
         let head = chain.entry(0).block.hash;
-        Disk { chain, head, spent: 0, note: None }
+        Disk { chain, head, spent: 0, note: None, shop: None }
     }
 
     /// Returns the block at the tip of the node's chain.

@@ -2,14 +2,15 @@
 
 use super::chain::{allows, depth};
 use super::timestamps::{AHEAD_MAX, is_backdated, is_in_the_future};
-use super::{Block, Chain, Coin, Config, Node, OrderStatus, Payment, SHOP, story};
+use super::work::difficulty;
+use super::{Block, Chain, Coin, Config, Node, OrderStatus, Payment, SHOP, Shop, story};
 use netsplit_kit::blockchain::Entry;
+use netsplit_kit::durability::{DurabilityMonitor, Durable, Loss};
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::{
-    ALL_ROLES, Assumptions, Health, MonitorContext, NodeId, NodeSet, NodeState, Properties,
-    PropertyDescription, PropertyReport, SortedMap, SortedSet, Value,
+    ALL_ROLES, Assumptions, MonitorContext, NodeId, NodeSet, NodeState, Properties, PropertyDescription,
+    PropertyReport, SortedSet, Value,
 };
-use std::rc::Rc;
 
 /// The number of blocks at the end of a chain that may differ without violating the common prefix property.
 pub const DEPTH: u64 = 6;
@@ -32,8 +33,9 @@ netsplit_sim::properties! {
         "A confirmed payment is never reversed. Once the shop has delivered the goods, it never switches to \
          a longer chain that lacks the payment. Each extra confirmation makes a reversal less likely.";
     DURABILITY "Durability":
-        "A confirmed payment is never lost. Once the shop has delivered the goods, at least one node stores \
-         a block with the payment.";
+        "A confirmed payment is never lost. Once a payment has enough confirmations, at least one node stores \
+         a block with it.";
+    ONE_DELIVERY "Delivered Only Once": "The shop never delivers the goods twice for the same payment.";
 }
 
 /// The properties that a deep fork can violate.
@@ -81,16 +83,28 @@ pub struct Monitors {
     nodes: Vec<Watched>,
     /// The nodes that have been Byzantine at any time.
     liars: SortedSet<NodeId>,
-    /// The payments for which the shop has delivered. The shop itself forgets them in a crash.
-    sales: Rc<SortedMap<Coin, Payment>>,
+    /// The payments for which the shop has delivered, and the confirmed payments between miners.
+    confirmed: DurabilityMonitor<Payment>,
+    /// The coins for which the shop remembered a delivery after its latest event.
+    delivered: SortedSet<Coin>,
+    has_delivered_twice: bool,
     /// The shop's heads that no later head has outweighed. Only after a wipe is there more than one.
     shop_heads: Vec<Hash>,
-    /// Whether a confirmed payment has been lost. The loss is reported only once.
-    has_lost_sale: bool,
     /// Whether a wipe has destroyed blocks that no miner can supply again.
     has_lost_blocks: bool,
     /// Whether honest nodes have followed branches that differ by more than `DEPTH` blocks.
     has_deep_fork: bool,
+}
+
+impl Durable for Payment {
+    fn loss(&self, node: NodeId) -> Loss {
+        let line = if self.to == SHOP {
+            story::LOST.fill_placeholders([SHOP.into(), self.by.into()])
+        } else {
+            story::TRANSFER_LOST.fill_placeholders([self.by.into(), self.to.into()])
+        };
+        Loss { nodes: vec![node], line }
+    }
 }
 
 impl Monitors {
@@ -147,21 +161,38 @@ impl Monitors {
         latest.find(|other| other.prev == block.prev && other.miner != block.miner).map(|twin| twin.miner)
     }
 
+    fn observe_deliveries(&mut self, shop: &Shop, report: &mut PropertyReport) {
+        self.delivered.retain(|coin, ()| shop.orders.contains(coin));
+        for (coin, order) in &shop.orders {
+            if order.stands == OrderStatus::Waits || self.delivered.contains(coin) {
+                continue;
+            }
+            self.delivered.insert(*coin, ());
+            if self.confirmed.items().any(|sale| *sale == order.payment) {
+                self.has_delivered_twice = true;
+                let line = story::DELIVERS_TWICE.fill_placeholders([SHOP.into(), order.payment.by.into()]);
+                report.add_violation(ONE_DELIVERY, &[SHOP], line);
+            } else {
+                self.confirmed.watch(order.payment);
+            }
+        }
+    }
+
     /// Records the shop's deliveries, and checks that the blocks it abandons take no such payment with them.
     fn persistence(&mut self, slot: &NodeState<Node>, report: &mut PropertyReport) {
         let Some(Node::Shop(_, shop)) = &slot.state else { return };
-        for (coin, order) in &shop.orders {
-            if order.stands != OrderStatus::Waits && !self.sales.contains(coin) {
-                Rc::make_mut(&mut self.sales).insert(*coin, order.payment);
-            }
-        }
+        self.observe_deliveries(shop, report);
         let (blocks, head) = (&self.blocks, slot.disk.head);
         let work = |hash| blocks.get(hash).map_or(0, |entry| entry.weight);
         for old in self.shop_heads.extract_if(.., |old| *old == head || work(*old) < work(head)) {
             let fork = blocks.common_ancestor(old, head).block.height;
             for entry in blocks.ancestors(old).take_while(|entry| entry.block.height > fork) {
                 self.has_deep_fork |= entry.block.height > fork + DEPTH;
-                let mut sold = entry.block.payments.iter().filter(|it| self.sales.get(&it.coin) == Some(it));
+                let mut sold = entry
+                    .block
+                    .payments
+                    .iter()
+                    .filter(|it| it.to == SHOP && self.confirmed.items().any(|sale| sale == *it));
                 if let Some(payment) = sold.find(|payment| depth(blocks, head, payment) == 0) {
                     let line = story::REVERSED.fill_placeholders([SHOP.into(), payment.by.into()]);
                     report.add_violation(PERSISTENCE, &[SHOP], line);
@@ -171,19 +202,41 @@ impl Monitors {
         self.shop_heads.push(head);
     }
 
+    /// Records the confirmed payments between miners in the chain that an honest node has just lost.
+    fn watch_transfers(&mut self, head: Hash, seen: &MonitorContext<Node>) {
+        let is_valid =
+            self.blocks.place(head).is_some_and(|place| self.judged[place as usize] == Validity::VALID);
+        if !is_valid || !seen.is_wipe || self.liars.contains(&seen.node) {
+            return;
+        }
+        let deep = self.blocks.ancestors(head).skip(seen.config.confirmations as usize - 1);
+        for payment in deep.flat_map(|entry| &entry.block.payments) {
+            if ![SHOP, payment.by].contains(&payment.to)
+                && !self.confirmed.items().any(|known| known == payment)
+            {
+                self.confirmed.watch(*payment);
+            }
+        }
+    }
+
     /// Looks for what is gone for good after a node has discarded blocks.
     fn durability(&mut self, seen: &MonitorContext<Node>, report: &mut PropertyReport) {
         let chains = || seen.nodes.iter().map(|node| &node.disk.chain);
         let old_head = self.nodes[seen.node.index()].head;
         self.has_lost_blocks |= seen.is_wipe && chains().skip(1).all(|chain| chain.place(old_head).is_none());
-        let is_stored =
-            |payment| chains().flat_map(|chain| chain.since(0)).any(|it| it.block.payments.contains(payment));
-        let lost = self.sales.iter().find(|(_, payment)| !self.has_lost_sale && !is_stored(payment));
-        let Some((_, payment)) = lost else { return };
-        self.has_lost_sale = true;
-        let line = story::LOST.fill_placeholders([SHOP.into(), payment.by.into()]);
-        report.add_story_line(line.clone());
-        report.add_violation(DURABILITY, &[seen.node], line);
+        let is_stored = |payment: &Payment| {
+            chains().flat_map(|chain| chain.since(0)).any(|it| it.block.payments.contains(payment))
+        };
+        self.watch_transfers(old_head, seen);
+        self.confirmed.unsettle();
+        self.confirmed.check(seen.node, is_stored, DURABILITY, report);
+    }
+
+    /// Like [`Config::timely_delay`], but allows for a hash rate that has risen since the difficulty was set.
+    fn timely_delay(&self, config: &Config) -> u64 {
+        let hashes = config.miners * config.rate;
+        let easiest = self.blocks.since(0).map(|entry| difficulty(entry.block.target)).fold(hashes, u64::min);
+        config.timely_delay() * easiest / hashes
     }
 
     /// Returns whether two chains agree except, possibly, in the last `DEPTH` blocks of the shorter chain.
@@ -213,9 +266,9 @@ impl Properties for Node {
         let head = slot.disk.head;
         let old = std::mem::replace(&mut monitors.nodes[seen.node.index()].head, head);
         let is_honest = |node: NodeId, slot: &NodeState<Self>| {
-            slot.health == Health::Up && !monitors.liars.contains(&node) && slot.disk.note.is_none()
+            !monitors.liars.contains(&node) && slot.disk.note.is_none()
         };
-        if old == head || !is_honest(seen.node, slot) {
+        if old == head || slot.state.is_none() || !is_honest(seen.node, slot) {
             return;
         }
         let Some(place) = monitors.blocks.place(head) else { return };
@@ -258,8 +311,11 @@ impl Properties for Node {
 
     fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
         // A wiped node normally downloads the chain again, like any newcomer.
-        if monitors.has_lost_blocks || monitors.has_lost_sale {
+        if monitors.has_lost_blocks || monitors.confirmed.has_lost() {
             run.assume_disks_survive(ALL_ROLES);
+        }
+        if monitors.has_delivered_twice {
+            run.only_for(&[ONE_DELIVERY], |run| run.assume_disks_survive(&["shop"]));
         }
         run.only_for(NEED_SHORT_FORKS, |run| assume_short_forks(run, monitors, config));
         if Self::is_violation_expected(PERSISTENCE, config) {
@@ -270,6 +326,8 @@ impl Properties for Node {
         }
         if run.network.delay_max > config.timely_delay() {
             run.give_up(NEED_SHORT_FORKS, &["interval", "delay_max"]);
+        } else if run.network.delay_max > monitors.timely_delay(config) {
+            run.give_up(NEED_SHORT_FORKS, &["rate", "delay_max"]);
         }
         if run.network.loss >= HEAVY_LOSS {
             run.give_up(NEED_SHORT_FORKS, &["loss"]);
@@ -314,7 +372,7 @@ fn assume_short_forks(run: &mut Assumptions, monitors: &Monitors, config: &Confi
     // A miner that misses a few blocks catches up, so these faults only matter if a fork has outlasted them.
     let faults = run.faults;
     let was_absent = faults.restarted.iter().chain(faults.paused.iter()).any(|node| node != SHOP);
-    let was_late = faults.was_message_lost || run.longest_delay > config.timely_delay();
+    let was_late = faults.was_message_lost || run.longest_delay > monitors.timely_delay(config);
     if monitors.has_deep_fork && (was_absent || was_late) {
         run.add_broken(story::SPREAD_SLOWLY.fill_placeholders([]));
     }

@@ -31,7 +31,7 @@ pub struct Order {
     pub stands: OrderStatus,
 }
 
-/// The volatile state that only the shop has.
+/// The state that only the shop has.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Shop {
     /// The orders, keyed by the coin that pays for them.
@@ -79,6 +79,9 @@ impl Shop {
                 OrderStatus::Unpaid if order.depth > 0 => order.stands = OrderStatus::Delivered,
                 _ => {}
             }
+        }
+        if !self.orders.is_empty() {
+            cx.disk.shop = Some(self.clone());
         }
     }
 }

@@ -9,7 +9,8 @@ use super::leases::{HUNDRED_PERCENT, uses_leases};
 use super::reads::ReadMode;
 use super::server::{Role, Server};
 use super::{Config, Raft, story};
-use crate::committed::{self, CommittedWrites, Write};
+use crate::committed::{self, Write};
+use netsplit_kit::durability::DurabilityMonitor;
 use netsplit_kit::linearizability_monitor::{self, LinearizabilityMonitor};
 use netsplit_kit::liveness::{self, LivenessMonitor};
 use netsplit_kit::model::Model;
@@ -78,7 +79,7 @@ pub struct PropertyMonitors {
     applied: SharedVec<(NodeId, Entry)>,
     /// Checks that the replies to clients are linearizable.
     answers: LinearizabilityMonitor,
-    writes: CommittedWrites,
+    writes: DurabilityMonitor<Write>,
     waits: LivenessMonitor,
     /// Every server that a leader has counted as a member.
     members: Tally,
@@ -135,6 +136,7 @@ impl Properties for Raft {
         monitors.state_machine_safety(&look, report);
         if has_discarded {
             let has_copy = |write: &Write| seen.nodes.iter().any(|node| stores(&node.disk, write));
+            monitors.writes.unsettle();
             monitors.writes.check(seen.node, has_copy, DURABILITY, report);
         }
     }
@@ -303,7 +305,7 @@ impl PropertyMonitors {
                 Some((other, first)) => {
                     let (node, new, old) = (look.node.into(), describe(entry), describe(first));
                     let line = if *other == look.node {
-                        committed::CONTRADICTS_ITSELF.fill_placeholders([node, index.into(), new, old])
+                        committed::contradiction([node, index.into(), new, old])
                     } else {
                         story::APPLIED_OTHER.fill_placeholders([
                             node,
@@ -323,7 +325,7 @@ impl PropertyMonitors {
                 }
             }
             if let LogCommand::Op { origin, op } = &entry.command {
-                self.writes.add(index, *origin, op);
+                committed::watch(&mut self.writes, index, *origin, op);
             }
         }
     }

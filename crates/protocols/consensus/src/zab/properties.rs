@@ -7,7 +7,8 @@
 
 use super::disk::{History, Transaction, zxid};
 use super::{Config, LeaderState, Phase, Server, Step, Zab, story};
-use crate::committed::{self, CommittedWrites, Write};
+use crate::committed::{self, Write};
+use netsplit_kit::durability::DurabilityMonitor;
 use netsplit_kit::linearizability_monitor::{self, LinearizabilityMonitor};
 use netsplit_kit::liveness::{self, LivenessMonitor};
 use netsplit_kit::model::Model;
@@ -84,7 +85,7 @@ pub struct Monitors {
     broadcast: SharedVec<Transaction>,
     /// Checks the replies to clients for linearizability.
     answers: LinearizabilityMonitor,
-    writes: CommittedWrites,
+    writes: DurabilityMonitor<Write>,
     /// Whether a client has done a read without a sync. If so, the run needn't be linearizable.
     has_plain_reads: bool,
     /// For each client, a lower bound on how much of `order` the client has observed, as an index.
@@ -117,6 +118,7 @@ impl Properties for Zab {
         let history = &slot.disk.history;
         if history.fingerprint(before.last) != before.fingerprint {
             let has_copy = |write: &Write| seen.nodes.iter().any(|node| stores(&node.disk.history, write));
+            monitors.writes.unsettle();
             monitors.writes.check(seen.node, has_copy, DURABILITY, report);
         }
         let Some(server) = server_of(slot) else { return };
@@ -297,7 +299,7 @@ impl Monitors {
             }
             order_of_primaries(node, history.get(index - 1), transaction, report);
             if let Some(op) = &transaction.command.op {
-                self.writes.add(index, Some(transaction.command.origin), op);
+                committed::watch(&mut self.writes, index, Some(transaction.command.origin), op);
             }
         }
         if common < delivered.min(known) {
@@ -323,12 +325,7 @@ impl Monitors {
         let (Some(mine), Some(theirs)) = (history.get(at), self.order.get(at)) else { return };
         let Some(other) = self.first.get(at as usize - 1) else { return };
         let line = if *other == node {
-            committed::CONTRADICTS_ITSELF.fill_placeholders([
-                node.into(),
-                at.into(),
-                text(mine),
-                text(theirs),
-            ])
+            committed::contradiction([node.into(), at.into(), text(mine), text(theirs)])
         } else {
             story::DIFFER.fill_placeholders([node.into(), text(mine), (*other).into(), text(theirs)])
         };

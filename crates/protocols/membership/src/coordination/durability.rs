@@ -2,7 +2,7 @@
 
 use super::configuration::address;
 use super::{Client, Node, PUBLISHER, Path, Phase};
-use netsplit_kit::durability::DurabilityMonitor;
+use netsplit_kit::durability::{DurabilityMonitor, Durable, Loss};
 use netsplit_sim::{MonitorContext, NodeId, PropertyReport, SortedMap};
 use netsplit_text::t;
 
@@ -28,9 +28,19 @@ impl std::fmt::Display for Item {
     }
 }
 
+/// A client, and an item that ZooKeeper has shown to it.
+#[derive(Clone, Copy, Debug)]
+struct Shown(NodeId, Item);
+
+impl Durable for Shown {
+    fn loss(&self, _: NodeId) -> Loss {
+        Loss::acknowledged(self.0, self.1.to_string())
+    }
+}
+
 #[derive(Clone, Debug, Default)]
 pub struct Acknowledged {
-    items: DurabilityMonitor<Item>,
+    items: DurabilityMonitor<Shown>,
     /// What each client relied on after its latest event.
     latest: SortedMap<NodeId, Option<Item>>,
     /// The sessions that were alive after the service's latest event.
@@ -51,12 +61,13 @@ impl Acknowledged {
             self.live_sessions.clear();
             self.live_sessions.extend(tree.sessions.iter().map(|(id, _)| *id));
         }
-        let has_copy = |item: &Item| match item {
+        let has_copy = |Shown(_, item): &Shown| match item {
             Item::Znode(_, session) => !self.wiped_sessions.contains(session),
             Item::Sequence(number) => tree.sequence >= *number,
             Item::Configuration(..) => tree.znodes.contains(&Path::Host),
         };
-        self.items.check_all(has_copy, property, report);
+        self.items.unsettle();
+        self.items.check(seen.node, has_copy, property, report);
     }
 
     fn note(&mut self, client: NodeId, new: Option<Item>) {
@@ -64,16 +75,16 @@ impl Acknowledged {
         if old == new {
             return;
         }
-        self.items.release(|item| match (*item, new) {
+        self.items.release(|Shown(_, item)| match (*item, new) {
             (Item::Znode(..), _) => Some(*item) == old,
             (Item::Sequence(known), Some(Item::Znode(Path::Lock(number), _))) => known <= number,
             (Item::Configuration(reader, _), Some(_)) => client == PUBLISHER || client == reader,
             _ => false,
         });
         let Some(item) = new else { return };
-        self.items.acknowledge(client, item);
+        self.items.watch(Shown(client, item));
         if let Item::Znode(Path::Lock(number), _) = item {
-            self.items.acknowledge(client, Item::Sequence(number));
+            self.items.watch(Shown(client, Item::Sequence(number)));
         }
     }
 }

@@ -2,7 +2,8 @@
 
 use super::epidemic::{Epidemic, Seen, pittel};
 use super::parameters::Feedback;
-use super::{Config, Gossip, Phase, Update, story};
+use super::{Config, Gossip, Message, Phase, Update, story};
+use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_sim::{
     ALL_ROLES, Assumptions, Health, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
     PropertyDescription, PropertyReport, StoryLine, Value,
@@ -26,8 +27,8 @@ netsplit_sim::properties! {
         "A deleted item stays deleted. No older copy ever returns to a node that has deleted it. This is only \
          guaranteed if death certificates are kept until they have reached every node.";
     DURABILITY "Durability":
-        "Some node stores the newest update until the item is deleted or an update with a later timestamp \
-            replaces it.";
+        "The newest update is never lost. It's on a node or in flight until the item is deleted or an update with \
+         a later timestamp replaces it.";
 }
 
 /// The state of the property monitors.
@@ -38,6 +39,8 @@ pub struct Monitors {
     /// The epidemic of the newest update.
     pub epidemic: Epidemic,
     newest: Newest,
+    /// The updates that were the newest when their last stored copy was destroyed.
+    unstored: DurabilityMonitor<Update>,
 }
 
 /// The newest update that any node stores, and how many nodes store it.
@@ -70,7 +73,7 @@ impl Properties for Gossip {
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
-        let Monitors { nodes, epidemic, newest } = monitors;
+        let Monitors { nodes, epidemic, newest, unstored } = monitors;
         if nodes.is_empty() {
             *nodes = seen.nodes.iter().map(Seen::of).collect();
             *epidemic = Epidemic::none(nodes);
@@ -78,7 +81,7 @@ impl Properties for Gossip {
         let place = seen.node.index();
         let (before, after) = (nodes[place], nodes[place].next(&seen.nodes[place], seen.is_wipe));
         if before == after {
-            return;
+            return monitors.check_unstored(seen, report);
         }
         nodes[place] = after;
         newest_wins(seen.node, &before, &after, report);
@@ -88,13 +91,22 @@ impl Properties for Gossip {
         if let Some(gone) = newest.count(before.update, after.update, nodes)
             && (seen.is_wipe || after.update.is_some())
         {
-            report_loss(gone, nodes, seen.node, report);
+            unstored.watch(gone);
         }
         if after.update > epidemic.update {
             *epidemic = Epidemic::begin(after.update, nodes, seen.when.at);
         } else {
             epidemic.count(&before, &after, seen, report);
         }
+        monitors.check_unstored(seen, report);
+    }
+
+    fn check_after_message_loss(
+        monitors: &mut Monitors,
+        seen: &MonitorContext<Self>,
+        report: &mut PropertyReport,
+    ) {
+        monitors.check_unstored(seen, report);
     }
 
     fn is_property_enabled(property: usize, config: &Config) -> bool {
@@ -171,16 +183,27 @@ fn time_to_settle(config: &Config, network: &NetworkConfig) -> f64 {
     rounds * (round / useful + exchange) + dying
 }
 
-fn report_loss(gone: Update, nodes: &[Seen], node: NodeId, report: &mut PropertyReport) {
-    // A death certificate has done its job once no copy of the item is left.
-    if gone.is_certificate && nodes.iter().filter_map(|node| node.update).all(|update| update.is_certificate)
-    {
-        return;
+impl Durable for Update {
+    fn loss(&self, node: NodeId) -> Loss {
+        let sentence = if self.is_certificate { &story::DELETION_LOST } else { &story::UPDATE_LOST };
+        Loss {
+            nodes: vec![node],
+            line: sentence.fill_placeholders([self.origin.into(), Value::Time(self.stamp)]),
+        }
     }
-    let sentence = if gone.is_certificate { &story::DELETION_LOST } else { &story::UPDATE_LOST };
-    let line = sentence.fill_placeholders([gone.origin.into(), Value::Time(gone.stamp)]);
-    report.add_story_line(line.clone());
-    report.add_violation(DURABILITY, &[node], line);
+}
+
+impl Monitors {
+    fn check_unstored(&mut self, seen: &MonitorContext<Gossip>, report: &mut PropertyReport) {
+        let find = |gone: &Update| {
+            // A death certificate has done its job once no copy of the item is left.
+            let is_done = gone.is_certificate
+                && self.nodes.iter().filter_map(|node| node.update).all(|update| update.is_certificate);
+            let carries = |message: &Message| matches!(message, Message::Rumour(update) | Message::Update(update) if update >= gone);
+            Copies::from(is_done || self.newest.update >= Some(*gone)).or_in_flight(seen, carries)
+        };
+        self.unstored.check(seen.node, find, DURABILITY, report);
+    }
 }
 
 fn newest_wins(node: NodeId, before: &Seen, after: &Seen, report: &mut PropertyReport) {

@@ -1,20 +1,33 @@
-//! Checks that some server still has each acknowledged write.
+//! Checks that some server still has each write that was acknowledged or read.
 
+use super::message::Message;
 use super::{ChainReplication, Client, Member, master};
-use netsplit_kit::durability::DurabilityMonitor;
+use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_kit::kv::{Op, RequestId, Update};
 use netsplit_sim::{MonitorContext, NodeId, Outcome, PropertyReport, SortedMap};
-use std::fmt;
 
 type Seen<'a> = MonitorContext<'a, ChainReplication>;
 
-/// A write, and the event in which its client got the acknowledgement.
+/// A write that a client knows of.
 #[derive(Clone, Debug)]
-struct Acknowledged(Update, u64);
+struct Known {
+    client: NodeId,
+    op: Op,
+    /// The write's request, unless the client has only read the value.
+    origin: Option<RequestId>,
+    /// The event in which the client got the reply.
+    event: u64,
+}
 
-impl fmt::Display for Acknowledged {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.fmt(f)
+impl Known {
+    fn is(&self, update: &Update) -> bool {
+        self.origin.map_or_else(|| update.op == self.op, |origin| update.origin == origin)
+    }
+}
+
+impl Durable for Known {
+    fn loss(&self, _: NodeId) -> Loss {
+        Loss::acknowledged(self.client, self.op.to_string())
     }
 }
 
@@ -28,7 +41,7 @@ struct SeenServer {
 
 #[derive(Clone, Debug, Default)]
 pub struct Durability {
-    writes: DurabilityMonitor<Acknowledged>,
+    writes: DurabilityMonitor<Known>,
     /// The serial number of each client's latest request.
     serials: SortedMap<NodeId, u32>,
     servers: Vec<SeenServer>,
@@ -39,10 +52,9 @@ pub struct Durability {
 impl Durability {
     pub fn observe(&mut self, seen: &Seen, property: usize, report: &mut PropertyReport) {
         let slot = &seen.nodes[seen.node.index()];
-        let has_copy = |write: &Acknowledged| is_stored(write.0.origin, seen);
         if let Some(ChainReplication::Client(client)) = &slot.state {
             self.observe_client(client, seen);
-            return self.writes.check_new(has_copy, property, report);
+            return self.check(seen, property, report);
         }
         self.servers.resize(seen.config.servers as usize, SeenServer::default());
         if let Some(server) = self.servers.get_mut(seen.node.index()) {
@@ -51,8 +63,9 @@ impl Durability {
             }
             let had = std::mem::replace(&mut server.has, slot.disk.log.last_index());
             if server.has < had {
-                self.writes.check_all(has_copy, property, report);
+                self.writes.unsettle();
             }
+            self.check(seen, property, report);
         }
         let members = &seen.nodes[master(seen.config).index()].disk.chain.members;
         let is_intact = |member: &Member| {
@@ -61,27 +74,42 @@ impl Durability {
         self.has_lost_all_disks |= !members.iter().any(is_intact);
     }
 
+    pub fn check(&mut self, seen: &Seen, property: usize, report: &mut PropertyReport) {
+        let find = |write: &Known| {
+            Copies::from(is_stored(write, seen)).or_in_flight(seen, |message| match message {
+                Message::Updates { entries, .. } => entries.iter().any(|entry| write.is(&entry.command)),
+                _ => false,
+            })
+        };
+        self.writes.check(seen.node, find, property, report);
+    }
+
     fn observe_client(&mut self, client: &Client, seen: &Seen) {
         let serial = self.serials.get_or_insert_default(seen.node);
         let origin = RequestId { client: seen.node, session: client.session, serial: *serial };
         *serial = client.requests.outstanding().map_or(0, |request| request.serial);
         let ended = seen.operations.ended.iter();
-        for write in ended.filter_map(|number| seen.operations.operation_by_number(*number)) {
-            let (Some(value), Some((_, Outcome::Ok(_)))) = (&write.value, &write.ended) else { continue };
-            self.writes
-                .release(|Acknowledged(old, event)| *old.op.key == write.key && *event <= write.events.0);
-            let update = Update { origin, op: Op::write(&write.key, value) };
-            self.writes.acknowledge(seen.node, Acknowledged(update, write.events.1));
+        for operation in ended.filter_map(|number| seen.operations.operation_by_number(*number)) {
+            let Some((_, Outcome::Ok(found))) = &operation.ended else { continue };
+            let Some(value) = operation.value.as_ref().or(found.as_ref()) else { continue };
+            let (op, (began, event)) = (Op::write(&operation.key, value), operation.events);
+            let origin = operation.value.is_some().then_some(origin);
+            if origin.is_some() {
+                self.writes.release(|old| old.op.key == op.key && old.event <= began);
+            } else if self.writes.items().any(|old| old.op == op) {
+                continue;
+            }
+            self.writes.watch(Known { client: seen.node, op, origin, event });
         }
     }
 }
 
 /// Searches all histories backwards in step, so that a server that lags behind doesn't slow the search down.
-fn is_stored(origin: RequestId, seen: &Seen) -> bool {
+fn is_stored(write: &Known, seen: &Seen) -> bool {
     let logs = || seen.nodes[..seen.config.servers as usize].iter().map(|server| &server.disk.log);
     let longest = logs().map(super::Log::last_index).max().unwrap_or(0);
     (0..longest).any(|depth| {
         let mut entries = logs().filter_map(|log| log.get(log.last_index().saturating_sub(depth)));
-        entries.any(|entry| entry.command.origin == origin)
+        entries.any(|entry| write.is(&entry.command))
     })
 }

@@ -78,6 +78,14 @@ impl Properties for ChainReplication {
         }
     }
 
+    fn check_after_message_loss(
+        monitors: &mut Monitors,
+        seen: &MonitorContext<Self>,
+        report: &mut PropertyReport,
+    ) {
+        monitors.durability.check(seen, DURABILITY, report);
+    }
+
     fn is_property_enabled(property: usize, config: &Config) -> bool {
         property != LIVENESS
             || config.master && liveness::fits_deadline(config.patience, config.client_timeout)

@@ -1,57 +1,103 @@
-//! Checks that some server still has each acknowledged write.
+//! Checks that some server still has each write that was acknowledged or read.
 
-use super::properties::IN_TRANSIT;
-use super::{SharedMemory, Update};
-use crate::losses::{report_loss, reworded};
-use netsplit_kit::durability::DurabilityMonitor;
+use super::message::Message;
+use super::{SharedMemory, Update, story};
+use crate::losses::on_no_server;
+use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_kit::kv::{Op, RequestId};
-use netsplit_sim::{Micros, MonitorContext, NodeState, PropertyReport};
+use netsplit_sim::{MonitorContext, NodeId, NodeState, PropertyReport};
 use std::rc::Rc;
+
+type Seen<'a> = MonitorContext<'a, SharedMemory>;
+
+#[derive(Clone, Debug)]
+struct Acknowledged {
+    /// The writer, or a client that has read the write.
+    client: NodeId,
+    origin: RequestId,
+    op: Op,
+    /// The write's update, if that exists already.
+    update: Option<Rc<Update>>,
+}
+
+impl Durable for Acknowledged {
+    const IS_NARRATED: bool = false;
+
+    fn loss(&self, _: NodeId) -> Loss {
+        on_no_server(self.client, self.op.to_string())
+    }
+}
+
+/// A write that was acknowledged on its way to the sequencer. That needs a rule to be off.
+#[derive(Clone, Debug)]
+struct Unnumbered(RequestId, Op);
+
+impl Durable for Unnumbered {
+    const IS_NARRATED: bool = false;
+
+    fn loss(&self, _: NodeId) -> Loss {
+        let line = story::NEVER_ORDERED.fill_placeholders([self.0.client.into(), self.1.to_string().into()]);
+        Loss { nodes: vec![self.0.client], line }
+    }
+}
 
 #[derive(Clone, Debug, Default)]
 pub struct Durability {
-    writes: DurabilityMonitor<Rc<Update>>,
-    /// The writes that were acknowledged on their way to the sequencer, and when. That needs a rule to be off.
-    unnumbered: Vec<(RequestId, Op, Micros)>,
+    writes: DurabilityMonitor<Acknowledged>,
+    unnumbered: DurabilityMonitor<Unnumbered>,
 }
 
 impl Durability {
-    /// Records an acknowledgement. `update` is the write's update, if that exists already.
-    pub fn on_acknowledged(&mut self, origin: RequestId, op: Op, update: Option<&Rc<Update>>, now: Micros) {
-        self.unnumbered.retain(|(_, earlier, _)| earlier.key != op.key);
-        match update {
-            Some(update) => self.watch(update),
-            None => self.unnumbered.push((origin, op, now)),
+    pub fn on_acknowledged(&mut self, origin: RequestId, op: Op, update: Option<&Rc<Update>>) {
+        self.writes.release(|old| {
+            let is_outranked = |old: &Rc<Update>| update.is_some_and(|new| old.rank() <= new.rank());
+            old.op.key == op.key && old.update.as_ref().is_none_or(is_outranked)
+        });
+        if update.is_none() {
+            self.unnumbered.watch(Unnumbered(origin, op.clone()));
+        }
+        self.writes.watch(Acknowledged { client: origin.client, origin, op, update: update.cloned() });
+    }
+
+    pub fn on_read(&mut self, client: NodeId, found: &Rc<Update>) {
+        let covers = |known: &Rc<Update>| known.op.key == found.op.key && known.rank() >= found.rank();
+        if !self.writes.items().any(|write| write.update.as_ref().is_some_and(covers)) {
+            let (origin, op) = (found.origin, found.op.clone());
+            self.writes.watch(Acknowledged { client, origin, op, update: Some(found.clone()) });
         }
     }
 
     pub fn on_created(&mut self, update: &Rc<Update>) {
-        if let Some(place) = self.unnumbered.iter().position(|(origin, ..)| *origin == update.origin) {
-            self.unnumbered.remove(place);
-            self.watch(update);
+        self.unnumbered.release(|write| write.0 == update.origin);
+        if self.writes.items().any(|write| write.origin == update.origin && write.update.is_none()) {
+            self.on_acknowledged(update.origin, update.op.clone(), Some(update));
         }
     }
 
-    fn watch(&mut self, update: &Rc<Update>) {
-        self.writes.release(|old| old.op.key == update.op.key && old.rank() < update.rank());
-        self.writes.acknowledge(update.origin.client, update.clone());
+    pub fn check(&mut self, seen: &Seen, property: usize, report: &mut PropertyReport) {
+        if seen.nodes[seen.node.index()].state.is_none() {
+            self.writes.unsettle();
+        }
+        let find = |write: &Acknowledged| {
+            let is_stored = |update| seen.nodes.iter().any(|node| accounts_for(node, update));
+            Copies::from(write.update.as_ref().is_some_and(is_stored))
+                .or_in_flight(seen, |message| carries(message, write.origin))
+        };
+        self.writes.check(seen.node, find, property, report);
     }
 
-    pub fn check(
-        &mut self,
-        seen: &MonitorContext<SharedMemory>,
-        property: usize,
-        report: &mut PropertyReport,
-    ) {
-        if self.unnumbered.first().is_some_and(|(.., at)| at + IN_TRANSIT < seen.when.at) {
-            let (origin, op, _) = self.unnumbered.remove(0);
-            report_loss(origin.client, op.to_string(), property, report);
-        }
-        let has_copy = |write: &Rc<Update>| seen.nodes.iter().any(|node| accounts_for(node, write));
-        reworded(property, report, |report| match seen.nodes[seen.node.index()].state {
-            Some(_) => self.writes.check_new(has_copy, property, report),
-            None => self.writes.check_all(has_copy, property, report),
-        });
+    /// Checks that every acknowledged write can still get its place in the sequencer's order.
+    pub fn check_unnumbered(&mut self, seen: &Seen, property: usize, report: &mut PropertyReport) {
+        let find = |write: &Unnumbered| Copies::Gone.or_in_flight(seen, |message| carries(message, write.0));
+        self.unnumbered.check(seen.node, find, property, report);
+    }
+}
+
+fn carries(message: &Message, write: RequestId) -> bool {
+    match message {
+        Message::Order { origin, .. } | Message::ClientRequest { origin, .. } => *origin == write,
+        Message::Updates(updates) => updates.iter().any(|update| update.origin == write),
+        Message::Have(_) | Message::ClientReply(_) => false,
     }
 }
 

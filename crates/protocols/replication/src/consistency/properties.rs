@@ -22,12 +22,12 @@ pub const MODEL: Model = Model::KeyValue;
 /// How soon after the last fault every update must have reached every server, in µs.
 const EVERYWHERE_WITHIN: Micros = 5_000_000;
 /// The age up to which an update might still be in flight, in µs.
-pub const IN_TRANSIT: Micros = 2_000_000;
+const IN_TRANSIT: Micros = 2_000_000;
 
 netsplit_sim::properties! {
     LINEARIZABLE "Linearizability": linearizability_monitor::ABOUT;
-    ONE_ORDER "One Order": "All servers apply the updates in the same order. What each client reads fits \
-        that order.";
+    ONE_ORDER "One Order": "All servers apply the updates in the same order. That order includes every \
+        acknowledged write, and what each client reads fits it.";
     CAUSE_FIRST "Cause Before Effect": "No client sees an effect without its cause. No server applies a \
         write before the writes that might have caused it.";
     OWN_WRITES "Read Your Writes":
@@ -104,38 +104,16 @@ impl Properties for SharedMemory {
         {
             monitors.observe_client(seen, client, report);
         }
-        monitors.durability.check(seen, DURABILITY, report);
-        let servers = &seen.nodes[..config.servers as usize];
-        monitors.seen.resize(servers.len(), 0);
-        let (Some(known), Some(slot)) = (monitors.seen.get_mut(node.index()), servers.get(node.index()))
-        else {
-            return;
-        };
-        let (from, now) = (*known, slot.disk.log.len() as u64);
-        *known = now;
-        if from == now && !seen.is_wipe {
-            return;
-        }
-        let others = servers.iter().enumerate().map(|(i, slot)| (NodeId::from(i), &slot.disk));
-        let others: Vec<_> = others.filter(|(other, _)| *other != node).collect();
-        for place in from as usize..now as usize {
-            let Some(update) = slot.disk.log.get(place) else { continue };
-            if update.dot.node == replica_id(node, slot.disk.wipes) && update.op.value.is_some() {
-                monitors.sessions.add_write(update);
-                monitors.durability.on_created(update);
-                monitors.delivery.add(seen.when.at, update.clone());
-            }
-            if config.promise.is_ordered() {
-                one_order(node, (place, update), &others, report);
-            } else if config.promise == Promise::Causal && !slot.disk.known.covers(&update.past) {
-                let line = story::EFFECT_FIRST.fill_placeholders([node.into(), update.to_string().into()]);
-                report.add_violation(CAUSE_FIRST, &[node], line);
-            }
-        }
-        monitors.delivery.observe(seen, config.servers, |disk, update| disk.known.contains(update.dot));
-        for (other, theirs) in others {
-            converged((node, &slot.disk), (other, theirs), report);
-        }
+        monitors.observe_server(seen, report);
+        monitors.check_copies(seen, report);
+    }
+
+    fn check_after_message_loss(
+        monitors: &mut Monitors,
+        seen: &MonitorContext<Self>,
+        report: &mut PropertyReport,
+    ) {
+        monitors.check_copies(seen, report);
     }
 
     fn is_property_enabled(property: usize, config: &Config) -> bool {
@@ -201,6 +179,48 @@ impl Monitors {
         self.acknowledged.iter().map(|(_, update)| update)
     }
 
+    fn observe_server(&mut self, seen: &MonitorContext<SharedMemory>, report: &mut PropertyReport) {
+        let (node, config) = (seen.node, seen.config);
+        let servers = &seen.nodes[..config.servers as usize];
+        self.seen.resize(servers.len(), 0);
+        let (Some(known), Some(slot)) = (self.seen.get_mut(node.index()), servers.get(node.index())) else {
+            return;
+        };
+        let (from, now) = (*known, slot.disk.log.len() as u64);
+        *known = now;
+        if from == now && !seen.is_wipe {
+            return;
+        }
+        let others = servers.iter().enumerate().map(|(i, slot)| (NodeId::from(i), &slot.disk));
+        let others: Vec<_> = others.filter(|(other, _)| *other != node).collect();
+        for place in from as usize..now as usize {
+            let Some(update) = slot.disk.log.get(place) else { continue };
+            if update.dot.node == replica_id(node, slot.disk.wipes) && update.op.value.is_some() {
+                self.sessions.add_write(update);
+                if let Some(line) = self.sessions.check_early_reads(update.origin) {
+                    report.add_violation(ONE_ORDER, &[update.origin.client], line);
+                }
+                self.durability.on_created(update);
+                self.delivery.add(seen.when.at, update.clone());
+            }
+            if config.promise.is_ordered() {
+                one_order(node, (place, update), &others, report);
+            } else if config.promise == Promise::Causal && !slot.disk.known.covers(&update.past) {
+                let line = story::EFFECT_FIRST.fill_placeholders([node.into(), update.to_string().into()]);
+                report.add_violation(CAUSE_FIRST, &[node], line);
+            }
+        }
+        self.delivery.observe(seen, config.servers, |disk, update| disk.known.contains(update.dot));
+        for (other, theirs) in others {
+            converged((node, &slot.disk), (other, theirs), report);
+        }
+    }
+
+    fn check_copies(&mut self, seen: &MonitorContext<SharedMemory>, report: &mut PropertyReport) {
+        self.durability.check(seen, DURABILITY, report);
+        self.durability.check_unnumbered(seen, ONE_ORDER, report);
+    }
+
     /// Checks the reply that a client has just received, and records which write its next read should see.
     fn observe_client(
         &mut self,
@@ -213,8 +233,7 @@ impl Monitors {
         let answered = ended.find(|operation| matches!(operation.ended, Some((_, Outcome::Ok(_)))));
         if let (Some(operation), Some(reply)) = (answered, &client.memory.reply) {
             let place = if let Some(value) = &operation.value {
-                self.on_acknowledged(reply.origin, Op::write(&operation.key, value), seen.when.at)
-                    .map(|number| 2 * number)
+                self.on_acknowledged(reply.origin, Op::write(&operation.key, value)).map(|number| 2 * number)
             } else {
                 let flaw = self.check_read(seen, &Read { key: &operation.key, reply }, report);
                 self.flawed_reads.extend(flaw.map(|flaw| (operation.events.1, flaw)));
@@ -240,10 +259,10 @@ impl Monitors {
     }
 
     /// Returns the sequence number of the write's update, if that exists already.
-    fn on_acknowledged(&mut self, origin: RequestId, op: Op, now: Micros) -> Option<u32> {
+    fn on_acknowledged(&mut self, origin: RequestId, op: Op) -> Option<u32> {
         let update =
             self.sessions.add_acknowledgement(origin, op.clone()).filter(|update| update.origin == origin);
-        self.durability.on_acknowledged(origin, op, update.as_ref(), now);
+        self.durability.on_acknowledged(origin, op, update.as_ref());
         let update = update?;
         let number = sort_key(update.dot.node, update.dot.count);
         if self.acknowledged.get(&update.op.key).is_none_or(|newest| newest.rank() < update.rank()) {
@@ -282,6 +301,9 @@ impl Monitors {
                     _ => Flaw::BreaksModel,
                 }));
             }
+        }
+        if let Some(found) = &read.reply.found {
+            self.durability.on_read(seen.node, found);
         }
         self.sessions.add_read(read);
         flaw

@@ -39,6 +39,8 @@ struct Session {
     acknowledged: SortedMap<Rc<str>, (u32, Op)>,
     /// For each key, the write that the client read most recently.
     read: SortedMap<Rc<str>, Rc<Update>>,
+    /// The reads that follow an acknowledged write which has no sequence number yet, each with its key.
+    early_reads: Vec<(Rc<str>, Reply)>,
 }
 
 /// The history of all clients.
@@ -98,10 +100,16 @@ impl Sessions {
 
     /// Records a read, adding the write that it returned and that write's causes to the client's causal past.
     pub fn add_read(&mut self, read: &Read) {
+        let id = session_of(read.reply.origin);
+        if let Some(session) = self.0.get_mut(&id)
+            && session.acknowledged.iter().any(|(_, (serial, _))| Some(serial) > session.past.get(&id))
+        {
+            session.early_reads.push((read.key.into(), read.reply.clone()));
+        }
         let Some(found) = &read.reply.found else { return };
         let write = self.latest_write(session_of(found.origin), read.key, found.origin.serial);
         let causes = write.map(|write| write.past.clone()).unwrap_or_default();
-        let session = self.0.get_or_insert_default(session_of(read.reply.origin));
+        let session = self.0.get_or_insert_default(id);
         for (writer, serial) in &causes {
             let known = session.past.get_or_insert_default(*writer);
             *known = (*known).max(*serial);
@@ -153,6 +161,13 @@ impl Sessions {
             .max_by_key(|update| update.dot)
             .filter(|update| read.misses(update))?;
         Some(read.sentence(&story::OUT_OF_ORDER, &missed.op))
+    }
+
+    /// Checks the reads that a client made after `write`, now that the write has its place in the order.
+    pub fn check_early_reads(&mut self, write: RequestId) -> Option<StoryLine> {
+        let id = session_of(write);
+        self.0.get_mut(&id)?.early_reads.retain(|(_, reply)| reply.origin.serial > write.serial);
+        self.0.get(&id)?.early_reads.iter().find_map(|(key, reply)| self.check_order(&Read { key, reply }))
     }
 
     /// Returns a session's latest write to `key` whose serial number is at most `serial`.

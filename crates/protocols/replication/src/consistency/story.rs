@@ -24,6 +24,7 @@ netsplit_sim::story! {
     GOES_BACK "consistency.goes-back" "{0} has already seen {2}, but now reads an older state of {1}.";
     MISSES_CAUSE "consistency.misses-cause" "{0} reads {1} but misses {2}, a write that causally precedes this read.";
     OUT_OF_ORDER "consistency.out-of-order" "{0} reads {1} but misses {2}, which comes before this read in the common order.";
+    NEVER_ORDERED "consistency.never-ordered" "{0}'s write {1} was acknowledged, but it will never get a place in the common order.";
     TWO_ORDERS "consistency.two-orders" "The orders differ: where {2} applied {3}, {0} applies {1}.";
     DIFFER "consistency.differ" "{0} and {1} have the same writes, yet {2} is {3} on one and {4} on the other.";
     CHANGED_SERVER "consistency.changed-server"

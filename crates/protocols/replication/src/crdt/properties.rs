@@ -1,9 +1,11 @@
 //! The properties of the replicated note.
 
+use super::message::Message;
 use super::{Config, Operation, Replica, Update, story};
 use crate::delivery::DeliveryMonitor;
 use crate::replica_ids::{host, replica_id};
 use netsplit_kit::dotted_versions::VersionSet;
+use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_sim::{
     Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
     PropertyReport, SharedVec, SortedMap, StoryLine,
@@ -29,7 +31,7 @@ netsplit_sim::properties! {
         "No device ever shows more guests than there are seats. Convergence alone doesn't guarantee an \
          invariant like this.";
     DURABILITY "Durability":
-        "A saved change is never lost. At least one device has it. Copies in flight don't count.";
+        "A saved change is never lost. It's always on a device or on its way to one.";
 }
 
 /// The state of the property monitors.
@@ -39,6 +41,20 @@ pub struct Monitors {
     /// For each replica id, the running total of its changes to the guest count, after each of its operations.
     guests: SortedMap<NodeId, SharedVec<i64>>,
     delivery: DeliveryMonitor<Rc<Operation>>,
+    saved: DurabilityMonitor<Saved>,
+}
+
+#[derive(Clone, Debug)]
+struct Saved(Rc<Operation>);
+
+impl Durable for Saved {
+    const IS_NARRATED: bool = false;
+
+    fn loss(&self, _: NodeId) -> Loss {
+        let author = host(self.0.dot.node);
+        let line = story::LOST.fill_placeholders([author.into(), self.0.update.to_string().into()]);
+        Loss { nodes: vec![author], line }
+    }
 }
 
 /// The monitors' record of one device.
@@ -65,8 +81,9 @@ impl Properties for Replica {
             .delivery
             .observe(seen, seen.config.devices, |disk, operation| disk.known.contains(operation.dot));
         if seen.nodes[node.index()].state.is_none() {
-            monitors.check_copies(seen, report);
+            monitors.saved.unsettle();
         }
+        monitors.check_copies(seen, report);
         let (counted, right) = (disk.note.guests.value(), monitors.sum(&disk.known));
         if counted != right {
             let args = [node.into(), counted.to_string().into(), right.to_string().into()];
@@ -91,6 +108,14 @@ impl Properties for Replica {
                 );
             }
         }
+    }
+
+    fn check_after_message_loss(
+        monitors: &mut Monitors,
+        seen: &MonitorContext<Self>,
+        report: &mut PropertyReport,
+    ) {
+        monitors.check_copies(seen, report);
     }
 
     fn is_property_enabled(property: usize, config: &Config) -> bool {
@@ -143,22 +168,26 @@ impl Monitors {
             let more = if let Update::Increment(by) = operation.update { by } else { 0 };
             let totals = self.guests.get_or_insert_default(id);
             totals.push(totals.last().map_or(more, |before| before + more));
+            self.saved.watch(Saved(operation.clone()));
             self.delivery.add(seen.when.at, operation.clone());
         }
     }
 
-    fn check_copies(&self, seen: &MonitorContext<Replica>, report: &mut PropertyReport) {
+    fn check_copies(&mut self, seen: &MonitorContext<Replica>, report: &mut PropertyReport) {
         let has_copy = |operation: &Rc<Operation>| {
             seen.nodes.iter().any(|device| {
                 device.disk.known.contains(operation.dot)
                     || device.state.as_ref().is_some_and(|replica| replica.held_back.contains(operation))
             })
         };
-        if let Some(lost) = self.delivery.undelivered().find(|operation| !has_copy(operation)) {
-            let author = host(lost.dot.node);
-            let line = story::LOST.fill_placeholders([author.into(), lost.update.to_string().into()]);
-            report.add_violation(DURABILITY, &[author], line);
-        }
+        let find = |Saved(operation): &Saved| {
+            Copies::from(has_copy(operation)).or_in_flight(seen, |message| match message {
+                Message::Operations(all) | Message::Missing(all) => all.contains(operation),
+                Message::State(_, known) => known.contains(operation.dot),
+                Message::Have(_) => false,
+            })
+        };
+        self.saved.check(seen.node, find, DURABILITY, report);
     }
 
     /// Returns the net number of guests added by a replica's first `changes` operations.

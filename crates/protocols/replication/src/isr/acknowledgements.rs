@@ -2,30 +2,54 @@
 //! log.
 
 use super::disk::Log;
+use super::message::Message;
 use super::producer::Acknowledged;
 use super::{Isr, story};
+use crate::losses::on_no_server;
+use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{MonitorContext, NodeId, PropertyReport, SharedVec, Value};
 
 /// The records that have been acknowledged so far.
 #[derive(Clone, Debug, Default)]
 pub struct Acknowledgements {
-    kept: SharedVec<Acknowledged>,
+    kept: DurabilityMonitor<Acknowledged>,
     /// The lost records, each paired with the brokers that have yet to delete it.
     lost: SharedVec<(Acknowledged, Tally)>,
     /// The latest leader epoch and its leader, or `None` if that broker has stopped leading.
     latest: (u64, Option<NodeId>),
 }
 
+impl Durable for Acknowledged {
+    const IS_NARRATED: bool = false;
+
+    fn loss(&self, _: NodeId) -> Loss {
+        on_no_server(self.record.producer, &*self.record.value)
+    }
+}
+
 impl Acknowledgements {
     /// Whether every leader since this acknowledgement has had the record.
     pub fn is_kept(&self, acknowledged: &Acknowledged) -> bool {
-        self.kept.iter().rev().any(|known| known == acknowledged)
+        self.kept.items().rev().any(|known| known == acknowledged)
     }
 
-    /// Returns the first acknowledged record that no broker has.
-    pub fn first_without_copy(&self, seen: &MonitorContext<Isr>) -> Option<&Acknowledged> {
-        self.kept.iter().find(|known| !has_copy(known, seen))
+    /// Records that a broker might have discarded records.
+    pub fn unsettle(&mut self) {
+        self.kept.unsettle();
+    }
+
+    /// Checks that each acknowledged record is on a broker or on its way to one.
+    pub fn check_copies(&mut self, seen: &MonitorContext<Isr>, property: usize, report: &mut PropertyReport) {
+        let find = |known: &Acknowledged| {
+            Copies::from(has_copy(known, seen)).or_in_flight(seen, |message| match message {
+                Message::FetchResponse { result: Ok(batch), .. } => {
+                    batch.records.iter().any(|entry| entry.command.is(&known.record))
+                }
+                _ => false,
+            })
+        };
+        self.kept.check(seen.node, find, property, report);
     }
 
     /// Records an acknowledgement. A former leader can still acknowledge a record that its successor will
@@ -39,7 +63,7 @@ impl Acknowledgements {
         if let Some(leader) = self.latest.1.filter(|leader| !has(&seen.nodes[leader.index()].disk.log, new)) {
             return self.lose(leader, std::slice::from_ref(new), seen, report);
         }
-        self.kept.push(new.clone());
+        self.kept.watch(new.clone());
         None
     }
 
@@ -55,11 +79,11 @@ impl Acknowledgements {
         let is_later = |epoch: &u64| *epoch > self.latest.0 || are_epochs_reused(seen);
         self.latest = (epoch.filter(is_later)?, Some(seen.node));
         let log = &seen.nodes[seen.node.index()].disk.log;
-        if self.kept.iter().all(|known| has(log, known)) {
+        if self.kept.items().all(|known| has(log, known)) {
             return None;
         }
-        let (kept, lost): (Vec<_>, Vec<_>) = self.kept.iter().cloned().partition(|known| has(log, known));
-        self.kept = kept.into_iter().collect();
+        let lost: Vec<_> = self.kept.items().filter(|known| !has(log, known)).cloned().collect();
+        self.kept.release(|known| !has(log, known));
         self.lose(seen.node, &lost, seen, report)
     }
 
@@ -103,7 +127,7 @@ pub fn are_epochs_reused(seen: &MonitorContext<Isr>) -> bool {
 }
 
 /// Whether any broker has the record. A crashed broker has only what it had flushed.
-pub fn has_copy(known: &Acknowledged, seen: &MonitorContext<Isr>) -> bool {
+fn has_copy(known: &Acknowledged, seen: &MonitorContext<Isr>) -> bool {
     let logs = || {
         seen.nodes[..seen.config.brokers as usize].iter().map(|broker| {
             let is_whole = broker.state.is_some() || seen.config.flush_interval == 0;

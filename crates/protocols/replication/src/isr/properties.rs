@@ -5,14 +5,13 @@
 //! Logs are compared by the fingerprints of their prefixes, so an event that changes nothing is cheap to
 //! check.
 
-use super::acknowledgements::{Acknowledgements, are_epochs_reused, has_copy};
+use super::acknowledgements::{Acknowledgements, are_epochs_reused};
 use super::broker::{Broker, Role};
 use super::disk::{Disk, Log};
 use super::fetcher::{Fetcher, Step};
 use super::partition::Partition;
 use super::producer::Acknowledged;
 use super::{Acks, Config, Isr, story};
-use crate::losses;
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
     Assumptions, MonitorContext, NodeId, NodeState, Outcome, Properties, PropertyDescription, PropertyReport,
@@ -89,6 +88,15 @@ impl Properties for Isr {
             }
             _ => {}
         }
+        monitors.acknowledgements.check_copies(seen, NO_ACKNOWLEDGED_RECORD_LOST, report);
+    }
+
+    fn check_after_message_loss(
+        monitors: &mut Monitors,
+        seen: &MonitorContext<Self>,
+        report: &mut PropertyReport,
+    ) {
+        monitors.acknowledgements.check_copies(seen, NO_ACKNOWLEDGED_RECORD_LOST, report);
     }
 
     /// If brokers can lose unflushed records, the invariants about committed records no longer apply.
@@ -121,6 +129,7 @@ impl Monitors {
         let before = std::mem::replace(&mut self.brokers[node.index()], after);
         if slot.state.is_none() || after.log.0 < before.log.0 {
             self.check_copies(seen, report);
+            self.acknowledgements.unsettle();
         }
         if before == after {
             return;
@@ -150,7 +159,7 @@ impl Monitors {
         self.log_matching(node, seen.nodes, report);
     }
 
-    /// Checks that some broker has each committed or acknowledged record. Otherwise, no later leader can have it.
+    /// Checks that some broker has each committed record. Otherwise, no later leader can have it.
     fn check_copies(&self, seen: &MonitorContext<Isr>, report: &mut PropertyReport) {
         let brokers = &seen.nodes[..seen.config.brokers as usize];
         let is_gone = |offset: &u64| {
@@ -160,9 +169,6 @@ impl Monitors {
         if let Some(offset) = (0..self.committed.len() as u64).rev().take_while(is_gone).last() {
             let line = story::COMMITTED_GONE.fill_placeholders([offset.into()]);
             report.add_violation(NO_COMMITTED_RECORD_LOST, &[seen.node], line);
-        }
-        if let Some(lost) = self.acknowledgements.first_without_copy(seen) {
-            report_last_copy(lost, report);
         }
     }
 
@@ -263,9 +269,6 @@ impl Monitors {
         let is_new = ended.any(|operation| matches!(operation.ended, Some((_, Outcome::Ok(Some(_))))));
         if let Some(new) = last.filter(|_| is_new) {
             report_loss(self.acknowledgements.on_acknowledged(new, seen, report), report);
-            if !has_copy(new, seen) {
-                report_last_copy(new, report);
-            }
         }
     }
 
@@ -314,10 +317,6 @@ impl Monitors {
             }
         }
     }
-}
-
-fn report_last_copy(Acknowledged { record, .. }: &Acknowledged, report: &mut PropertyReport) {
-    losses::report_loss(record.producer, &*record.value, NO_ACKNOWLEDGED_RECORD_LOST, report);
 }
 
 fn report_loss(loss: Option<(NodeId, Acknowledged)>, report: &mut PropertyReport) {

@@ -1,23 +1,29 @@
 //! Detects acknowledged writes that no running leader has, a risk inherent in asynchronous replication.
 //!
-//! The story reports such a write immediately. The property is violated as soon as no crashed leader has it
-//! either, or once a client's read has missed it.
+//! The story reports such a write immediately. The property is violated as soon as no crashed leader or message
+//! has it either, or once a client's read has missed it.
 
+use super::message::Message;
 use super::{MultiLeader, Write, story};
-use crate::losses::report_loss;
+use crate::losses::on_no_server;
 use netsplit_kit::conflicts::Conflicts;
-use netsplit_sim::{MonitorContext, NodeId, NodeState, Operation, Outcome, PropertyReport, SortedMap};
+use netsplit_kit::dotted_versions::Dot;
+use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
+use netsplit_sim::{
+    MonitorContext, NodeId, NodeState, Operation, Outcome, PropertyReport, SortedMap, SortedSet,
+};
 use std::rc::Rc;
 
 /// Tracks the writes that have been acknowledged to clients.
 #[derive(Clone, Debug, Default)]
-pub struct DurabilityMonitor {
+pub struct Durability {
     /// Each client's newest write at each leader. An acknowledgement can arrive after the leader's log has
     /// been destroyed, so the write can't be looked up in that log.
     newest: SortedMap<(NodeId, NodeId), Rc<Write>>,
-    /// The acknowledged writes that haven't been superseded, indexed by key and by the leader that accepted
-    /// them.
-    acknowledged: SortedMap<(Rc<str>, NodeId), Acknowledged>,
+    /// The acknowledged writes that haven't been superseded.
+    acknowledged: DurabilityMonitor<Acknowledged>,
+    /// The writes of which the story has said that no running leader has them.
+    narrated: SortedSet<Dot>,
     /// The latest acknowledged write that no running leader had.
     pub stranded: Option<Rc<Write>>,
 }
@@ -27,11 +33,17 @@ struct Acknowledged {
     write: Rc<Write>,
     /// The event in which the client got the acknowledgement.
     event: u64,
-    /// Whether the story has already reported that no running leader has this write.
-    is_reported: bool,
 }
 
-impl DurabilityMonitor {
+impl Durable for Acknowledged {
+    const IS_NARRATED: bool = false;
+
+    fn loss(&self, _: NodeId) -> Loss {
+        on_no_server(self.write.origin.client, self.write.to_string())
+    }
+}
+
+impl Durability {
     /// Records that `leader` has applied `write`.
     pub fn on_applied(&mut self, leader: NodeId, write: &Rc<Write>, nodes: &[NodeState<MultiLeader>]) {
         if let Some(MultiLeader::Client(client)) = &nodes[write.origin.client.index()].state
@@ -56,7 +68,7 @@ impl DurabilityMonitor {
             }
             if operation.value.is_some() {
                 self.on_acknowledged(leader, operation, seen.config.conflicts);
-                self.report_losses(seen.nodes, property, report);
+                self.find_stranded(seen.nodes, report);
             } else if let Some(write) = self.missed_by(operation, leader, seen.nodes).cloned() {
                 let args = [seen.node.into(), leader.into(), write.to_string().into()];
                 report.add_violation(property, &[seen.node, leader], story::MISSING.fill_placeholders(args));
@@ -66,42 +78,46 @@ impl DurabilityMonitor {
     }
 
     /// Adds a story line for each acknowledged write that no running leader has. Each write is reported only
-    /// once. If no leader at all has the write, `property` is violated.
-    pub fn report_losses(
-        &mut self,
-        nodes: &[NodeState<MultiLeader>],
-        property: usize,
-        report: &mut PropertyReport,
-    ) {
-        for Acknowledged { write, is_reported, .. } in self.acknowledged.values_mut() {
-            if survives(write, nodes) {
-                continue;
-            }
+    /// once. The next check looks for other copies.
+    pub fn find_stranded(&mut self, nodes: &[NodeState<MultiLeader>], report: &mut PropertyReport) {
+        self.acknowledged.unsettle();
+        for Acknowledged { write, .. } in self.acknowledged.items().filter(|it| !survives(&it.write, nodes)) {
             self.stranded = Some(write.clone());
-            if !nodes.iter().any(|node| stores(node, write) || holds_back(node, write)) {
-                report_loss(write.origin.client, write.to_string(), property, report);
-            }
-            if !*is_reported {
-                *is_reported = true;
+            if !self.narrated.contains(&write.version.dot) {
+                self.narrated.insert(write.version.dot, ());
                 let args = [write.origin.client.into(), write.to_string().into()];
                 report.add_story_line(story::UNREPLICATED.fill_placeholders(args));
             }
         }
     }
 
+    pub fn check(
+        &mut self,
+        seen: &MonitorContext<MultiLeader>,
+        property: usize,
+        report: &mut PropertyReport,
+    ) {
+        let find = |Acknowledged { write, .. }: &Acknowledged| {
+            Copies::from(seen.nodes.iter().any(|node| stores(node, write) || holds_back(node, write)))
+                .or_in_flight(seen, |message| matches!(message, Message::Writes(all) if all.contains(write)))
+        };
+        self.acknowledged.check(seen.node, find, property, report);
+    }
+
     fn on_acknowledged(&mut self, leader: NodeId, operation: &Operation, conflicts: Conflicts) {
         let Some(write) = self.newest.get(&(operation.client, leader)) else { return };
         // A late acknowledgement must not displace the write that has replaced this one.
-        let mut same_key = self.acknowledged.iter().filter(|((key, _), _)| *key == write.key);
-        if !same_key.any(|(_, other)| other.write.version.past.contains(write.version.dot)) {
-            let entry = Acknowledged { write: write.clone(), event: operation.events.1, is_reported: false };
+        let supersedes =
+            |other: &Write| other.key == write.key && other.version.past.contains(write.version.dot);
+        if !self.acknowledged.items().any(|other| supersedes(&other.write)) {
+            let entry = Acknowledged { write: write.clone(), event: operation.events.1 };
             // A write normally supersedes only the writes that its leader had seen. Under last write wins, it
             // supersedes concurrent writes too.
             let replaces = |old: &Write| {
                 conflicts == Conflicts::LastWins || write.version.past.contains(old.version.dot)
             };
-            self.acknowledged.retain(|(key, _), old| *key != write.key || !replaces(&old.write));
-            self.acknowledged.insert((write.key.clone(), write.version.dot.node), entry);
+            self.acknowledged.release(|old| old.write.key == write.key && replaces(&old.write));
+            self.acknowledged.watch(entry);
         }
     }
 
@@ -117,8 +133,8 @@ impl DurabilityMonitor {
         if !is_running(&nodes[leader.index()]) {
             return None;
         }
-        self.acknowledged.iter().find_map(|((key, _), Acknowledged { write, event, .. })| {
-            let is_missed = **key == read.key && *event <= read.events.0 && !survives(write, nodes);
+        self.acknowledged.items().find_map(|Acknowledged { write, event }| {
+            let is_missed = *write.key == read.key && *event <= read.events.0 && !survives(write, nodes);
             is_missed.then_some(write)
         })
     }

@@ -1,6 +1,6 @@
 //! The properties of multi-leader replication.
 
-use super::durability::{DurabilityMonitor, is_running};
+use super::durability::{Durability, is_running};
 use super::{Config, Disk, MultiLeader, Topology, Write, story};
 use crate::delivery::DeliveryMonitor;
 use crate::replica_ids::{host, replica_id};
@@ -30,8 +30,8 @@ netsplit_sim::properties! {
          that have burnt down don't count, and neither do the writes that they accepted.", eventually EVERYWHERE_WITHIN;
     DURABILITY "Acknowledged Writes Survive":
         "Acknowledged writes stay readable while a data centre is down. Asynchronous replication doesn't \
-         guarantee this, even with all rules on. It's violated as soon as no leader has the write, not \
-         counting copies in flight. One read that misses a write because no running leader has it is also a \
+         guarantee this, even with all rules on. It's violated as soon as no leader has the write and no \
+         copy is in flight. One read that misses a write because no running leader has it is also a \
          violation, even if a restart brings the write back later. Writes that lose a conflict don't count. \
          Under last write wins, a write also stops counting once a later write to the same key \
          has been acknowledged, whatever their timestamps.";
@@ -42,7 +42,7 @@ netsplit_sim::properties! {
 pub struct Monitors {
     /// How many entries of each leader's log have been checked.
     checked: Vec<usize>,
-    durability: DurabilityMonitor,
+    durability: Durability,
     delivery: DeliveryMonitor<Rc<Write>>,
 }
 
@@ -60,6 +60,10 @@ impl Properties for MultiLeader {
         {
             monitors.durability.on_replies(leader, seen, DURABILITY, report);
         }
+        if node.index() < servers && !is_running(slot) {
+            monitors.durability.find_stranded(seen.nodes, report);
+        }
+        monitors.durability.check(seen, DURABILITY, report);
         monitors.checked.resize(servers, 0);
         let Some(checked) = monitors.checked.get_mut(node.index()) else { return };
         let disk = &slot.disk;
@@ -75,16 +79,21 @@ impl Properties for MultiLeader {
             let author = &seen.nodes[host(write.version.dot.node).index()];
             disk.known.contains(write.version.dot) || disk.is_destroyed || author.disk.is_destroyed
         });
-        if !is_running(slot) {
-            return monitors.durability.report_losses(seen.nodes, DURABILITY, report);
-        }
-        if checked == disk.log.len() {
+        if !is_running(slot) || checked == disk.log.len() {
             return;
         }
         let others = seen.nodes[..servers].iter().enumerate().map(|(i, slot)| (NodeId::from(i), &slot.disk));
         for (other, theirs) in others.filter(|(other, _)| *other != node) {
             check_convergence((node, disk), (other, theirs), seen.config, report);
         }
+    }
+
+    fn check_after_message_loss(
+        monitors: &mut Monitors,
+        seen: &MonitorContext<Self>,
+        report: &mut PropertyReport,
+    ) {
+        monitors.durability.check(seen, DURABILITY, report);
     }
 
     /// There is no bound on how long anti-entropy takes if messages can be lost, if rounds are too

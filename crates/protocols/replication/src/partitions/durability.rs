@@ -1,11 +1,11 @@
-//! Checks that some server still has each acknowledged write.
+//! Checks that some server still has each write that was acknowledged or read.
 
+use super::message::Message;
 use super::{Config, Register, Server, Strategy};
-use crate::losses::reworded;
+use crate::losses::on_no_server;
 use netsplit_kit::dotted_versions::{Dot, Siblings, Version};
-use netsplit_kit::durability::DurabilityMonitor;
+use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_sim::{MonitorContext, NodeId, Operation, Outcome, PropertyReport, SortedMap};
-use std::fmt;
 use std::rc::Rc;
 
 /// Of two versions, the one with the higher rank wins, unless both are kept.
@@ -15,9 +15,10 @@ fn rank(version: &Version) -> (u64, Dot) {
 
 #[derive(Clone, Debug)]
 struct Write {
+    client: NodeId,
     key: Rc<str>,
     version: Rc<Version>,
-    /// The event in which the client got the acknowledgement.
+    /// The event in which the client got the acknowledgement, or `u64::MAX` if it has only read the write.
     event: u64,
     /// Only a version of a higher rank than this is allowed to win. In a CP store, a write that had already
     /// been acknowledged when this one began isn't in conflict with it, and must not win.
@@ -35,9 +36,11 @@ impl Write {
     }
 }
 
-impl fmt::Display for Write {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}←{}", self.key, self.version.value)
+impl Durable for Write {
+    const IS_NARRATED: bool = false;
+
+    fn loss(&self, _: NodeId) -> Loss {
+        on_no_server(self.client, format!("{}←{}", self.key, self.version.value))
     }
 }
 
@@ -68,21 +71,53 @@ impl Durability {
                 (self.created.remove(&seen.node), &operation.ended)
             {
                 self.acknowledge(operation, version, seen.config);
+            } else if let (None, Some((_, Outcome::Ok(Some(found))))) = (&operation.value, &operation.ended) {
+                self.on_read(&operation.key, found, seen);
             }
         }
-        let has_copy = |write: &Write| {
-            let stored = seen.nodes.iter().filter_map(|node| node.disk.store.get(&write.key));
-            stored.flat_map(Siblings::iter).any(|version| {
-                write.is_covered_by(version, seen.config) || version.value == write.version.value
+        if seen.is_wipe || self.is_outranked {
+            self.writes.unsettle();
+        }
+        self.check(seen, property, report);
+    }
+
+    pub fn check(&mut self, seen: &MonitorContext<Register>, property: usize, report: &mut PropertyReport) {
+        let find = |write: &Write| {
+            let has_it = |versions: &Siblings| {
+                versions.iter().any(|version| {
+                    write.is_covered_by(version, seen.config) || version.value == write.version.value
+                })
+            };
+            let is_stored = seen.nodes.iter().filter_map(|node| node.disk.store.get(&write.key)).any(has_it);
+            Copies::from(is_stored).or_in_flight(seen, |message| match message {
+                Message::Store { key, stored, .. } | Message::New(key, stored) => {
+                    *key == write.key && has_it(stored)
+                }
+                Message::Spread(all) => all.iter().any(|(key, stored)| *key == write.key && has_it(stored)),
+                Message::Found { stored, .. } => stored.iter().any(|version| *version == write.version),
+                _ => false,
             })
         };
-        reworded(property, report, |report| {
-            if seen.is_wipe || self.is_outranked {
-                self.writes.check_all(has_copy, property, report);
-            } else {
-                self.writes.check_new(has_copy, property, report);
+        self.writes.check(seen.node, find, property, report);
+    }
+
+    fn on_read(&mut self, key: &str, found: &str, seen: &MonitorContext<Register>) {
+        for value in found.split([',', '|']).map(str::trim) {
+            let mut stored =
+                seen.nodes.iter().filter_map(|node| node.disk.store.get(key)).flat_map(Siblings::iter);
+            if !self.writes.items().any(|known| *known.key == *key && *known.version.value == *value)
+                && let Some(version) = stored.find(|version| *version.value == *value).cloned()
+            {
+                let bar = rank(&version);
+                self.writes.watch(Write {
+                    client: seen.node,
+                    key: key.into(),
+                    version,
+                    event: u64::MAX,
+                    bar,
+                });
             }
-        });
+        }
     }
 
     fn acknowledge(&mut self, write: &Operation, version: Rc<Version>, config: &Config) {
@@ -96,7 +131,7 @@ impl Durability {
         self.writes
             .release(|old| is_earlier(old) || *old.key == write.key && old.is_covered_by(&version, config));
         let (key, event) = (write.key.as_str().into(), write.events.1);
-        self.writes.acknowledge(write.client, Write { key, version, event, bar });
+        self.writes.watch(Write { client: write.client, key, version, event, bar });
         self.is_outranked = self.writes.items().any(|write| write.bar > rank(&write.version));
     }
 }

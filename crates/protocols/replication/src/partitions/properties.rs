@@ -117,6 +117,14 @@ impl Properties for Register {
         monitors.durability.observe(seen, DURABILITY, report);
     }
 
+    fn check_after_message_loss(
+        monitors: &mut Monitors,
+        seen: &MonitorContext<Self>,
+        report: &mut PropertyReport,
+    ) {
+        monitors.durability.check(seen, DURABILITY, report);
+    }
+
     /// No store is both linearizable and available during a partition (Gilbert and Lynch 2002, theorem 1).
     fn is_violation_expected(property: usize, config: &Config) -> bool {
         property == if config.is_cp() { AVAILABILITY } else { ATOMIC }

@@ -1,7 +1,8 @@
 //! The guarantees of primary-backup replication, checked after every event.
 
+use super::message::Message;
 use super::{Candidate, Config, Log, PrimaryBackup, Role, Server, story};
-use crate::losses::report_loss;
+use crate::losses::on_no_server;
 use netsplit_kit::kv::{Op, RequestId, Update};
 use netsplit_kit::model::Model;
 use netsplit_kit::quorum::Tally;
@@ -94,6 +95,14 @@ impl Properties for PrimaryBackup {
         monitors.check_copies(seen, report);
     }
 
+    fn check_after_message_loss(
+        monitors: &mut Monitors,
+        seen: &MonitorContext<Self>,
+        report: &mut PropertyReport,
+    ) {
+        monitors.check_copies(seen, report);
+    }
+
     fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &Config) {
         run.assume_disks_survive(&["server"]);
         if config.fallback > 0 {
@@ -167,10 +176,13 @@ impl Monitors {
         }
     }
 
-    /// Checks that some server has each write that was acknowledged or read. Otherwise, no later primary can have it.
+    /// Checks that a server or a message has each write that was acknowledged or read. Otherwise, no later
+    /// primary can have it.
     fn check_copies(&mut self, seen: &MonitorContext<PrimaryBackup>, report: &mut PropertyReport) {
         let (wanted, end) = (&self.current.log, self.told.len() as u64);
-        let logs = || seen.nodes.iter().flat_map(logs_of);
+        // Without stable storage, a crashed server's log is gone, although only the restart erases it.
+        let logs =
+            || seen.nodes.iter().filter(|node| seen.config.stable || node.state.is_some()).flat_map(logs_of);
         if logs().any(|log| log.last_index() >= end && log.fingerprint(end) == wanted.fingerprint(end)) {
             return;
         }
@@ -178,13 +190,20 @@ impl Monitors {
         let mut needed = kept;
         for (index, entry) in (kept + 1..=end).zip(wanted.from(kept + 1)) {
             let write = &entry.command;
-            if logs().any(|log| log.from(1).any(|entry| entry.command == *write)) {
+            let has_it = |log: &Log| log.from(1).any(|entry| entry.command == *write);
+            let carries = |message: &Message| match message {
+                Message::Copy { entry, .. } => entry.command == *write,
+                Message::State(state) => has_it(&state.log),
+                _ => false,
+            };
+            if logs().any(has_it) || seen.in_flight().any(carries) {
                 needed = index;
                 continue;
             }
             let told = self.told.get(index as usize - 1).copied().unwrap_or_default();
             if told.acknowledged_by.is_some() {
-                report_loss(write.origin.client, write.to_string(), NOTHING_LOST, report);
+                let loss = on_no_server(write.origin.client, write.to_string());
+                report.add_violation(NOTHING_LOST, &loss.nodes, loss.line);
             }
             if let Some(client) = told.reader {
                 let line = story::READ_IS_GONE.fill_placeholders([client.into(), write.to_string().into()]);

@@ -4,16 +4,17 @@
 use super::activity::Activity;
 use super::client::{Client, ClientOutcome};
 use super::disk::Disk;
-use super::message::AcknowledgedVersion;
+use super::message::{AcknowledgedVersion, Message};
 use super::partitioning::home;
 use super::replication::replicas;
 use super::tombstones::{TOMBSTONE, is_tombstone, live};
 use super::{Config, Quorum, story};
 use netsplit_kit::dotted_versions::{Dot, Siblings, Version, VersionSet};
+use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_kit::model::Model;
 use netsplit_sim::{
     Assumptions, MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Outcome, Properties,
-    PropertyDescription, PropertyReport, SortedMap,
+    PropertyDescription, PropertyReport,
 };
 use std::rc::Rc;
 
@@ -56,6 +57,7 @@ fn regime(config: &Config) -> Regime {
 /// An acknowledged write, with the number of the regime in which it began.
 #[derive(Clone, Debug)]
 struct Acknowledged {
+    key: Rc<str>,
     version: AcknowledgedVersion,
     regime: u32,
     /// The event in which the client began the write.
@@ -64,7 +66,24 @@ struct Acknowledged {
     older: Vec<Rc<Version>>,
 }
 
+impl Durable for Acknowledged {
+    const IS_NARRATED: bool = false;
+
+    fn loss(&self, node: NodeId) -> Loss {
+        let args = [(&*self.key).into(), (&*self.version.value).into()];
+        Loss { nodes: vec![node], line: story::LOST.fill_placeholders(args) }
+    }
+}
+
 impl Acknowledged {
+    /// Whether one of the versions is this write or replaces it.
+    fn is_covered_by(&self, versions: &Siblings) -> bool {
+        versions.iter().any(|version| {
+            let same = version.dot == self.version.dot && version.value == self.version.value;
+            same || version.past.contains(self.version.dot) && !self.older.contains(version)
+        })
+    }
+
     /// Whether a read has found only versions that existed before this write began.
     fn is_newer_than(&self, found: &Siblings) -> bool {
         !found.is_empty() && found.iter().all(|version| self.older.contains(version))
@@ -86,8 +105,8 @@ struct Pending {
 /// The state that the property checks keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    /// For each key, the acknowledged writes that no other acknowledged write has replaced.
-    acknowledged: Rc<SortedMap<Rc<str>, Vec<Acknowledged>>>,
+    /// The acknowledged writes that no other acknowledged write has replaced.
+    acknowledged: DurabilityMonitor<Acknowledged>,
     pending: Rc<Vec<Pending>>,
     settings: Option<Regime>,
     regimes: u32,
@@ -123,9 +142,20 @@ impl Properties for Quorum {
             monitors.answered(seen, client, report);
             monitors.asked(seen);
         } else if monitors.has_changed(seen.node, slot.disk.changes) {
+            monitors.acknowledged.unsettle();
             monitors.no_lost_write(seen, report);
             no_resurrection(seen.node, &slot.disk, report);
+        } else {
+            monitors.no_lost_write(seen, report);
         }
+    }
+
+    fn check_after_message_loss(
+        monitors: &mut Monitors,
+        seen: &MonitorContext<Self>,
+        report: &mut PropertyReport,
+    ) {
+        monitors.no_lost_write(seen, report);
     }
 
     /// Fresh reads are guaranteed only if read and write quorums overlap. The read-your-writes guarantee
@@ -166,7 +196,7 @@ impl Properties for Quorum {
 impl Monitors {
     /// Returns the acknowledged writes to a key that no other acknowledged write has replaced.
     pub(super) fn acknowledged_writes(&self, key: &str) -> impl Iterator<Item = Dot> {
-        self.acknowledged.get(key).into_iter().flatten().map(|write| write.version.dot)
+        self.acknowledged.items().filter(move |write| *write.key == *key).map(|write| write.version.dot)
     }
 
     /// Returns whether `found` lacks a write that was acknowledged before a client's pending request began.
@@ -197,9 +227,14 @@ impl Monitors {
                 (Some(version), _) => {
                     let regime = pending.as_ref().map_or(0, |pending| pending.regime);
                     let older = pending.as_ref().map(|pending| pending.older.clone()).unwrap_or_default();
-                    let write =
-                        Acknowledged { version: version.clone(), regime, older, began: operation.events.0 };
-                    self.acknowledge(&operation.key, write, &told.seen);
+                    let write = Acknowledged {
+                        key: operation.key.as_str().into(),
+                        version: version.clone(),
+                        regime,
+                        older,
+                        began: operation.events.0,
+                    };
+                    self.acknowledge(write, &told.seen);
                     self.no_lost_write(seen, report);
                     self.activity.on_success(operation.client, false);
                 }
@@ -219,7 +254,8 @@ impl Monitors {
     fn asked(&mut self, seen: &MonitorContext<Quorum>) {
         let begun = seen.operations.history.iter_from(seen.operations.first_new_operation as usize);
         for (number, operation) in (seen.operations.first_new_operation..).zip(begun) {
-            let must = self.acknowledged.get(&*operation.key).cloned().unwrap_or_default();
+            let must =
+                self.acknowledged.items().filter(|write| *write.key == operation.key).cloned().collect();
             let nodes = seen.nodes.iter().filter(|_| self.are_numbers_reused);
             let older = nodes
                 .flat_map(|node| node.disk.copies(&operation.key))
@@ -243,10 +279,9 @@ impl Monitors {
     }
 
     /// Records an acknowledged write, dropping the earlier writes that its client had seen.
-    fn acknowledge(&mut self, key: &str, write: Acknowledged, seen: &VersionSet) {
-        let acknowledged = Rc::make_mut(&mut self.acknowledged).get_or_insert_default(key.into());
-        acknowledged.retain(|earlier| !seen.contains(earlier.version.dot));
-        acknowledged.push(write);
+    fn acknowledge(&mut self, write: Acknowledged, seen: &VersionSet) {
+        self.acknowledged.release(|earlier| earlier.key == write.key && seen.contains(earlier.version.dot));
+        self.acknowledged.watch(write);
     }
 
     /// Returns whether a read is fresh. With siblings, a read must reflect every acknowledged write. With
@@ -311,16 +346,14 @@ impl Monitors {
         }
     }
 
-    fn no_lost_write(&self, seen: &MonitorContext<Quorum>, report: &mut PropertyReport) {
-        for (key, acknowledged) in &*self.acknowledged {
-            let is_lost =
-                |one: &&Acknowledged| !seen.nodes.iter().any(|slot| accounts_for(&slot.disk, key, one));
-            if let Some(lost) = acknowledged.iter().find(is_lost) {
-                let args = [(&**key).into(), (&*lost.version.value).into()];
-                report.add_violation(NO_LOST_WRITE, &[seen.node], story::LOST.fill_placeholders(args));
-                return;
-            }
-        }
+    fn no_lost_write(&mut self, seen: &MonitorContext<Quorum>, report: &mut PropertyReport) {
+        // A message can make up for a wipe, but it can't save a write that has lost a conflict.
+        let was_wiped = !seen.faults.wiped.is_empty();
+        let find = |write: &Acknowledged| {
+            Copies::from(seen.nodes.iter().any(|slot| accounts_for(&slot.disk, write)))
+                .or_in_flight(seen, |message| was_wiped && carries(message, write))
+        };
+        self.acknowledged.check(seen.node, find, NO_LOST_WRITE, report);
     }
 }
 
@@ -366,12 +399,20 @@ fn no_resurrection(node: NodeId, disk: &Disk, report: &mut PropertyReport) {
 }
 
 /// Returns whether a node has `write` or a version that replaces it, or has purged it after a delete.
-fn accounts_for(disk: &Disk, key: &str, Acknowledged { version: write, older, .. }: &Acknowledged) -> bool {
-    let is_stored = disk.copies(key).flat_map(Siblings::iter).any(|version| {
-        let same = version.dot == write.dot && version.value == write.value;
-        same || version.past.contains(write.dot) && !older.contains(version)
-    });
-    is_stored || disk.purged.get(key).is_some_and(|purged| purged.contains(write.dot))
+fn accounts_for(disk: &Disk, write: &Acknowledged) -> bool {
+    disk.copies(&write.key).any(|versions| write.is_covered_by(versions))
+        || disk.purged.get(&write.key).is_some_and(|purged| purged.contains(write.version.dot))
+}
+
+fn carries(message: &Message, write: &Acknowledged) -> bool {
+    let has_it = |key: &Rc<str>, versions: &Siblings| *key == write.key && write.is_covered_by(versions);
+    match message {
+        Message::Write { key, versions, .. } => has_it(key, versions),
+        Message::Handoff { entries } | Message::Leaves { entries, .. } => {
+            entries.iter().any(|(key, versions)| has_it(key, versions))
+        }
+        _ => false,
+    }
 }
 
 /// Whether any node is coordinating a request for this key.

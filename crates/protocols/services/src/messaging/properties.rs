@@ -1,8 +1,9 @@
 //! The guarantees of the channel and the queue, checked by observing all nodes.
 
 use super::disk::{Job, Order};
+use super::message::Message;
 use super::{Config, Deduplication, Messaging, QUEUE, Queue, SHOP, story};
-use netsplit_kit::durability::DurabilityMonitor;
+use netsplit_kit::durability::{DurabilityMonitor, Durable, Loss};
 use netsplit_kit::shop;
 use netsplit_sim::{
     Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
@@ -14,9 +15,6 @@ use netsplit_text::t;
 /// µs for delivery.
 const WITHIN: Micros = 30_000_000;
 const OLD: Micros = 8_000_000;
-/// How long an order that the queue has deleted still counts as in flight, in µs. This is an estimate,
-/// because monitors can't see messages.
-const IN_FLIGHT: Micros = 1_000_000;
 
 netsplit_sim::properties! {
     CHANNEL "Once, In Order":
@@ -35,11 +33,14 @@ netsplit_sim::properties! {
 }
 
 #[derive(Clone, Copy, Debug)]
-struct Shipment(u32);
+struct Shipment {
+    serial: u32,
+    packer: NodeId,
+}
 
-impl std::fmt::Display for Shipment {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(&t!("the shipment of order {serial}", serial = self.0))
+impl Durable for Shipment {
+    fn loss(&self, _: NodeId) -> Loss {
+        Loss::acknowledged(self.packer, t!("the shipment of order {serial}", serial = self.serial))
     }
 }
 
@@ -55,9 +56,8 @@ pub struct Monitors {
     customers: SortedMap<u8, u32>,
     /// Nodes that were down at their last event.
     down: SortedSet<NodeId>,
-    /// Automatically acknowledged orders that haven't reached a packer, each with the time at which it was
-    /// first seen to be missing, in µs.
-    in_flight: SortedMap<u32, Micros>,
+    /// Whether the last copy of some order is on its way, so that any event can lose it.
+    is_last_copy_under_way: bool,
     /// The orders that have already been reported as lost.
     pub lost: SortedSet<u32>,
     /// Every order up to this serial number is packed, dead-lettered or reported as lost.
@@ -74,8 +74,6 @@ pub struct Monitors {
     orders: SharedVec<Order>,
     /// Every order that the queue has accepted.
     accepted: SharedMap<u32, ()>,
-    /// The automatically acknowledged orders that have reached a packer.
-    delivered: SharedMap<u32, ()>,
     /// The dead letters since the queue's latest wipe.
     dead_letters: SharedMap<u32, ()>,
     /// When each order was lost that hadn't been packed or dead-lettered, in µs.
@@ -126,15 +124,16 @@ impl Properties for Messaging {
             // Dead letters can be lost too, so all orders are looked for again.
             (monitors.settled, monitors.exposed_up_to) = (0, monitors.orders.len() as u32);
         }
-        // Only a crash or an early acknowledgement can lose an order. An order that was never written to disk
-        // is found to be missing once the node has restarted.
+        // Only a crash or an early acknowledgement can lose an order.
         let is_down = seen.nodes[node.index()].state.is_none();
         if is_down
+            || monitors.down.contains(&QUEUE) && !seen.config.stable
+            || monitors.is_last_copy_under_way
             || monitors.down.contains(&node)
             || monitors.settled < monitors.unsafe_up_to.max(monitors.exposed_up_to)
             || forgotten(seen.nodes).is_some()
         {
-            monitors.report_lost(seen.nodes, seen.when.at, report);
+            monitors.report_lost(seen, report);
         }
         if node == QUEUE {
             monitors.oldest = disk.jobs.iter().next().map(|(serial, _)| *serial).or(forgotten(seen.nodes));
@@ -144,6 +143,16 @@ impl Properties for Messaging {
             monitors.down.insert(node, ());
         } else {
             monitors.down.remove(&node);
+        }
+    }
+
+    fn check_after_message_loss(
+        monitors: &mut Monitors,
+        seen: &MonitorContext<Self>,
+        report: &mut PropertyReport,
+    ) {
+        if monitors.is_last_copy_under_way {
+            monitors.report_lost(seen, report);
         }
     }
 
@@ -239,6 +248,18 @@ fn has_stranded_order(slots: &[NodeState<Messaging>]) -> bool {
     })
 }
 
+/// Returns whether an order is in a message, or in the queue's reorder buffer.
+fn is_under_way(serial: u32, seen: &MonitorContext<Messaging>) -> bool {
+    let carries = |message: &Message| match *message {
+        Message::Segment { order, .. } | Message::Job { order, .. } => order.serial == serial,
+        Message::Ship { serial: shipped } => shipped == serial,
+        _ => false,
+    };
+    let is_held_back = |queue: &Queue| queue.early.held_back().any(|order| order.serial == serial);
+    seen.in_flight().any(carries)
+        || matches!(&seen.nodes[QUEUE.index()].state, Some(Messaging::Queue(queue)) if is_held_back(queue))
+}
+
 /// Returns the orders that are long overdue for delivery or redelivery.
 fn late_jobs(slots: &[NodeState<Messaging>]) -> impl Iterator<Item = (&Queue, &Job)> {
     let slot = &slots[QUEUE.index()];
@@ -270,34 +291,22 @@ impl Monitors {
             self.committing.remove(&seen.node);
             return;
         };
-        for delivery in packer.deliveries.iter().filter(|delivery| delivery.acknowledged) {
-            self.delivered.insert(delivery.order.serial, ());
-        }
         let now = packer.deliveries.front().filter(|_| packer.committing).map(|first| first.order.serial);
         if let (Some(serial), None) =
             (std::mem::replace(self.committing.get_or_insert_default(seen.node), now), now)
         {
-            self.shipments.acknowledge(seen.node, Shipment(serial));
+            self.shipments.watch(Shipment { serial, packer: seen.node });
         }
     }
 
     fn check_shipments(&mut self, seen: &MonitorContext<Messaging>, report: &mut PropertyReport) {
         let Some(database) = seen.nodes.get(seen.config.database().index()) else { return };
         let is_stored =
-            |Shipment(serial): &Shipment| database.disk.parcels.iter().rev().any(|it| it == serial);
+            |Shipment { serial, .. }: &Shipment| database.disk.parcels.iter().rev().any(|it| it == serial);
         if seen.is_wipe && seen.node == seen.config.database() {
-            self.shipments.check_all(is_stored, DURABILITY, report);
-        } else {
-            self.shipments.check_new(is_stored, DURABILITY, report);
+            self.shipments.unsettle();
         }
-    }
-
-    /// An order that no node had can turn up again, because a message was still carrying it.
-    fn found(&mut self, serial: u32) {
-        if self.lost.remove(&serial).is_some() {
-            self.unfinished.remove(&serial);
-            self.settled = self.settled.min(serial - 1);
-        }
+        self.shipments.check(seen.node, is_stored, DURABILITY, report);
     }
 
     fn arrived(&mut self, serial: u32, report: &mut PropertyReport) {
@@ -307,7 +316,6 @@ impl Monitors {
         }
         self.last = serial;
         self.accepted.insert(serial, ());
-        self.found(serial);
     }
 
     fn packed(
@@ -317,7 +325,6 @@ impl Monitors {
         slots: &[NodeState<Messaging>],
         report: &mut PropertyReport,
     ) {
-        self.found(serial);
         let times = self.packed.get_or_insert_default(serial);
         *times += 1;
         if *times > 1 {
@@ -356,9 +363,17 @@ impl Monitors {
         }
     }
 
-    /// Reports orders that no node has any more.
-    fn report_lost(&mut self, slots: &[NodeState<Messaging>], now: Micros, report: &mut PropertyReport) {
+    /// Reports orders that are neither on a node nor in flight.
+    fn report_lost(&mut self, seen: &MonitorContext<Messaging>, report: &mut PropertyReport) {
+        let slots = seen.nodes;
         let (shop, queue) = (&slots[SHOP.index()].disk, &slots[QUEUE.index()].disk);
+        // A crashed queue has lost what it hadn't flushed, although only the restart erases it.
+        let is_erased = |serial: u32| {
+            let mut flushed = queue.arrived.iter().take(queue.arrived.forced() as usize);
+            slots[QUEUE.index()].state.is_none()
+                && queue.arrived.from(queue.arrived.forced()).any(|order| order.serial == serial)
+                && !flushed.any(|order| order.serial == serial)
+        };
         let is_held = |serial: u32| {
             let has = |slot: &NodeState<Messaging>| match &slot.state {
                 Some(Messaging::Packer(packer)) => {
@@ -366,8 +381,9 @@ impl Monitors {
                 }
                 _ => false,
             };
-            queue.jobs.contains(&serial) || slots.iter().any(has)
+            queue.jobs.contains(&serial) && !is_erased(serial) || slots.iter().any(has)
         };
+        self.is_last_copy_under_way = false;
         let first = self.settled + 1;
         for serial in first..=shop.acknowledged {
             let is_over = self.packed.contains(&serial)
@@ -377,24 +393,13 @@ impl Monitors {
                 if is_held(serial) {
                     continue;
                 }
-                let is_in_flight = serial <= self.unsafe_up_to
-                    && !self.delivered.contains(&serial)
-                    && (self.in_flight.contains(&serial)
-                        || queue.arrived.iter().rev().any(|it| it.serial == serial));
-                let since = self.in_flight.get(&serial).copied().unwrap_or(now);
-                if is_in_flight && now < since + IN_FLIGHT {
-                    self.in_flight.insert(serial, since);
+                if is_under_way(serial, seen) {
+                    self.is_last_copy_under_way = true;
                     continue;
                 }
                 self.lost.insert(serial, ());
-                if is_in_flight {
-                    report.add_story_line(story::NOT_ARRIVED.fill_placeholders([serial.into()]));
-                    report.mark_undecided(KEPT);
-                } else {
-                    self.report_loss(serial, now, report);
-                }
+                self.report_loss(serial, seen.when.at, report);
             }
-            self.in_flight.remove(&serial);
             if serial == self.settled + 1 {
                 self.settled = serial;
             }

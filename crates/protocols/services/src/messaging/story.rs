@@ -30,9 +30,6 @@ netsplit_sim::story! {
     SHIPPED_BEFORE "messaging.shipped-before" "The {0} already has the ID of order {1}, so {2}'s transaction changes nothing: no second lamp is shipped." => "deduplicated";
     // Narrated by the monitors, because only an observer of all nodes can detect these events.
     PACKED_TWICE "messaging.packed-twice" "Order {0} has been packed again, so the customer gets another lamp." => "packed twice";
-    NOT_ARRIVED "messaging.not-arrived"
-        "Order {0} still hasn't reached a packer, and the queue has deleted it. Unless the message is only \
-         delayed, the order is lost." => "lost";
     LOST "messaging.lost" "Order {0} is lost: it was never packed, and no node has it any more." => "lost";
 }
 

@@ -4,7 +4,7 @@ use super::breaker::Circuit;
 use super::contention::ROW;
 use super::traffic::Traffic;
 use super::{Config, Crowd, Layer, Retries, last_service, story};
-use netsplit_kit::durability::DurabilityMonitor;
+use netsplit_kit::durability::{DurabilityMonitor, Durable, Loss};
 use netsplit_kit::load::ResponseTimes;
 use netsplit_sim::{
     ALL_ROLES, Assumptions, Health, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
@@ -44,9 +44,9 @@ pub struct Monitors {
 #[derive(Clone, Copy, Debug)]
 struct UpdateBy(NodeId);
 
-impl std::fmt::Display for UpdateBy {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(t!("its update to the row"))
+impl Durable for UpdateBy {
+    fn loss(&self, _: NodeId) -> Loss {
+        Loss::acknowledged(self.0, t!("its update to the row"))
     }
 }
 
@@ -154,14 +154,15 @@ impl Monitors {
         let is_done = matches!(&seen.nodes[seen.node.index()].state, Some(Retries::Contender(it)) if it.done);
         let was_done = std::mem::replace(self.is_confirmed.get_or_insert_default(seen.node), is_done);
         if is_done && !was_done {
-            self.updates.acknowledge(seen.node, UpdateBy(seen.node));
+            self.updates.watch(UpdateBy(seen.node));
         }
-        match &seen.nodes[ROW.index()].state {
-            Some(Retries::Row(row)) => {
-                self.updates.check_new(|update| row.updated_by.contains(update.0), DURABILITY, report);
-            }
-            _ => self.updates.check_all(|_| false, DURABILITY, report),
+        let row = &seen.nodes[ROW.index()].state;
+        if row.is_none() {
+            self.updates.unsettle();
         }
+        let is_stored =
+            |update: &UpdateBy| matches!(row, Some(Retries::Row(row)) if row.updated_by.contains(update.0));
+        self.updates.check(seen.node, is_stored, DURABILITY, report);
     }
 
     fn count_done(&mut self, seen: &MonitorContext<Retries>, report: &mut PropertyReport) {

@@ -5,7 +5,7 @@
 use super::parameters::Semantics;
 use super::stubs::{OrderId, Procedure};
 use super::{Config, PAYMENT, PendingCall, Receipt, Rpc, story};
-use netsplit_kit::durability::DurabilityMonitor;
+use netsplit_kit::durability::{DurabilityMonitor, Durable, Loss};
 use netsplit_kit::liveness::UNANSWERED;
 use netsplit_sim::{
     Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Outcome, Properties,
@@ -20,7 +20,8 @@ const REPEATED_FOR: Micros = 3_000_000;
 
 netsplit_sim::properties! {
     AT_MOST_ONCE "At Most Once": "No call to pay() is executed more than once, however often it is sent.";
-    RETURNED "Returned Means Done": "When a call to pay() returns, the payment has been made.";
+    RETURNED "Returned Means Done":
+        "When a call to pay() returns, the payment has been made, and the returned total includes it.";
     AT_LEAST_ONCE "At Least Once":
         "Unless its caller crashes, every call is repeated until it eventually returns.", eventually RETURNS_WITHIN;
     NOT_EXPIRED "No Expired Call Runs":
@@ -43,9 +44,9 @@ struct Total {
     euros: u32,
 }
 
-impl std::fmt::Display for Total {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(&t!("a total payment of €{euros}", euros = self.euros))
+impl Durable for Total {
+    fn loss(&self, _: NodeId) -> Loss {
+        Loss::acknowledged(self.customer, t!("a total payment of €{euros}", euros = self.euros))
     }
 }
 
@@ -69,7 +70,6 @@ impl Properties for Rpc {
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         monitors.note_open_call(seen);
-        monitors.check_totals(seen, report);
         let slot = &seen.nodes[seen.node.index()];
         match &slot.state {
             Some(Rpc::Caller(caller)) => {
@@ -89,6 +89,7 @@ impl Properties for Rpc {
             }
             _ => {}
         }
+        monitors.check_totals(seen, report);
     }
 
     fn is_property_enabled(property: usize, config: &Config) -> bool {
@@ -152,12 +153,23 @@ impl Monitors {
             if let Some((_, Outcome::Ok(Some(result)))) = &call.ended
                 && let Ok(euros @ 1..) = result.parse::<u32>()
             {
+                let is_outdated = |old: &Total| old.customer == customer && old.euros >= euros;
+                if call.f == "pay" && !self.totals.has_lost() && self.totals.items().any(is_outdated) {
+                    let line = story::OLD_TOTAL.fill_placeholders([customer.into(), euros.into()]);
+                    report.add_violation(RETURNED, &[customer], line);
+                }
                 self.totals.release(|old| old.customer == customer && old.euros <= euros);
-                self.totals.acknowledge(customer, Total { customer, euros });
+                self.totals.watch(Total { customer, euros });
             }
         }
         let paid = &seen.nodes[PAYMENT.index()].disk.paid;
-        self.totals.check_all(|total| paid.get(&total.customer) >= Some(&total.euros), DURABILITY, report);
+        self.totals.unsettle();
+        self.totals.check(
+            seen.node,
+            |total| paid.get(&total.customer) >= Some(&total.euros),
+            DURABILITY,
+            report,
+        );
     }
 
     fn called(&mut self, order: OrderId) {

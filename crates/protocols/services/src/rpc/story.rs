@@ -24,6 +24,7 @@ netsplit_sim::story! {
 
 // Explanations of violated properties.
 netsplit_sim::story! {
+    OLD_TOTAL "rpc.old-total" "{0}'s call to pay() returns a total of €{1}, which doesn't include this payment.";
     EXECUTED_TWICE "rpc.carried-out-twice" "{0}'s payment for order {1} was executed more than once.";
     NEVER_PAID "rpc.never-paid" "{0}'s call returned, but the payment for order {1} was never made.";
     RAN_EXPIRED "rpc.ran-expired" "{0}'s call for order {1} was executed after {2} in the queue, although it had only {3} left when it was sent.";

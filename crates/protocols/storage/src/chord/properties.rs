@@ -145,7 +145,11 @@ impl Properties for Chord {
     }
 
     /// To Chord, a wipe is one node failing and another joining.
-    fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], _: &Config) {
+    fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
+        // Stabilization can need a round for every node that has to find its place.
+        if (config.nodes + config.outside) * config.period > WITHIN / 2 {
+            run.give_up(&[ONE_RING], &["nodes", "period"]);
+        }
         if monitors.is_ring_forgotten {
             run.only_for(&[ONE_RING], |run| run.add_broken(story::FORGOTTEN.fill_placeholders([])));
         }

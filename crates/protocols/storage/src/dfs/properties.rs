@@ -2,14 +2,14 @@
 
 use super::client::{Client, name};
 use super::disk::{Chunk, Record, Replica};
+use super::message::Message;
 use super::{Config, FIRST_SERVER, Files, MASTER, story};
-use netsplit_kit::durability::DurabilityMonitor;
+use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_sim::{
     Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Properties,
     PropertyDescription, PropertyReport, SortedMap, SortedSet, StoryLine,
 };
 use netsplit_text::t;
-use std::fmt;
 
 /// How long a chunk can stay under-replicated after the last fault has healed, in µs.
 const WITHIN: Micros = 10_000_000;
@@ -36,19 +36,25 @@ struct Line {
     record: Record,
 }
 
-impl fmt::Display for Line {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&t!("the line “{line}”", line = name(self.record)))
+impl Durable for Line {
+    fn loss(&self, _: NodeId) -> Loss {
+        Loss::acknowledged(self.record.by, t!("the line “{line}”", line = name(self.record)))
     }
 }
 
 impl Line {
-    fn has_copy(&self, nodes: &[NodeState<Files>]) -> bool {
-        let has_it = |replica: &Replica| replica.records.contains(&Some(self.record));
-        nodes[MASTER.index()].disk.file.iter().rev().any(|record| *record == self.record)
-|| nodes.iter().filter_map(|node| node.disk.replicas.get(&self.chunk)).any(has_it)
-// A failed attempt can have left the line in another chunk.
-|| nodes.iter().flat_map(|node| &node.disk.replicas).any(|(_, replica)| has_it(replica))
+    fn copies(&self, seen: &MonitorContext<Files>) -> Copies {
+        let (nodes, line) = (seen.nodes, Some(self.record));
+        let has_it = |replica: &Replica| replica.records.contains(&line);
+        // A failed attempt can have left the line in another chunk.
+        let is_stored = nodes[MASTER.index()].disk.file.iter().rev().any(|record| *record == self.record)
+            || nodes.iter().filter_map(|node| node.disk.replicas.get(&self.chunk)).any(has_it)
+            || nodes.iter().flat_map(|node| &node.disk.replicas).any(|(_, replica)| has_it(replica));
+        Copies::from(is_stored).or_in_flight(seen, |message| match message {
+            Message::Copy { records, .. } => records.contains(&line),
+            Message::Apply { record, .. } | Message::WriteAt { record, .. } => *record == self.record,
+            _ => false,
+        })
     }
 }
 
@@ -59,8 +65,6 @@ pub struct Monitors {
     stored: DurabilityMonitor<Line>,
     /// How many of each server's erasures have been checked.
     erasures: SortedMap<NodeId, u32>,
-    /// Whether a loss has been reported, after which there is no need to look for more.
-    has_lost: bool,
     /// The first chunk that wipes have left without an up-to-date replica.
     wiped_out: Option<u32>,
     /// The first under-replicated chunk, and the time since which it has been the first.
@@ -99,9 +103,17 @@ impl Properties for Files {
         {
             monitors.count_survivors(seen);
         }
-        if !monitors.has_lost {
+        if !monitors.stored.has_lost() {
             monitors.check_stored(seen, report);
         }
+    }
+
+    fn check_after_message_loss(
+        monitors: &mut Monitors,
+        seen: &MonitorContext<Self>,
+        report: &mut PropertyReport,
+    ) {
+        monitors.stored.check(seen.node, |line| line.copies(seen), KEPT, report);
     }
 
     fn is_property_enabled(property: usize, config: &Config) -> bool {
@@ -136,6 +148,8 @@ impl Properties for Files {
         }
         if let Some(chunk) = monitors.wiped_out {
             run.add_broken(story::LAST_REPLICA.fill_placeholders([(chunk + 1).into()]));
+        } else if monitors.stored.has_lost() {
+            run.only_for(&[KEPT], |run| run.assume_disks_survive(&["chunk server"]));
         }
         run.only_for(&[KEPT, ENOUGH_COPIES], |run| {
             run.assume_no_clock_jumps(&["master", "chunk server"]);
@@ -168,7 +182,7 @@ impl Monitors {
             let lines = self.acknowledged.get_or_insert_default(chunk);
             if !lines.contains(&record) {
                 lines.insert(record, seen.when.events);
-                self.stored.acknowledge(node, Line { chunk, record });
+                self.stored.watch(Line { chunk, record });
                 report_difference(chunk, record, seen.nodes, report);
             }
         }
@@ -199,12 +213,10 @@ impl Monitors {
         let erasures = seen.nodes[seen.node.index()].disk.erasures;
         let has_erased =
             std::mem::replace(self.erasures.get_or_insert_default(seen.node), erasures) < erasures;
-        let (has_copy, earlier) = (|line: &Line| line.has_copy(seen.nodes), report.violation_lines().count());
         if has_erased || seen.is_wipe {
-            self.stored.check_all(has_copy, KEPT, report);
-        } else {
-            self.stored.check_new(has_copy, KEPT, report);
+            self.stored.unsettle();
         }
+        self.stored.check(seen.node, |line| line.copies(seen), KEPT, report);
         // Replicas are of no use once the master has forgotten their chunk (§4.4).
         if !seen.config.is_nfs()
             && let Some(Line { chunk, record }) = self.stored.items().next_back()
@@ -213,7 +225,6 @@ impl Monitors {
             let line = story::FORGOTTEN.fill_placeholders([name(*record).into(), (chunk + 1).into()]);
             report.add_violation(KEPT, &[MASTER, record.by], line);
         }
-        self.has_lost = report.violation_lines().count() > earlier;
     }
 
     fn count_survivors(&mut self, seen: &MonitorContext<Files>) {

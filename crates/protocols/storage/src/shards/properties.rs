@@ -1,10 +1,12 @@
 use super::group::Group;
 use super::map::{KEYS, Key};
+use super::message::Message;
 use super::{Config, Disk, Node, story};
+use netsplit_kit::durability::{self, Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_kit::linearizability_monitor::{self, LinearizabilityMonitor};
+use netsplit_kit::liveness;
 use netsplit_kit::model::Model;
 use netsplit_kit::store_picture::pair;
-use netsplit_kit::{durability, liveness};
 use netsplit_sim::{
     Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
     PropertyDescription, PropertyReport, SharedVec, SortedMap, StoryLine, Value,
@@ -31,8 +33,17 @@ struct Stored {
     key: Key,
     value: Rc<str>,
     client: NodeId,
-    /// A group that has the value.
+    /// The group that executed the update.
     holder: NodeId,
+}
+
+impl Durable for Stored {
+    const IS_NARRATED: bool = false;
+
+    fn loss(&self, group: NodeId) -> Loss {
+        let args = [self.client.into(), pair(&self.key.to_string(), &self.value).into()];
+        Loss { nodes: vec![group, self.client], line: story::LOST.fill_placeholders(args) }
+    }
 }
 
 #[derive(Clone, Debug, Default)]
@@ -43,7 +54,7 @@ pub struct Monitors {
     /// The group that has executed each of a client's requests, by serial number.
     executors: SortedMap<NodeId, SharedVec<Option<NodeId>>>,
     /// The values that no later update has replaced.
-    stored: Vec<Stored>,
+    stored: DurabilityMonitor<Stored>,
     /// When each waiting client began its request.
     waiting: SortedMap<NodeId, Micros>,
     /// The client that last got an impossible reply, and the serial number of its request.
@@ -62,6 +73,7 @@ impl Properties for Node {
             Disk::Group(group) => {
                 check_owners(group, seen, report);
                 monitors.check_update(group, seen.node, report);
+                monitors.stored.unsettle();
                 monitors.check_stored(seen, report);
             }
             Disk::Client(client) => {
@@ -76,6 +88,14 @@ impl Properties for Node {
                 }
             }
         }
+    }
+
+    fn check_after_message_loss(
+        monitors: &mut Monitors,
+        seen: &MonitorContext<Self>,
+        report: &mut PropertyReport,
+    ) {
+        monitors.check_stored(seen, report);
     }
 
     /// The deadline has to cover a backlog of configurations, each of which takes four messages and a timeout.
@@ -139,27 +159,22 @@ impl Monitors {
             && let Some(value) = group.data.get(&key).cloned()
         {
             // An append replaces only the value that it has built on.
-            self.stored.retain(|old| old.key != key || group.has_appended && !value.starts_with(&*old.value));
-            self.stored.push(Stored { key, value, client, holder: id });
+            self.stored
+                .release(|old| old.key == key && (!group.has_appended || value.starts_with(&*old.value)));
+            self.stored.watch(Stored { key, value, client, holder: id });
         }
     }
 
     fn check_stored(&mut self, seen: &MonitorContext<Node>, report: &mut PropertyReport) {
-        self.stored.retain_mut(|Stored { key, value, client, holder }| {
-            let has_it = |id: &NodeId| match &seen.nodes[id.index()].disk {
+        let find = |Stored { key, value, holder, .. }: &Stored| {
+            let has_it = |id: NodeId| match &seen.nodes[id.index()].disk {
                 Disk::Group(group) => group.data.get(key) == Some(value),
                 _ => false,
             };
-            if *holder != seen.node || has_it(holder) {
-                return true;
-            }
-            if let Some(other) = seen.config.group_ids().find(has_it) {
-                *holder = other;
-                return true;
-            }
-            let args = [(*client).into(), pair(&key.to_string(), value).into()];
-            report.add_violation(DURABILITY, &[*holder, *client], story::LOST.fill_placeholders(args));
-            false
-        });
+            Copies::from(has_it(*holder) || seen.config.group_ids().any(has_it)).or_in_flight(seen, |message| {
+matches!(message, Message::Handover(shard) if shard.data.contains(&(*key, value.clone())))
+})
+        };
+        self.stored.check(seen.node, find, DURABILITY, report);
     }
 }

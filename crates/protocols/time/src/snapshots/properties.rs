@@ -2,9 +2,10 @@
 
 use super::cut::{GlobalState, Snapshot, Transfer};
 use super::story::{self, euros};
-use super::{Bank, Config, Disk, OPENING_BALANCE, Payment};
+use super::{Bank, Config, Disk, Message, OPENING_BALANCE, Payment};
+use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_sim::{
-    ALL_ROLES, Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeState, Properties,
+    ALL_ROLES, Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
     PropertyDescription, PropertyReport, StoryLine,
 };
 
@@ -19,7 +20,7 @@ netsplit_sim::properties! {
         "Every snapshot eventually completes. Each bank records its balance and receives a marker on each of \
          its incoming channels. (§3.3)", eventually 2_000 * MS;
     DURABILITY "Durability":
-        "A bank never loses the money that it holds. Its balance changes only through payments.";
+        "Money is never lost. It's always in a bank or in a payment that is on its way.";
 }
 
 /// The most global states that are remembered for one snapshot.
@@ -39,6 +40,7 @@ pub struct Monitors {
     started: u32,
     /// Each bank's balance after its latest event.
     balances: Vec<u64>,
+    unreceived: DurabilityMonitor<Payment>,
 }
 
 impl Properties for Bank {
@@ -52,6 +54,7 @@ impl Properties for Bank {
         let before = std::mem::replace(&mut monitors.observed[seen.node.index()], disk.transfers);
         if let Some(payment) = disk.last.filter(|_| before < disk.transfers) {
             monitors.observe_payment(payment, disk, seen);
+            monitors.check_payments(seen, report);
         }
         monitors.observe_recordings(disk, seen, report);
         monitors.balances.resize(seen.nodes.len(), OPENING_BALANCE);
@@ -60,6 +63,14 @@ impl Properties for Bank {
             let line = story::BALANCE_LOST.fill_placeholders([seen.node.into(), euros(balance).into()]);
             report.add_violation(DURABILITY, &[seen.node], line);
         }
+    }
+
+    fn check_after_message_loss(
+        monitors: &mut Monitors,
+        seen: &MonitorContext<Self>,
+        report: &mut PropertyReport,
+    ) {
+        monitors.check_payments(seen, report);
     }
 
     fn is_property_enabled(property: usize, config: &Config) -> bool {
@@ -87,14 +98,19 @@ impl Properties for Bank {
     /// Processes never fail, and channels deliver every message exactly once (§2).
     fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &Config) {
         run.assume_disks_survive(ALL_ROLES);
+        let need_delivery: &[usize] = if config.by_hand {
+            &[DURABILITY]
+        } else {
+            &[CONSISTENT_CUT, MONEY_ADDS_UP, TERMINATION, DURABILITY]
+        };
+        run.only_for(need_delivery, |run| {
+            run.assume_no_crashes(ALL_ROLES);
+            run.assume_no_message_loss();
+        });
         if config.by_hand {
             return run.give_up(&[CONSISTENT_CUT], &["by_hand"]);
         }
-        run.only_for(&[CONSISTENT_CUT, MONEY_ADDS_UP, TERMINATION], |run| {
-            run.assume_no_crashes(ALL_ROLES);
-            run.assume_no_message_loss();
-            run.assume_no_duplicates();
-        });
+        run.only_for(&[CONSISTENT_CUT, MONEY_ADDS_UP, TERMINATION], Assumptions::assume_no_duplicates);
     }
 }
 
@@ -120,8 +136,10 @@ impl Monitors {
     fn observe_payment(&mut self, payment: Payment, disk: &Disk, seen: &MonitorContext<Bank>) {
         let after = disk.latest_snapshot();
         if payment.from == seen.node {
+            self.unreceived.watch(payment);
             self.transfers.push(Transfer { payment, sent_after: after, received_after: None });
         } else if let Some(transfer) = self.transfers.iter_mut().find(|one| one.payment == payment) {
+            self.unreceived.release(|other| *other == payment);
             transfer.received_after.get_or_insert(after);
             let kept = self.unfinished.first().into_iter().chain(&self.finished);
             let oldest = kept.map(|snapshot| snapshot.number).min().unwrap_or(1);
@@ -135,6 +153,17 @@ impl Monitors {
                     states.push(now.clone());
                 }
             }
+        }
+    }
+
+    /// Banks never send a payment again, so its message is its only copy.
+    fn check_payments(&mut self, seen: &MonitorContext<Bank>, report: &mut PropertyReport) {
+        let find = |payment: &Payment| {
+            Copies::Gone
+                .or_in_flight(seen, |message| matches!(message, Message::Payment(it) if it == payment))
+        };
+        if seen.faulty {
+            self.unreceived.check(seen.node, find, DURABILITY, report);
         }
     }
 
@@ -191,6 +220,16 @@ impl Monitors {
                 rest => story::CONSISTENT_IN_TRANSIT.fill_placeholders([in_banks, euros(rest).into()]),
             });
         }
+    }
+}
+
+impl Durable for Payment {
+    const IS_NARRATED: bool = false;
+
+    fn loss(&self, _: NodeId) -> Loss {
+        let Payment { from, to, amount, .. } = *self;
+        let line = story::PAYMENT_LOST.fill_placeholders([from.into(), to.into(), euros(amount).into()]);
+        Loss { nodes: vec![from, to], line }
     }
 }
 

@@ -12,10 +12,11 @@ use super::parameters::Dataset;
 use super::phenomena::{Occurrence, Phenomenon, PhenomenonDetector, Variant, WatchedTransaction};
 use super::statement::{Datum, Row, Tx};
 use super::{Acid, Config, DATABASE, Database, Disk, Level, Record, constraint, story};
+use netsplit_kit::durability::{DurabilityMonitor, Durable, Loss};
 use netsplit_kit::transactions::{self, Anomaly, Dependency, Edge, Graph};
 use netsplit_sim::{
-    Assumptions, MonitorContext, NodeState, Properties, PropertyDescription, PropertyReport, SharedVec,
-    StoryLine, Value,
+    Assumptions, MonitorContext, NodeId, NodeState, Properties, PropertyDescription, PropertyReport,
+    SharedVec, StoryLine, Value,
 };
 use std::rc::Rc;
 
@@ -38,6 +39,22 @@ netsplit_sim::properties! {
 /// part of a cycle.
 const GRAPH_MAX: usize = 16;
 
+#[derive(Clone, Copy)]
+struct CommittedVersion {
+    row: Row,
+    tx: Tx,
+    value: Option<Datum>,
+}
+
+impl Durable for CommittedVersion {
+    const IS_NARRATED: bool = false;
+
+    fn loss(&self, _: NodeId) -> Loss {
+        let line = story::LOST.fill_placeholders([DATABASE.into(), self.row.into(), self.tx.into()]);
+        Loss { nodes: vec![DATABASE], line }
+    }
+}
+
 #[derive(Clone, Default)]
 pub struct Monitors {
     /// The number of history events processed so far.
@@ -46,7 +63,7 @@ pub struct Monitors {
     /// The writer and value of each row's last committed version.
     expected: Rc<Vec<(Option<Tx>, Option<Datum>)>>,
     /// Each row's last committed version. Unlike `expected`, it doesn't adapt to damage.
-    promised: [Image; Row::COUNT],
+    promised: DurabilityMonitor<CommittedVersion>,
     /// Transactions that have committed changes.
     committed: SharedVec<Tx>,
     /// The expected sum of all rows.
@@ -146,7 +163,8 @@ impl Monitors {
             let (by, value) = &mut expected[change.row.index()];
             if self.detector.is_later(change.row, *by, tx) {
                 (*by, *value) = (Some(tx), Some(config.stored(Datum::Euros(change.number))));
-                self.promised[change.row.index()] = Image { value: *value, by: *by };
+                self.promised.release(|old| old.row == change.row);
+                self.promised.watch(CommittedVersion { row: change.row, tx, value: *value });
             }
             self.total += change.number - change.from;
         }
@@ -159,16 +177,18 @@ impl Monitors {
     }
 
     /// After a crash, checks that each row's last committed version is in its page or in the forced log.
-    fn check_disk(&self, disk: &Disk, report: &mut PropertyReport) {
-        for (row, image) in Row::all().zip(self.promised) {
-            let Some(tx) = image.by.filter(|_| disk.pages[row.index()].image != image) else { continue };
-            let is_copy = |record: &Record| matches!(*record, Record::Update { row: changed, after, .. } if (changed, after) == (row, image));
-            let unforced = (disk.log.len() - disk.log.forced()) as usize;
-            if !disk.log.iter().rev().skip(unforced).any(is_copy) {
-                let line = story::LOST.fill_placeholders([DATABASE.into(), row.into(), tx.into()]);
-                report.add_violation(DURABLE, &[DATABASE], line);
-            }
-        }
+    fn check_disk(&mut self, disk: &Disk, report: &mut PropertyReport) {
+        let unforced = (disk.log.len() - disk.log.forced()) as usize;
+        let is_stored = |&CommittedVersion { row, tx, value }: &CommittedVersion| {
+            let image = Image { value, by: Some(tx) };
+            let is_copy = |record: &Record| match *record {
+                Record::Update { row: changed, after, .. } => (changed, after) == (row, image),
+                _ => false,
+            };
+            disk.pages[row.index()].image == image || disk.log.iter().rev().skip(unforced).any(is_copy)
+        };
+        self.promised.unsettle();
+        self.promised.check(DATABASE, is_stored, DURABLE, report);
     }
 
     /// Checks that every row holds its last committed version, unless an open transaction has changed it. A

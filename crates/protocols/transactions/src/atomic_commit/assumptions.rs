@@ -12,13 +12,15 @@ const ORDINARY_DRIFT: u64 = 100;
 pub fn check(run: &mut Assumptions, config: &Config, queued: Micros) {
     run.assume_disks_survive(ALL_ROLES);
     let round_trip = config.round_trip(run.network.delay_max);
+    // Sending takes part of each round trip. It's named as a cause if it takes the larger part.
+    let slowest = if config.round_trip(0) > 2 * run.network.delay_max { "send_gap" } else { "delay_max" };
     if config.vote_timeout < round_trip + config.lock_timeout {
-        run.give_up(NEEDS_PATIENCE, &["vote_timeout", "lock_timeout", "delay_max"]);
+        run.give_up(NEEDS_PATIENCE, &["vote_timeout", "lock_timeout", slowest]);
     }
     let (at_risk, decision) = if config.trusts_timeouts() {
         run.only_for(NEEDS_SYNCHRONY, |run| assume_synchrony(run, config));
         if config.ack_timeout < round_trip {
-            run.give_up(NEEDS_SYNCHRONY, &["ack_timeout", "delay_max"]);
+            run.give_up(NEEDS_SYNCHRONY, &["ack_timeout", slowest]);
         }
         (NEEDS_SYNCHRONY, config.slowest_decision(round_trip))
     } else if config.replicated || config.quorum {
@@ -28,7 +30,7 @@ pub fn check(run: &mut Assumptions, config: &Config, queued: Micros) {
     };
     if config.decision_timeout < decision {
         let wait = if config.trusts_timeouts() { "vote_timeout" } else { "lock_timeout" };
-        run.give_up(at_risk, &["decision_timeout", wait, "delay_max"]);
+        run.give_up(at_risk, &["decision_timeout", wait, slowest]);
     } else if config.is_overloaded(round_trip) {
         run.give_up(at_risk, &["rate", "send_gap"]);
     } else if config.decision_timeout < decision + 2 * queued {

@@ -15,7 +15,8 @@
 use super::disk::{Event, Record};
 use super::participant::{Participation, Stage};
 use super::transaction::{Decision, Transfer, Tx};
-use super::{Commit, Config, Phase, Replies, assumptions, story};
+use super::{Body, Commit, Config, Phase, Replies, assumptions, story};
+use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
     Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Outcome, Properties,
@@ -51,6 +52,9 @@ netsplit_sim::properties! {
     TERMINATION "Termination":
         "Every transaction is eventually decided. Once all failures are repaired and no new ones occur, \
          every process that knows of the transaction eventually decides.", eventually DECIDED_WITHIN;
+    DURABILITY "Durability":
+        "An acknowledged commit is never forgotten. Once the client has been told, the decision survives \
+         until a bank has learned it.";
 }
 
 /// The properties at risk if a timeout expires early, but only ever leads to a safe decision.
@@ -84,6 +88,19 @@ pub struct Monitors {
     replies: Vec<Replies>,
     /// The longest time that a coordinator's message has had to wait behind other transactions' messages.
     queued: Micros,
+    /// The banks that were taking part in a transfer when they last ran.
+    in_doubt: Tally,
+    /// The commits that a client has been told of, but no bank.
+    promised: DurabilityMonitor<Tx>,
+}
+
+impl Durable for Tx {
+    const IS_NARRATED: bool = false;
+
+    fn loss(&self, _: NodeId) -> Loss {
+        let line = story::DECISION_LOST.fill_placeholders([(*self).into(), self.coordinator.into()]);
+        Loss { nodes: vec![self.coordinator], line }
+    }
 }
 
 impl Properties for Commit {
@@ -109,7 +126,7 @@ impl Properties for Commit {
         }
         if u64::from(node.0) >= seen.config.coordinators {
             monitors.balance(node, slot.disk.balance, seen.config.balance as i64, report);
-            total(seen, report);
+            monitors.total(seen, report);
             if slot.state.is_none() {
                 monitors.observe_lost_votes(seen, report);
             }
@@ -120,14 +137,28 @@ impl Properties for Commit {
             let ahead = coordinator.outbox.backlog().saturating_sub(seen.config.participants);
             monitors.queued = monitors.queued.max(ahead * seen.config.send_gap);
         }
+        monitors.check_decisions(seen, report);
         monitors.observe_waits(seen);
         if Self::is_property_enabled(NON_BLOCKING, seen.config) {
             non_blocking(seen, report);
         }
     }
 
+    fn check_after_message_loss(
+        monitors: &mut Monitors,
+        seen: &MonitorContext<Self>,
+        report: &mut PropertyReport,
+    ) {
+        monitors.check_decisions(seen, report);
+    }
+
     fn is_property_enabled(property: usize, config: &Config) -> bool {
-        property != NON_BLOCKING || config.trusts_timeouts()
+        match property {
+            NON_BLOCKING => config.trusts_timeouts(),
+            // In the other variants, the survivors can work the decision out again.
+            DURABILITY => !config.is_three_phase() && !config.replicated,
+            _ => true,
+        }
     }
 
     fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
@@ -214,6 +245,46 @@ impl Monitors {
         }
     }
 
+    /// Money Conserved: checks that the balances add up to the initial total whenever no bank is in doubt.
+    fn total(&mut self, seen: &MonitorContext<Commit>, report: &mut PropertyReport) {
+        if let Some(Commit::Participant(bank)) = &seen.nodes[seen.node.index()].state {
+            self.in_doubt = self.in_doubt.without(seen.node);
+            if bank.parts.iter().any(|part| part.stage != Stage::Waiting) {
+                self.in_doubt.add(seen.node);
+            }
+        }
+        let banks = &seen.nodes[seen.config.coordinators as usize..];
+        let first = (seen.config.balance * seen.config.participants) as i64;
+        let now: i64 = banks.iter().map(|slot| slot.disk.balance).sum();
+        if now != first && self.in_doubt.count() == 0 {
+            let line = story::MONEY_MISSING.fill_placeholders([Value::Int(now), Value::Int(first)]);
+            report.add_violation(MONEY, &[seen.node], line);
+        }
+    }
+
+    /// Durability: once a bank has committed, any loss shows in the balances instead.
+    fn check_decisions(&mut self, seen: &MonitorContext<Commit>, report: &mut PropertyReport) {
+        let coordinators = Tally::first(seen.config.coordinators);
+        self.promised.release(|tx| {
+            self.known.get(tx).is_some_and(|known| known.commit.except(coordinators).count() > 0)
+        });
+        if seen.nodes[seen.node.index()].state.is_none() {
+            self.promised.unsettle();
+        }
+        let find = |tx: &Tx| {
+            let NodeState { state, disk, .. } = &seen.nodes[tx.coordinator.index()];
+            let erased = if state.is_some() { 0 } else { disk.log.len() - disk.log.forced() };
+            let is_commit = |record: &Record| {
+                record.tx == *tx && matches!(record.event, Event::Decided(Decision::Commit))
+            };
+            Copies::from(disk.log.iter().rev().skip(erased as usize).any(is_commit))
+                .or_in_flight(seen, |message| {
+                    message.tx == *tx && message.body == Body::Decision(Decision::Commit)
+                })
+        };
+        self.promised.check(seen.node, find, DURABILITY, report);
+    }
+
     /// A crash takes a bank's unforced Yes records, and a wipe takes all of them.
     fn observe_lost_votes(&mut self, seen: &MonitorContext<Commit>, report: &mut PropertyReport) {
         let log = &seen.nodes[seen.node.index()].disk.log;
@@ -273,6 +344,9 @@ impl Monitors {
         let Some(tx) = Tx::named(&operation.key, operation.client) else { return };
         let known = self.known.get_or_insert_default(tx);
         known.add(tx.coordinator, decision);
+        if decision == Decision::Commit {
+            self.promised.watch(tx);
+        }
         agreement(known, tx.coordinator, tx, decision, report);
     }
 
@@ -357,22 +431,6 @@ fn all_or_nothing(known: &Decisions, tx: Tx, report: &mut PropertyReport) {
         && known.commit != Tally::default()
     {
         report.add_violation(MONEY, &[bank], story::VOTE_LOST.fill_placeholders([tx.into(), bank.into()]));
-    }
-}
-
-/// Money Conserved: checks that the balances add up to the initial total whenever no bank is down or in
-/// doubt.
-fn total(seen: &MonitorContext<Commit>, report: &mut PropertyReport) {
-    let banks = &seen.nodes[seen.config.coordinators as usize..];
-    let settled = |slot: &NodeState<Commit>| match &slot.state {
-        Some(Commit::Participant(bank)) => bank.parts.iter().all(|part| part.stage == Stage::Waiting),
-        _ => false,
-    };
-    let first = (seen.config.balance * seen.config.participants) as i64;
-    let now: i64 = banks.iter().map(|slot| slot.disk.balance).sum();
-    if now != first && banks.iter().all(settled) {
-        let line = story::MONEY_MISSING.fill_placeholders([Value::Int(now), Value::Int(first)]);
-        report.add_violation(MONEY, &[seen.node], line);
     }
 }
 

@@ -26,7 +26,9 @@ netsplit_sim::properties! {
     IN_REVERSE "Undone In Reverse": "A saga's steps are undone in reverse order, the latest one first.";
     ONCE "Done Once": "No step of a saga takes effect more than once, even if its request is repeated.";
     UNDOABLE "Undo Always Possible": "When a saga is aborted, every step that it has executed can be undone.";
-    DURABILITY "Durability": "Once a service has committed a step or a compensation, the result is never lost.";
+    DURABILITY "Durability":
+        "A service never loses its books. They hold its opening balances and the result of every step or \
+         compensation that it has committed.";
 }
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -60,6 +62,8 @@ pub struct Monitors {
     open: SortedMap<Saga, Option<Micros>>,
     /// The newest saga that has changed each service's books.
     booked: [Option<Saga>; Step::ALL.len()],
+    /// Whether each service's books showed any money or stock after its latest event.
+    has_assets: [bool; Step::ALL.len()],
     /// The last saga that was refused because no lamp was left.
     sold_out: Option<Saga>,
 }
@@ -89,6 +93,10 @@ impl Properties for Shop {
             monitors.open.values_mut().for_each(|lost| *lost = lost.or(Some(seen.when.at)));
         } else if let Some(step) = Step::of(node).filter(|_| seen.is_wipe) {
             monitors.on_books_lost(step, report);
+        }
+        if let Some(step) = Step::of(node) {
+            monitors.has_assets[step as usize] =
+                seen.nodes[place].disk.books.iter().any(|(_, amount)| amount != 0);
         }
     }
 
@@ -175,7 +183,13 @@ impl Monitors {
     }
 
     fn on_books_lost(&mut self, step: Step, report: &mut PropertyReport) {
-        let Some(newest) = self.booked[step as usize].take() else { return };
+        let Some(newest) = self.booked[step as usize].take() else {
+            if self.has_assets[step as usize] {
+                let line = story::OPENING_LOST.fill_placeholders([step.service().into()]);
+                report.add_violation(DURABILITY, &[step.service()], line);
+            }
+            return;
+        };
         let line = story::LOST.fill_placeholders([step.service().into(), newest.into()]);
         report.add_story_line(line.clone());
         report.add_violation(DURABILITY, &[step.service()], line);

@@ -49,6 +49,7 @@ netsplit_sim::story! {
     MISSING "saga.missing" "Saga {0} is complete, but the {1} service's step isn't in effect.";
     ORDER_TWICE "saga.order-twice" "The {0} service executed its step twice for the same order, the second time in saga {1}.";
     NOT_CANCELLED "saga.not-cancelled" "{0} was told that the order is cancelled, but saga {1} has completed it.";
+    OPENING_LOST "saga.opening-lost" "The {0} service has lost the only copy of its books, and with it the money or stock that it started with.";
     LOST "saga.lost" "The {0} service had committed its step for {1}, but the only copy of its books has been lost.";
     UNFINISHED "saga.unfinished" "Saga {0} still hasn't ended.";
     NOT_UNDONE "saga.not-undone" "The {0} service can't undo its step in saga {1}.";
