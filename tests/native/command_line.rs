@@ -84,6 +84,12 @@ fn every_lab_lists_its_commands_with_examples_that_it_accepts() {
     assert!(rejection("chain", "c1 dance").is_some_and(|why| why.contains("`read to=n3 key=x` (c1, c2)")));
 }
 
+#[test]
+fn a_command_that_needs_another_setting_is_listed_with_it() {
+    let text = stdout(&["list", "coordination"]);
+    assert!(text.lines().any(|line| line.trim_start().starts_with("recipe=")), "{text}");
+}
+
 /// The examples run in order and in one folder, because some read a file that an earlier one writes.
 #[cfg(unix)]
 #[test]

@@ -3,7 +3,7 @@
 use crate::table::table;
 use netsplit_core::labs::{self, CommandUsage, Lab, command_usages};
 use netsplit_core::scenario::find_lab;
-use netsplit_sim::{Label, Param, Sim};
+use netsplit_sim::{Label, Param, Sim, Unit};
 use netsplit_text::{t, tr};
 use serde_json::{Value, json};
 use std::fmt::Write;
@@ -56,9 +56,11 @@ fn details(lab: &Lab) -> String {
     let command = |usage: &CommandUsage| {
         vec![format!("  {}", usage.takers()), usage.call(), tr(usage.spec.about).to_owned()]
     };
+    let other_command =
+        |(setting, usage): &(String, CommandUsage)| [vec![format!("  {setting}")], command(usage)].concat();
     let plain = |text: &str| vec![format!("  {text}")];
     let named = |id: &str, title: &str| vec![format!("  {id}"), tr(title).to_owned()];
-    let sections: [(&str, Vec<Vec<String>>); 9] = [
+    let sections: [(&str, Vec<Vec<String>>); 10] = [
         (t!("Simplifications"), about.simplifications.iter().map(|text| plain(tr(text))).collect()),
         (t!("Parameters"), lab.params().filter(|param| !param.rule).map(param).collect()),
         (t!("Rules"), lab.params().filter(|param| param.rule).map(param).collect()),
@@ -66,6 +68,7 @@ fn details(lab: &Lab) -> String {
             t!("Commands (with the default settings; write one of the nodes, then the command)"),
             command_usages(&*world(lab)).iter().map(command).collect(),
         ),
+        (t!("Commands that need another setting"), other_commands(lab).iter().map(other_command).collect()),
         (t!("Scenarios"), about.scenes.iter().map(|scene| named(scene.id, scene.title)).collect()),
         (
             t!("Experiments"),
@@ -84,6 +87,24 @@ fn details(lab: &Lab) -> String {
 
 fn world(lab: &Lab) -> Box<dyn Sim> {
     lab.build(&[], 0).expect("a lab's own settings are valid")
+}
+
+/// Returns the commands that the default settings don't offer, each with a setting that does.
+fn other_commands(lab: &Lab) -> Vec<(String, CommandUsage)> {
+    let mut known = world(lab).commands();
+    let mut others = Vec::new();
+    for param in lab.params().filter(|param| matches!(param.unit, Unit::Choice(_))) {
+        for value in param.min..=param.max {
+            let Ok(world) = lab.build(&[(param.key.to_owned(), value)], 0) else { continue };
+            for usage in command_usages(&*world) {
+                if known.iter().all(|spec| spec.name != usage.spec.name) {
+                    known.push(usage.spec);
+                    others.push((format!("{}={}", param.key, param.format_plain(value)), usage));
+                }
+            }
+        }
+    }
+    others
 }
 
 fn properties(lab: &Lab) -> impl Iterator<Item = Label> {
@@ -106,12 +127,18 @@ fn to_json(lab: &Lab) -> Value {
             "live": param.live, "rule": param.rule,
         })
     };
+    let other_command = |(setting, usage): &(String, CommandUsage)| {
+        let mut command = command_json(usage);
+        command["setting"] = json!(setting);
+        command
+    };
     let scenes = lab.about.scenes.iter().map(|s| json!({ "id": s.id, "title": s.title, "about": s.about }));
     json!({
         "id": lab.about.id, "title": lab.about.title, "group": lab.about.group, "about": lab.about.about,
         "source": lab.about.source, "simplifications": lab.about.simplifications,
         "params": lab.params().map(param).collect::<Vec<_>>(),
         "commands": command_usages(&*world(lab)).iter().map(command_json).collect::<Value>(),
+        "other_commands": other_commands(lab).iter().map(other_command).collect::<Value>(),
         "scenarios": scenes.collect::<Vec<_>>(),
         "experiments": lab.about.experiments.iter().map(|experiment| experiment.about.id).collect::<Vec<_>>(),
         "properties": properties(lab).collect::<Vec<_>>(), "milestones": lab.milestones(),
