@@ -16,6 +16,8 @@ pub struct Judge {
     pub clients: &'static [&'static str],
     /// Settings to try besides the search's clusters, such as other modes and weaker guarantees.
     pub variants: &'static [Settings],
+    /// Commands that store something at the start. Nothing overwrites it, so nothing can hide its loss.
+    pub first_writes: fn(&Participants) -> Vec<Input>,
     /// Commands that show what has survived. They are given one after another, once the faults have ended.
     pub final_reads: fn(&Participants) -> Vec<Input>,
     /// Whether the judge needs the trace, because the history of operations doesn't have all that clients saw.
@@ -29,6 +31,7 @@ impl Judge {
         lab: "",
         clients: &[],
         variants: &[],
+        first_writes: |_| Vec::new(),
         final_reads: |_| Vec::new(),
         reads_trace: false,
         rule: None,

@@ -1,8 +1,8 @@
 //! The outside judges of the membership labs.
 
 use super::judge::{Judge, Ruling};
+use super::observed::{DEATHS, has_been_calm_for, lines, text};
 use super::schedule::Run;
-use super::witness::{DEATHS, fact, has_been_calm_for, lines};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{NodeId, Value};
 use std::collections::{BTreeMap, BTreeSet};
@@ -63,13 +63,13 @@ fn locks(run: &Run) -> Vec<Ruling> {
     for (client, told) in lines(run) {
         let id = told.line.id;
         if id == "coordination.is-lowest" {
-            if fact(told, 1) <= highest_token {
+            if text(told, 1) <= highest_token {
                 rulings.push(Ruling::Broken(
                     &["Durability", "Request Order"],
-                    format!("{} came after {highest_token}", fact(told, 1)),
+                    format!("{} came after {highest_token}", text(told, 1)),
                 ));
             }
-            highest_token = fact(told, 1);
+            highest_token = text(told, 1);
         }
         if told.line.has_id_or_milestone("lock acquired") || id.starts_with("coordination.late-grant") {
             overlaps.extend(working.iter().map(|other| ([client, *other], told.when.at)));
@@ -93,13 +93,13 @@ fn configurations(run: &Run) -> Vec<Ruling> {
     for (client, told) in lines(run) {
         let broken = |properties| vec![Ruling::Broken(properties, format!("see the read at {}", told.when))];
         match told.line.id {
-            "coordination.publishes" => published.push(fact(told, 1)),
-            "coordination.adopts" if !published.contains(&fact(told, 1)) => {
+            "coordination.publishes" => published.push(text(told, 1)),
+            "coordination.adopts" if !published.contains(&text(told, 1)) => {
                 return broken(&["Whole Configuration"]);
             }
             "coordination.adopts" => {
                 let place: &mut usize = reached.entry(client).or_insert(0);
-                let Some(steps) = published[*place..].iter().position(|it| *it == fact(told, 1)) else {
+                let Some(steps) = published[*place..].iter().position(|it| *it == text(told, 1)) else {
                     return broken(&["Durability"]);
                 };
                 *place += steps;

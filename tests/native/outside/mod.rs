@@ -6,7 +6,6 @@
 mod judge;
 mod observed;
 mod schedule;
-mod witness;
 
 mod consensus;
 mod membership;

@@ -14,7 +14,15 @@ use netsplit_sim::{Input, NodeId, Operation, Outcome, StoryRecord};
 /// Without a workload, no later write hides a loss from the final reads.
 const IDLE: (&str, i64) = ("rate", 0);
 
-const STORE: Judge = Judge { clients: &["client"], final_reads: every_client_reads, ..Judge::NONE };
+/// A key that is written only once.
+const CANARY: &str = "q";
+
+const STORE: Judge = Judge {
+    clients: &["client"],
+    first_writes: write_canary,
+    final_reads: every_client_reads,
+    ..Judge::NONE
+};
 
 pub const JUDGES: &[Judge] = &[
     Judge {
@@ -69,6 +77,7 @@ pub const JUDGES: &[Judge] = &[
         final_reads: |cast| vec![run_command(cast.with("producer")[0], "produce", &[("value", "last")])],
         reads_trace: true,
         rule: Some(isr),
+        ..Judge::NONE
     },
     Judge {
         lab: "multi-leader",
@@ -122,10 +131,15 @@ pub const JUDGES: &[Judge] = &[
     },
 ];
 
+fn write_canary(cast: &Participants) -> Vec<Input> {
+    let write = |client: &NodeId| run_command(*client, "write", &[("key", CANARY), ("value", "1")]);
+    Vec::from_iter(cast.with("client").first().map(write))
+}
+
 fn every_client_reads(cast: &Participants) -> Vec<Input> {
     let clients = cast.with("client");
     let reads = |key| clients.iter().map(move |client| run_command(*client, "read", &[("key", key)]));
-    ["x", "y"].into_iter().flat_map(reads).collect()
+    ["x", "y", CANARY].into_iter().flat_map(reads).collect()
 }
 
 fn has_succeeded(operation: &Operation) -> bool {
@@ -238,11 +252,7 @@ fn weaker_models(run: &Run) -> Vec<Ruling> {
         History::of_run(&by_session.collect(), Model::KeyValue).expect("clients only read and write");
     let is_violated = |verdict| matches!(verdict, GuaranteeVerdict::Violated(_));
     let checks: [(&'static [&'static str], &dyn Fn() -> bool); 3] = [
-        // One Order is about the updates that servers apply, which needn't include a write that was acknowledged early.
-        (&["One Order"], &|| {
-            run.setting("wait_for_turn") == 1
-                && matches!(sequential::judge(&history, STEPS_MAX / 10), Judged::Not { .. })
-        }),
+        (&["One Order"], &|| matches!(sequential::judge(&history, STEPS_MAX / 10), Judged::Not { .. })),
         (&["Cause Before Effect"], &|| is_violated(sessions::causal(&history, STEPS_MAX))),
         (&["Monotonic Reads"], &|| {
             is_violated(sessions::judge_one(&history, Guarantee::MonotonicReads, STEPS_MAX))
@@ -281,7 +291,11 @@ fn isr(run: &Run) -> Vec<Ruling> {
     });
     // Without fencing, a former leader can send a consumer back although nothing is lost.
     let is_telling = run.claims("No Committed Record Lost") && run.setting("fencing") == 1;
-    let gone = run.told("isr.read-is-gone").find(|_| is_telling).map(|told| {
+    // So can a leader whose epoch is lower than its predecessor's, because the controller has lost its disk.
+    let is_controller =
+        |told: &&StoryRecord| told.line.args[0].display_text(run.world.node_names()) == "ctrl";
+    let reset_at = run.told("world.wiped").find(is_controller).map_or(u64::MAX, |told| told.when.at);
+    let gone = run.told("isr.read-is-gone").find(|told| is_telling && told.when.at < reset_at).map(|told| {
         Ruling::Broken(&["No Committed Record Lost"], told.line.plain_text(run.world.node_names()))
     });
     too_short.into_iter().chain(gone).collect()

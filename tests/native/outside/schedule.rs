@@ -186,6 +186,7 @@ impl Schedule {
         if !one_in(3, rng) {
             self.kill_clients(plan, judge, rng);
         }
+        self.inputs.extend((judge.first_writes)(&plan.cast).into_iter().map(|write| (MS, write)));
         self.inputs.sort_by_key(|(at, _)| *at);
         self.ending = self.inputs.split_off(self.inputs.partition_point(|(at, _)| *at < plan.length));
         let mut at = plan.length + plan.length / 4;

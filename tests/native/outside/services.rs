@@ -1,8 +1,8 @@
 //! The outside judges of the services labs.
 
 use super::judge::{Judge, Ruling};
+use super::observed::{DEATHS, arrived, has_been_calm_for, lines, text};
 use super::schedule::Run;
-use super::witness::{DEATHS, arrived, fact, has_been_calm_for, lines};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, Operation, Outcome};
 use std::collections::{BTreeMap, BTreeSet};
@@ -100,13 +100,13 @@ fn parcels(run: &Run) -> Vec<Ruling> {
     let mut is_shipped_twice = false;
     for (_, told) in lines(run) {
         match told.line.id {
-            "messaging.takes" => open.push((fact(told, 1), told.when.at)),
+            "messaging.takes" => open.push((text(told, 1), told.when.at)),
             id @ ("messaging.packs"
             | "messaging.ships"
             | "messaging.ships-without-id"
             | "messaging.sets-aside") => {
-                open.retain(|(order, _)| *order != fact(told, 1));
-                is_shipped_twice |= id.contains("ships") && !shipped.insert(fact(told, 1));
+                open.retain(|(order, _)| *order != text(told, 1));
+                is_shipped_twice |= id.contains("ships") && !shipped.insert(text(told, 1));
             }
             _ => {}
         }

@@ -1,10 +1,10 @@
 //! The outside judges of the time labs.
 
 use super::judge::{Judge, Ruling};
-use super::observed::{broken_by, number, overdue, rule_on, text};
+use super::observed::{arrived, broken_by, number, overdue, rule_on, text};
 use super::schedule::Run;
 use netsplit_kit::script::run_command;
-use netsplit_sim::{DeliveryStatus, EventKind, MS, NodeId};
+use netsplit_sim::{DeliveryStatus, EventKind, MS, MessageRecord, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
 
 const TRACED: Judge = Judge { reads_trace: true, ..Judge::NONE };
@@ -156,9 +156,17 @@ fn money_is_conserved(run: &Run) -> Vec<Ruling> {
     let wrong = run.told("snapshots.complete").find(|told| number(told, 2) != total);
     // Unless another fault makes up for it, the final snapshot lacks whatever was lost.
     let is_exact = run.setting("fifo") == 1 && run.setting("markers_first") == 1;
-    let is_lost = run.trace.messages.iter().any(|message| matches!(message.fate, DeliveryStatus::Lost(_)));
+    let lost = || run.trace.messages.iter().filter(|message| matches!(message.fate, DeliveryStatus::Lost(_)));
+    let is_lost = lost().next().is_some();
+    // A duplicate can arrive in place of a lost payment.
+    let has_twin = |lost: &MessageRecord| {
+        arrived(run).any(|it| {
+            (it.name.from, it.name.to, it.name.nth) == (lost.name.from, lost.name.to, lost.name.nth)
+        })
+    };
+    let is_payment_lost = lost().any(|message| message.style.kind.id() == "Payment" && !has_twin(message));
     [
-        rule_on(run, &["Durability"], (destroyed > 0).then_some(destroyed)),
+        rule_on(run, &["Durability"], (destroyed > 0 || is_payment_lost).then_some("money is gone")),
         rule_on(run, &["Money Adds Up"], wrong),
         overdue(
             run,

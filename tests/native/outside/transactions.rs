@@ -25,6 +25,7 @@ pub const JUDGES: &[Judge] = &[
         final_reads: read_every_row,
         reads_trace: false,
         rule: Some(reads_return_committed_values),
+        ..Judge::NONE
     },
     Judge {
         lab: "two-phase-commit",
@@ -55,6 +56,7 @@ pub const JUDGES: &[Judge] = &[
         final_reads: stop_workload,
         reads_trace: false,
         rule: Some(customers_pay_for_what_they_get),
+        ..Judge::NONE
     },
     Judge {
         lab: "spanner",
@@ -72,6 +74,7 @@ pub const JUDGES: &[Judge] = &[
                 &["External Consistency", "Serializable in Timestamp Order"],
             )
         }),
+        ..Judge::NONE
     },
     Judge {
         lab: "optimistic",
@@ -80,6 +83,7 @@ pub const JUDGES: &[Judge] = &[
         final_reads: read_both_accounts,
         reads_trace: true,
         rule: Some(|run| strict_serializability(run, [10, 2], &["Snapshot Reads", "Serializability"])),
+        ..Judge::NONE
     },
 ];
 
