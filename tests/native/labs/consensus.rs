@@ -177,11 +177,12 @@ fn a_reversed_payment_is_a_violation_even_if_the_shop_has_forgotten_the_sale() {
     let cheated = played(lab("proof-of-work"), "double-spend");
     assert!(matches!(verdict(&*cheated.world, "Persistence").causes[..], [Cause::Settings(_)]));
     let scene = lab("proof-of-work").scene("split").expect("the scene exists");
-    for (fault, noticed) in [kill, Input::Wipe].into_iter().zip([1, 0]) {
+    let expected = [(vec!["Persistence"], 1), (vec!["Persistence", "Delivered Only Once"], 0)];
+    for (fault, expected) in [kill, Input::Wipe].into_iter().zip(expected) {
         let mut inputs: Vec<_> = (scene.script)().into_iter().map(|(at, input)| (at / MS, input)).collect();
         inputs.extend([(2_500, fault(NodeId(0))), (2_500, restart(NodeId(0)))]);
         let played = scripted(lab("proof-of-work"), scene.settings, scene.seed, &inputs, 5_000);
-        assert_eq!((played.violated(), played.milestones("payment gone")), (vec!["Persistence"], noticed));
+        assert_eq!((played.violated(), played.milestones("payment gone")), expected);
     }
 }
 
