@@ -8,6 +8,7 @@ mod challenges;
 mod chapters;
 mod consensus;
 mod disks;
+mod durability;
 mod fault_script;
 mod glossary;
 mod languages;
