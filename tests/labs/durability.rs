@@ -19,7 +19,10 @@ fn a_write_in_flight_is_lost_only_when_its_last_message_is() {
     ] {
         let slow = "1 slow from=n1 to=n2 min=100 max=100; 1 slow from=n1 to=n3 min=100 max=100";
         let lost_at = |then| {
-            violated_at(&replay(lab, settings, &format!("{slow}; {WRITE}; 150 wipe n1; {then}"), 900), property)
+            violated_at(
+                &replay(lab, settings, &format!("{slow}; {WRITE}; 150 wipe n1; {then}"), 900),
+                property,
+            )
         };
         let endings = ["", "160 kill n2", "160 cut n1 | n2 n3", "160 kill n2; 160 kill n3"];
         assert_eq!(endings.map(lost_at), [None, None, Some(160), Some(210)], "{lab}");
@@ -43,7 +46,10 @@ fn an_update_in_flight_outlives_its_authors_disk() {
 #[test]
 fn an_order_in_flight_outlives_the_shops_disk() {
     let lost_at = |then| {
-        violated_at(&replay("messaging", "rate=0", &format!("{ORDER}; 105 wipe shop; {then}"), 900), "Durability")
+        violated_at(
+            &replay("messaging", "rate=0", &format!("{ORDER}; 105 wipe shop; {then}"), 900),
+            "Durability",
+        )
     };
     assert_eq!(["", "106 kill queue"].map(lost_at), [None, Some(110)]);
 }
@@ -58,7 +64,10 @@ fn an_automatically_acknowledged_order_is_lost_with_its_message() {
 fn a_payment_to_a_crashed_bank_is_lost_when_it_arrives() {
     for settings in ["rate=0 every=0", "rate=0 by_hand=on"] {
         let played = replay("snapshots", settings, "1 kill b2; 2 b1 pay to=b2 amount=20", 100);
-        assert_eq!((violated_at(&played, "Durability"), broken(&played)), (Some(12), vec!["assumption.crash"]));
+        assert_eq!(
+            (violated_at(&played, "Durability"), broken(&played)),
+            (Some(12), vec!["assumption.crash"])
+        );
     }
 }
 
@@ -78,7 +87,8 @@ fn without_stable_storage_the_crash_loses_the_data_and_not_the_restart() {
 #[test]
 fn a_write_that_was_read_must_survive_although_its_writer_has_died() {
     let wipes = each(3_000, "wipe", "n1 n2 n3");
-    let inputs = format!("1000 c1 write to=n1 key=x value=1; 1001 kill c1; 1900 c2 read to=n3 key=x; {wipes}");
+    let inputs =
+        format!("1000 c1 write to=n1 key=x value=1; 1001 kill c1; 1900 c2 read to=n3 key=x; {wipes}");
     for lab in ["chain", "partitions", "consistency"] {
         assert!(violated_at(&replay(lab, "rate=0", &inputs, 3_100), "Durability") >= Some(3_000), "{lab}");
     }
@@ -99,9 +109,13 @@ fn a_confirmed_payment_between_miners_must_survive() {
 fn a_commit_that_the_client_knows_of_is_lost_with_the_coordinators_disk() {
     let start = "100 tm transfer from=p1 to=p2 amount=30";
     let lost_at = |then| {
-        violated_at(&replay("two-phase-commit", "rate=0 send_gap=0", &format!("{start}; {then}"), 200), "Durability")
+        violated_at(
+            &replay("two-phase-commit", "rate=0 send_gap=0", &format!("{start}; {then}"), 200),
+            "Durability",
+        )
     };
-    let endings = ["115 wipe tm", "125 wipe tm", "125 kill tm; 126 cut tm | p1 p2", "125 wipe tm; 126 cut tm | p1 p2"];
+    let endings =
+        ["115 wipe tm", "125 wipe tm", "125 kill tm; 126 cut tm | p1 p2", "125 wipe tm; 126 cut tm | p1 p2"];
     assert_eq!(endings.map(lost_at), [None, None, None, Some(126)]);
 }
 

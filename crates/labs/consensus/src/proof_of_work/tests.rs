@@ -1,7 +1,7 @@
 //! Tests for the proof-of-work lab: its scenes and the published figures.
 
-use crate::labs::replay::{causes, typed};
 use crate::every::TestPlan;
+use crate::replay::{causes, typed};
 use netsplit_draw::stage::layout::Detail;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::sha256::Hash;
@@ -275,10 +275,14 @@ fn the_picture_shows_that_the_newest_block_contains_the_hash_of_its_parent() {
 fn the_shop_delivers_twice_only_if_it_loses_its_disk() {
     // The announcement of the payment arrives long after the block that contains it.
     let slow = "1 slow from=m1 to=shop min=12000 max=12000; 100 m1 pay";
-    let after = |fault| typed("proof-of-work", &format!("{slow}; 10000 {fault} shop; 10100 restart shop"), 20_000);
+    let after =
+        |fault| typed("proof-of-work", &format!("{slow}; 10000 {fault} shop; 10100 restart shop"), 20_000);
     let (crashed, wiped) = (after("kill"), after("wipe"));
     assert_eq!((crashed.told("proof-of-work.delivers").len(), crashed.violated()), (1, vec![]));
-    assert_eq!((wiped.violated(), causes(&wiped, "Delivered Only Once").len()), (vec!["Delivered Only Once"], 1));
+    assert_eq!(
+        (wiped.violated(), causes(&wiped, "Delivered Only Once").len()),
+        (vec!["Delivered Only Once"], 1)
+    );
 }
 
 #[test]
@@ -289,5 +293,8 @@ fn the_chain_of_a_crashed_miner_counts_for_the_common_prefix() {
 
 #[test]
 fn forks_after_a_rise_in_the_hash_rate_are_blamed_on_that_setting() {
-    assert!(causes(&typed("proof-of-work rate=1", "100 set rate 1000", 300), "Common Prefix").contains(&"setting"));
+    assert!(
+        causes(&typed("proof-of-work rate=1", "100 set rate 1000", 300), "Common Prefix")
+            .contains(&"setting")
+    );
 }

@@ -1,7 +1,7 @@
 //! Tests for the scenes of the Zab lab.
 
-use crate::labs::replay::typed;
 use crate::every::TestPlan;
+use crate::replay::typed;
 use netsplit_test_support::runs::{Played, lab, played};
 
 pub const PLAN: TestPlan = TestPlan::DEFAULT;
@@ -49,5 +49,7 @@ fn a_contradiction_between_requests_that_look_alike_says_so() {
     let inputs = "1000 c1 write to=n1 key=x value=1; 2100 wipe n1; 2100 wipe n2; 2100 wipe n3; 2150 restart n1; \
         2150 restart n2; 2150 restart n3; 3000 c2 write to=n1 key=x value=1";
     let verdicts = typed("zab rate=0 servers=3", inputs, 5_000).world.verdicts();
-    assert!(verdicts.into_iter().filter_map(|it| it.violation).any(|it| it.line.id == "committed.other-request"));
+    assert!(
+        verdicts.into_iter().filter_map(|it| it.violation).any(|it| it.line.id == "committed.other-request")
+    );
 }

@@ -105,7 +105,8 @@ fn an_automatically_acknowledged_order_is_never_packed_twice() {
     let (_, packed) =
         told_in_file(include_str!("cases/messaging-auto-ack-cut.json"), 5_000, "messaging.packs");
     assert_eq!(packed.len(), 1);
-    let played = typed("messaging before=on loss=10 duplicate=30 work=0 delay_min=20 delay_max=20", "", 60_000);
+    let played =
+        typed("messaging before=on loss=10 duplicate=30 work=0 delay_min=20 delay_max=20", "", 60_000);
     let told = |id| played.told(id).len();
     assert_eq!((told("messaging.packed-twice"), played.violated()), (0, vec!["No Order Is Lost"]));
     assert!(told("messaging.ignores") > 0 && told("messaging.lost") > 0);

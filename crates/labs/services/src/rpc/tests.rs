@@ -141,9 +141,11 @@ fn the_new_order_of_a_wiped_customer_is_not_taken_for_an_old_one() {
 /// Without unique call identifiers, a restarted customer takes the reply to an earlier call for its own.
 #[test]
 fn a_returned_total_must_include_the_payment() {
-    let link = include_str!("../../cases/rpc-reply-to-an-earlier-call.txt").trim();
-    let scenario = netsplit_core::scenario::link::decode(link).expect("the link can be read");
+    let link = include_str!("cases/rpc-reply-to-an-earlier-call.txt").trim();
+    let scenario = netsplit_catalogue::link::decode(link).expect("the link can be read");
     let mut world = lab("rpc").build(&scenario.settings, scenario.seed).expect("the settings are valid");
     scenario.play(&mut *world, None);
-    assert!(world.verdicts().into_iter().filter_map(|it| it.violation).any(|it| it.line.id == "rpc.old-total"));
+    assert!(
+        world.verdicts().into_iter().filter_map(|it| it.violation).any(|it| it.line.id == "rpc.old-total")
+    );
 }

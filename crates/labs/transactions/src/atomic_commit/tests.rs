@@ -1,8 +1,8 @@
 //! Two-phase and three-phase commit.
 
-use crate::labs::replay::typed;
 use crate::every::TestPlan;
 use crate::replay::scripted;
+use crate::replay::typed;
 use crate::replay::{all_causes, broken};
 use netsplit_draw::stage::layout::Detail;
 use netsplit_engine::lab::Lab;
