@@ -24,7 +24,7 @@ fn time_out(server: NodeId) -> Input {
 }
 
 /// Plays a challenge with the given actions. Returns the number of actions used if the goal was reached.
-fn play(lab: &'static Lab, challenge: &Challenge, actions: &[(Micros, Input)]) -> Option<usize> {
+pub fn play(lab: &'static Lab, challenge: &Challenge, actions: &[(Micros, Input)]) -> Option<usize> {
     let scenario = preset::from_challenge(lab, challenge.id).expect("the challenge exists");
     let (mut player, _) = resolve::player(&scenario).expect("a challenge can be opened");
     assert_eq!(
@@ -241,18 +241,6 @@ fn published_goals_stay_readable() {
     let violate = Goal { aim: Aim::Violate("Leader Completeness".to_owned()), par: 2, given: 1 };
     let reach = Goal { aim: Aim::Reach("two leaders at once".to_owned()), par: 1, given: 0 };
     assert_eq!(goals, [(violate, "Two did it.".to_owned(), 3), (reach, String::new(), 0)]);
-}
-
-#[test]
-fn concurrent_events_solve_the_clocks_challenge_in_either_order() {
-    let clocks = find("clocks").expect("the lab is registered");
-    let challenge = clocks.challenge("not-before").expect("the challenge exists");
-    let (send, local) =
-        (run_command(NodeId(0), "send", &[("to", "B")]), run_command(NodeId(2), "local", &[]));
-    for [first, second] in [[&send, &local], [&local, &send]] {
-        let actions = [(20 * MS, first.clone()), (60 * MS, second.clone())];
-        assert_eq!(play(clocks, challenge, &actions), Some(2), "{actions:?}");
-    }
 }
 
 pub fn every_listed_par_is_the_length_of_the_solution(lab: &'static Lab) {

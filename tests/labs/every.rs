@@ -1,11 +1,14 @@
 //! The checks that every lab goes through. Each becomes a test of each lab, with a name such as
 //! `folders::paxos::stage::the_layout_does_not_shift_during_a_scene`.
 
+use crate::outside::judge::Judge;
 use netsplit_draw::stage::layout::Detail;
 
 /// How the common checks treat one lab. Every `tests.rs` has one, called `PLAN`. In a folder with several labs,
 /// its name begins with the lab's id, as in `TWO_PHASE_COMMIT_PLAN`.
 pub struct TestPlan {
+    /// The outside judge, which every lab with clients should have.
+    pub judge: Judge,
     /// The least detail at which a low embed still shows the lab's subject.
     pub low_embed_detail: Detail,
     /// The most events in a run with random settings, usually and in a thorough test.
@@ -13,8 +16,11 @@ pub struct TestPlan {
 }
 
 impl TestPlan {
-    pub const DEFAULT: TestPlan =
-        TestPlan { low_embed_detail: Detail::Compact, events_with_random_settings: (30_000, 200_000) };
+    pub const DEFAULT: TestPlan = TestPlan {
+        judge: Judge::NONE,
+        low_embed_detail: Detail::Compact,
+        events_with_random_settings: (30_000, 200_000),
+    };
 }
 
 /// Declares the common tests of one lab. Those marked `slow` or `shipping` run only in the full tier, so a new

@@ -28,19 +28,9 @@ fn search(lab: &Lab, off: Option<&str>, seed: u64) -> Search {
     resolve::search(&question).expect("a question that can be asked")
 }
 
-#[test]
-fn a_vote_for_a_stale_log_is_shown_with_three_servers_and_no_membership_change() {
-    let found = without(labs::find("raft").expect("there is such a lab"), "vote_log_check");
-    let payload = found.trim_end().rsplit_once("#/m/").expect("the line ends in a link").1;
-    let run = link::decode(payload).expect("the link can be read");
-    assert!(run.settings.contains(&("servers".to_owned(), 3)), "{:?}", run.settings);
-    let inputs = format!("{:?}", run.inputs);
-    assert!(["-server", "reconfigure"].iter().all(|change| !inputs.contains(change)), "{inputs}");
-}
-
 /// Finds and shrinks a violation with `rule` off. Returns a line with the property, the schedule number, the
 /// input count and a link.
-fn without(lab: &Lab, rule: &str) -> String {
+pub fn without(lab: &Lab, rule: &str) -> String {
     let what = format!("{} without {rule}", lab.about.id);
     let search = search(lab, Some(rule), 1);
     let found = (0..RUNS).find_map(|run| search.attempt(run).failure);

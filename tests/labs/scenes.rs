@@ -55,7 +55,7 @@ fn watch(player: &mut Player, until: Micros, happened: impl Fn(&Player) -> bool)
 }
 
 /// Opens a lab the same way as the web page does.
-fn opened(lab: &Lab) -> Playback {
+pub fn opened(lab: &Lab) -> Playback {
     let Ok(route::Route::Lab(opening)) = route::parse(&format!("#/{}", lab.about.id)) else {
         panic!("{} opens on a scene that it doesn't have", lab.about.id)
     };
@@ -94,14 +94,6 @@ pub fn a_lab_does_not_pause_at_the_end_of_its_opening_scene(lab: &'static Lab) {
         assert_eq!(player.cue_here(), None, "{} pauses", lab.about.id);
         false
     });
-}
-
-#[test]
-fn a_new_run_during_the_opening_scene_restores_the_request_rate() {
-    let mut playback = opened(netsplit_test_support::runs::lab("placement"));
-    assert_eq!(playback.player().world().setting("rate"), Some(0));
-    playback.handle_msg(Side::Left, Msg::NewRun);
-    assert!(playback.player().world().setting("rate") > Some(0));
 }
 
 /// The maximum time that a newly opened scene can take to show its main point, in seconds.

@@ -16,13 +16,12 @@ use netsplit_engine::lab::{Lab, Settings};
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::search::schedule::Plan;
 use netsplit_kit::lab::Faults;
-use netsplit_kit::script::{cut, heal};
 use netsplit_sim::{
     Input, Micros, NodeId, Param, PropertyKind, PropertyStatus, RandomStream, RunOutcome, Sim, TimedInput,
     When,
 };
 use netsplit_test_support::effort::effort;
-use netsplit_test_support::runs::{assert_says, lab, on_all_cores, pairs, scripted, set, world};
+use netsplit_test_support::runs::{assert_says, lab, on_all_cores, pairs, scripted, world};
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Mutex;
@@ -279,57 +278,9 @@ pub fn sampled_settings_cause_no_violation_that_the_lab_does_not_announce(lab: &
     assert!(report.is_empty(), "{report}");
 }
 
-fn standing(world: &dyn Sim, property: &str) -> PropertyStatus {
+pub fn standing(world: &dyn Sim, property: &str) -> PropertyStatus {
     let verdict = world.verdicts().into_iter().find(|verdict| verdict.property.label.id() == property);
     verdict.expect("the lab has this property").standing
-}
-
-#[test]
-fn a_rumour_that_is_rarely_pulled_can_outlast_the_deadline_without_violation() {
-    let settings = [("mode", 1), ("counter", 1), ("k", 8), ("dead", 5_000), ("loss", 4_000)];
-    let at = |ms| standing(&*scripted(lab("gossip"), &settings, 1, &[], ms).world, "Rumours End");
-    assert_eq!([at(30_100), at(200_000)], [PropertyStatus::Unknown, PropertyStatus::Holds]);
-}
-
-#[test]
-fn eventual_accuracy_is_unknown_until_a_long_suspicion_timeout_expires() {
-    let settings = [("method", 2), ("suspicion", 60_000_000)];
-    let others: Vec<_> = (1..5).map(NodeId).collect();
-    let inputs = [(1_000, cut(&[&[NodeId(0)], &others])), (15_000, heal())];
-    let at =
-        |ms| standing(&*scripted(lab("detectors"), &settings, 1, &inputs, ms).world, "Eventual Accuracy");
-    assert_eq!([at(27_100), at(80_000)], [PropertyStatus::Unknown, PropertyStatus::Holds]);
-}
-
-#[test]
-fn an_overloaded_coordinator_comes_with_a_warning() {
-    let overload = [("rate", 10_000), ("send_gap", 15_000)];
-    let three = scripted(lab("three-phase-commit"), &overload, 1, &[], 5_000);
-    assert!(three.violated().contains(&"AC1 Agreement"));
-    assert_says(&three.world.setting_warnings().concat(), &["overloaded", "atomicity"]);
-    assert_says(&world(lab("two-phase-commit"), &overload, 1).setting_warnings().concat(), &["overloaded"]);
-    assert!(world(lab("three-phase-commit"), &[("rate", 1_000)], 1).setting_warnings().is_empty());
-}
-
-#[test]
-fn replicas_need_not_agree_while_clients_keep_writing() {
-    let mut played = scripted(lab("quorum"), &[("rate", 500), ("delay_max", 80_000)], 1, &[], 15_000);
-    for ms in (15_000..25_000).step_by(10) {
-        played.world.run(When::after_all_events_at(ms * 1_000), None);
-        assert_ne!(standing(&*played.world, "Convergence"), PropertyStatus::Violated, "at {ms} ms");
-    }
-}
-
-#[test]
-fn duplicates_count_towards_the_load() {
-    let played = scripted(lab("retries"), &[("duplicate", 10_000)], 1, &[], 20_000);
-    assert_eq!(standing(&*played.world, "Load Comes Down"), PropertyStatus::Unknown);
-}
-
-#[test]
-fn changing_a_start_only_setting_during_a_run_is_refused_with_a_reason() {
-    let refused = world(lab("gossip"), &[], 1).check_input(&set("nodes", 20)).expect_err("it isn't live");
-    assert_says(&refused.to_string(), &["`nodes`", "at the start"]);
 }
 
 #[test]

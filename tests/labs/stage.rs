@@ -19,11 +19,11 @@ use netsplit_test_support::effort::effort;
 use std::collections::BTreeSet;
 
 /// The stage's size in a laptop's window, on a projector and on a phone.
-const SIZES: [(f64, f64); 3] = [(1108.0, 592.0), (980.0, 476.0), (390.0, 500.0)];
+pub const SIZES: [(f64, f64); 3] = [(1108.0, 592.0), (980.0, 476.0), (390.0, 500.0)];
 /// The size of an embed's stage on a phone, in a page with margins of 16 px.
-const PHONE_EMBED: (f64, f64) = (356.0, 508.0);
+pub const PHONE_EMBED: (f64, f64) = (356.0, 508.0);
 /// The size of the stage in an embed of the default height, in a narrow and in a usual column of text.
-const LOW_EMBEDS: [(f64, f64); 2] = [(618.0, 310.0), (718.0, 310.0)];
+pub const LOW_EMBEDS: [(f64, f64); 2] = [(618.0, 310.0), (718.0, 310.0)];
 /// The size of a lesson's stage on a phone.
 const PHONE_LESSON: (f64, f64) = (390.0, 496.0);
 
@@ -35,11 +35,11 @@ fn request(player: &Player, size: (f64, f64), light: &Highlights) -> LayoutReque
     )
 }
 
-fn layout(player: &Player, size: (f64, f64)) -> Layout {
+pub fn layout(player: &Player, size: (f64, f64)) -> Layout {
     request(player, size, &Highlights::default()).arrange()
 }
 
-fn draw(player: &Player, layout: &Layout, light: &Highlights) -> (Drawing, Cuts) {
+pub fn draw(player: &Player, layout: &Layout, light: &Highlights) -> (Drawing, Cuts) {
     let picture = staged(player, light);
     let cuts = Cuts::new(&CutsRequest::new(player, &picture), layout, None);
     (
@@ -50,7 +50,7 @@ fn draw(player: &Player, layout: &Layout, light: &Highlights) -> (Drawing, Cuts)
 }
 
 /// Returns all text on the stage, with its bounds.
-fn texts((drawing, cuts): &(Drawing, Cuts)) -> Vec<(String, Rect)> {
+pub fn texts((drawing, cuts): &(Drawing, Cuts)) -> Vec<(String, Rect)> {
     let of = |shapes: &Shapes, by: Point| -> Vec<_> {
         shapes.texts().iter().map(|text| (text.text.clone(), text.bounds().moved(by))).collect()
     };
@@ -244,95 +244,16 @@ fn a_card_ends_above_its_blank_parts() {
     assert!(follower.height < leader.height);
 }
 
-#[test]
-fn a_cut_says_what_it_is_in_a_lab_without_majorities() {
-    let opening = preset::from_opening(labs::find("isr").expect("a lab")).expect("it has one");
-    let (mut player, _) = resolve::player(&opening).expect("valid");
-    player.seek_time(580 * MS);
-    for size in SIZES {
-        let texts = texts(&draw(&player, &layout(&player, size), &Highlights::default()));
-        assert!(texts.iter().any(|(text, _)| text == "network partition"), "on {size:?}");
-    }
-}
-
 /// Returns the words on the stage at one instant of a scene.
-fn words(lab: &str, scene: &str, ms: u64, size: (f64, f64)) -> Vec<(String, Rect)> {
+pub fn words(lab: &str, scene: &str, ms: u64, size: (f64, f64)) -> Vec<(String, Rect)> {
     let mut scenes = drawn_scenes(labs::find(lab).expect("a lab"));
     let (_, mut player) = scenes.find(|(other, _)| other.id == scene).expect("a scene");
     player.seek_time(ms * MS);
     texts(&draw(&player, &layout(&player, size), &Highlights::default()))
 }
 
-fn count(words: &[(String, Rect)], wanted: &str) -> usize {
+pub fn count(words: &[(String, Rect)], wanted: &str) -> usize {
     words.iter().filter(|(text, _)| text == wanted).count()
-}
-
-#[test]
-fn a_staircase_numbers_the_steps_of_an_election_and_clears_them_for_the_announcement() {
-    for size in SIZES {
-        let labels = |scene, ms| -> Vec<String> {
-            let texts = words("elections", scene, ms, size).into_iter().map(|(text, _)| text);
-            texts
-                .filter(|text| ["ELECTION", "OK", "COORDINATOR"].iter().any(|kind| text.contains(kind)))
-                .collect()
-        };
-        assert_eq!(labels("next-in-line", 70), ["1. ELECTION", "2. OK", "3. ELECTION"], "on {size:?}");
-        assert_eq!(labels("next-in-line", 115), ["COORDINATOR"], "on {size:?}");
-        assert_eq!(labels("bully-returns", 105), ["COORDINATOR"], "on {size:?}");
-    }
-}
-
-#[test]
-fn messages_in_one_way_channels_all_show_their_names() {
-    for size in SIZES {
-        let crowded = words("snapshots", "figure-8", 30, size);
-        assert_eq!(["Marker", "€10"].map(|label| count(&crowded, label)), [1, 2], "on {size:?}");
-        assert_eq!(count(&words("snapshots", "count-the-money", 50, size), "Marker"), 4, "on {size:?}");
-    }
-}
-
-#[test]
-fn each_channel_that_is_being_recorded_has_a_tray_with_its_contents() {
-    for size in SIZES.into_iter().chain(LOW_EMBEDS).chain([PHONE_EMBED]) {
-        let early = words("snapshots", "count-the-money", 24, size);
-        assert_eq!(["recording", "€0 so far"].map(|text| count(&early, text)), [2, 2], "on {size:?}");
-        assert_eq!(count(&words("snapshots", "count-the-money", 36, size), "€30 so far"), 1, "on {size:?}");
-    }
-}
-
-#[test]
-fn a_lock_names_its_primary_in_full_in_an_embed() {
-    let scene = labs::find("optimistic").expect("a lab").about.scenes.first().expect("a scene");
-    for size in LOW_EMBEDS.into_iter().chain([PHONE_EMBED]) {
-        let mut times = (0..scene.until / MS).step_by(10);
-        assert!(
-            times.any(|ms| count(&words("optimistic", scene.id, ms, size), "primary @ Bob") == 1),
-            "on {size:?}"
-        );
-    }
-}
-
-#[test]
-fn a_held_back_post_stands_below_the_receivers_vector_and_says_what_it_waits_for() {
-    for size in SIZES.into_iter().chain([PHONE_EMBED]) {
-        let words = words("broadcast", "answer-waits", 100, size);
-        let queue =
-            words.iter().position(|(text, _)| text == "hold-back queue").expect("a post is held back");
-        let text: Vec<&str> = words[queue - 2..queue + 4].iter().map(|(text, _)| text.as_str()).collect();
-        assert_eq!(
-            text,
-            ["[0 0 0]", "my vector", "hold-back queue", "[1 1 0]", "Sure", "waiting for “Lunch?”"],
-            "on {size:?}"
-        );
-    }
-}
-
-#[test]
-fn a_post_shows_its_text_on_the_way_to_each_member() {
-    // One is in Ben's chat. On a phone, there is no room for a cell between Ben and Ann.
-    for (size, wanted) in SIZES.into_iter().zip([3, 3, 2]) {
-        assert_eq!(count(&words("broadcast", "answer-waits", 52, size), "Sure"), wanted, "on {size:?}");
-    }
 }
 
 #[test]

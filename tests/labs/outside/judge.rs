@@ -11,7 +11,6 @@ pub const STEPS_MAX: u64 = 20_000;
 
 /// How one lab is tried and judged.
 pub struct Judge {
-    pub lab: &'static str,
     /// The roles of the clients, which can crash and restart without leaving the fault model.
     pub clients: &'static [&'static str],
     /// Settings to try besides the search's clusters, such as other modes and weaker guarantees.
@@ -28,7 +27,6 @@ pub struct Judge {
 impl Judge {
     /// For a lab without clients. Its violations still have to have causes.
     pub const NONE: Judge = Judge {
-        lab: "",
         clients: &[],
         variants: &[],
         first_writes: |_| Vec::new(),
@@ -36,6 +34,9 @@ impl Judge {
         reads_trace: false,
         rule: None,
     };
+
+    /// The starting point for a judge that reads the trace.
+    pub const TRACED: Judge = Judge { reads_trace: true, ..Judge::NONE };
 }
 
 pub enum Ruling {

@@ -3,17 +3,15 @@
 //! `NETSPLIT_SCHEDULES=2000 cargo test --test labs raft::outside -- --ignored` tries more runs, and
 //! `NETSPLIT_SEED` tries other ones. Each failure comes with a shrunk link for `netsplit run`.
 
-mod judge;
-mod observed;
-mod schedule;
+pub mod judge;
+pub mod observed;
+pub mod schedule;
 
-mod consensus;
-mod membership;
-mod replication;
-mod services;
-mod storage;
-mod time;
-mod transactions;
+pub mod consensus;
+pub mod replication;
+pub mod storage;
+pub mod time;
+pub mod transactions;
 
 use judge::{Judge, Ruling};
 use netsplit_engine::lab::Lab;
@@ -26,18 +24,8 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 
-const JUDGES: [&[Judge]; 7] = [
-    consensus::JUDGES,
-    membership::JUDGES,
-    replication::JUDGES,
-    services::JUDGES,
-    storage::JUDGES,
-    time::JUDGES,
-    transactions::JUDGES,
-];
-
 fn judge_of(lab: &Lab) -> &'static Judge {
-    JUDGES.into_iter().flatten().find(|judge| judge.lab == lab.about.id).unwrap_or(&Judge::NONE)
+    &crate::plan_of(lab).judge
 }
 
 /// What is wrong with a run's verdicts: the kind of fault, and the details.

@@ -1,5 +1,7 @@
 //! Tests for the scenes of the FLP lab, which shows the impossibility of consensus.
 
+mod judge;
+
 use crate::every::TestPlan;
 use netsplit_consensus::flp::{Config, Outcomes, Process, valence};
 use netsplit_draw::stage::layout::Detail;
@@ -10,10 +12,10 @@ use netsplit_test_support::runs::{Played, lab, pairs, played, run, told_in_file,
 use std::collections::{BTreeMap, BTreeSet};
 
 pub const PLAN: TestPlan = TestPlan {
+    judge: judge::JUDGE,
     // A figure shows the subject.
     low_embed_detail: Detail::Header,
     events_with_random_settings: (8_000, 200_000),
-    ..TestPlan::DEFAULT
 };
 
 fn scene(id: &str) -> Played {

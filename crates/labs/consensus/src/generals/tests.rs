@@ -1,9 +1,15 @@
 //! Tests for the scenes of the Byzantine generals lab.
 
-use crate::every::TestPlan;
-use netsplit_test_support::runs::{Played, lab, measured, played, told_in_file};
+mod judge;
 
-pub const PLAN: TestPlan = TestPlan::DEFAULT;
+use crate::consensus::{assumptions, each, play};
+use crate::every::TestPlan;
+use crate::verdicts::{NOTHING, case};
+use netsplit_kit::script::{drift, kill};
+use netsplit_sim::NodeId;
+use netsplit_test_support::runs::{Played, assert_says, lab, measured, played, told_in_file};
+
+pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("generals"), id)
@@ -75,4 +81,28 @@ fn the_number_of_messages_per_order_matches_the_paper() {
     let points = measured(lab("generals"), "byzantine-messages", &[]);
     let counted = points.iter().map(|point| point.tallies[0].mean());
     assert_eq!(counted.collect::<Vec<_>>(), [Some(9.0), Some(156.0)]);
+}
+
+#[test]
+fn a_signed_order_from_the_previous_day_causes_no_violation() {
+    assert_eq!(case("generals-order-of-yesterday", 1_000, "").0, NOTHING);
+}
+
+#[test]
+fn a_briefly_paused_general_still_counts_as_loyal_for_ic2() {
+    assert_eq!(case("generals-short-pause", 2_000, "").0, ["IC2"]);
+}
+
+#[test]
+fn the_generals_tolerate_m_traitors_and_need_rounds_in_step() {
+    let named = |inputs| assumptions(&play("generals", &[], &[inputs], 1_000));
+    assert_eq!(named(vec![(0, drift(NodeId(1), 20))]), "");
+    assert_says(&named(each(10, kill, 1..2)), &["2 of 4", "m = 1"]);
+    assert_says(&named(vec![(0, drift(NodeId(1), 100_000))]), &["different rounds"]);
+}
+
+#[test]
+fn a_lieutenant_that_decides_after_the_next_day_has_begun_is_still_checked() {
+    let inputs = vec![(0, drift(NodeId(1), -500_000))];
+    assert_eq!(play("generals", &[("liar", 0), ("pause", 1_000)], &[inputs], 510).violated(), ["IC1", "IC2"]);
 }

@@ -1,9 +1,13 @@
 //! Tests for the scenes of the Multi-Paxos lab.
 
+mod judge;
+
 use crate::every::TestPlan;
+use crate::leaders::case;
+use crate::replay::{replay_until, scripted};
 use netsplit_test_support::runs::{Played, lab, play, played};
 
-pub const PLAN: TestPlan = TestPlan::DEFAULT;
+pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("multi-paxos"), id)
@@ -58,4 +62,23 @@ fn two_leaders_duel_over_one_failed_link() {
     let leaders: Vec<_> =
         scene("one-link").facts("multi-paxos.leads").into_iter().map(|facts| facts[0].clone()).collect();
     assert_eq!(leaders[..5], ["n1", "n2", "n1", "n2", "n1"]);
+}
+
+#[test]
+fn one_failed_link_keeps_multi_paxos_leaders_alternating() {
+    let played = replay_until(case("multipaxos-one-link-endless"), 20_000);
+    let late = played.told("multi-paxos.steps-down").into_iter().filter(|(at, _)| *at > 15_000);
+    assert!(late.count() > 10 && played.violated().is_empty());
+}
+
+#[test]
+fn a_multi_paxos_server_finds_out_that_it_has_become_the_only_member() {
+    let inputs = [
+        (10, "n1 timeout-now"),
+        (200, "n1 reconfigure members=n1"),
+        (600, "cut n1 | n2 n3"),
+        (610, "n1 reconfigure members=n2"),
+        (1_000, "heal"),
+    ];
+    assert_eq!(scripted("multi-paxos", "servers=3 rate=0", 1, &inputs, 3_000).role(1), "leader");
 }

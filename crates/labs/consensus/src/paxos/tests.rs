@@ -1,10 +1,13 @@
 //! Tests for the scenes of the Paxos lab.
 
+mod judge;
+
 use crate::every::TestPlan;
+use crate::verdicts::{NOTHING, case};
 use netsplit_sim::{Part, PropertyStatus};
 use netsplit_test_support::runs::{Played, lab, measured, played, told_in_file};
 
-pub const PLAN: TestPlan = TestPlan::DEFAULT;
+pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("paxos"), id)
@@ -82,4 +85,17 @@ fn the_picture_shows_that_a_proposer_has_adopted_another_value() {
     };
     assert_eq!(wish.cells[0].text, "credit 80");
     assert_eq!((proposal.name.as_str(), proposal.cells[0].text.as_str()), ("must use", "debit 500"));
+}
+
+#[test]
+fn learning_a_value_chosen_under_another_proposal_number_is_not_a_violation() {
+    assert_eq!(case("paxos-learned-with-other-number", 800, "").0, NOTHING);
+}
+
+#[test]
+fn a_paxos_promise_can_safely_report_its_own_number() {
+    let case = include_str!("cases/paxos-promise-reports-own-number.json");
+    let (world, promises) = told_in_file(case, 300, "paxos.promises-and-tells");
+    assert_eq!(promises[0].1, ["a3", "1", "debit 500", "1"]);
+    assert_eq!((world.violation_count(), world.broken_assumptions().len()), (0, 0));
 }

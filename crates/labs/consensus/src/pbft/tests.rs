@@ -1,22 +1,25 @@
 //! Tests for Practical Byzantine Fault Tolerance: agreement despite Byzantine replicas.
 
+mod judge;
+
+use crate::consensus::{assumptions, each, liar, play, verdict, write};
 use crate::every::TestPlan;
 use netsplit_consensus::pbft::byzantine::{BYZANTINE_FAULTS, SLOW, TWO_REQUESTS};
 use netsplit_draw::stage::layout::Detail;
 use netsplit_engine::search::schedule::Plan;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::lab::Faults;
-use netsplit_kit::script::byzantine;
-use netsplit_sim::{Input, MS, Micros, NodeId, RandomStream, Sim, Trace};
+use netsplit_kit::script::{byzantine, kill, restart};
+use netsplit_sim::{Input, MS, Micros, NodeId, PropertyStatus, RandomStream, Sim, Trace};
 use netsplit_test_support::runs::{
-    self, Measured, Played, lab, measured, played, schedule, schedules_hold, told_in_file, world,
+    self, Measured, Played, assert_says, lab, measured, played, schedule, schedules_hold, told_in_file, world,
 };
 
 pub const PLAN: TestPlan = TestPlan {
+    judge: judge::JUDGE,
     // A figure shows the subject.
     low_embed_detail: Detail::Header,
     events_with_random_settings: (8_000, 200_000),
-    ..TestPlan::DEFAULT
 };
 
 const SECOND: Micros = 1_000 * MS;
@@ -215,4 +218,28 @@ fn f_byzantine_replicas_are_tolerated_under_random_faults() {
         (world, inputs)
     };
     schedules_hold(24 * SECOND, setup, |_| None);
+}
+
+#[test]
+fn pbft_counts_liars_and_wipes_for_good_but_crashes_only_while_they_last() {
+    let named = |inputs: &[_]| assumptions(&play("pbft", &[], inputs, 500));
+    let (lie, back) = (|| each(0, liar, 0..1), || each(200, restart, 1..2));
+    assert_eq!(named(&[lie(), each(100, Input::Wipe, 0..1), each(100, Input::Wipe, 4..6)]), "");
+    let reformed = vec![(300, Input::Byzantine(NodeId(0), 0))];
+    assert_says(
+        &named(&[lie(), each(100, Input::Wipe, 1..2), back(), reformed]),
+        &["2 of 4 replicas are faulty", "only 1"],
+    );
+    assert_says(&named(&[lie(), each(100, kill, 1..2)]), &["2 of 4 replicas are down or faulty"]);
+    assert_eq!(named(&[lie(), each(100, kill, 1..2), back()]), "");
+}
+
+#[test]
+fn a_missed_deadline_says_which_client_is_waiting() {
+    let played = play("pbft", &[("rate", 0)], &[each(0, liar, 0..2), write(100, 4, "1")], 16_000);
+    let liveness = verdict(&*played.world, "Liveness");
+    assert_eq!(
+        (liveness.standing, liveness.awaited.map(|line| line.id)),
+        (PropertyStatus::Violated, Some("kit.unanswered"))
+    );
 }

@@ -1,11 +1,16 @@
 //! Tests for the scenes of the proof-of-stake lab.
 
+mod judge;
+
+use crate::consensus::assumptions;
 use crate::every::TestPlan;
+use crate::verdicts::{NOTHING, violated_without_inputs};
 use netsplit_catalogue::file;
-use netsplit_sim::{Input, Trace};
-use netsplit_test_support::runs::{Played, lab, played, run, told_in_file};
+use netsplit_sim::{Input, PropertyStatus, Trace};
+use netsplit_test_support::runs::{Played, assert_says, lab, played, run, told_in_file};
 
 pub const PLAN: TestPlan = TestPlan {
+    judge: judge::JUDGE,
     // The cost of an event grows with the length of the chain.
     events_with_random_settings: (2_000, 8_000),
     ..TestPlan::DEFAULT
@@ -138,4 +143,25 @@ fn a_clock_that_is_a_little_fast_changes_nothing() {
     for drift in [1, -1, 20] {
         assert_eq!(told(Some(drift)), right, "{drift} ppm");
     }
+}
+
+#[test]
+fn accountable_safety_is_unknown_once_the_monitor_has_dropped_old_votes() {
+    let (world, _) = told_in_file(include_str!("cases/pos-old-double-votes.json"), 43_000, "");
+    assert_eq!(world.verdicts()[0].standing, PropertyStatus::Unknown);
+}
+
+#[test]
+fn casper_promises_no_liveness_if_votes_are_lost_or_late() {
+    let late = [("delay_min", 250_000), ("delay_max", 250_000)];
+    assert_eq!(violated_without_inputs("proof-of-stake", &late, 1, 25_000), NOTHING);
+    assert_eq!(violated_without_inputs("proof-of-stake", &[("loss", 4_000)], 3, 30_000), NOTHING);
+}
+
+#[test]
+fn conflicting_finality_is_a_violation_even_if_the_culprits_can_be_slashed() {
+    let conflict = played(lab("proof-of-stake"), "two-histories");
+    assert_eq!(conflict.violated(), ["Finality"]);
+    assert_says(&assumptions(&conflict), &["2 of the 6 coins"]);
+    assert_eq!(assumptions(&played(lab("proof-of-stake"), "both-sides")), "");
 }

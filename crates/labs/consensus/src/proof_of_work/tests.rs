@@ -1,7 +1,12 @@
 //! Tests for the proof-of-work lab: its scenes and the published figures.
 
+mod assumptions;
+mod judge;
+mod verdicts;
+
+use crate::durability::each;
 use crate::every::TestPlan;
-use crate::replay::{causes, typed};
+use crate::replay::{causes, typed, violated_at};
 use netsplit_draw::stage::layout::Detail;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::sha256::Hash;
@@ -9,11 +14,11 @@ use netsplit_sim::{Panel, Sim};
 use netsplit_test_support::runs::{Played, lab, measured, played, scripted, told_in_file};
 
 pub const PLAN: TestPlan = TestPlan {
+    judge: judge::JUDGE,
     // A figure shows the subject.
     low_embed_detail: Detail::Header,
     // The cost of an event grows with the length of the chain.
     events_with_random_settings: (2_000, 8_000),
-    ..TestPlan::DEFAULT
 };
 
 fn scene(id: &str) -> Played {
@@ -297,4 +302,10 @@ fn forks_after_a_rise_in_the_hash_rate_are_blamed_on_that_setting() {
         causes(&typed("proof-of-work rate=1", "100 set rate 1000", 300), "Common Prefix")
             .contains(&"setting")
     );
+}
+
+#[test]
+fn a_confirmed_payment_between_miners_must_survive() {
+    let inputs = format!("100 m1 pay to=m2; {}", each(15_000, "wipe", "m1 m2 m3 m4 m5 shop"));
+    assert_eq!(violated_at(&typed("proof-of-work", &inputs, 15_001), "Durability"), Some(15_000));
 }

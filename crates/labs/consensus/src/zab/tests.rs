@@ -1,10 +1,16 @@
 //! Tests for the scenes of the Zab lab.
 
+mod judge;
+mod leaders;
+
+use crate::consensus::lost_at_ms;
 use crate::every::TestPlan;
 use crate::replay::typed;
-use netsplit_test_support::runs::{Played, lab, played};
+use crate::verdicts::case;
+use netsplit_sim::Outcome;
+use netsplit_test_support::runs::{Played, lab, played, told_in_file};
 
-pub const PLAN: TestPlan = TestPlan::DEFAULT;
+pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("zab"), id)
@@ -52,4 +58,27 @@ fn a_contradiction_between_requests_that_look_alike_says_so() {
     assert!(
         verdicts.into_iter().filter_map(|it| it.violation).any(|it| it.line.id == "committed.other-request")
     );
+}
+
+#[test]
+fn a_zab_follower_votes_when_its_leader_starts_an_election() {
+    let (_, led) = case("zab-leader-looks-again", 1_300, "zab.leads");
+    assert!(led.iter().any(|at| *at > 1_000), "{led:?}");
+}
+
+#[test]
+fn zab_is_judged_by_what_servers_deliver() {
+    let never_delivered = case("zab-never-delivered", 3_000, "").0;
+    assert!(!never_delivered.contains(&"Agreement"), "{never_delivered:?}");
+    let correct_read = case("zab-read-after-fork", 3_000, "").0;
+    assert!(correct_read.contains(&"Agreement") && !correct_read.contains(&"FIFO Client Order"));
+    let (world, _) = told_in_file(include_str!("cases/zab-replaced-delivery.json"), 3_000, "");
+    let last_read = world.client_operations().last().and_then(|read| read.ended.clone());
+    assert!(matches!(&last_read, Some((_, Outcome::Ok(Some(x)))) if x == "2"), "{last_read:?}");
+}
+
+#[test]
+fn zab_says_that_the_write_is_lost_when_all_servers_are_wiped() {
+    let (world, lost) = told_in_file(include_str!("cases/wipe-zab.json"), 15_000, "committed.lost");
+    assert_eq!((lost_at_ms(&*world), lost.len(), &*lost[0].1[0]), (Some(3_000), 1, "x←1"));
 }

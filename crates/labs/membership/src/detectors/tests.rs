@@ -1,15 +1,18 @@
 //! Tests for the failure detector lab: SWIM's published figures and the scenes.
 
+mod judge;
+
 use crate::every::TestPlan;
 use crate::replay::{broken, typed};
+use crate::settings::standing;
 use netsplit_kit::experiment::PublishedFigure;
-use netsplit_kit::script::{heal, kill};
+use netsplit_kit::script::{cut, heal, kill};
 use netsplit_sim::{Figure, MS, NodeId, Plot, PropertyStatus, Sim, Trace};
 use netsplit_test_support::runs::{
     Played, lab, measured, pairs, play_on, played, run, scripted, set, told_in_file, world,
 };
 
-pub const PLAN: TestPlan = TestPlan::DEFAULT;
+pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("detectors"), id)
@@ -210,4 +213,14 @@ fn the_heartbeats_of_a_wiped_member_are_not_taken_for_duplicates() {
         typed("detectors method=heartbeats-and-φ", &inputs, 33_000).told("detectors.suspects-by-phi")
     };
     assert_eq!(suspicions("wipe"), suspicions("kill"));
+}
+
+#[test]
+fn eventual_accuracy_is_unknown_until_a_long_suspicion_timeout_expires() {
+    let settings = [("method", 2), ("suspicion", 60_000_000)];
+    let others: Vec<_> = (1..5).map(NodeId).collect();
+    let inputs = [(1_000, cut(&[&[NodeId(0)], &others])), (15_000, heal())];
+    let at =
+        |ms| standing(&*scripted(lab("detectors"), &settings, 1, &inputs, ms).world, "Eventual Accuracy");
+    assert_eq!([at(27_100), at(80_000)], [PropertyStatus::Unknown, PropertyStatus::Holds]);
 }

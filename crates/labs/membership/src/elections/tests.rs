@@ -1,7 +1,10 @@
 //! Tests for the elections lab: the textbook message counts and the scenes.
 
+mod judge;
+
 use crate::every::TestPlan;
 use crate::replay::{broken, typed};
+use crate::stage::{SIZES, words};
 use netsplit_draw::stage::layout::Detail;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{cut, heal, kill, run_command};
@@ -10,6 +13,7 @@ use netsplit_sim::{Input, NodeId};
 use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
 
 pub const PLAN: TestPlan = TestPlan {
+    judge: judge::JUDGE,
     // A figure shows the subject.
     low_embed_detail: Detail::Header,
     ..TestPlan::DEFAULT
@@ -136,4 +140,19 @@ fn a_wiped_process_holds_an_election_when_it_returns() {
 fn the_ring_assumes_that_no_process_crashes() {
     let after = |fault| broken(&typed("elections algorithm=ring", fault, 1_000));
     assert_eq!(["5 pause P2", "5 kill P2"].map(after), [vec![], vec!["assumption.crash"]]);
+}
+
+#[test]
+fn a_staircase_numbers_the_steps_of_an_election_and_clears_them_for_the_announcement() {
+    for size in SIZES {
+        let labels = |scene, ms| -> Vec<String> {
+            let texts = words("elections", scene, ms, size).into_iter().map(|(text, _)| text);
+            texts
+                .filter(|text| ["ELECTION", "OK", "COORDINATOR"].iter().any(|kind| text.contains(kind)))
+                .collect()
+        };
+        assert_eq!(labels("next-in-line", 70), ["1. ELECTION", "2. OK", "3. ELECTION"], "on {size:?}");
+        assert_eq!(labels("next-in-line", 115), ["COORDINATOR"], "on {size:?}");
+        assert_eq!(labels("bully-returns", 105), ["COORDINATOR"], "on {size:?}");
+    }
 }

@@ -2,13 +2,16 @@
 
 mod faults;
 mod figures;
+mod judge;
 mod scenes;
 
 use crate::every::TestPlan;
 use crate::replay::{broken, typed};
-use netsplit_test_support::runs::{lab, scripted, world};
+use crate::settings::standing;
+use netsplit_sim::PropertyStatus;
+use netsplit_test_support::runs::{assert_says, lab, scripted, set, world};
 
-pub const PLAN: TestPlan = TestPlan::DEFAULT;
+pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
 
 /// With half of the calls wasted, 30 rounds of anti-entropy are too few for 500 running nodes.
 #[test]
@@ -43,4 +46,17 @@ fn wiping_the_last_copy_of_an_update_or_a_deletion_is_reported_immediately() {
 fn a_wiped_node_that_gets_its_copy_back_has_not_resurrected_it() {
     let played = typed("gossip nodes=10 spread=anti-entropy", "2000 wipe n3; 2010 restart n3", 4_000);
     assert_eq!((played.field(2, "update made by"), played.violated()), ("n1".to_owned(), vec![]));
+}
+
+#[test]
+fn a_rumour_that_is_rarely_pulled_can_outlast_the_deadline_without_violation() {
+    let settings = [("mode", 1), ("counter", 1), ("k", 8), ("dead", 5_000), ("loss", 4_000)];
+    let at = |ms| standing(&*scripted(lab("gossip"), &settings, 1, &[], ms).world, "Rumours End");
+    assert_eq!([at(30_100), at(200_000)], [PropertyStatus::Unknown, PropertyStatus::Holds]);
+}
+
+#[test]
+fn changing_a_start_only_setting_during_a_run_is_refused_with_a_reason() {
+    let refused = world(lab("gossip"), &[], 1).check_input(&set("nodes", 20)).expect_err("it isn't live");
+    assert_says(&refused.to_string(), &["`nodes`", "at the start"]);
 }

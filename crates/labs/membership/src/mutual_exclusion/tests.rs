@@ -1,5 +1,7 @@
 //! Tests for the mutual exclusion lab: the published message counts and the scenes.
 
+mod judge;
+
 use crate::every::TestPlan;
 use crate::replay::{broken, causes, typed};
 use netsplit_kit::script::{kill, restart, run_command};
@@ -7,7 +9,7 @@ use netsplit_membership::mutual_exclusion::{Algorithm, Config, voting_set};
 use netsplit_sim::{Input, NodeId};
 use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
 
-pub const PLAN: TestPlan = TestPlan::DEFAULT;
+pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("mutual-exclusion"), id)

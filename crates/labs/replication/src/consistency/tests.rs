@@ -1,5 +1,7 @@
 //! Tests for the consistency models: the scenes, the guarantees to clients and the cost of each model.
 
+mod judge;
+
 use crate::every::TestPlan;
 use crate::replay::{broken, replay, violated_at};
 use netsplit_checkers::consistency_board::{self, Consistency};
@@ -11,6 +13,7 @@ use netsplit_sim::{Input, MS, Micros, NodeId, PropertyStatus};
 use netsplit_test_support::runs::{Played, lab, measured, play_on, played, told_in_file, world};
 
 pub const PLAN: TestPlan = TestPlan {
+    judge: judge::JUDGE,
     // A figure shows the subject.
     low_embed_detail: Detail::Header,
     ..TestPlan::DEFAULT

@@ -1,5 +1,7 @@
 //! Tests for replicated data types: the scenes, and merging replicas in any order.
 
+mod judge;
+
 use crate::every::TestPlan;
 use crate::replay::{broken, replay, replay_file, violated_at};
 use netsplit_kit::script::run_command;
@@ -9,6 +11,7 @@ use netsplit_test_support::runs::{Played, lab, played, run, scripted, world};
 use proptest::prelude::*;
 
 pub const PLAN: TestPlan = TestPlan {
+    judge: judge::JUDGE,
     // The cost of an event grows with the length of the note.
     events_with_random_settings: (2_000, 8_000),
     ..TestPlan::DEFAULT

@@ -1,7 +1,13 @@
 //! In-sync replicas: Kafka's replication of one partition.
 
+mod judge;
+
 use crate::every::TestPlan;
 use crate::replay::{broken, replay, replay_file, violated_at};
+use crate::stage::{SIZES, draw, layout, texts};
+use netsplit_catalogue::{labs, resolve};
+use netsplit_draw::stage::look::Highlights;
+use netsplit_engine::scenario::preset;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{kill, run_command};
 use netsplit_sim::{Bubble, CellState, Input, MS, Micros, NodeId, Part, Sim, Trace, Value, When};
@@ -9,7 +15,7 @@ use netsplit_test_support::runs::{
     self, Measured, Played, lab, measured, pairs, played, schedule, set, told_in_file, world,
 };
 
-pub const PLAN: TestPlan = TestPlan::DEFAULT;
+pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
 
 const SECOND: Micros = 1_000 * MS;
 const LOST: &str = "No Committed Record Lost";
@@ -411,4 +417,15 @@ fn a_crash_that_destroys_the_only_unflushed_copy_is_reported_immediately() {
     let played = replay("isr", "rate=0 brokers=1 flush_interval=60000", inputs, 510);
     assert_eq!(violated_at(&played, ACKNOWLEDGED_LOST), Some(500));
     assert_eq!(broken(&played), [""; 0]);
+}
+
+#[test]
+fn a_cut_says_what_it_is_in_a_lab_without_majorities() {
+    let opening = preset::from_opening(labs::find("isr").expect("a lab")).expect("it has one");
+    let (mut player, _) = resolve::player(&opening).expect("valid");
+    player.seek_time(580 * MS);
+    for size in SIZES {
+        let texts = texts(&draw(&player, &layout(&player, size), &Highlights::default()));
+        assert!(texts.iter().any(|(text, _)| text == "network partition"), "on {size:?}");
+    }
 }

@@ -1,5 +1,7 @@
 //! Tests for the scenes of the multi-leader replication lab.
 
+mod judge;
+
 use crate::every::TestPlan;
 use crate::replay::{broken, replay, violated_at};
 use netsplit_kit::lab::Faults;
@@ -7,7 +9,7 @@ use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::{Input, MS, NodeId, PropertyStatus, Sim, Trace};
 use netsplit_test_support::runs::{Played, lab, plan, play_on, played, run, schedule, told_in_file, world};
 
-pub const PLAN: TestPlan = TestPlan::DEFAULT;
+pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
 
 const DURABILITY: &str = "Acknowledged Writes Survive";
 const N1: NodeId = NodeId(0);

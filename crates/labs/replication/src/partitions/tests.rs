@@ -1,5 +1,7 @@
 //! Tests for the CAP theorem lab: its scenes and the table of strategies.
 
+mod judge;
+
 use crate::every::TestPlan;
 use crate::replay::{broken, replay, violated_at};
 use netsplit_kit::experiment::PublishedFigure;
@@ -7,7 +9,7 @@ use netsplit_kit::script::{cut, heal, kill, run_command};
 use netsplit_sim::{MS, NodeId, PropertyStatus, Trace};
 use netsplit_test_support::runs::{Played, lab, measured, played, run, scripted, told_in_file, world};
 
-pub const PLAN: TestPlan = TestPlan::DEFAULT;
+pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("partitions"), id)

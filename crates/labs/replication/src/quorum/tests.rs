@@ -1,8 +1,11 @@
 //! Tests for the quorum lab: its scenes, random schedules, the fault search and the published figures.
 
+mod judge;
+
 use crate::every::TestPlan;
 use crate::replay;
 use crate::replay::{broken, replay, violated_at};
+use crate::settings::standing;
 use netsplit_checkers::history::History;
 use netsplit_checkers::sessions::{self, GuaranteeVerdict, UnknownReason};
 use netsplit_engine::lab::Lab;
@@ -11,12 +14,12 @@ use netsplit_kit::model::Model;
 use netsplit_kit::script::{cut, heal, run_command};
 use netsplit_sim::{Input, MS, Micros, NodeId, Outcome, Panel, Part, PropertyStatus, RunOutcome, Tone, When};
 use netsplit_test_support::runs::{
-    self, Measured, Played, lab, on_all_cores, pairs, plan, play, schedule, schedules_hold, world,
+    self, Measured, Played, lab, on_all_cores, pairs, plan, play, schedule, schedules_hold, scripted, world,
 };
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-pub const PLAN: TestPlan = TestPlan::DEFAULT;
+pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
 
 const SECOND: Micros = 1_000 * MS;
 /// The first client in a cluster of five nodes. `C2` is the second.
@@ -630,4 +633,13 @@ fn a_wipe_does_not_hide_a_resurrection() {
         kill n2; 910 restart n1; 910 restart n3";
     let played = replay("quorum", "rate=0 nodes=3", inputs, 4_000);
     assert!(played.violated().contains(&"No Resurrection"), "{:?}", played.violated());
+}
+
+#[test]
+fn replicas_need_not_agree_while_clients_keep_writing() {
+    let mut played = scripted(lab("quorum"), &[("rate", 500), ("delay_max", 80_000)], 1, &[], 15_000);
+    for ms in (15_000..25_000).step_by(10) {
+        played.world.run(When::after_all_events_at(ms * 1_000), None);
+        assert_ne!(standing(&*played.world, "Convergence"), PropertyStatus::Violated, "at {ms} ms");
+    }
 }

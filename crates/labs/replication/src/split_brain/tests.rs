@@ -1,5 +1,7 @@
 //! Tests for the split-brain lab: leases, fencing tokens and STONITH.
 
+mod judge;
+
 use crate::every::TestPlan;
 use crate::replay;
 use crate::replay::{broken, replay, replay_file, violated_at};
@@ -12,7 +14,7 @@ use netsplit_test_support::runs::{
     self, Played, lab, play_until, played, schedule, schedules_hold, scripted, set, world,
 };
 
-pub const PLAN: TestPlan = TestPlan::DEFAULT;
+pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
 
 const SECOND: Micros = 1_000 * MS;
 const BANK: u16 = 5;

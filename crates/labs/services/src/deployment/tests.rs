@@ -1,5 +1,7 @@
 //! Deployment: which requests fail under each strategy, and what a canary analysis concludes.
 
+mod judge;
+
 use crate::every::TestPlan;
 use crate::replay;
 use crate::replay::{broken, causes, typed};
@@ -10,7 +12,7 @@ use netsplit_test_support::runs::{
     Played, lab, measured, pairs, plan, played, run, schedule, scripted, set, told_in_file, world,
 };
 
-pub const PLAN: TestPlan = TestPlan::DEFAULT;
+pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("deployment"), id)

@@ -1,11 +1,14 @@
 //! Tests for the scenes of the message queue lab.
 
+mod durability;
+mod judge;
+
 use crate::every::TestPlan;
 use crate::replay::{broken, causes, typed};
 use netsplit_sim::PropertyStatus;
 use netsplit_test_support::runs::{Played, lab, played, told_in_file};
 
-pub const PLAN: TestPlan = TestPlan::DEFAULT;
+pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("messaging"), id)

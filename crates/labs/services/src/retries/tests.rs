@@ -1,11 +1,14 @@
 //! Tests for the retries lab: its scenes and Brooker's figure.
 
+mod judge;
+
 use crate::every::TestPlan;
 use crate::replay::{broken, typed};
+use crate::settings::standing;
 use netsplit_sim::{Input, NodeId, Panel, PropertyStatus};
 use netsplit_test_support::runs::{Played, lab, measured, played, scripted, set, told_in_file};
 
-pub const PLAN: TestPlan = TestPlan::DEFAULT;
+pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
 
 const PAYMENT: NodeId = NodeId(0);
 
@@ -178,4 +181,10 @@ fn a_crash_of_the_row_loses_its_confirmed_updates() {
 fn a_wiped_client_can_update_the_row_again() {
     let played = typed("retries contend=on clients=2", "1000 wipe c1; 1010 restart c1", 2_000);
     assert_eq!(played.told("retries.changes").len(), 3);
+}
+
+#[test]
+fn duplicates_count_towards_the_load() {
+    let played = scripted(lab("retries"), &[("duplicate", 10_000)], 1, &[], 20_000);
+    assert_eq!(standing(&*played.world, "Load Comes Down"), PropertyStatus::Unknown);
 }

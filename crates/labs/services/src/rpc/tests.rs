@@ -1,10 +1,12 @@
 //! Tests for the scenes of the remote procedure call lab.
 
+mod judge;
+
 use crate::every::TestPlan;
 use crate::replay::{broken, replay_file, typed};
 use netsplit_test_support::runs::{Played, lab, played, told_in_file};
 
-pub const PLAN: TestPlan = TestPlan::DEFAULT;
+pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("rpc"), id)

@@ -1,5 +1,7 @@
 //! Tests for distributed tracing: the waterfall, the collector and the export for Jaeger.
 
+mod judge;
+
 use crate::every::TestPlan;
 use crate::replay::{broken, typed};
 use netsplit_draw::stage::layout::Detail;
@@ -8,6 +10,7 @@ use netsplit_test_support::runs::{Played, lab, played, told_in_file};
 use serde_json::Value;
 
 pub const PLAN: TestPlan = TestPlan {
+    judge: judge::JUDGE,
     // A figure shows the subject.
     low_embed_detail: Detail::Header,
     ..TestPlan::DEFAULT

@@ -1,5 +1,7 @@
 //! Tests for the Chord lab: its scenes and the published hop count.
 
+mod judge;
+
 use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
 use crate::replay;
@@ -8,7 +10,7 @@ use netsplit_kit::script::{heal, kill, run_command};
 use netsplit_sim::{Figure, MS, NodeId, PropertyStatus, When};
 use netsplit_test_support::runs::{lab, measured, pairs, play_on, played, scripted, set, world};
 
-pub const PLAN: TestPlan = TestPlan::DEFAULT;
+pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
 
 /// A partition leaves two separate rings unless nodes contact peers that they knew before the partition.
 #[test]

@@ -1,13 +1,22 @@
 //! Tests for the scenes of the distributed file system lab.
 
+mod judge;
+
+use crate::disks::N1;
+use crate::durability::each;
 use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
-use crate::replay::scripted;
+use crate::replay::{causes, scripted, typed};
+use netsplit_engine::search::schedule::Plan;
+use netsplit_kit::lab::Faults;
 use netsplit_kit::script::{kill, restart, run_command};
-use netsplit_sim::{CellState, MS, NodeId, Outcome, Part, PropertyStatus, Tone, Trace, Value};
-use netsplit_test_support::runs::{Played, lab, played, run, told_in_file, world};
+use netsplit_sim::{
+    CellState, Input, MS, NodeId, Outcome, Part, PropertyStatus, RandomStream, Tone, Trace, Value,
+};
+use netsplit_test_support::effort::effort;
+use netsplit_test_support::runs::{Played, lab, on_all_cores, play_on, played, run, told_in_file, world};
 
-pub const PLAN: TestPlan = TestPlan::DEFAULT;
+pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("dfs"), id)
@@ -234,4 +243,40 @@ fn a_late_request_to_create_a_chunk_leaves_no_empty_replica_on_a_new_disk() {
         play_script("dfs", "rate=0 delay_min=10 delay_max=10", &[late, &reads.join("; "), "5000"].join("; "));
     assert_outcome(&run, &[], &[]);
     assert_eq!(run.facts("dfs.reads"), [["ben", "ann 1"]; 15]);
+}
+
+#[test]
+fn wipes_that_destroy_a_line_are_named_beside_a_rule_that_is_off() {
+    let wipes = each(6_000, "wipe", "u1 u2 v2 w1 w2");
+    let inputs = format!("500 ann append; 1000 kill v1; 4000 ben append; 5000 restart v1; {wipes}");
+    let played = typed("dfs rate=0 versions=off", &inputs, 6_100);
+    assert_eq!(causes(&played, "No Acknowledged Append Is Lost").len(), 2);
+}
+
+/// Surviving the loss of a disk is what GFS is for (§4.3).
+#[test]
+fn gfs_restores_the_replicas_of_a_wiped_chunkserver() {
+    let dfs = lab("dfs");
+    on_all_cores(effort(24, 500), |seed| {
+        let (mut world, model) = (world(dfs, &[], seed), &dfs.about.fault_model);
+        let calm = Faults {
+            crash: false,
+            pause: false,
+            cut: false,
+            network: false,
+            offset: 0,
+            drift: 0,
+            ..Faults::ALL
+        };
+        let plan = Plan::of(&*world, &["chunk server"], calm, model.length, model.gap);
+        let server = plan.struck[seed as usize % plan.struck.len()];
+        let mut inputs = Plan { command: model.command, ..plan }.draw(&mut RandomStream::new(seed, N1));
+        inputs.extend([Input::Wipe(server), restart(server)].map(|input| (model.length / 2, input)));
+        inputs.sort_by_key(|(at, _)| *at);
+        play_on(&mut *world, &inputs);
+        run(&mut *world, model.length + 60_000 * MS, &mut Trace::default());
+        for verdict in world.verdicts() {
+            assert_eq!(verdict.standing, PropertyStatus::Holds, "seed {seed}: {verdict:?}");
+        }
+    });
 }

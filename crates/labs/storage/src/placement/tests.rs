@@ -1,15 +1,20 @@
 //! Tests for the placement lab: its scenes and the published key distributions.
 
+mod judge;
+
 use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
+use crate::scenes::opened;
 use netsplit_catalogue::resolve;
 use netsplit_catalogue::route::{self, Route};
+use netsplit_engine::controls::Msg;
+use netsplit_engine::player::Side;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Figure, MS, MessageRecord, Micros, NodeId, PropertyStatus, When};
 use netsplit_test_support::runs::{Measured, lab, measured, play_on, played, scripted, set, world};
 
-pub const PLAN: TestPlan = TestPlan::DEFAULT;
+pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
 
 /// Returns the nodes that keys were transferred to in a scene.
 fn went_to(id: &str) -> Vec<NodeId> {
@@ -137,4 +142,12 @@ fn a_wiped_keeper_loses_its_map_but_does_not_use_an_epoch_twice() {
         "10 keeper take-in node=n6; 1000 wipe keeper; 1010 restart keeper; 8000",
     );
     assert_outcome(&run, &["Durability"], &["assumption.disk"]);
+}
+
+#[test]
+fn a_new_run_during_the_opening_scene_restores_the_request_rate() {
+    let mut playback = opened(netsplit_test_support::runs::lab("placement"));
+    assert_eq!(playback.player().world().setting("rate"), Some(0));
+    playback.handle_msg(Side::Left, Msg::NewRun);
+    assert!(playback.player().world().setting("rate") > Some(0));
 }

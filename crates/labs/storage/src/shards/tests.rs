@@ -1,5 +1,7 @@
 //! Tests for the shards lab: the number of moves, what clients see during a hand-over, and splits.
 
+mod judge;
+
 use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
 use crate::replay::scripted;
@@ -9,7 +11,7 @@ use netsplit_storage::shards::Config;
 use netsplit_storage::shards::map::{Configuration, Key};
 use netsplit_test_support::runs::{Played, lab, measured, played, world};
 
-pub const PLAN: TestPlan = TestPlan::DEFAULT;
+pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
 
 const QUIET: &str = "rate=0 delay_min=30 delay_max=30";
 const ANN: u16 = 4;

@@ -1,13 +1,17 @@
 //! Tests for the broadcast lab: what each order does and doesn't guarantee, and what a broadcast costs.
 
+mod judge;
+
 use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
 use crate::replay::scripted;
+use crate::stage::{PHONE_EMBED, SIZES, count, words};
 use netsplit_draw::stage::layout::Detail;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_test_support::runs::{Played, lab, measured, played, told_in_file};
 
 pub const PLAN: TestPlan = TestPlan {
+    judge: judge::JUDGE,
     // The subject needs more than the first part of each card.
     low_embed_detail: Detail::Full,
     ..TestPlan::DEFAULT
@@ -136,4 +140,27 @@ fn a_wiped_members_new_message_is_not_taken_for_an_old_one() {
     let run = play_script("broadcast", "rate=0 delay_min=10 delay_max=10 order=unordered", script);
     assert_outcome(&run, &[], &["assumption.disk"]);
     assert_eq!(chats(&run), ["b", "a b", "a b"]);
+}
+
+#[test]
+fn a_held_back_post_stands_below_the_receivers_vector_and_says_what_it_waits_for() {
+    for size in SIZES.into_iter().chain([PHONE_EMBED]) {
+        let words = words("broadcast", "answer-waits", 100, size);
+        let queue =
+            words.iter().position(|(text, _)| text == "hold-back queue").expect("a post is held back");
+        let text: Vec<&str> = words[queue - 2..queue + 4].iter().map(|(text, _)| text.as_str()).collect();
+        assert_eq!(
+            text,
+            ["[0 0 0]", "my vector", "hold-back queue", "[1 1 0]", "Sure", "waiting for “Lunch?”"],
+            "on {size:?}"
+        );
+    }
+}
+
+#[test]
+fn a_post_shows_its_text_on_the_way_to_each_member() {
+    // One is in Ben's chat. On a phone, there is no room for a cell between Ben and Ann.
+    for (size, wanted) in SIZES.into_iter().zip([3, 3, 2]) {
+        assert_eq!(count(&words("broadcast", "answer-waits", 52, size), "Sure"), wanted, "on {size:?}");
+    }
 }

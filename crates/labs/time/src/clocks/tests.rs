@@ -1,14 +1,19 @@
 //! Tests for Lamport and vector clocks: the worked example, the scenes, random faults and the effect of each
 //! rule.
 
+mod judge;
+
+use crate::challenges::play;
 use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
+use netsplit_catalogue::labs::find;
 use netsplit_catalogue::resolve;
+use netsplit_kit::script::run_command;
 use netsplit_sim::{Causality, EventRecord, LogicalClock, MS, Micros, NodeId, Panel, Sim, Value};
 use netsplit_test_support::runs::{self, Played, lab, plan, play_on, schedules_hold};
 use std::collections::BTreeSet;
 
-pub const PLAN: TestPlan = TestPlan::DEFAULT;
+pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
 
 const SECOND: Micros = 1_000 * MS;
 
@@ -371,4 +376,16 @@ fn a_wipe_loses_the_cart_immediately_and_the_next_event_is_checked() {
     let script = "1 A add item=tea; 10 kill A; 11 restart A; 12 A local; 20";
     let run = play_script("clocks", "rate=0 delay_min=10 delay_max=10", script);
     assert_outcome(&run, &[], &[]);
+}
+
+#[test]
+fn concurrent_events_solve_the_clocks_challenge_in_either_order() {
+    let clocks = find("clocks").expect("the lab is registered");
+    let challenge = clocks.challenge("not-before").expect("the challenge exists");
+    let (send, local) =
+        (run_command(NodeId(0), "send", &[("to", "B")]), run_command(NodeId(2), "local", &[]));
+    for [first, second] in [[&send, &local], [&local, &send]] {
+        let actions = [(20 * MS, first.clone()), (60 * MS, second.clone())];
+        assert_eq!(play(clocks, challenge, &actions), Some(2), "{actions:?}");
+    }
 }

@@ -1,14 +1,17 @@
 //! Tests for the snapshots lab: the paper's example, cuts made by hand, and the number of markers.
 
+mod judge;
+
 use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
-use crate::replay::scripted;
+use crate::replay::{broken, replay, scripted, violated_at};
+use crate::stage::{LOW_EMBEDS, PHONE_EMBED, SIZES, count, words};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::run_command;
 use netsplit_sim::NodeId;
 use netsplit_test_support::runs::{Played, lab, measured, played, world};
 
-pub const PLAN: TestPlan = TestPlan::DEFAULT;
+pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
 
 const QUIET: &str = "rate=0 every=0 delay_min=30 delay_max=30";
 
@@ -119,4 +122,33 @@ fn a_crash_breaks_an_assumption_but_a_pause_does_not() {
     let script = "1 pause b2; 2 b1 record; 100 resume b2; 3000";
     let run = play_script("snapshots", "rate=0 delay_min=10 delay_max=10 every=0", script);
     assert_outcome(&run, &[], &[]);
+}
+
+#[test]
+fn a_payment_to_a_crashed_bank_is_lost_when_it_arrives() {
+    for settings in ["rate=0 every=0", "rate=0 by_hand=on"] {
+        let played = replay("snapshots", settings, "1 kill b2; 2 b1 pay to=b2 amount=20", 100);
+        assert_eq!(
+            (violated_at(&played, "Durability"), broken(&played)),
+            (Some(12), vec!["assumption.crash"])
+        );
+    }
+}
+
+#[test]
+fn messages_in_one_way_channels_all_show_their_names() {
+    for size in SIZES {
+        let crowded = words("snapshots", "figure-8", 30, size);
+        assert_eq!(["Marker", "€10"].map(|label| count(&crowded, label)), [1, 2], "on {size:?}");
+        assert_eq!(count(&words("snapshots", "count-the-money", 50, size), "Marker"), 4, "on {size:?}");
+    }
+}
+
+#[test]
+fn each_channel_that_is_being_recorded_has_a_tray_with_its_contents() {
+    for size in SIZES.into_iter().chain(LOW_EMBEDS).chain([PHONE_EMBED]) {
+        let early = words("snapshots", "count-the-money", 24, size);
+        assert_eq!(["recording", "€0 so far"].map(|text| count(&early, text)), [2, 2], "on {size:?}");
+        assert_eq!(count(&words("snapshots", "count-the-money", 36, size), "€30 so far"), 1, "on {size:?}");
+    }
 }

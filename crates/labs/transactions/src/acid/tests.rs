@@ -1,9 +1,10 @@
 //! Tests for the single-database lab: its scenes, Berenson's Table 4, and random schedules at every isolation
 //! level.
 
+mod judge;
+
 use crate::every::TestPlan;
-use crate::replay::scripted;
-use crate::replay::{all_causes, broken};
+use crate::replay::{all_causes, broken, scripted};
 use netsplit_draw::stage::layout::Detail;
 use netsplit_engine::lab::Lab;
 use netsplit_kit::experiment::{Kind, Plan, PublishedFigure};
@@ -16,6 +17,7 @@ use netsplit_transactions::acid::Level;
 use std::collections::BTreeSet;
 
 pub const PLAN: TestPlan = TestPlan {
+    judge: judge::JUDGE,
     // The subject needs more than the first part of each card.
     low_embed_detail: Detail::Full,
     ..TestPlan::DEFAULT

@@ -1,9 +1,10 @@
 //! Two-phase and three-phase commit.
 
+mod judge;
+mod settings;
+
 use crate::every::TestPlan;
-use crate::replay::scripted;
-use crate::replay::typed;
-use crate::replay::{all_causes, broken};
+use crate::replay::{all_causes, broken, replay, scripted, typed, violated_at};
 use netsplit_draw::stage::layout::Detail;
 use netsplit_engine::lab::Lab;
 use netsplit_kit::script::{delay, kill, restart, run_command};
@@ -14,9 +15,11 @@ use netsplit_test_support::runs::{
     Played, assert_says, lab, log_cells, pairs, plan, play_on, played, schedule, schedules_hold, world,
 };
 
-pub const TWO_PHASE_COMMIT_PLAN: TestPlan = TestPlan::DEFAULT;
+pub const TWO_PHASE_COMMIT_PLAN: TestPlan =
+    TestPlan { judge: judge::TWO_PHASE_COMMIT_JUDGE, ..TestPlan::DEFAULT };
 
 pub const THREE_PHASE_COMMIT_PLAN: TestPlan = TestPlan {
+    judge: judge::THREE_PHASE_COMMIT_JUDGE,
     // The subject needs more than the first part of each card.
     low_embed_detail: Detail::Full,
     ..TestPlan::DEFAULT
@@ -528,4 +531,18 @@ fn a_crashed_bystander_does_not_hide_that_money_was_created() {
 fn slow_sending_is_named_if_it_makes_timeouts_expire() {
     let verdicts = typed("three-phase-commit send_gap=400 participants=5", "", 25_000).world.verdicts();
     assert!(verdicts.iter().any(|verdict| format!("{:?}", verdict.causes).contains("send_gap")));
+}
+
+#[test]
+fn a_commit_that_the_client_knows_of_is_lost_with_the_coordinators_disk() {
+    let start = "100 tm transfer from=p1 to=p2 amount=30";
+    let lost_at = |then| {
+        violated_at(
+            &replay("two-phase-commit", "rate=0 send_gap=0", &format!("{start}; {then}"), 200),
+            "Durability",
+        )
+    };
+    let endings =
+        ["115 wipe tm", "125 wipe tm", "125 kill tm; 126 cut tm | p1 p2", "125 wipe tm; 126 cut tm | p1 p2"];
+    assert_eq!(endings.map(lost_at), [None, None, None, Some(126)]);
 }

@@ -1,15 +1,19 @@
 //! Tests for the optimistic transactions lab: Percolator's Figure 4, the cost of contention, and the scenes.
 
+mod judge;
+
 use crate::every::TestPlan;
 use crate::replay;
 use crate::replay::broken;
+use crate::stage::{LOW_EMBEDS, PHONE_EMBED, count, words};
+use netsplit_catalogue::labs;
 use netsplit_kit::experiment::Tally;
 use netsplit_kit::script::{delay, duplicate, kill, run_command};
 use netsplit_sim::{Input, MS, MessageId};
 use netsplit_test_support::runs::{Played, lab, measured, play_on, played, scripted, told_in_file};
 use netsplit_transactions::optimistic::{BOB, JOE, client_id};
 
-pub const PLAN: TestPlan = TestPlan::DEFAULT;
+pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
 
 const QUIET: &[(&str, i64)] =
     &[("rate", 0), ("delay_min", 10_000), ("delay_max", 10_000), ("lifetime", 100_000)];
@@ -204,4 +208,16 @@ fn a_commit_that_repeats_the_timestamps_of_a_wiped_one_is_a_lost_update() {
         (220, "c1 deposit"),
     ];
     assert!(quiet("", &inputs, 400).violated().contains(&"No Lost Update"));
+}
+
+#[test]
+fn a_lock_names_its_primary_in_full_in_an_embed() {
+    let scene = labs::find("optimistic").expect("a lab").about.scenes.first().expect("a scene");
+    for size in LOW_EMBEDS.into_iter().chain([PHONE_EMBED]) {
+        let mut times = (0..scene.until / MS).step_by(10);
+        assert!(
+            times.any(|ms| count(&words("optimistic", scene.id, ms, size), "primary @ Bob") == 1),
+            "on {size:?}"
+        );
+    }
 }

@@ -1,11 +1,12 @@
 //! Tests for the scenes of the saga lab.
 
+mod judge;
+
 use crate::every::TestPlan;
-use crate::replay::broken;
-use crate::replay::scripted;
+use crate::replay::{broken, scripted, typed, violated_at};
 use netsplit_test_support::runs::{Played, lab, played};
 
-pub const PLAN: TestPlan = TestPlan::DEFAULT;
+pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("saga"), id)
@@ -129,4 +130,9 @@ fn an_order_must_not_be_completed_after_its_customer_heard_that_it_was_cancelled
         (1_200, "restart shipping"),
     ];
     assert_eq!(after_an_order("choreography", &inputs, 2_000).violated(), ["Nothing Half Done"]);
+}
+
+#[test]
+fn a_service_can_lose_its_opening_balances() {
+    assert_eq!(violated_at(&typed("saga rate=0", "100 wipe payment", 200), "Durability"), Some(100));
 }

@@ -1,5 +1,7 @@
 //! Tests for the Spanner lab: the paper's figures for ε and commit wait, and what the scenes show.
 
+mod judge;
+
 use crate::every::TestPlan;
 use crate::replay;
 use crate::replay::{all_causes, broken};
@@ -10,6 +12,7 @@ use netsplit_test_support::runs::{Played, lab, measured, play_on, played, script
 use netsplit_transactions::spanner::{CLIENTS, SHARDS};
 
 pub const PLAN: TestPlan = TestPlan {
+    judge: judge::JUDGE,
     // The subject needs more than the first part of each card.
     low_embed_detail: Detail::Full,
     ..TestPlan::DEFAULT

@@ -1,0 +1,9 @@
+//! How `tests/labs/outside` attacks this lab's checks, and judges its runs without them.
+
+use crate::outside::consensus::STORE;
+use crate::outside::judge::Judge;
+
+pub const JUDGE: Judge = Judge {
+    variants: &[&[("rate", 0)], &[("rate", 0), ("checkpoint", 1)], &[("rate", 0), ("f", 2)]],
+    ..STORE
+};

@@ -1,0 +1,29 @@
+//! How `tests/labs/outside` attacks this lab's checks, and judges its runs without them.
+
+use crate::outside::consensus::{first_told, total_loss};
+use crate::outside::judge::{Judge, Ruling};
+use crate::outside::schedule::Run;
+
+pub const JUDGE: Judge = Judge {
+    clients: &["shop"],
+    variants: &[
+        &[("rate", 8), ("confirmations", 1)],
+        &[("rate", 8), ("confirmations", 7), ("interval", 500_000)],
+        &[("rate", 8), ("share", 6_000)],
+        &[("rate", 8), ("retarget", 8)],
+    ],
+    reads_trace: true,
+    rule: Some(shop),
+    ..Judge::NONE
+};
+
+fn shop(run: &Run) -> Vec<Ruling> {
+    let Some(sold_at) = first_told(run, "proof-of-work.delivers") else {
+        return vec![Ruling::Kept("Persistence"), Ruling::Kept("Durability")];
+    };
+    let unpaid_at =
+        first_told(run, "proof-of-work.is-unpaid").or(first_told(run, "proof-of-work.is-cheated"));
+    let unpaid =
+        unpaid_at.map(|at| Ruling::Broken(&["Persistence"], format!("the shop is unpaid at {at} µs")));
+    total_loss(run, Some(sold_at), &["shop", "miner"]).into_iter().chain(unpaid).collect()
+}

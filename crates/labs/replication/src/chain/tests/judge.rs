@@ -1,0 +1,14 @@
+//! How `tests/labs/outside` attacks this lab's checks, and judges its runs without them.
+
+use crate::outside::judge::{Judge, linearizability};
+use crate::outside::replication::{IDLE, STORE};
+
+pub const JUDGE: Judge = Judge {
+    variants: &[
+        &[IDLE],
+        &[("servers", 4), ("clients", 1)],
+        &[("update_time", 20_000), ("apply_time", 10_000)],
+    ],
+    rule: Some(|run| Vec::from_iter(linearizability(run, &["Strong Consistency"]))),
+    ..STORE
+};

@@ -1,0 +1,12 @@
+//! How `tests/labs/outside` attacks this lab's checks, and judges its runs without them.
+
+use crate::outside::judge::{Judge, linearizability};
+use crate::outside::replication::{IDLE, STORE, vanished};
+
+pub const JUDGE: Judge = Judge {
+    variants: &[&[IDLE], &[("servers", 5)], &[("strategy", 2)], &[("strategy", 3)]],
+    rule: Some(|run| {
+        linearizability(run, &["Linearizability"]).into_iter().chain(vanished(run, &["Durability"])).collect()
+    }),
+    ..STORE
+};

@@ -1,0 +1,22 @@
+//! How `tests/labs/outside` attacks this lab's checks, and judges its runs without them.
+
+use crate::outside::judge::{Judge, Ruling};
+use crate::outside::replication::{IDLE, STORE, missed_write, own_writes, precedes};
+use crate::outside::schedule::Run;
+
+pub const JUDGE: Judge = Judge {
+    variants: &[
+        &[],
+        &[IDLE, ("sloppy", 1)],
+        &[IDLE, ("r", 1), ("w", 1), ("session", 1)],
+        &[IDLE, ("r", 3), ("w", 1)],
+        &[IDLE, ("merge", 0), ("session", 1)],
+    ],
+    reads_trace: true,
+    rule: Some(quorum),
+    ..STORE
+};
+
+fn quorum(run: &Run) -> Vec<Ruling> {
+    missed_write(run, &["Fresh Reads"], precedes, precedes).into_iter().chain(own_writes(run)).collect()
+}

@@ -1,0 +1,67 @@
+//! How `tests/labs/outside` attacks this lab's checks, and judges its runs without them.
+
+use crate::outside::judge::{Judge, Ruling};
+use crate::outside::observed::{broken_by, overdue, text};
+use crate::outside::schedule::Run;
+use crate::outside::time::QUIET;
+use netsplit_sim::NodeId;
+use std::collections::{BTreeMap, BTreeSet};
+
+pub const JUDGE: Judge = Judge {
+    clients: &["member"],
+    variants: &[&[QUIET, ("order", 1)], &[QUIET, ("order", 3)], &[QUIET, ("order", 4)]],
+    rule: Some(chats_are_in_order),
+    ..Judge::TRACED
+};
+
+/// Users tell messages apart by their texts, so only texts that were sent once are judged.
+fn chats_are_in_order(run: &Run) -> Vec<Ruling> {
+    let sent: Vec<_> = run.told("broadcast.broadcasts").map(|told| (text(told, 1), told.node)).collect();
+    let mut chats = BTreeMap::<Option<NodeId>, Vec<usize>>::new();
+    let (mut causes, is_total) = (BTreeSet::<(usize, usize)>::new(), run.claims("Total Order"));
+    for told in run.trace.story.iter() {
+        let is_own = told.line.id == "broadcast.broadcasts" && !is_total;
+        if is_own || told.line.id.starts_with("broadcast.delivers") || told.line.id == "broadcast.releases" {
+            let (chat, words) = (chats.entry(told.node).or_default(), text(told, 1));
+            let mut same = (0..sent.len()).filter(|post| sent[*post].0 == words);
+            let (Some(post), None) = (same.next(), same.next()) else { continue };
+            if is_own {
+                causes.extend(chat.iter().map(|cause| (*cause, post)));
+            } else if is_total || told.node != sent[post].1 {
+                // Only under a total order does the story tell when a sender first delivers its own message.
+                chat.push(post);
+            }
+        }
+    }
+    let (mut before, mut twice) = (BTreeSet::<(usize, usize)>::new(), None);
+    for chat in chats.values() {
+        for (place, post) in chat.iter().enumerate() {
+            if chat[..place].contains(post) {
+                twice = Some(&sent[*post]);
+            } else {
+                before.extend(chat[..place].iter().map(|earlier| (*earlier, *post)));
+            }
+        }
+    }
+    let pair = |is_wrong: &dyn Fn(usize, usize) -> bool| {
+        before.iter().find(|(a, b)| is_wrong(*a, *b)).map(|(a, b)| (&sent[*a], &sent[*b]))
+    };
+    let members = (0..run.setting("members") as u16).map(|member| Some(NodeId(member)));
+    let lacks = |member: Option<NodeId>, post: usize| {
+        member != sent[post].1 && chats.get(&member).is_none_or(|it| !it.contains(&post))
+    };
+    // Only the commands' messages, whose texts are m1 to m99, are old enough to be overdue.
+    let mut commanded = chats.values().flatten().filter(|post| sent[**post].0.starts_with("“m"));
+    let missed = commanded.find(|post| members.clone().any(|member| lacks(member, **post)));
+    let are_all_up = run.world.frame().nodes.iter().all(|node| node.health == netsplit_sim::Health::Up);
+    [
+        broken_by(run, &["Integrity"], twice),
+        broken_by(run, &["FIFO Order"], pair(&|a, b| sent[a].1 == sent[b].1 && a > b)),
+        broken_by(run, &["Causal Order"], pair(&|a, b| causes.contains(&(b, a)))),
+        broken_by(run, &["Total Order"], pair(&|a, b| before.contains(&(b, a)))),
+        overdue(run, &["Agreement"], missed.filter(|_| are_all_up)),
+    ]
+    .into_iter()
+    .flatten()
+    .collect()
+}

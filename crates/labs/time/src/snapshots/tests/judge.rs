@@ -1,0 +1,54 @@
+//! How `tests/labs/outside` attacks this lab's checks, and judges its runs without them.
+
+use crate::outside::judge::{Judge, Ruling};
+use crate::outside::observed::{arrived, number, overdue, rule_on};
+use crate::outside::schedule::Run;
+use crate::outside::time::QUIET;
+use netsplit_kit::script::run_command;
+use netsplit_sim::{DeliveryStatus, MessageRecord};
+use std::collections::BTreeMap;
+
+pub const JUDGE: Judge = Judge {
+    variants: &[&[("by_hand", 1)], &[QUIET, ("every", 0)]],
+    final_reads: |cast| cast.all().map(|bank| run_command(bank, "record", &[])).collect(),
+    rule: Some(money_is_conserved),
+    ..Judge::TRACED
+};
+
+fn money_is_conserved(run: &Run) -> Vec<Ruling> {
+    let (mut balances, mut destroyed) = (BTreeMap::new(), 0_u64);
+    for told in run.trace.story.iter() {
+        let balance = balances.entry(told.node).or_insert(100_u64);
+        match told.line.id {
+            "snapshots.pays" => *balance -= number(told, 2),
+            "snapshots.receives" | "snapshots.catches" => *balance += number(told, 2),
+            "world.wiped" => destroyed += std::mem::take(balance),
+            _ => {}
+        }
+    }
+    let total = 100 * run.setting("banks") as u64;
+    let wrong = run.told("snapshots.complete").find(|told| number(told, 2) != total);
+    // Unless another fault makes up for it, the final snapshot lacks whatever was lost.
+    let is_exact = run.setting("fifo") == 1 && run.setting("markers_first") == 1;
+    let lost = || run.trace.messages.iter().filter(|message| matches!(message.fate, DeliveryStatus::Lost(_)));
+    let is_lost = lost().next().is_some();
+    // A duplicate can arrive in place of a lost payment.
+    let has_twin = |lost: &MessageRecord| {
+        arrived(run).any(|it| {
+            (it.name.from, it.name.to, it.name.nth) == (lost.name.from, lost.name.to, lost.name.nth)
+        })
+    };
+    let is_payment_lost = lost().any(|message| message.style.kind.id() == "Payment" && !has_twin(message));
+    [
+        rule_on(run, &["Durability"], (destroyed > 0 || is_payment_lost).then_some("money is gone")),
+        rule_on(run, &["Money Adds Up"], wrong),
+        overdue(
+            run,
+            &["Money Adds Up", "Termination"],
+            (is_exact && (is_lost || destroyed > 0)).then_some("a loss"),
+        ),
+    ]
+    .into_iter()
+    .flatten()
+    .collect()
+}

@@ -1,0 +1,13 @@
+//! How `tests/labs/outside` attacks this lab's checks, and judges its runs without them.
+
+use crate::outside::judge::Judge;
+use crate::outside::transactions::{read_both_accounts, strict_serializability};
+
+pub const JUDGE: Judge = Judge {
+    clients: &["client"],
+    variants: &[&[("rate", 0), ("delay_min", 1_000), ("delay_max", 8_000)]],
+    final_reads: read_both_accounts,
+    reads_trace: true,
+    rule: Some(|run| strict_serializability(run, [10, 2], &["Snapshot Reads", "Serializability"])),
+    ..Judge::NONE
+};
