@@ -60,7 +60,7 @@ fn results_are_in_the_chosen_language() {
 fn rejection(lab: &str, action: &str) -> Option<String> {
     let file =
         serde_json::json!({ "version": 1, "lab": lab, "seed": 1, "inputs": [{ "at_ms": 1, "do": action }] });
-    netsplit_core::scenario::file::read(&file.to_string()).err().map(|why| why.to_string())
+    netsplit_catalogue::file::read(&file.to_string()).err().map(|why| why.to_string())
 }
 
 #[test]
@@ -82,6 +82,12 @@ fn every_lab_lists_its_commands_with_examples_that_it_accepts() {
     }
     assert!(rejected.is_empty(), "{rejected:#?}");
     assert!(rejection("chain", "c1 dance").is_some_and(|why| why.contains("`read to=n3 key=x` (c1, c2)")));
+}
+
+#[test]
+fn a_command_that_needs_another_setting_is_listed_with_it() {
+    let text = stdout(&["list", "coordination"]);
+    assert!(text.lines().any(|line| line.trim_start().starts_with("recipe=")), "{text}");
 }
 
 /// The examples run in order and in one folder, because some read a file that an earlier one writes.
@@ -116,8 +122,8 @@ const READERS_FILES: &[(&str, &str)] = &[
     ("ann-2.txt", include_str!("../cases/homework/real.txt")),
     ("raft.log", include_str!("../../static/own_runs/course.log")),
     ("app.log", "0.1 a starts\n0.2 b starts\n"),
-    ("my-lesson.md", include_str!("../../static/lessons/leader-election.md")),
-    ("scenario.json", include_str!("../cases/chain-other-key.json")),
+    ("my-lesson.md", include_str!("../../crates/labs/consensus/src/raft/lessons/leader-election.md")),
+    ("scenario.json", include_str!("../../crates/labs/replication/src/chain/cases/chain-other-key.json")),
     ("hand-in.txt", include_str!("../cases/homework-hand-in.txt")),
     ("submissions.zip", ""),
     ("links.txt", "#/raft\n"),

@@ -1,5 +1,6 @@
 //! `cargo xtask`: the project's own commands. Each command first installs any missing tools that it needs.
 
+mod browsers;
 mod bundles;
 mod chapter_html;
 mod chapters;
@@ -8,6 +9,7 @@ mod modules;
 mod new_lab;
 mod offline;
 mod page;
+mod pictures;
 mod run;
 mod tools;
 mod verify;
@@ -26,12 +28,14 @@ cargo xtask <command>
   test --only browser           Build the published page and run all the browser tests
   test --only slow              Run only the steps that --full adds
   test --engine firefox|webkit  Run the browser tests in Firefox, or the tour in WebKit
+  format                        Format the Rust, JavaScript and CSS
   check                         Check formatting, run the lints and build the documentation
   build                         Build the published page in dist/, for any static host
   package                       Build an npm package and a zip archive in target/packages/
   shots [ROUTE…]                Save screenshots in two themes and three sizes to target/shots/
   lesson FILE [--port N]        Preview a lesson, and reload it whenever the file changes
   new-lab GROUP/NAME            Start a new protocol from a small working template
+  pictures                      Redraw the labs' thumbnails, placeholders and stills in static/generated/
   reword OLD NEW                Change an English string everywhere and mark its translations for review
   reword FILE                   Do the same for a file with pairs of lines: `- old text`, `+ new text`
   template                      Write target/messages.pot, the starting point for a new translation
@@ -77,9 +81,11 @@ fn dispatch(args: &[&str]) -> Outcome {
         ["package"] => web::package(),
         ["lesson", file, rest @ ..] => web::lesson(file, rest),
         ["test", options @ ..] => verify::test(options),
+        ["format"] => verify::reformat(),
         ["check"] => verify::check(),
         ["setup"] => tools::setup(),
         ["new-lab", path] => new_lab::new_lab(path),
+        ["pictures"] => pictures::draw(),
         ["reword", ..] | ["template"] => wording(args),
         ["shots", routes @ ..] => verify::shots(routes),
         [] | ["help" | "--help" | "-h"] => {

@@ -1,7 +1,7 @@
 //! `netsplit exam`: question sheets and solutions, with different numbers for each student.
 
-use netsplit_core::scenario::route::DEFAULT_SEED;
-use netsplit_draw::practice::{Sheets, html, json, markdown, moodle};
+use netsplit_engine::scenario::preset::DEFAULT_SEED;
+use netsplit_practice::draw::{Sheets, html, json, markdown, moodle};
 use netsplit_practice::plan::{self, POINTS, Plan, VARIANTS};
 use netsplit_practice::{Exam, Level, kinds};
 use netsplit_text::{t, tr};
@@ -91,9 +91,12 @@ pub struct Args {
     #[arg(long, short, value_name = "FOLDER", requires = "kinds")]
     output: Option<PathBuf>,
     /// URL of the Netsplit site that your students use; links in the output will start with it.
-    #[arg(long, value_name = "URL", default_value = "", hide_default_value = true, requires = "kinds")]
+    #[arg(long, value_name = "URL", default_value = SITE, hide_default_value = SITE.is_empty(), requires = "kinds")]
     site: String,
 }
+
+/// The address of the public site, or an empty string if there is none.
+const SITE: &str = env!("CARGO_PKG_HOMEPAGE");
 
 #[derive(Clone, Copy, clap::ValueEnum)]
 enum Format {
@@ -198,7 +201,7 @@ fn write_all(folder: &Path, plan: &Plan, exam: &Exam, site: &str) -> Result<Stri
 
 fn list() -> String {
     let mut out = String::new();
-    let safety = (t!("safety-LAB, for example safety-raft"), &kinds::safety::KINDS[0]);
+    let safety = (t!("safety-LAB, for example safety-raft"), &kinds::safety::kinds()[0]);
     for (id, kind) in kinds::ALL.iter().map(|kind| (kind.id, *kind)).chain([safety]) {
         let _ = writeln!(out, "{id}: {}", tr(kind.title));
         for (level, about) in Level::ALL.into_iter().zip(kind.levels) {

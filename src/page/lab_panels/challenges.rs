@@ -2,9 +2,9 @@
 
 use crate::page::panels::fold_view;
 use crate::page::solved_challenges::{is_solved, load_solved_challenges};
-use netsplit_core::controls::{Msg, current_challenge};
-use netsplit_core::player::Player;
 use netsplit_draw::class::class;
+use netsplit_engine::controls::{Msg, current_challenge};
+use netsplit_engine::player::Player;
 use netsplit_kit::lab::Challenge;
 use netsplit_text::{t, tn, tr};
 use yew::prelude::*;
@@ -55,7 +55,7 @@ fn item(
             <button class={class!("scene", on.then_some("on"))} data-challenge={challenge.id} data-solved={solved.to_string()}
                 aria-current={on.then_some("true")} title={tr(challenge.caption)} {onclick}>
                 <span>{ tr(challenge.title) }</span>
-                <span class="par num">{ " " }{ t!("par {par}", par = challenge.par()) }</span>
+                <span class="par num">{ " " }{ t!("par {par}", par = challenge.par) }</span>
                 if solved { <span class="tick" aria-hidden="true">{ "✔" }</span><span class="unseen">{ ", " }{ t!("solved") }</span> }
             </button>
         </li>

@@ -1,7 +1,7 @@
 //! Tests for course files, course links and the built-in courses.
 
-use netsplit_core::labs;
-use netsplit_core::scenario::route::{self, Route};
+use netsplit_catalogue::labs;
+use netsplit_catalogue::route::{self, Route};
 use netsplit_practice::Address;
 use netsplit_practice::course::{Activity, Contents, Course, CourseAddress, Entry, SHIPPED, Source, Week};
 use netsplit_practice::homework::Homework;
@@ -155,6 +155,7 @@ fn the_built_in_courses_name_only_things_that_exist() {
 }
 
 #[test]
+#[ignore = "only needed to ship a lab: `cargo xtask test --full` runs it"]
 fn every_topic_fills_a_week_and_suggests_homework_that_was_not_practised() {
     let contents = Contents::load();
     for card in labs::cards() {

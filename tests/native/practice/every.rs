@@ -2,11 +2,11 @@
 //! `SEEDS=10000` sets the number of seeds.
 
 use super::transcript::{near_misses, question, transcript};
-use crate::effort::effort;
-use crate::golden_files;
-use netsplit_core::scenario::route::{self, Route};
-use netsplit_core::{languages, lesson};
+use netsplit_catalogue::route::{self, Route};
+use netsplit_catalogue::{languages, lessons, resolve};
 use netsplit_practice::{Answer, Exercise, Figure, Form, Kind, Level, Part, kinds};
+use netsplit_test_support::effort::effort;
+use netsplit_test_support::golden_files;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of answers that a part can accept. A higher limit would make some variants of an exam
@@ -129,7 +129,7 @@ fn check_judge(part: &Part, seed: u64) -> Result<(), String> {
 pub fn replay(link: &str) -> Result<(), String> {
     match route::parse(link).map_err(|why| why.to_string())? {
         Route::Lab(scenario) => {
-            let lab = scenario.check().map_err(|why| why.to_string())?;
+            let lab = resolve::check(&scenario).map_err(|why| why.to_string())?;
             let mut world = lab.build(&scenario.settings, scenario.seed).map_err(|why| why.to_string())?;
             scenario.play(&mut *world, None);
             let is_same = scenario.digest == Some(world.digest() as u32);
@@ -265,15 +265,15 @@ fn exercises_accept_the_same_answers_in_every_language() {
 #[test]
 fn exercises_match_their_golden_transcripts() {
     let difference = |kind: &Kind| {
-        golden_files::difference(&format!("tests/golden/practice/{}.txt", kind.id), &transcript(kind, 1))
+        golden_files::difference(format!("tests/golden/practice/{}.txt", kind.id), &transcript(kind, 1))
     };
-    golden_files::assert_unchanged(&chosen_kinds().filter_map(difference).collect::<Vec<_>>(), "practice");
+    golden_files::assert_unchanged(&chosen_kinds().filter_map(difference).collect::<Vec<_>>());
 }
 
 #[test]
 fn every_exercise_kind_refers_to_existing_lessons() {
     for kind in chosen_kinds() {
-        let exist = kind.lessons.iter().all(|id| lesson::ids().any(|known| known == *id));
+        let exist = kind.lessons.iter().all(|id| lessons::ids().any(|known| known == *id));
         assert!(exist && !kind.lessons.is_empty(), "{}: {:?}", kind.id, kind.lessons);
     }
 }

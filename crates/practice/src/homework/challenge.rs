@@ -5,9 +5,10 @@ use super::hash;
 use crate::Claim;
 use crate::plan::{self, POINTS};
 use crate::replay::{RunError, replay};
-use netsplit_core::labs::{self, Lab};
-use netsplit_core::scenario::route::{self, RouteError};
-use netsplit_core::scenario::{Scenario, ScenarioError, link};
+use netsplit_catalogue::route;
+use netsplit_catalogue::{labs, link};
+use netsplit_engine::lab::Lab;
+use netsplit_engine::scenario::{Scenario, ScenarioError, preset};
 use netsplit_kit::lab::Challenge;
 use netsplit_sim::Input;
 use std::fmt;
@@ -34,14 +35,14 @@ impl ChallengeItem {
         let (name, points) =
             entry.split_once(':').map_or((entry, None), |(name, points)| (name, Some(points)));
         let (lab, id) = name.split_once('/').ok_or_else(|| HomeworkError::Syntax(plan::excerpt(entry)))?;
-        let refuse = |why: RouteError| HomeworkError::Challenge(plan::excerpt(name), why.to_string());
+        let refuse = |why: ScenarioError| HomeworkError::Challenge(plan::excerpt(name), why.to_string());
         // Looking at the cards first keeps out playground programs, which `labs::find` would run.
         let card = labs::cards().find(|card| card.id == labs::id_for(lab));
         let lab = card.and_then(|card| labs::find(card.id)).ok_or_else(|| {
             let known = crate::address::joined(labs::cards().map(|card| card.id)).replace(',', ", ");
-            refuse(ScenarioError::NoLab(plan::excerpt(lab), known).into())
+            refuse(ScenarioError::NoLab(plan::excerpt(lab), known))
         })?;
-        route::from_challenge(lab, id).map_err(refuse)?;
+        preset::from_challenge(lab, id).map_err(refuse)?;
         let challenge = lab.challenge(id).expect("the challenge has just been opened");
         let points = points.map(|points| plan::parse_number("points", points, POINTS)).transpose()?;
         Ok(ChallengeItem { lab, challenge, points })
@@ -63,7 +64,7 @@ impl ChallengeItem {
     }
 
     fn start(&self) -> Scenario {
-        route::from_challenge(self.lab, self.challenge.id).expect("the challenge belongs to the lab")
+        preset::from_challenge(self.lab, self.challenge.id).expect("the challenge belongs to the lab")
     }
 
     /// Hashes the challenge's start and aim. The par is left out, because the marks don't depend on it.

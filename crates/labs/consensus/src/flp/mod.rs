@@ -22,8 +22,12 @@ mod properties;
 pub mod story;
 mod valence;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use message::{Message, Value, Vote};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use process::{Disk, Process};
 pub use properties::Monitors;
 pub use valence::{Outcomes, Valence, only_value, valence};

@@ -20,10 +20,14 @@ mod properties;
 mod signed;
 pub mod story;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use disk::Disk;
 pub use general::General;
 pub use message::{Path, Plan, Report};
-pub use parameters::{Config, Traitor};
+pub use parameters::{Config, Traitor, param};
 pub use properties::Monitors;
 
 use netsplit_sim::{ByzantineFault, NodeId, NodeSpec, Protocol, StagePosition};

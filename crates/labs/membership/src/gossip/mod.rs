@@ -30,9 +30,13 @@ pub mod story;
 mod update;
 mod variations;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use disk::{Disk, HeldUpdate};
 pub use message::Message;
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use update::Update;
 

@@ -28,13 +28,17 @@ mod text;
 mod undo;
 mod workload;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use counter::Counter;
 pub use disk::Disk;
 pub use edit::Edit;
 pub use message::Message;
 pub use note::Note;
 pub use operation::{Operation, Update};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use register::Register;
 pub use replica::Replica;

@@ -23,10 +23,14 @@ pub mod story;
 mod take_over;
 mod work;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use client::Client;
 pub use disk::{Disk, Log, view};
 pub use message::{Message, State};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use primary::Primary;
 pub use properties::Monitors;
 pub use server::{Role, Server};

@@ -30,6 +30,10 @@ mod service;
 pub mod story;
 mod traffic;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use backoff::Backoff;
 pub use breaker::{Breaker, Circuit};
 pub use budget::Budget;
@@ -38,7 +42,7 @@ pub use contention::{Contender, Row};
 pub use crowd::Crowd;
 pub use layer::Layer;
 pub use message::Message;
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use service::{Service, Waiting};
 pub use traffic::Sample;

@@ -32,10 +32,14 @@ mod stabilise;
 pub mod story;
 mod trail;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use disk::Disk;
 pub use lookup::{Lookup, Purpose, WantedKey};
 pub use message::Message;
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use ring::{Peer, between, identifier, within};
 pub use trail::{Progress, Trail};

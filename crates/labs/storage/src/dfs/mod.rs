@@ -30,13 +30,17 @@ pub mod placement;
 mod properties;
 pub mod story;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use chunk_server::{ChunkServer, Lease, Pending};
 pub use client::{ActiveOperation, Client, Step};
 pub use disk::{Chunk, Disk, Record, Replica};
 pub use master::{LastHeartbeat, Master};
 pub use message::{ChunkLocation, Grant, Message};
 pub use nfs::{Cache, NfsServer};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 
 use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition};

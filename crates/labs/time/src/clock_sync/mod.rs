@@ -29,11 +29,15 @@ pub mod software_clock;
 pub mod story;
 mod time_server;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use agreement::Interval;
 pub use computer::{Computer, Correction};
 pub use job::{LEASE, Lease, LogEntry};
 pub use message::Message;
-pub use parameters::{Adjustment, Config, Method};
+pub use parameters::{Adjustment, Config, Method, param};
 pub use properties::Monitors;
 pub use sample::Sample;
 pub use software_clock::SoftwareClock;

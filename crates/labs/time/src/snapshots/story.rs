@@ -1,5 +1,6 @@
 //! The story's sentences, and helpers that format the money in them.
 
+use netsplit_sim::Value;
 use netsplit_text::t;
 
 netsplit_sim::story! {
@@ -26,6 +27,7 @@ netsplit_sim::story! {
 netsplit_sim::story! {
     WRONG_TOTAL "snapshots.wrong-total" "Snapshot {0} adds up to {1}, but the banks started with {2}.";
     UNFINISHED "snapshots.unfinished" "Snapshot {0} is still waiting for a marker.";
+    PAYMENT_LOST "snapshots.payment-lost" "{0} has sent {2} to {1}, but the payment has been lost on the way.";
     BALANCE_LOST "snapshots.balance-lost" "{0} has lost its balance of {1} along with its disk.";
 }
 
@@ -36,4 +38,9 @@ pub fn euros(amount: u64) -> String {
 /// Formats several payments, such as `€10 + €30`.
 pub fn amounts(amounts: &[u64]) -> String {
     amounts.iter().copied().map(euros).collect::<Vec<_>>().join(" + ")
+}
+
+/// Returns an amount, which is shown in euros.
+pub fn money(amount: u64) -> Value {
+    Value::from(amount).shown_as(euros(amount))
 }

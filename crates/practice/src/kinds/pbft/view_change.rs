@@ -10,7 +10,7 @@ use crate::kinds::selection::{answer, except, sample, selected, subsets};
 use crate::run::Run;
 use crate::words::list;
 use crate::{Exercise, Form, Part};
-use netsplit_core::labs::Lab;
+use netsplit_engine::lab::Lab;
 use netsplit_kit::script::run_command;
 use netsplit_sim::Value;
 use netsplit_text::t;
@@ -58,9 +58,7 @@ impl Prepared {
             sent.first().and_then(|message| run.world().message_fields(message.name)).unwrap_or_default();
         fields.retain(|field| field.name == "O");
         let kept = match fields.pop().map(|field| field.value) {
-            Some(Value::List(entries)) => {
-                entries.iter().map(|it| it.display_text(&[]).contains('←')).collect()
-            }
+            Some(Value::List(entries)) => entries.iter().map(|it| *it.data() != Value::None).collect(),
             _ => Vec::new(),
         };
         (run, kept)

@@ -1,13 +1,14 @@
 //! Describes a variant, asks about it and marks the answer.
 
+use super::behaviour;
 use super::replay::Violation;
-use super::rules_off::behaviour;
 use super::variant::{Truth, Variant};
 use crate::kinds::selection::verdict;
 use crate::run::link_to;
 use crate::words::list;
 use crate::{Answer, Claim, Form, Level, Part, Verdict};
-use netsplit_core::scenario::{Scenario, link};
+use netsplit_catalogue::link;
+use netsplit_engine::scenario::Scenario;
 use netsplit_kit::lab::Participants;
 use netsplit_sim::{Param, Unit, When};
 use netsplit_text::{t, tn, tr};

@@ -6,10 +6,13 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::proof_of_stake::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -19,6 +22,7 @@ pub static FACTORY: Factory = Factory::of::<super::Validator>();
 /// The description of the proof-of-stake lab.
 pub static ABOUT: About = About {
     id: "proof-of-stake",
+    standard_name: None,
     title: "Proof of stake",
     group: "Consensus",
     hook: "Vote for both sides, and you lose your stake.",
@@ -50,6 +54,6 @@ pub static ABOUT: About = About {
     judged: None,
     measured: Measured {
         loads: &[(msg!("4 validators"), &[])],
-        sizes: &[(msg!("4 validators"), &[]), (msg!("20 validators"), &[("validators", 20)])],
+        sizes: &[(msg!("4 validators"), &[]), (msg!("20 validators"), &[param::validators.is(20)])],
     },
 };

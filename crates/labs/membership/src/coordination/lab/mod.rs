@@ -7,10 +7,13 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::coordination::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -20,6 +23,7 @@ pub static FACTORY: Factory = Factory::of::<super::Node>();
 /// The description of the lab.
 pub static ABOUT: About = About {
     id: "coordination",
+    standard_name: None,
     title: "Locks and watches (ZooKeeper)",
     group: "Membership and failures",
     hook: "You took the lock. Do you still have it?",
@@ -56,6 +60,6 @@ pub static ABOUT: About = About {
     judged: None,
     measured: Measured {
         loads: &[(msg!("3 clients"), &[])],
-        sizes: &[(msg!("3 clients"), &[]), (msg!("6 clients"), &[("clients", 6)])],
+        sizes: &[(msg!("3 clients"), &[]), (msg!("6 clients"), &[param::clients.is(6)])],
     },
 };

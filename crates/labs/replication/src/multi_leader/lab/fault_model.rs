@@ -1,16 +1,24 @@
 //! The faults that the search injects.
 
+use crate::multi_leader::{Topology, param};
+use netsplit_kit::conflicts::Conflicts;
 use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::MS;
 
 /// Crashes are excluded because, with asynchronous replication, a crash can make acknowledged writes
-/// unavailable. All other properties hold despite crashes, as `tests/native/labs/multi_leader.rs` checks.
+/// unavailable. All other properties hold despite crashes, as the lab's `tests.rs` checks.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["server"],
     tolerated: |_| Faults { crash: false, ..Faults::ALL },
     required_settings: &[],
     prologues: &[],
-    clusters: &[&[], &[("links", 1)], &[("conflicts", 1)], &[("conflicts", 2)], &[("servers", 2)]],
+    clusters: &[
+        &[],
+        &[param::links.is(Topology::Ring)],
+        &[param::conflicts.is(Conflicts::KeepBoth)],
+        &[param::conflicts.is(Conflicts::Merge)],
+        &[param::servers.is(2)],
+    ],
     command: |cast, rng| cast.request(5, rng),
     length: 5_000 * MS,
     gap: 100 * MS,

@@ -7,10 +7,13 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::multi_leader::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_kit::model::Model;
 use netsplit_kit::{client, conflicts};
@@ -22,6 +25,7 @@ pub static FACTORY: Factory = Factory::of::<super::MultiLeader>();
 /// The description of the multi-leader lab.
 pub static ABOUT: About = About {
     id: "multi-leader",
+    standard_name: None,
     title: "Multi-leader",
     group: "Replication",
     hook: "Two data centres accept different writes. Which one wins?",
@@ -63,11 +67,14 @@ pub static ABOUT: About = About {
     measured: Measured {
         loads: &[
             (msg!("2 requests/s per client"), &[]),
-            (msg!("10 requests/s per client"), &[("rate", 1_000)]),
+            (msg!("10 requests/s per client"), &[param::rate.per_second(10)]),
         ],
         sizes: &[
-            (msg!("3 data centres"), &[("rate", 1_000)]),
-            (msg!("5 data centres"), &[("rate", 1_000), ("servers", 5), ("clients", 5)]),
+            (msg!("3 data centres"), &[param::rate.per_second(10)]),
+            (
+                msg!("5 data centres"),
+                &[param::rate.per_second(10), param::servers.is(5), param::clients.is(5)],
+            ),
         ],
     },
 };

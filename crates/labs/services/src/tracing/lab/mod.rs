@@ -6,11 +6,14 @@ mod messages;
 mod otlp;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 mod waterfall;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::tracing::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -19,6 +22,7 @@ pub static FACTORY: Factory = Factory::of::<super::Tracing>();
 
 pub static ABOUT: About = About {
     id: "tracing",
+    standard_name: None,
     title: "Distributed tracing",
     group: "Microservices",
     hook: "One slow order, eight services. Whose fault is it?",
@@ -67,7 +71,7 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
     measured: Measured {
-        loads: &[(msg!("few orders"), &[]), (msg!("many orders"), &[("rate", 2_000)])],
-        sizes: &[(msg!("8 services"), &[]), (msg!("8 services, more orders"), &[("rate", 500)])],
+        loads: &[(msg!("few orders"), &[]), (msg!("many orders"), &[param::rate.per_second(20)])],
+        sizes: &[(msg!("8 services"), &[]), (msg!("8 services, more orders"), &[param::rate.per_second(5)])],
     },
 };

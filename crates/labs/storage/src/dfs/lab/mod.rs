@@ -6,10 +6,13 @@ mod messages;
 mod people;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::dfs::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -18,6 +21,7 @@ pub static FACTORY: Factory = Factory::of::<super::Files>();
 
 pub static ABOUT: About = About {
     id: "dfs",
+    standard_name: Some("gfs"),
     title: "Google File System",
     group: "Storage and processing",
     hook: "A rack loses power. Is your file still there?",
@@ -67,8 +71,8 @@ pub static ABOUT: About = About {
     measured: Measured {
         loads: &[
             (msg!("1 request/s per client"), &[]),
-            (msg!("10 requests/s per client"), &[("rate", 1_000)]),
+            (msg!("10 requests/s per client"), &[param::rate.per_second(10)]),
         ],
-        sizes: &[(msg!("3 racks"), &[]), (msg!("6 racks"), &[("racks", 6)])],
+        sizes: &[(msg!("3 racks"), &[]), (msg!("6 racks"), &[param::racks.is(6)])],
     },
 };

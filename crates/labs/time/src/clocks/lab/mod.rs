@@ -5,10 +5,13 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::clocks::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -17,6 +20,7 @@ pub static FACTORY: Factory = Factory::of::<super::Process>();
 
 pub static ABOUT: About = About {
     id: "clocks",
+    standard_name: Some("vector-clocks"),
     title: "Lamport and vector clocks",
     group: "Time",
     hook: "Could this have caused that?",
@@ -57,6 +61,6 @@ pub static ABOUT: About = About {
     judged: None,
     measured: Measured {
         loads: &[(msg!("3 processes"), &[])],
-        sizes: &[(msg!("8 processes"), &[("processes", 8)])],
+        sizes: &[(msg!("8 processes"), &[param::processes.is(8)])],
     },
 };

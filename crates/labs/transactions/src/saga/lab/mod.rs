@@ -5,10 +5,13 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::saga::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -17,6 +20,7 @@ pub static FACTORY: Factory = Factory::of::<super::Shop>();
 
 pub static ABOUT: About = About {
     id: "saga",
+    standard_name: None,
     title: "Sagas",
     group: "Transactions",
     hook: "You can't roll back a payment. You can refund it.",
@@ -59,14 +63,22 @@ pub static ABOUT: About = About {
             (msg!("1 order/s per customer"), &[]),
             (
                 msg!("10 orders/s per customer"),
-                &[("rate", 1_000), ("money", 1_000_000), ("lamps", 1_000_000)],
+                &[param::rate.per_second(10), param::money.is(1_000_000), param::lamps.is(1_000_000)],
             ),
         ],
         sizes: &[
-            (msg!("2 customers"), &[("rate", 1_000), ("money", 1_000_000), ("lamps", 1_000_000)]),
+            (
+                msg!("2 customers"),
+                &[param::rate.per_second(10), param::money.is(1_000_000), param::lamps.is(1_000_000)],
+            ),
             (
                 msg!("3 customers"),
-                &[("rate", 1_000), ("customers", 3), ("money", 1_000_000), ("lamps", 1_000_000)],
+                &[
+                    param::rate.per_second(10),
+                    param::customers.is(3),
+                    param::money.is(1_000_000),
+                    param::lamps.is(1_000_000),
+                ],
             ),
         ],
     },

@@ -1,0 +1,166 @@
+//! Compiles the labs' lessons and the message catalogues in `static`, so that the page needs no parser for either.
+//! A malformed file fails the build, and the error gives the position of the mistake.
+
+use netsplit_lab_folders::{LESSON_ORDER, LessonFile, REGISTRY, root};
+use netsplit_lesson_format::{Heading, Lesson};
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Write;
+use std::path::{Path, PathBuf};
+use std::{env, fs};
+
+/// The folder of message catalogues, such as `de.po`.
+const LANGUAGES: &str = "../../static/languages";
+
+fn main() {
+    let files = netsplit_lab_folders::lessons();
+    // Of a lab's folder, only `lessons` is watched, so that editing its code doesn't run this script again.
+    let lists = [root().join(REGISTRY), root().join(LESSON_ORDER), PathBuf::from(LANGUAGES)];
+    for path in lists.iter().map(PathBuf::as_path).chain(files.iter().filter_map(|file| file.path.parent())) {
+        println!("cargo::rerun-if-changed={}", path.display());
+    }
+    write("lessons.rs", lessons(&files, "", |file| Some(file.path.clone())));
+    write("contents", headings(&files, |_| None));
+    let protocols = netsplit_lab_folders::labs().into_iter().map(|lab| lab.name).collect();
+    for catalogue in catalogues() {
+        let code =
+            catalogue.file_stem().and_then(|stem| stem.to_str()).expect("a catalogue is called by its code");
+        write(&format!("lessons-{code}.rs"), lessons(&files, code, |file| file.translation(code)));
+        write(&format!("contents-{code}"), headings(&files, |file| file.translation(code)));
+        write(&format!("parts-{code}.rs"), parts(code, &catalogue, &protocols));
+    }
+}
+
+fn read(file: &Path) -> String {
+    fs::read_to_string(file).unwrap_or_else(|why| panic!("{}: {why}", file.display()))
+}
+
+fn out() -> PathBuf {
+    PathBuf::from(env::var("OUT_DIR").expect("cargo names the folder for what is built"))
+}
+
+fn write(name: &str, contents: impl AsRef<[u8]>) {
+    fs::write(out().join(name), contents).expect("the folder for what is built can be written");
+}
+
+fn catalogues() -> Vec<PathBuf> {
+    let entries = fs::read_dir(LANGUAGES).unwrap_or_else(|why| panic!("{LANGUAGES}: {why}"));
+    let files = entries.flatten().map(|entry| entry.path());
+    let mut catalogues: Vec<PathBuf> =
+        files.filter(|file| file.extension().is_some_and(|end| end == "po")).collect();
+    catalogues.sort();
+    catalogues
+}
+
+/// Returns the lessons for which `path` finds a file, as Rust source for a list of ids and bytes.
+fn lessons(files: &[LessonFile], code: &str, path: impl Fn(&LessonFile) -> Option<PathBuf>) -> String {
+    let mut list = String::from("&[\n");
+    for (id, path) in files.iter().filter_map(|file| Some((&file.id, path(file)?))) {
+        let name = format!("{code}{id}");
+        write(&name, compiled(&lesson(&path)));
+        let compiled = out().join(name).display().to_string();
+        writeln!(list, "    ({id:?}, include_bytes!({compiled:?})),").expect("a text can be written");
+    }
+    list + "]"
+}
+
+/// The compiled table of contents. A lesson without a translation appears in English.
+fn headings(files: &[LessonFile], translation: impl Fn(&LessonFile) -> Option<PathBuf>) -> Vec<u8> {
+    let heading =
+        |file: &LessonFile| Heading::of(&file.id, &lesson(translation(file).as_ref().unwrap_or(&file.path)));
+    compiled(&files.iter().map(heading).collect::<Vec<_>>())
+}
+
+fn compiled(data: &impl serde::Serialize) -> Vec<u8> {
+    postcard::to_allocvec(data).expect("postcard can write plain data")
+}
+
+fn lesson(file: &Path) -> Lesson {
+    let (lesson, problems) = netsplit_lesson_format::read(&read(file));
+    let problems: Vec<String> = problems
+        .iter()
+        .map(|problem| {
+            format!("{}:{}:{}: {}", file.display(), problem.place.line, problem.place.column, problem.wrong)
+        })
+        .collect();
+    assert!(problems.is_empty(), "\n{}\n", problems.join("\n"));
+    lesson
+}
+
+/// Returns the names of the downloads that need a source file's strings. A protocol's strings are downloaded
+/// with that protocol, but the home page (`catalogue`), its search box (`find`) and the glossary (`words`)
+/// show some of them without loading the protocol. Only the exercises show its variants.
+fn parts_with<'a>(file: &'a str, protocols: &BTreeSet<String>) -> Vec<&'a str> {
+    let steps: Vec<&str> = file.trim_end_matches(".rs").split('/').collect();
+    match steps[..] {
+        ["crates", "labs", _, "src", protocol, ref inside @ ..] if protocols.contains(protocol) => {
+            match inside {
+                ["lab", "mod", ..] => vec![protocol, "catalogue"],
+                ["lab", "scenes" | "comparisons" | "challenges", ..] => vec![protocol, "find"],
+                ["lab", "glossary", ..] => vec!["words"],
+                ["lab", "variants"] => vec!["practice"],
+                _ => vec![protocol],
+            }
+        }
+        ["crates", "kit", "src", "glossary"] => vec!["words"],
+        ["crates", "practice", "src", "course", ..] | ["src", "page", "courses", ..] => vec!["courses"],
+        ["crates", "practice", ..] | ["src", "page", "practice" | "exam" | "homework", ..] => {
+            vec!["practice"]
+        }
+        ["crates", "playground", ..] | ["src", "page", "playground", ..] => vec!["playground"],
+        ["crates", "own-runs" | "own-runs-draw", ..] | ["src", "page", "own_runs", ..] => vec!["own_runs"],
+        // The page never downloads this part.
+        ["src", "bin", ..] => vec!["command_line"],
+        _ => vec!["page"],
+    }
+}
+
+/// Writes the parts of a catalogue (`de-raft` and so on) and returns them as a Rust list. Untranslated messages are left
+/// out, but those marked for review (`fuzzy`) are kept.
+fn parts(code: &str, file: &Path, protocols: &BTreeSet<String>) -> String {
+    let catalogue = polib::po_file::parse(file).unwrap_or_else(|why| panic!("{}: {why}", file.display()));
+    let names = protocols.iter().map(String::as_str).chain([
+        "page",
+        "catalogue",
+        "find",
+        "words",
+        "courses",
+        "practice",
+        "playground",
+        "own_runs",
+    ]);
+    let mut parts: BTreeMap<&str, BTreeMap<u32, Vec<String>>> =
+        names.map(|name| (name, BTreeMap::new())).collect();
+    let mut known: BTreeMap<u32, &str> = BTreeMap::new();
+    for message in catalogue.messages() {
+        let texts = match message.msgstr_plural() {
+            Ok(texts) => texts.clone(),
+            Err(_) => vec![message.msgstr().expect("it has one text or several").to_owned()],
+        };
+        if texts.is_empty() || texts.iter().any(String::is_empty) {
+            continue;
+        }
+        let (id, key) = (message.msgid(), netsplit_text::key(message.msgctxt(), message.msgid()));
+        if let Some(other) = known.insert(key, id) {
+            panic!("{}: {other:?} and {id:?} have the same key: reword one of them", file.display());
+        }
+        // A message without references yields one empty path, and so goes to the page's part.
+        for place in message.source().split(char::is_whitespace) {
+            for name in parts_with(place, protocols) {
+                parts.entry(name).or_default().insert(key, texts.clone());
+            }
+        }
+    }
+    let mut list = String::from("&[\n");
+    for (name, messages) in parts {
+        let name = format!("{code}-{name}");
+        let mut part = netsplit_text::write_part(&messages);
+        if messages.is_empty() {
+            // The linker would merge empty parts, and the splitter would then write no file for them.
+            part.extend(name.bytes());
+        }
+        write(&name, part);
+        let written = out().join(name).display().to_string();
+        writeln!(list, "    include_bytes!({written:?}),").expect("a text can be written");
+    }
+    list + "]"
+}

@@ -1,0 +1,68 @@
+//! The built-in lessons, which `build.rs` compiles, and the lessons that the user has opened.
+
+use crate::languages::{self, Compiled};
+use crate::lazy::{Lazy, lazy};
+use crate::route::LessonSource;
+use netsplit_lesson_format::{Heading, Lesson, Problem};
+use netsplit_sim::SortedMap;
+use std::cell::RefCell;
+
+/// The built-in lessons, in the order of the table of contents. In the browser, they are bundled with any
+/// code that references them, so the code that every visitor downloads must not reference them.
+static COMPILED: &[Compiled] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
+
+/// Returns the ids of the built-in lessons, in the order of the table of contents.
+pub fn ids() -> impl Iterator<Item = &'static str> {
+    listed().map(|(id, _)| id)
+}
+
+/// Returns each built-in lesson's id and whether the lesson is part of the ninety-minute exam revision path.
+pub fn listed() -> impl Iterator<Item = (&'static str, bool)> {
+    let lines = include_str!("../../labs/lessons.txt").lines();
+    lines.map(|line| line.split_once(' ').map_or((line, false), |(id, _)| (id, true)))
+}
+
+/// The table of contents in English.
+static CONTENTS: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/contents"));
+
+/// Returns the table of contents in the current language.
+pub fn contents() -> Vec<Heading> {
+    postcard::from_bytes(languages::contents().unwrap_or(CONTENTS)).unwrap_or_default()
+}
+
+/// Returns the English topic of each lesson in the table of contents. A topic is either the name of a lab
+/// group or a heading that only lessons use.
+pub fn topics() -> Vec<String> {
+    let contents: Vec<Heading> = postcard::from_bytes(CONTENTS).unwrap_or_default();
+    contents.into_iter().map(|heading| heading.topic).collect()
+}
+
+/// Returns the built-in lesson with the given id, in the current language if a translation exists.
+pub fn find(id: &str) -> Option<Lesson> {
+    let (_, bytes) = languages::lessons().iter().chain(COMPILED).find(|(known, _)| *known == id)?;
+    postcard::from_bytes(bytes).ok()
+}
+
+/// A function that parses a lesson's source.
+type Read = fn(&str) -> (Lesson, Vec<Problem>);
+
+/// The lesson parser, loaded only when a user-written lesson is opened.
+pub static READ: Lazy<Read> = lazy!(markdown: Read = netsplit_lesson_format::read);
+
+thread_local! {
+    /// The user-written lessons parsed so far, keyed by path.
+    static READ_SO_FAR: RefCell<SortedMap<String, Lesson>> = RefCell::default();
+}
+
+/// Stores a user-written lesson, replacing any previous lesson with the same path.
+pub fn keep(path: &str, lesson: Lesson) {
+    READ_SO_FAR.with_borrow_mut(|lessons| lessons.insert(path.to_owned(), lesson));
+}
+
+/// Returns the lesson for a route's source, if it has been loaded.
+pub fn of(which: &LessonSource) -> Option<Lesson> {
+    match which {
+        LessonSource::Ours(id) => find(id),
+        LessonSource::From { path, .. } => READ_SO_FAR.with_borrow(|lessons| lessons.get(path).cloned()),
+    }
+}

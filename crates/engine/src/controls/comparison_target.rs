@@ -1,0 +1,33 @@
+//! The targets that a run can be compared with, and the URL of each comparison.
+
+use crate::lab::{Lab, Settings};
+use crate::player::Player;
+use crate::scenario::pair::{counterpart, from_start};
+use crate::scenario::{ScenarioError, payload};
+
+/// The other side of a comparison with the current run.
+#[derive(Clone, Debug, PartialEq)]
+pub enum ComparisonTarget {
+    /// The same run, replayed in this lab, with these changes to the settings.
+    Lab(&'static Lab, Settings),
+    /// Another branch of the same player.
+    Branch(usize),
+}
+
+impl ComparisonTarget {
+    /// Returns the URL that compares the player's run with this target.
+    ///
+    /// # Errors
+    /// Fails if the other run can't be set up.
+    pub fn comparison_url(&self, player: &Player) -> Result<String, ScenarioError> {
+        let runs = match self {
+            ComparisonTarget::Lab(lab, changes) => {
+                let run = player.to_scenario();
+                let (right, _) = counterpart(player.lab(), &run, lab, changes)?;
+                [from_start(&run), right]
+            }
+            ComparisonTarget::Branch(branch) => player.branch_comparison_scenarios(*branch),
+        };
+        Ok(payload::comparison_address(&runs, player.lab().compression()))
+    }
+}

@@ -1,0 +1,73 @@
+//! Finds the events that led to a given event.
+
+use super::Player;
+use netsplit_sim::{Input, Operation, SharedVec, Violation};
+
+impl Player {
+    /// Returns the chain of causes that ends in `event`, oldest first. The chain reaches back to an input or
+    /// a boot, but is limited to `most` events.
+    pub fn causal_chain(&self, event: u64, most: usize) -> Vec<u64> {
+        let mut chain = vec![event];
+        while chain.len() < most
+            && let Some(cause) =
+                chain.last().and_then(|n| self.trace().event(*n)).and_then(|record| record.cause)
+        {
+            chain.push(cause);
+        }
+        chain.reverse();
+        chain
+    }
+
+    /// Returns the events that should be replayed to explain `event`. These are its causal chain, unless it
+    /// violates a program's property, which needs a fuller explanation.
+    pub fn causes_to_replay(&self, event: u64, most: usize) -> Vec<u64> {
+        if self.is_last_before_missed_deadline(event) {
+            return self.latest_story_events(event, most);
+        }
+        let mut chain = self.causal_chain(event, most);
+        if let Some(program) = self.lab().program() {
+            let world = &*self.current_branch().head;
+            let mut violations = world.verdicts().into_iter().filter_map(|verdict| verdict.violation);
+            if let Some(violation) = violations.find(|found| found.when.events == event) {
+                chain = program.causes(world, self.trace(), &violation, most);
+            }
+        }
+        chain.sort_unstable();
+        chain.dedup();
+        chain
+    }
+
+    /// Returns the event that violated a property, or `None` if a crash or a wipe did so directly. The event before
+    /// such a fault has nothing to do with the violation.
+    pub fn event_behind(&self, violation: &Violation) -> Option<u64> {
+        let mut at_that_instant =
+            self.current_branch().inputs.iter().filter(|timed| timed.when == violation.when);
+        let is_fault = at_that_instant.any(|timed| matches!(timed.input, Input::Crash(_) | Input::Wipe(_)));
+        (!is_fault).then_some(violation.when.events)
+    }
+
+    /// Returns the clients' operations up to the end of the recording, which can be later than the instant shown.
+    pub fn recorded_operations(&self) -> &SharedVec<Operation> {
+        self.current_branch().head.client_operations()
+    }
+
+    /// Whether `event` is the last one before a missed deadline. If no safety property is violated, all of a
+    /// branch's violations are missed deadlines.
+    fn is_last_before_missed_deadline(&self, event: u64) -> bool {
+        let here = self.missed_deadline().map(|_| self.current_instant());
+        let is_safe = self.current_branch().head.violation_count() == 0;
+        let mut deadlines = self.current_branch().violations.iter().filter(|_| is_safe).chain(&here);
+        deadlines.any(|when| when.events == event)
+    }
+
+    /// Returns the latest events that the story mentions before `event`, followed by `event` itself. Used to
+    /// explain a lack of progress, which has no causal chain.
+    fn latest_story_events(&self, event: u64, most: usize) -> Vec<u64> {
+        let told = self.trace().story_lines(0..usize::MAX).rev().filter_map(|(_, line)| line.event);
+        let mut events: Vec<u64> =
+            [event].into_iter().chain(told.filter(|n| *n < event).take(most)).collect();
+        events.dedup();
+        events.reverse();
+        events
+    }
+}

@@ -1,0 +1,119 @@
+//! What the outside judges of the replication labs share.
+
+use super::judge::{Judge, Ruling};
+use super::schedule::Run;
+use netsplit_kit::lab::Participants;
+use netsplit_kit::script::run_command;
+use netsplit_sim::{Input, NodeId, Operation, Outcome, StoryRecord};
+
+/// Without a workload, no later write hides a loss from the final reads.
+pub const IDLE: (&str, i64) = ("rate", 0);
+
+/// A key that is written only once.
+const CANARY: &str = "q";
+
+pub const STORE: Judge = Judge {
+    clients: &["client"],
+    first_writes: write_canary,
+    final_reads: every_client_reads,
+    ..Judge::NONE
+};
+
+fn write_canary(cast: &Participants) -> Vec<Input> {
+    let write = |client: &NodeId| run_command(*client, "write", &[("key", CANARY), ("value", "1")]);
+    Vec::from_iter(cast.with("client").first().map(write))
+}
+
+fn every_client_reads(cast: &Participants) -> Vec<Input> {
+    let clients = cast.with("client");
+    let reads = |key| clients.iter().map(move |client| run_command(*client, "read", &[("key", key)]));
+    ["x", "y", CANARY].into_iter().flat_map(reads).collect()
+}
+
+fn has_succeeded(operation: &Operation) -> bool {
+    matches!(operation.ended, Some((_, Outcome::Ok(_))))
+}
+
+pub fn result(operation: &Operation) -> Option<&str> {
+    let Some((_, Outcome::Ok(value))) = &operation.ended else { return None };
+    value.as_deref()
+}
+
+pub fn precedes(first: &Operation, second: &Operation) -> bool {
+    has_succeeded(first) && first.events.1 <= second.events.0
+}
+
+fn reads(run: &Run) -> impl Iterator<Item = &Operation> {
+    run.world.client_operations().iter().filter(|it| it.f == "read" && has_succeeded(it))
+}
+
+/// Returns the writes to the same key that began before `read` ended.
+fn writes_for<'a>(run: &'a Run, read: &'a Operation) -> impl Iterator<Item = &'a Operation> {
+    let all = run.world.client_operations().iter();
+    all.filter(|it| it.f == "write" && it.key == read.key && it.events.0 < read.events.1)
+}
+
+/// Whether `first` succeeded while there were faults, and `second` began long after they had ended.
+pub fn has_settled(run: &Run, first: &Operation, second: &Operation) -> bool {
+    let length = run.lab.about.fault_model.length;
+    matches!(first.ended, Some((at, Outcome::Ok(_))) if at <= length) && second.invoked > length + length / 4
+}
+
+/// Whether one client sent both requests, without a crash in between.
+pub fn is_same_session(run: &Run, first: &Operation, second: &Operation) -> bool {
+    let is_between = |told: &StoryRecord| {
+        told.line.args[0] == first.client.into() && (first.invoked..=second.invoked).contains(&told.when.at)
+    };
+    first.client == second.client && !run.told("world.restarted").any(is_between)
+}
+
+/// Finds a read that `must_see` a write, although every write that can explain the result `is_older` than that.
+pub fn missed_write(
+    run: &Run,
+    properties: &'static [&'static str],
+    must_see: impl Fn(&Operation, &Operation) -> bool,
+    is_older: impl Fn(&Operation, &Operation) -> bool,
+) -> Option<Ruling> {
+    reads(run).filter(|_| run.claims(properties[0])).find_map(|read| {
+        let found: Vec<_> =
+            result(read).into_iter().flat_map(|text| text.split([',', '|'])).map(str::trim).collect();
+        // Reads don't show tombstones, so any delete can be part of the result.
+        let is_source =
+            |write: &&Operation| write.value.as_deref().is_none_or(|value| found.contains(&value));
+        let sources: Vec<_> = writes_for(run, read).filter(is_source).collect();
+        let missed = writes_for(run, read).find(|write| {
+            precedes(write, read)
+                && sources.iter().all(|source| is_older(source, write))
+                && must_see(write, read)
+        })?;
+        Some(Ruling::Broken(properties, format!("{read:?} misses {missed:?}")))
+    })
+}
+
+/// Finds a key that was written, but has no value after anti-entropy has had time to spread any copy.
+pub fn vanished(run: &Run, properties: &'static [&'static str]) -> Option<Ruling> {
+    let must_see =
+        |write: &Operation, read: &Operation| run.setting("repair") == 1 && has_settled(run, write, read);
+    missed_write(run, properties, must_see, |_, _| false)
+}
+
+/// Finds a read that returns nothing, although it `must_see` what an earlier read has returned.
+pub fn unread(
+    run: &Run,
+    properties: &'static [&'static str],
+    must_see: fn(&Run, &Operation, &Operation) -> bool,
+) -> Option<Ruling> {
+    reads(run).filter(|read| result(read).is_none()).find_map(|read| {
+        let mut earlier =
+            reads(run).filter(|it| it.key == read.key && result(it).is_some() && precedes(it, read));
+        let earlier = earlier.find(|earlier| must_see(run, earlier, read))?;
+        Some(Ruling::Broken(properties, format!("{read:?} follows {earlier:?}")))
+    })
+}
+
+pub fn own_writes(run: &Run) -> Option<Ruling> {
+    let follows = |first: &Operation, second: &Operation| {
+        precedes(first, second) && is_same_session(run, first, second)
+    };
+    missed_write(run, &["Read Your Writes"], follows, follows)
+}

@@ -1,0 +1,348 @@
+//! Tests of what the stage draws, for every lab and at every size.
+
+use crate::plan_of;
+use netsplit_catalogue::{labs, lessons, resolve};
+use netsplit_draw::stage::cuts::{Cuts, CutsRequest};
+use netsplit_draw::stage::drawing::{Attention, Drawing, Stage};
+use netsplit_draw::stage::geometry::{Point, Rect};
+use netsplit_draw::stage::layout::{Detail, Layout, LayoutRequest, Viewport};
+use netsplit_draw::stage::look::Highlights;
+use netsplit_draw::stage::picture::staged;
+use netsplit_draw::stage::route::Route;
+use netsplit_draw::stage::shape::Shapes;
+use netsplit_engine::lab::Lab;
+use netsplit_engine::player::{Player, Setup};
+use netsplit_engine::scenario::preset;
+use netsplit_kit::lab::Scene;
+use netsplit_sim::{Input, MS, NodeId, NodeSet, When};
+use netsplit_test_support::effort::effort;
+use std::collections::BTreeSet;
+
+/// The stage's size in a laptop's window, on a projector and on a phone.
+pub const SIZES: [(f64, f64); 3] = [(1108.0, 592.0), (980.0, 476.0), (390.0, 500.0)];
+/// The size of an embed's stage on a phone, in a page with margins of 16 px.
+pub const PHONE_EMBED: (f64, f64) = (356.0, 508.0);
+/// The size of the stage in an embed of the default height, in a narrow and in a usual column of text.
+pub const LOW_EMBEDS: [(f64, f64); 2] = [(618.0, 310.0), (718.0, 310.0)];
+/// The size of a lesson's stage on a phone.
+const PHONE_LESSON: (f64, f64) = (390.0, 496.0);
+
+fn request(player: &Player, size: (f64, f64), light: &Highlights) -> LayoutRequest {
+    LayoutRequest::new(
+        &staged(player, light),
+        Viewport { size, insets: (8.0, 8.0), big: false },
+        &light.hidden,
+    )
+}
+
+pub fn layout(player: &Player, size: (f64, f64)) -> Layout {
+    request(player, size, &Highlights::default()).arrange()
+}
+
+pub fn draw(player: &Player, layout: &Layout, light: &Highlights) -> (Drawing, Cuts) {
+    let picture = staged(player, light);
+    let cuts = Cuts::new(&CutsRequest::new(player, &picture), layout, None);
+    (
+        Stage { player, picture: &picture, layout, cuts: &cuts, light, attention: Attention::default() }
+            .draw(),
+        cuts,
+    )
+}
+
+/// Returns all text on the stage, with its bounds.
+pub fn texts((drawing, cuts): &(Drawing, Cuts)) -> Vec<(String, Rect)> {
+    let of = |shapes: &Shapes, by: Point| -> Vec<_> {
+        shapes.texts().iter().map(|text| (text.text.clone(), text.bounds().moved(by))).collect()
+    };
+    let loose =
+        [&drawing.backdrop, &drawing.messages, &cuts.shapes].map(|shapes| of(shapes, Point::default()));
+    let cards = drawing
+        .cards
+        .iter()
+        .flatten()
+        .flat_map(|card| [&card.ground, &card.contents].map(|shapes| of(shapes, card.body.at)));
+    loose.into_iter().chain(cards).flatten().collect()
+}
+
+/// Returns the scenes of `lab` in which the stage draws individual nodes, each with a player at time zero.
+fn drawn_scenes(lab: &'static Lab) -> impl Iterator<Item = (&'static Scene, Player)> {
+    let scenes = lab.about.scenes.iter().map(move |scene| {
+        let scenario = preset::from_scene(lab, scene.id).expect("it is the lab's");
+        let setup = Setup::from_scenario(lab, &scenario);
+        let player = Player::from_recording(setup, scenario.inputs, When::after_all_events_at(0));
+        (scene, player.expect("a scene can be opened"))
+    });
+    scenes.filter(|(_, player)| !player.frame().is_swarm())
+}
+
+fn raft(settings: &[(&str, i64)]) -> Player {
+    let settings = settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
+    let mut player =
+        Player::new(Setup::new(labs::find("raft").expect("a lab"), settings, 42)).expect("valid");
+    player.seek_time(500 * MS);
+    player
+}
+
+pub fn the_layout_does_not_shift_during_a_scene(lab: &'static Lab) {
+    let (mut wrong, light) = (BTreeSet::new(), Highlights::default());
+    for (scene, mut player) in drawn_scenes(lab) {
+        let first = request(&player, SIZES[0], &light);
+        for step in 1..=40 {
+            player.seek_time(scene.until * step / 40);
+            if request(&player, SIZES[0], &light) != first {
+                wrong.insert(format!("{} {}: a card changes its size or its place", lab.about.id, scene.id));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+pub fn no_text_overlaps_other_text_or_leaves_the_stage(lab: &'static Lab) {
+    let mut wrong = BTreeSet::new();
+    for (nth, (scene, mut player)) in drawn_scenes(lab).enumerate() {
+        let light = Highlights { vector_clocks: nth % 4 == 3, ..Highlights::default() };
+        let size = SIZES[(nth + 2) % 3];
+        let (layout, steps) = (request(&player, size, &light).arrange(), effort(5, 60));
+        for step in 1..=steps {
+            player.seek_time(scene.opens + scene.until.saturating_sub(scene.opens) * step / (steps + 1));
+            let texts = texts(&draw(&player, &layout, &light));
+            let place = format!("{} {} on {size:?}", lab.about.id, scene.id);
+            for (nth, (text, bounds)) in texts.iter().enumerate() {
+                let hit = texts[..nth].iter().find(|(_, other)| bounds.inflated(-1.0).overlaps(other));
+                wrong.extend(hit.map(|(other, _)| format!("{place}: `{text}` overlaps `{other}`")));
+                if !bounds.inflated(-0.5).inside(layout.size) {
+                    wrong.insert(format!("{place}: `{text}` leaves the stage"));
+                }
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+pub fn the_lab_opens_in_full_detail_at_every_size(lab: &'static Lab) {
+    let (player, _) = resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid");
+    for size in SIZES {
+        assert_eq!(layout(&player, size).detail, Detail::Full, "{} on {size:?}", lab.about.id);
+    }
+}
+
+pub fn a_small_lab_shows_vector_clocks_on_its_cards_even_on_a_phone(lab: &'static Lab) {
+    let light = Highlights { vector_clocks: true, ..Highlights::default() };
+    let (player, _) = resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid");
+    // The key to the colours and a warning take some of the stage's height.
+    let detail = request(&player, (390.0, 445.0), &light).arrange().detail;
+    assert!(player.node_names().len() > 7 || detail <= Detail::Clock, "{detail:?}");
+}
+
+pub fn the_lab_keeps_its_figures_and_the_contents_of_its_cards_in_a_phones_embed(lab: &'static Lab) {
+    let (player, _) = resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid");
+    let detail = layout(&player, PHONE_EMBED).detail;
+    assert!(detail <= Detail::Compact, "{detail:?}");
+}
+
+pub fn the_lab_keeps_its_subject_in_a_low_embed(lab: &'static Lab) {
+    let (player, _) = resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid");
+    let least = plan_of(lab).low_embed_detail;
+    let details = LOW_EMBEDS.map(|size| layout(&player, size).detail);
+    assert!(details.iter().all(|detail| *detail <= least), "{details:?}");
+}
+
+pub fn every_lesson_keeps_its_figures_and_the_contents_of_its_cards_on_a_phone(lab: &'static Lab) {
+    let mut wrong = Vec::new();
+    // Skip `rumours`, which has ten thousand nodes and takes long to play.
+    for id in lessons::ids().filter(|id| *id != "rumours") {
+        let lesson = lessons::find(id).expect("it was compiled");
+        if lab.about.id != lesson.lab {
+            continue;
+        }
+        let mut player = netsplit_lessons::player(&lesson).expect("it can be played");
+        let sheets = netsplit_lessons::handout::sheets(lesson, &mut player, |guide, player| {
+            let light = Highlights { hidden: guide.hidden().to_vec(), ..Highlights::default() };
+            (guide.step() + 1, request(player, PHONE_LESSON, &light).arrange().detail)
+        });
+        let steps = sheets.iter().map(|sheet| sheet.figure).filter(|(_, detail)| *detail > Detail::Compact);
+        wrong.extend(steps.map(|(step, detail)| format!("{id}, step {step}: {detail:?}")));
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+pub fn links_join_only_kinds_of_node_that_exchange_messages(lab: &'static Lab) {
+    let mut wrong = Vec::new();
+    let (mut drawn, mut used) = (BTreeSet::new(), BTreeSet::new());
+    for (scene, mut player) in drawn_scenes(lab) {
+        let frame = player.frame();
+        let kinds = |a: u16, b: u16| {
+            let kind = |node: u16| frame.nodes.get(usize::from(node)).map(|node| node.kind);
+            Some(BTreeSet::from([kind(a)?, kind(b)?]))
+        };
+        let picture = staged(&player, &Highlights::default());
+        drawn.extend(picture.links.iter().filter_map(|link| kinds(link.ends.0.0, link.ends.1.0)));
+        player.seek_time(scene.until);
+        let sent = player.trace().messages.iter().filter(|message| message.name.from != message.name.to);
+        used.extend(sent.filter_map(|message| kinds(message.name.from.0, message.name.to.0)));
+    }
+    wrong.extend(drawn.difference(&used).map(|kinds| format!("{}: {kinds:?}", lab.about.id)));
+    assert!(wrong.is_empty(), "in no scene do these talk; remove their link:\n{}", wrong.join("\n"));
+}
+
+#[test]
+fn cards_lose_detail_as_they_multiply_but_never_overlap() {
+    for size in [(320.0, 380.0), (640.0, 300.0)].into_iter().chain(SIZES) {
+        let mut detail = Detail::Full;
+        for servers in [1, 2, 3, 5, 7, 9, 15, 31] {
+            let layout = layout(&raft(&[("servers", servers)]), size);
+            assert!(
+                layout.scale >= 1.0 && layout.detail >= detail,
+                "{servers} on {size:?}: {:?}",
+                layout.detail
+            );
+            detail = layout.detail;
+            for (nth, spot) in layout.spots.iter().enumerate() {
+                let room = spot.room.inflated(-0.1);
+                assert!(room.inside(layout.size), "{servers} on {size:?}: {spot:?}");
+                // Dots are round, so the corners of their boxes can overlap.
+                let is_apart = |other: &Rect| {
+                    !room.overlaps(other)
+                        || detail == Detail::Dot && (room.middle() - other.middle()).length() >= room.width
+                };
+                assert!(
+                    layout.spots[..nth].iter().all(|other| is_apart(&other.room)),
+                    "{servers} on {size:?}"
+                );
+            }
+        }
+        assert!(detail >= Detail::Header, "{size:?}");
+    }
+}
+
+#[test]
+fn a_selected_node_shows_its_whole_card_even_in_a_crowd() {
+    let (player, light) = (raft(&[("servers", 31)]), Highlights::default());
+    let (picture, layout) = (staged(&player, &light), layout(&player, SIZES[2]));
+    let attention = Attention { node: Some(NodeId(8)), ..Attention::default() };
+    let stage = Stage {
+        player: &player,
+        picture: &picture,
+        layout: &layout,
+        cuts: &Cuts::default(),
+        light: &light,
+        attention,
+    };
+    let card = stage.draw().close_up.expect("a close-up");
+    assert!(layout.detail >= Detail::Header);
+    assert!(card.log.is_some() && card.body.inside(layout.size));
+}
+
+#[test]
+fn a_card_ends_above_its_blank_parts() {
+    let player = raft(&[]);
+    let layout = layout(&player, SIZES[0]);
+    let (drawing, _) = draw(&player, &layout, &Highlights::default());
+    // Only the leader has a tally below its log.
+    let [follower, leader] = [0, 1].map(|nth| drawing.cards[nth].as_ref().expect("it is shown").body);
+    assert_eq!((follower.at, leader), (layout.spots[0].body.at, layout.spots[1].body));
+    assert!(follower.height < leader.height);
+}
+
+/// Returns the words on the stage at one instant of a scene.
+pub fn words(lab: &str, scene: &str, ms: u64, size: (f64, f64)) -> Vec<(String, Rect)> {
+    let mut scenes = drawn_scenes(labs::find(lab).expect("a lab"));
+    let (_, mut player) = scenes.find(|(other, _)| other.id == scene).expect("a scene");
+    player.seek_time(ms * MS);
+    texts(&draw(&player, &layout(&player, size), &Highlights::default()))
+}
+
+pub fn count(words: &[(String, Rect)], wanted: &str) -> usize {
+    words.iter().filter(|(text, _)| text == wanted).count()
+}
+
+#[test]
+fn hidden_nodes_take_no_room() {
+    let light = Highlights { hidden: [0, 1, 3, 4, 5, 6].map(NodeId).to_vec(), ..Highlights::default() };
+    let layout = request(&raft(&[]), SIZES[0], &light).arrange();
+    assert_eq!(layout.shown().count(), 1);
+    assert!(layout.spots[2].room.middle().distance(layout.bounds().middle()) < 1.0);
+}
+
+fn cut(player: &mut Player, is_inside: impl Fn(u16) -> bool) {
+    let side = |wanted| (0..7).filter(|node| is_inside(*node) == wanted).map(NodeId).collect::<NodeSet>();
+    player.act(&Input::Cut { sides: vec![side(true), side(false)], one_way: false }).expect("a cut");
+}
+
+#[test]
+fn a_cuts_line_crosses_every_link_between_its_sides_however_the_nodes_are_divided() {
+    for (nth, mask) in (1..127_u16).step_by(effort(7, 1)).enumerate() {
+        let mut player = raft(&[]);
+        cut(&mut player, |node| mask >> node & 1 == 1);
+        let layout = layout(&player, SIZES[nth % 3]);
+        let (_, cuts) = draw(&player, &layout, &Highlights::default());
+        let sides = &cuts.lines[0].sides;
+        for (a, b) in sides[0].iter().flat_map(|a| sides[1].iter().map(move |b| (a, b))) {
+            assert!(cuts.lines[0].crossing(&Route::Straight(a.middle(), b.middle())).is_some(), "{mask:07b}");
+        }
+        assert!(layout.shown().all(|(_, spot)| !spot.body.overlaps(&cuts.buttons[0])), "{mask:07b}");
+    }
+}
+
+pub fn the_button_that_heals_a_partition_covers_no_card_on_a_phone(lab: &'static Lab) {
+    let mut wrong = Vec::new();
+    let (mut player, _) = resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid");
+    let (nodes, layouts) =
+        (player.node_names().len(), [PHONE_EMBED, PHONE_LESSON].map(|size| layout(&player, size)));
+    for alone in (0..nodes).step_by(nodes.div_ceil(effort(3, 12))) {
+        let side = |is_alone| {
+            (0..nodes).filter(|node| (*node == alone) == is_alone).map(NodeId::from).collect::<NodeSet>()
+        };
+        player.act(&Input::Cut { sides: vec![side(true), side(false)], one_way: false }).expect("a cut");
+        for layout in &layouts {
+            let buttons = draw(&player, layout, &Highlights::default()).1.buttons;
+            let is_covered =
+                layout.shown().any(|(_, spot)| buttons.iter().any(|button| spot.body.overlaps(button)));
+            wrong.extend(is_covered.then_some((lab.about.id, alone, layout.size)));
+        }
+        player.undo();
+    }
+    assert!(wrong.is_empty(), "{wrong:?}");
+}
+
+#[test]
+fn majorities_are_not_counted_if_a_voter_reaches_both_sides() {
+    let mut player = raft(&[]);
+    let sides = [vec![NodeId(0), NodeId(1)], vec![NodeId(2)]].map(NodeSet::from).to_vec();
+    player.act(&Input::Cut { sides, one_way: false }).expect("a cut");
+    let drawn = draw(&player, &layout(&player, SIZES[0]), &Highlights::default());
+    assert!(texts(&drawn).iter().all(|(text, _)| !text.contains("majority")));
+}
+
+#[test]
+fn the_line_that_was_drawn_is_shown_and_each_side_says_whether_it_has_a_majority() {
+    let mut player = raft(&[]);
+    let layout = layout(&player, SIZES[0]);
+    let y = f64::midpoint(layout.spots[0].body.bottom(), layout.spots[1].body.at.y);
+    player.remember_cut_stroke(vec![(0.3, y / layout.size.1), (0.7, y / layout.size.1)]);
+    cut(&mut player, |node| node == 0);
+    let drawn = draw(&player, &layout, &Highlights::default());
+    assert!(drawn.1.lines[0].lines.concat().iter().all(|point| (point.y - y).abs() < 1e-6));
+    let words: Vec<String> = texts(&drawn).into_iter().map(|(text, _)| text).collect();
+    assert!(
+        ["1 of 5: no majority", "4 of 5: a majority"]
+            .iter()
+            .all(|side| words.iter().any(|text| text == side))
+    );
+}
+
+pub fn an_instant_looks_the_same_whether_it_was_played_or_sought(lab: &'static Lab) {
+    let Some((scene, mut played)) = drawn_scenes(lab).next() else {
+        return;
+    };
+    let (layout, light) = (layout(&played, SIZES[0]), Highlights::default());
+    let mut look = |step: u64| {
+        played.seek_time(scene.until * step / 24);
+        let (drawing, _) = draw(&played, &layout, &light);
+        (drawing.cards, drawing.backdrop)
+    };
+    let forwards: Vec<_> = (0..24).map(&mut look).collect();
+    for step in (0..24).rev().step_by(3) {
+        assert!(look(step) == forwards[step as usize], "{} at step {step}", lab.about.id);
+    }
+}
