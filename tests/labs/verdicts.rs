@@ -114,3 +114,12 @@ fn pbft_survives_a_primary_crash_after_its_quorums_were_temporarily_small() {
             .any(|request| request.invoked > 20_000 * MS && request.ended.is_some())
     );
 }
+
+#[test]
+fn no_deadline_passes_while_messages_are_held_by_hand() {
+    for lab in ["raft", "zab", "multi-paxos", "chain", "spanner", "optimistic", "shards", "crdt"] {
+        let verdicts = crate::replay::typed(lab, "1 hold", 12_000).world.verdicts();
+        let has = |status| verdicts.iter().any(|verdict| verdict.standing == status);
+        assert!(has(PropertyStatus::Pending) && !has(PropertyStatus::Violated), "{lab}");
+    }
+}

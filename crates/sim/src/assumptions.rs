@@ -48,6 +48,8 @@ pub struct FaultHistory {
     /// Whether a message was dropped or lost at random, rather than to a partition or a crash.
     pub was_message_lost: bool,
     pub was_message_duplicated: bool,
+    /// When the last of the messages that were postponed by hand is due.
+    pub postponed_until: Micros,
 }
 
 /// A cause, and the properties that it puts at risk.

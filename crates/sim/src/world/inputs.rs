@@ -506,6 +506,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             Input::Postpone(_, by) => {
                 args.push(Value::Time(*by));
                 self.narrate_if_changed(true, &POSTPONED, args, trace);
+                let due = self.flights[slot as usize].as_ref().and_then(|flight| flight.due.checked_add(*by));
+                self.faults.postponed_until = self.faults.postponed_until.max(due.unwrap_or(0));
                 self.move_arrival(slot, |due, _| due.saturating_add(*by), trace)
             }
             _ => {

@@ -56,6 +56,10 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         }
     }
 
+    fn is_any_message_held(&self) -> bool {
+        self.flights.iter().flatten().any(|flight| flight.due == Micros::MAX)
+    }
+
     fn has_extreme_drift(&self) -> bool {
         self.nodes.iter().any(|node| node.skew.drift.unsigned_abs() > DEADLINE_DRIFT_PPM_MAX)
     }
@@ -83,6 +87,9 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             && self.protocol.waiting_since(property).is_none_or(is_recent)
         {
             PropertyStatus::Holds
+        } else if self.is_any_message_held() || is_recent(self.faults.postponed_until) {
+            // Like a partition, a message that is kept from its receiver is a fault that hasn't ended.
+            PropertyStatus::Pending
         } else if self.network.is_too_poor_for(within)
             || !self.protocol.do_liveness_assumptions_hold(&self.network.config)
             || self.has_extreme_drift() && self.causes_for(property).is_empty()
