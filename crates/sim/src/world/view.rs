@@ -144,7 +144,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             (Some((violation, causes)), _) => (Some(violation.clone()), None, causes.clone()),
             (None, PropertyKind::Eventually(within)) if standing == PropertyStatus::Violated => {
                 let wait = self.protocol.waiting_since(index).filter(|since| since + within <= self.now);
-                (None, Some(self.last_input_at.max(wait.unwrap_or(0)) + within), self.causes_for(index))
+                let faults_ended = self.last_input_at.max(self.faults.postponed_until);
+                (None, Some(faults_ended.max(wait.unwrap_or(0)) + within), self.causes_for(index))
             }
             (None, _) => (None, None, Vec::new()),
         };
