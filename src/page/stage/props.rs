@@ -1,7 +1,7 @@
 //! What a page tells the stage.
 
 use netsplit_core::controls::{Msg, PlayerHandle, Selection, Tool};
-use netsplit_draw::stage::layout::Viewport;
+use netsplit_draw::stage::arrange::Viewport;
 use netsplit_draw::stage::look::Highlights;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -68,7 +68,7 @@ fn a_chart_spans_its_points_and_names_its_scale() {
 
 #[test]
 fn a_bus_runs_between_two_rows_of_cards() {
-    use netsplit_draw::stage::layout::{LayoutRequest, Viewport};
+    use netsplit_draw::stage::arrange::{LayoutRequest, Viewport};
     let picture = picture("export const nodes = 4; export const figure = () => ({ bus: true });", 10);
     let viewport = Viewport { size: (800.0, 500.0), insets: (0.0, 0.0), big: false };
     let layout = LayoutRequest::new(&picture, viewport, &[]).arrange();

@@ -3,9 +3,9 @@
 use super::{lab, run};
 use crate::effort::effort;
 use netsplit_core::player::{Player, Setup};
+use netsplit_draw::stage::arrange::{LayoutRequest, Viewport};
 use netsplit_draw::stage::cuts::Cuts;
 use netsplit_draw::stage::drawing::{Attention, Stage};
-use netsplit_draw::stage::layout::{LayoutRequest, Viewport};
 use netsplit_draw::stage::look::Highlights;
 use netsplit_draw::stage::picture::staged;
 use netsplit_playground::{Mistake, Program};

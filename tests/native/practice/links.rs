@@ -2,7 +2,7 @@
 
 use netsplit_core::scenario::Scenario;
 use netsplit_core::scenario::route::{self, Route};
-use netsplit_draw::stage::layout::{LayoutRequest, Viewport};
+use netsplit_draw::stage::arrange::{LayoutRequest, Viewport};
 use netsplit_practice::{Level, kinds};
 use netsplit_sim::{CardForm, Figure, Input, Sim, Trace};
 

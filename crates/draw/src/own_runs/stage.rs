@@ -1,9 +1,9 @@
 //! Draws the stage for a run loaded from a file, showing the nodes as they were just after a given event.
 
 use crate::numbers::number;
+use crate::stage::arrange::{LayoutRequest, Viewport};
 use crate::stage::drawing::cards;
 use crate::stage::figure::card;
-use crate::stage::layout::{LayoutRequest, Viewport};
 use crate::stage::look::spoken;
 use crate::stage::route::Route;
 use crate::stage::shape::{Shapes, hatch};

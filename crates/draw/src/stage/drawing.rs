@@ -187,7 +187,12 @@ impl Stage<'_> {
 
     /// Like [`Stage::draw`], but leaves out the figures if `figures` is `None`.
     pub fn draw_with(&self, figures: Option<DrawFigures>) -> Drawing {
-        Stage { layout: &self.layout.fitted(self.picture), ..*self }.draw_fitted(figures)
+        // Each card's outline follows what the card shows at the moment.
+        let mut layout = self.layout.clone();
+        for (spot, card) in layout.spots.iter_mut().zip(&self.picture.cards) {
+            *spot = fitted(card, *spot, layout.detail);
+        }
+        Stage { layout: &layout, ..*self }.draw_fitted(figures)
     }
 
     fn draw_fitted(&self, figures: Option<DrawFigures>) -> Drawing {

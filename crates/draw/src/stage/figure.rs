@@ -1,9 +1,9 @@
 //! Draws the stage as a static figure, which looks the same as on the page but isn't interactive.
 
+use super::arrange::{LayoutRequest, Viewport};
 use super::card::CardDrawing;
 use super::cuts::{Cuts, CutsRequest, button_shapes, way_words};
 use super::drawing::{Attention, Stage};
-use super::layout::{LayoutRequest, Viewport};
 use super::look::{Highlights, spoken};
 use super::picture::staged;
 use super::shape::hatch;

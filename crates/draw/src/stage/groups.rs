@@ -1,8 +1,7 @@
 //! Draws labelled regions: a picture's groups, and the sets of nodes that a lesson points out.
 
 use super::geometry::{Point, Rect, nearest_place, path};
-use super::layout::Layout;
-use super::layout::flow::GROUP_PADDING;
+use super::layout::{GROUP_PADDING, Layout};
 use super::look::NodeRing;
 use super::shape::{Align, Shapes, ink, side_class, tone_class};
 use super::text::Font;

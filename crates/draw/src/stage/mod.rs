@@ -1,6 +1,7 @@
-//! The stage. A [`Picture`](netsplit_sim::Picture) says what there is, [`layout`] decides where it goes, and
+//! The stage. A [`Picture`](netsplit_sim::Picture) says what there is, [`arrange`] decides where it goes, and
 //! [`drawing`] turns both into [`shape`]s. The page, the exports and the command line all draw those shapes.
 
+pub mod arrange;
 pub mod beside;
 pub mod card;
 mod contour;
@@ -13,13 +14,13 @@ mod figures;
 pub mod flight;
 pub mod geometry;
 mod groups;
-mod hash_ring;
 mod icons;
 pub mod in_flight;
 pub mod layout;
 pub mod links;
 pub mod look;
 pub mod picture;
+mod ring_scale;
 pub mod route;
 pub mod shape;
 pub mod swarm;

@@ -1,12 +1,10 @@
 //! Measures blocks and places them: each gets the least that it needs, and a share of what is left.
 
+use super::LayoutRequest;
 use super::ring::{Ring, RingShape};
-use super::{Detail, Extent, Layout, LayoutRequest};
 use crate::stage::geometry::{Point, Rect};
+use crate::stage::layout::{Detail, Extent, GROUP_PADDING, Layout};
 use netsplit_sim::{Axis, Block, CardId, RingPlaces, Spacing};
-
-/// The padding of a group at its sides and bottom, and the height of its label, in px.
-pub const GROUP_PADDING: (f64, f64) = (8.0, 26.0);
 
 /// The choices that make one layout of an arrangement.
 #[derive(Clone, Copy, Debug)]
@@ -46,7 +44,8 @@ impl Flow<'_> {
 
     fn ring(&self, cards: &[CardId], places: &RingPlaces) -> Ring {
         let sizes = cards.iter().map(|card| self.card_size(*card));
-        Ring::new(sizes.fold(Point::default(), Point::max), cards.len(), places, self.options)
+        let Options { ring, detail, .. } = self.options;
+        Ring::new(sizes.fold(Point::default(), Point::max), cards.len(), places, ring, detail)
     }
 
     pub fn extent(&self, block: &Block) -> Extent {

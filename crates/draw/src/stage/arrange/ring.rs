@@ -1,14 +1,12 @@
 //! Rings of cards: the smallest ellipse on which they don't touch, and their places on it.
 
-use super::flow::Options;
-use super::{Detail, Extent};
 use crate::stage::geometry::{Point, Rect, length, point_at};
-use netsplit_sim::{RingPlaces, float_sort_key, sorted_indices};
+use crate::stage::layout::{Detail, Extent};
+use crate::stage::ring_scale::RingScale;
+use netsplit_sim::RingPlaces;
 
 /// The number of straight segments that approximate an ellipse.
 const STEPS: usize = 120;
-/// The smallest gap between two nodes on a hash ring, as a fraction of the ring. It leaves room for an arrow.
-const GAP_MIN: f64 = 0.085;
 /// Cards up to this width, in px, stand close together, so that they still form a ring on a phone.
 const SMALL_CARD: f64 = 56.0;
 
@@ -87,10 +85,10 @@ pub struct Ring {
 }
 
 impl Ring {
-    pub fn new(card: Point, count: usize, places: &RingPlaces, options: Options) -> Self {
+    pub fn new(card: Point, count: usize, places: &RingPlaces, shape: RingShape, detail: Detail) -> Self {
         let unit = Rect::around(Point::default(), 2.0, 2.0);
         let (points, is_circle) = match places {
-            RingPlaces::Free => (options.ring.places(count), false),
+            RingPlaces::Free => (shape.places(count), false),
             RingPlaces::At(turns) => {
                 let turns: Vec<f64> = turns.iter().map(|turn| f64::from(*turn) / 1000.0).collect();
                 let scale = RingScale::new(&turns);
@@ -98,22 +96,22 @@ impl Ring {
             }
         };
         // Three narrow cards are narrow so that labelled messages fit between them.
-        let is_airy = count == 3 && card.x < NARROW_CARD && options.detail == Detail::Full && !is_circle;
-        let gap = match options.detail {
+        let is_airy = count == 3 && card.x < NARROW_CARD && detail == Detail::Full && !is_circle;
+        let gap = match detail {
             _ if is_airy => Point::new(96.0, 50.0),
             Detail::Full | Detail::Compact if !is_circle && card.x > SMALL_CARD => Point::new(26.0, 6.0),
             Detail::Speck => Point::new(1.0, 1.0),
             _ => Point::new(5.0, 4.0),
         };
         let need = card + gap;
-        let aspect = match options.ring {
+        let aspect = match shape {
             _ if is_circle => 1.0,
             RingShape::Ellipse(aspect) => aspect,
             RingShape::TwoColumns => need.x / need.y / (count.div_ceil(2).max(2) - 1) as f64,
             RingShape::TwoRows => need.x / need.y * (count.div_ceil(2).max(2) - 1) as f64,
         };
         // A circle has something drawn inside it.
-        let least = match options.detail {
+        let least = match detail {
             _ if is_airy => 80.0,
             _ if !is_circle => 0.0,
             Detail::Full => 150.0,
@@ -121,7 +119,7 @@ impl Ring {
         };
         // Two cards are apart as soon as they are apart on either axis. Dots are round, so they can stand
         // closer on a diagonal, which lets a crowded ring keep its names on a phone.
-        let is_crowded = options.detail == Detail::Dot && count > CROWD;
+        let is_crowded = detail == Detail::Dot && count > CROWD;
         let apart = |a: Point, b: Point| {
             let (x, y) = (need.x / aspect / (a.x - b.x).abs(), need.y / (a.y - b.y).abs());
             if is_crowded { 1.0 / Point::new(1.0 / x, 1.0 / y).length() } else { x.min(y) }
@@ -129,7 +127,7 @@ impl Ring {
         let pairs =
             points.iter().enumerate().flat_map(|(nth, a)| points[..nth].iter().map(|b| apart(*a, *b)));
         // Specks may touch, because a circle that doesn't fit on a phone would be cut off.
-        let most = if is_circle && options.detail == Detail::Speck { 150.0 } else { f64::MAX };
+        let most = if is_circle && detail == Detail::Speck { 150.0 } else { f64::MAX };
         let radius = pairs.fold(least, f64::max).min(most);
         Ring { places: points, card, radii: Point::new(radius * aspect, radius), is_circle }
     }
@@ -202,53 +200,4 @@ fn on_ellipse(frame: &Rect, shares: impl Iterator<Item = f64>) -> Vec<Point> {
         frame.middle() + point_at(&outline[step..], left)
     };
     shares.map(point).collect()
-}
-
-/// Maps positions on a hash ring to fractions of the ellipse's length. The mapping is the identity unless
-/// hashing has put two nodes too close together to draw. In that case, the gaps are evened out just enough to
-/// separate them, preserving the order of nodes and keys.
-pub struct RingScale {
-    /// The position of each node on the ring and the corresponding fraction of the ellipse, sorted by
-    /// position.
-    nodes: Vec<(f64, f64)>,
-}
-
-impl RingScale {
-    /// Creates the scale for nodes at the given positions, which are fractions of a turn.
-    pub fn new(turns: &[f64]) -> Self {
-        let order = sorted_indices(turns.iter().map(|turn| float_sort_key(*turn)));
-        let turns: Vec<f64> = order.into_iter().map(|i| turns[i]).collect();
-        let (Some(first), Some(last)) = (turns.first(), turns.last()) else {
-            return RingScale { nodes: Vec::new() };
-        };
-        let even = 1.0 / turns.len() as f64;
-        let narrowest = turns.windows(2).map(|pair| pair[1] - pair[0]).fold(first + 1.0 - last, f64::min);
-        let wanted = (even * 0.7).min(GAP_MIN);
-        let evened = if narrowest < wanted { (wanted - narrowest) / (even - narrowest) } else { 0.0 };
-        let node = |(i, turn): (usize, &f64)| (*turn, turn + (first + i as f64 * even - turn) * evened);
-        RingScale { nodes: turns.iter().enumerate().map(node).collect() }
-    }
-
-    /// Returns the fraction of the ellipse at which a position is drawn. Near the top, the result can fall
-    /// slightly below 0 or above 1.
-    pub fn share(&self, turn: f64) -> f64 {
-        let (Some(first), Some(last)) = (self.nodes.first(), self.nodes.last()) else { return turn };
-        let next = self.nodes.partition_point(|(at, _)| *at <= turn);
-        let before = next.checked_sub(1).map_or((last.0 - 1.0, last.1 - 1.0), |i| self.nodes[i]);
-        let after = self.nodes.get(next).copied().unwrap_or((first.0 + 1.0, first.1 + 1.0));
-        before.1 + (after.1 - before.1) * (turn - before.0) / (after.0 - before.0)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn close_nodes_move_apart_and_keys_stay_between_them() {
-        let scale = RingScale::new(&[0.5, 0.1, 0.102, 0.9]);
-        let shares = [0.05, 0.1, 0.101, 0.102, 0.5, 0.9, 0.95].map(|turn| scale.share(turn));
-        assert!(shares.is_sorted() && shares[3] - shares[1] > 0.07, "{shares:?}");
-        assert!((RingScale::new(&[0.1, 0.4, 0.9]).share(0.3) - 0.3).abs() < 1e-9);
-    }
 }

@@ -1,10 +1,11 @@
 //! Tries the ways to lay out a picture, from the most detailed down, and keeps the best one that fits.
 
+use super::LayoutRequest;
 use super::flow::{Flow, Options};
 use super::ring::RingShape;
-use super::{Detail, Layout, LayoutRequest, Spot};
 use crate::numbers::within;
 use crate::stage::geometry::{Point, Rect};
+use crate::stage::layout::{Detail, Layout, Spot};
 use netsplit_sim::{Axis, Block, Spacing};
 
 /// The margin on the left and the right of a phone's stage and of a wide one, in CSS pixels.

@@ -7,6 +7,7 @@ mod block_tree;
 mod bus;
 mod chain;
 mod channels;
+mod hash_ring;
 mod history;
 mod intervals;
 mod plot;
@@ -17,7 +18,6 @@ mod waterfall;
 
 use super::card::{CardDrawing, note};
 use super::cuts::Cuts;
-use super::hash_ring;
 use super::layout::{Extent, Layout};
 use super::route::Route;
 use super::shape::Shapes;

@@ -2,7 +2,7 @@
 
 use super::Member;
 use crate::stage::geometry::{Point, Rect};
-use crate::stage::layout::RingScale;
+use crate::stage::ring_scale::RingScale;
 use std::f64::consts::TAU;
 
 /// The number of straight segments that approximate the circle.

@@ -6,11 +6,11 @@ pub mod finger_table;
 mod lookup;
 mod successors;
 
-use super::figures::FigureContext;
-use super::geometry::{Point, Rect, path};
-use super::layout::Spot;
-use super::shape::{Align, Shapes, ink};
-use super::text::Font;
+use super::FigureContext;
+use crate::stage::geometry::{Point, Rect, path};
+use crate::stage::layout::Spot;
+use crate::stage::shape::{Align, Shapes, ink};
+use crate::stage::text::Font;
 use circle::Circle;
 use netsplit_sim::{HashRing, Health, NodeId, Note, RingNode};
 
