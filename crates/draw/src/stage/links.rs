@@ -1,6 +1,6 @@
 //! Draws the lines between cards: those that the picture asks for, and those that carry a message.
 
-use super::geometry::{Point, path};
+use super::geometry::Point;
 use super::in_flight::{Flight, LinkTraffic};
 use super::layout::Layout;
 use super::look::Highlights;
@@ -88,7 +88,7 @@ pub fn draw(
         if !is_idle && !matches!(kind, "link dimmed" | "link is-cut") {
             for (route, _) in [(route, goes), (route.reversed(), returns)].iter().filter(|(_, is_on)| *is_on)
             {
-                arrowhead(&mut out, route);
+                out.arrowhead(route.at(0.94), route.at(1.0), (9.0, 4.0), ("link-head", ""));
             }
         }
     }
@@ -105,15 +105,7 @@ fn bold_arrow(out: &mut Shapes, route: &Route) {
         Route::Corners(_) => *route,
     };
     out.path(line.path(), ("link arrow", ""));
-    let side = way.turned() * 7.0;
-    out.path(path(&[route.at(1.0), base + side, base - side], true), ("link-head", ""));
-}
-
-fn arrowhead(out: &mut Shapes, route: &Route) {
-    let tip = route.at(1.0);
-    let way = (tip - route.at(0.94)).unit();
-    let (base, side) = (tip - way * 9.0, way.turned() * 4.0);
-    out.path(path(&[tip, base + side, base - side], true), ("link-head", ""));
+    out.arrowhead(route.at(0.94), route.at(1.0), (12.0, 7.0), ("link-head", ""));
 }
 
 /// Returns the pair of nodes whose route is nearest to `at`, if any is within `radius`.

@@ -17,6 +17,7 @@ mod groups;
 mod icons;
 pub mod in_flight;
 pub mod layout;
+pub mod lifelines;
 pub mod links;
 pub mod look;
 pub mod picture;

@@ -1,7 +1,7 @@
 //! Shapes: what the stage is drawn with. Keeping them as data lets the stage see where its text is, and skip
 //! whatever hasn't changed since the last frame. Their looks are in `static/stage.css`.
 
-use super::geometry::{Point, Rect};
+use super::geometry::{Point, Rect, path};
 use super::text::Font;
 use crate::class::class;
 use crate::numbers::{number, px, translate};
@@ -75,7 +75,14 @@ impl Shapes {
     }
 
     pub fn line(&mut self, from: Point, to: Point, style: Style) {
-        self.path(super::geometry::path(&[from, to], false), style);
+        self.path(path(&[from, to], false), style);
+    }
+
+    /// Adds an arrowhead that points away from `from`. `wing` is half its width.
+    pub fn arrowhead(&mut self, from: Point, tip: Point, (length, wing): (f64, f64), style: Style) {
+        let way = (tip - from).unit();
+        let (base, side) = (tip - way * length, way.turned() * wing);
+        self.path(path(&[tip, base + side, base - side], true), style);
     }
 
     pub fn icon(&mut self, data: &'static str, at: Point, scale: f64, style: Style) {

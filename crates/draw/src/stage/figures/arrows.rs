@@ -1,6 +1,6 @@
 //! Arrows that stay after a message has arrived, each with what the message said.
 
-use crate::stage::geometry::{Point, Rect, path};
+use crate::stage::geometry::{Point, Rect};
 use crate::stage::layout::Layout;
 use crate::stage::route::Route;
 use crate::stage::shape::{Shapes, ink, tone_class, tone_or_grey};
@@ -93,13 +93,9 @@ pub fn barrier(out: &mut Shapes, at: Point, to: Point, tone: Option<Tone>) {
 pub fn arrow(out: &mut Shapes, route: &Route, tone: Option<Tone>, has_head: bool) {
     out.path(route.path(), tone.map_or(("transfer", ""), |tone| ("transfer toned", tone_class(tone))));
     if has_head {
-        let (tip, size) = (route.at(1.0), if tone.is_some() { 10.0 } else { 7.0 });
-        let way = (tip - route.at(0.95)).unit() * size;
-        let corners = [tip, tip - way + way.turned() * 0.42, tip - way - way.turned() * 0.42];
-        out.path(
-            path(&corners, true),
-            tone.map_or(("transfer-head", ""), |tone| ("solid", tone_class(tone))),
-        );
+        let size = if tone.is_some() { 10.0 } else { 7.0 };
+        let style = tone.map_or(("transfer-head", ""), |tone| ("solid", tone_class(tone)));
+        out.arrowhead(route.at(0.95), route.at(1.0), (size, size * 0.42), style);
     }
 }
 

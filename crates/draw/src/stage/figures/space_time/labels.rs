@@ -20,29 +20,29 @@ const COLOURED: usize = 7;
 /// Returns where an event's label goes: outside the outer lanes, and otherwise away from the event's arrow.
 fn label_area(plan: &Plan, placed: &Placed, layout: &Layout) -> Rect {
     let (lamport, vector) = plan.label_widths(placed.event.displayed_logical_clock());
-    let (trace, own) = (plan.player.trace(), plan.lane(placed.event.node).unwrap_or_default());
+    let (trace, own) = (plan.player.trace(), plan.lanes.of(placed.event.node).unwrap_or_default());
     let sender = trace.message_received_by(placed.number).map(|message| message.name.from);
     let peer = sender.or_else(|| trace.messages_sent_by(placed.number).next().map(|(_, sent)| sent.name.to));
-    let lanes = || plan.lanes.iter().flatten();
-    let reach = GAP + if plan.is_tall { lamport + vector } else { LABEL_HEIGHT };
-    let is_after = match lanes().filter(|lane| **lane > own).map(|lane| lane - own).reduce(f64::min) {
+    let reach = GAP + if plan.lanes.is_tall { lamport + vector } else { LABEL_HEIGHT };
+    let is_after = match plan.lanes.shown().filter(|lane| *lane > own).map(|lane| lane - own).reduce(f64::min)
+    {
         None => true,
         // The next lane's labels might need the same gap.
-        Some(gap) if !plan.is_tall && gap < 2.0 * reach => false,
-        Some(_) => peer.and_then(|peer| plan.lane(peer)).is_some_and(|lane| lane < own),
+        Some(gap) if !plan.lanes.is_tall && gap < 2.0 * reach => false,
+        Some(_) => peer.and_then(|peer| plan.lanes.of(peer)).is_some_and(|lane| lane < own),
     };
     let offset = f64::midpoint(GAP, reach) * if is_after { 1.0 } else { -1.0 };
     let half = f64::midpoint(lamport, vector);
     let along = if plan.is_crowded() {
-        within(placed.along, plan.span.0 + half, plan.span.1 - half)
+        within(placed.along, plan.lanes.span.0 + half, plan.lanes.span.1 - half)
     } else {
         placed.along
     };
-    let area = Rect::around(plan.point(along, own + offset), lamport + vector, LABEL_HEIGHT);
+    let area = Rect::around(plan.lanes.point(along, own + offset), lamport + vector, LABEL_HEIGHT);
     if area.inside(layout.size) {
         return area;
     }
-    let flipped = Rect::around(plan.point(along, own - offset), area.width, area.height);
+    let flipped = Rect::around(plan.lanes.point(along, own - offset), area.width, area.height);
     let pushed = area.pushed_inside(layout.size, 0.0);
     if pushed.at.distance(area.at) < 4.0 { pushed } else { flipped }
 }
@@ -55,8 +55,11 @@ pub fn clocks(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
     };
     for placed in plan.events.iter().filter(|placed| !plan.is_crowded() || is_last(placed)) {
         // A label fades as it nears the cards.
-        let opacity =
-            within((placed.along - plan.length(placed.event) / 2.0 - plan.span.0 + 8.0) / 14.0, 0.0, 1.0);
+        let opacity = within(
+            (placed.along - plan.length(placed.event) / 2.0 - plan.lanes.span.0 + 8.0) / 14.0,
+            0.0,
+            1.0,
+        );
         if opacity <= 0.0
             || placed.event.kind == EventKind::Start
             || plan.display == LogicalClockDisplay::Hidden
@@ -99,19 +102,19 @@ pub fn clocks(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
 /// Draws each event's name across the lane from its timestamp, and returns the areas that the names cover.
 pub fn names(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
     let is_named =
-        |placed: &&Placed| placed.event.kind != EventKind::Start && placed.along >= plan.span.0 + GAP;
+        |placed: &&Placed| placed.event.kind != EventKind::Start && placed.along >= plan.lanes.span.0 + GAP;
     let draw = |placed: &Placed| {
         let (node, dot) = (placed.event.node.index(), plan.position(placed));
         let name = format!("{}{}", plan.player.node_names()[node], placed.event.clock.vector[node]);
         let (width, height) = (Font::SmallBold.width(&name), Font::SmallBold.height());
         let beside = dot - label_area(plan, placed, layout).middle();
-        let (side, reach) = if plan.is_tall { (beside.x, width) } else { (beside.y, height) };
+        let (side, reach) = if plan.lanes.is_tall { (beside.x, width) } else { (beside.y, height) };
         // An arrow comes from earlier in time or leads to later, so the other direction is free.
         let trace = plan.player.trace();
         let is_receipt = trace.message_received_by(placed.number).is_some();
         let is_send = trace.messages_sent_by(placed.number).next().is_some();
-        let ahead = if plan.is_tall { 4.0 } else { 9.0 } * (f64::from(is_receipt) - f64::from(is_send));
-        let middle = dot + plan.point(ahead, (reach / 2.0 + 8.0).copysign(side));
+        let ahead = if plan.lanes.is_tall { 4.0 } else { 9.0 } * (f64::from(is_receipt) - f64::from(is_send));
+        let middle = dot + plan.lanes.point(ahead, (reach / 2.0 + 8.0).copysign(side));
         out.text(&name, (middle, Align::Middle), Font::SmallBold, ("halo", ""));
         Rect::around(middle, width, height)
     };
@@ -126,7 +129,7 @@ pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, 
         let width = lines.iter().map(|line| Font::Small.width(line)).fold(0.0, f64::max);
         let (label, height) = (label_area(plan, placed, layout), Font::Small.height() * lines.len() as f64);
         let (dot, side) = (plan.position(placed), (label.middle() - plan.position(placed)).unit());
-        let middles = if plan.is_tall {
+        let middles = if plan.lanes.is_tall {
             let aside = side * (width / 2.0 + GAP);
             let below = Point::new(0.0, f64::midpoint(LABEL_HEIGHT, height) + 3.0);
             vec![dot + aside + below, dot - aside, dot - aside + below, dot + aside + below * 2.3]
@@ -188,14 +191,16 @@ fn join(out: &mut Shapes, from: Point, to: Point) {
 /// Returns places between the lanes for words about a line, nearest to the line first.
 fn beside_line(plan: &Plan, line: &Route, (width, height): (f64, f64)) -> Vec<Rect> {
     let middle = line.at(0.5);
-    let (along, length) = if plan.is_tall { (middle.y, height) } else { (middle.x, width) };
-    let lanes: Vec<f64> = plan.lanes.iter().flatten().copied().collect();
+    let (along, length) = if plan.lanes.is_tall { (middle.y, height) } else { (middle.x, width) };
+    let lanes: Vec<f64> = plan.lanes.shown().collect();
     let mut places = Vec::new();
     for step in [0.0, 0.6, -0.6, 0.8, -0.8, 1.0, -1.0, 1.3, -1.3, 1.7, -1.7, 2.2] {
         let gaps = lanes.windows(2).map(|pair| f64::midpoint(pair[0], pair[1]));
-        places.extend(gaps.map(|gap| Rect::around(plan.point(along + step * length, gap), width, height)));
+        places.extend(
+            gaps.map(|gap| Rect::around(plan.lanes.point(along + step * length, gap), width, height)),
+        );
     }
-    let is_in_span = |place: &Rect| plan.span.0 <= if plan.is_tall { place.at.y } else { place.at.x };
+    let is_in_span = |place: &Rect| plan.lanes.span.0 <= plan.lanes.along(place.at);
     places.retain(|place| {
         is_in_span(place) && Route::shares().any(|share| place.distance_to(line.at(share)) < 45.0)
     });
@@ -205,7 +210,7 @@ fn beside_line(plan: &Plan, line: &Route, (width, height): (f64, f64)) -> Vec<Re
 /// Finds the newest event whose vector is concurrent with the latest event's, and says where they differ.
 fn concurrent<'a, 'b>(plan: &'a Plan<'b>, latest: &Placed) -> Option<(&'a Placed<'b>, String)> {
     let ours = &latest.event.displayed_logical_clock().vector;
-    let is_visible = |placed: &&Placed| placed.along > plan.span.0 + plan.length(placed.event) / 2.0;
+    let is_visible = |placed: &&Placed| placed.along > plan.lanes.span.0 + plan.length(placed.event) / 2.0;
     let others = plan.events.iter().rev().take_while(is_visible);
     others.filter(|other| plan.has_vectors() && other.event.kind != EventKind::Start).find_map(|other| {
         let theirs = &other.event.displayed_logical_clock().vector;

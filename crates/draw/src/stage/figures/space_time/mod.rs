@@ -8,7 +8,7 @@ pub mod sequence;
 pub use plan::Plan;
 
 use crate::stage::flight::{is_shown, message_dot};
-use crate::stage::geometry::{Point, Rect, path};
+use crate::stage::geometry::{Point, Rect};
 use crate::stage::icons;
 use crate::stage::in_flight::Flight;
 use crate::stage::layout::Layout;
@@ -57,7 +57,7 @@ pub fn draw(
             arrow(&mut shapes, plan, message, is_past);
         }
     }
-    for placed in plan.events.iter().filter(|placed| placed.along >= plan.span.0) {
+    for placed in plan.events.iter().filter(|placed| placed.along >= plan.lanes.span.0) {
         let at = plan.position(placed);
         if placed.event.kind == EventKind::Start {
             // A node that boots again has crashed since its previous event.
@@ -89,26 +89,28 @@ fn lanes(
 ) -> Vec<Rect> {
     let (frame, mut last_end) = (plan.player.frame(), None);
     for node in &frame.nodes {
-        let (Some(across), Some(spot)) = (plan.lane(node.id), layout.spot(node.id)) else { continue };
+        let (Some(across), Some(spot)) = (plan.lanes.of(node.id), layout.spot(node.id)) else { continue };
         // An upright lane would run through the words under its card.
         let footer = &picture.cards[node.id.index()].footer;
-        let has_words = plan.is_tall && matches!(footer, Some(Part::Note(note)) if !note.text.is_empty());
-        let start = if has_words { plan.point(plan.span.0 + 4.0, across) } else { spot.middle() };
-        let end = plan.point(plan.span.1, across);
-        let own =
-            || plan.events.iter().filter(|placed| placed.event.node == node.id && placed.along > plan.span.0);
-        let now = own().next_back().map_or(start, |placed| plan.position(placed));
-        out.line(start, now, ("lifeline", ""));
-        out.line(now, end, ("lifeline", if node.health == Health::Crashed { "pending" } else { "" }));
-        head(out, start, end, "lifeline-head");
+        let has_words =
+            plan.lanes.is_tall && matches!(footer, Some(Part::Note(note)) if !note.text.is_empty());
+        let start = if has_words { plan.lanes.point(plan.lanes.span.0 + 4.0, across) } else { spot.middle() };
+        let own = || {
+            plan.events
+                .iter()
+                .filter(|placed| placed.event.node == node.id && placed.along > plan.lanes.span.0)
+        };
+        let now = own().next_back().map_or(plan.lanes.along(start), |placed| placed.along);
+        let ahead = if node.health == Health::Crashed { "pending" } else { "" };
+        plan.lanes.draw(out, start, &[(now, ""), (plan.lanes.span.1, ahead)]);
         let past = own().rfind(|placed| placed.event.kind != EventKind::Start && is_past(placed.event));
         if let Some(past) = past {
             out.line(start, plan.position(past), ("lifeline", "past"));
         }
-        last_end = Some(end);
+        last_end = Some(plan.lanes.point(plan.lanes.span.1, across));
     }
     let Some(end) = last_end else { return Vec::new() };
-    let at = end + if plan.is_tall { Point::new(-9.0, -6.0) } else { Point::new(0.0, -13.0) };
+    let at = end + if plan.lanes.is_tall { Point::new(-9.0, -6.0) } else { Point::new(0.0, -13.0) };
     let width = out.text(t!("time"), (at, Align::End), Font::Small, ("muted halo", ""));
     vec![Rect::new(at.x - width, at.y - 7.0, width, 14.0)]
 }
@@ -127,14 +129,8 @@ fn arrow(out: &mut Shapes, plan: &Plan, message: &MessageRecord, is_past: bool) 
     } else if plan.receipt(message).is_none() {
         out.line(from, to, ("transfer", "pending"));
     } else if from.distance(to) > 16.0 {
-        let way = (to - from).unit();
-        out.line(from, to - way * 12.0, ("transfer", if is_past { "past" } else { "" }));
-        head(out, from, to - way * 6.5, if is_past { "transfer-head past" } else { "transfer-head" });
+        let (way, past) = ((to - from).unit(), if is_past { "past" } else { "" });
+        out.line(from, to - way * 12.0, ("transfer", past));
+        out.arrowhead(from, to - way * 6.5, (9.0, 3.8), ("transfer-head", past));
     }
-}
-
-fn head(out: &mut Shapes, from: Point, tip: Point, class: &'static str) {
-    let way = (tip - from).unit();
-    let (base, side) = (tip - way * 9.0, way.turned() * 3.8);
-    out.path(path(&[tip, base + side, base - side], true), (class, ""));
 }

@@ -6,6 +6,7 @@
 use crate::numbers::within;
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::layout::Layout;
+use crate::stage::lifelines::Lifelines;
 use crate::stage::route::Route;
 use crate::stage::text::Font;
 use netsplit_core::player::Player;
@@ -35,12 +36,7 @@ pub struct Plan<'a> {
     pub player: &'a Player,
     pub display: LogicalClockDisplay,
     pub has_names: bool,
-    /// Whether time flows downwards, and not to the right.
-    pub is_tall: bool,
-    /// Each node's coordinate across the direction of time, if the node is on the stage.
-    pub lanes: Vec<Option<f64>>,
-    /// Where the lanes start and end, in the direction of time.
-    pub span: (f64, f64),
+    pub lanes: Lifelines,
     /// Oldest first. The oldest ones can lie before the start of the lanes.
     pub events: Vec<Placed<'a>>,
 }
@@ -50,17 +46,12 @@ impl<'a> Plan<'a> {
     pub fn new(player: &'a Player, picture: &Picture, layout: &Layout, vector_clocks: bool) -> Option<Self> {
         let figure = picture.figures.iter().position(|figure| matches!(figure, Figure::SpaceTime { .. }))?;
         let rect = layout.figures.get(figure).copied().flatten()?;
-        let spots = || (0..player.node_names().len()).map(|node| layout.spot(NodeId::from(node)));
-        let is_tall = spots().flatten().all(|spot| spot.middle().y < rect.at.y);
         let chosen = if vector_clocks { LogicalClockDisplay::Vector } else { LogicalClockDisplay::Hidden };
-        let across = |point: Point| if is_tall { point.x } else { point.y };
         let mut plan = Plan {
             player,
             display: player.world().clock_display().unwrap_or(chosen),
             has_names: picture.figures[figure] == Figure::SpaceTime { has_names: true },
-            is_tall,
-            lanes: spots().map(|spot| spot.map(|spot| across(spot.middle()))).collect(),
-            span: if is_tall { (rect.at.y, rect.bottom()) } else { (rect.at.x, rect.right()) },
+            lanes: Lifelines::from_cards(layout, rect, player.node_names().len(), &|_| true),
             events: Vec::new(),
         };
         plan.place_events();
@@ -70,9 +61,9 @@ impl<'a> Plan<'a> {
 
     fn place_events(&mut self) {
         let (trace, last) = (self.player.trace(), self.player.current_instant().events);
-        let mut latest: Vec<Option<&EventRecord>> = vec![None; self.lanes.len()];
+        let mut latest: Vec<Option<&EventRecord>> = vec![None; self.lanes.places.len()];
         for number in last.saturating_sub(EVENTS_PLACED) + 1..=last {
-            let Some(event) = trace.event(number).filter(|event| self.lane(event.node).is_some()) else {
+            let Some(event) = trace.event(number).filter(|event| self.lanes.of(event.node).is_some()) else {
                 continue;
             };
             let previous = latest[event.node.index()].replace(event);
@@ -90,11 +81,13 @@ impl<'a> Plan<'a> {
 
     /// Returns whether vectors are so long that only the latest event of each lane can show one.
     pub fn is_crowded(&self) -> bool {
-        !self.is_tall && self.has_vectors() && self.lanes.len() as f64 * 72.0 > self.span.1 - self.span.0
+        !self.lanes.is_tall
+            && self.has_vectors()
+            && self.lanes.places.len() as f64 * 72.0 > self.lanes.span.1 - self.lanes.span.0
     }
 
     fn steps(&self) -> (f64, f64) {
-        match (self.is_tall, self.has_vectors()) {
+        match (self.lanes.is_tall, self.has_vectors()) {
             (false, _) => STEPS_ACROSS,
             (true, false) => STEPS_DOWN,
             // Two vectors don't fit side by side between upright lanes.
@@ -111,7 +104,7 @@ impl<'a> Plan<'a> {
             own.map(|own| own.along + f64::midpoint(self.length(own.event), self.length(like))),
             sent_by.and_then(|number| self.find(number)).map(|send| send.along + slant),
         ];
-        limits.into_iter().flatten().fold(self.span.0 + self.length(like) / 2.0 + 12.0, f64::max)
+        limits.into_iter().flatten().fold(self.lanes.span.0 + self.length(like) / 2.0 + 12.0, f64::max)
     }
 
     /// Moves the events back until the next one has room. The move that an event causes takes a little time.
@@ -125,7 +118,7 @@ impl<'a> Plan<'a> {
         };
         let lag: f64 =
             self.events.windows(2).map(|pair| (pair[1].along - pair[0].along) * left(&pair[1])).sum();
-        let by = (last.along - lag.min(ahead) + ahead + length / 2.0 + 8.0 - self.span.1).max(0.0);
+        let by = (last.along - lag.min(ahead) + ahead + length / 2.0 + 8.0 - self.lanes.span.1).max(0.0);
         for placed in &mut self.events {
             placed.along -= by;
         }
@@ -134,7 +127,7 @@ impl<'a> Plan<'a> {
     /// Returns the room that an event takes along its lane.
     pub fn length(&self, event: &EventRecord) -> f64 {
         let (number, vector) = self.label_widths(event.displayed_logical_clock());
-        if self.is_tall || self.is_crowded() { LABEL_HEIGHT + 5.0 } else { number + vector + 10.0 }
+        if self.lanes.is_tall || self.is_crowded() { LABEL_HEIGHT + 5.0 } else { number + vector + 10.0 }
     }
 
     /// Returns the widths of the two halves of a label: the Lamport timestamp and the vector.
@@ -149,20 +142,12 @@ impl<'a> Plan<'a> {
         }
     }
 
-    pub fn lane(&self, node: NodeId) -> Option<f64> {
-        self.lanes.get(node.index()).copied().flatten()
-    }
-
     pub fn find(&self, number: u64) -> Option<&Placed<'a>> {
         self.events.iter().rfind(|placed| placed.number == number)
     }
 
-    pub fn point(&self, along: f64, across: f64) -> Point {
-        if self.is_tall { Point::new(across, along) } else { Point::new(along, across) }
-    }
-
     pub fn position(&self, placed: &Placed) -> Point {
-        self.point(placed.along, self.lane(placed.event.node).unwrap_or_default())
+        self.lanes.point(placed.along, self.lanes.of(placed.event.node).unwrap_or_default())
     }
 
     /// Returns the area that an event's dot covers.
@@ -179,19 +164,19 @@ impl<'a> Plan<'a> {
     /// Returns the visible part of a message's arrow. A message in flight heads for the place where it would
     /// land if it arrived next.
     pub fn route(&self, message: &MessageRecord) -> Option<Route> {
-        let (from, to) = (self.lane(message.name.from)?, self.lane(message.name.to)?);
-        let start = self.find(message.sent_by).map_or(self.span.0 - 300.0, |send| send.along);
+        let (from, to) = (self.lanes.of(message.name.from)?, self.lanes.of(message.name.to)?);
+        let start = self.find(message.sent_by).map_or(self.lanes.span.0 - 300.0, |send| send.along);
         let end = match self.receipt(message) {
             Some(receipt) => receipt.along,
             None if self.is_lost(message) => start + self.steps().1,
             None => {
                 let next = self.next_place(self.events.last()?.event, message.name.to, Some(message.sent_by));
-                (next + self.fanned(message)).min(self.span.1 - 8.0)
+                (next + self.fanned(message)).min(self.lanes.span.1 - 8.0)
             }
         };
-        let hidden = within((self.span.0 - start) / (end - start).max(1.0), 0.0, 1.0);
-        let (start, end_point) = (self.point(start, from), self.point(end, to));
-        (end > self.span.0).then(|| Route::Straight(start.towards(end_point, hidden), end_point))
+        let hidden = within((self.lanes.span.0 - start) / (end - start).max(1.0), 0.0, 1.0);
+        let (start, end_point) = (self.lanes.point(start, from), self.lanes.point(end, to));
+        (end > self.lanes.span.0).then(|| Route::Straight(start.towards(end_point, hidden), end_point))
     }
 
     /// Returns how much further a held message's arrow reaches, so that the arrows of held messages fan out.

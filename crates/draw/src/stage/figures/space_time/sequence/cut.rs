@@ -13,21 +13,24 @@ pub fn draw(out: &mut Shapes, steps: &Steps) {
     let point = |node: NodeId| {
         steps.all.iter().find_map(|step| {
             let Content::Remark(who, note) = step.content else { return None };
-            let along = f64::midpoint(step.span.0, step.span.1);
+            let along = step.middle();
             let is_on_cut = who == node && steps.diagram.cut.contains(&(node, step.at));
-            Some((along, steps.lane(node)?, note.tone)).filter(|_| is_on_cut && along > steps.span.0)
+            Some((along, steps.lanes.of(node)?, note.tone))
+                .filter(|_| is_on_cut && along > steps.lanes.span.0)
         })
     };
     let mut curve = Shapes::default();
-    for node in 0..steps.lanes.len() {
+    for node in 0..steps.lanes.places.len() {
         let Some((along, across, tone)) = point(node.into()) else { continue };
         let style = ("barrier ample", tone_or_grey(tone));
         let (end, beyond) = point((node + 1).into()).map_or((along, across + STUB), |next| (next.0, next.1));
         let middle = f64::midpoint(across, beyond);
         let points = [(along, across), (along, middle), (end, middle), (end, beyond)];
-        let mut data = Route::Curve(points.map(|(along, across)| steps.point(along, across))).path();
+        let mut data = Route::Curve(points.map(|(along, across)| steps.lanes.point(along, across))).path();
         if node.checked_sub(1).and_then(|previous| point(previous.into())).is_none() {
-            data += &Route::Straight(steps.point(along, across), steps.point(along, across - STUB)).path();
+            data +=
+                &Route::Straight(steps.lanes.point(along, across), steps.lanes.point(along, across - STUB))
+                    .path();
         }
         curve.path(data, style);
     }

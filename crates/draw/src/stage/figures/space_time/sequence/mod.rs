@@ -7,7 +7,6 @@ mod votes;
 
 pub use steps::Steps;
 
-use super::head;
 use crate::stage::figures::arrows::{arrow, pill, pill_area, plate_area};
 use crate::stage::flight::{is_shown, message_dot};
 use crate::stage::geometry::{Point, Rect};
@@ -69,7 +68,7 @@ pub fn draw(out: &mut Shapes, steps: &Steps, layout: &Layout) -> Vec<Rect> {
     if steps.has_bands() {
         bands(&mut lines, &mut words, steps);
     }
-    for node in (0..steps.lanes.len()).map(NodeId::from) {
+    for node in (0..steps.lanes.places.len()).map(NodeId::from) {
         lane(&mut lines, steps, node, layout);
     }
     cut::draw(&mut lines, steps);
@@ -83,8 +82,8 @@ pub fn draw(out: &mut Shapes, steps: &Steps, layout: &Layout) -> Vec<Rect> {
         remark(&mut words, steps, step);
     }
     if !steps.has_bands() {
-        let end = steps.point(steps.span.1, steps.lanes.iter().flatten().copied().fold(0.0, f64::max));
-        let (time, offset) = (t!("time"), if steps.is_tall { (-24.0, -8.0) } else { (-16.0, -13.0) });
+        let end = steps.lanes.point(steps.lanes.span.1, steps.lanes.shown().fold(0.0, f64::max));
+        let (time, offset) = (t!("time"), if steps.lanes.is_tall { (-24.0, -8.0) } else { (-16.0, -13.0) });
         let area = Rect::around(end + Point::new(offset.0, offset.1), Font::Small.width(time), 14.0);
         if words.take(&[area]).is_some() {
             lines.text(time, (area.middle(), Align::Middle), Font::Small, ("muted halo", ""));
@@ -97,39 +96,36 @@ pub fn draw(out: &mut Shapes, steps: &Steps, layout: &Layout) -> Vec<Rect> {
 
 /// Draws a node's lane, which is dashed while the node is down.
 fn lane(out: &mut Shapes, steps: &Steps, node: NodeId, layout: &Layout) {
-    let (Some(across), Some(spot)) = (steps.lane(node), layout.spot(node)) else { return };
-    let start = steps.point(if steps.is_tall { spot.body.bottom() } else { spot.body.right() }, across);
+    let (Some(across), Some(spot)) = (steps.lanes.of(node), layout.spot(node)) else { return };
+    let start = steps.lanes.point(steps.lanes.along(spot.body.corners()[2]), across);
     let mut inboxes = steps.diagram.phases.iter().filter_map(|phase| steps.inbox_of(phase));
     let up = if inboxes.any(|inbox| inbox.node == node) { "past" } else { "" };
-    let style = |is_down: bool| ("lifeline", if is_down { "pending" } else { up });
-    let (mut from, end) = (start, steps.point(steps.span.1, across));
-    for step in &steps.all {
-        let along = f64::midpoint(step.span.0, step.span.1);
-        if let Content::Crash(who) | Content::Restart(who) = step.content
-            && who == node
-            && along > steps.span.0
-        {
-            out.line(from, steps.point(along, across), style(matches!(step.content, Content::Restart(_))));
-            from = steps.point(along, across);
-        }
-    }
-    out.line(from, end, style(steps.player.frame().nodes[node.index()].health == Health::Crashed));
-    head(out, start, end, "lifeline-head");
+    let change = |step: &Step| match step.content {
+        Content::Crash(who) if who == node => Some((step.middle(), up)),
+        Content::Restart(who) if who == node => Some((step.middle(), "pending")),
+        _ => None,
+    };
+    let (first, last) = steps.lanes.span;
+    let mut stretches: Vec<_> = steps.all.iter().filter_map(change).filter(|(end, _)| *end > first).collect();
+    let is_down = steps.player.frame().nodes[node.index()].health == Health::Crashed;
+    stretches.push((last, if is_down { "pending" } else { up }));
+    steps.lanes.draw(out, start, &stretches);
 }
 
 /// Draws a band behind the messages of each phase, with its name above the lanes and its caption below.
 fn bands(out: &mut Shapes, words: &mut Words, steps: &Steps) {
-    let lanes = || steps.lanes.iter().flatten().copied();
-    let (top, bottom) = (lanes().fold(f64::MAX, f64::min), lanes().fold(0.0, f64::max));
+    let (top, bottom) =
+        (steps.lanes.shown().fold(f64::MAX, f64::min), steps.lanes.shown().fold(0.0, f64::max));
     let mut captions: Vec<(&str, Rect)> = Vec::new();
     for step in &steps.all {
         let Some((_, first)) = step.messages().first() else { continue };
-        let (start, end) = (step.span.0.max(steps.span.0) + 1.0, step.span.1.min(steps.span.1) - 1.0);
+        let (start, end) =
+            (step.span.0.max(steps.lanes.span.0) + 1.0, step.span.1.min(steps.lanes.span.1) - 1.0);
         if end < start + 4.0 {
             continue;
         }
-        let corner = steps.point(start, (top - 34.0).max(0.0));
-        let size = steps.point(end, (bottom + 38.0).min(words.layout.size.1)) - corner;
+        let corner = steps.lanes.point(start, (top - 34.0).max(0.0));
+        let size = steps.lanes.point(end, (bottom + 38.0).min(words.layout.size.1)) - corner;
         let area = Rect::new(corner.x, corner.y, size.x, size.y);
         out.rect(area, 7.0, ("region", ""));
         let name = steps.phase(first).map_or(first.style.kind.id(), |phase| &phase.name);
@@ -229,9 +225,9 @@ fn remark(words: &mut Words, steps: &Steps, step: &Step) {
         Content::Crash(node) => (node, Note::toned(t!(verb: "crashes"), Tone::Bad)),
         Content::Restart(node) => (node, Note::new(t!("restarts"))),
     };
-    let along = f64::midpoint(step.span.0, step.span.1);
-    let Some(across) = steps.lane(node).filter(|_| along > steps.span.0) else { return };
-    let at = steps.point(along, across);
+    let along = step.middle();
+    let Some(across) = steps.lanes.of(node).filter(|_| along > steps.lanes.span.0) else { return };
+    let at = steps.lanes.point(along, across);
     if matches!(step.content, Content::Crash(_)) {
         words.shapes.icon(icons::CROSS, at, 1.1, ("lost-mark", ""));
     } else {
@@ -245,9 +241,9 @@ fn remark(words: &mut Words, steps: &Steps, step: &Step) {
         return;
     }
     // The side with fewer lanes has fewer arrows.
-    let before = steps.lanes.iter().flatten().filter(|lane| **lane < across).count();
-    let outer = if 2 * before + 1 < steps.lanes.iter().flatten().count() { -1.0 } else { 1.0 };
-    if steps.is_tall {
+    let before = steps.lanes.shown().filter(|lane| *lane < across).count();
+    let outer = if 2 * before + 1 < steps.lanes.shown().count() { -1.0 } else { 1.0 };
+    if steps.lanes.is_tall {
         words.write(&note, at, &[(-outer, 0.0), (outer, 0.0)]);
     } else {
         words.write(

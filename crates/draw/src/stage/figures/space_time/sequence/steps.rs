@@ -4,8 +4,8 @@
 //! a diagram depends on its instant alone.
 
 use crate::numbers::within;
-use crate::stage::geometry::Point;
 use crate::stage::layout::Layout;
+use crate::stage::lifelines::Lifelines;
 use crate::stage::route::Route;
 use netsplit_core::player::Player;
 use netsplit_sim::{
@@ -41,6 +41,10 @@ pub struct Step<'a> {
 }
 
 impl<'a> Step<'a> {
+    pub fn middle(&self) -> f64 {
+        f64::midpoint(self.span.0, self.span.1)
+    }
+
     pub fn messages(&self) -> &[(u64, &'a MessageRecord)] {
         if let Content::Messages(_, messages) = &self.content { messages } else { &[] }
     }
@@ -51,12 +55,7 @@ pub struct Steps<'a> {
     pub diagram: &'a SequenceDiagram,
     /// The node that the reader or a lesson points at.
     chosen: Option<NodeId>,
-    /// Whether time flows downwards, and not to the right.
-    pub is_tall: bool,
-    /// Each node's coordinate across the direction of time, if the node is on the stage.
-    pub lanes: Vec<Option<f64>>,
-    /// Where the lanes start and end, in the direction of time.
-    pub span: (f64, f64),
+    pub lanes: Lifelines,
     /// Oldest first. The oldest ones can lie before the start of the lanes.
     pub all: Vec<Step<'a>>,
 }
@@ -73,12 +72,8 @@ impl<'a> Steps<'a> {
             (Figure::Sequence(diagram), Some(rect)) => Some((diagram, rect)),
             _ => None,
         })?;
-        let spots = || (0..player.node_names().len()).map(|node| layout.spot(NodeId::from(node)));
-        let is_tall = spots().flatten().all(|spot| spot.middle().y < rect.at.y);
-        let across = |point: Point| if is_tall { point.x } else { point.y };
-        let lanes = spots().map(|spot| spot.map(|spot| across(spot.middle()))).collect();
-        let span = if is_tall { (rect.at.y, rect.bottom()) } else { (rect.at.x, rect.right()) };
-        let mut steps = Steps { player, diagram, chosen, is_tall, lanes, span, all: Vec::new() };
+        let lanes = Lifelines::from_cards(layout, *rect, player.node_names().len(), &|_| true);
+        let mut steps = Steps { player, diagram, chosen, lanes, all: Vec::new() };
         steps.read_trace();
         steps.drop_setup();
         steps.place();
@@ -87,14 +82,6 @@ impl<'a> Steps<'a> {
 
     pub fn has_bands(&self) -> bool {
         !self.diagram.phases.is_empty()
-    }
-
-    pub fn lane(&self, node: NodeId) -> Option<f64> {
-        self.lanes.get(node.index()).copied().flatten()
-    }
-
-    pub fn point(&self, along: f64, across: f64) -> Point {
-        if self.is_tall { Point::new(across, along) } else { Point::new(along, across) }
     }
 
     fn push(&mut self, content: Content<'a>, at: Micros) {
@@ -140,7 +127,9 @@ impl<'a> Steps<'a> {
     }
 
     fn add_message(&mut self, (number, message): (u64, &'a MessageRecord)) {
-        if message.style.routine || self.lane(message.name.from).and(self.lane(message.name.to)).is_none() {
+        if message.style.routine
+            || self.lanes.of(message.name.from).and(self.lanes.of(message.name.to)).is_none()
+        {
             return;
         }
         match self.band_for(message).map(|band| &mut self.all[band].content) {
@@ -173,8 +162,8 @@ impl<'a> Steps<'a> {
 
     /// Gives each step its length, and moves them all back until the newest fits.
     fn place(&mut self) {
-        let room = self.span.1 - self.span.0 - if self.has_bands() { 6.0 } else { 30.0 };
-        let (message, remark) = match (self.has_bands(), self.is_tall) {
+        let room = self.lanes.span.1 - self.lanes.span.0 - if self.has_bands() { 6.0 } else { 30.0 };
+        let (message, remark) = match (self.has_bands(), self.lanes.is_tall) {
             (true, _) => (room / within(libm::floor(room / BAND_MIN), 1.0, 5.0), 16.0),
             (false, true) => LENGTHS_DOWN,
             (false, false) => LENGTHS_ACROSS,
@@ -186,7 +175,7 @@ impl<'a> Steps<'a> {
             message * within(1.0 - (self.player.playhead_time_us() - last.at as f64) / duration, 0.0, 1.0)
         });
         let excess = (self.all.iter().map(length).sum::<f64>() - lag - room).max(0.0);
-        let mut along = self.span.0 - excess + if self.has_bands() { 0.0 } else { 12.0 };
+        let mut along = self.lanes.span.0 - excess + if self.has_bands() { 0.0 } else { 12.0 };
         for step in &mut self.all {
             step.span = (along, along + length(step));
             along = step.span.1;
@@ -199,7 +188,7 @@ impl<'a> Steps<'a> {
 
     /// Returns the inbox that a phase shows, if it shows only one node's arrows.
     pub fn inbox_of(&self, phase: &'a PhaseBand) -> Option<&'a Inbox> {
-        let mut shown = phase.inboxes.iter().filter(|inbox| self.lane(inbox.node).is_some());
+        let mut shown = phase.inboxes.iter().filter(|inbox| self.lanes.of(inbox.node).is_some());
         shown.clone().find(|inbox| Some(inbox.node) == self.chosen).or_else(|| shown.next())
     }
 
@@ -223,7 +212,7 @@ impl<'a> Steps<'a> {
 
     /// Like [`Steps::route`], for a message of the step with this index.
     pub fn route_in(&self, step: usize, message: &MessageRecord) -> Option<Route> {
-        let (from, to) = (self.lane(message.name.from)?, self.lane(message.name.to)?);
+        let (from, to) = (self.lanes.of(message.name.from)?, self.lanes.of(message.name.to)?);
         // Without bands, an arrow also spans whatever happened while its message was on the way.
         let meanwhile =
             self.all[step + 1..].iter().take_while(|later| !self.has_bands() && later.at < message.ends);
@@ -231,9 +220,9 @@ impl<'a> Steps<'a> {
         // The arrows to an inbox leave room for its tally.
         let end = if self.inbox(message).is_some() { end - ((end - start) * 0.3).min(26.0) } else { end };
         let at = |along: f64| {
-            let along = within(along, self.span.0, self.span.1);
-            self.point(along, from + (to - from) * (along - start) / (end - start))
+            let along = within(along, self.lanes.span.0, self.lanes.span.1);
+            self.lanes.point(along, from + (to - from) * (along - start) / (end - start))
         };
-        (end > self.span.0 + 4.0).then(|| Route::Straight(at(start), at(end)))
+        (end > self.lanes.span.0 + 4.0).then(|| Route::Straight(at(start), at(end)))
     }
 }

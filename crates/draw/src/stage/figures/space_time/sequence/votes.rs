@@ -16,9 +16,10 @@ pub fn draw_tally(out: &mut Shapes, steps: &Steps) -> Option<Rect> {
     let (inbox, tally, (start, end)) = steps.all.iter().rev().find_map(in_step)?;
     let lines = Font::SmallBold.two_lines(&tally.text, end - start - 12.0);
     let area = plate_area(&lines, Point::default());
-    let area =
-        area.moved(steps.point(end.min(steps.span.1) - area.width / 2.0 - 1.0, steps.lane(inbox.node)?));
-    (area.at.x >= steps.span.0).then(|| {
+    let area = area.moved(
+        steps.lanes.point(end.min(steps.lanes.span.1) - area.width / 2.0 - 1.0, steps.lanes.of(inbox.node)?),
+    );
+    (area.at.x >= steps.lanes.span.0).then(|| {
         plate(out, &lines, area, tally.tone, inbox.is_complete);
         area
     })
