@@ -9,12 +9,13 @@ use gloo_events::{EventListener, EventListenerOptions};
 use netsplit_core::controls::{Msg, Playback, PlayerHandle, Selection};
 use netsplit_core::player::{Player, Side};
 use netsplit_draw::class::class;
-use netsplit_draw::diagram::backdrop::{self, Area, patterns};
+use netsplit_draw::diagram::backdrop::{self, Area};
 use netsplit_draw::diagram::causal::Focus;
 use netsplit_draw::diagram::hit::Pick;
+use netsplit_draw::diagram::layers::{self, Layers};
 use netsplit_draw::diagram::piece;
-use netsplit_draw::diagram::scale::{BOTTOM, LABEL, Lanes, TOP, View, Window, first_scale, gutter};
-use netsplit_draw::numbers::{px, within};
+use netsplit_draw::diagram::scale::{BOTTOM, Lanes, TOP, View, Window, first_scale, gutter};
+use netsplit_draw::numbers::px;
 use netsplit_sim::{EventKind, MS, SWARM_THRESHOLD, SortedSet};
 use netsplit_text::{clock, counted, t, tn};
 use std::cell::{Cell, RefCell};
@@ -372,13 +373,11 @@ fn picture(picture: &Picture) -> Html {
     let Picture { props, pointer, id, .. } = picture;
     let (window, lanes) = (pointer.window, &pointer.lanes);
     let (first, last) = window.chunks(flight_max(&props.player));
-    let shift = format!("translate({} 0)", px(window.offset(first)));
     let player = props.player.get();
     let now = pointer.playhead_x(props.time);
     let (top, bottom) = props.cropped();
     let is_waiting = now < window.x(props.time);
     let edge = if is_waiting { now } else { window.x((player.recording_end().at as f64).max(props.time)) };
-    let (clip_id, plot_id) = (format!("{id}-clip"), format!("{id}-plot"));
     let total = (window.width + pointer.gutter, lanes.height());
     let on = |act: fn(&DiagramPointerHandler, &PointerEvent)| {
         let pointer = (*pointer).clone();
@@ -399,37 +398,27 @@ fn picture(picture: &Picture) -> Html {
         labels: picture.labels.clone(),
         toggle: picture.toggle.clone(),
     };
+    let chunks = html! {
+        <VisibleDiagramChunks player={props.player.clone()} scale={window.scale} {first} {last} lanes={lanes.clone()}
+            shows_vector_clocks={props.shows_vector_clocks} focus={picture.focus.clone()} query={picture.query.trim().to_owned()} />
+    };
+    let layers = Layers {
+        lanes: memo_view(names, lane_names),
+        shift: window.offset(first),
+        ticks: memo_view((area, window.ticks()), |(area, ticks)| backdrop::some_ticks(area, ticks.clone())),
+        clips_ticks: false,
+        run: Html::from_iter([memo_view(backdrop.clone(), tints), chunks]),
+        edge: Some(edge),
+        marks: memo_view(backdrop, marks),
+        cursors: over(picture, &player, now, edge),
+        captions: captions(picture, &player),
+    };
     html! {
         <svg class={class!("st-svg", lit.then_some("lit"), (lanes.gap < 12.0).then_some("close"), (lanes.gap < 4.0).then_some("dense"))} width={px(total.0)} height={px(total.1 - top - bottom)}
             viewBox={format!("0 {} {} {}", px(top), px(total.0), px(total.1 - top - bottom))} aria-hidden="true"
             ref={pointer.svg.clone()} onpointerdown={on(DiagramPointerHandler::on_pointer_down)} onpointermove={on(DiagramPointerHandler::on_pointer_move)} onpointerup={on(DiagramPointerHandler::on_pointer_up)}
             onpointercancel={on(|pointer, _| pointer.on_pointer_cancel())} onpointerleave={leave}>
-            <defs>
-                { patterns(id) }
-                <clipPath id={clip_id.clone()}><rect width={px(within(edge, 0.0, window.width))} height={px(total.1)} /></clipPath>
-                <clipPath id={plot_id.clone()}><rect y="-2" width={px(window.width)} height={px(total.1 + 2.0)} /></clipPath>
-            </defs>
-            { memo_view(names, lane_names) }
-            <g transform={format!("translate({} 0)", px(pointer.gutter))}>
-                <g transform={shift.clone()}>
-                    { memo_view((area, window.ticks()), |(area, ticks)| backdrop::some_ticks(area, ticks.clone())) }
-                </g>
-                <g clip-path={format!("url(#{plot_id})")}>
-                    <g clip-path={format!("url(#{clip_id})")}>
-                        <g transform={shift.clone()}>
-                            { memo_view(backdrop.clone(), tints) }
-                            <VisibleDiagramChunks player={props.player.clone()} scale={window.scale} {first} {last} lanes={lanes.clone()}
-                                shows_vector_clocks={props.shows_vector_clocks} focus={picture.focus.clone()} query={picture.query.trim().to_owned()} />
-                        </g>
-                    </g>
-                    <g transform={shift}>
-                        { memo_view(backdrop, marks) }
-                    </g>
-                    <rect class="st-veil" x={px(now)} y={px(TOP)} width={px((edge - now).max(0.0))} height={px(total.1 - TOP - BOTTOM)} />
-                    { over(picture, &player, now) }
-                </g>
-                { captions(picture, &player) }
-            </g>
+            { layers.view(id, pointer.gutter, window, lanes) }
         </svg>
     }
 }
@@ -461,13 +450,14 @@ impl Picture<'_> {
     }
 }
 
-/// Draws the layer above the events: hover and selection highlights, the newest event and the playhead.
-fn over(picture: &Picture, player: &Player, now: f64) -> Html {
+/// Draws the layer above the events: a veil over the future, highlights, the newest event and the playhead.
+fn over(picture: &Picture, player: &Player, now: f64, edge: f64) -> Html {
     let (window, lanes) = (picture.pointer.window, &picture.pointer.lanes);
     let picked = |pick, class| overlay::selection_overlay(player, window, lanes, pick, class);
     let silence = picture.props.time - window.time(now);
     html! {
         <>
+            <rect class="st-veil" x={px(now)} y={px(TOP)} width={px((edge - now).max(0.0))} height={px(lanes.height() - TOP - BOTTOM)} />
             { picked(picture.hover, "hover") }
             { picked(picture.selected, "chosen") }
             { picked(picture.other(), "chosen other") }
@@ -523,18 +513,8 @@ fn lane_names(props: &LaneNames) -> Html {
             event.stop_propagation();
             node.0
         });
-        let (name, plain) = props.lanes.words(&names[node.index()], props.labels[node.index()].as_deref());
-        html! {
-            <g key={node.0.to_string()}>
-                <path class="st-lane" d={format!("M{} {}H{}", px(props.gutter), px(y), px(props.width))} />
-                if has_room {
-                    <text class="st-name" x="14" y={px(y + 4.0)} onclick={hide}>
-                        { name }<title>{ t!("Hide this lane") }</title>
-                    </text>
-                    <text class="st-label" x="14" y={px(y + LABEL)}>{ for plain }</text>
-                }
-            </g>
-        }
+        let words = props.lanes.words(&names[node.index()], props.labels[node.index()].as_deref());
+        layers::lane(y, (props.gutter, props.width), has_room.then_some(words), Some(hide))
     };
     html! { <g>{ for props.lanes.iter().map(lane) }if !has_room { { kind_names(&player, &props.lanes) } }</g> }
 }

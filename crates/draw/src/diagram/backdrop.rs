@@ -1,7 +1,7 @@
 //! Draws the diagram's backdrop and overlays: role tints, axis ticks and fault marks.
 
 use super::lanes::{self, Mark, MarkSymbol, Stretch, Tint};
-use super::scale::{BOTTOM, CHUNK, Lanes, TOP, chunk_span, tick_label, tick_step};
+use super::scale::{BOTTOM, CHUNK, Lanes, TOP, Window, chunk_span, tick_label, tick_step};
 use crate::class::class;
 use crate::numbers::px;
 use netsplit_core::player::Player;
@@ -29,7 +29,7 @@ impl Area {
         at as f64 * self.scale - self.first as f64 * CHUNK
     }
 
-    fn span(&self) -> (u64, u64) {
+    pub(super) fn span(&self) -> (u64, u64) {
         (chunk_span(self.first, self.scale).0, chunk_span(self.last, self.scale).1)
     }
 }
@@ -111,18 +111,18 @@ pub fn ticks(area: &Area) -> Html {
 /// Draws the ticks with the given indices.
 pub fn some_ticks(area: &Area, numbers: RangeInclusive<u64>) -> Html {
     let step = tick_step(area.scale);
-    let bottom = area.lanes.height() - BOTTOM;
-    let ticks = numbers.map(|i| {
-        let at = i * step;
-        let x = px(area.x(at));
-        html! {
-            <g key={i.to_string()}>
-                <path class="st-tick" d={format!("M{x} {}V{}", px(TOP), px(bottom + 4.0))} />
-                <text class="st-time" x={x} y={px(bottom + 17.0)}>{ tick_label(at) }</text>
-            </g>
-        }
-    });
-    html! { <>{ for ticks }</> }
+    numbers.map(|nth| tick(nth, area.x(nth * step), Some(tick_label(nth * step)), &area.lanes)).collect()
+}
+
+/// Draws the `nth` tick of the time axis.
+pub fn tick(nth: u64, x: f64, label: Option<String>, lanes: &Lanes) -> Html {
+    let (x, bottom) = (px(x), lanes.height() - BOTTOM);
+    html! {
+        <g key={nth.to_string()}>
+            <path class="st-tick" d={format!("M{x} {}V{}", px(TOP), px(bottom + 4.0))} />
+            <text class="st-time" {x} y={px(bottom + 17.0)}>{ for label }</text>
+        </g>
+    }
 }
 
 /// Draws the marks for faults, commands and changes to settings, up to `edge`. A lesson shows only faults,
@@ -177,8 +177,11 @@ fn sign_path(mark: &Mark, x: f64, bottom: f64) -> String {
     }
 }
 
-/// Draws the playhead as a line with a knob.
-pub fn playhead(x: f64, lanes: &Lanes) -> Html {
+/// Draws the playhead as a line with a knob, if it is in the window.
+pub fn playhead(x: f64, window: Window, lanes: &Lanes) -> Html {
+    if !(0.0..=window.width).contains(&x) {
+        return Html::default();
+    }
     let height = lanes.height() - BOTTOM;
     html! {
         <g class="st-playhead" transform={format!("translate({} 0)", px(x))}>

@@ -29,6 +29,28 @@ pub enum Emphasis {
     Dim,
 }
 
+impl Emphasis {
+    /// Returns the emphasis of an event with this relation to the selected one.
+    pub fn of(relation: Causality) -> Self {
+        match relation {
+            Causality::Before => Emphasis::Past,
+            Causality::After => Emphasis::Future,
+            Causality::Same => Emphasis::Here,
+            Causality::Concurrent => Emphasis::Dim,
+        }
+    }
+
+    /// Returns the emphasis of a message. It is highlighted only if its send and receive events are both in
+    /// the causal past, or both in the causal future.
+    pub fn between(sent: Self, received: Self) -> Self {
+        match (sent, received) {
+            (Emphasis::Past, Emphasis::Past | Emphasis::Here) => Emphasis::Past,
+            (Emphasis::Here | Emphasis::Future, Emphasis::Future) => Emphasis::Future,
+            _ => Emphasis::Dim,
+        }
+    }
+}
+
 /// Decides how each event is highlighted.
 pub enum Highlighter {
     /// Highlights nothing.
@@ -63,31 +85,20 @@ impl Highlighter {
             Highlighter::Off => Emphasis::Plain,
             Highlighter::These(events) if events.contains(&n) => Emphasis::Past,
             Highlighter::Clocks(here, _) | Highlighter::Causes(here, ..) if *here == n => Emphasis::Here,
-            Highlighter::Clocks(_, clock) => match event.clock.compare(clock) {
-                Causality::Before => Emphasis::Past,
-                Causality::After => Emphasis::Future,
-                Causality::Same => Emphasis::Here,
-                Causality::Concurrent => Emphasis::Dim,
-            },
+            Highlighter::Clocks(_, clock) => Emphasis::of(event.clock.compare(clock)),
             Highlighter::Causes(_, past, _) if past.contains(&n) => Emphasis::Past,
             Highlighter::Causes(_, _, future) if future.contains(&n) => Emphasis::Future,
             Highlighter::These(_) | Highlighter::Causes(..) => Emphasis::Dim,
         }
     }
 
-    /// Returns the emphasis of a message. It is highlighted only if its send and receive events are both in
-    /// the causal past, or both in the causal future.
     pub fn message(&self, message: &MessageRecord, trace: &Trace) -> Emphasis {
         if matches!(self, Highlighter::Off) {
             return Emphasis::Plain;
         }
         let light = |n: u64| trace.event(n).map_or(Emphasis::Dim, |event| self.event(n, event));
         let DeliveryStatus::Arrived(received) = message.fate else { return Emphasis::Dim };
-        match (light(message.sent_by), light(received)) {
-            (Emphasis::Past, Emphasis::Past | Emphasis::Here) => Emphasis::Past,
-            (Emphasis::Here | Emphasis::Future, Emphasis::Future) => Emphasis::Future,
-            _ => Emphasis::Dim,
-        }
+        Emphasis::between(light(message.sent_by), light(received))
     }
 }
 

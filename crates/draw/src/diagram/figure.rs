@@ -1,13 +1,14 @@
 //! Renders a static figure of the diagram up to the instant shown, without interactive controls.
 
-use super::backdrop::{self, Area, patterns};
+use super::backdrop::{self, Area};
 use super::causal::{Focus, Highlighter};
+use super::layers::{self, Layers};
 use super::piece::{chunk_view, newest};
-use super::scale::{CHUNK, LABEL, Lanes, TOP, View, Window, chunk_span, clamp_scale, first_scale, gutter};
+use super::scale::{CHUNK, Lanes, TOP, View, Window, clamp_scale, first_scale, gutter};
 use super::scene::{ChunkContext, detail, events_between, room};
 use crate::numbers::{milliseconds, px, within};
 use netsplit_core::player::Player;
-use netsplit_sim::{LogicalClockDisplay, Micros, SortedSet};
+use netsplit_sim::{LogicalClockDisplay, Micros, NodeId, SortedSet};
 use netsplit_text::tn;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -64,33 +65,25 @@ pub fn drawing(
     let (first, last) = window.chunks(flight_max);
     let area = Area { scale: window.scale, lanes: lanes.clone(), first, last, id: id.to_owned().into() };
     let now = window.x(player.playhead_time_us());
-    let shift = format!("translate({} 0)", px(window.offset(first)));
-    let total = lanes.height();
-    let drawing = html! {
-        <>
-            <defs>
-                { patterns(id) }
-                <clipPath id={format!("{id}-clip")}><rect width={px(within(now, 0.0, window.width))} height={px(total)} /></clipPath>
-                <clipPath id={format!("{id}-plot")}><rect y="-2" width={px(window.width)} height={px(total + 2.0)} /></clipPath>
-            </defs>
-            { names(player, &lanes, gutter, width) }
-            <g transform={format!("translate({} 0)", px(gutter))}>
-                <g clip-path={format!("url(#{id}-plot)")}>
-                    <g transform={shift.clone()}>{ backdrop::ticks(&area) }</g>
-                    <g clip-path={format!("url(#{id}-clip)")}>
-                        <g transform={shift.clone()}>
-                            { backdrop::tints(player, player.current_instant(), &area) }
-                            { pieces(player, &area) }
-                        </g>
-                    </g>
-                    <g transform={shift}>{ backdrop::marks(player, player.current_instant(), &area) }</g>
-                    { newest(player, window, &lanes) }
-                    if (0.0..=window.width).contains(&now) { { backdrop::playhead(now, &lanes) } }
-                </g>
-            </g>
-        </>
+    let lane = |(row, (node, y)): (usize, (NodeId, f64))| {
+        let words = lanes.words(&player.node_titles()[node.index()], player.node_label(node));
+        layers::lane(y, (gutter, width), (row % lanes.named_every() == 0).then_some(words), None)
     };
-    (drawing, total)
+    let layers = Layers {
+        lanes: lanes.iter().enumerate().map(lane).collect(),
+        shift: window.offset(first),
+        ticks: backdrop::ticks(&area),
+        clips_ticks: true,
+        run: Html::from_iter([
+            backdrop::tints(player, player.current_instant(), &area),
+            pieces(player, &area),
+        ]),
+        edge: Some(now),
+        marks: backdrop::marks(player, player.current_instant(), &area),
+        cursors: Html::from_iter([newest(player, window, &lanes), backdrop::playhead(now, window, &lanes)]),
+        captions: Html::default(),
+    };
+    (layers.view(id, gutter, window, &lanes), lanes.height())
 }
 
 /// Returns the window to draw: the requested span, or else the period leading up to the playhead.
@@ -106,7 +99,7 @@ fn window(player: &Player, width: f64, span: Option<(Micros, Micros)>) -> Window
 
 fn pieces(player: &Player, area: &Area) -> Html {
     let (trace, edge) = (player.trace(), player.current_instant());
-    let span = (chunk_span(area.first, area.scale).0, chunk_span(area.last, area.scale).1);
+    let span = area.span();
     let (first, end) = events_between(trace, edge, span.0, span.1);
     let plan = ChunkContext {
         trace,
@@ -124,21 +117,4 @@ fn pieces(player: &Player, area: &Area) -> Html {
         html! { <g transform={shift}>{ chunk_view(&Rc::new(plan.scene(chunk))) }</g> }
     };
     html! { <>{ for (area.first..=area.last).map(draw) }</> }
-}
-
-fn names(player: &Player, lanes: &Lanes, gutter: f64, width: f64) -> Html {
-    let every = lanes.named_every();
-    let lane = |(row, (node, y)): (usize, (netsplit_sim::NodeId, f64))| {
-        let (name, plain) = lanes.words(&player.node_titles()[node.index()], player.node_label(node));
-        html! {
-            <g>
-                <path class="st-lane" d={format!("M{} {}H{}", px(gutter), px(y), px(width))} />
-                if row % every == 0 {
-                    <text class="st-name" x="14" y={px(y + 4.0)}>{ name }</text>
-                    <text class="st-label" x="14" y={px(y + LABEL)}>{ for plain }</text>
-                }
-            </g>
-        }
-    };
-    html! { <>{ for lanes.iter().enumerate().map(lane) }</> }
 }

@@ -2,6 +2,7 @@
 
 use super::scale::{Lanes, Window};
 use super::scene::{events_between, message_endpoints};
+use crate::stage::geometry::{Point, distance_to_segment};
 use netsplit_sim::{Trace, When};
 
 /// The item under the pointer.
@@ -72,32 +73,11 @@ fn message_near(
             continue;
         }
         let Some([t0, y0, t1, y1]) = message_endpoints(trace, lanes, message) else { continue };
-        let distance = to_segment((x, y), (window.x(t0), y0), (window.x(t1), y1));
+        let (from, to) = (Point::new(window.x(t0), y0), Point::new(window.x(t1), y1));
+        let distance = distance_to_segment(Point::new(x, y), from, to);
         if distance <= best.0 {
             best = (distance, Some(Pick::Message(number)));
         }
     }
     best.1
-}
-
-/// Returns the distance from `point` to the line segment between `from` and `to`.
-pub fn to_segment(point: (f64, f64), from: (f64, f64), to: (f64, f64)) -> f64 {
-    let (dx, dy) = (to.0 - from.0, to.1 - from.1);
-    let length = dx * dx + dy * dy;
-    let along = (point.0 - from.0) * dx + (point.1 - from.1) * dy;
-    let share = if length > 0.0 { (along / length).clamp(0.0, 1.0) } else { 0.0 };
-    libm::hypot(point.0 - from.0 - share * dx, point.1 - from.1 - share * dy)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::to_segment;
-
-    #[test]
-    fn computes_the_distance_to_a_line_segment() {
-        let far = |point| to_segment(point, (0.0, 0.0), (10.0, 0.0));
-        assert!((far((5.0, 3.0)) - 3.0).abs() < 1e-9);
-        assert!((far((13.0, 4.0)) - 5.0).abs() < 1e-9);
-        assert!((to_segment((3.0, 4.0), (0.0, 0.0), (0.0, 0.0)) - 5.0).abs() < 1e-9);
-    }
 }

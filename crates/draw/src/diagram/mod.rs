@@ -11,6 +11,7 @@ pub mod figure;
 pub mod find;
 pub mod hit;
 pub mod lanes;
+pub mod layers;
 pub mod piece;
 pub mod scale;
 pub mod scene;

@@ -365,5 +365,8 @@ mod tests {
         assert_eq!(point_at(&line, 15.0), Point::new(10.0, 5.0));
         assert!((length(&line) - 20.0).abs() < 1e-9);
         assert!((distance_to_segment(Point::new(3.0, 4.0), line[0], line[1]) - 4.0).abs() < 1e-9);
+        assert!((distance_to_segment(Point::new(5.0, 3.0), line[0], line[1]) - 3.0).abs() < 1e-9);
+        assert!((distance_to_segment(Point::new(13.0, 4.0), line[0], line[1]) - 5.0).abs() < 1e-9);
+        assert!((distance_to_segment(Point::new(3.0, 4.0), line[0], line[0]) - 5.0).abs() < 1e-9);
     }
 }
