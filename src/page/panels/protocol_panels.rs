@@ -10,6 +10,8 @@ use netsplit_draw::class::class;
 use netsplit_draw::describe::name;
 use netsplit_draw::graph::graph;
 use netsplit_draw::numbers::px;
+use netsplit_draw::stage::geometry::{Point, Rect};
+use netsplit_draw::stage::shape::{Align, Shapes};
 use netsplit_draw::stage::text::Font;
 use netsplit_sim::{DocumentReplica, LogCell, LogGridRow, NodeId, Panel, SortedMap, TerminalScreen, Value};
 use netsplit_text::{t, tr};
@@ -194,39 +196,28 @@ pub fn epoch_colour_css_class(epoch: u64) -> String {
 }
 
 fn grid_row(row: &LogGridRow, first: u64, marks: &[(usize, f64, String)], top: f64) -> Html {
-    let cell = |cell: &LogCell| {
+    let mut out = Shapes::default();
+    for cell in &row.cells {
         let x = cell.index.saturating_sub(first) as f64 * COLUMN;
         let class =
             class!("logs-cell", epoch_colour_css_class(cell.epoch), (!cell.committed).then_some("open"));
         let (index, value) = (cell.index, &cell.value);
-        let title = if cell.committed {
+        let mut shapes = Shapes::titled(if cell.committed {
             t!("{index}: {value}", index, value)
         } else {
             t!("{index}: {value} (not committed)", index, value)
-        };
-        html! {
-            <g key={cell.index.to_string()} {class}>
-                <title>{ title }</title>
-                <rect x={px(x + 1.0)} y={px(top)} width={px(COLUMN - 2.0)} height={px(LINES.0)} rx="4" />
-                <text x={px(x + COLUMN / 2.0)} y={px(top + 16.5)}>{ cell.label() }</text>
-            </g>
-        }
-    };
-    let mark = |(i, (line, x, text)): (usize, &(usize, f64, String))| {
-        let y = top + LINES.0 + (*line as f64 + 1.0) * LINES.1 - 3.0;
-        html! {
-            <g key={i} class="logs-mark">
-                <path d={format!("M{} {}V{}", px(*x), px(top + LINES.0 + 1.0), px(y))} />
-                <text x={px(x + 4.0)} y={px(y)}>{ text }</text>
-            </g>
-        }
-    };
-    html! {
-        <g key={row.node.0.to_string()}>
-            <g>{ for row.cells.iter().map(cell) }</g>
-            <g>{ for marks.iter().enumerate().map(mark) }</g>
-        </g>
+        });
+        shapes.rect(Rect::new(x + 1.0, top, COLUMN - 2.0, LINES.0), 4.0, ("", ""));
+        shapes.label(&cell.label(), (Point::new(x + COLUMN / 2.0, top + 16.5), Align::Middle), ("", ""));
+        out.group(vec![("class", class.to_string())], shapes);
     }
+    for (line, x, text) in marks {
+        let (mut shapes, y) = (Shapes::default(), top + LINES.0 + (*line as f64 + 1.0) * LINES.1 - 3.0);
+        shapes.line(Point::new(*x, top + LINES.0 + 1.0), Point::new(*x, y), ("", ""));
+        shapes.label(text, (Point::new(x + 4.0, y), Align::Start), ("", ""));
+        out.group(vec![("class", "logs-mark".to_owned())], shapes);
+    }
+    out.view()
 }
 
 /// Renders the logs as a visually hidden table for screen readers.

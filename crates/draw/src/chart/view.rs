@@ -1,8 +1,10 @@
 //! Renders a chart as SVG. Colours are set by CSS classes (`look-0`…), so that each theme can define its own.
 
 use super::scale::Scale;
-use super::{Chart, Item, Point, Shape};
-use crate::numbers::{number, px, translate};
+use super::{Chart, Item, Shape};
+use crate::numbers::{number, px};
+use crate::stage::geometry::{Point, path};
+use crate::stage::shape::{Align, Shapes};
 use netsplit_text::marked;
 use std::fmt::Write;
 use yew::prelude::*;
@@ -34,13 +36,13 @@ pub fn chart(chart: &Chart, size: (f64, f64), spoken: &str) -> Html {
     let x = Scale::new(&chart.x, (left, size.0 - right), 64.0);
     let y = Scale::new(&chart.y, (size.1 - bottom, top), 36.0);
     let plot = Plot { x, y, size };
-    html! {
-        <svg class="chart" role="img" aria-label={spoken.to_owned()} width={px(size.0)} height={px(size.1)}
-            viewBox={format!("0 0 {} {}", px(size.0), px(size.1))}>
-            { plot.axes(chart) }
-            { for chart.items.iter().enumerate().map(|(i, item)| plot.item(i, item)) }
-        </svg>
+    let mut out = Shapes::default();
+    out.group(vec![("class", "axes".to_owned())], plot.axes(chart));
+    for item in &chart.items {
+        let attributes = vec![("class", class_of(item.look)), ("data-item", kind(&item.shape).to_owned())];
+        out.group(attributes, plot.item(item));
     }
+    out.image("chart", size, spoken.to_owned())
 }
 
 /// Renders a legend swatch with the colour and marker of `look`.
@@ -56,120 +58,83 @@ fn class_of(look: usize) -> String {
     format!("look-{}", look % LOOKS)
 }
 
-fn mark(look: usize, class: &'static str, x: f64, y: f64) -> Html {
-    html! { <path {class} d={MARKS[look % MARKS.len()]} transform={translate(x, y)} /> }
-}
-
 impl Plot {
-    fn axes(&self, chart: &Chart) -> Html {
-        let (top, right, bottom, left) = MARGIN;
-        let (width, height) = self.size;
-        let across = |tick: &f64| {
-            let x = px(self.x.at(*tick));
-            html! {
-                <g key={x.clone()}>
-                    <line class="grid" x1={x.clone()} x2={x.clone()} y1={px(top)} y2={px(height - bottom)} />
-                    <text x={x} y={px(height - bottom + 16.0)} text-anchor="middle">{ marked(number(*tick, 2)) }</text>
-                </g>
-            }
-        };
-        let up = |tick: &f64| {
-            let y = self.y.at(*tick);
-            html! {
-                <g key={px(y)}>
-                    <line class="grid" x1={px(left)} x2={px(width - right)} y1={px(y)} y2={px(y)} />
-                    <text x={px(left - 7.0)} y={px(y + 4.0)} text-anchor="end">{ marked(number(*tick, 2)) }</text>
-                </g>
-            }
-        };
-        html! {
-            <g class="axes">
-                { for self.x.ticks.iter().map(across) }
-                { for self.y.ticks.iter().map(up) }
-                <path class="frame" d={format!("M{} {}V{}H{}", px(left), px(top), px(height - bottom), px(width - right))} />
-                <text class="title" x="0" y="12">{ &chart.y.title }</text>
-                <text class="title" x={px(width - right)} y={px(height - 8.0)} text-anchor="end">{ &chart.x.title }</text>
-            </g>
+    fn axes(&self, chart: &Chart) -> Shapes {
+        let (top, right, bottom, left) = (MARGIN.0, self.size.0 - MARGIN.1, self.size.1 - MARGIN.2, MARGIN.3);
+        let (mut out, at) = (Shapes::default(), Point::new);
+        for &tick in &self.x.ticks {
+            let x = self.x.at(tick);
+            out.line(at(x, top), at(x, bottom), ("grid", ""));
+            out.label(&marked(number(tick, 2)), (at(x, bottom + 16.0), Align::Middle), ("", ""));
         }
+        for &tick in &self.y.ticks {
+            let y = self.y.at(tick);
+            out.line(at(left, y), at(right, y), ("grid", ""));
+            out.label(&marked(number(tick, 2)), (at(left - 7.0, y + 4.0), Align::End), ("", ""));
+        }
+        out.path(path(&[at(left, top), at(left, bottom), at(right, bottom)], false), ("frame", ""));
+        out.label(&chart.y.title, (at(0.0, 12.0), Align::Start), ("title", ""));
+        out.label(&chart.x.title, (at(right, self.size.1 - 8.0), Align::End), ("title", ""));
+        out
     }
 
-    fn item(&self, number: usize, item: &Item) -> Html {
-        let drawn = match &item.shape {
-            Shape::Steps(steps) => self.steps(item.look, steps),
-            Shape::Point(point) => self.point(item.look, point),
-            Shape::Curve(curve) => html! {
-                <>
-                    <path class="steps" d={self.line(curve)} />
-                    { for curve.last().map(|(x, y)| mark(item.look, "mark", self.x.at(*x), self.y.at(*y))) }
-                </>
-            },
-            Shape::Place(x) => self.place(*x, &item.name),
-            Shape::Line(line) => html! { <path class="published" d={self.line(line)} /> },
-            Shape::Known(x, y) => mark(item.look, "mark hollow", self.x.at(*x), self.y.at(*y)),
-            Shape::Median(x, beyond) => self.median(item.look, *x, *beyond),
-            Shape::Mean(x) => html! {
-                <path class="published" d={format!("M{} {}V{}", px(self.x.at(*x)), px(self.size.1 - MARGIN.2), px(MARGIN.0))} />
-            },
-        };
-        html! { <g key={number} class={class_of(item.look)} data-item={kind(&item.shape)}><title>{ &item.name }</title>{ drawn }</g> }
+    fn item(&self, item: &Item) -> Shapes {
+        let mut out = Shapes::titled(item.name.clone());
+        let place = |(x, y): (f64, f64)| Point::new(self.x.at(x), self.y.at(y));
+        let line =
+            |values: &[(f64, f64)]| path(&values.iter().copied().map(place).collect::<Vec<_>>(), false);
+        let on_axis = |at: Point| Point::new(at.x, self.size.1 - MARGIN.2);
+        let marker = MARKS[item.look % MARKS.len()];
+        match &item.shape {
+            Shape::Steps(steps) => {
+                out.path(self.steps(steps), ("steps", ""));
+                if let Some((median, _)) = steps.iter().find(|(_, share)| *share >= 50.0) {
+                    out.icon(marker, place((*median, 50.0)), 1.0, ("mark", ""));
+                }
+            }
+            Shape::Point(point) => {
+                let at = place((point.x, point.y));
+                let [x, left, low, high] =
+                    [at.x, at.x - 4.0, self.y.at(point.low), self.y.at(point.high)].map(px);
+                out.path(format!("M{left} {low}h8M{left} {high}h8M{x} {low}V{high}"), ("steps", ""));
+                out.icon(marker, at, 1.0, ("mark", ""));
+            }
+            Shape::Curve(curve) => {
+                out.path(line(curve), ("steps", ""));
+                if let Some(last) = curve.last() {
+                    out.icon(marker, place(*last), 1.0, ("mark", ""));
+                }
+            }
+            Shape::Place(x) | Shape::Mean(x) => {
+                let top = Point::new(self.x.at(*x), MARGIN.0);
+                out.line(on_axis(top), top, ("published", ""));
+                if matches!(item.shape, Shape::Place(_)) {
+                    let (aside, align) =
+                        if top.x > self.size.0 / 2.0 { (-5.0, Align::End) } else { (5.0, Align::Start) };
+                    out.label(&item.name, (top + Point::new(aside, 12.0), align), ("place", ""));
+                }
+            }
+            Shape::Line(values) => out.path(line(values), ("published", "")),
+            Shape::Known(x, y) => out.icon(marker, place((*x, *y)), 1.0, ("mark", "hollow")),
+            Shape::Median(x, is_beyond) => {
+                let at = place((*x, 50.0));
+                out.line(at, on_axis(at), ("published", ""));
+                out.icon(marker, at, 1.0, ("mark", "hollow"));
+                if *is_beyond {
+                    out.icon("M6 0h10m-4-4l4 4l-4 4", at, 1.0, ("steps", ""));
+                }
+            }
+        }
+        out
     }
 
-    /// Draws a cumulative distribution across the full width, with a marker at the median.
-    fn steps(&self, look: usize, steps: &[(f64, f64)]) -> Html {
+    /// Returns the path of a cumulative distribution across the full width.
+    fn steps(&self, steps: &[(f64, f64)]) -> String {
         let mut path = format!("M{} {}", px(MARGIN.3), px(self.y.at(0.0)));
         for (x, y) in steps {
             let _ = write!(path, "H{}V{}", px(self.x.at(*x)), px(self.y.at(*y)));
         }
-        let _ = write!(path, "H{}", px(self.size.0 - MARGIN.1));
-        let half = steps.iter().find(|(_, share)| *share >= 50.0);
-        html! {
-            <>
-                <path class="steps" d={path} />
-                { for half.map(|(x, _)| mark(look, "mark", self.x.at(*x), self.y.at(50.0))) }
-            </>
-        }
-    }
-
-    fn point(&self, look: usize, point: &Point) -> Html {
-        let (x, y) = (self.x.at(point.x), self.y.at(point.y));
-        let (low, high) = (px(self.y.at(point.low)), px(self.y.at(point.high)));
-        let bar = format!("M{} {low}h8M{} {high}h8M{} {low}V{high}", px(x - 4.0), px(x - 4.0), px(x));
-        html! { <><path class="steps" d={bar} />{ mark(look, "mark", x, y) }</> }
-    }
-
-    /// Draws a full-height dashed line, labelled on the side that has more room.
-    fn place(&self, x: f64, name: &str) -> Html {
-        let x = self.x.at(x);
-        let (dx, anchor) = if x > self.size.0 / 2.0 { (-5.0, "end") } else { (5.0, "start") };
-        html! {
-            <>
-                <path class="published" d={format!("M{} {}V{}", px(x), px(self.size.1 - MARGIN.2), px(MARGIN.0))} />
-                <text class="place" x={px(x + dx)} y={px(MARGIN.0 + 12.0)} text-anchor={anchor}>{ name.to_owned() }</text>
-            </>
-        }
-    }
-
-    fn line(&self, line: &[(f64, f64)]) -> String {
-        let mut path = String::new();
-        for (i, (x, y)) in line.iter().enumerate() {
-            let _ =
-                write!(path, "{}{} {}", if i == 0 { "M" } else { "L" }, px(self.x.at(*x)), px(self.y.at(*y)));
-        }
-        path
-    }
-
-    /// Draws a hollow marker at 50%, with a dashed line down to the axis. Adds an arrow if the true median is
-    /// greater than `x`.
-    fn median(&self, look: usize, x: f64, beyond: bool) -> Html {
-        let (x, y) = (self.x.at(x), self.y.at(50.0));
-        let down = format!("M{} {}V{}", px(x), px(y), px(self.size.1 - MARGIN.2));
-        html! {
-            <>
-                <path class="published" d={down} />
-                { mark(look, "mark hollow", x, y) }
-                if beyond { <path class="steps" d={format!("M{} {}h10m-4-4l4 4l-4 4", px(x + 6.0), px(y))} /> }
-            </>
-        }
+        path + "H" + &px(self.size.0 - MARGIN.1)
     }
 }
 

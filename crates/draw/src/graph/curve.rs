@@ -55,13 +55,6 @@ impl Curve {
         let [start, middle, end] = self.0.map(pair);
         format!("M{start}Q{middle} {end}")
     }
-
-    /// Returns the path of an arrowhead at the end of the curve. `long` is the arrowhead's length in px.
-    pub fn head(&self, long: f64) -> String {
-        let (end, ahead) = (self.at(1.0), self.towards(1.0));
-        let side = |wide: f64| pair(end - ahead * long + ahead.turned() * (wide * long));
-        format!("M{}L{}L{}z", side(0.45), pair(end + ahead), side(-0.45))
-    }
 }
 
 fn pair(point: Point) -> String {

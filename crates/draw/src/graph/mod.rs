@@ -9,10 +9,9 @@ mod ring;
 mod tests;
 
 use super::class::class;
-use super::numbers::{px, translate};
-use super::stage::shape::tone_class;
+use super::stage::geometry::{Point, Rect};
+use super::stage::shape::{Align, Shapes, tone_class};
 use curve::Curve;
-use labels::Label;
 use netsplit_sim::{DependencyGraph, GraphEdge};
 use netsplit_text::{t, tn, tr};
 use ring::{Ring, RingNode};
@@ -34,20 +33,23 @@ struct Arrow<'a> {
 pub fn graph(graph: &DependencyGraph) -> Html {
     let ring = Ring::of(graph, WIDTH);
     let arrows = arrows(graph, &ring);
-    let labels = labels::place(&ring, &arrows, WIDTH);
     let hidden = (graph.nodes.len() - ring.seats.len()) as u64;
-    let size = (px(WIDTH), px(ring.height));
+    let mut out = Shapes::default();
     // Highlighted arrows are drawn on top.
-    let by = |lit: bool| arrows.iter().filter(move |arrow| arrow.edge.lit == lit).map(line);
+    let by = |lit: bool| arrows.iter().filter(move |arrow| arrow.edge.lit == lit);
+    for arrow in by(false).chain(by(true)) {
+        line(&mut out, arrow);
+    }
+    for seat in &ring.seats {
+        node(&mut out, graph, &arrows, seat);
+    }
+    for label in labels::place(&ring, &arrows, WIDTH) {
+        let style = ("graph-label", if label.lit { "lit" } else { "" });
+        out.label(&label.text, (Point::new(label.x, label.y + 4.0), Align::Middle), style);
+    }
     html! {
         <>
-            <svg class="graph" role="img" aria-label={spoken(graph)} width={size.0.clone()} height={size.1.clone()}
-                viewBox={format!("0 0 {} {}", size.0, size.1)}>
-                <g>{ for by(false) }</g>
-                <g>{ for by(true) }</g>
-                <g>{ for ring.seats.iter().map(|seat| node(graph, &arrows, seat)) }</g>
-                <g>{ for labels.iter().map(label) }</g>
-            </svg>
+            { out.image("graph", (WIDTH, ring.height), spoken(graph)) }
             if hidden > 0 { <p class="hint">{ tn!(hidden, "and {n} more", "and {n} more") }</p> }
             if let Some(told) = &graph.caption { <p class="graph-told">{ told }</p> }
             <ul class="unseen">{ for graph.edges.iter().map(|edge| html! { <li>{ in_words(graph, edge) }</li> }) }</ul>
@@ -93,36 +95,24 @@ fn arrows<'a>(graph: &'a DependencyGraph, ring: &Ring) -> Vec<Arrow<'a>> {
     arrows
 }
 
-fn line(arrow: &Arrow<'_>) -> Html {
-    let class = class!("graph-edge", arrow.edge.lit.then_some("lit"));
-    let lit = arrow.edge.lit.then_some("true");
-    html! {
-        <g {class} data-lit={lit}>
-            <title>{ arrow.labels.join(", ") }</title>
-            <path class="line" d={arrow.curve.path()} />
-            <path class="head" d={arrow.curve.head(if arrow.edge.lit { 11.0 } else { 7.0 })} />
-        </g>
-    }
+fn line(out: &mut Shapes, Arrow { edge, labels, curve }: &Arrow<'_>) {
+    let mut shapes = Shapes::titled(labels.join(", "));
+    let (end, size) = (curve.at(1.0), if edge.lit { 11.0 } else { 7.0 });
+    shapes.path(curve.path(), ("line", ""));
+    shapes.arrowhead(end, end + curve.towards(1.0), (size + 1.0, size * 0.45), ("head", ""));
+    let mut attributes = vec![("class", class!("graph-edge", edge.lit.then_some("lit")).to_string())];
+    attributes.extend(edge.lit.then(|| ("data-lit", "true".to_owned())));
+    out.group(attributes, shapes);
 }
 
-fn node(graph: &DependencyGraph, arrows: &[Arrow<'_>], seat: &RingNode) -> Html {
+fn node(out: &mut Shapes, graph: &DependencyGraph, arrows: &[Arrow<'_>], seat: &RingNode) {
     let (name, colour) = &graph.nodes[usize::from(seat.node)];
-    let lit = arrows.iter().any(|arrow| arrow.edge.lit && arrow.edge.ends.0 == seat.node);
-    let outline = |class: &'static str, by: f64| {
-        let (width, height) = (seat.width + 2.0 * by, ring::HEIGHT + 2.0 * by);
-        html! { <rect {class} x={px(-width / 2.0)} y={px(-height / 2.0)} width={px(width)} height={px(height)} rx={px(8.0 + by)} /> }
-    };
-    html! {
-        <g key={seat.node.to_string()} class={class!("graph-node", tone_class(*colour))} transform={translate(seat.x, seat.y)}>
-            <title>{ name }</title>
-            if lit { { outline("around", 3.5) } }
-            { outline("body", 0.0) }
-            <text y="4.5" text-anchor="middle">{ ring::short(name) }</text>
-        </g>
+    let mut shapes = Shapes::titled(name.clone());
+    let body = Rect::around(Point::new(seat.x, seat.y), seat.width, ring::HEIGHT);
+    if arrows.iter().any(|arrow| arrow.edge.lit && arrow.edge.ends.0 == seat.node) {
+        shapes.rect(body.inflated(3.5), 11.5, ("around", ""));
     }
-}
-
-fn label(label: &Label) -> Html {
-    let class = class!("graph-label", label.lit.then_some("lit"));
-    html! { <text {class} x={px(label.x)} y={px(label.y + 4.0)} text-anchor="middle">{ &label.text }</text> }
+    shapes.rect(body, 8.0, ("body", ""));
+    shapes.label(&ring::short(name), (Point::new(seat.x, seat.y + 4.5), Align::Middle), ("", ""));
+    out.group(vec![("class", format!("graph-node {}", tone_class(*colour)))], shapes);
 }

@@ -17,6 +17,12 @@ impl Point {
         Point { x, y }
     }
 
+    /// Returns the direction of a clock's hand after this many turns.
+    pub fn clockwise(turns: f64) -> Point {
+        let (sin, cos) = libm::sincos(turns * std::f64::consts::TAU);
+        Point::new(sin, -cos)
+    }
+
     /// The distance from the origin.
     pub fn length(self) -> f64 {
         libm::sqrt(self.dot(self))

@@ -1,5 +1,6 @@
-//! Shapes: what the stage is drawn with. Keeping them as data lets the stage see where its text is, and skip
-//! whatever hasn't changed since the last frame. Their looks are in `static/stage.css`.
+//! Shapes: what the figures of the stage, the panels and the exercises are drawn with. Keeping them as data lets
+//! the stage see where its text is, and skip whatever hasn't changed since the last frame. Their looks are in
+//! the style sheets, such as `static/stage.css`.
 
 use super::geometry::{Point, Rect, path};
 use super::text::Font;
@@ -23,6 +24,10 @@ pub enum Shape {
     /// A path that is drawn around its origin, with its position and scale.
     Icon(&'static str, Point, f64, Style),
     Text(Text),
+    /// Text in a font that only the style sheet knows, and a point on its baseline.
+    Label(String, Point, Align, Style),
+    /// The tooltip of the group that it is in.
+    Title(String),
     /// Shapes that share attributes, such as a class or the `data-` attributes that tests read.
     Group(Vec<(&'static str, String)>, Vec<Shape>),
 }
@@ -62,6 +67,11 @@ impl Text {
 pub struct Shapes(pub Vec<Shape>);
 
 impl Shapes {
+    /// Starts a group that has a tooltip.
+    pub fn titled(title: String) -> Self {
+        Shapes(vec![Shape::Title(title)])
+    }
+
     pub fn rect(&mut self, rect: Rect, radius: f64, style: Style) {
         self.0.push(Shape::Rect(rect, radius, style));
     }
@@ -105,6 +115,10 @@ impl Shapes {
         }
     }
 
+    pub fn label(&mut self, text: &str, (at, align): (Point, Align), style: Style) {
+        self.0.push(Shape::Label(text.to_owned(), at, align, style));
+    }
+
     pub fn group(&mut self, attributes: Vec<(&'static str, String)>, shapes: Shapes) {
         self.0.push(Shape::Group(attributes, shapes.0));
     }
@@ -129,6 +143,12 @@ impl Shapes {
     pub fn view(&self) -> Html {
         element("g", Vec::new(), self.0.iter().map(Shape::view)).into()
     }
+
+    /// Renders the shapes as an image of this size in px, which screen readers announce as `name`.
+    pub fn image(&self, class: &'static str, size: (f64, f64), name: String) -> Html {
+        let (width, height) = (px(size.0), px(size.1));
+        html! { <svg {class} viewBox={format!("0 0 {width} {height}")} {width} {height} role="img" aria-label={name}>{ self.view() }</svg> }
+    }
 }
 
 impl Shape {
@@ -151,7 +171,15 @@ impl Shape {
                 let transform = format!("{} scale({})", translate(at.x, at.y), number(*scale, 2));
                 ("path", style, vec![("d", (*data).to_owned()), ("transform", transform)])
             }
-            Shape::Text(text) => return text.view(),
+            Shape::Text(Text { text, at, align, font, style }) => {
+                // SVG 1.1 viewers ignore `dominant-baseline`, so move down by half a capital's height.
+                let baseline = Point::new(at.x, at.y + 0.36 * font.size());
+                return text_view(text, baseline, *align, class!(font.class(), style.0, style.1));
+            }
+            Shape::Label(text, at, align, style) => {
+                return text_view(text, *at, *align, class!(style.0, style.1));
+            }
+            Shape::Title(text) => return html! { <title>{ text }</title> },
             Shape::Group(attributes, shapes) => {
                 return element("g", attributes.clone(), shapes.iter().map(Shape::view)).into();
             }
@@ -161,18 +189,13 @@ impl Shape {
     }
 }
 
-impl Text {
-    fn view(&self) -> Html {
-        let anchor = match self.align {
-            Align::Start => "start",
-            Align::Middle => "middle",
-            Align::End => "end",
-        };
-        // SVG 1.1 viewers ignore `dominant-baseline`, so move the baseline down by half a capital's height.
-        let y = self.at.y + 0.36 * self.font.size();
-        let class = class!(self.font.class(), self.style.0, self.style.1);
-        html! { <text {class} x={px(self.at.x)} y={px(y)} text-anchor={anchor}>{ &self.text }</text> }
-    }
+fn text_view(text: &str, at: Point, align: Align, class: AttrValue) -> Html {
+    let anchor = match align {
+        Align::Start => "start",
+        Align::Middle => "middle",
+        Align::End => "end",
+    };
+    html! { <text {class} x={px(at.x)} y={px(at.y)} text-anchor={anchor}>{ text }</text> }
 }
 
 /// Builds an element whose attributes are only known at run time.

@@ -18,7 +18,7 @@ pub fn draw(out: &mut Shapes, dial: Option<&ClockDial>, rect: Rect, time: f64) {
     let middle = Point::new(rect.middle().x, rect.at.y + radius + 1.0);
     out.circle(middle, radius, ("hollow", ""));
     for hour in 0..12 {
-        let way = meters::direction(f64::from(hour) / 12.0);
+        let way = Point::clockwise(f64::from(hour) / 12.0);
         let (length, class) = if hour % 3 == 0 { (5.0, "threshold") } else { (4.0, "rule") };
         out.line(middle + way * (radius - length), middle + way * (radius - 1.0), (class, ""));
     }

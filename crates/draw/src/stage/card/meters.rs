@@ -62,18 +62,12 @@ pub fn gauge(out: &mut Shapes, gauge: &Gauge, rect: Rect, time: f64) {
     out.rect(Rect { width: width * share.clamp(0.0, 1.0), ..bar }, 5.0, style);
 }
 
-/// Returns the direction of a clock's hand after this many turns.
-pub fn direction(turns: f64) -> Point {
-    let (sin, cos) = libm::sincos(turns * std::f64::consts::TAU);
-    Point::new(sin, -cos)
-}
-
 /// Draws a hand that turns once a second, with an arc from the true time to the hand. Returns the error, in µs.
 pub fn hand(out: &mut Shapes, dial: &ClockDial, (middle, radius): (Point, f64), time: f64) -> i64 {
     let error = dial.reading_at(time.max(0.0) as u64) - time.max(0.0) as i64;
     // An error of more than half a turn would look like one in the other direction.
     let (truth, off) = (time / TURN, (error as f64 / TURN).clamp(-0.49, 0.49));
-    let at = |turns: f64, radius: f64| middle + direction(turns) * radius;
+    let at = |turns: f64, radius: f64| middle + Point::clockwise(turns) * radius;
     let pair = |point: Point| format!("{} {}", number(point.x, 2), number(point.y, 2));
     let (from, to, size) = (pair(at(truth, radius)), pair(at(truth + off, radius)), px(radius));
     out.path(

@@ -51,8 +51,7 @@ impl Circle {
 
     /// Returns the point that lies at `share` along the ring, moved inwards by `inset` pixels.
     pub fn point(&self, share: f64, inset: f64) -> Point {
-        let (sin, cos) = libm::sincos(share * TAU);
-        self.middle + Point::new(sin, -cos) * (self.radius - inset)
+        self.middle + Point::clockwise(share) * (self.radius - inset)
     }
 
     /// Returns points along the ring between the shares `from` and `to`. `to` must be the larger of the two.
