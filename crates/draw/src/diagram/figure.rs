@@ -7,7 +7,7 @@ use super::piece::{chunk_view, newest};
 use super::scale::{CHUNK, Lanes, TOP, View, Window, clamp_scale, first_scale, gutter};
 use super::scene::{ChunkContext, detail, events_between, room};
 use crate::numbers::{milliseconds, px, within};
-use netsplit_core::player::Player;
+use netsplit_engine::player::Player;
 use netsplit_sim::{LogicalClockDisplay, Micros, NodeId, SortedSet};
 use netsplit_text::tn;
 use std::rc::Rc;

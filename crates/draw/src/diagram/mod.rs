@@ -15,6 +15,3 @@ pub mod layers;
 pub mod piece;
 pub mod scale;
 pub mod scene;
-
-#[cfg(test)]
-mod tests;

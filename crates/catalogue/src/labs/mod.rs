@@ -1,0 +1,256 @@
+//! The registry of labs, with one line per lab.
+//!
+//! In the browser, each lab is a separate file that is loaded on demand. Cards are always available, while
+//! glossaries and summaries are loaded independently of their labs. In other builds, everything is available
+//! immediately.
+
+mod card;
+mod challenges;
+pub mod find;
+mod programs;
+pub mod systems;
+
+pub use card::{Card, Contents, Summary, Title};
+pub use challenges::{ChallengeCard, challenges};
+pub use programs::{PLAYGROUND, Playground, playground};
+
+use crate::languages::{Texts, learn_texts, texts};
+use crate::lazy::{Lazy, LoadError, lazy};
+use card::Lines;
+use netsplit_consensus::{flp, generals, multi_paxos, paxos, pbft, proof_of_stake, proof_of_work, raft, zab};
+use netsplit_engine::lab::Lab;
+use netsplit_engine::scenario::ScenarioError;
+use netsplit_kit::glossary::Word;
+use netsplit_membership::{coordination, detectors, elections, gossip, mutual_exclusion};
+use netsplit_replication::{
+    chain, consistency, crdt, isr, multi_leader, partitions, primary_backup, quorum, split_brain,
+};
+use netsplit_services::{deployment, load_balancing, messaging, retries, rpc, tracing};
+use netsplit_storage::{caches, chord, dfs, mapreduce, placement, shards, streams, swarm};
+use netsplit_time::{broadcast, clock_sync, clocks, snapshots};
+use netsplit_transactions::{acid, atomic_commit, optimistic, saga, spanner};
+
+/// A lab's entry in the registry.
+struct Entry {
+    card: Card,
+    lab: Lazy<&'static Lab>,
+    texts: Texts,
+}
+
+/// Packs some of a lab's strings into [`Lines`], which can be loaded without the lab.
+macro_rules! lines {
+    ($which:ident of $about:expr) => {{
+        static LINES: [u8; Lines::<0>::$which($about).length] = Lines::$which($about).bytes;
+        std::str::from_utf8(&LINES).unwrap_or_default()
+    }};
+}
+
+/// Declares the registry. Each line gives the lab's id (with `_` for `-`), its protocol's folder, and the
+/// [`About`] in that folder's `lab` module. Labs that share a protocol add `with` and their fixed settings.
+macro_rules! labs {
+    ($($file:ident, $folder:ident: $about:ident $(with $fixed:ident)?;)+) => {
+        static LABS: [Entry; [$(stringify!($file)),+].len()] = [$(Entry {
+            card: Card::of(&$folder::lab::$about),
+            lab: lazy!($file: &'static Lab = const { &Lab::new(
+                &$folder::lab::$about,
+                &$folder::lab::FACTORY,
+                [$($folder::lab::$fixed,)? &[]][0],
+            ) }),
+            texts: texts!($folder),
+        }),+];
+
+        /// Returns every lab's home page summary, in card order. In the browser, summaries and contents are
+        /// loaded with the code that uses them.
+        pub fn summaries() -> impl Iterator<Item = Summary> {
+            [$(lines!(summary of &$folder::lab::$about)),+].into_iter().map(Summary::read)
+        }
+
+        /// Returns every lab's searchable contents, in card order.
+        pub fn contents() -> impl Iterator<Item = Contents> {
+            [$(lines!(contents of &$folder::lab::$about)),+].into_iter().map(Contents::read)
+        }
+
+        /// Every lab's glossary, in card order.
+        static WORDS: Lazy<&'static [&'static [Word]]> =
+            lazy!(words: &'static [&'static [Word]] = const { &[$($folder::lab::GLOSSARY),+] });
+
+        #[cfg(test)]
+        const FILES: &[&str] = &[$(stringify!($file)),+];
+    };
+}
+
+// All labs, in the order they appear on the home page.
+labs! {
+    raft, raft: ABOUT;
+    paxos, paxos: ABOUT;
+    multi_paxos, multi_paxos: ABOUT;
+    zab, zab: ABOUT;
+    pbft, pbft: ABOUT;
+    generals, generals: ABOUT;
+    flp, flp: ABOUT;
+    proof_of_work, proof_of_work: ABOUT;
+    proof_of_stake, proof_of_stake: ABOUT;
+    acid, acid: ABOUT;
+    two_phase_commit, atomic_commit: TWO_PHASE with TWO_PHASE_FIXED;
+    three_phase_commit, atomic_commit: THREE_PHASE with THREE_PHASE_FIXED;
+    saga, saga: ABOUT;
+    spanner, spanner: ABOUT;
+    optimistic, optimistic: ABOUT;
+    primary_backup, primary_backup: ABOUT;
+    chain, chain: ABOUT;
+    multi_leader, multi_leader: ABOUT;
+    crdt, crdt: ABOUT;
+    partitions, partitions: ABOUT;
+    consistency, consistency: ABOUT;
+    quorum, quorum: ABOUT;
+    isr, isr: ABOUT;
+    split_brain, split_brain: ABOUT;
+    detectors, detectors: ABOUT;
+    gossip, gossip: ABOUT;
+    elections, elections: ABOUT;
+    mutual_exclusion, mutual_exclusion: ABOUT;
+    coordination, coordination: ABOUT;
+    rpc, rpc: ABOUT;
+    retries, retries: ABOUT;
+    messaging, messaging: ABOUT;
+    load_balancing, load_balancing: ABOUT;
+    tracing, tracing: ABOUT;
+    deployment, deployment: ABOUT;
+    caches, caches: ABOUT;
+    placement, placement: ABOUT;
+    chord, chord: ABOUT;
+    shards, shards: ABOUT;
+    mapreduce, mapreduce: ABOUT;
+    streams, streams: ABOUT;
+    dfs, dfs: ABOUT;
+    swarm, swarm: ABOUT;
+    clocks, clocks: ABOUT;
+    clock_sync, clock_sync: ABOUT;
+    snapshots, snapshots: ABOUT;
+    broadcast, broadcast: ABOUT;
+}
+
+/// Returns the cards of all labs.
+pub fn cards() -> impl Iterator<Item = &'static Card> {
+    LABS.iter().map(|entry| &entry.card)
+}
+
+/// Returns all labs that are currently loaded.
+pub fn all() -> Vec<&'static Lab> {
+    LABS.iter().filter_map(|entry| entry.lab.get()).collect()
+}
+
+/// The standard names of subjects whose lab or lesson has another id. Links accept both.
+const STANDARD_NAMES: [(&str, &str); 9] = [
+    ("bittorrent", "swarm"),
+    ("cap", "partitions"),
+    ("consistent-hashing", "placement"),
+    ("failure-detectors", "detectors"),
+    ("gfs", "dfs"),
+    ("kafka", "isr"),
+    ("2pc", "two-phase-commit"),
+    ("3pc", "three-phase-commit"),
+    ("vector-clocks", "clocks"),
+];
+
+/// Returns the id that a standard name such as `bittorrent` stands for, or else the name itself.
+pub fn id_for(name: &str) -> &str {
+    STANDARD_NAMES.iter().find(|(standard, _)| *standard == name).map_or(name, |(_, id)| id)
+}
+
+/// Returns the id of the lesson that a standard name stands for, or else the name itself.
+pub fn lesson_id_for(name: &str) -> &str {
+    match id_for(name) {
+        "clocks" | "logical-clocks" => "before",
+        "raft-partitions" => "minority",
+        "gossip" => "rumours",
+        id => id,
+    }
+}
+
+fn entry(name: &str) -> Option<&'static Entry> {
+    let id = id_for(name);
+    LABS.iter().find(|entry| entry.card.id == id)
+}
+
+/// Returns the lab with the given id, if it is loaded.
+pub fn find(id: &str) -> Option<&'static Lab> {
+    entry(id).map_or_else(|| programs::find(id), |entry| entry.lab.get())
+}
+
+/// Looks up a lab by id.
+///
+/// # Errors
+/// Fails if there is no such lab. The error lists the available labs.
+pub fn find_lab(id: &str) -> Result<&'static Lab, ScenarioError> {
+    find(id).ok_or_else(|| {
+        let known = cards().map(|card| card.id).collect::<Vec<_>>().join(", ");
+        ScenarioError::NoLab(id.chars().take(40).collect(), known)
+    })
+}
+
+/// Loads the lab with the given id, if it exists, along with its translations for the current language.
+///
+/// # Errors
+/// Fails if the download fails. Calling this function again retries it.
+pub async fn load(id: &str) -> Result<(), LoadError> {
+    if programs::is_needed_for(id) {
+        return programs::load().await;
+    }
+    let Some(entry) = entry(id) else { return Ok(()) };
+    entry.lab.load().await?;
+    // If the translations fail to load, the lab falls back to English.
+    let _ = learn_texts(&entry.texts).await;
+    Ok(())
+}
+
+/// Loads the glossaries of all labs.
+///
+/// # Errors
+/// Fails if the download fails. Calling this function again retries it.
+pub async fn load_words() -> Result<(), LoadError> {
+    learn_texts(&crate::languages::WORDS).await?;
+    WORDS.load().await.map(drop)
+}
+
+impl Card {
+    /// Returns the lab's glossary, which is empty until the glossaries are loaded.
+    pub fn words(&self) -> &'static [Word] {
+        let place = cards().position(|card| card.id == self.id);
+        place.zip(WORDS.get()).map_or(&[], |(place, words)| words[place])
+    }
+}
+
+/// Returns a lab's card. All playground labs share one card.
+pub fn card_of(lab: &Lab) -> &'static Card {
+    cards().find(|card| card.id == lab.about.id).unwrap_or(&PLAYGROUND)
+}
+
+/// Returns a lab's glossary, which is empty until the glossaries are loaded.
+pub fn words_of(lab: &Lab) -> &'static [Word] {
+    card_of(lab).words()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_lab_file_is_named_after_its_id() {
+        assert!(cards().map(|card| card.id.to_owned()).eq(FILES.iter().map(|file| file.replace('_', "-"))));
+    }
+
+    #[test]
+    fn summaries_match_the_labs() {
+        for ((summary, contents), lab) in summaries().zip(contents()).zip(all()) {
+            let about = lab.about;
+            assert_eq!([summary.group, summary.hook, contents.also], [about.group, about.hook, about.also]);
+            let titles = |titles: &[Title]| titles.iter().map(|it| [it.id, it.title]).collect::<Vec<_>>();
+            let scenes = about.scenes.iter().map(|it| [it.id, it.title]);
+            let comparisons = about.comparisons.iter().map(|it| [it.id, it.title]);
+            let challenges = about.challenges.iter().map(|it| [it.id, it.title]);
+            let wanted = [scenes.collect::<Vec<_>>(), comparisons.collect(), challenges.collect()];
+            assert_eq!(contents.titles.map(|found| titles(&found)), wanted);
+        }
+    }
+}

@@ -1,0 +1,51 @@
+//! Playground URLs: `#/playground?example=ring-election`, `?exercise=vote-once` or `?code=…`, followed by
+//! settings as for any lab.
+
+use crate::labs;
+use netsplit_playground::program_id;
+use netsplit_text::t;
+use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
+
+/// The query parameters that select the source code.
+const SOURCE_KEYS: [&str; 3] = ["example", "exercise", "code"];
+
+/// The error returned for an unknown example or exercise.
+#[derive(Debug, PartialEq, thiserror::Error)]
+#[error("{}", t!("the playground has no example or exercise called `{id}`. Choose one of these: {known}", id, known))]
+pub struct UnknownSample {
+    id: String,
+    known: String,
+}
+
+/// Removes the parameters that select the source code from `pairs`, and returns the id of the corresponding
+/// lab.
+pub(crate) fn take_lab_id(pairs: &mut Vec<(&str, &str)>) -> Result<String, UnknownSample> {
+    let [example, exercise, code] =
+        SOURCE_KEYS.map(|wanted| pairs.iter().find(|(key, _)| *key == wanted).map(|(_, value)| *value));
+    pairs.retain(|(key, _)| !SOURCE_KEYS.contains(key));
+    let (examples, exercises) =
+        labs::playground().map_or((&[][..], &[][..]), |all| (all.examples, all.exercises));
+    let samples: Vec<(&str, &str)> = match exercise {
+        Some(_) => exercises.iter().map(|one| (one.id, one.start)).collect(),
+        None => examples.iter().map(|one| (one.id, one.source)).collect(),
+    };
+    let wanted = exercise.or(example);
+    let Some((_, source)) = samples.iter().find(|(id, _)| wanted.is_none_or(|wanted| wanted == *id)) else {
+        let known = samples.iter().map(|(id, _)| *id).collect::<Vec<_>>().join(", ");
+        return Err(UnknownSample { id: wanted.unwrap_or_default().chars().take(40).collect(), known });
+    };
+    let code = code.map(|code| percent_decode_str(code).decode_utf8_lossy());
+    Ok(program_id(code.as_deref().unwrap_or(source), exercise))
+}
+
+/// Returns the query string of a playground URL, or `None` for any other URL.
+pub fn query_of(hash: &str) -> Option<&str> {
+    let path = hash.trim_start_matches('#').trim_start_matches('/');
+    let (path, query) = path.split_once('?').unwrap_or((path, ""));
+    (path.trim_end_matches('/') == labs::PLAYGROUND.id).then_some(query)
+}
+
+/// Returns the query parameter that opens `source` in the playground.
+pub fn code_parameter(source: &str) -> String {
+    format!("code={}", utf8_percent_encode(source, NON_ALPHANUMERIC))
+}

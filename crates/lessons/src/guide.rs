@@ -1,0 +1,428 @@
+//! The guide, which drives a player through a lesson.
+
+use super::pacing::Preview;
+use super::question::Outcome;
+use super::said::{self, Said, Speech};
+use netsplit_engine::player::{Checkpoint, Player, WaitCondition, is_slice_over};
+use netsplit_lesson_format::{Action, Inline, Lesson, Question, Section};
+use netsplit_sim::{NodeId, When};
+use netsplit_text::t;
+use std::rc::Rc;
+
+/// The playback state of a lesson.
+#[derive(Clone, Debug, PartialEq)]
+pub enum State {
+    /// The run is playing until the condition is met.
+    Moving(WaitCondition),
+    /// A question is waiting for an answer.
+    Asking,
+    /// The step has finished, and another step follows.
+    Resting,
+    /// The step cannot continue, for the given reason.
+    Stuck(Vec<Speech>),
+    /// The lesson has finished.
+    Over,
+}
+
+/// The reader's answer to a question.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Answer {
+    /// The choice with this zero-based index.
+    Choice(usize),
+    /// The node that the reader picked.
+    Node(NodeId),
+    /// The reader asked to see the answer instead of guessing.
+    Shown,
+}
+
+/// The way in which the reader has left the lesson's script.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum OffScript {
+    /// The reader is on a branch of their own.
+    Branch,
+    /// The reader has moved to another instant of the lesson's run while the lesson was paused.
+    Instant,
+}
+
+/// The current progress of a lesson.
+#[derive(Clone)]
+pub(super) struct LessonState {
+    pub state: State,
+    /// The zero-based index of the current step.
+    pub step: usize,
+    /// The number of moves made so far in this step.
+    pub made: usize,
+    /// The instant of the most recent move.
+    pub at: When,
+    /// The branch on which the lesson runs.
+    pub branch: usize,
+    /// The number of story lines before the latest sequence of instantaneous moves began.
+    pub told: usize,
+    pub said: Vec<Said>,
+    /// The last block of text from the previous step.
+    pub earlier: Option<Said>,
+    /// The step's question, and the number of text blocks that precede it.
+    pub question: Option<(Question, usize)>,
+    pub answer: Option<Answer>,
+    /// The precomputed outcome of the question.
+    pub outcome: Option<Rc<Outcome>>,
+    pub called: Vec<(String, NodeId)>,
+    /// The plain names shown as labels on nodes.
+    pub named: Vec<(NodeId, String)>,
+    pub focus: Vec<NodeId>,
+    /// Groups of nodes that are circled, each with its label.
+    pub rings: Vec<(Vec<NodeId>, String)>,
+    pub hidden: Vec<NodeId>,
+    pub shown: Vec<String>,
+    /// A preview of the step's first piece of text, shown while the run is still playing up to that point.
+    pub preview: Option<Preview>,
+    /// The number of pieces of text that had been shown when the pace was last adjusted.
+    pub paced: Option<usize>,
+    /// The number of summary sections shown.
+    pub summed_up: usize,
+}
+
+/// A lesson in progress.
+#[derive(Clone)]
+pub struct Guide {
+    lesson: Rc<Lesson>,
+    pub(super) current: LessonState,
+    /// The lesson state and the run's checkpoint at the start of each step so far.
+    begun: Vec<(LessonState, Checkpoint)>,
+    /// Whether long work stops at the end of the time slice.
+    pub(super) is_sliced: bool,
+}
+
+impl Guide {
+    /// Starts a lesson. `player` must be at the start of the lesson's run.
+    pub fn begin(lesson: Rc<Lesson>, player: &mut Player) -> Self {
+        Guide::start(lesson, player, false)
+    }
+
+    /// Starts a lesson whose waits might take long to compute. Skipping a wait then stops at the end of the
+    /// time slice, and so does looking ahead for a preview, the pace or an answer.
+    pub fn begin_in_slices(lesson: Rc<Lesson>, player: &mut Player) -> Self {
+        Guide::start(lesson, player, true)
+    }
+
+    fn start(lesson: Rc<Lesson>, player: &mut Player, is_sliced: bool) -> Self {
+        let current = LessonState {
+            state: State::Resting,
+            step: 0,
+            made: 0,
+            at: player.current_instant(),
+            branch: player.current_branch_index(),
+            told: 0,
+            said: Vec::new(),
+            earlier: None,
+            question: None,
+            answer: None,
+            outcome: None,
+            called: Vec::new(),
+            named: Vec::new(),
+            focus: Vec::new(),
+            rings: Vec::new(),
+            hidden: Vec::new(),
+            shown: Vec::new(),
+            preview: None,
+            paced: None,
+            summed_up: 0,
+        };
+        let mut guide =
+            Guide { lesson, begun: vec![(current.clone(), player.checkpoint())], current, is_sliced };
+        player.make_branch_read_only();
+        guide.begin_step(player);
+        guide
+    }
+
+    pub fn lesson(&self) -> &Lesson {
+        &self.lesson
+    }
+
+    /// Returns the lesson's playback state.
+    pub fn state(&self) -> &State {
+        &self.current.state
+    }
+
+    /// Returns the zero-based index of the current step.
+    pub fn step(&self) -> usize {
+        self.current.step
+    }
+
+    /// Returns the current step's heading, or the most recent heading before it.
+    pub fn heading(&self) -> Option<&str> {
+        self.lesson.steps[..=self.current.step].iter().rev().find_map(|step| step.heading.as_deref())
+    }
+
+    /// Returns the author's teaching notes for the current step.
+    pub fn notes(&self) -> impl Iterator<Item = &Vec<Inline>> {
+        let moves = &self.lesson.steps[self.current.step].moves;
+        moves.iter().filter_map(|one| if let Action::Note(words) = &one.what { Some(words) } else { None })
+    }
+
+    /// Returns the text that the current step has shown so far.
+    pub fn said(&self) -> &[Said] {
+        &self.current.said
+    }
+
+    /// Returns the last block of text from the previous step.
+    pub fn earlier(&self) -> Option<&Said> {
+        self.current.earlier.as_ref()
+    }
+
+    /// Splits the step's text into the blocks before and after its question.
+    pub fn around_question(&self) -> (&[Said], &[Said]) {
+        let before = self.current.question.as_ref().map_or(self.current.said.len(), |(_, before)| *before);
+        self.current.said.split_at(before)
+    }
+
+    /// Returns the summary sections shown so far. The slice is empty until the reader continues past the last
+    /// step.
+    pub fn summary(&self) -> &[Section] {
+        self.lesson.summary.as_ref().map_or(&[], |all| &all[..self.current.summed_up])
+    }
+
+    /// Returns the next summary section to reveal.
+    pub fn next_section(&self) -> Option<&Section> {
+        self.lesson.summary.as_ref()?.get(self.current.summed_up)
+    }
+
+    /// Returns the highlighted nodes.
+    pub fn focus(&self) -> &[NodeId] {
+        &self.current.focus
+    }
+
+    /// Returns the groups of circled nodes, each with its label.
+    pub fn rings(&self) -> &[(Vec<NodeId>, String)] {
+        &self.current.rings
+    }
+
+    /// Returns the hidden nodes.
+    pub fn hidden(&self) -> &[NodeId] {
+        &self.current.hidden
+    }
+
+    /// Returns whether the named part of the page is visible.
+    pub fn shows(&self, part: &str) -> bool {
+        self.current.shown.iter().any(|shown| shown == part)
+    }
+
+    /// Renders a line, replacing each role with the nodes that currently hold it.
+    pub fn line(&self, words: &[Inline], player: &Player) -> Vec<Speech> {
+        said::line_of(words, &player.frame(), Some(player), &self.current.called)
+    }
+
+    /// Returns how the reader has left the lesson's script, or `None` if they haven't.
+    pub fn off_script(&self, player: &Player) -> Option<OffScript> {
+        // Once the lesson is over, the reader is free to explore the run.
+        if self.current.state == State::Over {
+            return None;
+        }
+        let at_rest = !matches!(self.current.state, State::Moving(_));
+        if player.current_branch_index() != self.current.branch {
+            Some(OffScript::Branch)
+        } else if at_rest && player.current_instant() != self.current.at {
+            Some(OffScript::Instant)
+        } else {
+            None
+        }
+    }
+
+    /// Restores the run to where the lesson left it, and resumes the lesson.
+    pub fn return_to_lesson(&mut self, player: &mut Player) {
+        // If the lesson got stuck after continuing from the reader's own run, restart the step.
+        if matches!(self.current.state, State::Stuck(_)) {
+            return self.go_to_step(self.current.step, player);
+        }
+        player.switch_branch(self.current.branch);
+        if !matches!(self.current.state, State::Moving(_)) {
+            player.seek(self.current.at);
+        }
+        self.go_on(player);
+    }
+
+    /// Continues the lesson from the branch and instant that the reader has chosen.
+    pub fn continue_from_here(&mut self, player: &mut Player) {
+        player.keep_future_as_branch(t!("lesson continued"));
+        let left_at = std::mem::replace(&mut self.current.at, player.current_instant()).at;
+        self.current.branch = player.current_branch_index();
+        if let State::Moving(wait) = &mut self.current.state {
+            let left = wait.until.saturating_sub(left_at);
+            *wait = WaitCondition {
+                since: player.story_line_count_at_playhead(),
+                until: player.current_instant().at + left,
+                ..wait.clone()
+            };
+        }
+        player.make_branch_read_only();
+        self.go_on(player);
+    }
+
+    /// Checks whether the rest of the lesson can be played from the reader's current position. A lesson that
+    /// takes too long to check gets the benefit of the doubt.
+    ///
+    /// # Errors
+    /// Returns a description of what would fail to happen.
+    pub fn can_continue_from_here(&self, player: &Player) -> Result<(), Vec<Speech>> {
+        let mut trial = player.clone_with_current_branch_only();
+        let mut guide = self.clone();
+        guide.continue_from_here(&mut trial);
+        loop {
+            match &guide.current.state {
+                State::Over => return Ok(()),
+                State::Stuck(why) => return Err(why.clone()),
+                State::Moving(_) => {
+                    if !guide.skip_wait(&mut trial) {
+                        return Ok(());
+                    }
+                }
+                _ => guide.press(&mut trial),
+            }
+        }
+    }
+
+    /// Updates the lesson after the player has advanced.
+    pub fn follow(&mut self, player: &mut Player) {
+        let State::Moving(wait) = &self.current.state else { return };
+        if player.current_branch_index() != self.current.branch {
+            return;
+        }
+        if player.is_wait_condition_met(wait) {
+            self.advance(player);
+        } else if player.current_branch().violations.contains(&player.current_instant()) {
+            // A violation normally pauses the run, but a lesson decides for itself when to discuss it.
+            player.set_playing(true);
+        } else if player.current_instant().at >= wait.until || player.world().is_stuck() {
+            let why = match &self.lesson.steps[self.current.step].moves[self.current.made - 1].what {
+                Action::WaitFor { otherwise: Some(words), .. } => self.line(words, player),
+                _ => vec![Speech::Words(t!("What this step was waiting for didn't happen.").to_owned())],
+            };
+            self.stop_stuck(why, player);
+        }
+    }
+
+    /// Handles the main button. Depending on the state, this reveals the answer, skips the current wait, or
+    /// moves to the next step or summary section.
+    pub fn press(&mut self, player: &mut Player) {
+        match &self.current.state {
+            State::Asking => self.reply(Answer::Shown, player),
+            State::Moving(_) => _ = self.skip_wait(player),
+            State::Resting => {
+                let current = &mut self.current;
+                (current.step, current.made) = (current.step + 1, 0);
+                current.earlier = current.said.pop();
+                (current.said, current.question, current.answer) = (Vec::new(), None, None);
+                (current.outcome, current.preview, current.paced) = (None, None, None);
+                self.begun.push((self.current.clone(), player.checkpoint()));
+                self.begin_step(player);
+            }
+            State::Over if self.next_section().is_some() => {
+                self.current.summed_up += 1;
+                player.set_playing(false);
+            }
+            State::Stuck(_) | State::Over => {}
+        }
+    }
+
+    /// Skips the current wait. Returns `false` if the time slice ends first.
+    pub fn skip_wait(&mut self, player: &mut Player) -> bool {
+        let is_met = |player: &Player| {
+            self.is_sliced
+                && matches!(&self.current.state, State::Moving(wait) if player.is_wait_condition_met(wait))
+        };
+        // The next move can take a whole slice by itself, so it doesn't start in one that is used up.
+        let has_ended =
+            is_met(player) || player.skip_to_wait_end(self.is_sliced) && !(is_met(player) && is_slice_over());
+        if has_ended {
+            self.follow(player);
+        }
+        has_ended
+    }
+
+    /// Goes back to the start of the previous step, or hides the last summary section.
+    pub fn back(&mut self, player: &mut Player) {
+        match self.current.summed_up {
+            0 => self.go_to_step(self.current.step.saturating_sub(1), player),
+            1 => self.close_summary(player),
+            _ => self.current.summed_up -= 1,
+        }
+    }
+
+    /// Closes the summary, if it is open, and returns to the end of the last step.
+    pub fn close_summary(&mut self, player: &mut Player) {
+        if std::mem::take(&mut self.current.summed_up) > 0 {
+            self.rest(player);
+        }
+    }
+
+    /// Restarts a step that the reader has already reached.
+    pub fn go_to_step(&mut self, step: usize, player: &mut Player) {
+        let Some((current, moment)) = self.begun.get(step).cloned() else { return };
+        self.begun.truncate(step + 1);
+        self.current = current;
+        player.restore_checkpoint(&moment);
+        player.set_node_labels(&self.current.named);
+        self.begin_step(player);
+    }
+
+    fn begin_step(&mut self, player: &mut Player) {
+        self.advance(player);
+        self.current.preview = self.first_words(player);
+    }
+
+    /// Clones the guide and the player, so that the next moves can be tried without affecting the originals.
+    pub(super) fn trial(&self, player: &Player) -> (Guide, Player) {
+        let (mut guide, mut trial) = (self.clone(), player.clone_with_current_branch_only());
+        guide.current.branch = trial.current_branch_index();
+        trial.set_pace(player.pace());
+        guide.go_on(&mut trial);
+        (guide, trial)
+    }
+
+    pub(super) fn stop_stuck(&mut self, why: Vec<Speech>, player: &mut Player) {
+        self.current.state = State::Stuck(why);
+        self.rest(player);
+    }
+
+    /// Executes moves until the step has to wait, gets stuck or ends.
+    pub(super) fn advance(&mut self, player: &mut Player) {
+        let lesson = self.lesson.clone();
+        (self.current.at, self.current.told) =
+            (player.current_instant(), player.story_line_count_at_playhead());
+        while let Some(next) = lesson.steps[self.current.step].moves.get(self.current.made) {
+            self.current.made += 1;
+            match self.make(&next.what, player) {
+                Ok(None) => {}
+                Ok(Some(state)) => {
+                    self.current.state = state;
+                    if self.current.state == State::Asking {
+                        self.current.outcome = Some(Rc::new(self.try_out_question(player)));
+                    }
+                    return self.go_on(player);
+                }
+                Err(hitch) => return self.stop_stuck(vec![Speech::Words(format!("{hitch}."))], player),
+            }
+        }
+        let last = self.current.step + 1 == lesson.steps.len();
+        self.current.state = if last { State::Over } else { State::Resting };
+        self.rest(player);
+    }
+
+    /// Plays the run if the lesson is waiting for a condition, and pauses it otherwise.
+    fn go_on(&mut self, player: &mut Player) {
+        let State::Moving(wait) = self.current.state.clone() else { return self.rest(player) };
+        player.set_pause_condition(Some(wait));
+        player.set_playing(true);
+    }
+
+    fn rest(&mut self, player: &mut Player) {
+        self.current.at = player.current_instant();
+        self.learn_late_outcome(player);
+        player.set_pause_condition(None);
+        player.set_haste(1.0);
+        // A lesson that ends by revealing the controls invites the reader to act, and actions have no effect
+        // unless the run is playing.
+        let handed_over = self.current.state == State::Over && (self.shows("panels") || self.shows("tools"));
+        player.set_playing(handed_over);
+    }
+}

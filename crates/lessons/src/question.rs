@@ -1,0 +1,107 @@
+//! Questions that ask the reader to predict what the run will do next.
+
+use super::guide::{Answer, Guide, State};
+use super::said::{self, Speech};
+use netsplit_engine::player::Player;
+use netsplit_lesson_format::{Answers, Inline, Question};
+use netsplit_sim::{Frame, NodeId};
+use std::rc::Rc;
+
+/// The outcome of a question, computed in advance by playing a copy of its step to the end. This lets the
+/// feedback refer to future events, such as which node becomes the leader.
+pub(super) struct Outcome {
+    /// The frame at the moment the question was asked.
+    asked: Rc<Frame>,
+    frame: Rc<Frame>,
+    called: Vec<(String, NodeId)>,
+    /// The correct nodes, if the answer is a node.
+    right: Vec<NodeId>,
+    /// Whether the step has been played to its end. If that takes too long, the feedback waits for the run.
+    is_known: bool,
+}
+
+impl Guide {
+    /// Returns the current step's question, once it has been asked.
+    pub fn question(&self) -> Option<&Question> {
+        self.current.question.as_ref().map(|(question, _)| question)
+    }
+
+    /// Renders the text of a question or choice, resolving roles as they were when the question was asked.
+    pub fn asked(&self, words: &[Inline], player: &Player) -> Vec<Speech> {
+        let frame =
+            self.current.outcome.as_ref().map_or_else(|| player.frame(), |outcome| outcome.asked.clone());
+        said::line_of(words, &frame, Some(player), &self.current.called)
+    }
+
+    /// Returns the reader's answer, if they have given one.
+    pub fn answer(&self) -> Option<&Answer> {
+        self.current.answer.as_ref()
+    }
+
+    /// Answers the open question and resumes the run to show what happens.
+    pub fn reply(&mut self, answer: Answer, player: &mut Player) {
+        if self.current.state == State::Asking {
+            self.current.answer = Some(answer);
+            self.advance(player);
+        }
+    }
+
+    /// Computes the outcome of the open question on a copy of the run.
+    pub(super) fn try_out_question(&self, player: &Player) -> Outcome {
+        let (mut guide, mut trial) = self.trial(player);
+        guide.reply(Answer::Shown, &mut trial);
+        while matches!(guide.state(), State::Moving(_)) && guide.skip_wait(&mut trial) {}
+        guide.outcome_here(player.frame(), &trial)
+    }
+
+    /// Takes the outcome from the run itself, if it couldn't be computed in advance.
+    pub(super) fn learn_late_outcome(&mut self, player: &Player) {
+        let is_answered = self.answer().is_some();
+        if let Some(pending) = self.current.outcome.take_if(|outcome| is_answered && !outcome.is_known) {
+            self.current.outcome = Some(Rc::new(self.outcome_here(pending.asked.clone(), player)));
+        }
+    }
+
+    fn outcome_here(&self, asked: Rc<Frame>, player: &Player) -> Outcome {
+        let is_known = !matches!(self.state(), State::Moving(_));
+        let right = match self.question().map(|question| &question.answers) {
+            Some(Answers::Node { right, .. }) if is_known => self.nodes(right, player).unwrap_or_default(),
+            _ => Vec::new(),
+        };
+        Outcome { asked, frame: player.frame(), called: self.current.called.clone(), right, is_known }
+    }
+
+    /// Returns the correct nodes, if the answer to the question is a node.
+    pub fn right_nodes(&self) -> &[NodeId] {
+        self.current.outcome.as_ref().map_or(&[], |outcome| &outcome.right)
+    }
+
+    /// Returns whether the answer was correct, along with the feedback for that answer. A reader who skipped
+    /// the question or picked the wrong node is shown the correct answer.
+    pub fn feedback(&self, player: &Player) -> Option<(bool, Vec<Speech>)> {
+        let (question, answer) = (self.question()?, self.answer()?);
+        let outcome = self.current.outcome.as_ref().filter(|outcome| outcome.is_known)?;
+        let (right, words) = match (&question.answers, answer) {
+            (Answers::Choose(choices), Answer::Choice(place)) => {
+                let choice = choices.get(*place)?;
+                (choice.right, &choice.feedback)
+            }
+            (Answers::Choose(choices), _) => (true, &choices.iter().find(|choice| choice.right)?.feedback),
+            (Answers::Node { yes, no, .. }, Answer::Node(node)) => {
+                let is_right = outcome.right.contains(node);
+                (is_right, if is_right { yes } else { no })
+            }
+            (Answers::Node { no, .. }, _) => (true, no),
+        };
+        Some((right, said::line_of(words, &outcome.frame, Some(player), &outcome.called)))
+    }
+
+    /// Returns the feedback for the correct choice if the reader picked a wrong choice.
+    pub fn correction(&self, player: &Player) -> Option<Vec<Speech>> {
+        let (question, Answer::Choice(place)) = (self.question()?, self.answer()?) else { return None };
+        let outcome = self.current.outcome.as_ref().filter(|outcome| outcome.is_known)?;
+        let Answers::Choose(choices) = &question.answers else { return None };
+        let right = choices.iter().find(|choice| choice.right).filter(|_| !choices[*place].right)?;
+        Some(said::line_of(&right.feedback, &outcome.frame, Some(player), &outcome.called))
+    }
+}

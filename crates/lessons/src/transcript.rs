@@ -1,0 +1,80 @@
+//! Produces a lesson's transcript by playing through it as if the reader only pressed the main button.
+
+use super::guide::{Guide, State};
+use super::said::{Said, plain, section_text};
+use netsplit_engine::player::Player;
+use netsplit_engine::scenario::text::InputFormat;
+use netsplit_lesson_format::Lesson;
+use netsplit_sim::{Micros, format_decimal};
+use std::fmt::Write;
+use std::rc::Rc;
+
+/// Plays a lesson and returns its text and inputs, timestamped in ms, followed by the digest of the final
+/// world.
+pub fn print(lesson: Lesson, mut player: Player) -> String {
+    player.use_short_names();
+    let mut guide = Guide::begin(Rc::new(lesson), &mut player);
+    let mut out = format!("{}\n", guide.lesson().title);
+    let (mut step, mut said, mut answered) = (usize::MAX, 0, false);
+    loop {
+        if guide.step() != step {
+            (step, said, answered) = (guide.step(), 0, false);
+            // Writing to a string cannot fail.
+            let _ = writeln!(out, "\n{}. {}", step + 1, guide.heading().unwrap_or_default());
+        }
+        if let Some((_, words)) = guide.feedback(&player).filter(|_| !answered) {
+            let _ = writeln!(out, "{:>11}  → {}", clock(&player), plain(&words));
+            answered = true;
+        }
+        for words in &guide.said()[said..] {
+            let _ = writeln!(out, "{:>11}  {}", clock(&player), words.lines().join(" "));
+        }
+        said = guide.said().len();
+        match guide.state().clone() {
+            State::Asking => question(&guide, &player, &mut out),
+            State::Stuck(why) => {
+                let _ = writeln!(out, "{:>11}  STUCK: {}", clock(&player), plain(&why));
+                break;
+            }
+            State::Over => break,
+            State::Moving(_) | State::Resting => {}
+        }
+        guide.press(&mut player);
+    }
+    summary(guide.lesson(), &mut out);
+    actions(&player, &mut out);
+    let _ =
+        writeln!(out, "\ndigest {:016x} after event {}", player.digest(), player.current_instant().events);
+    out
+}
+
+fn clock(player: &Player) -> String {
+    ms(player.current_instant().at)
+}
+
+fn ms(at: Micros) -> String {
+    format_decimal((at / 100) as i64, 1)
+}
+
+fn question(guide: &Guide, player: &Player, out: &mut String) {
+    let Some(question) = guide.question() else { return };
+    let _ = writeln!(out, "{:>11}  ? {}", clock(player), plain(&guide.line(&question.text, player)));
+}
+
+fn summary(lesson: &Lesson, out: &mut String) {
+    for section in lesson.summary.iter().flatten() {
+        let _ = writeln!(out, "\n{}", section.heading);
+        for line in section_text(section).iter().flat_map(Said::lines) {
+            let _ = writeln!(out, "  {line}");
+        }
+    }
+}
+
+/// Appends the inputs that the lesson applied.
+fn actions(player: &Player, out: &mut String) {
+    let names = InputFormat { lab: player.lab(), nodes: player.node_names() };
+    out.push('\n');
+    for stamped in &player.current_branch().inputs {
+        let _ = writeln!(out, "{:>11}  {}", ms(stamped.when.at), names.print(&stamped.input));
+    }
+}
