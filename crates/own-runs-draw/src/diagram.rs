@@ -1,10 +1,11 @@
-//! The space-time diagram of a run loaded from a file. It uses the same lanes, tints and styles as a lab's
+//! The space-time diagram of a run loaded from a file. It uses the same layers, tints and styles as a lab's
 //! diagram. However, it skips everything outside the window and draws each pixel only once, so the cost of a
 //! frame barely depends on the length of the log.
 
 use super::marks;
-use netsplit_draw::diagram::backdrop::{patterns, playhead, tinted_stretch};
+use netsplit_draw::diagram::backdrop::{playhead, tick, tinted_stretch};
 use netsplit_draw::diagram::lanes::{Tint, tint};
+use netsplit_draw::diagram::layers::{self, Layers};
 use netsplit_draw::diagram::scale::{BOTTOM, Lanes, TOP, Window, gutter, tick_step};
 use netsplit_draw::numbers::{px, within};
 use netsplit_own_runs::{Axis, Cone, NodeState, Run};
@@ -151,25 +152,18 @@ impl Diagram<'_> {
         let Geometry { window, lanes, gutter } = self.geometry;
         let chosen = self.selected.map(|event| self.geometry.x(self.run.event(event).at));
         let labels = self.run.lane_labels(NAME_MAX);
-        html! {
-            <>
-                <defs>
-                    { patterns("own") }
-                    <clipPath id="own-plot"><rect width={px(window.width)} height={px(lanes.height())} /></clipPath>
-                </defs>
-                <g>{ for lanes.iter().map(|(node, y)| self.lane(node.0, y, &labels)) }</g>
-                <g transform={format!("translate({} 0)", px(*gutter))} clip-path="url(#own-plot)">
-                    <g>{ for self.ticks() }</g>
-                    <g>{ for lanes.iter().map(|(node, y)| self.bands(node.0, y)) }</g>
-                    <g>{ marks::arrows(self) }</g>
-                    <g>{ marks::bars(self) }</g>
-                    <g>{ marks::dots(self) }</g>
-                    <g>{ for lanes.iter().map(|(node, y)| self.terms(node.0, y)) }</g>
-                    <g>{ marks::rings(self) }</g>
-                    <g>{ for chosen.filter(|x| (0.0..=window.width).contains(x)).map(|x| playhead(x, lanes)) }</g>
-                </g>
-            </>
-        }
+        let each = |draw: &dyn Fn(u16, f64) -> Html| lanes.iter().map(|(node, y)| draw(node.0, y)).collect();
+        let [bands, terms]: [Html; 2] =
+            [each(&|lane, y| self.bands(lane, y)), each(&|lane, y| self.terms(lane, y))];
+        let layers = Layers {
+            lanes: each(&|lane, y| self.lane(lane, y, &labels)),
+            ticks: self.ticks().collect(),
+            run: Html::from_iter([bands, marks::arrows(self), marks::bars(self), marks::dots(self), terms]),
+            marks: marks::rings(self),
+            cursors: chosen.map(|x| playhead(x, *window, lanes)).unwrap_or_default(),
+            ..Layers::default()
+        };
+        layers.view("own", *gutter, *window, lanes)
     }
 
     /// Returns the event whose bar is under a point, or else the nearest event. The point is measured in px,
@@ -194,7 +188,7 @@ impl Diagram<'_> {
         let (name, Geometry { window, gutter, .. }) = (self.run.lane(lane), self.geometry);
         html! {
             <g data-lane={name.to_owned()}>
-                <path class="st-lane" d={format!("M{} {}h{}", px(*gutter), px(y), px(window.width))} />
+                { layers::lane(y, (*gutter, gutter + window.width), None, None) }
                 <text class="own-name" x="12" y={px(y + 4.0)}>{ &labels[usize::from(lane)] }</text>
                 <title>{ name }</title>
             </g>
@@ -205,9 +199,8 @@ impl Diagram<'_> {
         let Geometry { window, lanes, .. } = self.geometry;
         let step = tick_step(window.scale).max(if self.run.axis == Axis::Order { Axis::STEP } else { 1 });
         let [first, last] = [MARGIN / 2.0, window.width - MARGIN].map(|x| window.time(x).max(0.0) as u64);
-        let bottom = lanes.height() - BOTTOM;
-        (first.div_ceil(step)..=last / step).map(move |tick| {
-            let (at, x) = (tick * step, px(self.geometry.x(tick * step)));
+        (first.div_ceil(step)..=last / step).map(move |nth| {
+            let at = nth * step;
             let is_long = self.run.axis == Axis::Time && step >= 1_000_000;
             let label = if is_long {
                 marked(format!("{} s", format_decimal(at as i64, 6)))
@@ -216,12 +209,7 @@ impl Diagram<'_> {
             };
             let (middle, half) = (self.geometry.x(at), 3.6 * label.len() as f64);
             let label = (middle >= half && middle + half <= window.width).then_some(label);
-            html! {
-                <g>
-                    <path class="st-tick" d={format!("M{x} {}V{}", px(TOP), px(bottom + 4.0))} />
-                    <text class="st-time" {x} y={px(bottom + 17.0)}>{ for label }</text>
-                </g>
-            }
+            tick(nth, middle, label, lanes)
         })
     }
 

@@ -6,8 +6,9 @@ use netsplit_draw::class::class;
 use netsplit_draw::diagram::causal::Emphasis;
 use netsplit_draw::diagram::piece::light_class;
 use netsplit_draw::numbers::{px, within};
+use netsplit_draw::stage::geometry::{Point, path};
 use netsplit_own_runs::{Arrow, Outcome, Span, shortened};
-use netsplit_sim::{Causality, SortedMap};
+use netsplit_sim::SortedMap;
 
 use std::fmt::Write;
 use yew::prelude::*;
@@ -26,10 +27,7 @@ fn emphasis(diagram: &Diagram, event: u32) -> Emphasis {
     match diagram.cone.map(|cone| cone.relation(event, diagram.run.event(event).lane)) {
         _ if diagram.visibility[event as usize] == Visibility::Faint => Emphasis::Dim,
         None => Emphasis::Plain,
-        Some(Causality::Before) => Emphasis::Past,
-        Some(Causality::Same) => Emphasis::Here,
-        Some(Causality::After) => Emphasis::Future,
-        Some(Causality::Concurrent) => Emphasis::Dim,
+        Some(relation) => Emphasis::of(relation),
     }
 }
 
@@ -106,7 +104,12 @@ pub fn arrows(diagram: &Diagram) -> Html {
             if arrow.received.is_some() { last } else { last + lean },
         );
         let is_half = run.spans.is_empty() && arrow.sent.zip(arrow.received).is_none();
-        write_arrow(paths.get_or_insert_default((light, is_half)), (x0, y0), (x1, y1), has_heads);
+        write_arrow(
+            paths.get_or_insert_default((light, is_half)),
+            Point::new(x0, y0),
+            Point::new(x1, y1),
+            has_heads,
+        );
     }
     html! {
         for ((light, is_half), d) in paths {
@@ -119,27 +122,17 @@ fn arrow_emphasis(diagram: &Diagram, arrow: &Arrow) -> Emphasis {
     match (emphasis(diagram, arrow.first_event()), emphasis(diagram, arrow.last_event())) {
         (Emphasis::Plain, _) | (_, Emphasis::Plain) => Emphasis::Plain,
         _ if arrow.sent.is_none() || arrow.received.is_none() => Emphasis::Dim,
-        (Emphasis::Past, Emphasis::Past | Emphasis::Here) => Emphasis::Past,
-        (Emphasis::Here | Emphasis::Future, Emphasis::Future) => Emphasis::Future,
-        _ => Emphasis::Dim,
+        (sent, received) => Emphasis::between(sent, received),
     }
 }
 
 /// Appends an arrow that stops just short of the dot at its end.
-fn write_arrow(path: &mut String, (x0, y0): (f64, f64), (x1, y1): (f64, f64), has_head: bool) {
-    let length = libm::hypot(x1 - x0, y1 - y0).max(1.0);
-    let (along, down) = ((x1 - x0) / length, (y1 - y0) / length);
-    let (x, y) = (x1 - 4.0 * along, y1 - 4.0 * down);
-    let _ = write!(path, "M{} {}L{} {}", px(x0), px(y0), px(x), px(y));
+fn write_arrow(out: &mut String, from: Point, to: Point, has_head: bool) {
+    let way = (to - from) * (1.0 / from.distance(to).max(1.0));
+    let tip = to - way * 4.0;
+    *out += &path(&[from, tip], false);
     for side in [-3.0, 3.0].into_iter().filter(|_| has_head) {
-        let _ = write!(
-            path,
-            "M{} {}l{} {}",
-            px(x),
-            px(y),
-            px(-6.0 * along - side * down),
-            px(-6.0 * down + side * along)
-        );
+        *out += &path(&[tip, tip - way * 6.0 + way.turned() * side], false);
     }
 }
 
