@@ -1,27 +1,23 @@
 //! A directed graph, with its nodes on a circle.
 
 use super::arrow::Arrow;
-use super::{Marks, Point, disc, on_circle};
+use super::{Marks, disc};
 use crate::figure::Graph;
-use yew::prelude::*;
+use netsplit_draw::stage::geometry::Point;
+use netsplit_draw::stage::shape::Shapes;
 
 const SIDE: f64 = 200.0;
 const RADIUS: f64 = 20.0;
 
-pub fn drawing(graph: &Graph, marks: &Marks) -> (Point, Html) {
-    let count = graph.nodes.len() as f64;
-    let at = |node: usize| {
-        on_circle((SIDE / 2.0, SIDE / 2.0), SIDE / 2.0 - RADIUS - 3.0, (node as f64 - 0.5) / count)
-    };
-    let edge = |(from, to): &(usize, usize)| {
-        let bend = if graph.arrows.contains(&(*to, *from)) { 12.0 } else { 0.0 };
-        Arrow::new(at(*from), at(*to), RADIUS + 1.0, (bend, bend)).view("arrow")
-    };
-    let node = |(index, name): (usize, &String)| {
-        html! { <g class={marks.class("node", name)} data-name={name.clone()}>{ disc(name, at(index), RADIUS) }</g> }
-    };
-    (
-        (SIDE, SIDE),
-        html! { <>{ for graph.arrows.iter().map(edge) }{ for graph.nodes.iter().enumerate().map(node) }</> },
-    )
+pub fn draw(out: &mut Shapes, graph: &Graph, marks: &Marks) -> Point {
+    let (count, size) = (graph.nodes.len() as f64, Point::new(SIDE, SIDE));
+    let at = |node| size * 0.5 + Point::clockwise((node as f64 - 0.5) / count) * (SIDE / 2.0 - RADIUS - 3.0);
+    for &(from, to) in &graph.arrows {
+        let bend = if graph.arrows.contains(&(to, from)) { 12.0 } else { 0.0 };
+        Arrow::new(at(from), at(to), RADIUS + 1.0, (bend, bend)).draw(out);
+    }
+    for (index, name) in graph.nodes.iter().enumerate() {
+        marks.element(out, "node", name, disc(name, at(index), RADIUS));
+    }
+    size
 }

@@ -1,11 +1,12 @@
 //! Draws a history, with one lane per client and one bar per operation.
 
 use super::axes::Axes;
-use super::{Marks, Point, label, line};
+use super::{Marks, label};
 use crate::Handle;
 use crate::figure::{Bar, History};
-use netsplit_draw::numbers::px;
-use yew::prelude::*;
+use netsplit_draw::numbers::translate;
+use netsplit_draw::stage::geometry::Point;
+use netsplit_draw::stage::shape::Shapes;
 
 /// The smallest tick spacing at which the shortest bar still has room for its label, in px.
 const STEP_MIN: f64 = 24.0;
@@ -18,71 +19,54 @@ fn top(history: &History) -> f64 {
 }
 
 /// Returns the tick under a point, whose coordinates are fractions of the figure's width and height.
-pub fn tick_at(history: &History, width: f64, (x, y): Point) -> f64 {
+pub fn tick_at(history: &History, width: f64, (x, y): (f64, f64)) -> f64 {
     let axes = axes(history, width);
-    let above = top(history) / axes.size().1;
-    axes.time_at((x, y * (1.0 + above) - above))
+    axes.time_at(Point::new(x * axes.size.x, y * (axes.size.y + top(history)) - top(history)))
 }
 
 fn axes(history: &History, width: f64) -> Axes {
     let (lanes, length) = (history.clients.len(), f64::from(history.ticks) + 0.5);
     let step = Axes::widest_step(width, length).min(36.0);
-    if step >= STEP_MIN {
-        return Axes { is_vertical: false, step, pitch: 58.0, margin: NUMBERS, lanes, length };
-    }
-    Axes {
-        is_vertical: true,
-        step: 16.0,
-        pitch: ((width - NUMBERS) / lanes as f64).min(110.0),
-        margin: NUMBERS,
-        lanes,
-        length,
-    }
+    let is_tall = step < STEP_MIN;
+    let (step, pitch) =
+        if is_tall { (16.0, ((width - NUMBERS) / lanes as f64).min(110.0)) } else { (step, 58.0) };
+    Axes::new(is_tall, (length, step), (lanes, pitch), [NUMBERS, 0.0])
 }
 
-pub fn drawing(history: &History, marks: &Marks, width: f64) -> (Point, Html) {
-    let axes = axes(history, width);
+pub fn draw(out: &mut Shapes, history: &History, marks: &Marks, width: f64) -> Point {
+    let (axes, top, mut shapes) = (axes(history, width), top(history), Shapes::default());
     let edge = axes.pitch / 2.0;
-    let tick = |tick: u32| {
-        let [number, first, last] = [(0, -edge - NUMBERS / 2.0), (0, -edge), (axes.lanes - 1, edge)]
-            .map(|(lane, aside)| axes.point(tick.into(), lane, aside));
-        html! { <>{ label("tick", number, &tick.to_string()) }{ line("grid", first, last) }</> }
-    };
-    let elements = html! {
-        <>
-            { for (0..=history.ticks).map(tick) }
-            { for history.clients.iter().enumerate().map(|(lane, name)| label("lane", axes.name_point(lane), name)) }
-            { for history.bars.iter().map(|bar| bar_view(bar, &axes, marks)) }
-        </>
-    };
-    let ((width, height), top) = (axes.size(), top(history));
-    if history.caption.is_empty() {
-        return ((width, height), elements);
+    for tick in 0..=history.ticks {
+        let at = |lane, aside| axes.point(tick.into(), lane, aside);
+        label(&mut shapes, "tick", at(0, -edge - NUMBERS / 2.0), 0.0, &tick.to_string());
+        shapes.line(at(0, -edge), at(history.clients.len() - 1, edge), ("grid", ""));
     }
-    let caption = label("name", (width / 2.0, top / 2.0), &history.caption);
-    (
-        (width, height + top),
-        html! { <>{ caption }<g transform={format!("translate(0 {})", px(top))}>{ elements }</g></> },
-    )
+    axes.draw_names(&mut shapes, &history.clients);
+    for bar in &history.bars {
+        marks.element(&mut shapes, "bar", &bar.name, bar_shapes(bar, &axes, marks));
+    }
+    if !history.caption.is_empty() {
+        label(out, "name", Point::new(axes.size.x, top) * 0.5, 0.0, &history.caption);
+    }
+    out.group(vec![("transform", translate(0.0, top))], shapes);
+    axes.size + Point::new(0.0, top)
 }
 
-fn bar_view(bar: &Bar, axes: &Axes, marks: &Marks) -> Html {
-    let (start, end) = (f64::from(bar.start), f64::from(bar.end));
-    let half = axes.pitch / 2.0 - if axes.is_vertical { 2.0 } else { 8.0 };
-    let (x, y) = axes.point(start, bar.client, -half);
-    let (width, height) = axes.turned(((end - start) * axes.step, 2.0 * half));
-    let middle = (x + width / 2.0, y + height / 2.0);
-    let has_grip = marks.drag_of(&bar.name).is_some_and(|drag| drag.handle == Handle::End);
+fn bar_shapes(bar: &Bar, axes: &Axes, marks: &Marks) -> Shapes {
+    let (lanes, mut out) = (&axes.lanes, Shapes::default());
+    let [start, end] = [bar.start, bar.end].map(|tick| axes.point(tick.into(), bar.client, 0.0));
+    let thickness = axes.pitch - if lanes.is_tall { 4.0 } else { 16.0 };
+    let rect = lanes.bar((lanes.along(start), lanes.along(end)), lanes.across(end), thickness);
     let name = marks
         .notes_at(&bar.name)
         .last()
         .map_or_else(|| bar.name.clone(), |note| format!("{} ({note})", bar.name));
-    html! {
-        <g class={marks.class("bar", &bar.name)} data-name={bar.name.clone()}>
-            <rect class="shape" x={px(x)} y={px(y)} width={px(width)} height={px(height)} rx="5" />
-            { label("name", (middle.0, middle.1 - 8.0), &name) }
-            { label("operation", (middle.0, middle.1 + 8.0), &bar.label) }
-            if has_grip { { line("grip", axes.point(end, bar.client, -half / 2.0), axes.point(end, bar.client, half / 2.0)) } }
-        </g>
+    out.rect(rect, 5.0, ("shape", ""));
+    label(&mut out, "name", rect.middle(), -8.0, &name);
+    label(&mut out, "operation", rect.middle(), 8.0, &bar.label);
+    if marks.drag_of(&bar.name).is_some_and(|drag| drag.handle == Handle::End) {
+        let half = lanes.point(0.0, thickness / 4.0);
+        out.line(end - half, end + half, ("grip", ""));
     }
+    out
 }

@@ -12,7 +12,8 @@ mod table;
 use crate::{Drag, Figure};
 use netsplit_draw::class::class;
 use netsplit_draw::export::picture;
-use netsplit_draw::numbers::px;
+use netsplit_draw::stage::geometry::Point;
+use netsplit_draw::stage::shape::{Align, Shapes};
 use yew::prelude::*;
 
 /// The width of a figure on paper and on large screens, in px.
@@ -21,9 +22,6 @@ pub const WIDE: f64 = 640.0;
 pub const NARROW: f64 = 350.0;
 /// The CSS class of every drawing.
 const CLASS: &str = "exercise-figure";
-
-/// A point or a size, in px.
-type Point = (f64, f64);
 
 /// The highlights and notes that show the reader's work on a figure. Elements are identified by name.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -56,6 +54,11 @@ impl Marks {
         )
     }
 
+    /// Adds the shapes of an element that questions can refer to.
+    fn element(&self, out: &mut Shapes, kind: &str, name: &String, shapes: Shapes) {
+        out.group(vec![("class", self.class(kind, name).to_string()), ("data-name", name.clone())], shapes);
+    }
+
     fn notes_at(&self, name: &str) -> impl Iterator<Item = &str> {
         self.notes.iter().filter(move |(known, _)| known == name).map(|(_, note)| note.as_str())
     }
@@ -65,15 +68,17 @@ impl Marks {
     }
 }
 
-/// Returns a figure's size and SVG elements, or `None` for a table.
-fn drawing(figure: &Figure, marks: &Marks, width: f64) -> Option<(Point, Html)> {
-    match figure {
-        Figure::Table(_) => None,
-        Figure::SpaceTime(diagram) => Some(space_time::drawing(diagram, marks, width)),
-        Figure::History(history) => Some(history::drawing(history, marks, width)),
-        Figure::Ring(ring) => Some(ring::drawing(ring, marks)),
-        Figure::Graph(graph) => Some(graph::drawing(graph, marks)),
-    }
+/// Returns a figure's size and shapes, or `None` for a table.
+fn drawing(figure: &Figure, marks: &Marks, width: f64) -> Option<((f64, f64), Shapes)> {
+    let mut out = Shapes::default();
+    let size = match figure {
+        Figure::Table(_) => return None,
+        Figure::SpaceTime(diagram) => space_time::draw(&mut out, diagram, marks, width),
+        Figure::History(history) => history::draw(&mut out, history, marks, width),
+        Figure::Ring(ring) => ring::draw(&mut out, ring, marks),
+        Figure::Graph(graph) => graph::draw(&mut out, graph, marks),
+    };
+    Some(((size.x, size.y), out))
 }
 
 /// Renders a figure to fit within `width` px.
@@ -81,45 +86,32 @@ pub fn figure_view(figure: &Figure, marks: &Marks, width: f64) -> Html {
     if let Figure::Table(table) = figure {
         return table::view(table, marks);
     }
-    let ((width, height), elements) = drawing(figure, marks, width).unwrap_or_default();
-    let (width, height) = (px(width), px(height));
-    html! {
-        <svg class={CLASS} viewBox={format!("0 0 {width} {height}")} {width} {height} role="img" aria-label={figure.description().join(" ")}>
-            { elements }
-        </svg>
-    }
+    let (size, shapes) = drawing(figure, marks, width).unwrap_or_default();
+    shapes.image(CLASS, size, figure.description().join(" "))
 }
 
 /// Renders a figure as an SVG file. Returns `None` for a table.
 pub(super) fn svg(figure: &Figure) -> Option<String> {
-    let (size, elements) = drawing(figure, &Marks::default(), WIDE)?;
-    Some(picture(elements, size, (CLASS, &super::STYLES), &figure.description().join(" ")))
+    let (size, shapes) = drawing(figure, &Marks::default(), WIDE)?;
+    Some(picture(shapes.view(), size, (CLASS, &super::STYLES), &figure.description().join(" ")))
 }
 
 /// Returns the tick under `point` in a history figure. The coordinates are fractions of the figure's width
 /// and height.
-pub fn tick_at(figure: &Figure, width: f64, point: Point) -> Option<f64> {
+pub fn tick_at(figure: &Figure, width: f64, point: (f64, f64)) -> Option<f64> {
     let Figure::History(history) = figure else { return None };
     Some(history::tick_at(history, width, point))
 }
 
-/// Draws text centred vertically on `y`. The CSS class determines the horizontal alignment.
-fn label(class: &'static str, (x, y): Point, text: &str) -> Html {
-    html! { <text {class} x={px(x)} y={px(y + 4.5)}>{ text.to_owned() }</text> }
+/// Draws text whose middle is `below` px below `at`.
+fn label(out: &mut Shapes, class: &'static str, at: Point, below: f64, text: &str) {
+    out.label(text, (Point::new(at.x, at.y + below + 4.5), Align::Middle), (class, ""));
 }
 
-fn line(class: &'static str, from: Point, to: Point) -> Html {
-    html! { <path {class} d={format!("M{} {}L{} {}", px(from.0), px(from.1), px(to.0), px(to.1))} /> }
-}
-
-/// Draws a circle with a name inside.
-fn disc(name: &str, (x, y): Point, radius: f64) -> Html {
-    html! { <><circle class="shape" cx={px(x)} cy={px(y)} r={px(radius)} />{ label("name", (x, y), name) }</> }
-}
-
-/// Returns the point at distance `radius` from `centre`. `turn` is the angle clockwise from the top, as a
-/// fraction of a full turn.
-fn on_circle(centre: Point, radius: f64, turn: f64) -> Point {
-    let angle = turn * std::f64::consts::TAU;
-    (centre.0 + radius * libm::sin(angle), centre.1 - radius * libm::cos(angle))
+/// Returns a circle with a name inside.
+fn disc(name: &str, at: Point, radius: f64) -> Shapes {
+    let mut out = Shapes::default();
+    out.circle(at, radius, ("shape", ""));
+    label(&mut out, "name", at, 0.0, name);
+    out
 }

@@ -2,9 +2,10 @@
 
 use super::arrow::Arrow;
 use super::axes::Axes;
-use super::{Marks, Point, disc, label};
+use super::{Marks, disc, label};
 use crate::figure::{Event, SpaceTime};
-use yew::prelude::*;
+use netsplit_draw::stage::geometry::Point;
+use netsplit_draw::stage::shape::Shapes;
 
 const RADIUS: f64 = 14.0;
 /// The minimum column width at which an event can still be tapped, in px.
@@ -21,10 +22,10 @@ fn axes(diagram: &SpaceTime, width: f64) -> Axes {
         (diagram.lanes.len(), f64::from(diagram.events.last().map_or(1, |event| event.column + 1)) + 0.3);
     let step = Axes::widest_step(width, length).min(76.0);
     if step >= STEP_MIN {
-        return Axes { is_vertical: false, step, pitch: 92.0, margin: 0.0, lanes, length };
+        return Axes::new(false, (length, step), (lanes, 92.0), [0.0; 2]);
     }
     let pitch = (width - 2.0 * BESIDE) / (lanes as f64 - 1.0).max(1.0);
-    Axes { is_vertical: true, step: 38.0, pitch, margin: BESIDE - pitch / 2.0, lanes, length }
+    Axes::new(true, (length, 38.0), (lanes, pitch), [BESIDE - pitch / 2.0; 2])
 }
 
 fn place(event: &Event, axes: &Axes) -> Point {
@@ -49,30 +50,22 @@ fn arrows(diagram: &SpaceTime, axes: &Axes) -> Vec<(Arrow, Vec<Point>)> {
     diagram.messages.iter().map(arrow).collect()
 }
 
-pub fn drawing(diagram: &SpaceTime, marks: &Marks, width: f64) -> (Point, Html) {
-    let axes = axes(diagram, width);
-    let lane = |(index, name): (usize, &String)| {
-        let time =
-            Arrow::new(axes.point(0.0, index, 0.0), axes.point(axes.length, index, 0.0), 0.0, (0.0, 0.0));
-        html! { <>{ label("lane", axes.name_point(index), name) }{ time.view("time") }</> }
-    };
-    let event = |(index, event): (usize, &Event)| {
-        html! {
-            <g class={marks.class("event", &event.name)} data-name={event.name.clone()}>
-                { disc(&event.name, place(event, &axes), RADIUS) }
-                { notes(event, has_room_before(diagram, index), marks, &axes) }
-            </g>
-        }
-    };
-    let elements = html! {
-        <>
-            { for diagram.lanes.iter().enumerate().map(lane) }
-            { for arrows(diagram, &axes).iter().map(|(arrow, _)| arrow.view("arrow")) }
-            { for diagram.events.iter().enumerate().map(event) }
-        </>
-    };
-    let (width, height) = axes.size();
-    ((if axes.is_vertical { width + axes.margin } else { width }, height), elements)
+pub fn draw(out: &mut Shapes, diagram: &SpaceTime, marks: &Marks, width: f64) -> Point {
+    let (axes, mut lanes) = (axes(diagram, width), Shapes::default());
+    axes.draw_names(out, &diagram.lanes);
+    for across in axes.lanes.shown() {
+        axes.lanes.draw_plain(&mut lanes, across, ["shaft", "head"]);
+    }
+    out.group(vec![("class", "time".to_owned())], lanes);
+    for (arrow, _) in arrows(diagram, &axes) {
+        arrow.draw(out);
+    }
+    for (index, event) in diagram.events.iter().enumerate() {
+        let mut shapes = disc(&event.name, place(event, &axes), RADIUS);
+        notes(&mut shapes, event, has_room_before(diagram, index), marks, &axes);
+        marks.element(out, "event", &event.name, shapes);
+    }
+    axes.size
 }
 
 /// Returns whether an event's note goes on the side that faces the earlier lanes. A note is placed on the
@@ -86,22 +79,25 @@ fn has_room_before(diagram: &SpaceTime, index: usize) -> bool {
 
 /// Draws the reader's notes for an event. If there are none, draws the event's own note instead, one word per
 /// line.
-fn notes(event: &Event, is_before: bool, marks: &Marks, axes: &Axes) -> Html {
+fn notes(out: &mut Shapes, event: &Event, is_before: bool, marks: &Marks, axes: &Axes) {
     let written: Vec<&str> = marks.notes_at(&event.name).collect();
     let (class, lines) = if written.is_empty() {
         ("note", event.note.split_whitespace().collect())
     } else {
         ("note written", written)
     };
-    let ((x, y), height) = (place(event, axes), (lines.len() as f64 - 1.0) * LINE);
-    let (side, x, top) = match (axes.is_vertical, is_before) {
-        (true, true) => (Some("to-left"), x - RADIUS - 5.0, y - height / 2.0),
-        (true, false) => (Some("to-right"), x + RADIUS + 5.0, y - height / 2.0),
-        (false, true) => (None, x, y - RADIUS - 10.0 - height),
-        (false, false) => (None, x, y + RADIUS + 10.0),
+    let (Point { x, y }, height) = (place(event, axes), (lines.len() as f64 - 1.0) * LINE);
+    let (side, x, top) = match (axes.lanes.is_tall, is_before) {
+        (true, true) => ("to-left", x - RADIUS - 5.0, y - height / 2.0),
+        (true, false) => ("to-right", x + RADIUS + 5.0, y - height / 2.0),
+        (false, true) => ("", x, y - RADIUS - 10.0 - height),
+        (false, false) => ("", x, y + RADIUS + 10.0),
     };
-    let line = |(index, text): (u32, &str)| label(class, (x, top + f64::from(index) * LINE), text);
-    html! { <g class={side}>{ for (0..).zip(lines).map(line) }</g> }
+    let mut shapes = Shapes::default();
+    for (index, text) in lines.into_iter().enumerate() {
+        label(&mut shapes, class, Point::new(x, top), index as f64 * LINE, text);
+    }
+    out.group(vec![("class", side.to_owned())], shapes);
 }
 
 #[cfg(test)]
