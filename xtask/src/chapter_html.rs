@@ -1,5 +1,6 @@
 //! The HTML of a chapter and of the table of contents.
 
+use html_escape::encode_double_quoted_attribute as escaped;
 use netsplit_lesson_format::{Block, Chapter, Element, Figure, Heading, Inline};
 
 /// The reading speed for technical prose.
@@ -34,7 +35,7 @@ impl Book {
         });
         let body = elements.collect::<Vec<_>>().join("\n");
         let [lab, topic, title, about] =
-            [&chapter.lab, &chapter.topic, &chapter.title, &chapter.about].map(|text| escaped(text));
+            [&chapter.lab, &chapter.topic, &chapter.title, &chapter.about].map(escaped);
         let minutes = chapter.words().div_ceil(WORDS_PER_MINUTE);
         let main = format!(
             "<article data-chapter=\"{lab}\">\n\
@@ -136,7 +137,7 @@ fn block(block: &Block) -> String {
 
 fn line(pieces: &[Inline]) -> String {
     let piece = |piece: &Inline| match piece {
-        Inline::Text(text) => escaped(text),
+        Inline::Text(text) => escaped(text).into_owned(),
         Inline::Emphasis(text) => format!("<em>{}</em>", escaped(text)),
         Inline::Strong(text) => format!("<strong>{}</strong>", escaped(text)),
         Inline::Code(text) => format!("<code>{}</code>", escaped(text)),
@@ -161,10 +162,6 @@ fn address(target: &str) -> String {
 fn anchor(heading: &str) -> String {
     let words = heading.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
     words.collect::<Vec<_>>().join("-").to_ascii_lowercase()
-}
-
-fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
 #[cfg(test)]

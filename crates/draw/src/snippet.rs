@@ -1,5 +1,7 @@
 //! The HTML snippet that an author copies to embed a lab in their own page (see `docs/embedding.md`).
 
+use crate::export::escaped;
+
 /// The default height, in CSS pixels. An element that doesn't state its height grows taller on a phone.
 pub const HEIGHT: u32 = 420;
 
@@ -111,11 +113,6 @@ fn from_root(path: &str, home: &str) -> String {
     }
     let folder = home.splitn(4, '/').nth(3).unwrap_or_default();
     format!("/{folder}{path}")
-}
-
-/// Escapes text for use in a double-quoted attribute value.
-fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;")
 }
 
 #[cfg(test)]

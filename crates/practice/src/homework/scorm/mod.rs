@@ -5,6 +5,7 @@
 
 use super::{HandIn, Homework, printable};
 use crate::Points;
+use html_escape::encode_double_quoted_attribute;
 use miniz_oxide::deflate;
 use netsplit_text::{fixed, spoken, t};
 use rawzip::time::UtcDateTime;
@@ -74,6 +75,7 @@ impl ToLms {
 
 /// Returns the package as a zip archive. `site` is the address at which students can reach Netsplit.
 pub fn package(homework: &Homework, site: &str) -> Vec<u8> {
+    let escaped = |text: &str| encode_double_quoted_attribute(&printable(text, usize::MAX)).into_owned();
     let title = escaped(homework.heading());
     let manifest = include_str!("imsmanifest.xml").replace("{id}", &homework.identity().to_string());
     let no_lms = t!("This page can't reach your course. Open the homework from within the course.");
@@ -93,14 +95,6 @@ pub fn package(homework: &Homework, site: &str) -> Vec<u8> {
         ("launch.css", include_str!("launch.css")),
     ];
     zip(&files).expect("writing to memory can't fail")
-}
-
-fn escaped(text: &str) -> String {
-    printable(text, usize::MAX)
-        .replace('&', "&amp;")
-        .replace('<', "&lt;")
-        .replace('>', "&gt;")
-        .replace('"', "&quot;")
 }
 
 /// Every file is compressed, because Java's zip reader rejects uncompressed files whose size follows their data.
