@@ -138,6 +138,21 @@ fn modules_of_a_large_layer_have_no_import_cycles() {
 }
 
 #[test]
+fn no_folder_of_draw_has_an_import_cycle() {
+    let mut folders: BTreeMap<String, BTreeMap<String, BTreeSet<String>>> = BTreeMap::new();
+    for source in sources_in(&["crates/draw/src"]) {
+        for folder in source.folders() {
+            let Some((module, used)) = source.siblings_in(folder) else { continue };
+            folders.entry(folder.to_owned()).or_default().entry(module).or_default().extend(used);
+        }
+    }
+    assert!(folders["stage/"]["card"].contains("layout"), "imports are found");
+    for (folder, uses) in &folders {
+        assert_eq!(tidy_support::circle(uses), None, "modules in {folder} use each other in a circle");
+    }
+}
+
+#[test]
 fn protocol_independent_layers_name_no_protocol() {
     let protocols = tidy_support::protocol_names();
     let why = "the world, the player and the page must serve protocols they do not know";

@@ -193,16 +193,26 @@ impl Source {
     /// Returns the layer's direct submodule that contains this file, and the sibling modules that the file
     /// uses. Returns `None` for the layer's own `mod.rs`.
     pub fn siblings(&self) -> Option<(String, BTreeSet<String>)> {
-        let below = &self.within;
+        self.siblings_in("")
+    }
+
+    /// Returns the folders of its layer that contain this file, such as `stage/` and `stage/card/`.
+    pub fn folders(&self) -> impl Iterator<Item = &str> {
+        self.within.match_indices('/').map(|(at, _)| &self.within[..=at])
+    }
+
+    /// Like [`Source::siblings`], for the modules in one of the file's [`Source::folders`].
+    pub fn siblings_in(&self, folder: &str) -> Option<(String, BTreeSet<String>)> {
+        let below = self.within.strip_prefix(folder)?;
         let module = below.split('/').next()?.trim_end_matches(".rs");
         if ["mod", "lib"].contains(&module) {
             return None;
         }
-        // The number of `super::` steps from this file up to its layer.
+        // The number of `super::` steps from this file up to the folder.
         let depth = below.trim_end_matches("/mod.rs").split('/').count();
         let absolute =
             if self.is_whole_crate() { "crate::".to_owned() } else { format!("crate::{}::", self.layer) };
-        let ways = [absolute, "super::".repeat(depth)];
+        let ways = [absolute + &folder.replace('/', "::"), "super::".repeat(depth)];
         let mut used = BTreeSet::new();
         for way in &ways {
             for (at, _) in self.code.match_indices(&**way) {
