@@ -1,5 +1,9 @@
 //! Straight and curved arrows.
 
+use netsplit_draw::stage::geometry::Point;
+use netsplit_draw::stage::route::Route;
+use netsplit_draw::stage::shape::Shapes;
+
 /// The length of an arrowhead, in px.
 const HEAD: f64 = 9.0;
 /// The candidate distances between a curve's control points and the straight line, in px, in order of
