@@ -1,6 +1,6 @@
 //! Shapes: what the figures of the stage, the panels and the exercises are drawn with. Keeping them as data lets
 //! the stage see where its text is, and skip whatever hasn't changed since the last frame. Their looks are in
-//! the style sheets, such as `static/stage.css`.
+//! the style sheets, such as `crates/draw/styles/stage.css`.
 
 use super::geometry::{Point, Rect, path};
 use super::text::Font;
