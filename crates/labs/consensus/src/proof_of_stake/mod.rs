@@ -26,10 +26,14 @@ pub mod story;
 mod validator;
 mod votes;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use block::{Block, Chain, Evidence, Vote};
 pub use disk::Disk;
 pub use message::Message;
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use validator::Validator;
 

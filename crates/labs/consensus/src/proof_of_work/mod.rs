@@ -33,12 +33,16 @@ pub mod story;
 mod timestamps;
 mod work;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use block::{Block, Coin, Payment};
 pub use chain::Chain;
 pub use double_spending::DoubleSpend;
 pub use message::Message;
 pub use miner::Miner;
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use peer::{Disk, Peer};
 pub use properties::Monitors;
 pub use shop::{Order, OrderStatus, Shop};

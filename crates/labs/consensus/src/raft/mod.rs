@@ -27,14 +27,18 @@ mod snapshot;
 pub mod story;
 mod transfer;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use client::Client;
 pub use configuration::{Configuration, ConfigurationHistory};
 pub use disk::{Disk, Entry, Log, LogCommand};
 pub use membership::{MembershipRequest, NewServerCatchUp, PendingMembershipChange};
 pub use message::{AppendEntriesRequest, AppendEntriesResponse, InstallSnapshot, Message, VoteRequest};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::PropertyMonitors;
-pub use reads::{LeaderReadState, PendingRead};
+pub use reads::{LeaderReadState, PendingRead, ReadMode};
 pub use server::{FollowerProgress, LeaderState, Role, Server};
 pub use snapshot::Snapshot;
 pub use transfer::LeadershipTransfer;

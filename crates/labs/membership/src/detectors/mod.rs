@@ -24,11 +24,15 @@ pub mod story;
 mod suspicion_log;
 mod swim;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use accrual::{Estimate, SamplingWindow};
 pub use applications::Application;
 pub use dissemination::{Update, UpdateBuffer};
 pub use message::Message;
-pub use parameters::{Config, Method};
+pub use parameters::{Config, Method, param};
 pub use properties::Monitors;
 pub use swim::{Probe, Prober};
 

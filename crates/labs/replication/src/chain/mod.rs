@@ -25,11 +25,15 @@ pub mod story;
 mod updates;
 mod work;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use client::{ChainEnds, Client};
 pub use disk::{Disk, Log};
 pub use master::{Chain, Master, Member};
 pub use message::{Message, Status};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use server::{Server, Successor};
 

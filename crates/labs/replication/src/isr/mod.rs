@@ -37,6 +37,10 @@ mod producer;
 mod properties;
 pub mod story;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use broker::{Broker, Role};
 pub use consumer::Consumer;
 pub use controller::{Cluster, Controller};
@@ -46,7 +50,7 @@ pub use fetcher::{Fetcher, Step};
 pub use leader::{Leader, Pending, Replica};
 pub use message::{Batch, Fetch, Joiner, Message, Refusal};
 pub use metadata::Metadata;
-pub use parameters::{Acks, Config};
+pub use parameters::{Acks, Config, param};
 pub use partition::Partition;
 pub use producer::{Acknowledged, Producer};
 pub use properties::Monitors;

@@ -21,11 +21,15 @@ mod properties;
 mod server;
 pub mod story;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use atomic::Round;
 pub use client::Client;
 pub use disk::Disk;
 pub use message::{Answer, Level, Message};
-pub use parameters::{Config, Coordination, Strategy};
+pub use parameters::{Config, Coordination, Strategy, param};
 pub use properties::Monitors;
 pub use server::Server;
 

@@ -38,11 +38,15 @@ mod tombstones;
 mod versioning;
 pub mod wars;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use client::{Client, ClientOutcome, Memory};
 pub use coordinator::{ActiveRequest, RequestKind};
 pub use disk::Disk;
 pub use message::{AcknowledgedVersion, Answer, Message, Purpose, RequestId};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use replica::Replica;
 

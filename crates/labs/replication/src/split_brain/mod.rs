@@ -29,11 +29,15 @@ mod storage;
 pub mod story;
 mod worker;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use fencing::FencingToken;
 pub use job::{Job, JobStep};
 pub use lease::{Lease, LeaseRequest};
 pub use message::{Answer, Message, Request, StorageOperation, WorkerLife};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::{Held, Monitors};
 pub use replica::{Granted, Grants};
 pub use stonith::PowerSwitch;

@@ -26,11 +26,15 @@ mod properties;
 pub mod story;
 pub mod stubs;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use callee::{Callee, Execution, LastCall};
 pub use caller::{Caller, Deadline, PendingCall};
 pub use disk::{Disk, Receipt};
 pub use message::Message;
-pub use parameters::{Config, Semantics};
+pub use parameters::{Config, Semantics, param};
 pub use properties::{Monitors, OrderStatus};
 pub use stubs::{Call, CallId, Packet, Procedure, Reply};
 

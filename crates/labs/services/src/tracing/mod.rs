@@ -26,10 +26,14 @@ pub mod skew;
 mod span;
 pub mod story;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use collector::{Collector, Trace};
 pub use customer::Customer;
 pub use message::Message;
-pub use parameters::{Config, Times};
+pub use parameters::{Config, Times, param};
 pub use properties::{Monitors, Progress, TrueSpan};
 pub use service::{FAR_LONGER, OpenSpan, Service, SpanEvent};
 pub use span::{Context as SpanContext, Span};

@@ -29,6 +29,10 @@ mod properties;
 mod schemes;
 pub mod story;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use change::Change;
 pub use client::Client;
 pub use disk::Disk;
@@ -36,7 +40,7 @@ pub use keeper::Keeper;
 pub use map::{Map, Member};
 pub use message::Message;
 pub use node::Node;
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use schemes::{FailureDomain, Scheme, key_position, owners, rack, ring_points, ring_position};
 

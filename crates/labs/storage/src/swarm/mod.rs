@@ -25,9 +25,13 @@ mod selection;
 pub mod story;
 pub mod torrent;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use choking::Reason;
 pub use message::Message;
-pub use parameters::{Config, PieceOrder};
+pub use parameters::{Config, PieceOrder, param};
 pub use peer::{Neighbour, Peer};
 pub use properties::Monitors;
 pub use torrent::{Piece, Torrent};

@@ -36,13 +36,17 @@ pub mod story;
 mod terminal;
 mod write_ahead_log;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use database::{Database, PendingStatement, Transaction};
 pub use disk::{Disk, Image, Page};
 pub use history::{Action, HistoryEvent, ReadMethod};
 pub use isolation::Level;
 pub use locks::{Lock, LockDuration, LockRequest, Locks, Mode, Target};
 pub use message::{AbortReason, Answer, Body, Message, Serial};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use phenomena::{Occurrence, Phenomenon, PhenomenonDetector, Variant};
 pub use properties::Monitors;
 pub use statement::{Datum, Row, Statement, Tx};

@@ -8,10 +8,13 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::generals::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -21,6 +24,7 @@ pub static FACTORY: Factory = Factory::of::<super::General>();
 /// The description of the Byzantine generals lab.
 pub static ABOUT: About = About {
     id: "generals",
+    standard_name: None,
     title: "Byzantine generals",
     group: "Consensus",
     hook: "Attack or retreat? One general is a traitor.",
@@ -55,7 +59,13 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
     measured: Measured {
-        loads: &[(msg!("4 generals"), &[]), (msg!("7 generals"), &[("generals", 7), ("traitors", 2)])],
-        sizes: &[(msg!("4 generals"), &[]), (msg!("7 generals"), &[("generals", 7), ("traitors", 2)])],
+        loads: &[
+            (msg!("4 generals"), &[]),
+            (msg!("7 generals"), &[param::generals.is(7), param::traitors.is(2)]),
+        ],
+        sizes: &[
+            (msg!("4 generals"), &[]),
+            (msg!("7 generals"), &[param::generals.is(7), param::traitors.is(2)]),
+        ],
     },
 };

@@ -1,6 +1,7 @@
 //! The lab's challenges and side-by-side comparisons.
 
 use super::scenes::{A1, A2, DUEL, EVEN, P1, P2, slow_accepts};
+use crate::paxos::param;
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{delay, kill, restart};
 use netsplit_sim::MS;
@@ -15,6 +16,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: slow_accepts,
         aim: Aim::Reach("chosen"),
+        par: 1,
         solution: || vec![(300 * MS, kill(P2))],
     },
     Challenge {
@@ -22,10 +24,11 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "A late accept request",
         caption: "Here, acceptors break their promises and accept proposals that they should refuse. Get two \
             different values chosen.",
-        settings: &[EVEN[0], EVEN[1], ("promise", 0), ("apart", 200_000)],
+        settings: &[EVEN[0], EVEN[1], param::promise.off(), param::apart.ms(200)],
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("Agreement"),
+        par: 2,
         // The accept requests leave p1 at 90 ms, and p2 begins at 250 ms.
         solution: || vec![(100 * MS, delay(P1, A1, 2, 400 * MS)), (100 * MS, delay(P1, A2, 2, 400 * MS))],
     },
@@ -34,10 +37,11 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Bad memory",
         caption: "Here, an acceptor that restarts forgets what it has promised and accepted. Get two \
             different values chosen.",
-        settings: &[EVEN[0], EVEN[1], ("stable", 0)],
+        settings: &[EVEN[0], EVEN[1], param::stable.off()],
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("Agreement"),
+        par: 4,
         solution: || {
             vec![(300 * MS, kill(A1)), (310 * MS, restart(A1)), (320 * MS, kill(A2)), (330 * MS, restart(A2))]
         },
@@ -53,7 +57,7 @@ pub static COMPARISONS: &[Comparison] = &[
             proposer first waits for a random time, so one of them gets through and a value is chosen.",
         scene: "duel",
         with: None,
-        right: &[("backoff", 200_000)],
+        right: &[param::backoff.ms(200)],
     },
     Comparison {
         id: "own-value",
@@ -62,6 +66,6 @@ pub static COMPARISONS: &[Comparison] = &[
             adopts p1's value, so only one value is chosen.",
         scene: "own-value-bug",
         with: None,
-        right: &[("adopt", 1)],
+        right: &[param::adopt.on()],
     },
 ];

@@ -7,10 +7,14 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::crdt::param;
+use crate::crdt::parameters::ReplicationMethod;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -20,6 +24,7 @@ pub static FACTORY: Factory = Factory::of::<super::Replica>();
 /// The description of the lab on replicated data types.
 pub static ABOUT: About = About {
     id: "crdt",
+    standard_name: None,
     title: "CRDTs",
     group: "Replication",
     hook: "Two people edit the same note offline. Whose text survives?",
@@ -58,11 +63,18 @@ pub static ABOUT: About = About {
     measured: Measured {
         loads: &[
             (msg!("3 changes/s per device"), &[]),
-            (msg!("20 changes/s per device"), &[("rate", 2_000)]),
+            (msg!("20 changes/s per device"), &[param::rate.per_second(20)]),
         ],
         sizes: &[
-            (msg!("3 devices"), &[("rate", 1_000)]),
-            (msg!("4 devices, state-based"), &[("rate", 1_000), ("devices", 4), ("sends", 1)]),
+            (msg!("3 devices"), &[param::rate.per_second(10)]),
+            (
+                msg!("4 devices, state-based"),
+                &[
+                    param::rate.per_second(10),
+                    param::devices.is(4),
+                    param::sends.is(ReplicationMethod::State),
+                ],
+            ),
         ],
     },
 };

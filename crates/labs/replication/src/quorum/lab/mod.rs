@@ -8,11 +8,14 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use super::properties::MODEL;
+use crate::quorum::param;
 use netsplit_kit::client;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
@@ -23,6 +26,7 @@ pub static FACTORY: Factory = Factory::of::<super::Quorum>();
 /// The lab's description.
 pub static ABOUT: About = About {
     id: "quorum",
+    standard_name: None,
     title: "Dynamo-style quorums",
     group: "Replication",
     hook: "Three replicas disagree. Which value do you get?",
@@ -67,7 +71,10 @@ pub static ABOUT: About = About {
     family: None,
     comparisons: challenges::COMPARISONS,
     measured: Measured {
-        loads: &[(msg!("idle"), &[("rate", 0)]), (msg!("moderate load"), &[("rate", 500)])],
-        sizes: &[(msg!("5 nodes"), &[]), (msg!("12 nodes"), &[("nodes", 12)])],
+        loads: &[
+            (msg!("idle"), &[param::rate.per_second(0)]),
+            (msg!("moderate load"), &[param::rate.per_second(5)]),
+        ],
+        sizes: &[(msg!("5 nodes"), &[]), (msg!("12 nodes"), &[param::nodes.is(12)])],
     },
 };

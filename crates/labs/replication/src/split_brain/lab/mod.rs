@@ -7,10 +7,13 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::split_brain::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -20,6 +23,7 @@ pub static FACTORY: Factory = Factory::of::<super::SplitBrain>();
 /// The description of the split-brain lab.
 pub static ABOUT: About = About {
     id: "split-brain",
+    standard_name: None,
     title: "Split brain",
     group: "Replication",
     hook: "Two leaders, one bank account.",
@@ -65,8 +69,11 @@ pub static ABOUT: About = About {
     measured: Measured {
         loads: &[
             (msg!("2 workers"), &[]),
-            (msg!("4 workers, 5 replicas"), &[("workers", 4), ("replicas", 5)]),
+            (msg!("4 workers, 5 replicas"), &[param::workers.is(4), param::replicas.is(5)]),
         ],
-        sizes: &[(msg!("3 replicas"), &[]), (msg!("5 replicas"), &[("replicas", 5), ("workers", 4)])],
+        sizes: &[
+            (msg!("3 replicas"), &[]),
+            (msg!("5 replicas"), &[param::replicas.is(5), param::workers.is(4)]),
+        ],
     },
 };

@@ -7,10 +7,13 @@ mod load_chart;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::retries::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -19,6 +22,7 @@ pub static FACTORY: Factory = Factory::of::<super::Retries>();
 
 pub static ABOUT: About = About {
     id: "retries",
+    standard_name: None,
     title: "Retries and backoff",
     group: "Microservices",
     hook: "The service was slow for a moment. Why is it still down?",
@@ -61,10 +65,10 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
     measured: Measured {
-        loads: &[(msg!("25 requests/s"), &[]), (msg!("500 requests/s"), &[("work", 1_000)])],
+        loads: &[(msg!("25 requests/s"), &[]), (msg!("500 requests/s"), &[param::work.ms(1)])],
         sizes: &[
-            (msg!("1 service"), &[("work", 2_000)]),
-            (msg!("4 services"), &[("work", 2_000), ("layers", 4)]),
+            (msg!("1 service"), &[param::work.ms(2)]),
+            (msg!("4 services"), &[param::work.ms(2), param::layers.is(4)]),
         ],
     },
 };

@@ -5,10 +5,13 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::rpc::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -17,6 +20,7 @@ pub static FACTORY: Factory = Factory::of::<super::Rpc>();
 
 pub static ABOUT: About = About {
     id: "rpc",
+    standard_name: None,
     title: "Remote procedure calls",
     group: "Microservices",
     hook: "No reply. Have I paid, or not?",
@@ -58,11 +62,11 @@ pub static ABOUT: About = About {
     measured: Measured {
         loads: &[
             (msg!("1 payment/s per customer"), &[]),
-            (msg!("20 payments/s per customer"), &[("rate", 2_000)]),
+            (msg!("20 payments/s per customer"), &[param::rate.per_second(20)]),
         ],
         sizes: &[
-            (msg!("2 customers"), &[("rate", 1_000)]),
-            (msg!("3 customers"), &[("rate", 1_000), ("customers", 3)]),
+            (msg!("2 customers"), &[param::rate.per_second(10)]),
+            (msg!("3 customers"), &[param::rate.per_second(10), param::customers.is(3)]),
         ],
     },
 };

@@ -1,4 +1,5 @@
 use super::scenes::{EVEN, PAYMENT, order};
+use crate::tracing::param;
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::kill;
 use netsplit_sim::{Input, MS, NodeId};
@@ -9,10 +10,11 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "A failed order",
         caption: "Ann orders a lamp. Make her order fail, then see what the trace tells you about the \
             failure.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], EVEN[3], ("patience", 300_000)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], EVEN[3], param::patience.ms(300)],
         seed: 1,
         script: || vec![(60 * MS, order())],
         aim: Aim::Reach("failed"),
+        par: 1,
         solution: || vec![(200 * MS, kill(PAYMENT))],
     },
     Challenge {
@@ -23,6 +25,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(60 * MS, order())],
         aim: Aim::Reach("before its cause"),
+        par: 1,
         // Set the order service's clock ahead of the clocks of the services it calls.
         solution: || vec![(70 * MS, Input::Skew { node: NodeId(3), offset: 500_000, drift: 0 })],
     },
@@ -36,7 +39,7 @@ pub static COMPARISONS: &[Comparison] = &[
             tail sampling waits for the whole trace and keeps it if the order was slow or failed.",
         scene: "head",
         with: None,
-        right: &[("tail", 1)],
+        right: &[param::tail.on()],
     },
     Comparison {
         id: "in-turn-or-at-once",
@@ -46,6 +49,6 @@ pub static COMPARISONS: &[Comparison] = &[
             slowest chain of calls, the critical path.",
         scene: "order",
         with: None,
-        right: &[("at_once", 1)],
+        right: &[param::at_once.on()],
     },
 ];

@@ -6,10 +6,13 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::clock_sync::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -18,6 +21,7 @@ pub static FACTORY: Factory = Factory::of::<super::Node>();
 
 pub static ABOUT: About = About {
     id: "clock-sync",
+    standard_name: None,
     title: "Clock synchronisation",
     group: "Time",
     hook: "By the time you're told the time, it's wrong.",
@@ -79,8 +83,8 @@ pub static ABOUT: About = About {
     measured: Measured {
         loads: &[
             (msg!("1 request/s per computer"), &[]),
-            (msg!("20 requests/s per computer"), &[("every", 50_000)]),
+            (msg!("20 requests/s per computer"), &[param::every.ms(50)]),
         ],
-        sizes: &[(msg!("3 computers"), &[]), (msg!("6 computers"), &[("computers", 6)])],
+        sizes: &[(msg!("3 computers"), &[]), (msg!("6 computers"), &[param::computers.is(6)])],
     },
 };

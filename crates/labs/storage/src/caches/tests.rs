@@ -1,0 +1,157 @@
+//! Tests for the lab on caches: the published query count, the scenes and the races that the scenes don't show.
+
+use crate::every::TestPlan;
+use crate::fault_script::{assert_outcome, play_script};
+use netsplit_kit::script::{cut, delay, kill, lose, restart, run_command};
+use netsplit_sim::{Figure, Input, MS, NodeId};
+use netsplit_storage::caches::Scheme;
+use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
+
+const W1: NodeId = NodeId(0);
+const W2: NodeId = NodeId(1);
+const DATABASE: NodeId = NodeId(2);
+const CACHE: NodeId = NodeId(3);
+
+fn scene(id: &str) -> Played {
+    played(lab("caches"), id)
+}
+
+fn read(web_server: NodeId) -> Input {
+    run_command(web_server, "read", &[])
+}
+
+fn write_12() -> Input {
+    run_command(W2, "write", &[("price", "12")])
+}
+
+/// Plays a run in which web servers act only when they are told to, and every message takes 15 ms.
+fn by_hand(scheme: Scheme, inputs: &[(u64, Input)], until_ms: u64) -> Played {
+    let settings = [("scheme", scheme as i64), ("pause", 0), ("delay_min", 15_000), ("delay_max", 15_000)];
+    scripted(lab("caches"), &settings, 1, inputs, until_ms)
+}
+
+#[test]
+fn simultaneous_misses_cause_one_query_instead_of_one_each() {
+    for (ration, queries) in [("on", [1.0, 1.0, 1.0]), ("off", [2.0, 4.0, 8.0])] {
+        let rows = measured(lab("caches"), "herd", &[("ration", ration)]);
+        assert_eq!(rows.iter().filter_map(|row| row.tallies[0].mean()).collect::<Vec<_>>(), queries);
+    }
+}
+
+#[test]
+fn a_slow_set_brings_the_old_price_back_unless_it_needs_a_token() {
+    let (without, with) = (scene("stale-set-bug"), scene("lease-token"));
+    assert_eq!(
+        (without.field(CACHE.0, "cached copy").as_str(), without.violated()),
+        ("€10", vec!["No Stale Read"])
+    );
+    assert_eq!((with.field(CACHE.0, "cached copy").as_str(), with.violated()), ("€12", vec![]));
+}
+
+#[test]
+fn a_lost_token_is_replaced_after_ten_seconds() {
+    let played = by_hand(Scheme::LookAside, &[(2, read(W1)), (20, kill(W1)), (30, read(W2))], 10_300);
+    let misses = played.told("caches.miss-with-token");
+    assert!(misses.len() == 2 && (10_000..10_100).contains(&(misses[1].0 - misses[0].0)), "{misses:?}");
+    assert_eq!(played.field(CACHE.0, "cached copy"), "€10");
+}
+
+#[test]
+fn a_token_does_not_survive_the_restart_of_the_cache() {
+    let slow_set = delay(W1, CACHE, 2, 100 * MS);
+    let inputs = [
+        (2, read(W1)),
+        (63, slow_set),
+        (64, write_12()),
+        (130, kill(CACHE)),
+        (131, restart(CACHE)),
+        (132, read(W2)),
+    ];
+    assert_eq!(by_hand(Scheme::LookAside, &inputs, 300).facts("caches.rejects-set"), [["W1", "€10", "1"]]);
+}
+
+#[test]
+fn a_lost_delete_is_repeated_but_a_crashed_writer_leaves_the_cache_stale() {
+    let after_the_write =
+        |at, fault| by_hand(Scheme::LookAside, &[(2, read(W1)), (100, write_12()), (at, fault)], 4_000);
+    assert_eq!(after_the_write(135, lose(W2, CACHE, 1)).violated(), [""; 0]);
+    assert_eq!(after_the_write(105, kill(W2)).violated(), ["Cache Convergence"]);
+}
+
+#[test]
+fn a_partition_makes_a_callback_stale_but_only_delays_a_write_under_leases() {
+    assert_eq!(scene("lost-callback").facts("caches.stale-read"), [["W1", "€10", "€12"]]);
+    let leases = scene("lease-expires");
+    // The lease was granted at 17 ms, for 300 ms.
+    assert_eq!((leases.told("caches.commits")[0].0, leases.violated()), (317, vec![]));
+}
+
+#[test]
+fn a_restarted_database_still_honours_its_leases() {
+    let partition = cut(&[&[W1], &[W2, DATABASE]]);
+    let inputs =
+        [(2, read(W1)), (40, partition), (41, kill(DATABASE)), (42, restart(DATABASE)), (50, write_12())];
+    assert_eq!(by_hand(Scheme::Leases, &inputs, 600).told("caches.commits")[0].0, 417);
+}
+
+#[test]
+fn a_value_that_its_invalidation_has_overtaken_is_not_cached() {
+    let inputs = [(2, read(W1)), (18, delay(DATABASE, W1, 1, 100 * MS)), (20, write_12()), (150, read(W1))];
+    let played = by_hand(Scheme::Leases, &inputs, 200);
+    assert_eq!((played.field(W1.0, "cached copy").as_str(), played.violated()), ("€12", vec![]));
+}
+
+#[test]
+fn a_copy_is_not_stale_after_the_same_price_has_been_written_again() {
+    let inputs = [(2, write_12()), (100, read(W1)), (200, write_12()), (300, read(W1))];
+    assert_eq!(by_hand(Scheme::Expiry, &inputs, 400).violated(), Vec::<&str>::new());
+}
+
+#[test]
+fn the_arrows_are_numbered_in_the_order_in_which_the_calls_took_effect() {
+    // W1 gets the result of its query only after W2's whole write.
+    let inputs = [(2, read(W1)), (48, delay(DATABASE, W1, 1, 100 * MS)), (50, write_12())];
+    let picture = by_hand(Scheme::LookAside, &inputs, 220).world.picture().expect("the lab has a picture");
+    let [Figure::Arrows(arrows)] = &picture.figures[..] else { panic!("the arrows are the only figure") };
+    let labels: Vec<_> = arrows.iter().map(|arrow| arrow.label.text.as_str()).collect();
+    assert_eq!(labels, ["1. miss", "2. SELECT: €10", "3. UPDATE", "4. delete", "5. refused"]);
+}
+
+#[test]
+fn a_lost_price_is_reported_when_it_is_lost() {
+    let script = "1 W1 write price=12; 100 wipe DB; 100";
+    let run = play_script("caches", "pause=0 delay_min=10 delay_max=10", script);
+    assert_outcome(&run, &["Durability"], &["assumption.disk"]);
+    let script = "1 W1 write price=12; 100 wipe cache; 100 wipe W1; 100 kill DB; 100";
+    let run = play_script("caches", "pause=0 delay_min=10 delay_max=10", script);
+    assert_outcome(&run, &[], &[]);
+}
+
+#[test]
+fn a_write_after_a_wipe_is_newer_than_the_copies_from_before() {
+    let script = "1 W1 write price=12; 50 W2 read; 100 wipe DB; 100 restart DB; 110 W1 write price=13; 150 W2 read; 200";
+    let run = play_script("caches", "pause=0 delay_min=10 delay_max=10 scheme=leases", script);
+    assert_outcome(&run, &["No Stale Read", "Durability"], &["assumption.disk"]);
+}
+
+#[test]
+fn each_scheme_names_its_own_assumption() {
+    let script = "1 W2 read; 100 W1 write price=12; 115 kill W1; 4000";
+    let run = play_script("caches", "pause=0 delay_min=10 delay_max=10", script);
+    assert_outcome(&run, &["Cache Convergence"], &["caches.writer-crashed"]);
+    let script = "0 skew W1 offset=0 drift=-10000; 10";
+    let run = play_script("caches", "pause=0 delay_min=10 delay_max=10 scheme=leases", script);
+    assert_outcome(&run, &[], &[]);
+    let script = "0 skew W1 offset=0 drift=-10001; 10";
+    let run = play_script("caches", "pause=0 delay_min=10 delay_max=10 scheme=leases", script);
+    assert_outcome(&run, &[], &["assumption.clock-drift"]);
+}
+
+#[test]
+fn one_web_server_that_misses_twice_is_no_herd() {
+    let script = "1 W1 read; 15 kill W1; 16 restart W1; 17 W1 read; 200";
+    let run = play_script("caches", "pause=0 delay_min=10 delay_max=10 ration=off", script);
+    assert_outcome(&run, &[], &[]);
+}
