@@ -1,9 +1,10 @@
-//! A loop over animation frames.
+//! Looping over animation frames, and waiting for one.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
+use wasm_bindgen_futures::JsFuture;
 
 type Callback = Closure<dyn FnMut(f64)>;
 
@@ -47,6 +48,21 @@ impl Drop for FrameLoop {
         let callback = self.callback.clone();
         gloo_timers::callback::Timeout::new(0, move || drop(callback.borrow_mut().take())).forget();
     }
+}
+
+/// How long to wait for a frame, in ms. A hidden page gets none.
+const FRAME_TIMEOUT_MS: i32 = 250;
+
+/// Waits until the browser has painted what is rendered now, so that the caller's work doesn't delay it.
+pub async fn next_paint() {
+    let frame = js_sys::Promise::new(&mut |resolve, _| {
+        let window = super::window();
+        let _ = window.request_animation_frame(&resolve);
+        let _ = window.set_timeout_with_callback_and_timeout_and_arguments_0(&resolve, FRAME_TIMEOUT_MS);
+    });
+    let _ = JsFuture::from(frame).await;
+    // An animation frame's callbacks run just before the paint.
+    gloo_timers::future::TimeoutFuture::new(0).await;
 }
 
 /// Requests the next animation frame and returns the request's id.

@@ -15,7 +15,7 @@ mod workers;
 
 pub use channel::{Channel, open_window, unique_word};
 pub use fetch::fetch_text;
-pub use frames::FrameLoop;
+pub use frames::{FrameLoop, next_paint};
 pub use observe::{
     AttributeObserver, Listener, SizeObserver, VisibilityObserver, listen, listen_keys, listen_media,
 };

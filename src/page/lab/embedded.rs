@@ -23,7 +23,7 @@ impl LabPage {
     /// Returns the CSS classes for a narrow embed. A media query wouldn't work, because it would measure the
     /// host page instead of the embed.
     pub(super) fn narrow_embed_css_class(&self) -> Option<&'static str> {
-        let [narrow, tight] = NARROW.map(|width| self.size.0 < width);
+        let [narrow, tight] = NARROW.map(|width| self.size.is_none_or(|size| size.0 < width));
         match &self.place {
             HostMode::Embedded(_) if tight => Some("narrow tight"),
             HostMode::Embedded(_) if narrow => Some("narrow"),

@@ -18,7 +18,7 @@ use super::lab_panels::{self, LAB_PANELS, LabPanels, LayoutSlots};
 use super::lazy_view::{lazy_view, load_error_view};
 use super::lesson::{ActiveLesson, OPEN_LESSON};
 use super::playground::{WORKBENCH, WorkbenchProps};
-use super::stage::{StageProps, stage_view};
+use super::stage::{StageProps, stage_view, unmeasured_stage_view};
 use crate::platform::{self, FrameLoop, Listener, SizeObserver};
 use controls::{CONTROLS, ControlSlots};
 use host_commands::{HostCommand, HostQueue};
@@ -59,6 +59,10 @@ pub enum Event {
     Frame(f64),
     /// The stage was resized.
     Size(f64, f64),
+    /// The page is in the document, and its stage has been measured.
+    Mounted,
+    /// The stage has been painted for the first time.
+    Painted,
     /// A key was pressed.
     Key(KeyboardEvent),
     /// The banner was dismissed.
@@ -102,11 +106,12 @@ pub struct LabPage {
     host_queue: HostQueue,
     /// Host commands that are waiting for a node to take a role.
     pending_commands: Vec<CommandWaitingForRole>,
-    size: (f64, f64),
+    /// The size of the stage, once it has been measured.
+    size: Option<(f64, f64)>,
     root: NodeRef,
     stage: NodeRef,
     observer: Option<SizeObserver>,
-    /// `None` while the animation is suspended.
+    /// `None` until the animation starts, and while it is suspended.
     frames: Option<FrameLoop>,
     keys: Option<Listener>,
 }
@@ -142,11 +147,11 @@ impl Component for LabPage {
             pending_commands: Vec::new(),
             place,
             host_reporter,
-            size: (0.0, 0.0),
+            size: None,
             root: NodeRef::default(),
             stage: NodeRef::default(),
             observer: None,
-            frames: Some(frames(ctx)),
+            frames: None,
             keys: None,
         };
         // Yew can call `rendered` a moment after the page is shown, so listen now to avoid losing a key
@@ -167,15 +172,12 @@ impl Component for LabPage {
         if !first {
             return;
         }
-        if let HostMode::Embedded(embedding) = &self.place {
-            (embedding.on_mounted)();
-        }
-        self.load_surroundings(ctx);
         self.keys = self.keys.take().or_else(|| Some(self.listen(ctx)));
         let link = ctx.link().clone();
         self.observer = self.stage.cast().and_then(|element: web_sys::Element| {
             SizeObserver::new(&element, move |width, height| link.send_message(Event::Size(width, height)))
         });
+        ctx.link().send_message(Event::Mounted);
     }
 
     fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
@@ -368,12 +370,13 @@ impl LabPage {
     }
 
     fn drawing(&self) -> Html {
+        let Some(size) = self.size else { return unmeasured_stage_view() };
         stage_view(StageProps {
             player: self.playback.current_player(Side::Left).clone(),
             time: self.playback.playhead_time_us(),
             selection: self.playback.selection,
             tool: self.playback.tool,
-            size: self.size,
+            size,
             big: self.panels.as_ref().is_some_and(|panels| panels.is_presenting())
                 || self.should_enlarge_lesson_stage(),
             reduced: self.reduced,
@@ -385,7 +388,7 @@ impl LabPage {
 
     /// Returns whether to enlarge the stage to match the large type of the lesson text next to it.
     fn should_enlarge_lesson_stage(&self) -> bool {
-        let roomy = self.size.0 >= ROOMY.0 && self.size.1 >= ROOMY.1;
+        let roomy = self.size.is_some_and(|(width, height)| width >= ROOMY.0 && height >= ROOMY.1);
         roomy && !self.place.is_embedded() && self.is_lesson_without_tools()
     }
 

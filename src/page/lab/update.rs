@@ -2,7 +2,7 @@
 
 use super::controls::CONTROLS;
 use super::host_mode::HostMode;
-use super::{Event, LabPage};
+use super::{Event, LabPage, frames};
 use crate::page::lab_panels::{self, LAB_PANELS};
 use crate::page::{keys, solved_challenges};
 use crate::platform;
@@ -18,7 +18,13 @@ impl LabPage {
     pub(super) fn handle_event(&mut self, ctx: &Context<Self>, event: Event) -> bool {
         match event {
             Event::Frame(passed) => return self.frame(passed),
-            Event::Size(width, height) => self.size = (width, height),
+            Event::Size(width, height) => self.size = Some((width, height)),
+            // Even requesting the rest of the page would delay the first frame on a slow phone.
+            Event::Mounted if CONTROLS.get().is_none() => ctx.link().send_future(async {
+                platform::next_paint().await;
+                Event::Painted
+            }),
+            Event::Mounted | Event::Painted => self.start(ctx),
             Event::CloseNotice => self.playback.notice = None,
             Event::CloseCaption => self.playback.is_caption_hidden = true,
             Event::Key(key) => return self.key(&key),
@@ -43,8 +49,17 @@ impl LabPage {
         true
     }
 
+    /// Starts the animation and everything else that the first frame can do without.
+    fn start(&mut self, ctx: &Context<Self>) {
+        self.frames = Some(frames(ctx));
+        if let HostMode::Embedded(embedding) = &self.place {
+            (embedding.on_mounted)();
+        }
+        self.load_surroundings(ctx);
+    }
+
     /// Starts loading whatever is still missing around the stage.
-    pub(super) fn load_surroundings(&self, ctx: &Context<Self>) {
+    fn load_surroundings(&self, ctx: &Context<Self>) {
         let link = ctx.link().clone();
         if self.place.is_embedded() {
             spawn_local(

@@ -3,6 +3,7 @@
 use super::action_bar::action_bar_view;
 use super::props::StageProps;
 use crate::page::lazy_view::load_error_view;
+use crate::platform;
 use netsplit_core::lazy::{Lazy, LoadError, lazy};
 use netsplit_draw::stage::cuts::{Cuts, CutsRequest};
 use netsplit_draw::stage::drawing::{DrawFigures, Drawing, draw_figures};
@@ -31,7 +32,10 @@ pub fn use_extras(is_shown: bool) -> (Option<Extras>, Option<Html>) {
     let report = failure.setter();
     use_effect_with((is_shown, *attempt), move |_| {
         if is_shown && EXTRAS.get().is_none() {
-            spawn_local(async move { report.set(EXTRAS.load().await.err()) });
+            spawn_local(async move {
+                platform::next_paint().await;
+                report.set(EXTRAS.load().await.err());
+            });
         }
     });
     let again = Callback::from(move |_| attempt.set(*attempt + 1));

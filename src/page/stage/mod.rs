@@ -12,4 +12,4 @@ mod swarm;
 mod view;
 
 pub use props::StageProps;
-pub use view::stage_view;
+pub use view::{stage_view, unmeasured_stage_view};

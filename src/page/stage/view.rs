@@ -43,6 +43,12 @@ pub fn stage_view(props: StageProps) -> Html {
     }
 }
 
+/// Stands in for the stage until its size is known. Nothing fits into a size of zero, so the layout engine
+/// would try every arrangement for a picture that nobody sees.
+pub fn unmeasured_stage_view() -> Html {
+    html! { <div class="stage-view" aria-busy="true"></div> }
+}
+
 static SWARM: Lazy<fn(&StageProps) -> Html> =
     lazy!(crowd: fn(&StageProps) -> Html = |props| html! { <SwarmCanvasStage ..props.clone() /> });
 
