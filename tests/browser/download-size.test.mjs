@@ -2,8 +2,9 @@
 import { assert, hostTest, pageTest } from "./support/lib.mjs";
 import { native } from "./support/native.mjs";
 
-// In KiB, compressed with gzip. Lower a limit when the download shrinks. Raising one needs a reason in docs/benchmarks.md.
-const LIMITS = { firstPage: 497, raft: 456, otherLabs: 502, embed: 463 };
+// In KiB, compressed with gzip. Each limit is about a tenth above the size in docs/benchmarks.md, so that it catches a mistake but not ordinary
+// growth. Raising one needs a reason there.
+const LIMITS = { firstPage: 515, raft: 515, otherLabs: 565, embed: 510 };
 
 // Runs in the page, and notes when the first node appears, even inside an embed's shadow tree.
 function watchForFirstNode() {

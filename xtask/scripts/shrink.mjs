@@ -32,8 +32,6 @@ if (isMainThread) {
     rename(binaryen, module, names);
     clear(binaryen, module);
     module.optimize();
-    // A second pass saves another kilobyte on the main module, which every page needs. On the parts it isn't worth the time.
-    if (place === 0) module.optimize();
     const ordered = binaryen.readBinary(withPlacesAsNames(module.emitBinary(), module.getNumFunctions()));
     ordered.runPasses(["reorder-functions-by-name", "strip-producers"]);
     writeFileSync(files[place], ordered.emitBinary());
