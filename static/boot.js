@@ -21,9 +21,13 @@ document.documentElement.lang = language;
 document.getElementById("boot").textContent = say("Loading Netsplit…", language);
 
 const names = document.querySelector('meta[name="netsplit"]').dataset;
-// Don't preload in an embed on a touch device, which waits for a tap (frame.js). Trunk builds have no parts to preload.
-if (names.parts && (!embedded || matchMedia("(pointer: fine)").matches)) expect();
+const [page] = location.hash.replace(/^#?\/?/, "").split(/[/?]/);
+// An embed on a touch device waits for a tap, so frame.js starts its downloads.
 const compiled = embedded || compile();
+// Only the published build has parts. The module retries and reports any that fail to load.
+// Placeholders wait for this promise, because drawing one keeps a slow phone too busy to send requests.
+const partsRequested = names.loader && !embedded ? preloadParts().catch(() => {}) : Promise.resolve();
+showFirstPage();
 const keeper = offlineKeeper();
 afterFirstFrame(() => {
   // This lets the home page load its thumbnails (map.css).
@@ -50,23 +54,39 @@ function restrict() {
   document.head.append(policy);
 }
 
-// Preloads the parts that the current address needs, since the module would request them only once it runs. A lab's part is named after the
-// lab, but its translations are named after the protocol's folder, so they aren't preloaded if the names differ. The home page shows the
-// first lab.
-function expect() {
-  const [page] = location.hash.replace(/^#?\/?/, "").split(/[/?]/);
-  const labs = names.labs.split(" ");
-  // Code shared between labs is in the main module if the first lab needs it, and otherwise in these files (xtask/src/modules.rs).
-  const common = labs.indexOf(page) > 0 ? ["labs", "shared"] : [];
-  const wanted = (page === "" ? ["catalogue", "home", labs[0]] : [page, ...common]).map((name) => name.replaceAll("-", "_"));
-  const known = names.parts.split(" ");
-  const own = wanted.flatMap((part) => [part, `${language}_${part}`]);
-  for (const part of [`${language}_page`, ...own].filter((part) => known.includes(part))) {
-    const link = document.createElement("link");
-    [link.rel, link.as, link.crossOrigin, link.href] = ["preload", "fetch", "anonymous", names.wasm.replace("_bg.wasm", `-${part}.wasm`)];
-    document.head.append(link);
-  }
-  if (page === "" && !embedded) document.head.append(Object.assign(document.createElement("link"), { rel: "preload", as: "style", href: "map.css" }));
+// Preloads the parts that the current address needs, since the module would request them only once it runs. The home page shows the first
+// lab and the names of the others.
+async function preloadParts() {
+  const { preload } = await import(new URL(names.loader, document.baseURI));
+  preload(page === "" ? [names.labs.split(" ")[0], `${language}_catalogue`] : [page], language);
+}
+
+// Shows the copy of the home page in index.html until the live page is complete. The copy is in English, so other languages go without.
+function showFirstPage() {
+  const copy = document.getElementById("first-page");
+  if (page !== "" || embedded || language !== "en") return copy.remove();
+  copy.querySelector(".hero-line").textContent = say("Loading…", language);
+  partsRequested.then(() => { copy.hidden = false; });
+  addEventListener("scroll", () => copy.classList.add("scrolled"), { once: true });
+  // Mark the page as visited, so that the live page doesn't scroll the reader back to the top (`start_at_top` in src/platform).
+  history.replaceState(true, "");
+  addEventListener("hashchange", () => copy.remove(), { once: true });
+  whenAppShows(":scope > :not([aria-busy]) [data-node], [role=alert]", () => {
+    const focused = [...copy.querySelectorAll("a")].indexOf(document.activeElement);
+    copy.remove();
+    document.querySelectorAll("#app a")[focused]?.focus({ preventScroll: true });
+  });
+}
+
+// Calls `act` once the live page has an element that matches `selector`, before that element is painted.
+function whenAppShows(selector, act) {
+  const app = document.getElementById("app");
+  const observer = new MutationObserver(() => {
+    if (!app.querySelector(selector)) return;
+    observer.disconnect();
+    act();
+  });
+  observer.observe(app, { childList: true, subtree: true });
 }
 
 // Shows a placeholder for a lab's page, with an image of its initial state, until the live page appears. The image is omitted if the
@@ -80,13 +100,9 @@ async function picture() {
   app.after(still);
   // Remove the placeholder if the reader navigates away first.
   addEventListener("hashchange", () => still.remove(), { once: true });
-  const stands = new MutationObserver(() => {
-    if (!app.querySelector("[data-node], canvas, [role=alert]")) return;
-    still.remove();
-    stands.disconnect();
-  });
-  stands.observe(app, { childList: true, subtree: true, attributeFilter: ["role"] });
+  whenAppShows("[data-node], canvas, [role=alert]", () => still.remove());
   if (query !== "") return;
+  await partsRequested;
   const shape = innerWidth < innerHeight ? "tall" : "wide";
   const answer = await fetch(new URL(`stills/${lab}-${shape}.svg`, document.baseURI));
   if (!answer.ok) return;

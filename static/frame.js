@@ -50,9 +50,7 @@ async function open() {
 
 async function begin(mine, place, autoplay) {
   try {
-    const { embed, EmbedAttributes, styles } = await load();
-    // The page already links to the first style sheet.
-    document.adoptedStyleSheets = styles.slice(1);
+    const { embed, EmbedAttributes } = await load(location.hash.match(/[\w-]+/)?.[0], language);
     if (mine !== turn) return;
     place.replaceChildren();
     const options = new EmbedAttributes(asked("controls") ?? "", autoplay, again(asked("loop")));

@@ -2,28 +2,50 @@
 // part (xtask/src/modules.rs).
 import { initSync } from "./{module}.js";
 
-const files = new Map();
+// The files of each part.
+const parts = new Map();
 
-// Links a file into the running module, once, after its dependencies. A failed load is retried on the next call.
-function take(file, needed = []) {
-  if (!files.has(file)) {
-    const fetched = fetch(new URL(`./{module}-${file}.wasm`, import.meta.url));
-    const taken = Promise.all([fetched, ...needed.map((one) => take(one))]).then(async ([answer]) => {
-      const main = initSync();
-      const imports = { main, __wasm_split: main };
-      // Streaming needs the right MIME type, which some servers don't send.
-      const told = !answer.ok || answer.headers.get("content-type") === "application/wasm";
-      return told ? WebAssembly.instantiateStreaming(answer, imports) : WebAssembly.instantiate(await answer.arrayBuffer(), imports);
-    });
-    taken.catch(() => files.delete(file));
-    files.set(file, taken);
-  }
-  return files.get(file);
+// Wraps `act` so that it runs once for each file. After a failure, the next call retries.
+function oncePerFile(act) {
+  const results = new Map();
+  return (file, ...rest) => {
+    if (!results.has(file)) {
+      const result = act(file, ...rest);
+      result.catch(() => results.delete(file));
+      results.set(file, result);
+    }
+    return results.get(file);
+  };
+}
+
+const compile = oncePerFile(async (file) => {
+  const answer = await fetch(new URL(`./{module}-${file}.wasm`, import.meta.url));
+  // Streaming needs the right MIME type, which some servers don't send.
+  const canStream = !answer.ok || answer.headers.get("content-type") === "application/wasm";
+  return canStream ? WebAssembly.compileStreaming(answer) : WebAssembly.compile(await answer.arrayBuffer());
+});
+
+// Links a file into the running module, after its dependencies.
+const link = oncePerFile(async (file, needed = []) => {
+  const [module] = await Promise.all([compile(file), ...needed.map((one) => link(one))]);
+  const main = initSync();
+  await WebAssembly.instantiate(module, { main, __wasm_split: main });
+});
+
+// Downloads and compiles the named parts and their translations while the main module is still on its way. Unknown names are ignored. A
+// lab's translations are named after the protocol's folder, so they aren't preloaded if the lab has another name.
+export function preload(names, language) {
+  const wanted = ["page", ...names].flatMap((name) => [name, `${language}_${name}`]);
+  for (const file of wanted.flatMap((name) => parts.get(name.replaceAll("-", "_")) ?? [])) compile(file);
 }
 
 // Creates the loader for a part. The loader reports success or failure by calling `callback`, an index into the module's function table,
 // with `argument`.
-const part = (own, ...needed) => async (callback, argument) => {
-  const came = await take(own, needed).then(() => true, (error) => (console.error(error), false));
-  initSync().__indirect_function_table.get(callback)(argument, came);
-};
+// biome-ignore lint/correctness/noUnusedVariables: the lines that the build appends call it.
+function part(own, ...needed) {
+  parts.set(own, [own, ...needed]);
+  return async (callback, argument) => {
+    const came = await link(own, needed).then(() => true, (error) => { console.error(error); return false; });
+    initSync().__indirect_function_table.get(callback)(argument, came);
+  };
+}

@@ -9,15 +9,18 @@
 import { best, say } from "./words.js";
 
 // The hashed names of the files next to this one, filled in by the build (xtask/src/modules.rs).
-const FILES = { module: "{module}", wasm: "{wasm}", parts: "{parts}", styles: "{styles}", pictures: "{pictures}", lessons: "{lessons}" };
+const FILES = { module: "{module}", wasm: "{wasm}", loader: "{loader}", styles: "{styles}", pictures: "{pictures}", lessons: "{lessons}" };
 
 const here = (file) => new URL(file, import.meta.url);
 const HOME = here("./").href;
 
 let loading;
-// Loads the module and the style sheets once. After a failure, the next call retries.
-export function load() {
-  loading ??= Promise.all([start(), sheets()]).then(([engine, styles]) => ({ ...engine, styles }));
+let partsRequested;
+// Loads the module and the style sheet once. After a failure, the next call retries. Also preloads the files of `lab`, which the module
+// would request only once it runs.
+export function load(lab, language) {
+  loading ??= Promise.all([start(), text(here(FILES.styles)).then(sheet)]).then(([engine, styles]) => ({ ...engine, styles }));
+  if (FILES.loader) partsRequested = import(here(FILES.loader)).then(({ preload }) => preload(lab ? [lab] : [], language)).catch(() => {});
   loading.catch(() => (loading = undefined));
   return loading;
 }
@@ -25,35 +28,22 @@ export function load() {
 async function start() {
   // Start all downloads in parallel rather than waiting for each file to request the next.
   const wasm = WebAssembly.compileStreaming(fetch(here(FILES.wasm))).catch(() => here(FILES.wasm));
-  if (FILES.parts) import(here(FILES.module.replace(".js", "-modules.js"))).catch(() => {});
   const engine = await import(here(FILES.module));
   await engine.default({ module_or_path: await wasm });
   return engine;
 }
 
-// Preloads a lab's file and, for every lab but the first, the shared files. The module would request them only once it runs.
-function expect(lab) {
-  const common = FILES.pictures.split(" ").indexOf(lab) > 0 ? ["labs", "shared"] : [];
-  const known = FILES.parts.split(" ");
-  for (const part of [lab?.replaceAll("-", "_"), ...common].filter((part) => known.includes(part))) {
-    const link = document.createElement("link");
-    [link.rel, link.as, link.crossOrigin, link.href] = ["preload", "fetch", "anonymous", here(FILES.wasm.replace("_bg.wasm", `-${part}.wasm`))];
-    document.head.append(link);
-    link.onload = () => link.remove();
-  }
-}
-
-// Loads our font once `app` shows a live node, unless the host page has chosen another. If that fails, the lab uses the system's font.
-function loadFontAfterFirstFrame(app) {
+// Once `app` shows a live node, covers the placeholder and loads our font, unless the host page has chosen another. If that fails, the lab
+// uses the system's font.
+function watchForFirstFrame(app) {
   const observer = new MutationObserver(() => {
     if (!app.querySelector("[data-node], canvas")) return;
     observer.disconnect();
+    app.classList.add("drawn");
     if (getComputedStyle(app).fontFamily.includes("Netsplit Inter")) setTimeout(() => import(here("font/load.js")).catch(() => {}));
   });
   observer.observe(app, { childList: true, subtree: true });
 }
-
-const sheets = () => Promise.all(FILES.styles.split(" ").map(async (file) => sheet(await text(here(file)))));
 
 export async function text(address) {
   const answer = await fetch(address);
@@ -91,6 +81,7 @@ const FRAME = sheet(`
     --line: var(--mixed-line, inherit); --line-2: var(--mixed-line-2, inherit); --graph: var(--mixed-graph, inherit);
     --accent: var(--netsplit-accent, inherit); --accent-soft: var(--mixed-accent, inherit);
     --sans: var(--netsplit-font, inherit); --radius: min(8px, var(--netsplit-radius, 8px)); }
+  .app.drawn { position: relative; }
   .still { position: absolute; inset: 0; overflow: hidden; }
   .still[hidden], .still [hidden] { display: none; }
   .still img { width: 100%; height: 100%; object-fit: contain; }
@@ -153,6 +144,9 @@ const labs = new Set();
 const FINGER = matchMedia("(pointer: coarse)");
 export const isSparing = () => FINGER.matches || navigator.connection?.saveData === true;
 
+const isInWindow = (element) =>
+  [...element.getClientRects()].some(({ top, right, bottom, left }) => bottom >= 0 && right > 0 && top < innerHeight && left < innerWidth);
+
 // A queue that makes labs start one at a time when they start automatically.
 let before = Promise.resolve();
 const DARK = matchMedia("(prefers-color-scheme: dark)");
@@ -183,6 +177,7 @@ class NetsplitLab extends HTMLElement {
     this.#frame.setAttribute("part", "frame");
     this.#still.className = "still";
     this.#picture.alt = "";
+    this.#picture.hidden = true;
     this.#title.className = "title";
     this.#words.className = "words";
     this.#button.className = "begin";
@@ -204,6 +199,8 @@ class NetsplitLab extends HTMLElement {
   connectedCallback() {
     if (this.#watchers.length > 0) return; // moved within the page
     labs.add(this);
+    // The observer below reports only after the host page's next frame, which is a long wait on a slow phone.
+    if (this.#isEager() && isInWindow(this)) this.#load();
     this.#dress();
     this.#learn();
     const seen = new IntersectionObserver((entries) => this.#see(entries.at(-1).isIntersecting));
@@ -290,7 +287,9 @@ class NetsplitLab extends HTMLElement {
   }
 
   // Updates the placeholder image, using a child <img> if there is one and the lab's own image otherwise. Built-in images follow the theme.
-  #draw() {
+  async #draw() {
+    // Drawing the image keeps a slow phone too busy to send requests.
+    if (partsRequested) await partsRequested;
     const given = this.querySelector("img");
     const [, ours] = given?.src.startsWith(here("figures/").href) ? given.src.match(/([^/]+)-(?:light|dark)\.svg$/) ?? [] : [];
     const lab = ours ?? this.getAttribute("lab") ?? this.#taught;
@@ -353,6 +352,10 @@ class NetsplitLab extends HTMLElement {
     for (const lab of labs) lab.#engine?.speak(lab === this);
   }
 
+  #load() {
+    return load(this.hasAttribute("protocol") ? "playground" : this.getAttribute("lab"), this.#language());
+  }
+
   #open() {
     this.#opening ??= this.#begin();
     return this.#opening;
@@ -364,15 +367,14 @@ class NetsplitLab extends HTMLElement {
     try {
       const [protocol, lab] = ["protocol", "lab"].map((name) => this.getAttribute(name));
       if (!protocol && lab?.endsWith(".js")) throw new Error(`The \`lab\` attribute takes the name of a lab, not a file. Write \`protocol="${lab}"\` instead.`);
-      expect(protocol ? "playground" : lab);
-      const [{ embed, EmbedAttributes, styles }, code] = await Promise.all([load(), protocol ? text(protocol) : ""]);
+      const [{ embed, EmbedAttributes, styles }, code] = await Promise.all([this.#load(), protocol ? text(protocol) : ""]);
       if (turn !== this.#turn) return await this.#overtaken();
       this.#code = code;
-      this.shadowRoot.adoptedStyleSheets = [...styles, FRAME, this.#size];
+      this.shadowRoot.adoptedStyleSheets = [styles, FRAME, this.#size];
       const app = document.createElement("div");
       app.className = "app";
       this.#frame.append(app);
-      loadFontAfterFirstFrame(app);
+      watchForFirstFrame(app);
       this.#app = app;
       const tell = (name, detail) => turn === this.#turn && this.#tell(name, detail);
       const options = new EmbedAttributes(this.getAttribute("controls") ?? "", this.#autoplay(), this.#loop());

@@ -1,7 +1,7 @@
 //! The root component, which shows the page for the current URL.
 
 use super::bench::BenchmarkPage;
-use super::catalogue::{LESSONS, MAP};
+use super::catalogue::{LESSONS, load_home_page};
 use super::compare::ComparePage;
 use super::consistency_board::BOARD;
 use super::courses;
@@ -137,13 +137,13 @@ fn open(visit: u32, link: &Scope<App>) {
         );
     }
     spawn_local(async move {
-        let page = PageState::of(&hash).await.unwrap_or_else(PageState::Unloaded);
+        let page = PageState::of(&hash, visit == 0).await.unwrap_or_else(PageState::Unloaded);
         link.send_message(Event::Opened(visit, hash, page));
     });
 }
 
 impl PageState {
-    async fn of(hash: &str) -> Result<Self, LoadError> {
+    async fn of(hash: &str, is_first_page: bool) -> Result<Self, LoadError> {
         let hash = &match playground::query_of(hash) {
             Some(query) => format!("#/playground?{}", RESTORE_DRAFT.load().await?(query)),
             None => hash.to_owned(),
@@ -151,7 +151,7 @@ impl PageState {
         Ok(match route_loader::parse_and_load_route(hash).await? {
             RouteLoadResult::Route(route) => {
                 let styles = own_style_sheet(&route).map(platform::load_style_sheet);
-                let draw = load_page_renderer(&route).await?;
+                let draw = load_page_renderer(&route, is_first_page).await?;
                 if let Some(styles) = styles {
                     styles.await.ok_or(LoadError)?;
                 }
@@ -165,8 +165,6 @@ impl PageState {
 /// Returns the style sheet that only this route's page uses, and that labs therefore don't download.
 fn own_style_sheet(route: &Route) -> Option<&'static str> {
     match route {
-        Route::Catalogue | Route::Lessons | Route::Systems(_) => Some("map.css"),
-        Route::Lesson { .. } => Some("lesson.css"),
         Route::Board(_) => Some("board.css"),
         Route::Compare(_) => Some("compare.css"),
         Route::Notes(_) => Some("talk.css"),
@@ -176,9 +174,9 @@ fn own_style_sheet(route: &Route) -> Option<&'static str> {
 }
 
 /// Loads the function that renders a route's page.
-async fn load_page_renderer(route: &Route) -> Result<Draw, LoadError> {
+async fn load_page_renderer(route: &Route, is_first_page: bool) -> Result<Draw, LoadError> {
     match route {
-        Route::Catalogue => MAP.load().await,
+        Route::Catalogue => load_home_page(is_first_page).await,
         Route::Lessons => LESSONS.load().await,
         Route::Lab(_) | Route::Lesson { .. } => {
             if matches!(route, Route::Lab(run) if run.lab.starts_with(ID_PREFIX)) {

@@ -3,7 +3,7 @@
 
 use super::lazy_view::load_error_view;
 use super::memo::memo_view_by_version;
-use super::stage::{StageProps, stage_view};
+use super::stage::{StageProps, stage_view, unmeasured_stage_view};
 use crate::platform::{self, FrameLoop, SizeObserver, VisibilityObserver};
 use netsplit_core::controls::{AdvanceOutcome, Msg, Playback, PlayerHandle, Tool};
 use netsplit_core::labs::{self, Card};
@@ -18,6 +18,13 @@ use netsplit_text::t;
 use std::rc::Rc;
 use yew::platform::spawn_local;
 use yew::prelude::*;
+
+/// Properties of [`HomePageDemo`].
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    /// Called when the demo is about to show its stage, or an error instead.
+    pub on_shown: Callback<()>,
+}
 
 /// An event handled by the home page demo.
 pub enum Event {
@@ -52,7 +59,8 @@ const CLIENTS_WIDTH: f64 = 760.0;
 pub struct HomePageDemo {
     run: Option<Run>,
     failed: Option<LoadError>,
-    size: (f64, f64),
+    /// The size of the stage, once it has been measured.
+    size: Option<(f64, f64)>,
     reduced: bool,
     seen: bool,
     dispatch: Callback<Msg>,
@@ -71,7 +79,7 @@ struct Run {
 }
 
 /// Returns the lab used for the demo, which is the first in the catalogue.
-fn demo_lab() -> &'static Card {
+pub fn demo_lab() -> &'static Card {
     labs::cards().next().expect("there are labs")
 }
 
@@ -82,7 +90,7 @@ fn load(ctx: &Context<HomePageDemo>) {
 
 impl Component for HomePageDemo {
     type Message = Event;
-    type Properties = ();
+    type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
         let reduced = platform::media("(prefers-reduced-motion: reduce)");
@@ -93,7 +101,7 @@ impl Component for HomePageDemo {
         HomePageDemo {
             run,
             failed: None,
-            size: (0.0, 0.0),
+            size: None,
             reduced,
             seen: false,
             dispatch: ctx.link().callback(Event::Do),
@@ -113,6 +121,7 @@ impl Component for HomePageDemo {
         let seen = VisibilityObserver::new(&element, move |seen| sight.send_message(Event::Seen(seen)));
         self.seen |= seen.is_none();
         self.observers = sized.map(|sized| (sized, seen));
+        ctx.props().on_shown.emit(());
         self.move_or_rest(ctx);
     }
 
@@ -124,12 +133,15 @@ impl Component for HomePageDemo {
                 }
             }
             Event::Loaded(Ok(())) => self.run = Run::begin(!self.reduced),
-            Event::Loaded(Err(why)) => self.failed = Some(why),
+            Event::Loaded(Err(why)) => {
+                self.failed = Some(why);
+                ctx.props().on_shown.emit(());
+            }
             Event::Again => {
                 self.failed = None;
                 load(ctx);
             }
-            Event::Size(width, height) => self.size = (width, height),
+            Event::Size(width, height) => self.size = Some((width, height)),
             Event::Seen(seen) => self.seen = seen,
             Event::StartOver => self.run = Run::begin(self.run.as_ref().is_none_or(|run| run.wanted)),
             Event::Open(click) => self.open(&click),
@@ -202,15 +214,16 @@ impl HomePageDemo {
     }
 
     fn drawing(&self, run: &Run) -> Html {
+        let Some(size) = self.size else { return unmeasured_stage_view() };
         let frame = run.playback.player().frame();
         let clients = frame.nodes.iter().filter(|node| node.place == StagePosition::Side).map(|node| node.id);
-        let hidden = if self.size.0 < CLIENTS_WIDTH { clients.collect() } else { Vec::new() };
+        let hidden = if size.0 < CLIENTS_WIDTH { clients.collect() } else { Vec::new() };
         stage_view(StageProps {
             player: run.playback.current_player(Side::Left).clone(),
             time: run.playback.playhead_time_us(),
             selection: None,
             tool: Tool::Kill,
-            size: self.size,
+            size,
             big: false,
             reduced: self.reduced,
             insets: Some((16.0, 8.0)),

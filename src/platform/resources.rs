@@ -23,9 +23,8 @@ const LOADED: &str = "loaded";
 /// Adds the element, or returns the existing one. Loading starts immediately, so that several files can
 /// download in parallel.
 fn add(tag: &str, attributes: [(&str, &str); 2]) -> Option<Element> {
-    let (document, [(key, path), (kind, value)]) = (window().document()?, attributes);
-    // A link that only preloads the file has the same path.
-    if let Some(known) = document.query_selector(&format!("{tag}[{key}='{path}'][{kind}={value}]")).ok()? {
+    let (document, (key, path)) = (window().document()?, attributes[0]);
+    if let Some(known) = document.query_selector(&format!("{tag}[{key}='{path}']")).ok()? {
         return Some(known);
     }
     let element = document.create_element(tag).ok()?;

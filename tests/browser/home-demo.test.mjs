@@ -1,4 +1,4 @@
-import { assert, axe, pageTest } from "./support/lib.mjs";
+import { assert, axe, pageTest, ready } from "./support/lib.mjs";
 import { boxOf, button, eventually, frames, leaders, node, record, stage, state, status } from "./support/lab.mjs";
 
 const hero = (page) => page.getByRole("region", { name: "Try it" });
@@ -96,7 +96,7 @@ pageTest("the keyboard alone kills a node and opens the lab", { route: "#/", red
 
 for (const size of ["laptop", "phone"]) {
   pageTest(`the home page demo keeps its height while it loads, on a ${size}`, { size, touch: size === "phone" }, async ({ page, url }) => {
-    const place = () => page.locator(".hero-place").evaluate((one) => one.getBoundingClientRect().height);
+    const place = () => page.locator(".hero-place").first().evaluate((one) => one.getBoundingClientRect().height);
     let arrive;
     const held = new Promise((resolve) => { arrive = resolve; });
     await page.route(/-raft\.wasm$/, async (route) => (await held, route.continue()));
@@ -106,6 +106,7 @@ for (const size of ["laptop", "phone"]) {
     assert.equal(await hero(page).count(), 0);
     arrive();
     await hero(page).waitFor();
+    await ready(page);
     assert.equal(await place(), before);
   });
 }

@@ -11,10 +11,6 @@ use crate::{Outcome, failed};
 use std::hash::Hasher;
 use std::path::{Path, PathBuf};
 
-/// The part that contains the home page's text. It is loaded together with the first lab, which appears on
-/// the home page.
-const CATALOGUE: &str = "catalogue";
-
 /// The minimum size, in bytes, for a shared chunk to get its own file. Smaller chunks are merged, because
 /// dozens of one-kilobyte requests would cost more than they save.
 const SHARED_MIN: u64 = 16 * 1024;
@@ -31,10 +27,17 @@ const MAIN_SCRIPT: &str = "netsplit-web.js";
 pub struct Modules {
     /// The common prefix of the file names, including the hash.
     pub name: String,
-    /// The parts that `lazy!` declares, in order, followed by the `HOME`, `LABS` and `SHARED` files.
-    pub parts: Vec<String>,
+    /// Whether there are parts, and a script that loads them.
+    pub is_split: bool,
     /// The ids of all labs, in home page order.
     pub labs: Vec<String>,
+}
+
+impl Modules {
+    /// Returns the address of the script that loads the parts, which is empty if there are none.
+    pub fn loader(&self) -> String {
+        if self.is_split { format!("./{}-modules.js", self.name) } else { String::new() }
+    }
 }
 
 /// A chunk of code that several parts share.
@@ -61,7 +64,7 @@ pub fn place_whole(linked: &Path, work: &Path, page: &Path) -> Outcome<Modules> 
     write(&page.join(format!("{name}_bg.wasm")), read(&module)?)?;
     let script = read_text(&script)?.replace(MAIN_MODULE, &format!("{name}_bg.wasm"));
     write(&page.join(format!("{name}.js")), script)?;
-    Ok(Modules { name, parts: Vec::new(), labs: labs()? })
+    Ok(Modules { name, is_split: false, labs: labs()? })
 }
 
 /// Runs wasm-bindgen, which generates the JavaScript glue and a matching module.
@@ -86,11 +89,9 @@ pub fn place(linked: &Path, work: &Path, page: &Path) -> Outcome<Modules> {
     let mut shrink = command("node");
     shrink.arg("xtask/scripts/shrink.mjs").arg(&script).arg(&main).args(&files);
     run(shrink)?;
-    let mut parts: Vec<String> =
+    let parts: Vec<String> =
         files.iter().filter_map(|file| stem(file).strip_prefix("split_")).map(str::to_owned).collect();
     let loads = loads(&parts, &shared);
-    let common = shared.iter().filter(|one| [HOME, LABS, SHARED].contains(&one.name.as_str()));
-    parts.extend(common.map(|one| one.name.clone()));
     // All file names share one hash of the whole build, so that no cache ever mixes two builds.
     let mut hash = std::hash::DefaultHasher::new();
     hash.write(loads.as_bytes());
@@ -112,7 +113,7 @@ pub fn place(linked: &Path, work: &Path, page: &Path) -> Outcome<Modules> {
     write(&page.join(format!("{name}.js")), script.replace(MAIN_MODULE, &format!("{name}_bg.wasm")))?;
     let script = read_text(&root().join("static/modules.js"))?.replace("{module}", &name);
     write(&page.join(format!("{name}-modules.js")), script + &loads)?;
-    Ok(Modules { name, parts, labs: labs()? })
+    Ok(Modules { name, is_split: true, labs: labs()? })
 }
 
 /// Splits the linked module into files in `work`. Returns the shared chunks that remain separate files.
@@ -134,7 +135,6 @@ fn split(linked: &Path, work: &Path) -> Outcome<Vec<Shared>> {
     }
     let Plan {
         with_main,
-        with_home,
         with_labs,
         with_few_labs,
         with_playground,
@@ -145,7 +145,6 @@ fn split(linked: &Path, work: &Path) -> Outcome<Vec<Shared>> {
     } = plan(shared, &labs()?);
     merge(work, &[&[(MAIN, IMPORTED)], &names(&with_main)[..]].concat())?;
     for (name, pieces) in [
-        (HOME, with_home),
         (LABS, with_labs),
         (PLAYGROUND_SHARED, with_playground),
         (TOOLS, with_tools),
@@ -196,9 +195,6 @@ const PRACTICE: &str = "practice";
 
 /// The file for code that labs other than the first share with the parts that load later.
 const SHARED: &str = "shared";
-
-/// The file for code that the home page shares with other pages but with no lab, such as the header.
-const HOME: &str = "home";
 
 /// The file for code that only the parts that load later share, such as the transport. No lab waits for it.
 const LATER: &str = "later";
@@ -268,10 +264,8 @@ fn users(script: &str) -> Outcome<Vec<Shared>> {
 /// The destination of each shared chunk.
 #[derive(Debug, Default, PartialEq)]
 struct Plan {
-    /// Chunks that the home page and a lab need, which go into the main module.
+    /// Chunks that the first lab needs. The home page shows that lab, so they go into the main module.
     with_main: Vec<Shared>,
-    /// Chunks that the home page needs, but no lab.
-    with_home: Vec<Shared>,
     /// Chunks that many of the other labs need.
     with_labs: Vec<Shared>,
     /// Chunks that at most a quarter of the labs need.
@@ -290,7 +284,7 @@ struct Plan {
 
 fn plan(shared: Vec<Shared>, labs: &[String]) -> Plan {
     let labs: Vec<String> = labs.iter().map(|id| id.replace('-', "_")).collect();
-    let is_first = |user: &String| user == CATALOGUE || labs.first() == Some(user);
+    let is_first = |user: &String| labs.first() == Some(user);
     let mut plan = Plan::default();
     for one in shared {
         let wanted = one.users.iter().filter(|user| labs.contains(user)).count();
@@ -300,8 +294,6 @@ fn plan(shared: Vec<Shared>, labs: &[String]) -> Plan {
             &mut plan.with_playground
         } else if one.size >= SHARED_MIN && wanted <= labs.len() / 2 {
             &mut plan.alone
-        } else if wanted == 0 && one.users.iter().any(is_first) {
-            &mut plan.with_home
         } else if one.users.iter().any(is_first) {
             &mut plan.with_main
         } else if wanted + for_exercises == one.users.len() && wanted <= labs.len() / 4 {
@@ -348,16 +340,13 @@ fn with_words(script: &str, words: &str) -> Outcome<String> {
     }
 }
 
-/// The style sheets that an embed needs besides those of every page.
-const EMBED_STYLES: &str = "lesson.css embed.css";
-
 /// Returns the embed script with its file names filled in.
 fn embed_script(script: &str, modules: &Modules, lessons: &[String], styles: &str) -> String {
     let names = [
         ("module", format!("./{}.js", modules.name)),
         ("wasm", format!("./{}_bg.wasm", modules.name)),
-        ("parts", modules.parts.join(" ")),
-        ("styles", format!("{styles} {EMBED_STYLES}")),
+        ("loader", modules.loader()),
+        ("styles", styles.to_owned()),
         ("pictures", modules.labs.join(" ")),
         ("lessons", lessons.join(" ")),
     ];
@@ -412,13 +401,12 @@ mod tests {
 
     #[test]
     fn the_script_for_other_pages_knows_the_files_of_this_build() {
-        let parts = vec!["raft".into(), "desk".into()];
         let labs = vec!["a".into(), "b".into()];
-        let modules = Modules { name: "x-1".into(), parts, labs };
-        let script = r#"{ module: "{module}", wasm: "{wasm}", parts: "{parts}", styles: "{styles}", pictures: "{pictures}", lessons: "{lessons}" }"#;
+        let modules = Modules { name: "x-1".into(), is_split: true, labs };
+        let script = r#"{ module: "{module}", wasm: "{wasm}", loader: "{loader}", styles: "{styles}", pictures: "{pictures}", lessons: "{lessons}" }"#;
         assert_eq!(
             embed_script(script, &modules, &["election:a".into()], "style-2.css"),
-            r#"{ module: "./x-1.js", wasm: "./x-1_bg.wasm", parts: "raft desk", styles: "style-2.css lesson.css embed.css", pictures: "a b", lessons: "election:a" }"#
+            r#"{ module: "./x-1.js", wasm: "./x-1_bg.wasm", loader: "./x-1-modules.js", styles: "style-2.css", pictures: "a b", lessons: "election:a" }"#
         );
     }
 
@@ -461,9 +449,8 @@ mod tests {
             with_few_labs: vec![],
             with_playground: vec![own],
             with_tools: vec![checker],
-            with_home: vec![header],
             with_panels: vec![talk],
-            afterwards: vec![transport],
+            afterwards: vec![header, transport],
             alone: vec![two.clone()],
         };
         assert_eq!(plan, wanted);

@@ -111,6 +111,7 @@ fn put_files(page: &str, folder: &Path, modules: &Modules) -> Outcome<(String, S
                 }
             }
             (Some("copy-file" | "copy-dir"), Some(path)) => copy(&root().join(path), folder)?,
+            (Some("inline"), Some(path)) => text += &read_text(&root().join(path))?,
             (Some("rust"), None) => text += &names(modules),
             _ => {
                 return failed(format!(
@@ -134,11 +135,12 @@ const PRELOAD_MEDIA: &str = "(pointer: fine), (max-aspect-ratio: 2/3) and (min-w
 
 /// Returns the tags that pass the module names to static/boot.js and preload the first files. An embedded
 /// frame on a phone preloads nothing, because it shows a still image until it is tapped.
-fn names(Modules { name, parts, labs }: &Modules) -> String {
-    let split = if parts.is_empty() { String::new() } else { preloaded(&format!("{name}-modules")) };
-    let (parts, labs, script) = (parts.join(" "), labs.join(" "), preloaded(name));
+fn names(modules: &Modules) -> String {
+    let (name, loader, labs) = (&modules.name, modules.loader(), modules.labs.join(" "));
+    let split = if modules.is_split { preloaded(&loader) } else { String::new() };
+    let script = preloaded(&format!("./{name}.js"));
     format!(
-        "  <meta name=\"netsplit\" data-module=\"./{name}.js\" data-wasm=\"./{name}_bg.wasm\" data-parts=\"{parts}\" data-labs=\"{labs}\">\n  \
+        "  <meta name=\"netsplit\" data-module=\"./{name}.js\" data-wasm=\"./{name}_bg.wasm\" data-loader=\"{loader}\" data-labs=\"{labs}\">\n  \
            <link rel=\"preload\" media=\"{PRELOAD_MEDIA}\" href=\"./{name}_bg.wasm\" crossorigin=\"anonymous\" as=\"fetch\" type=\"application/wasm\">\n\
          {script}{split}"
     )
@@ -146,7 +148,7 @@ fn names(Modules { name, parts, labs }: &Modules) -> String {
 
 fn preloaded(script: &str) -> String {
     format!(
-        "  <link rel=\"modulepreload\" media=\"{PRELOAD_MEDIA}\" href=\"./{script}.js\" crossorigin=\"anonymous\">\n"
+        "  <link rel=\"modulepreload\" media=\"{PRELOAD_MEDIA}\" href=\"{script}\" crossorigin=\"anonymous\">\n"
     )
 }
 
@@ -183,7 +185,7 @@ mod tests {
     fn a_page_gets_the_names_of_its_files() {
         let folder = std::env::temp_dir().join(format!("netsplit-page-{}", std::process::id()));
         std::fs::create_dir_all(&folder).expect("the folder for temporary files can be written");
-        let modules = Modules { name: "x-1".into(), parts: vec!["raft".into()], labs: vec!["raft".into()] };
+        let modules = Modules { name: "x-1".into(), is_split: true, labs: vec!["raft".into()] };
         let page = "<p>Hello</p>\n<link data-trunk rel=\"css\" href=\"static/style.css\">\n\
                     <link data-trunk rel=\"css\" href=\"static/embed.css\">\n\
                     <link data-trunk rel=\"copy-dir\" href=\"static/icons\">\n<link data-trunk rel=\"rust\" data-bin=\"x\">\n";

@@ -1,26 +1,32 @@
 //! The home page: a map of the subject, with each topic's card listed under the question it answers.
 
 mod card;
+mod home;
 mod lessons;
 mod thumbnail;
 
+pub use home::load_home_page;
 pub use lessons::LESSONS;
 
 use super::header::page_header;
-use super::home_demo::HomePageDemo;
 use super::lesson::progress;
 use crate::platform;
 use card::{Topic, all_topics, topic_card_view};
 use netsplit_core::lazy::{Lazy, lazy};
 use netsplit_core::lesson;
-use netsplit_core::scenario::route::{self, Route};
+use netsplit_core::scenario::route;
 use netsplit_text::{msg, t, tn, tr};
-use std::rc::Rc;
 use yew::prelude::*;
 
-/// The lazily loaded home page.
-pub static MAP: Lazy<fn(u32, &Rc<Route>) -> Html> =
-    lazy!(catalogue: fn(u32, &Rc<Route>) -> Html = |key, _| html! { <Map {key} /> });
+/// The parts of the home page that its demo doesn't wait for.
+#[derive(Default)]
+struct Surroundings {
+    header: Html,
+    buttons: Html,
+    map: Html,
+}
+
+static SURROUNDINGS: Lazy<fn() -> Surroundings> = lazy!(catalogue: fn() -> Surroundings = surroundings);
 
 /// The subject areas in teaching order, each with its guiding question.
 const GROUPS: [(&str, &str); 8] = [
@@ -34,47 +40,37 @@ const GROUPS: [(&str, &str); 8] = [
     (msg!("Microservices"), msg!("What if the service you call is slow or down?")),
 ];
 
-/// The home page.
-#[component]
-fn Map() -> Html {
-    use_effect_with((), |()| platform::set_title(t!("Netsplit: distributed systems, live")));
+fn surroundings() -> Surroundings {
+    let buttons = html! {
+        <p class="buttons">
+            { begin() }
+            <a class="btn" href="#/lessons">{ tn!(lesson::ids().count() as u64, "See {n} lesson", "See all {n} lessons") }</a>
+        </p>
+    };
+    Surroundings { header: page_header(), buttons, map: map() }
+}
+
+fn map() -> Html {
     let topics = all_topics();
     let groups = GROUPS.iter().map(|(name, question)| {
         (*name, *question, topics.iter().filter(|topic| topic.group == *name).collect::<Vec<_>>())
     });
     let groups: Vec<_> = groups.filter(|(.., topics)| !topics.is_empty()).collect();
     html! {
-        <div class="catalogue map">
-            { page_header() }
-            <main>
-                <div class="first">
-                    <div class="first-words">
-                        <h1>{ t!("Distributed systems you can break") }</h1>
-                        <p class="lede">
-                            { t!("Every server here runs the actual protocol. Kill one, split the network, \
-                                rewind, and see which data survives.") }
-                        </p>
-                        <p class="buttons">
-                            { begin() }
-                            <a class="btn" href="#/lessons">{ tn!(lesson::ids().count() as u64, "See {n} lesson", "See all {n} lessons") }</a>
-                        </p>
-                    </div>
-                    <div class="hero-place"><HomePageDemo /></div>
-                </div>
-                <nav class="groups" aria-label={t!("Topics")}>{ for groups.iter().map(|(name, _, topics)| jump(name, topics.len())) }</nav>
-                <div class="field-map">{ for groups.iter().map(group) }</div>
-                <footer>
-                    <a href="#/challenges">{ t!("Challenges") }</a>
-                    <a href="#/split">{ t!("One network partition, eleven ways to handle it") }</a>
-                    <a href="#/systems">{ t!("What's inside the systems you use") }</a>
-                    <a href="#/board">{ t!("Check a history for consistency") }</a>
-                    <a href="#/exam">{ t!("Make an exam") }</a>
-                    <a href="#/bench">{ t!("Benchmark this browser") }</a>
-                    // Shown once the browser has cached every file (see static/boot.js).
-                    <span class="kept">{ t!("Ready to use offline") }</span>
-                </footer>
-            </main>
-        </div>
+        <>
+            <nav class="groups" aria-label={t!("Topics")}>{ for groups.iter().map(|(name, _, topics)| jump(name, topics.len())) }</nav>
+            <div class="field-map">{ for groups.iter().map(group) }</div>
+            <footer>
+                <a href="#/challenges">{ t!("Challenges") }</a>
+                <a href="#/split">{ t!("One network partition, eleven ways to handle it") }</a>
+                <a href="#/systems">{ t!("What's inside the systems you use") }</a>
+                <a href="#/board">{ t!("Check a history for consistency") }</a>
+                <a href="#/exam">{ t!("Make an exam") }</a>
+                <a href="#/bench">{ t!("Benchmark this browser") }</a>
+                // Shown once the browser has cached every file (see static/boot.js).
+                <span class="kept">{ t!("Ready to use offline") }</span>
+            </footer>
+        </>
     }
 }
 

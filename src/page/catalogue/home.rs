@@ -1,0 +1,97 @@
+//! The frame of the home page, which brings the demo to life before it loads the rest. Meanwhile, visitors read
+//! the copy of the page in `index.html`.
+
+use super::{SURROUNDINGS, Surroundings};
+use crate::page::home_demo::{HomePageDemo, demo_lab};
+use crate::page::lazy_view::load_error_view;
+use crate::platform;
+use netsplit_core::labs;
+use netsplit_core::lazy::LoadError;
+use netsplit_core::scenario::route::Route;
+use netsplit_text::t;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Loads what the home page shows first: its demo if the visit starts here, and otherwise its text.
+///
+/// # Errors
+/// Fails if the text can't be downloaded. The demo reports its own errors.
+pub async fn load_home_page(is_first_page: bool) -> Result<fn(u32, &Rc<Route>) -> Html, LoadError> {
+    if is_first_page {
+        let _ = labs::load(demo_lab().id).await;
+    } else {
+        SURROUNDINGS.load().await?;
+    }
+    Ok(|key, _| html! { <HomePage {key} /> })
+}
+
+enum Event {
+    /// The demo has appeared, or *Try again* was pressed.
+    Load,
+    /// The surroundings finished loading, or failed to load.
+    Loaded(Result<fn() -> Surroundings, LoadError>),
+}
+
+struct HomePage {
+    /// `None` while the surroundings are loading.
+    surroundings: Option<Result<fn() -> Surroundings, LoadError>>,
+}
+
+impl Component for HomePage {
+    type Message = Event;
+    type Properties = ();
+
+    fn create(_: &Context<Self>) -> Self {
+        platform::set_title(t!("Netsplit: distributed systems, live"));
+        HomePage { surroundings: SURROUNDINGS.get().map(Ok) }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
+        match event {
+            Event::Load if matches!(self.surroundings, Some(Ok(_))) => false,
+            Event::Load => {
+                ctx.link().send_future(async {
+                    platform::next_paint().await;
+                    Event::Loaded(SURROUNDINGS.load().await)
+                });
+                false
+            }
+            Event::Loaded(loaded) => {
+                self.surroundings = Some(loaded);
+                true
+            }
+        }
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        // Even an empty header has its height, so the demo stays in place when the rest arrives.
+        let only_header = |content: Html| Surroundings {
+            header: html! { <header class="top">{ content }</header> },
+            ..Surroundings::default()
+        };
+        let Surroundings { header, buttons, map } = match &self.surroundings {
+            Some(Ok(render)) => render(),
+            Some(Err(why)) => only_header(load_error_view(why, ctx.link().callback(|_| Event::Load))),
+            None => only_header(Html::default()),
+        };
+        html! {
+            <div class="catalogue map" aria-busy={self.surroundings.is_none().then_some("true")}>
+                { header }
+                <main>
+                    <div class="first">
+                        <div class="first-words">
+                            <h1>{ t!("Distributed systems you can break") }</h1>
+                            <p class="lede">
+                                { t!("Every server here runs the actual protocol. Kill one, split the network, \
+                                    rewind, and see which data survives.") }
+                            </p>
+                            { buttons }
+                        </div>
+                        <div class="hero-place"><HomePageDemo on_shown={ctx.link().callback(|()| Event::Load)} /></div>
+                    </div>
+                    { map }
+                </main>
+            </div>
+        }
+    }
+}
