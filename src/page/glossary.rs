@@ -3,10 +3,10 @@
 use super::find::term_anchor_id;
 use super::header::page_header;
 use crate::platform;
-use netsplit_core::labs::find::plain;
-use netsplit_core::labs::{self, Card};
-use netsplit_core::lazy::{Lazy, lazy};
-use netsplit_core::scenario::route::Route;
+use netsplit_catalogue::labs::find::plain;
+use netsplit_catalogue::labs::{self, Card};
+use netsplit_catalogue::lazy::{Lazy, lazy};
+use netsplit_catalogue::route::Route;
 use netsplit_draw::words::head;
 use netsplit_sim::SortedMap;
 use netsplit_text::{t, tr};

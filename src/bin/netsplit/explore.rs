@@ -2,11 +2,13 @@
 
 use crate::common::Source;
 use crate::progress;
-use netsplit_core::controls::search::{PROGRAM_RUNS, SCHEDULES_TO_PASS, SearchRequest};
-use netsplit_core::scenario::text::InputFormat;
-use netsplit_core::scenario::verdict::describe_causes;
-use netsplit_core::scenario::{self, Scenario, find_lab, link, route};
-use netsplit_core::search::{Failure, Search, SearchQuestion, Shard, Shrinker};
+use netsplit_catalogue::labs::find_lab;
+use netsplit_catalogue::{file, link, resolve, route};
+use netsplit_engine::controls::search::{PROGRAM_RUNS, SCHEDULES_TO_PASS, SearchRequest};
+use netsplit_engine::scenario::text::InputFormat;
+use netsplit_engine::scenario::verdict::describe_causes;
+use netsplit_engine::scenario::{Scenario, preset};
+use netsplit_engine::search::{Failure, Search, SearchQuestion, Shard, Shrinker};
 use netsplit_sim::{FormattedMs, Input, When};
 use netsplit_text::{counted, noun, t, tn};
 use serde_json::json;
@@ -110,7 +112,7 @@ pub fn explore(args: &Args) -> Result<(String, ExitCode), String> {
         any_fault: args.any_fault,
         seed: args.seed,
     };
-    let search = Search::new(&question).map_err(|why| why.to_string())?;
+    let search = resolve::search(&question).map_err(|why| why.to_string())?;
     let (runs, seconds) = limits(&search, args);
     let mut tried = tried(&question, runs, seconds, args);
     if let Some(found) = tried.found.as_mut().filter(|_| !args.no_shrink) {
@@ -139,7 +141,7 @@ fn limits(search: &Search, args: &Args) -> (u64, Option<f64>) {
     let (runs, seconds) = match (args.runs, search.lab().program()) {
         (Some(runs), _) => (runs, None),
         (None, None) => (page.runs, None),
-        (None, Some(program)) if program.exercise.is_some() => (SCHEDULES_TO_PASS, None),
+        (None, Some(program)) if program.is_exercise() => (SCHEDULES_TO_PASS, None),
         (None, Some(_)) => (PROGRAM_RUNS, Some(page.seconds as f64)),
     };
     (runs, args.seconds.or(seconds))
@@ -157,11 +159,11 @@ fn run_of(args: &Args) -> Result<Scenario, String> {
                 rules.join(", ")
             ));
         }
-        route::set(&mut scenario.settings, rule, 0);
+        preset::set(&mut scenario.settings, rule, 0);
         let concerns = |input: &Input| matches!(input, Input::Set { key, .. } if key == rule);
         scenario.inputs.retain(|stamped| !concerns(&stamped.input));
     }
-    scenario.check().map_err(|why| why.to_string())?;
+    resolve::check(&scenario).map_err(|why| why.to_string())?;
     Ok(scenario)
 }
 
@@ -178,7 +180,7 @@ fn tried(question: &SearchQuestion, runs_max: u64, seconds: Option<f64>, args: &
     let language = netsplit_text::spoken();
     let work = |job: u64| {
         netsplit_text::speak(language);
-        let search = Search::new(question).expect("the question was tried before");
+        let search = resolve::search(question).expect("the question was tried before");
         let mut mine: Option<Failure> = None;
         let shard =
             Shard { index: index.saturating_add(job.saturating_mul(of)), of: of.saturating_mul(jobs) };
@@ -222,7 +224,7 @@ fn scenario_of(found: &Failure) -> Result<Scenario, String> {
 }
 
 fn scenario_file(found: &Failure) -> Result<String, String> {
-    scenario::file::write(&scenario_of(found)?).map_err(|why| why.to_string())
+    file::write(&scenario_of(found)?).map_err(|why| why.to_string())
 }
 
 /// Formats each of a scenario's inputs as a line of text, paired with its time.

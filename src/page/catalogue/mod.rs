@@ -12,9 +12,8 @@ use super::header::page_header;
 use super::lesson::progress;
 use crate::platform;
 use card::{Topic, all_topics, topic_card_view};
-use netsplit_core::lazy::{Lazy, lazy};
-use netsplit_core::lesson;
-use netsplit_core::scenario::route;
+use netsplit_catalogue::lazy::{Lazy, lazy};
+use netsplit_catalogue::route;
 use netsplit_text::{msg, t, tn, tr};
 use yew::prelude::*;
 
@@ -44,7 +43,7 @@ fn surroundings() -> Surroundings {
     let buttons = html! {
         <p class="buttons">
             { begin() }
-            <a class="btn" href="#/lessons">{ tn!(lesson::ids().count() as u64, "See {n} lesson", "See all {n} lessons") }</a>
+            <a class="btn" href="#/lessons">{ tn!(netsplit_catalogue::lessons::ids().count() as u64, "See {n} lesson", "See all {n} lessons") }</a>
         </p>
     };
     Surroundings { header: page_header(), buttons, map: map() }
@@ -78,7 +77,7 @@ fn map() -> Html {
 /// lesson.
 fn begin() -> Html {
     let begun = progress::latest_unfinished_lesson().and_then(|(id, step)| {
-        let heading = lesson::contents().into_iter().find(|lesson| lesson.id == id)?;
+        let heading = netsplit_catalogue::lessons::contents().into_iter().find(|lesson| lesson.id == id)?;
         let label = t!(
             "Continue “{title}”, step {step} of {steps}",
             title = heading.title,
@@ -88,7 +87,7 @@ fn begin() -> Html {
         Some((route::lesson_address(&id, step - 1), label))
     });
     let first = || {
-        let first = lesson::ids().next().unwrap_or_default();
+        let first = netsplit_catalogue::lessons::ids().next().unwrap_or_default();
         (route::lesson_address(first, 0), t!("Start the first lesson").to_owned())
     };
     let (href, label) = begun.unwrap_or_else(first);

@@ -1,0 +1,153 @@
+//! A common interface for controlling a single run or a pair of runs. The page chooses the implementation, so
+//! the code for pairs isn't loaded for a single run.
+
+use super::{Msg, Notice, PlayerHandle};
+use crate::lab::Settings;
+use crate::player::{ActOutcome, Player, Setup, Side, StepSize, StopReason};
+use crate::scenario::preset;
+use netsplit_sim::{Input, Micros, TimedInput, When};
+
+/// Controls a single run, or two runs in lockstep. A single run counts as the left side and ignores `side`
+/// arguments.
+pub trait RunController {
+    /// Returns handles to the players at their current revisions.
+    fn player_handles(&self) -> Vec<PlayerHandle>;
+    /// Advances by `seconds` of real time, and returns each side's stop reason.
+    fn tick(&self, seconds: f64) -> [StopReason; 2];
+    /// Seeks to an instant in one side's run.
+    fn seek(&self, side: Side, when: When);
+    /// Seeks to just after all events at time `at`.
+    fn seek_time(&self, at: Micros);
+    /// Seeks to the end of the recording.
+    fn seek_to_end(&self);
+    /// Moves forward by one step of this size. Returns `false` if there is no next step within reach.
+    fn step_to_next(&self, step: StepSize) -> bool;
+    /// Moves back by one step of this size.
+    fn step_to_previous(&self, step: StepSize);
+    /// Applies an input that uses the node names of `side`, and returns the notice to show, if any.
+    ///
+    /// # Errors
+    /// Returns an explanation if the input can't be applied.
+    fn act(&self, side: Side, input: &Input) -> Result<Option<Notice>, String>;
+    /// Undoes the last action.
+    fn undo(&self);
+    fn switch_branch(&self, branch: usize);
+    /// Starts the new run requested by `asked`, or explains why the run can't be started. Returns `None` if
+    /// the message doesn't request a new run.
+    fn start_requested_run(&self, asked: &Msg) -> Option<Result<(), String>>;
+    /// Returns the URL fragment that reopens the current view.
+    fn url_fragment(&self) -> String;
+}
+
+/// The controller for a single run.
+pub struct SingleRun(PlayerHandle);
+
+impl SingleRun {
+    pub fn new(player: Player) -> Self {
+        SingleRun(PlayerHandle::new(player))
+    }
+}
+
+impl RunController for SingleRun {
+    fn player_handles(&self) -> Vec<PlayerHandle> {
+        vec![self.0.with_current_revision()]
+    }
+
+    fn tick(&self, seconds: f64) -> [StopReason; 2] {
+        [self.0.get_mut().advance_by_real_seconds(seconds), StopReason::NotStopped]
+    }
+
+    fn seek(&self, _: Side, when: When) {
+        self.0.get_mut().seek(when);
+    }
+
+    fn seek_time(&self, at: Micros) {
+        self.0.get_mut().seek_time(at);
+    }
+
+    fn seek_to_end(&self) {
+        self.0.get_mut().seek_to_end();
+    }
+
+    fn step_to_next(&self, step: StepSize) -> bool {
+        self.0.get_mut().step_forward(step)
+    }
+
+    fn step_to_previous(&self, step: StepSize) {
+        self.0.get_mut().step_back(step);
+    }
+
+    fn act(&self, _: Side, input: &Input) -> Result<Option<Notice>, String> {
+        let mut player = self.0.get_mut();
+        let first = player.current_branch_index();
+        let acted = player.act(input).map_err(|why| why.to_string())?;
+        Ok((acted == ActOutcome::Branched).then_some(Notice::Branched(first)))
+    }
+
+    fn undo(&self) {
+        self.0.get_mut().undo();
+    }
+
+    fn switch_branch(&self, branch: usize) {
+        self.0.get_mut().switch_branch(branch);
+    }
+
+    fn start_requested_run(&self, asked: &Msg) -> Option<Result<(), String>> {
+        let (setup, inputs) = requested_run(&self.0.get(), asked)?;
+        Some(self.0.get_mut().add_run(setup, inputs).map_err(|why| why.to_string()))
+    }
+
+    fn url_fragment(&self) -> String {
+        self.0.get().address()
+    }
+}
+
+/// Returns the setup and inputs of the new run requested by `asked`, if any.
+fn requested_run(player: &Player, asked: &Msg) -> Option<(Setup, Vec<TimedInput>)> {
+    let (lab, setup) = (player.lab(), &player.current_branch().setup);
+    // A scene's script wouldn't work with a different seed or different settings.
+    let another = |settings, seed| Some((Setup::new(lab, settings, seed), Vec::new()));
+    match asked {
+        Msg::StartOver => Some((setup.clone(), scripted_inputs(player))),
+        Msg::NewRun => another(settings_for_new_run(player), setup.seed.wrapping_add(1)),
+        Msg::RestartWithSeed(seed) => another(settings_for_new_run(player), *seed),
+        Msg::RestartWithSetting(key, value) => {
+            let mut settings = settings_for_new_run(player);
+            preset::set(&mut settings, key, *value);
+            another(settings, setup.seed)
+        }
+        Msg::Opening => {
+            let scenario = preset::from_opening(lab).ok()?;
+            Some((Setup::from_scenario(lab, &scenario), scenario.inputs))
+        }
+        Msg::Scene(id) => {
+            let scenario = preset::from_scene(lab, id).or_else(|_| preset::from_challenge(lab, id)).ok()?;
+            Some((Setup::from_scenario(lab, &scenario), scenario.inputs))
+        }
+        _ => None,
+    }
+}
+
+/// Returns the reader's settings. An opening scene can silence the clients for its duration, but the reader
+/// didn't ask for that. Any changes that the scene has yet to make to the settings are therefore applied too.
+fn settings_for_new_run(player: &Player) -> Settings {
+    let branch = player.current_branch();
+    let mut settings = player.scenario_without_injected_faults().settings_at(player.current_instant());
+    let now = player.current_instant().at;
+    for pending in branch.inputs.iter().filter(|input| branch.setup.is_opening && input.when.at > now) {
+        if let Input::Set { key, value } = &pending.input {
+            preset::set(&mut settings, key, *value);
+        }
+    }
+    settings
+}
+
+/// Returns the run's scripted inputs: those that set up its goal, or else its scene's script.
+fn scripted_inputs(player: &Player) -> Vec<TimedInput> {
+    let branch = player.current_branch();
+    if let Some(goal) = &branch.setup.goal {
+        return branch.inputs[..goal.given as usize].to_vec();
+    }
+    let Setup { lab, settings, seed, scene, .. } = &branch.setup;
+    preset::script(lab, *scene, settings, *seed)
+}

@@ -1,0 +1,275 @@
+//! Two runs shown side by side, kept at the same simulated time and given the same inputs.
+//!
+//! Every action applies to both runs, so their branches and undo histories stay in step. If an input is
+//! invalid on one side, that run continues without it, but still forks whenever the other side does.
+
+use super::{ActOutcome, Player, Setup, StepSize, StopReason, describe_input};
+use crate::lab::Lab;
+use crate::scenario::pair::{TranslateError, Translation};
+use crate::scenario::text::InputFormat;
+use crate::scenario::{Scenario, ScenarioError};
+use netsplit_sim::{Input, Micros, When};
+use netsplit_text::msg;
+use std::cell::{Ref, RefCell, RefMut};
+use std::rc::Rc;
+
+/// Identifies one run of a pair.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Side {
+    Left,
+    Right,
+}
+
+impl Side {
+    /// Both sides, left first.
+    pub const BOTH: [Side; 2] = [Side::Left, Side::Right];
+
+    /// Returns the opposite side.
+    #[must_use]
+    pub fn other(self) -> Self {
+        if self == Side::Left { Side::Right } else { Side::Left }
+    }
+
+    /// Returns `left` or `right`.
+    pub fn as_str(self) -> &'static str {
+        if self == Side::Left { msg!("left") } else { msg!("right") }
+    }
+}
+
+/// The result of applying an input to one side.
+#[derive(Clone, Debug, PartialEq)]
+pub enum InputOutcome {
+    /// The input took effect.
+    Applied,
+    /// The input was recorded but changed nothing, for example because it killed a node that was already
+    /// down.
+    NoEffect,
+    /// The input is invalid on this side and was skipped.
+    Refused(TranslateError),
+}
+
+/// A player that is shared with the views that display it.
+pub type SharedPlayer = Rc<RefCell<Player>>;
+
+/// Two players that are kept in lockstep.
+pub struct PlayerPair {
+    sides: [SharedPlayer; 2],
+}
+
+impl PlayerPair {
+    /// Opens two runs, both positioned at the later of their two playhead times. Also returns whether both
+    /// replay exactly as recorded.
+    ///
+    /// # Errors
+    /// Fails if a scenario is invalid for its lab.
+    pub fn from_scenarios(
+        labs: [&'static Lab; 2],
+        [left, right]: &[Scenario; 2],
+    ) -> Result<(Self, bool), ScenarioError> {
+        let (left, right) = (Player::from_scenario(labs[0], left)?, Player::from_scenario(labs[1], right)?);
+        let faithful = left.1 && right.1;
+        let pair = PlayerPair { sides: [left.0, right.0].map(|player| Rc::new(RefCell::new(player))) };
+        let at = Side::BOTH.map(|side| pair.player(side).destination().at);
+        if at[0] != at[1] {
+            pair.seek_both_to_time(at[0].max(at[1]));
+        }
+        Ok((pair, faithful))
+    }
+
+    /// Returns the labs of both sides.
+    pub fn labs(&self) -> [&'static Lab; 2] {
+        Side::BOTH.map(|side| self.player(side).lab())
+    }
+
+    /// Returns a shared handle to one side's player, for display.
+    pub fn shared_player(&self, side: Side) -> SharedPlayer {
+        self.sides[side as usize].clone()
+    }
+
+    /// Borrows one side's player.
+    pub fn player(&self, side: Side) -> Ref<'_, Player> {
+        self.sides[side as usize].borrow()
+    }
+
+    fn player_mut(&self, side: Side) -> RefMut<'_, Player> {
+        self.sides[side as usize].borrow_mut()
+    }
+
+    /// Calls `act` on each player.
+    pub fn for_both(&self, act: impl Fn(&mut Player)) {
+        for side in Side::BOTH {
+            act(&mut self.player_mut(side));
+        }
+    }
+
+    pub fn is_playing(&self) -> bool {
+        self.player(Side::Left).is_playing()
+    }
+
+    /// Returns both sides' scenarios at the current time.
+    pub fn scenarios(&self) -> [Scenario; 2] {
+        Side::BOTH.map(|side| self.player(side).to_scenario())
+    }
+
+    /// Advances both runs by `seconds` of real time at the slower side's speed. If one pauses, both do.
+    /// Returns each side's stop reason.
+    pub fn tick(&self, seconds: f64) -> [StopReason; 2] {
+        if !self.is_playing() {
+            return [StopReason::NotStopped; 2];
+        }
+        let met = if Side::BOTH.iter().any(|side| self.player(*side).is_recording_full()) {
+            [StopReason::RecordingFull; 2]
+        } else {
+            self.advance(seconds)
+        };
+        if met != [StopReason::NotStopped; 2] {
+            self.for_both(|player| player.set_playing(false));
+        }
+        met
+    }
+
+    fn advance(&self, seconds: f64) -> [StopReason; 2] {
+        let wishes = Side::BOTH.map(|side| self.player_mut(side).target_speed());
+        let wish = (wishes[0].0.min(wishes[1].0), wishes[0].1.min(wishes[1].1));
+        let targets = Side::BOTH.map(|side| self.player_mut(side).tick_target_time_us(seconds, wish));
+        let target = targets[0].min(targets[1]);
+        let stops = Side::BOTH.map(|side| self.player_mut(side).next_auto_pause(target));
+        let first = stops.iter().flatten().map(|(when, _)| when.at).min();
+        // Each side has an event budget per tick, so advance only as far as both can get.
+        let reached = Side::BOTH.map(|side| self.player(side).time_within_event_budget_us(target));
+        let reached = reached[0].min(reached[1]);
+        for side in Side::BOTH {
+            let own = stops[side as usize].filter(|(when, _)| Some(when.at) == first);
+            let instant = own.map(|(when, _)| when).or(first.map(When::after_all_events_at));
+            self.player_mut(side).advance_playhead_to(reached, target, instant);
+        }
+        Side::BOTH.map(|side| self.player(side).stop_reason(stops[side as usize]))
+    }
+
+    /// Moves both playheads to just after the last event at time `at`.
+    pub fn seek_both_to_time(&self, at: Micros) {
+        self.for_both(|player| player.seek_time(at));
+    }
+
+    /// Moves one side to `when`, and the other side to just after its last event at that time.
+    pub fn seek_both_to_instant_of_side(&self, side: Side, when: When) {
+        self.player_mut(side).seek(when);
+        let at = self.player(side).destination().at;
+        self.player_mut(side.other()).seek_time(at);
+    }
+
+    /// Returns the end time of the longer recording.
+    pub fn recording_end(&self) -> Micros {
+        self.player(Side::Left).recording_end().at.max(self.player(Side::Right).recording_end().at)
+    }
+
+    /// Pauses and moves to the next stopping point of this kind on either side. Returns `false` if there is
+    /// none within the lookahead.
+    pub fn step_forward(&self, step: StepSize) -> bool {
+        self.for_both(|player| player.set_playing(false));
+        loop {
+            let stops = Side::BOTH.map(|side| self.player(side).next_step_target(step));
+            if let Some(at) = stops.iter().flatten().map(|stop| stop.at).min() {
+                // The other side might have an earlier stopping point that hasn't been recorded yet.
+                self.for_both(|player| player.record_until_time(at));
+                let stops = Side::BOTH.map(|side| self.player(side).next_step_target(step));
+                let first = stops.iter().flatten().map(|stop| stop.at).min().unwrap_or(at);
+                self.show_stops(&stops, first, |end, _| end);
+                return true;
+            }
+            let further = Side::BOTH.map(|side| self.player_mut(side).extend_recording_for_step());
+            if further == [false; 2] {
+                return false;
+            }
+        }
+    }
+
+    /// Pauses and moves to the previous stopping point of this kind on either side, or to the start if there
+    /// is none.
+    pub fn step_back(&self, step: StepSize) {
+        self.for_both(|player| player.set_playing(false));
+        let stops = Side::BOTH.map(|side| self.player(side).previous_step_target(step));
+        match stops.iter().flatten().map(|stop| stop.at).max() {
+            Some(at) => self.show_stops(&stops, at, When::min),
+            None => self.for_both(|player| player.seek(When::default())),
+        }
+    }
+
+    /// Moves both sides to time `at`. If a side has a stopping point at that time, it moves there. Otherwise,
+    /// `bound` chooses between the side's current instant and its last instant at time `at`.
+    fn show_stops(&self, stops: &[Option<When>; 2], at: Micros, bound: fn(When, When) -> When) {
+        for side in Side::BOTH {
+            let here = self.player(side).current_instant();
+            let own = stops[side as usize].filter(|stop| stop.at == at);
+            let when = own.unwrap_or_else(|| bound(When::after_all_events_at(at), here));
+            self.player_mut(side).seek(when);
+        }
+    }
+
+    /// Applies an input to both runs. The input uses the names and numbers of side `from`, and is translated
+    /// for the other side. If either run is rewound, both fork.
+    ///
+    /// # Errors
+    /// Fails if the input is invalid on both sides. Both runs are then left unchanged.
+    pub fn act(&self, from: Side, input: &Input) -> Result<(ActOutcome, [InputOutcome; 2]), TranslateError> {
+        let inputs = Side::BOTH.map(|side| self.translate_input(from, side, input));
+        if let [Err(left), Err(right)] = &inputs {
+            return Err(if from == Side::Left { left } else { right }.clone());
+        }
+        let branching = Side::BOTH.iter().any(|side| self.player(*side).is_rewound());
+        let effect = |side: Side| {
+            let (found, mut player) = (&inputs[side as usize], self.player_mut(side));
+            let name = describe_input(found.as_ref().unwrap_or(input), player.node_names());
+            match (player.apply_change(&name, found.as_ref().ok(), branching), found) {
+                (_, Err(why)) => InputOutcome::Refused(why.clone()),
+                (true, Ok(_)) => InputOutcome::Applied,
+                (false, Ok(_)) => InputOutcome::NoEffect,
+            }
+        };
+        Ok((
+            if branching { ActOutcome::Branched } else { ActOutcome::AppliedToCurrentBranch },
+            Side::BOTH.map(effect),
+        ))
+    }
+
+    /// Translates an input from side `from` to `side` and validates it there.
+    fn translate_input(&self, from: Side, side: Side, input: &Input) -> Result<Input, TranslateError> {
+        let (there, here) = (self.player(from), self.player(side));
+        let input = Translation::new(names(&there), names(&here)).translate(input)?;
+        here.lab().check(here.world(), &input)?;
+        Ok(input)
+    }
+
+    /// Undoes the last action on both sides.
+    pub fn undo(&self) -> bool {
+        let undone = Side::BOTH.map(|side| self.player_mut(side).undo());
+        undone != [false; 2]
+    }
+
+    /// Switches both sides to another branch, and moves them to where the left side's playhead last was in
+    /// that branch.
+    pub fn switch_branch(&self, branch: usize) {
+        self.for_both(|player| player.switch_branch(branch));
+        let when = self.player(Side::Left).current_instant();
+        self.seek_both_to_instant_of_side(Side::Left, when);
+    }
+
+    /// Starts a new run on each side, alongside the existing ones.
+    ///
+    /// # Errors
+    /// Fails if either scenario is invalid. Both players are then left unchanged.
+    pub fn add_runs(&self, runs: &[Scenario; 2]) -> Result<(), ScenarioError> {
+        let labs = self.labs();
+        runs[0].check(labs[0])?;
+        runs[1].check(labs[1])?;
+        for (side, (run, lab)) in Side::BOTH.into_iter().zip(runs.iter().zip(labs)) {
+            self.player_mut(side).add_run(Setup::from_scenario(lab, run), run.inputs.clone())?;
+        }
+        Ok(())
+    }
+}
+
+/// Returns the lab and node names that a player's inputs refer to.
+fn names(player: &Player) -> InputFormat<'_> {
+    InputFormat { lab: player.lab(), nodes: player.node_names() }
+}

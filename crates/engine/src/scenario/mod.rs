@@ -1,0 +1,19 @@
+//! Scenarios, and the text formats for their links, their inputs and the transcripts of their runs.
+
+mod dry_run;
+mod goal;
+mod nearest;
+pub mod pair;
+pub mod payload;
+pub mod preset;
+mod role_binding;
+#[expect(clippy::module_inception, reason = "the scenario is what this folder is about")]
+mod scenario;
+pub mod text;
+pub mod transcript;
+pub mod verdict;
+
+pub use dry_run::DryRun;
+pub use goal::{CAPTION_MAX, Goal};
+pub use role_binding::RoleBinding;
+pub use scenario::{EVENTS_MAX, INPUTS_MAX, Scenario, ScenarioError, has_reached};

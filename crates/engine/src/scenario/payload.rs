@@ -1,0 +1,217 @@
+//! Encodes a scenario as a link of a few dozen characters. The payload is a version byte, a postcard body and
+//! a checksum, in base64url. A playground link contains a whole program, so it is compressed.
+
+use super::Goal;
+use crate::lab::Compression;
+use crate::scenario::{EVENTS_MAX, Scenario};
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use netsplit_sim::{Input, Micros, TimedInput, When};
+use netsplit_text::t;
+use serde::{Deserialize, Serialize};
+use std::hash::Hasher;
+
+/// The latest format version. The rest of such a link is a link of an earlier version, compressed with
+/// DEFLATE (RFC 1951). Only the playground's code can read it.
+const COMPRESSED: u8 = 3;
+/// The format version for links that have a goal.
+const WITH_GOAL: u8 = 2;
+/// The format version for links without a goal. It produces shorter links.
+const PLAIN: u8 = 1;
+/// The maximum length of a link, in characters.
+const LENGTH_MAX: usize = 200_000;
+
+/// An error from decoding a link.
+#[derive(Debug, PartialEq, thiserror::Error)]
+pub enum LinkError {
+    /// The payload is empty.
+    #[error("{}", t!("the link contains no run. Copy the whole link again"))]
+    Empty,
+    /// The payload is longer than any link that Netsplit writes.
+    #[error("{}", t!("the link is too long ({count} characters). Copy only the link itself", count = .0))]
+    TooLong(usize),
+    /// The payload contains a character that isn't valid base64url.
+    #[error(
+        "{}",
+        t!(
+            "`{character}` doesn't belong in a link (character {place} of the encoded part). Copy the link \
+             again, without the text around it",
+            character = .0,
+            place = .1
+        )
+    )]
+    Character(char, usize),
+    /// The payload is truncated or corrupt.
+    #[error("{}", t!("the link is damaged or incomplete. Copy the whole link again"))]
+    Damaged,
+    /// The link was made by a newer version of Netsplit.
+    #[error(
+        "{}",
+        t!(
+            "the link was made with a newer Netsplit (format {theirs}; this one reads up to {ours}). Reload \
+             the page, or update Netsplit",
+            theirs = .0,
+            ours = COMPRESSED
+        )
+    )]
+    Newer(u8),
+}
+
+/// The body of a version 1 link. In version 2, a [`Goal`] follows it. Neither layout may ever change, so any
+/// addition needs a new version.
+#[derive(Serialize, Deserialize)]
+struct Body {
+    lab: String,
+    settings: Vec<(String, i64)>,
+    seed: u64,
+    scene: Option<String>,
+    /// Each input with its time and event count, both relative to the previous input. One is added to the
+    /// stored count, so that 0 can mean that the input is scheduled by time alone.
+    inputs: Vec<(Micros, u64, Input)>,
+    shown: When,
+    digest: Option<u32>,
+    caption: String,
+}
+
+/// Encodes a scenario as a link payload.
+pub fn encode(scenario: &Scenario, compression: Option<Compression>) -> String {
+    let mut last = When::default();
+    let inputs = scenario.inputs.iter().map(|stamped| {
+        let at = stamped.when.at.saturating_sub(last.at);
+        let by_time = stamped.when.events == u64::MAX;
+        let events = if by_time { 0 } else { stamped.when.events.saturating_sub(last.events) + 1 };
+        last = When { at: stamped.when.at, events: if by_time { last.events } else { stamped.when.events } };
+        (at, events, stamped.input.clone())
+    });
+    let body = Body {
+        lab: scenario.lab.clone(),
+        settings: scenario.settings.clone(),
+        seed: scenario.seed,
+        scene: scenario.scene.clone(),
+        inputs: inputs.collect(),
+        shown: scenario.shown,
+        digest: scenario.digest,
+        caption: scenario.caption.clone(),
+    };
+    let mut bytes = vec![if scenario.goal.is_some() { WITH_GOAL } else { PLAIN }];
+    bytes.extend(written(&body));
+    bytes.extend(scenario.goal.iter().flat_map(written));
+    if let Some(compression) = compression {
+        bytes = (compression.compress)(&bytes);
+        bytes.insert(0, COMPRESSED);
+    }
+    encode_with_checksum(bytes)
+}
+
+fn written(data: &impl Serialize) -> Vec<u8> {
+    postcard::to_allocvec(data).expect("a scenario is plain data, which postcard can always write")
+}
+
+/// Appends a checksum to `content` and encodes the result as base64url.
+pub fn encode_with_checksum(mut content: Vec<u8>) -> String {
+    content.extend(checksum(&content));
+    URL_SAFE_NO_PAD.encode(content)
+}
+
+/// Decodes a payload to bytes, verifying its checksum and version.
+///
+/// # Errors
+/// Fails if the payload is empty, too long, corrupt or from a newer version.
+pub fn decode_checked(payload: &str) -> Result<Vec<u8>, LinkError> {
+    if payload.is_empty() {
+        return Err(LinkError::Empty);
+    }
+    if payload.len() > LENGTH_MAX {
+        return Err(LinkError::TooLong(payload.len()));
+    }
+    let foreign = |c: &(usize, char)| !(c.1.is_ascii_alphanumeric() || c.1 == '-' || c.1 == '_');
+    if let Some((place, character)) = payload.chars().enumerate().find(foreign) {
+        return Err(LinkError::Character(character, place + 1));
+    }
+    let bytes = URL_SAFE_NO_PAD.decode(payload).map_err(|_| LinkError::Damaged)?;
+    let (content, sum) = bytes.split_last_chunk::<2>().ok_or(LinkError::Damaged)?;
+    let version = *content.first().ok_or(LinkError::Damaged)?;
+    if *sum != checksum(content) {
+        return Err(LinkError::Damaged);
+    }
+    if !(PLAIN..=COMPRESSED).contains(&version) {
+        return Err(LinkError::Newer(version));
+    }
+    Ok(content.to_vec())
+}
+
+/// Decodes a link payload. Use [`Scenario::check`] to validate the resulting scenario.
+///
+/// # Errors
+/// Fails if the payload is empty, too long, corrupt or from a newer version.
+pub fn decode(payload: &str, compression: Option<Compression>) -> Result<Scenario, LinkError> {
+    let mut content = decode_checked(payload)?;
+    if content[0] == COMPRESSED {
+        content = (compression.ok_or(LinkError::Damaged)?.decompress)(&content[1..]);
+    }
+    let Some((version @ (&PLAIN | &WITH_GOAL), body)) = content.split_first() else {
+        return Err(LinkError::Damaged);
+    };
+    let (body, rest) = postcard::take_from_bytes::<Body>(body).map_err(|_| LinkError::Damaged)?;
+    let goal: Option<Goal> = match *version {
+        PLAIN => None,
+        _ => Some(postcard::from_bytes(rest).map_err(|_| LinkError::Damaged)?),
+    };
+    let mut last = When::default();
+    let inputs = body.inputs.into_iter().map(|(at, events, input)| {
+        last.at = last.at.saturating_add(at);
+        let by_time = events == 0;
+        last.events = if by_time { last.events } else { last.events.saturating_add(events - 1) };
+        let when = if by_time { When::after_all_events_at(last.at) } else { last };
+        TimedInput { when, input }
+    });
+    Ok(Scenario {
+        lab: body.lab,
+        settings: body.settings,
+        seed: body.seed,
+        scene: body.scene,
+        inputs: inputs.collect(),
+        shown: body.shown,
+        digest: body.digest,
+        caption: body.caption,
+        goal,
+        is_opening: false,
+    })
+}
+
+/// Returns whether a payload is intact and can only be decoded with a [`Compression`].
+pub fn is_compressed(payload: &str) -> bool {
+    decode_checked(payload).is_ok_and(|content| content[0] == COMPRESSED)
+}
+
+/// Returns the URL of the moment that a scenario shows.
+pub fn address(scenario: &Scenario, compression: Option<Compression>) -> String {
+    moment_address(&opening(scenario, compression))
+}
+
+/// Returns the URL that shows two scenarios side by side.
+pub fn comparison_address([left, right]: &[Scenario; 2], compression: Option<Compression>) -> String {
+    format!("#/compare/{}/{}", opening(left, compression), opening(right, compression))
+}
+
+/// Returns the URL for a link payload.
+pub fn moment_address(payload: &str) -> String {
+    format!("#/m/{payload}")
+}
+
+/// Encodes a scenario as a link payload. If too many events precede the moment shown, the link points to the
+/// latest moment that can still be opened.
+fn opening(scenario: &Scenario, compression: Option<Compression>) -> String {
+    if !scenario.is_too_long() {
+        return encode(scenario, compression);
+    }
+    let shown = When { events: EVENTS_MAX, ..scenario.shown };
+    encode(&Scenario { shown, digest: None, ..scenario.clone() }, compression)
+}
+
+/// Computes a 16-bit checksum to detect mistyped or truncated links.
+fn checksum(bytes: &[u8]) -> [u8; 2] {
+    let mut hash = twox_hash::XxHash64::with_seed(0);
+    hash.write(bytes);
+    (hash.finish() as u16).to_le_bytes()
+}
