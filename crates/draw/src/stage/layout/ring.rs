@@ -4,6 +4,7 @@ use super::flow::Options;
 use super::{Detail, Extent};
 use crate::stage::geometry::{Point, Rect, length, point_at};
 use netsplit_sim::{RingPlaces, float_sort_key, sorted_indices};
+use std::sync::OnceLock;
 
 /// The number of straight segments that approximate an ellipse.
 const STEPS: usize = 120;
@@ -46,13 +47,11 @@ impl RingShape {
         match self {
             _ if count == 1 => vec![Point::default()],
             RingShape::Ellipse(aspect) if count == 2 && aspect >= 1.0 => RingShape::TwoColumns.places(2),
-            RingShape::Ellipse(aspect) => {
-                // A few cards look most regular at equal angles, but many need equal distances.
-                let aspect = if count < 9 { 1.0 } else { aspect };
-                let shares = (0..count).map(|nth| nth as f64 / count as f64);
-                let points = on_ellipse(&Rect::around(Point::default(), 2.0 * aspect, 2.0), shares);
-                points.into_iter().map(|point| Point::new(point.x / aspect, point.y)).collect()
-            }
+            // A few cards look most regular at equal angles, but many need equal distances.
+            RingShape::Ellipse(aspect) => match SMALL_CIRCLES.get(count) {
+                Some(circle) => circle.get_or_init(|| evenly_spaced(count, 1.0)).clone(),
+                None => evenly_spaced(count, aspect),
+            },
             RingShape::TwoColumns => {
                 let (rows, odd) = (count.div_ceil(2), count % 2);
                 let place = |nth: usize| match nth {
@@ -73,6 +72,16 @@ impl RingShape {
             }
         }
     }
+}
+
+/// The places of up to eight cards on a circle, by their number. A layout asks for the same ones hundreds of times.
+static SMALL_CIRCLES: [OnceLock<Vec<Point>>; 9] = [const { OnceLock::new() }; 9];
+
+/// Returns places on the unit circle that are equally far apart once it is stretched to `aspect`.
+fn evenly_spaced(count: usize, aspect: f64) -> Vec<Point> {
+    let shares = (0..count).map(|nth| nth as f64 / count as f64);
+    let points = on_ellipse(&Rect::around(Point::default(), 2.0 * aspect, 2.0), shares);
+    points.into_iter().map(|point| Point::new(point.x / aspect, point.y)).collect()
 }
 
 /// A ring whose cards and shape are known, but not yet its room.
