@@ -55,10 +55,11 @@ function restrict() {
 }
 
 // Preloads the parts that the current address needs, since the module would request them only once it runs. The home page shows the first
-// lab and the names of the others.
+// lab and the names of the others. Most other pages have a part of their own name.
 async function preloadParts() {
   const { preload } = await import(new URL(names.loader, document.baseURI));
-  preload(page === "" ? [names.labs.split(" ")[0], `${language}_catalogue`] : [page], language);
+  const parts = new Map([["", [names.labs.split(" ")[0], `${language}_catalogue`]], ["lesson", ["lessons", "words"]], ["lessons", ["course"]]]);
+  preload(parts.get(page) ?? [page], language);
 }
 
 // Shows the copy of the home page in index.html until the live page is complete. The copy is in English, so other languages go without.
