@@ -214,7 +214,7 @@ fn no_inline_styles() {
 
 #[test]
 fn no_hard_coded_colours() {
-    let why = "colours are tokens in static/style.css, which both themes define and whose contrast is tested";
+    let why = "colours are tokens in crates/draw/styles/style.css, which both themes define and whose contrast is tested";
     report(&scan(DRAWING, why, |_, line| tidy_support::colour(line)));
 }
 
@@ -245,7 +245,7 @@ fn comments_contain_no_long_quotations() {
 /// These crates have `test = false`, so a test inside them would never run.
 #[test]
 fn crates_without_a_test_target_contain_no_tests() {
-    let why = "this crate's tests belong in tests/native";
+    let why = "this crate's tests belong in a lab's tests.rs, or in tests/native";
     report(&scan(
         &["", "protocols", "playground", "own-runs", "own-runs-draw", "page", "platform"],
         why,
@@ -255,7 +255,7 @@ fn crates_without_a_test_target_contain_no_tests() {
 
 #[test]
 fn guides_use_no_page_relative_path_to_netsplit_and_no_unpublished_address() {
-    let root = netsplit_wording::root();
+    let root = netsplit_lab_folders::root();
     let files = ["docs", "xtask/npm"]
         .into_iter()
         .flat_map(|folder| root.join(folder).read_dir().expect("the folder exists"));
@@ -356,13 +356,13 @@ fn listed_colour_pairs_meet_wcag_contrast_ratios_in_both_themes() {
                 for back in *backs {
                     let Some(ratio) = contrast(&tokens, front, back) else {
                         complaints.push(format!(
-                            "static/style.css:1: {theme}: --{front} or --{back} is not defined"
+                            "crates/draw/styles/style.css:1: {theme}: --{front} or --{back} is not defined"
                         ));
                         continue;
                     };
                     if ratio < wanted {
                         complaints.push(format!(
-                            "static/style.css:1: {theme}: --{front} on --{back} is {ratio:.2} to 1, wanted {wanted} (WCAG 2.2)"
+                            "crates/draw/styles/style.css:1: {theme}: --{front} on --{back} is {ratio:.2} to 1, wanted {wanted} (WCAG 2.2)"
                         ));
                     }
                 }

@@ -1,0 +1,213 @@
+//! Tests for the failure detector lab: SWIM's published figures and the scenes.
+
+use crate::every::TestPlan;
+use crate::replay::{broken, typed};
+use netsplit_kit::experiment::PublishedFigure;
+use netsplit_kit::script::{heal, kill, set};
+use netsplit_sim::{Figure, MS, NodeId, Plot, PropertyStatus, Sim, Trace};
+use netsplit_test_support::runs::{
+    Played, lab, measured, play_on, played, run, scripted, told_in_file, world,
+};
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
+
+fn scene(id: &str) -> Played {
+    played(lab("detectors"), id)
+}
+
+fn compare(id: &str, settings: &[(&str, &str)]) {
+    for row in measured(lab("detectors"), id, settings) {
+        let Some(Some(PublishedFigure::Mean(published))) = row.published.first() else {
+            panic!("{}", row.label)
+        };
+        let mean = row.tallies[0].mean().expect("it was measured");
+        let allowed = 0.005 * published + 3.0 * row.tallies[0].error().unwrap_or(0.0);
+        assert!((mean - published).abs() <= allowed, "{id}, {}: {mean}, not {published}", row.label);
+    }
+}
+
+/// Das, Gupta and Motivala 2002, §3.1: a crash is first detected after e / (e − 1) periods on average,
+/// regardless of group size.
+#[test]
+fn swims_time_to_first_detection_matches_the_paper() {
+    compare("detection", &[("members", "5,40"), ("trials", "300")]);
+}
+
+/// Das, Gupta and Motivala 2002: each member sends two messages per period, regardless of group size. With
+/// heartbeats, it sends one to every other member.
+#[test]
+fn load_per_member_is_constant_with_swim_and_linear_with_heartbeats() {
+    compare("load", &[("members", "5,40")]);
+    compare("load", &[("members", "5,20"), ("swim", "off")]);
+}
+
+/// A member that one peer can't hear may still be heard by all the others.
+#[test]
+fn a_slow_link_causes_one_sided_suspicion_unless_probes_are_indirect() {
+    let wrong = scene("slow-link").facts("detectors.wrongly");
+    assert!(!wrong.is_empty() && wrong.iter().all(|facts| *facts == ["n1", "n3"]), "{wrong:?}");
+    assert_eq!(scene("others-ask").milestones("wrongly suspected"), 0);
+}
+
+fn plot(world: &dyn Sim) -> Plot {
+    let figure = world.picture().and_then(|mut picture| picture.figures.pop());
+    let Some(Figure::Plot(plot)) = figure else { panic!("no plot") };
+    plot
+}
+
+/// Returns the curve's height at the present instant.
+fn level(world: &dyn Sim) -> f64 {
+    let (points, now) = (plot(world).curves.remove(0).points, world.when().at as f64);
+    let next = points.partition_point(|(at, _)| *at <= now);
+    let ((before, low), (after, high)) = (points[next - 1], points[next]);
+    low + (high - low) * (now - before) / (after - before)
+}
+
+/// The plot computes φ from the formula while the applications use a lookup table, so check that they agree.
+#[test]
+fn each_application_reacts_when_phi_reaches_its_threshold() {
+    let played = scene("thresholds");
+    let (crash, _) = played.told("world.crashed")[0];
+    let sentences =
+        ["detectors.balancer-avoids", "detectors.scheduler-gives-up", "detectors.suspects-by-phi"];
+    for (line, id) in sentences.into_iter().enumerate() {
+        let mut told = played.told(id).into_iter().zip(played.facts(id));
+        let reaction = told.find(|((at, _), facts)| *at > crash && facts[..2] == ["n1", "n3"]);
+        let ((at, _), _) = reaction.expect("n1 reacts");
+        let mut world = world(lab("detectors"), played.scene.settings, played.scene.seed);
+        play_on(&mut *world, &(played.scene.script)()[..2]);
+        run(&mut *world, (at + 1) * MS, &mut Trace::default());
+        let (threshold, phi) = (plot(&*world).levels[2 - line].0, level(&*world));
+        assert!((threshold - [2.0, 5.0, 8.0][line]).abs() + (phi - threshold).abs() < 0.05, "{id}: {phi}");
+    }
+    assert_eq!(played.field(0, "scheduler avoids"), played.field(0, "suspects"), "n3 is back");
+    assert!(!played.field(0, "suspects").contains("n3"));
+}
+
+#[test]
+fn the_plot_follows_a_crash_with_every_method() {
+    for method in 0..3 {
+        let mut world = world(lab("detectors"), &[("method", method), ("members", 4)], 1);
+        let pair = |world: &dyn Sim| plot(world).title.matches(char::is_numeric).collect::<String>();
+        assert_eq!(pair(&*world), "13", "it exists from the start");
+        play_on(&mut *world, &[(1_000 * MS, kill(NodeId(0))), (6_000 * MS, heal())]);
+        assert_eq!(pair(&*world), "21");
+        play_on(&mut *world, &[(6_000 * MS, kill(NodeId(3))), (6_500 * MS, heal())]);
+        assert_eq!(pair(&*world), "24", "even before n4 is suspected");
+        run(&mut *world, 15_000 * MS, &mut Trace::default());
+        assert!(level(&*world) >= plot(&*world).y.1);
+    }
+}
+
+/// The `fixed-or-learned` comparison opens at the same simulated time as the `uneven` scene.
+#[test]
+fn after_warm_up_phi_accrual_avoids_the_false_suspicions_of_a_timeout() {
+    let uneven = lab("detectors").scene("uneven").expect("it exists");
+    let mistakes = [0, 1].map(|method| {
+        let settings = [uneven.settings, &[("method", method)]].concat();
+        let (mut world, mut trace) = (world(lab("detectors"), &settings, uneven.seed), Trace::default());
+        play_on(&mut *world, &(uneven.script)());
+        run(&mut *world, uneven.until, &mut trace);
+        assert_eq!(world.violation_count(), 0, "every suspicion ends");
+        let shown = trace.story.iter().filter(|told| told.when.at > uneven.opens);
+        shown.filter(|told| told.line.id == "detectors.wrongly").count()
+    });
+    assert!(mistakes[0] >= 3 && mistakes[1] == 0, "{mistakes:?}");
+}
+
+#[test]
+fn shortening_the_timeout_after_a_crash_does_not_violate_completeness() {
+    let mut world = world(lab("detectors"), &[("timeout", 10_000_000)], 1);
+    let inputs =
+        [(1_000 * MS, kill(NodeId(2))), (2_000 * MS, set("timeout", 1_200_000)), (15_000 * MS, heal())];
+    assert!(play_on(&mut *world, &inputs).is_empty());
+}
+
+const LIFEGUARD: [(&str, i64); 2] = [("method", 2), ("lifeguard", 1)];
+
+/// A member that knows of only two accusers waits 1.7 times the suspicion timeout. With three, it waits
+/// exactly one timeout.
+#[test]
+fn lifeguard_confirmations_shorten_the_suspicion_timeout() {
+    for seed in 1..=5 {
+        let settings = [LIFEGUARD[0], LIFEGUARD[1], ("suspicion", 6_000_000)];
+        let played = scripted(lab("detectors"), &settings, seed, &[(500, kill(NodeId(2)))], 15_000);
+        let first = |id| played.told(id)[0].0;
+        let waited = first("detectors.takes-for-dead") - first("detectors.suspects-unanswered");
+        assert!(waited < 7_000, "seed {seed}: {waited} ms");
+    }
+}
+
+#[test]
+fn a_dead_member_causes_no_lasting_self_doubt_under_lifeguard() {
+    let played = scripted(lab("detectors"), &LIFEGUARD, 1, &[(500, kill(NodeId(2)))], 20_000);
+    assert!(played.told("detectors.doubts-itself").iter().all(|(at, _)| *at < 10_000));
+}
+
+/// §4.3: round-robin probing only adds a time bound. Random probing is also complete.
+#[test]
+fn random_probing_violates_only_time_bounded_completeness() {
+    let (world, _) = told_in_file(include_str!("cases/detectors-random-probing.json"), 60_000, "");
+    let verdicts = world.verdicts().into_iter();
+    let violated = verdicts.filter(|verdict| verdict.standing == PropertyStatus::Violated);
+    assert_eq!(
+        violated.map(|verdict| verdict.property.label.id()).collect::<Vec<_>>(),
+        ["Time-Bounded Completeness"]
+    );
+}
+
+#[test]
+fn duplicated_heartbeats_do_not_slow_phi_accrual_down() {
+    let suspected_at = |duplicate: i64| {
+        let settings = [("method", 1), ("duplicate", duplicate)];
+        let played = scripted(lab("detectors"), &settings, 1, &[(20_000, kill(NodeId(2)))], 25_000);
+        played.told("detectors.all-know")[0].0
+    };
+    assert!(suspected_at(10_000).abs_diff(suspected_at(0)) < 50);
+}
+
+mod accrual {
+    use netsplit_membership::detectors::Config;
+    use netsplit_membership::detectors::accrual::*;
+    use netsplit_sim::Micros;
+
+    #[test]
+    fn phi_reaches_each_threshold_at_its_timeout() {
+        let estimate = Estimate { mean: 500_000, deviation: 100_000 };
+        for threshold in 1..=LATENESS.len() as u64 {
+            let phi = estimate.phi(estimate.timeout(threshold));
+            assert!((phi - threshold as f64).abs() < 0.01, "φ = {phi} instead of {threshold}");
+        }
+    }
+
+    #[test]
+    fn irregular_heartbeats_lengthen_the_timeout() {
+        let config = Config { every: 200_000, ..Config::default() };
+        let timeout = |lateness: Micros| {
+            let mut window = SamplingWindow::default();
+            for nth in 0..=10 {
+                window.record_arrival(nth * config.every + nth % 2 * lateness, &config);
+            }
+            window.estimate(&config).timeout(8)
+        };
+        assert_eq!(timeout(0), 200_000 + 25_000 * 5_612 / 1_000);
+        assert_eq!(timeout(150_000), 200_000 + 150_000 * 5_612 / 1_000);
+    }
+}
+
+#[test]
+fn the_time_limits_assume_steady_clocks_but_no_disks() {
+    let after = |fault| broken(&scripted(lab("detectors"), &[], 1, &[(0, fault)], 100));
+    let drift = |ppm| after(netsplit_kit::script::drift(NodeId(0), ppm));
+    assert_eq!([-1_000, -1_001].map(drift), [vec![], vec!["assumption.clock-drift"]]);
+    assert!(broken(&typed("detectors", "50 wipe n1", 100)).is_empty());
+}
+
+#[test]
+fn the_heartbeats_of_a_wiped_member_are_not_taken_for_duplicates() {
+    let suspicions = |fault| {
+        let inputs = format!("20000 {fault} n3; 20100 restart n3; 20200 set every 200; 30000 kill n3");
+        typed("detectors method=heartbeats-and-φ", &inputs, 33_000).told("detectors.suspects-by-phi")
+    };
+    assert_eq!(suspicions("wipe"), suspicions("kill"));
+}

@@ -1,0 +1,152 @@
+//! Tests for replicated data types: the scenes, and merging replicas in any order.
+
+use crate::every::TestPlan;
+use crate::replay::{broken, replay, replay_file, violated_at};
+use netsplit_kit::script::run_command;
+use netsplit_replication::crdt::{Config, Note, Replica};
+use netsplit_sim::{CommandCall, Input, MS, NetworkConfig, NodeId, Trace, When, World};
+use netsplit_test_support::runs::{Played, lab, played, run, scripted, world};
+use proptest::prelude::*;
+
+pub const PLAN: TestPlan = TestPlan {
+    // The cost of an event grows with the length of the note.
+    events_with_random_settings: (2_000, 8_000),
+    ..TestPlan::DEFAULT
+};
+
+fn scene(id: &str) -> Played {
+    played(lab("crdt"), id)
+}
+
+/// Returns each device's text at the end of a scene.
+fn texts(id: &str) -> Vec<String> {
+    let frame = scene(id).world.frame();
+    let text = |node: &netsplit_sim::NodeFrame| {
+        let field = node.view.fields.iter().find(|field| field.name == "text").expect("each has a text");
+        field.value.display_text(&[])
+    };
+    frame.nodes.iter().map(text).collect()
+}
+
+#[test]
+fn scenes_end_with_the_expected_text_on_every_replica() {
+    for (scene, text) in [
+        ("same-place", "red big cake"),
+        ("no-connection", "big cake, tea"),
+        ("moved-twice", "eggs\neggs\nmilk\n"),
+        ("lines-mixed", "forks\neggs\ncups\nmilk\n"),
+        ("left-over", "rcake"),
+        ("own-undo", "cheese"),
+        ("reply-first", "cake?"),
+    ] {
+        assert_eq!(texts(scene), [text; 3], "{scene}");
+    }
+    assert_eq!(texts("red-or-big-bug"), ["red big cake", "big red cake", "red big cake"]);
+    assert_eq!(texts("lost-place-bug"), ["cake, tea!", "cake!, tea", "cake, tea!"]);
+}
+
+#[test]
+fn replicas_converge_on_an_overbooked_party_unless_seats_are_in_escrow() {
+    let guests = |played: &Played| [0, 1, 2].map(|device| played.field(device, "guests"));
+    let (overbooked, escrow) = (scene("overbooked"), scene("escrow"));
+    assert_eq!(guests(&overbooked), ["4"; 3]);
+    assert_eq!(overbooked.violated(), ["No Overbooking"]);
+    assert_eq!(guests(&escrow), ["3"; 3]);
+    assert_eq!(escrow.facts("crdt.share-used"), [["laptop", "guests +1", "1", "3"]]);
+    assert!(escrow.violated().is_empty());
+}
+
+#[test]
+fn concurrent_writes_of_the_same_title_are_not_reported_as_a_conflict() {
+    let (mut world, mut trace) = (world(lab("crdt"), &[("rate", 0)], 1), Trace::default());
+    run(&mut *world, 10 * MS, &mut trace);
+    for device in [NodeId(0), NodeId(1)] {
+        let input = run_command(device, "title", &[("title", "Party")]);
+        world.apply_input(&input, Some(&mut trace)).expect("a valid command");
+    }
+    run(&mut *world, 100 * MS, &mut trace);
+    let count = |id| trace.story.iter().filter(|told| told.line.id == id).count();
+    assert_eq!((count("crdt.receives"), count("crdt.two-titles")), (4, 0));
+}
+
+/// Applies `commands` as concurrent edits to a shared initial text, and returns the three replicas.
+fn copies(commands: &[(u16, CommandCall)]) -> Vec<(Note, netsplit_kit::dotted_versions::VersionSet)> {
+    let config = Config { rate: 0, ..Config::default() };
+    let mut world: World<Replica> = World::new(config, NetworkConfig::default(), 1);
+    world.run(When::after_all_events_at(0), None);
+    let tell = |world: &mut World<Replica>, device: u16, command: &CommandCall| {
+        let input = Input::Command { node: NodeId(device), command: command.clone() };
+        world.apply_input(&input, None).expect("a command");
+    };
+    tell(&mut world, 0, &CommandCall::new("insert", &[("text", "abcdef")]));
+    world.run(When::after_all_events_at(100 * MS), None);
+    for (device, command) in commands {
+        tell(&mut world, *device, command);
+    }
+    world.nodes().iter().map(|slot| (slot.disk.note.clone(), slot.disk.known.clone())).collect()
+}
+
+fn merged(copies: &[&(Note, netsplit_kit::dotted_versions::VersionSet)]) -> String {
+    let (mut note, mut known) = copies[0].clone();
+    for (theirs, their_known) in &copies[1..] {
+        note.merge(&known, theirs, their_known, &Config::default());
+        known.join(their_known);
+    }
+    let list = note.list.elements().collect::<Vec<_>>().join(" ");
+    format!("{} {} {:?} {list}", note.text.read(), note.guests.value(), note.title.value())
+}
+
+proptest! {
+    /// Shapiro et al. 2011, §2.3: the states form a semilattice.
+    #[test]
+    fn merging_is_commutative_and_idempotent(actions in prop::collection::vec((0_u16..3, 0_usize..6, 0_u32..7), 0..12)) {
+        let command = |(device, what, at): &(u16, usize, u32)| {
+            let (at, thing) = (at.to_string(), ["tea", "cups"][*at as usize % 2]);
+            let (name, args) = [
+                ("insert", [("at", &*at), ("text", thing)]),
+                ("delete", [("at", &*at), ("letters", "2")]),
+                ("guests", [("guests", "1"), ("", "")]),
+                ("title", [("title", thing), ("", "")]),
+                ("add", [("thing", thing), ("", "")]),
+                ("remove", [("thing", thing), ("", "")]),
+            ][*what];
+            (*device, CommandCall::new(name, &args))
+        };
+        let copies = copies(&actions.iter().map(command).collect::<Vec<_>>());
+        let [a, b, c] = &copies[..] else { panic!("three devices") };
+        let whole = merged(&[a, b, c]);
+        for order in [[a, c, b], [b, a, c], [b, c, a], [c, a, b], [c, b, a]] {
+            prop_assert_eq!(merged(&order), whole.clone());
+        }
+        prop_assert_eq!(merged(&[a, b, a, c, c, b]), whole);
+    }
+}
+
+#[test]
+fn a_device_cannot_remove_more_guests_than_it_has_counted() {
+    let guests = |by| run_command(NodeId(0), "guests", &[("guests", by)]);
+    let inputs = [(10, guests("2")), (20, guests("-3")), (30, guests("-2")), (40, guests("-1"))];
+    let played = scripted(lab("crdt"), &[("rate", 0)], 1, &inputs, 500);
+    assert_eq!((played.told("crdt.too-few").len(), &*played.field(1, "guests")), (2, "0"));
+}
+
+#[test]
+fn wiping_the_last_copy_is_reported_immediately() {
+    let played = replay_file(include_str!("cases/wipe-crdt.json"));
+    assert_eq!(violated_at(&played, "Durability"), Some(3_000));
+    assert_eq!(played.violated(), ["Eventual Delivery", "Durability"]);
+    assert_eq!(broken(&played), ["assumption.disks"]);
+}
+
+#[test]
+fn a_wiped_device_becomes_a_new_replica() {
+    let inputs = "100 laptop insert text=a; 100 laptop guests guests=2; 500 wipe laptop; 510 restart laptop; \
+        511 laptop insert text=b; 511 laptop guests guests=1";
+    for settings in ["rate=0", "rate=0 sends=the-whole-copy"] {
+        let played = replay("crdt", settings, inputs, 6_000);
+        for device in 0..3 {
+            assert_eq!([played.field(device, "text"), played.field(device, "guests")], ["ba", "3"]);
+        }
+        assert_eq!(played.violated(), [""; 0]);
+    }
+}

@@ -1,0 +1,119 @@
+//! Tests for the MapReduce lab: the word counts, and the time that backup tasks save.
+
+use crate::every::TestPlan;
+use crate::fault_script::{assert_outcome, play_script};
+use netsplit_kit::script::{kill, set};
+use netsplit_sim::{CellState, MS, NodeId, Panel, Part, Trace, Value};
+use netsplit_test_support::runs::{lab, measured, played, run, scripted, told_in_file, world};
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
+
+#[test]
+fn the_top_word_count_is_right_despite_crashes_and_stragglers() {
+    for id in ["count", "finished-work", "backup"] {
+        let panels = played(lab("mapreduce"), id).world.panels();
+        let Some(Panel::Table { rows, .. }) = panels.first() else { panic!("{id} has a table of words") };
+        let first: Vec<String> = rows.iter().take(3).map(|row| row[0].display_text(&[])).collect();
+        assert_eq!((&rows[0][1], first.len()), (&Value::Int(3), 3), "{id}");
+        assert!(first.contains(&"humpty".to_owned()), "{id}: {first:?}");
+    }
+}
+
+/// Dean and Ghemawat 2004, §5.4: without backup tasks, the sort benchmark took 1283 seconds, which is 44%
+/// longer.
+#[test]
+fn without_backup_tasks_a_job_takes_30_to_60_percent_longer() {
+    let rows = measured(lab("mapreduce"), "backup", &[("trials", "6")]);
+    let mean = |place: usize| rows[place].tallies[0].mean().expect("it was measured");
+    let longer = mean(0) / mean(1) - 1.0;
+    assert!((0.3..=0.6).contains(&longer), "{longer}");
+}
+
+#[test]
+fn the_picture_strikes_out_lost_pairs_and_then_shows_the_totals() {
+    let at = |ms| {
+        let settings = [("delay_min", 20_000), ("delay_max", 20_000), ("ping", 60_000)];
+        let played = scripted(lab("mapreduce"), &settings, 1, &[(360, kill(NodeId(1)))], ms);
+        played.world.picture().expect("the lab has a picture")
+    };
+    let crashed = at(400);
+    let Part::Cells { cells, .. } = &crashed.cards[1].parts[0] else { panic!("a worker shows its pairs") };
+    assert_eq!((cells.len(), cells[0].text.as_str(), cells[0].state), (5, "humpty 1", CellState::Lost));
+    let done = at(1_800);
+    let reduce = done.cards.iter().find(|card| card.title == "Reduce 2").expect("the task has a card");
+    let Part::Row(row) = &reduce.parts[0] else { panic!("a reduce task shows its words") };
+    assert_eq!((row.name.as_str(), row.cells.len(), row.value.as_str()), ("humpty", 3, "= 3"));
+}
+
+#[test]
+fn the_shuffle_brings_equal_words_to_one_reducer() {
+    let played = played(lab("mapreduce"), "shuffle");
+    let groups = played.facts("mapreduce.shuffled");
+    assert_eq!(groups.iter().filter(|facts| facts[2].contains("(to, [1, 1])")).count(), 1, "{groups:?}");
+    let panels = played.world.panels();
+    let Some(Panel::Table { rows, .. }) = panels.last() else { panic!("the shuffle is a table") };
+    let files: Vec<_> = rows.iter().filter(|row| row[2].display_text(&[]).contains("(to, 1)")).collect();
+    assert_eq!((rows.len(), files.len()), (4, 2));
+    assert!(files[0][3] != files[1][3] && files[0][4] == files[1][4], "two mappers, one reducer: {files:?}");
+}
+
+#[test]
+fn nothing_is_mapped_between_the_end_of_a_job_and_the_next_one() {
+    let case = include_str!("cases/mapreduce-goes-on-after-the-end.json");
+    let times = |id| told_in_file(case, 4_000, id).1.into_iter().map(|(at, _)| at).collect::<Vec<_>>();
+    let (end, next) = (times("mapreduce.is-done")[0], times("mapreduce.splits")[1]);
+    assert!((2_000..2_200).contains(&(next - end)), "{end}, {next}");
+    assert!(times("mapreduce.cancels").contains(&(end + 20)));
+    for id in ["mapreduce.mapped", "mapreduce.all-mapped"] {
+        assert!(!times(id).iter().any(|at| (end + 20..next).contains(at)), "{id}");
+    }
+    let (world, _) = told_in_file(case, end + 100, "");
+    assert_eq!(world.picture().expect("it has one").cards[0].status, format!("job done in {end} ms"));
+}
+
+/// Both workers have a reduce task when w1 crashes, so w2 has to set its own task aside to redo w1's map
+/// tasks.
+#[test]
+fn the_last_worker_finishes_the_job_alone() {
+    let settings = [("workers", 2), ("splits", 2), ("delay_min", 20_000), ("delay_max", 20_000), ("next", 0)];
+    let (mut world, mut trace) = (world(lab("mapreduce"), &settings, 1), Trace::default());
+    run(&mut *world, 590 * MS, &mut trace);
+    let told = |trace: &Trace, name| trace.story.iter().any(|told| told.line.has_id_or_milestone(name));
+    assert!(told(&trace, "all mapped") && !told(&trace, "shuffled"));
+    world.apply_input(&kill(NodeId(1)), None).expect("w1 is running");
+    run(&mut *world, 5_000 * MS, &mut trace);
+    assert!(told(&trace, "counted") && world.violation_count() == 0);
+}
+
+#[test]
+fn tasks_begun_at_a_slower_setting_cause_no_violation() {
+    let played =
+        scripted(lab("mapreduce"), &[("word", 10_000_000)], 1, &[(500, set("word", 40_000))], 32_000);
+    assert!(played.violated().is_empty());
+}
+
+mod word_count {
+    use netsplit_storage::mapreduce::word_count::*;
+
+    #[test]
+    fn words_are_counted() {
+        let counted = reduce(&map(&words("Humpty Dumpty sat; Humpty Dumpty fell. It's the king's men!")));
+        let count = |word: &str| counted.0.iter().find(|(known, _)| known == word).map(|(_, count)| *count);
+        assert_eq!(["humpty", "it's", "king's", "hum"].map(count), [Some(2), Some(1), Some(1), None]);
+    }
+}
+
+#[test]
+fn the_master_notices_that_a_wiped_worker_has_lost_its_files() {
+    let run = play_script("mapreduce", "workers=1 next=0", "600 wipe w1; 601 restart w1; 31000");
+    assert_outcome(&run, &[], &[]);
+}
+
+#[test]
+fn a_job_whose_text_is_wiped_is_reported_lost() {
+    let run = play_script("mapreduce", "", "10 master count text=la; 20 wipe master; 20");
+    assert_outcome(&run, &["Every Job Ends"], &["assumption.disk"]);
+    let script = "10 master count text=la; 20 kill master; 30 restart master; 31000";
+    let run = play_script("mapreduce", "", script);
+    assert_outcome(&run, &[], &[]);
+}
