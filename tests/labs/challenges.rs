@@ -45,7 +45,7 @@ fn play(lab: &'static Lab, challenge: &Challenge, actions: &[(Micros, Input)]) -
 pub fn the_lab_has_challenges_sorted_by_par(lab: &'static Lab) {
     let challenges = lab.about.challenges;
     assert!(!challenges.is_empty(), "{} has none", lab.about.id);
-    assert!(challenges.is_sorted_by_key(Challenge::par), "{}", lab.about.id);
+    assert!(challenges.is_sorted_by_key(|challenge| challenge.par), "{}", lab.about.id);
     let scenes = lab.about.scenes.iter().map(|scene| scene.id);
     let ids: Vec<&str> = scenes.chain(challenges.iter().map(|challenge| challenge.id)).collect();
     assert_eq!(ids.iter().collect::<BTreeSet<_>>().len(), ids.len(), "ids are unique: {ids:?}");
@@ -93,7 +93,7 @@ fn the_shrinker_matches_but_does_not_beat_par_in_three_raft_challenges() {
             shrinker.best().inputs
         };
         let aimed = |found: &Failure| found.property == *challenge.aim.name();
-        let par = u32::from(challenge.par());
+        let par = u32::from(challenge.par);
         let found = search.attempt(run).failure.filter(aimed).expect("it is found");
         assert_eq!(shortest(found), par, "{id}");
         let others = (0..netsplit_test_support::effort::effort(300, 3_000))
@@ -255,15 +255,9 @@ fn concurrent_events_solve_the_clocks_challenge_in_either_order() {
     }
 }
 
-/// The page lists challenges without loading their labs, so it reads each par from this file.
-#[test]
-fn the_list_of_pars_is_up_to_date() {
-    let lines = |lab: &Lab| {
-        let line = |challenge: &Challenge| format!("{}/{} {}\n", lab.about.id, challenge.id, challenge.par());
-        lab.about.challenges.iter().map(line).collect::<String>()
-    };
-    let pars: String = netsplit_catalogue::labs::all().into_iter().map(lines).collect();
-    let differs =
-        netsplit_test_support::golden_files::difference("crates/catalogue/src/labs/pars.txt", &pars);
-    netsplit_test_support::golden_files::assert_unchanged(differs.as_slice());
+pub fn every_listed_par_is_the_length_of_the_solution(lab: &'static Lab) {
+    let cards = netsplit_catalogue::labs::challenges().into_iter().filter(|card| card.lab.id == lab.about.id);
+    let listed: Vec<_> = cards.map(|card| (card.id, usize::from(card.par))).collect();
+    let solved: Vec<_> = lab.about.challenges.iter().map(|it| (it.id, (it.solution)().len())).collect();
+    assert_eq!(listed, solved);
 }

@@ -27,7 +27,7 @@ mod valence;
 mod tests;
 
 pub use message::{Message, Value, Vote};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use process::{Disk, Process};
 pub use properties::Monitors;
 pub use valence::{Outcomes, Valence, only_value, valence};

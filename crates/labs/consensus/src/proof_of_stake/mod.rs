@@ -33,7 +33,7 @@ mod tests;
 pub use block::{Block, Chain, Evidence, Vote};
 pub use disk::Disk;
 pub use message::Message;
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use validator::Validator;
 

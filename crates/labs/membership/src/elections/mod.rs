@@ -18,7 +18,7 @@ pub mod story;
 mod tests;
 
 pub use message::Message;
-pub use parameters::{Algorithm, Config, RingOrder};
+pub use parameters::{Algorithm, Config, RingOrder, param};
 pub use properties::Monitors;
 
 use netsplit_sim::{LinkKind, NodeId, NodeSpec, Protocol, StagePosition, narrate};

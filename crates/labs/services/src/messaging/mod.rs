@@ -34,7 +34,7 @@ mod tests;
 pub use disk::{Disk, Job, Order};
 pub use message::Message;
 pub use packer::{Delivery, Packer};
-pub use parameters::{Config, Deduplication};
+pub use parameters::{Config, Deduplication, param};
 pub use properties::Monitors;
 pub use queue::Queue;
 pub use shop::Shop;

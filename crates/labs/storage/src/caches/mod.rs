@@ -26,7 +26,7 @@ mod tests;
 pub use cache::Cache;
 pub use database::Database;
 pub use message::{Body, Item, Message, Price};
-pub use parameters::{Config, Scheme};
+pub use parameters::{Config, Scheme, param};
 pub use properties::Monitors;
 pub use steps::{Step, Steps};
 pub use web_server::{Job, WebServer};

@@ -39,7 +39,7 @@ mod tests;
 pub use disk::Disk;
 pub use lookup::{Lookup, Purpose, WantedKey};
 pub use message::Message;
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use ring::{Peer, between, identifier, within};
 pub use trail::{Progress, Trail};

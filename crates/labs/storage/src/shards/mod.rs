@@ -25,7 +25,7 @@ pub mod story;
 mod tests;
 
 pub use message::{Action, Message, Request};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 
 use client::Client;

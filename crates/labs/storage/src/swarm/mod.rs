@@ -31,7 +31,7 @@ mod tests;
 
 pub use choking::Reason;
 pub use message::Message;
-pub use parameters::{Config, PieceOrder};
+pub use parameters::{Config, PieceOrder, param};
 pub use peer::{Neighbour, Peer};
 pub use properties::Monitors;
 pub use torrent::{Piece, Torrent};

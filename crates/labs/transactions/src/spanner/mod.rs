@@ -27,7 +27,7 @@ mod tests;
 
 pub use client::{Finished, Job, Running};
 pub use message::{Message, Txn, Version, Write};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use shard::{CommitWait, Entry, Shard, Stage};
 pub use true_time::{Daemon, Interval, Timestamp};

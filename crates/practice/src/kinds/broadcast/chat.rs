@@ -4,13 +4,14 @@ use crate::Figure;
 use crate::dice::Dice;
 use crate::figure::Table;
 use crate::kinds::finding::Finding;
-use crate::kinds::scripted::{command, deliver, lines_of};
+use crate::kinds::scripted::{command, deliver, in_flight, lines_of};
 use crate::kinds::selection::except;
 use crate::kinds::space_time::vector_text;
 use crate::run::Run;
 use netsplit_engine::lab::Lab;
 use netsplit_sim::{Input, MS, StoryRecord, Value};
 use netsplit_text::t;
+use netsplit_time::broadcast::{Order, param};
 
 pub const MEMBERS: [usize; 3] = [0, 1, 2];
 pub const NAMES: [&str; 3] = ["Ann", "Ben", "Cat"];
@@ -31,18 +32,10 @@ impl std::fmt::Display for Message {
 }
 
 impl Message {
-    /// Returns whether a value in the lab shows this message's text.
+    /// Returns whether a value in the lab is this message's text.
     pub fn is_in(self, value: &Value) -> bool {
-        value.display_text(&[]).contains(&self.to_string())
+        *value.data() == Value::Text(self.to_string())
     }
-}
-
-/// The lab's choices of delivery order.
-#[derive(Clone, Copy)]
-pub enum Order {
-    Unordered = 0,
-    Causal = 2,
-    Agreed = 4,
 }
 
 /// What the members do under causal broadcast.
@@ -168,15 +161,19 @@ impl Chat {
 
     /// Plays the events, and nothing else.
     pub fn start(&self, order: Order) -> Run {
-        let mut run = Run::new(self.lab, &[("order", order as i64), ("rate", 0), ("relay", 0)], 1);
+        let mut run =
+            Run::new(self.lab, &[param::order.is(order), param::rate.per_second(0), param::relay.off()], 1);
         run.apply(Input::Hold(true));
         for &(member, message) in &self.events {
             run.advance(15 * MS);
-            let text = message.to_string();
             if member == message.sender {
-                command(&mut run, member, "say", &[("text", &text)]);
+                command(&mut run, member, "say", &[("text", &message.to_string())]);
             } else {
-                deliver(&mut run, |it| it.name.to.index() == member && it.label.contains(&text));
+                let fields = |id| run.world().message_fields(id).unwrap_or_default();
+                let mut arriving =
+                    in_flight(&run, |it| it.name.to.index() == member).into_iter().map(|it| it.name);
+                let carrier = arriving.find(|id| fields(*id).iter().any(|field| message.is_in(&field.value)));
+                deliver(&mut run, |it| Some(it.name) == carrier);
             }
         }
         run

@@ -1,6 +1,7 @@
 //! The lab's challenges and side-by-side comparisons.
 
 use super::scenes::{C1, C2, EVEN, N1, N2, N3, N4, N5, PATIENT, QUIET, lead, write};
+use crate::multi_paxos::param;
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{cut, lose};
 use netsplit_sim::MS;
@@ -11,13 +12,14 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "The second overtakes the first",
         caption: "n1 is about to propose commands for slots 1 and 2. Get the command for slot 2 chosen \
             first, so that slot 1 becomes a gap.",
-        settings: &[QUIET, ("servers", 3), EVEN[0], EVEN[1], PATIENT[0], PATIENT[1]],
+        settings: &[QUIET, param::servers.is(3), EVEN[0], EVEN[1], PATIENT[0], PATIENT[1]],
         seed: 1,
         script: || {
             let [c1, c2] = [N4, N5];
             vec![(10 * MS, lead(N1)), (300 * MS, write(c1, "n1", "1")), (305 * MS, write(c2, "n1", "2"))]
         },
         aim: Aim::Reach("out of order"),
+        par: 2,
         // The first accept request leaves n1 at 320 ms, after one prepare request and five heartbeats.
         solution: || [N2, N3].map(|server| (325 * MS, lose(N1, server, 7))).to_vec(),
     },
@@ -26,10 +28,11 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "Two commands, one slot",
         caption: "Here, a new leader ignores what other servers have accepted. Get two different commands \
             chosen for the same slot.",
-        settings: &[QUIET, EVEN[0], EVEN[1], ("adopt", 0)],
+        settings: &[QUIET, EVEN[0], EVEN[1], param::adopt.off()],
         seed: 1,
         script: || vec![(10 * MS, lead(N1)), (300 * MS, write(C1, "n1", "1"))],
         aim: Aim::Violate("Agreement"),
+        par: 2,
         // At 360 ms, only n1 has learned that its command is chosen.
         solution: || vec![(361 * MS, cut(&[&[N1], &[N2, N3, N4, N5]])), (1_000 * MS, write(C2, "n2", "2"))],
     },
@@ -82,6 +85,6 @@ pub static COMPARISONS: &[Comparison] = &[
             same data.",
         scene: "out-of-order-bug",
         with: None,
-        right: &[("in_order", 1)],
+        right: &[param::in_order.on()],
     },
 ];

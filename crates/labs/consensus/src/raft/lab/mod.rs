@@ -8,12 +8,15 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 mod warnings;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use super::properties::MODEL;
+use crate::raft::param;
 use netsplit_kit::client;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
@@ -24,6 +27,7 @@ pub static FACTORY: Factory = Factory::of::<super::Raft>();
 /// The description of the Raft lab.
 pub static ABOUT: About = About {
     id: "raft",
+    standard_name: None,
     title: "Raft",
     group: "Consensus",
     hook: "The leader dies. What happens to your write?",
@@ -50,10 +54,10 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: Some(MODEL),
     measured: Measured {
-        loads: &[(msg!("idle"), &[]), (msg!("under load"), &[("rate", 500)])],
+        loads: &[(msg!("idle"), &[]), (msg!("under load"), &[param::rate.per_second(5)])],
         sizes: &[
-            (msg!("5 servers"), &[("rate", 200)]),
-            (msg!("31 servers"), &[("servers", 31), ("rate", 200)]),
+            (msg!("5 servers"), &[param::rate.per_second(2)]),
+            (msg!("31 servers"), &[param::servers.is(31), param::rate.per_second(2)]),
         ],
     },
 };

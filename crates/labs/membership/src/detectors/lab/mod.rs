@@ -9,10 +9,13 @@ mod messages;
 mod picture;
 mod plot;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::detectors::{Method, param};
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -22,6 +25,7 @@ pub static FACTORY: Factory = Factory::of::<super::Member>();
 /// The description of the failure detectors lab.
 pub static ABOUT: About = About {
     id: "detectors",
+    standard_name: Some("failure-detectors"),
     title: "Failure detectors",
     group: "Membership and failures",
     hook: "Has the server crashed, or is it just slow?",
@@ -84,7 +88,7 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
     measured: Measured {
-        loads: &[(msg!("5 members"), &[]), (msg!("5 members, SWIM"), &[("method", 2)])],
-        sizes: &[(msg!("5 members"), &[]), (msg!("50 members"), &[("members", 50)])],
+        loads: &[(msg!("5 members"), &[]), (msg!("5 members, SWIM"), &[param::method.is(Method::Swim)])],
+        sizes: &[(msg!("5 members"), &[]), (msg!("50 members"), &[param::members.is(50)])],
     },
 };

@@ -7,10 +7,13 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::elections::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -20,6 +23,7 @@ pub static FACTORY: Factory = Factory::of::<super::Process>();
 /// The description of the elections lab.
 pub static ABOUT: About = About {
     id: "elections",
+    standard_name: None,
     title: "Bully and ring elections",
     group: "Membership and failures",
     hook: "The highest number wins. What could go wrong?",
@@ -61,6 +65,6 @@ pub static ABOUT: About = About {
     judged: None,
     measured: Measured {
         loads: &[(msg!("5 processes"), &[])],
-        sizes: &[(msg!("5 processes"), &[]), (msg!("16 processes"), &[("processes", 16)])],
+        sizes: &[(msg!("5 processes"), &[]), (msg!("16 processes"), &[param::processes.is(16)])],
     },
 };

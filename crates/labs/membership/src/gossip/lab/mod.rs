@@ -8,10 +8,14 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::gossip::param;
+use crate::gossip::parameters::{Mode, Spread};
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -21,6 +25,7 @@ pub static FACTORY: Factory = Factory::of::<super::Gossip>();
 /// The description of the gossip lab.
 pub static ABOUT: About = About {
     id: "gossip",
+    standard_name: None,
     title: "Gossip",
     group: "Membership and failures",
     hook: "One node has news. How do 10,000 others hear it?",
@@ -54,8 +59,14 @@ pub static ABOUT: About = About {
     measured: Measured {
         loads: &[
             (msg!("rumours, push"), &[]),
-            (msg!("anti-entropy, push-pull"), &[("spread", 1), ("mode", 2)]),
+            (
+                msg!("anti-entropy, push-pull"),
+                &[param::spread.is(Spread::AntiEntropy), param::mode.is(Mode::PushPull)],
+            ),
         ],
-        sizes: &[(msg!("50 nodes"), &[]), (msg!("1,000 nodes"), &[("nodes", 1_000), ("mode", 2)])],
+        sizes: &[
+            (msg!("50 nodes"), &[]),
+            (msg!("1,000 nodes"), &[param::nodes.is(1_000), param::mode.is(Mode::PushPull)]),
+        ],
     },
 };

@@ -7,10 +7,13 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::mutual_exclusion::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -20,6 +23,7 @@ pub static FACTORY: Factory = Factory::of::<super::Process>();
 /// The description of the mutual exclusion lab.
 pub static ABOUT: About = About {
     id: "mutual-exclusion",
+    standard_name: None,
     title: "Mutual exclusion",
     group: "Membership and failures",
     hook: "One printer, no shared memory. Whose turn is it?",
@@ -58,6 +62,6 @@ pub static ABOUT: About = About {
     judged: None,
     measured: Measured {
         loads: &[(msg!("3 processes"), &[])],
-        sizes: &[(msg!("3 processes"), &[]), (msg!("13 processes"), &[("processes", 13)])],
+        sizes: &[(msg!("3 processes"), &[]), (msg!("13 processes"), &[param::processes.is(13)])],
     },
 };

@@ -9,11 +9,14 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 mod warnings;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::isr::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -23,6 +26,7 @@ pub static FACTORY: Factory = Factory::of::<super::Isr>();
 /// The lab's description.
 pub static ABOUT: About = About {
     id: "isr",
+    standard_name: Some("kafka"),
     title: "In-sync replicas",
     group: "Replication",
     hook: "Kafka says your record is stored. Stored where?",
@@ -71,8 +75,11 @@ pub static ABOUT: About = About {
     measured: Measured {
         loads: &[
             (msg!("2 records/s per producer"), &[]),
-            (msg!("10 records/s per producer"), &[("rate", 1_000)]),
+            (msg!("10 records/s per producer"), &[param::rate.per_second(10)]),
         ],
-        sizes: &[(msg!("3 brokers"), &[]), (msg!("5 brokers"), &[("brokers", 5), ("consumers", 3)])],
+        sizes: &[
+            (msg!("3 brokers"), &[]),
+            (msg!("5 brokers"), &[param::brokers.is(5), param::consumers.is(3)]),
+        ],
     },
 };

@@ -7,10 +7,13 @@ mod messages;
 mod numbers;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::chord::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -19,6 +22,7 @@ pub static FACTORY: Factory = Factory::of::<super::Chord>();
 
 pub static ABOUT: About = About {
     id: "chord",
+    standard_name: None,
     title: "Chord (DHT)",
     group: "Storage and processing",
     hook: "A thousand nodes, no directory. Who has your file?",
@@ -64,7 +68,10 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
     measured: Measured {
-        loads: &[(msg!("8 nodes"), &[]), (msg!("60 nodes"), &[("nodes", 60)])],
-        sizes: &[(msg!("8 nodes"), &[("rate", 500)]), (msg!("60 nodes"), &[("nodes", 60), ("rate", 100)])],
+        loads: &[(msg!("8 nodes"), &[]), (msg!("60 nodes"), &[param::nodes.is(60)])],
+        sizes: &[
+            (msg!("8 nodes"), &[param::rate.per_second(5)]),
+            (msg!("60 nodes"), &[param::nodes.is(60), param::rate.per_second(1)]),
+        ],
     },
 };

@@ -6,10 +6,13 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::swarm::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -21,6 +24,7 @@ pub const TEXT: &str = "Many hands make light work.";
 
 pub static ABOUT: About = About {
     id: "swarm",
+    standard_name: Some("bittorrent"),
     title: "BitTorrent",
     group: "Storage and processing",
     hook: "A thousand downloads, one small server. How?",
@@ -69,7 +73,7 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
     measured: Measured {
-        loads: &[(msg!("5 peers"), &[]), (msg!("12 peers"), &[("peers", 12)])],
-        sizes: &[(msg!("5 peers"), &[]), (msg!("20 peers"), &[("peers", 20)])],
+        loads: &[(msg!("5 peers"), &[]), (msg!("12 peers"), &[param::peers.is(12)])],
+        sizes: &[(msg!("5 peers"), &[]), (msg!("20 peers"), &[param::peers.is(20)])],
     },
 };

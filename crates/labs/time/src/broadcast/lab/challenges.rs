@@ -1,4 +1,5 @@
 use super::scenes::{ANN, BEN, CAT, FIFO, MAX, MIN, QUIET, SEQ, SEQUENCER, say};
+use crate::broadcast::param;
 use netsplit_kit::lab::{Aim, Challenge};
 use netsplit_kit::script::{cut, delay};
 use netsplit_sim::MS;
@@ -13,6 +14,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("orders differ"),
+        par: 2,
         solution: || vec![(20 * MS, say(ANN, "Pizza?")), (25 * MS, say(BEN, "Soup"))],
     },
     Challenge {
@@ -24,6 +26,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("out of FIFO order"),
+        par: 3,
         solution: || {
             vec![
                 (20 * MS, say(ANN, "Lunch?")),
@@ -37,10 +40,11 @@ pub static CHALLENGES: &[Challenge] = &[
         title: "FIFO, but not causal",
         caption: "The group uses FIFO broadcast without relaying. Get a member to deliver an answer before \
             the question, which must come from a different member.",
-        settings: &[MIN, MAX, QUIET, FIFO, ("relay", 0)],
+        settings: &[MIN, MAX, QUIET, FIFO, param::relay.off()],
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("effect before cause"),
+        par: 3,
         solution: || {
             vec![
                 (20 * MS, say(ANN, "Lunch?")),

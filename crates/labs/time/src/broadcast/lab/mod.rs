@@ -5,10 +5,13 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::broadcast::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -17,6 +20,7 @@ pub static FACTORY: Factory = Factory::of::<super::Node>();
 
 pub static ABOUT: About = About {
     id: "broadcast",
+    standard_name: None,
     title: "Ordered broadcast",
     group: "Time",
     hook: "The answer arrives before the question.",
@@ -57,6 +61,6 @@ pub static ABOUT: About = About {
     judged: None,
     measured: Measured {
         loads: &[(msg!("3 members"), &[])],
-        sizes: &[(msg!("5 members"), &[("members", 5)])],
+        sizes: &[(msg!("5 members"), &[param::members.is(5)])],
     },
 };

@@ -6,10 +6,13 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::snapshots::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -18,6 +21,7 @@ pub static FACTORY: Factory = Factory::of::<super::Bank>();
 
 pub static ABOUT: About = About {
     id: "snapshots",
+    standard_name: None,
     title: "Global snapshots",
     group: "Time",
     hook: "Count the money while it keeps moving.",
@@ -54,5 +58,8 @@ pub static ABOUT: About = About {
     experiments: experiments::EXPERIMENTS,
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
-    measured: Measured { loads: &[(msg!("3 banks"), &[])], sizes: &[(msg!("6 banks"), &[("banks", 6)])] },
+    measured: Measured {
+        loads: &[(msg!("3 banks"), &[])],
+        sizes: &[(msg!("6 banks"), &[param::banks.is(6)])],
+    },
 };

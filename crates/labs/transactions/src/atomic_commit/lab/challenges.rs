@@ -1,10 +1,11 @@
 use super::scenes::{EVEN, P1, P2, TM, transfer};
+use crate::atomic_commit::param;
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{cut, kill, restart};
-use netsplit_sim::MS;
+use netsplit_sim::{MS, Setting};
 
 /// Leaves the player enough time to intervene between two sends.
-const SLOW: (&str, i64) = ("send_gap", 20_000);
+const SLOW: Setting = param::send_gap.ms(20);
 
 /// The lab's challenges, in order of difficulty.
 pub static TWO_PHASE: &[Challenge] = &[
@@ -17,6 +18,7 @@ pub static TWO_PHASE: &[Challenge] = &[
         seed: 1,
         script: transfer,
         aim: Aim::Reach("blocked"),
+        par: 1,
         // Crash the coordinator while both votes are in flight.
         solution: || vec![(130 * MS, kill(TM))],
     },
@@ -29,6 +31,7 @@ pub static TWO_PHASE: &[Challenge] = &[
         seed: 1,
         script: transfer,
         aim: Aim::Reach("helped"),
+        par: 1,
         // COMMIT goes to p1 at 160 ms, and would go to p2 at 180 ms.
         solution: || vec![(170 * MS, kill(TM))],
     },
@@ -37,10 +40,11 @@ pub static TWO_PHASE: &[Challenge] = &[
         title: "A forgotten Yes vote",
         caption: "Here, banks send a Yes vote without forcing it to disk first. Get one bank to commit and \
             the other to abort.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], ("force_vote", 0)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::force_vote.off()],
         seed: 1,
         script: transfer,
         aim: Aim::Violate("AC1 Agreement"),
+        par: 2,
         // p2 forgets its vote, and is back up by the time COMMIT arrives.
         solution: || vec![(130 * MS, kill(P2)), (150 * MS, restart(P2))],
     },
@@ -57,6 +61,7 @@ pub static THREE_PHASE: &[Challenge] = &[
         seed: 1,
         script: transfer,
         aim: Aim::Violate("AC1 Agreement"),
+        par: 1,
         // p1's PRE-COMMIT arrives, but p2's doesn't.
         solution: || vec![(150 * MS, cut(&[&[TM, P1], &[P2]]))],
     },
@@ -65,10 +70,11 @@ pub static THREE_PHASE: &[Challenge] = &[
         title: "Without PRE-COMMIT",
         caption: "Here, the coordinator skips PRE-COMMIT and commits as soon as every bank has voted Yes. \
             Get one bank to commit and the other to abort. Two crashes are enough.",
-        settings: &[EVEN[0], EVEN[1], EVEN[2], SLOW, ("precommit", 0)],
+        settings: &[EVEN[0], EVEN[1], EVEN[2], SLOW, param::precommit.off()],
         seed: 1,
         script: transfer,
         aim: Aim::Violate("AC1 Agreement"),
+        par: 2,
         // p1 has committed, but p2 is left alone and uncertain, so it aborts.
         solution: || vec![(170 * MS, kill(TM)), (190 * MS, kill(P1))],
     },
@@ -102,7 +108,7 @@ pub static TWO_PHASE_COMPARISONS: &[Comparison] = &[
             decide, so the banks are blocked until it recovers and aborts.",
         scene: "replicated",
         with: None,
-        right: &[("replicated", 0)],
+        right: &[param::replicated.off()],
     },
 ];
 
@@ -125,6 +131,6 @@ pub static THREE_PHASE_COMPARISONS: &[Comparison] = &[
             right (plain 3PC), p3 assumes that the others have crashed, so it aborts.",
         scene: "quorum",
         with: None,
-        right: &[("quorum", 0)],
+        right: &[param::quorum.off()],
     },
 ];

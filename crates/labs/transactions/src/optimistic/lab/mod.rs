@@ -6,10 +6,13 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::optimistic::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -18,6 +21,7 @@ pub static FACTORY: Factory = Factory::of::<super::Node>();
 
 pub static ABOUT: About = About {
     id: "optimistic",
+    standard_name: None,
     title: "Optimistic transactions",
     group: "Transactions",
     hook: "Do the work first, and check for conflicts when you commit.",
@@ -56,6 +60,6 @@ pub static ABOUT: About = About {
     judged: None,
     measured: Measured {
         loads: &[(msg!("2 clients"), &[])],
-        sizes: &[(msg!("6 clients"), &[("clients", 6)])],
+        sizes: &[(msg!("6 clients"), &[param::clients.is(6)])],
     },
 };
