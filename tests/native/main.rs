@@ -25,7 +25,6 @@ mod outside;
 mod own_runs;
 mod partition_comparison;
 mod player;
-mod playground;
 mod practice;
 mod random_histories;
 mod render;

@@ -1,14 +1,15 @@
 //! Runs the interpreter's WebAssembly module outside the browser.
 //!
 //! Wasmtime compiles the module to machine code, as a browser does. The module counts its own steps, so both
-//! give the same runs.
+//! give the same runs. It takes minutes to build, so no library depends on this crate.
 
-use std::future::{Ready, ready};
+use netsplit_playground::native;
 use std::sync::LazyLock;
 use wasmtime::{Config, Engine, Memory, Module, Store, TypedFunc};
 
 static MODULE: LazyLock<Module> = LazyLock::new(|| {
-    Module::new(&engine(), super::MODULE).expect("crates/playground/vendor/build.mjs writes a valid module")
+    Module::new(&engine(), native::module())
+        .expect("crates/playground/vendor/build.mjs writes a valid module")
 });
 
 /// Compiled code runs on the thread's own stack, so it gets half of the 2 MB that a Rust thread has.
@@ -16,14 +17,12 @@ fn engine() -> Engine {
     Engine::new(Config::default().max_wasm_stack(1 << 20)).expect("wasmtime supports this processor")
 }
 
-/// Initialises the interpreter and returns whether that succeeded. Outside the browser, this completes
-/// immediately.
-pub fn prepare() -> Ready<bool> {
-    ready(true)
+/// Lets the playground run programs in this process. Nothing is compiled until the first program is opened.
+pub fn install() {
+    native::use_runtime(|| Some(Box::new(Instance::new()?)));
 }
 
-/// An instance of the WebAssembly module. Offsets are relative to the start of its exchange buffer.
-pub struct Instance {
+struct Instance {
     store: Store<()>,
     memory: Memory,
     exchange: u32,
@@ -33,7 +32,7 @@ pub struct Instance {
 }
 
 impl Instance {
-    pub fn new() -> Option<Self> {
+    fn new() -> Option<Self> {
         let mut store = Store::new(MODULE.engine(), ());
         let instance = wasmtime::Instance::new(&mut store, &MODULE, &[]).ok()?;
         let address = instance.get_typed_func::<(), u32>(&mut store, "exchange_address").ok()?;
@@ -46,23 +45,23 @@ impl Instance {
             store,
         })
     }
+}
 
-    pub fn write(&mut self, offset: u32, bytes: &[u8]) {
+impl native::Guest for Instance {
+    fn write(&mut self, offset: u32, bytes: &[u8]) {
         let start = (self.exchange + offset) as usize;
         self.memory.data_mut(&mut self.store)[start..][..bytes.len()].copy_from_slice(bytes);
     }
 
-    pub fn read(&self, offset: u32, length: u32) -> Vec<u8> {
+    fn read(&self, offset: u32, length: u32) -> Vec<u8> {
         self.memory.data(&self.store)[(self.exchange + offset) as usize..][..length as usize].to_vec()
     }
 
-    /// Loads the source in the exchange buffer. Returns `false` if the module traps.
-    pub fn load(&mut self, steps: u32) -> bool {
+    fn load(&mut self, steps: u32) -> bool {
         self.reset_stack.call(&mut self.store, ()).is_ok() && self.load.call(&mut self.store, steps).is_ok()
     }
 
-    /// Runs the request in the exchange buffer. Returns `false` if the module traps.
-    pub fn call(&mut self, steps: u32, now_ms: f64, seed: u32) -> bool {
+    fn call(&mut self, steps: u32, now_ms: f64, seed: u32) -> bool {
         self.reset_stack.call(&mut self.store, ()).is_ok()
             && self.call.call(&mut self.store, (steps, now_ms, seed)).is_ok()
     }

@@ -186,6 +186,7 @@ fn arguments() -> Vec<OsString> {
 fn main() -> ExitCode {
     let Cli { language, command } = Cli::parse_from(arguments());
     languages::learn_at_once(&language);
+    playground::install_runtime();
     progress::start();
     let result = match command {
         Verb::Experiment(args) => experiment::experiment(&args).map(fine),

@@ -27,6 +27,20 @@ pub struct Args {
     name: Option<String>,
 }
 
+/// Lets every command run JavaScript protocols. A build that can't run them stops as soon as it meets one,
+/// whether in a `.js` file, a link or a scenario file.
+pub fn install_runtime() {
+    #[cfg(feature = "playground")]
+    netsplit_native_sandbox::install();
+    #[cfg(not(feature = "playground"))]
+    netsplit_playground::native::use_runtime(|| {
+        crate::say::complain(format_args!(
+            "netsplit: this build can't run JavaScript protocols. Build it again with `--features playground`"
+        ));
+        std::process::exit(2)
+    });
+}
+
 /// Returns the code of an example or exercise, or a list of them all.
 pub fn playground(args: &Args) -> Result<String, String> {
     let Some(name) = &args.name else {

@@ -20,6 +20,7 @@ fn a_link_is_much_shorter_than_its_program() {
 
 #[test]
 fn a_link_from_before_compression_still_opens() {
+    netsplit_native_sandbox::install();
     let Ok(route::Route::Lab(run)) = route::parse(
         "#/m/AURqczoKZXhwb3J0IGNvbnN0IG5vZGVzID0gMiwgb24gPSB7fTsgZXhwb3J0IGZ1bmN0aW9uIHN0YXJ0KG5vZGUpIHt9CgABAADAhD0CAcnPk-wEAAOV",
     ) else {
@@ -50,7 +51,7 @@ fn a_link_to_a_failure_opens_with_its_violation() {
         player.seek(when);
         [false, true].map(|is_sliced| {
             if is_sliced {
-                start_slice(crate::long_runs::hasty);
+                start_slice(hasty);
             }
             let mut playback = resolve::playback(&player.to_scenario()).expect("it fits");
             assert_eq!(playback.is_catching_up(), is_sliced);
@@ -63,4 +64,10 @@ fn a_link_to_a_failure_opens_with_its_violation() {
     };
     assert_eq!(says_violation(violation), [true; 2]);
     assert_eq!(says_violation(When::after_all_events_at(violation.at / 2)), [false; 2]);
+}
+
+/// A clock on which every slice is over as soon as it has begun.
+fn hasty() -> f64 {
+    thread_local!(static NOW: std::cell::Cell<f64> = const { std::cell::Cell::new(0.0) });
+    NOW.replace(NOW.get() + 1_000.0)
 }

@@ -9,6 +9,9 @@ mod command_line;
 mod compare_and_set;
 mod disks;
 mod edits;
+#[path = "../effort.rs"]
+#[allow(dead_code, reason = "the other test program uses the rest")]
+mod effort;
 mod elections;
 mod embedded;
 mod language;
@@ -30,7 +33,12 @@ use netsplit_playground::program_id;
 use netsplit_sim::{CommandCall, Input, MS, NodeId, PropertyStatus, Sim, TimedInput, When};
 
 fn lab(source: &str) -> &'static Lab {
-    labs::find(&program_id(source, None)).expect("any text is a program")
+    lab_for(source, None)
+}
+
+fn lab_for(source: &str, exercise: Option<&str>) -> &'static Lab {
+    netsplit_native_sandbox::install();
+    labs::find(&program_id(source, exercise)).expect("any text is a program")
 }
 
 fn scenario(lab: &Lab) -> Scenario {
@@ -75,7 +83,7 @@ fn status(world: &dyn Sim, property: &str) -> PropertyStatus {
 }
 
 fn search(source: &str, exercise: Option<&str>) -> Search {
-    let lab = labs::find(&program_id(source, exercise)).expect("any text is a program");
+    let lab = lab_for(source, exercise);
     let question =
         SearchQuestion { run: link::encode(&scenario(lab)), from_shown: false, any_fault: false, seed: 1 };
     resolve::search(&question).expect("a fresh run can be searched")

@@ -2,13 +2,12 @@
 //! left on screen.
 
 use super::{lab, scenario};
-use netsplit_catalogue::{labs, resolve};
+use netsplit_catalogue::resolve;
 use netsplit_engine::controls::search::SearchState;
 use netsplit_engine::controls::{Msg, Playback};
 use netsplit_engine::lab::{Lab, Settings};
 use netsplit_engine::player::{EditReplayer, Side};
 use netsplit_engine::scenario::Scenario;
-use netsplit_playground::program_id;
 use netsplit_playground::samples::EXERCISES;
 use netsplit_sim::{Input, MS, TimedInput, When};
 
@@ -66,7 +65,7 @@ fn an_edit_or_a_reload_does_not_turn_a_fault_into_a_setting() {
 
 #[test]
 fn an_exercise_is_searched_on_the_default_network() {
-    let lab = labs::find(&program_id(EXERCISES[0].start, Some(EXERCISES[0].id))).expect("it exists");
+    let lab = super::lab_for(EXERCISES[0].start, Some(EXERCISES[0].id));
     let run = Scenario { settings: vec![("loss".to_owned(), 10_000)], ..scenario(lab) };
     let mut playback = resolve::playback(&run).expect("it fits");
     playback.handle_msg(Side::Left, Msg::Act(set("duplicate")));

@@ -109,8 +109,7 @@ fn a_solution_cannot_disable_the_checks_or_change_the_nodes_of_its_exercise() {
     assert!(first_failure(&search(&cheat, Some(exercise.id)), 200).is_some());
     let with_fifo = format!("{}\nexport const channels = 'fifo';", exercise.start);
     for (source, export) in [("export const nodes = 1;", "nodes"), (&with_fifo, "channels")] {
-        let program = Program::open(&netsplit_playground::program_id(source, Some(exercise.id)))
-            .expect("it's a program");
+        let program = Program::of(super::lab_for(source, Some(exercise.id))).expect("it's a program");
         let mistake = program.load_mistake.as_ref().expect(export).to_string();
         assert!(mistake.contains(&format!("can't change `{export}`")), "{mistake}");
     }

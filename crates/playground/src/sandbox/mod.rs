@@ -2,7 +2,7 @@
 
 mod cache;
 #[cfg(not(target_family = "wasm"))]
-mod native;
+pub mod native;
 mod request;
 #[cfg(target_family = "wasm")]
 mod web;
@@ -82,7 +82,7 @@ pub fn call(source: &'static str, request: Request, environment: Environment) ->
             all.iter().position(|one| std::ptr::eq(one.source, source)).map(|index| all.remove(index));
         let interpreter = loaded.or_else(|| {
             let spare = (all.len() == INTERPRETERS_MAX).then(|| all.remove(0).instance);
-            Some(Interpreter::load(spare.or_else(Instance::new)?, source))
+            Some(Interpreter::load(spare.or_else(host::instantiate)?, source))
         });
         let Some(mut interpreter) = interpreter else { return refusal(Mistake::new("no-interpreter", &[])) };
         let reply = interpreter.call(&request.finish(), environment);
