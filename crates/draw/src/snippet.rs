@@ -1,5 +1,6 @@
 //! The HTML snippet that an author copies to embed a lab in their own page (see `docs/embedding.md`).
 
+use netsplit_engine::scenario::query;
 /// The default height, in CSS pixels. An element that doesn't state its height grows taller on a phone.
 pub const HEIGHT: u32 = 420;
 
@@ -86,7 +87,7 @@ fn still(address: &str, look: &Look, home: &str) -> String {
 fn attributes<'a>(address: &'a str, home: &str) -> Vec<(&'a str, String)> {
     let path = address.trim_start_matches("#/");
     let (path, query) = path.split_once('?').unwrap_or((path, ""));
-    let pairs = query.split('&').filter_map(|pair| pair.split_once('='));
+    let pairs = query::pairs(query).filter_map(|(key, value)| Some((key, value?)));
     let own = |value: &str| value.to_owned();
     let mut all = match (path.strip_prefix("m/"), path.strip_prefix("lesson")) {
         (Some(payload), _) => vec![("moment", own(payload))],

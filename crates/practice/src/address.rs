@@ -4,7 +4,8 @@ use super::dice::Dice;
 use super::kind::{Kind, Level, Task};
 use super::kinds;
 use super::plan::{self, INSTRUCTIONS_MAX, ITEMS, Item, Plan, PlanError, TITLE_MAX, VARIANTS};
-use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
+use netsplit_engine::scenario::query;
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use std::fmt;
 
 /// The level of an item that doesn't specify one.
@@ -48,14 +49,13 @@ pub(super) struct Query(Vec<(String, String)>);
 
 impl Query {
     pub(super) fn parse(query: &str, known: &[&str]) -> Result<Self, PlanError> {
-        let pair = |pair: &str| {
-            let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
+        let pair = |(name, value): (&str, Option<&str>)| {
             if !known.contains(&name) {
                 return Err(PlanError::Setting(plan::excerpt(name), known.join(", ")));
             }
-            Ok((name.to_owned(), percent_decode_str(value).decode_utf8_lossy().into_owned()))
+            Ok((name.to_owned(), query::decoded(value.unwrap_or_default()).into_owned()))
         };
-        query.split('&').filter(|pair| !pair.is_empty()).map(pair).collect::<Result<_, _>>().map(Query)
+        query::pairs(query).map(pair).collect::<Result<_, _>>().map(Query)
     }
 
     pub(super) fn get(&self, name: &str) -> Option<&str> {

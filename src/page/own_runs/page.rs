@@ -13,9 +13,10 @@ use netsplit_catalogue::languages;
 use netsplit_catalogue::lazy::LoadError;
 use netsplit_catalogue::route::{Route, is_on_this_site};
 use netsplit_draw::class::class;
+use netsplit_engine::scenario::query;
 use netsplit_own_runs::{Correction, ImportError, Log, Pattern, Progress};
 use netsplit_text::t;
-use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 use wasm_bindgen_futures::JsFuture;
@@ -128,9 +129,8 @@ impl Component for OwnRunsPage {
     fn create(ctx: &Context<Self>) -> Self {
         platform::set_title(t!("Your own run · Netsplit"));
         let parameter = |name: &str| {
-            let value =
-                ctx.props().query.split('&').find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))?;
-            Some(percent_decode_str(value).decode_utf8_lossy().into_owned())
+            let value = query::value(&ctx.props().query, name)?;
+            Some(query::decoded(value).into_owned())
         };
         let (pattern, from) = (parameter("regex").unwrap_or_default(), parameter("from"));
         let kept = KEPT.with_borrow(Clone::clone).filter(|kept| kept.source.from == from);

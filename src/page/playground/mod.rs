@@ -13,6 +13,7 @@ use crate::platform;
 use netsplit_catalogue::lazy::{Lazy, LoadError, LoadFuture, lazy};
 use netsplit_catalogue::route::is_on_this_site;
 use netsplit_catalogue::route::playground::code_parameter;
+use netsplit_engine::scenario::query;
 use netsplit_playground::samples::{self, EXAMPLES};
 use netsplit_text::t;
 use workbench::Workbench;
@@ -36,8 +37,8 @@ pub static FETCH_CODE: Lazy<FetchCode> =
     lazy!(playground: FetchCode = |query| Box::pin(async { Ok(fetch_code(query).await) }));
 
 async fn fetch_code(query: String) -> Result<String, String> {
-    let value = |key: &str| query.split('&').find_map(|pair| pair.strip_prefix(key));
-    let path = match (value("from="), samples::example(value("example=").unwrap_or(EXAMPLES[0].id))) {
+    let value = |key: &str| query::value(&query, key);
+    let path = match (value("from"), samples::example(value("example").unwrap_or(EXAMPLES[0].id))) {
         (Some(path), _) if is_on_this_site(path) => path.to_owned(),
         (Some(path), _) => {
             return Err(t!(
@@ -46,7 +47,7 @@ async fn fetch_code(query: String) -> Result<String, String> {
                 path
             ));
         }
-        (None, Some(example)) if value("code=").or(value("exercise=")).is_none() => {
+        (None, Some(example)) if value("code").or(value("exercise")).is_none() => {
             platform::file_address(&format!("playground/examples/{}.js", example.id))
         }
         (None, _) => return Ok(query),
@@ -55,14 +56,14 @@ async fn fetch_code(query: String) -> Result<String, String> {
         let error = t!("the protocol `{path}` is unavailable: {why}", path, why);
         let hint = t!("Relative paths are resolved from Netsplit's folder. To start from your site's root, \
             begin the path with `/`");
-        if value("from=").is_some_and(|path| !path.starts_with('/')) {
+        if value("from").is_some_and(|path| !path.starts_with('/')) {
             format!("{error}. {hint}")
         } else {
             error
         }
     })?;
-    let others = query.split('&').filter(|pair| !pair.starts_with("from="));
-    Ok(others.fold(code_parameter(&source), |query, pair| query + "&" + pair))
+    let others = query::without(&query, "from");
+    Ok(code_parameter(&source) + "&" + &others)
 }
 
 /// Loads the editor and the page's style sheet.

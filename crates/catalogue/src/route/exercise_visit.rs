@@ -1,7 +1,8 @@
 //! The parameters that an exercise adds to the link that explains its answer. They give a return URL and the
 //! view to open.
 
-use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
+use netsplit_engine::scenario::query;
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
 /// The part of a lab's page that illustrates an exercise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,9 +42,9 @@ impl ExerciseVisit {
     /// Parses the visit from `address`, if there is one. A return URL that doesn't point to an exercise is
     /// rejected.
     pub fn of(address: &str) -> Option<Self> {
-        let value = |name: &str| address.split(['?', '&']).find_map(|pair| pair.strip_prefix(name));
-        let exercise = percent_decode_str(value("exercise=")?).decode_utf8().ok()?.into_owned();
-        let evidence = match value("show=") {
+        let value = |name: &str| query::value(address.split_once('?')?.1, name);
+        let exercise = query::decoded(value("exercise")?).into_owned();
+        let evidence = match value("show") {
             Some("diagram") => Evidence::Diagram,
             other => other.and_then(|index| index.parse().ok()).map_or(Evidence::Stage, Evidence::Panel),
         };

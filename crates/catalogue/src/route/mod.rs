@@ -18,7 +18,7 @@ use netsplit_engine::scenario::payload::LinkError;
 use netsplit_engine::scenario::preset::{
     DEFAULT_SEED, fresh, from_challenge, from_opening, from_scene, rebind_roles, set,
 };
-use netsplit_engine::scenario::{Scenario, ScenarioError, pair};
+use netsplit_engine::scenario::{Scenario, ScenarioError, pair, query};
 use netsplit_kit::lab::Comparison;
 use netsplit_sim::{Micros, SettingError, When, parse_fixed_point};
 use netsplit_text::t;
@@ -400,8 +400,9 @@ fn comparison(lab: &Lab, id: &str) -> Result<&'static Comparison, RouteError> {
 
 /// Splits a query string into `name=value` pairs.
 fn pairs(query: &str) -> Result<Vec<(&str, &str)>, RouteError> {
-    let pairs = query.split('&').filter(|pair| !pair.is_empty());
-    pairs.map(|pair| pair.split_once('=').ok_or_else(|| RouteError::Pair(short(pair)))).collect()
+    query::pairs(query)
+        .map(|(name, value)| Ok((name, value.ok_or_else(|| RouteError::Pair(short(name)))?)))
+        .collect()
 }
 
 /// Parses a lab route, such as `raft?seed=7&servers=5&scenario=leader-dies&at=716`. The optional `at` pauses

@@ -2,9 +2,10 @@
 //! settings as for any lab.
 
 use crate::labs;
+use netsplit_engine::scenario::query;
 use netsplit_playground::program_id;
 use netsplit_text::t;
-use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
 /// The query parameters that select the source code.
 const SOURCE_KEYS: [&str; 3] = ["example", "exercise", "code"];
@@ -34,7 +35,7 @@ pub(super) fn take_lab_id(pairs: &mut Vec<(&str, &str)>) -> Result<String, Unkno
         let known = samples.iter().map(|(id, _)| *id).collect::<Vec<_>>().join(", ");
         return Err(UnknownSample { id: wanted.unwrap_or_default().chars().take(40).collect(), known });
     };
-    let code = code.map(|code| percent_decode_str(code).decode_utf8_lossy());
+    let code = code.map(query::decoded);
     Ok(program_id(code.as_deref().unwrap_or(source), exercise))
 }
 

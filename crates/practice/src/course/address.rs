@@ -3,7 +3,7 @@
 use super::{Course, SHIPPED, Shipped};
 use crate::plan::excerpt;
 use netsplit_catalogue::route;
-use netsplit_engine::scenario::payload;
+use netsplit_engine::scenario::{payload, query};
 use netsplit_text::t;
 
 /// The first byte of a link's payload. The rest is the course's file.
@@ -40,8 +40,7 @@ impl CourseAddress {
     pub fn parse(rest: &str) -> Result<Self, String> {
         let (path, query) = rest.split_once('?').unwrap_or((rest, ""));
         let (page, name) = path.split_once('/').unwrap_or((path, ""));
-        let setting =
-            |wanted: &str| query.split('&').find_map(|pair| pair.strip_prefix(wanted)?.strip_prefix('='));
+        let setting = |wanted: &str| query::value(query, wanted);
         let week = |number: &str| {
             let index = number.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
             index.ok_or_else(|| {
