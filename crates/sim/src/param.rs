@@ -222,6 +222,21 @@ pub trait Config: Clone + Default + 'static {
     }
 }
 
+/// The configuration of a protocol without parameters.
+impl Config for () {
+    fn params() -> &'static [Param] {
+        &[]
+    }
+
+    fn get(&self, _key: &str) -> Option<i64> {
+        None
+    }
+
+    fn set(&mut self, _key: &str, _value: i64) -> bool {
+        false
+    }
+}
+
 /// A non-numeric parameter type: a switch, or one of several choices.
 pub trait SwitchOrChoice: Copy {
     const UNIT: Unit;
@@ -251,6 +266,7 @@ macro_rules! choices {
     }) => {
         $(#[$doc])*
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]
+        #[serde(crate = "serde")] // Also finds a `serde` that is imported from `netsplit-harness`.
         $visible enum $name { $(#[doc = $id] $(#[$about])* $variant,)+ }
         impl $name {
             #[allow(dead_code, reason = "not every choice is ever named")]
@@ -282,6 +298,7 @@ macro_rules! config {
     )* } $(conflict $conflict:expr;)?) => {
         $(#[$doc])*
         #[derive(Clone, Debug, PartialEq, serde::Serialize)]
+        #[serde(crate = "serde")] // Also finds a `serde` that is imported from `netsplit-harness`.
         pub struct $name { $(#[doc = $about] pub $key: $kind,)* }
         impl Default for $name {
             fn default() -> Self {

@@ -31,6 +31,13 @@ pub struct NodeSpec<P: Protocol> {
     pub disk: P::Disk,
 }
 
+impl<P: Protocol> NodeSpec<P> {
+    /// Describes a node with the role `server`.
+    pub fn server(name: impl Into<String>, kind: P::Kind, disk: P::Disk) -> Self {
+        NodeSpec { name: name.into(), kind, role: "server", place: StagePosition::Ring, disk }
+    }
+}
+
 /// The state of a node, as seen by monitors and overviews.
 #[derive(Clone, Debug, Serialize)]
 pub struct NodeState<P: Protocol> {
@@ -55,7 +62,7 @@ impl<P: Protocol> NodeState<P> {
 pub trait Protocol: Clone + Serialize + std::fmt::Debug + 'static {
     /// Kinds of node: server, client, coordinator…
     type Kind: Copy + std::fmt::Debug;
-    type Message: Message + std::fmt::Debug;
+    type Message: Message;
     /// Identifies one of a node's timers. Setting a timer again replaces it.
     type Timer: Copy + PartialEq + Serialize + std::fmt::Debug;
     /// A command that the user can give to a node.
@@ -79,7 +86,7 @@ pub trait Protocol: Clone + Serialize + std::fmt::Debug + 'static {
     /// Handles an expired timer. By this point, the timer is no longer set.
     fn on_timer(&mut self, timer: Self::Timer, cx: &mut Context<Self>);
     /// Handles a command from the user.
-    fn on_command(&mut self, command: Self::Command, cx: &mut Context<Self>);
+    fn on_command(&mut self, _command: Self::Command, _cx: &mut Context<Self>) {}
     /// Handles a broken stream link to `peer`. Any messages in flight on the link are lost.
     fn on_disconnect(&mut self, _peer: NodeId, _cx: &mut Context<Self>) {}
 

@@ -113,6 +113,13 @@ pub enum SentencePart {
     Value(String),
 }
 
+/// A sentence without a template, which can't be translated.
+impl From<String> for StoryLine {
+    fn from(sentence: String) -> Self {
+        StoryLine { id: "plain", text: "{0}", milestone: None, args: vec![sentence.into()] }
+    }
+}
+
 impl StoryLine {
     pub fn new(template: &'static StoryTemplate, args: Vec<Value>) -> Self {
         StoryLine { id: template.id, text: template.text, milestone: template.milestone, args }

@@ -11,9 +11,11 @@ use super::panel::Panel;
 use super::picture::{Payload, Picture, PictureContext};
 use super::properties::Properties;
 use super::protocol::{NodeState, Protocol};
-use super::value::{Glyph, InspectorField, NodeView, Tone};
+use super::value::{Glyph, GlyphShape, InspectorField, NodeView, Tone};
 use netsplit_text::Label;
 use serde::Serialize;
+use std::fmt::Debug;
+use std::sync::{Mutex, PoisonError};
 
 /// The appearance of a message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -39,14 +41,34 @@ pub enum MessageRole {
     Rejection,
 }
 
-/// A protocol's messages.
-pub trait Message: Clone + Serialize + 'static {
+/// A protocol's messages. By default, they are shown as `Debug` prints them.
+pub trait Message: Clone + Debug + Serialize + 'static {
     /// Returns the message's appearance.
-    fn style(&self) -> MessageStyle;
+    fn style(&self) -> MessageStyle {
+        let kind = Label::untranslated(variant_name(self).unwrap_or("message"));
+        MessageStyle { kind, form: MessageRole::Request, tone: Tone::Follow, routine: false }
+    }
     /// Returns the label shown on the stage: the kind and one or two key fields, e.g. `AppendEntries T4`.
-    fn label(&self) -> String;
+    fn label(&self) -> String {
+        format!("{self:?}")
+    }
     /// Returns all of the message's fields, named as in the paper.
-    fn fields(&self) -> Vec<InspectorField>;
+    fn fields(&self) -> Vec<InspectorField> {
+        Vec::new()
+    }
+}
+
+/// Returns the word with which `Debug` begins to print a value. A trace needs static names, so each distinct word is
+/// leaked once.
+fn variant_name(value: &dyn Debug) -> Option<&'static str> {
+    static NAMES: Mutex<Vec<&'static str>> = Mutex::new(Vec::new());
+    let text = format!("{value:?}");
+    let word = text.split([' ', '(']).next().filter(|word| word.starts_with(char::is_alphabetic))?;
+    let mut names = NAMES.lock().unwrap_or_else(PoisonError::into_inner);
+    if !names.contains(&word) {
+        names.push(word.to_owned().leak());
+    }
+    names.iter().copied().find(|name| *name == word)
 }
 
 /// Parses a command, given the call and the node names indexed by id.
@@ -79,10 +101,10 @@ pub struct NodeContext<'a, P: Protocol> {
     pub fault: Option<&'static ByzantineFault>,
 }
 
-/// How a protocol is displayed and how the user interacts with it.
+/// How a protocol is displayed and how the user interacts with it. Everything has a default.
 pub trait ProtocolView: Properties {
     /// The commands that the user can give, each with its parser.
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)];
+    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = &[];
     /// The commands that are bound to a gesture.
     const GESTURES: CommandGestures = CommandGestures { drag: None, key: None };
 
@@ -105,11 +127,16 @@ pub trait ProtocolView: Properties {
         parse(call, names)
     }
     /// Returns a timer's name in the trace, e.g. `election timeout`.
-    fn timer_name(timer: Self::Timer) -> &'static str;
-    /// Returns a node's appearance.
-    fn glyph(node: &NodeContext<Self>) -> Glyph;
+    fn timer_name(timer: Self::Timer) -> &'static str {
+        variant_name(&timer).unwrap_or("timeout")
+    }
+    /// Returns a node's appearance. The search aims faults at nodes whose role has just changed, above all at
+    /// those with [`Tone::Lead`].
+    fn glyph(_node: &NodeContext<Self>) -> Glyph {
+        Glyph { role: Label::untranslated("node"), shape: GlyphShape::Plain, tone: Tone::Follow, epoch: None }
+    }
     /// Fills `out` with the node's state for the inspector, using the paper's names.
-    fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView);
+    fn fill_node_view(_node: &NodeContext<Self>, _out: &mut NodeView) {}
     /// Returns the readable name of the node called `name`, such as `Bank A` for `p1`. The page shows this name,
     /// while links and the command line keep the short one. It must not change during a run.
     fn title(_node: &NodeContext<Self>, _name: &str) -> Option<String> {
