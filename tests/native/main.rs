@@ -13,6 +13,7 @@ mod experiment_command;
 mod fuzz;
 mod glossary;
 mod golden_files;
+mod harness;
 mod histories;
 mod judge;
 mod judge_command;

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 /// The folders that contain translatable text.
 const SPEAKING: &[&str] = &["crates", "src"];
-const SILENT: &[&str] = &["crates/text", "crates/catalogue/build.rs"];
+const SILENT: &[&str] = &["crates/harness", "crates/text", "crates/catalogue/build.rs"];
 
 /// Returns the workspace's root folder.
 pub fn root() -> &'static Path {
