@@ -7,7 +7,7 @@ use crate::node::{self, Node};
 use crate::samples::{self, Exercise};
 use crate::{COMPRESSION, causes, properties};
 use netsplit_engine::lab::{Compression, Lab, UserProgram};
-use netsplit_kit::lab::{About, FaultModel, Faults, Measured, Opening, Participants};
+use netsplit_kit::lab::{About, FaultModel, Faults, Participants};
 use netsplit_kit::model::Model;
 use netsplit_sim::{
     ArgumentKind, ArgumentSpec, CommandCall, CommandIssuer, CommandSpec, EventKind, Input, MS, Param,
@@ -289,34 +289,21 @@ fn random_command(cast: &Participants, rng: &mut RandomStream) -> Option<Input> 
 
 fn about(id: &'static str, title: &'static str, manifest: &Manifest, has_clients: bool) -> About {
     static STORY: [&[&StoryTemplate]; 3] = [node::STORY, properties::STORY, mistake::STORY];
+    let fault_model = FaultModel {
+        targets: kinds(manifest, false).leak(),
+        // Unused, because `Program::faults` overrides this.
+        tolerated: |_| Faults::ALL,
+        required_settings: &[],
+        prologues: &[],
+        clusters: &[],
+        command: random_command,
+        length: 1_500 * MS,
+        gap: 30 * MS,
+    };
     About {
-        id,
-        title,
         group: msg!("Playground"),
-        hook: "",
-        also: "",
-        about: "",
-        source: "",
-        simplifications: &[],
-        opening: Opening::plain(""),
-        scenes: &[],
-        family: None,
-        comparisons: &[],
-        challenges: &[],
         story: &STORY,
-        experiments: &[],
-        fault_model: FaultModel {
-            targets: kinds(manifest, false).leak(),
-            // Unused, because `Program::faults` overrides this.
-            tolerated: |_| Faults::ALL,
-            required_settings: &[],
-            prologues: &[],
-            clusters: &[],
-            command: random_command,
-            length: 1_500 * MS,
-            gap: 30 * MS,
-        },
         judged: has_clients.then_some(Model::KeyValue),
-        measured: Measured { loads: &[], sizes: &[] },
+        ..About::bare(id, title, fault_model)
     }
 }

@@ -49,6 +49,30 @@ pub struct Measured {
 }
 
 impl About {
+    /// Describes a lab that has no teaching material.
+    pub const fn bare(id: &'static str, title: &'static str, fault_model: FaultModel) -> Self {
+        About {
+            id,
+            title,
+            group: "",
+            hook: "",
+            also: "",
+            about: "",
+            source: "",
+            simplifications: &[],
+            opening: Opening::plain(""),
+            scenes: &[],
+            family: None,
+            comparisons: &[],
+            challenges: &[],
+            story: &[],
+            experiments: &[],
+            fault_model,
+            judged: None,
+            measured: Measured { loads: &[], sizes: &[] },
+        }
+    }
+
     /// Iterates over all the sentence templates in the lab's story.
     pub fn sentences(&self) -> impl Iterator<Item = &'static StoryTemplate> {
         self.story.iter().copied().flatten().copied()
