@@ -49,11 +49,11 @@ pub enum Causality {
 }
 
 impl LogicalClock {
-    /// Creates a zeroed clock with `lanes` entries. In a swarm the vector is left empty, and causality is
+    /// Creates a zeroed clock with `node_count` entries. In a swarm the vector is left empty, and causality is
     /// derived from each event's recorded cause instead.
-    pub fn new(lanes: usize) -> Self {
-        let lanes = if lanes > SWARM_THRESHOLD { 0 } else { lanes };
-        LogicalClock { lamport: 0, vector: SmallVec::from_elem(0, lanes) }
+    pub fn new(node_count: usize) -> Self {
+        let node_count = if node_count > SWARM_THRESHOLD { 0 } else { node_count };
+        LogicalClock { lamport: 0, vector: SmallVec::from_elem(0, node_count) }
     }
 
     /// Formats the clock for display beside an event: `4`, `[1,2,1]`, or both.
@@ -75,10 +75,10 @@ impl LogicalClock {
         }
     }
 
-    /// Advances the clock for an event at node `lane`.
-    pub fn tick(&mut self, lane: NodeId) {
+    /// Advances the clock for an event at `node`.
+    pub fn tick(&mut self, node: NodeId) {
         self.lamport += 1;
-        if let Some(entry) = self.vector.get_mut(lane.index()) {
+        if let Some(entry) = self.vector.get_mut(node.index()) {
             *entry += 1;
         }
     }

@@ -236,8 +236,8 @@ impl<P: Protocol> Context<'_, P> {
     }
 
     /// Whether this node has the given Byzantine fault.
-    pub fn has_byzantine_fault(&self, lie: &ByzantineFault) -> bool {
-        self.fault.is_some_and(|mine| mine.id == lie.id)
+    pub fn has_byzantine_fault(&self, fault: &ByzantineFault) -> bool {
+        self.fault.is_some_and(|mine| mine.id == fault.id)
     }
 
     /// Returns `true` with the given probability.

@@ -264,11 +264,11 @@ impl Trace {
         self.forget_messages(first_index_where(self.messages.len(), |i| {
             self.messages.get(i).is_some_and(|message| message.sent_by >= n)
         }));
-        let lanes = first_index_where(self.appearances.len(), |i| {
-            self.appearances.get(i).is_some_and(|lane| lane.events >= n)
+        let changes = first_index_where(self.appearances.len(), |i| {
+            self.appearances.get(i).is_some_and(|change| change.events >= n)
         });
         let old = self.appearances.clone();
-        self.appearances.forget_before(lanes);
+        self.appearances.forget_before(changes);
         for change in (old.first_kept_index()..self.appearances.first_kept_index()).filter_map(|i| old.get(i))
         {
             set_look(&mut self.forgotten.looks, change);
@@ -512,8 +512,8 @@ impl Trace {
             (change.at, change.events) > (when.at, when.events) || change.inputs > inputs
         };
         let later = |i| self.appearances.get(i).is_some_and(after);
-        let lanes = first_index_where(self.appearances.len(), later);
-        self.appearances.truncate(lanes);
+        let changes = first_index_where(self.appearances.len(), later);
+        self.appearances.truncate(changes);
         self.looks.clone_from(&self.forgotten.looks);
         for change in self.appearances.iter() {
             set_look(&mut self.looks, change);
@@ -524,10 +524,10 @@ impl Trace {
 
 /// Stores a node's appearance and returns whether it changed.
 fn set_look(looks: &mut Vec<Look>, change: &AppearanceChange) -> bool {
-    let lane = change.node.index();
-    looks.resize(looks.len().max(lane + 1), None);
+    let node = change.node.index();
+    looks.resize(looks.len().max(node + 1), None);
     let look = Some((change.glyph, change.health));
-    std::mem::replace(&mut looks[lane], look) != look
+    std::mem::replace(&mut looks[node], look) != look
 }
 
 /// Repeatedly drops every second occurrence of the most common milestone until the number of lines is small

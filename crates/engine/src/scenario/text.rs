@@ -42,7 +42,7 @@ pub enum TextError {
     Form(String, &'static str),
     /// The line names a Byzantine fault that this lab doesn't have.
     #[error("{}", t!("`{line}` doesn't name a Byzantine fault of this lab. Available faults: {ways}", line = .0, ways = .1))]
-    Lie(String, String),
+    ByzantineFault(String, String),
     /// A setting is invalid.
     #[error(transparent)]
     Setting(#[from] SettingError),
@@ -163,8 +163,9 @@ impl InputFormat<'_> {
             Input::Hold(true) => "hold".to_owned(),
             Input::Hold(false) => "release".to_owned(),
             Input::Byzantine(n, 0) => node("honest", n),
-            Input::Byzantine(n, lie) => {
-                let way = self.lab.byzantine_faults().get(usize::from(*lie) - 1).map_or("?", |lie| lie.id);
+            Input::Byzantine(n, fault) => {
+                let way =
+                    self.lab.byzantine_faults().get(usize::from(*fault) - 1).map_or("?", |fault| fault.id);
                 format!("{} {way}", node("byzantine", n))
             }
             Input::Reseed(seed) => format!("reseed {seed}"),
@@ -213,7 +214,7 @@ impl InputFormat<'_> {
             "wipe" => Input::Wipe(self.node(rest)?),
             "stall" => Input::Stall(self.node(rest)?),
             "unstall" => Input::Unstall(self.node(rest)?),
-            "byzantine" => self.parse_lie(line, rest)?,
+            "byzantine" => self.parse_byzantine_fault(line, rest)?,
             "honest" => Input::Byzantine(self.node(rest)?, 0),
             "hold" => Input::Hold(true),
             "release" => Input::Hold(false),
@@ -263,14 +264,15 @@ impl InputFormat<'_> {
         Ok(Input::Set { key: key.to_owned(), value })
     }
 
-    fn parse_lie(&self, line: &str, rest: &str) -> Result<Input, TextError> {
+    fn parse_byzantine_fault(&self, line: &str, rest: &str) -> Result<Input, TextError> {
         let (node, way) = rest.split_once(' ').unwrap_or((rest, ""));
         let node = self.node(node)?;
-        let place = self.lab.byzantine_faults().iter().position(|lie| lie.id == way.trim());
+        let place = self.lab.byzantine_faults().iter().position(|fault| fault.id == way.trim());
         place.map(|place| Input::Byzantine(node, place as u8 + 1)).ok_or_else(|| {
-            let ways = self.lab.byzantine_faults().iter().map(|lie| lie.id).collect::<Vec<_>>().join(", ");
+            let ways =
+                self.lab.byzantine_faults().iter().map(|fault| fault.id).collect::<Vec<_>>().join(", ");
             let ways = if ways.is_empty() { t!("none").to_owned() } else { ways };
-            TextError::Lie(line.to_owned(), ways)
+            TextError::ByzantineFault(line.to_owned(), ways)
         })
     }
 

@@ -105,7 +105,8 @@ impl Plan {
 
     /// Randomly picks the nodes that will be Byzantine.
     fn draw_liars(&self, rng: &mut RandomStream) -> Vec<NodeId> {
-        let mut able: Vec<NodeId> = self.struck.iter().copied().filter(|node| self.lies(*node) > 0).collect();
+        let mut able: Vec<NodeId> =
+            self.struck.iter().copied().filter(|node| self.byzantine_fault_count(*node) > 0).collect();
         (0..self.faults.liars).filter_map(|_| Injector::take(rng, &mut able)).collect()
     }
 
@@ -115,7 +116,7 @@ impl Plan {
     }
 
     /// Returns the number of Byzantine faults available to `node`.
-    fn lies(&self, node: NodeId) -> usize {
+    fn byzantine_fault_count(&self, node: NodeId) -> usize {
         self.cast.byzantine_faults(node).count()
     }
 
@@ -274,7 +275,7 @@ impl Injector<'_> {
     pub fn next(&mut self) -> Option<Input> {
         let Faults { crash, pause, wipe, stall, cut, network, offset, drift, .. } = self.plan.faults;
         if !self.active.liars.is_empty() && self.rng.random_in_range(0, 2) == 0 {
-            return self.lie();
+            return self.byzantine_fault();
         }
         if wipe && self.rng.random_in_range(0, 7) == 0 {
             return self.wipe();
@@ -304,7 +305,7 @@ impl Injector<'_> {
     }
 
     /// Switches a random Byzantine node to a random fault, or makes it honest for a while.
-    fn lie(&mut self) -> Option<Input> {
+    fn byzantine_fault(&mut self) -> Option<Input> {
         let last = self.active.liars.len().checked_sub(1)?;
         let liar = self.active.liars[self.rng.random_in_range(0, last as u64) as usize];
         let ways: Vec<u8> = self.plan.cast.byzantine_faults(liar).collect();

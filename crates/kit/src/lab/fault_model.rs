@@ -77,7 +77,7 @@ impl Faults {
 #[derive(Clone, Debug)]
 pub struct Participants {
     roles: Vec<&'static str>,
-    lies: &'static [ByzantineFault],
+    byzantine_faults: &'static [ByzantineFault],
     /// The node names, indexed by id.
     pub names: Vec<String>,
     /// The commands that the nodes accept.
@@ -90,7 +90,7 @@ impl Participants {
         let roles = world.frame().nodes.into_iter().map(|node| node.kind).collect();
         Participants {
             roles,
-            lies: world.byzantine_faults(),
+            byzantine_faults: world.byzantine_faults(),
             names: world.node_names().to_vec(),
             commands: world.commands(),
         }
@@ -116,7 +116,10 @@ impl Participants {
     /// Returns the Byzantine faults available to `node`, numbered as in [`Input::Byzantine`].
     pub fn byzantine_faults(&self, node: NodeId) -> impl Iterator<Item = u8> {
         let role = self.roles[node.index()];
-        (1..).zip(self.lies).filter(move |(_, lie)| lie.at.contains(&role)).map(|(place, _)| place)
+        (1..)
+            .zip(self.byzantine_faults)
+            .filter(move |(_, fault)| fault.at.contains(&role))
+            .map(|(place, _)| place)
     }
 
     /// Generates a command that makes a random client read or write `x` at a random server. On average, one

@@ -26,15 +26,15 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
     pub fn digest(&self) -> u64 {
         let mut bytes = append_serialized(&(self.when(), self.seed, self.messages), Vec::new());
         bytes = append_serialized(&self.network, bytes);
-        for (node, lane) in self.nodes.iter().enumerate() {
+        for (node, runtime) in self.nodes.iter().enumerate() {
             let node = NodeId::from(node);
             bytes = self.protocol.append_state_bytes(DigestPart::Slot(node), bytes);
-            let (local, drift) = (lane.skew.local_time(self.now), lane.skew.drift);
+            let (local, drift) = (runtime.skew.local_time(self.now), runtime.skew.drift);
             bytes = append_serialized(
-                &NodePart { clock: &lane.clock, stream: &lane.stream, local, drift },
+                &NodePart { clock: &runtime.clock, stream: &runtime.stream, local, drift },
                 bytes,
             );
-            let set = || lane.timers.iter().enumerate().filter_map(|(i, alarm)| Some((i, alarm.set?.due)));
+            let set = || runtime.timers.iter().enumerate().filter_map(|(i, slot)| Some((i, slot.set?.due)));
             bytes = append_serialized(&(set().count() as u32), bytes);
             for (place, due) in set() {
                 bytes = append_serialized(
@@ -42,10 +42,10 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
                     self.protocol.append_state_bytes(DigestPart::Timer(node, place as u16), bytes),
                 );
             }
-            let links: Vec<(NodeId, u64)> = lane.messages_sent_per_link().collect();
+            let links: Vec<(NodeId, u64)> = runtime.messages_sent_per_link().collect();
             bytes = append_serialized(&links, bytes);
             // A working disk adds nothing, so that older links keep their digests.
-            if let Some(stall) = &lane.stall {
+            if let Some(stall) = &runtime.stall {
                 bytes = append_serialized(&stall.is_blocking, bytes);
             }
         }

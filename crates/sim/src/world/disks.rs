@@ -84,10 +84,10 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
 
     #[cold]
     fn block_if_writing(&mut self, node: NodeId, call: HandlerCall, trace: &mut OptionalTrace) {
-        let lane = &self.nodes[node.index()];
-        let mut stream = lane.stream.clone();
+        let runtime = &self.nodes[node.index()];
+        let mut stream = runtime.stream.clone();
         let local = HandlerCallContext {
-            now: lane.skew.local_time(self.now),
+            now: runtime.skew.local_time(self.now),
             delay_max: self.network.config.delay_max,
             stream: &mut stream,
             next_operation: self.history.len() as u32,
@@ -99,10 +99,10 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         }
         self.protocol.set_health(node, Health::Paused);
         self.faults.paused.insert(node);
-        let lane = &mut self.nodes[node.index()];
-        lane.stall = Some(DiskStall { is_blocking: true, command: None });
+        let runtime = &mut self.nodes[node.index()];
+        runtime.stall = Some(DiskStall { is_blocking: true, command: None });
         if self.protocol.clock_display().is_none() {
-            lane.clock.tick(node);
+            runtime.clock.tick(node);
         }
         // Blocking counts as an event, because the node's state changes only with events and inputs.
         self.events += 1;

@@ -131,12 +131,12 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             first_new_operation: begun,
             ended: &ended,
         };
-        let lane = &self.nodes[node.index()];
+        let runtime = &self.nodes[node.index()];
         let moment = MonitoredEvent {
             when: When { at: self.now, events: self.events },
             node,
-            own: lane.skew.local_time(self.now),
-            clock: &lane.clock,
+            own: runtime.skew.local_time(self.now),
+            clock: &runtime.clock,
             faulty: self.faulty,
             faults: &self.faults,
             is_wipe: self.is_wiping,
@@ -188,24 +188,24 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
     /// Sets the timer in slot `place` of `node`, or cancels it if `after` is `None`.
     fn set_timer(&mut self, node: NodeId, place: u16, after: Option<Micros>) {
         let by = self.events;
-        let lane = &mut self.nodes[node.index()];
+        let runtime = &mut self.nodes[node.index()];
         let Some(after) = after else {
-            lane.timer_slot_mut(place).set = None;
+            runtime.timer_slot_mut(place).set = None;
             return;
         };
         // A non-zero wait must last at least 1 µs, however fast the node's clock runs. Otherwise, a node
         // could keep setting a timer for the remaining time, and time would never advance.
-        let whole = lane.skew.true_duration(after).max(after.min(1));
+        let whole = runtime.skew.true_duration(after).max(after.min(1));
         let set = ArmedTimer { due: self.now.saturating_add(whole), whole, seq: self.queue.next_seq(), by };
         self.arm_timer(node, place, set);
     }
 
     /// Arms a timer. Pushes a queue entry unless the timer already has one that is due early enough.
     pub(super) fn arm_timer(&mut self, node: NodeId, place: u16, set: ArmedTimer) {
-        let alarm = self.nodes[node.index()].timer_slot_mut(place);
-        alarm.set = Some(set);
-        if alarm.queued == 0 || alarm.queued_due > set.due {
-            (alarm.queued, alarm.queued_due) = (set.seq, set.due);
+        let slot = self.nodes[node.index()].timer_slot_mut(place);
+        slot.set = Some(set);
+        if slot.queued == 0 || slot.queued_due > set.due {
+            (slot.queued, slot.queued_due) = (set.seq, set.due);
             self.queue.push(set.due, set.seq, QueuedEvent::Timer(node, place));
         }
     }

@@ -51,12 +51,12 @@ const TIMER_SLOTS_KEPT: usize = 16;
 
 /// Returns the idle timer slots, but only once a node has many slots. Reuse matters because a protocol might
 /// create timers for every transaction.
-fn reusable_timer_slots(alarms: &[TimerSlot]) -> Vec<u16> {
-    if alarms.len() < TIMER_SLOTS_KEPT {
+fn reusable_timer_slots(slots: &[TimerSlot]) -> Vec<u16> {
+    if slots.len() < TIMER_SLOTS_KEPT {
         return Vec::new();
     }
-    let over = |(_, alarm): &(usize, &TimerSlot)| alarm.set.is_none() && alarm.queued == 0;
-    alarms.iter().enumerate().filter(over).map(|(place, _)| place as u16).collect()
+    let over = |(_, slot): &(usize, &TimerSlot)| slot.set.is_none() && slot.queued == 0;
+    slots.iter().enumerate().filter(over).map(|(place, _)| place as u16).collect()
 }
 
 /// The base limit on the number of events caused at a single instant. The limit grows by 100 for each node
@@ -125,13 +125,13 @@ impl<T> Engine<T> {
     pub fn new(
         seed: u64,
         network: Network,
-        chairs: Vec<NodeRoleAndPosition>,
+        infos: Vec<NodeRoleAndPosition>,
         names: Vec<String>,
         typed: T,
     ) -> Self {
-        let (lanes, faulty) = (chairs.len(), network.config.loss > 0);
+        let (node_count, faulty) = (infos.len(), network.config.loss > 0);
         let mut queue = Queue::default();
-        for node in 0..lanes {
+        for node in 0..node_count {
             let seq = queue.next_seq();
             queue.push(0, seq, QueuedEvent::Start(NodeId::from(node)));
         }
@@ -145,8 +145,8 @@ impl<T> Engine<T> {
             queue,
             flights: Vec::new(),
             free_flight_slots: Vec::new(),
-            nodes: (0..lanes).map(|i| NodeRuntime::new(seed, NodeId::from(i), lanes)).collect(),
-            infos: chairs.into(),
+            nodes: (0..node_count).map(|i| NodeRuntime::new(seed, NodeId::from(i), node_count)).collect(),
+            infos: infos.into(),
             names: names.into(),
             violations: Vec::new(),
             unexpected_violations: 0,
@@ -250,18 +250,18 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
                     self.queue.pop();
                 }
                 QueuedEvent::Timer(node, place) => {
-                    let alarm = &mut self.nodes[node.index()].timers[usize::from(place)];
-                    let ours = alarm.queued == key.seq;
-                    match alarm.set {
+                    let slot = &mut self.nodes[node.index()].timers[usize::from(place)];
+                    let ours = slot.queued == key.seq;
+                    match slot.set {
                         Some(set) if ours && set.seq == key.seq => return Some(key),
                         Some(set) if ours => {
-                            (alarm.queued, alarm.queued_due) = (set.seq, set.due);
+                            (slot.queued, slot.queued_due) = (set.seq, set.due);
                             self.queue.pop();
                             self.queue.push(set.due, set.seq, key.due);
                         }
                         _ => {
                             if ours {
-                                alarm.queued = 0;
+                                slot.queued = 0;
                             }
                             self.queue.pop();
                         }
@@ -363,14 +363,14 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
     /// Fires a timer, or adds it to the backlog if the node is paused.
     fn fire_timer(&mut self, node: NodeId, place: u16, key: QueueEntry, trace: &mut OptionalTrace) {
         let paused = self.health_for(node, HandlerCall::Timer(place), trace) == Health::Paused;
-        let lane = &mut self.nodes[node.index()];
+        let runtime = &mut self.nodes[node.index()];
         if paused {
-            lane.backlog.push(key);
+            runtime.backlog.push(key);
             return;
         }
-        let alarm = lane.timer_slot_mut(place);
-        alarm.queued = 0;
-        let Some(set) = alarm.set.take() else { return };
+        let slot = runtime.timer_slot_mut(place);
+        slot.queued = 0;
+        let Some(set) = slot.set.take() else { return };
         let what = EventKind::Timer(self.protocol.timer_name(node, place));
         self.run_handler(node, HandlerCall::Timer(place), what, Some(set.by), trace);
     }
@@ -394,18 +394,18 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         cause: Option<u64>,
         trace: &mut OptionalTrace,
     ) {
-        let lane = &mut self.nodes[node.index()];
+        let runtime = &mut self.nodes[node.index()];
         if ticks_logical_clock(call, self.protocol.clock_display()) {
-            lane.clock.tick(node);
+            runtime.clock.tick(node);
         }
         self.events += 1;
         let local = HandlerCallContext {
-            now: lane.skew.local_time(self.now),
+            now: runtime.skew.local_time(self.now),
             delay_max: self.network.config.delay_max,
-            stream: &mut lane.stream,
+            stream: &mut runtime.stream,
             next_operation: self.history.len() as u32,
             listening: trace.is_some(),
-            idle: reusable_timer_slots(&lane.timers),
+            idle: reusable_timer_slots(&runtime.timers),
         };
         self.protocol.call_handler(node, call, local);
         self.record_event(node, what, cause, trace);

@@ -120,7 +120,7 @@ pub trait ErasedProtocol {
     /// Returns the node's Byzantine fault, if any.
     fn byzantine_fault(&self, node: NodeId) -> Option<&'static ByzantineFault>;
     /// Gives the node a Byzantine fault; 0 makes it honest.
-    fn set_byzantine_fault(&mut self, node: NodeId, lie: u8);
+    fn set_byzantine_fault(&mut self, node: NodeId, fault: u8);
 
     /// Calls one of a node's handlers, leaving the effects in [`ErasedProtocol::pending_effects`].
     fn call_handler(&mut self, node: NodeId, call: HandlerCall, local: HandlerCallContext);

@@ -109,9 +109,9 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             | Input::Unstall(node) => {
                 known(*node)?;
             }
-            Input::Byzantine(node, lie) => {
+            Input::Byzantine(node, fault) => {
                 known(*node)?;
-                self.check_byzantine_fault(*node, *lie)?;
+                self.check_byzantine_fault(*node, *fault)?;
             }
             Input::Skew { node, offset, drift } => {
                 known(*node)?;
@@ -148,15 +148,15 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         Ok(())
     }
 
-    fn check_byzantine_fault(&self, node: NodeId, lie: u8) -> Result<(), InputError> {
+    fn check_byzantine_fault(&self, node: NodeId, fault: u8) -> Result<(), InputError> {
         let role = self.infos[node.index()].role;
-        let lies = self.protocol.byzantine_faults();
-        let fits = |lie: &&ByzantineFault| lie.at.contains(&role);
-        let chosen = usize::from(lie).checked_sub(1);
-        if chosen.is_none_or(|place| lies.get(place).as_ref().is_some_and(fits)) {
+        let faults = self.protocol.byzantine_faults();
+        let fits = |fault: &&ByzantineFault| fault.at.contains(&role);
+        let chosen = usize::from(fault).checked_sub(1);
+        if chosen.is_none_or(|place| faults.get(place).as_ref().is_some_and(fits)) {
             return Ok(());
         }
-        let known = lies.iter().filter(fits).map(|lie| lie.id).collect::<Vec<_>>().join(", ");
+        let known = faults.iter().filter(fits).map(|fault| fault.id).collect::<Vec<_>>().join(", ");
         let known = if known.is_empty() { t!("none").to_owned() } else { known };
         Err(InputError::UnsupportedByzantineFault(self.names[node.index()].clone(), known))
     }
@@ -219,14 +219,14 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
                 self.network.held = *held;
                 self.narrate_if_changed(changed, if *held { &HELD } else { &RELEASED }, Vec::new(), trace)
             }
-            Input::Byzantine(node, lie) => {
+            Input::Byzantine(node, fault) => {
                 let before = self.protocol.byzantine_fault(*node);
-                self.protocol.set_byzantine_fault(*node, *lie);
-                if *lie != 0 {
+                self.protocol.set_byzantine_fault(*node, *fault);
+                if *fault != 0 {
                     self.faults.byzantine.insert(*node);
                 }
                 let now = self.protocol.byzantine_fault(*node);
-                let (changed, way) = (before != now, now.map(|lie| tr(lie.label).into()));
+                let (changed, way) = (before != now, now.map(|fault| tr(fault.label).into()));
                 let said = if way.is_some() { &BYZANTINE } else { &HONEST };
                 self.narrate_if_changed(
                     changed,
@@ -237,8 +237,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             }
             Input::Reseed(seed) => {
                 self.seed = *seed;
-                for (i, lane) in self.nodes.iter_mut().enumerate() {
-                    lane.stream = RandomStream::new(*seed, NodeId::from(i));
+                for (i, runtime) in self.nodes.iter_mut().enumerate() {
+                    runtime.stream = RandomStream::new(*seed, NodeId::from(i));
                 }
                 self.narrate_if_changed(true, &RESEEDED, Vec::new(), trace)
             }
@@ -308,15 +308,15 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         }
         self.protocol.set_health(node, Health::Crashed);
         self.faults.crashed.insert(node);
-        let lane = &mut self.nodes[node.index()];
-        if let Some(stall) = &mut lane.stall {
+        let runtime = &mut self.nodes[node.index()];
+        if let Some(stall) = &mut runtime.stall {
             *stall = DiskStall::default();
         }
-        for alarm in &mut lane.timers {
-            alarm.set = None;
-            alarm.queued = 0;
+        for slot in &mut runtime.timers {
+            slot.set = None;
+            slot.queued = 0;
         }
-        for key in std::mem::take(&mut lane.backlog) {
+        for key in std::mem::take(&mut runtime.backlog) {
             // A partition might have lost the message already, and its slot might hold another one by now.
             if let QueuedEvent::Flight(slot) = key.due
                 && self.flights[slot as usize].as_ref().is_some_and(|flight| flight.seq == key.seq)
@@ -384,10 +384,10 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
                     }
                 }
                 QueuedEvent::Timer(_, place) => {
-                    let alarm = self.nodes[node.index()].timer_slot_mut(place);
-                    let Some(set) = &mut alarm.set else { continue };
+                    let slot = self.nodes[node.index()].timer_slot_mut(place);
+                    let Some(set) = &mut slot.set else { continue };
                     set.seq = seq;
-                    (alarm.queued, alarm.queued_due) = (seq, self.now);
+                    (slot.queued, slot.queued_due) = (seq, self.now);
                 }
                 QueuedEvent::Start(_) | QueuedEvent::Disconnect(..) => {}
             }
@@ -443,17 +443,18 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
     fn skew(&mut self, node: NodeId, offset: i64, drift: i32, trace: &mut OptionalTrace) -> bool {
         self.remember_risks();
         let now = self.now;
-        let lane = &mut self.nodes[node.index()];
-        let old = lane.skew;
+        let runtime = &mut self.nodes[node.index()];
+        let old = runtime.skew;
         if (old.offset, old.drift) == (offset, drift) {
             return false;
         }
-        lane.skew = SkewedClock::new(now, offset, drift);
-        let skew = lane.skew;
+        runtime.skew = SkewedClock::new(now, offset, drift);
+        let skew = runtime.skew;
         if now > 0 && skew.local_time(now) != old.local_time(now) {
             self.faults.clock_jumped.insert(node);
         }
-        let running: Vec<_> = lane.timers.iter().enumerate().filter_map(|(i, a)| Some((i, a.set?))).collect();
+        let running: Vec<_> =
+            runtime.timers.iter().enumerate().filter_map(|(i, a)| Some((i, a.set?))).collect();
         for (place, set) in running {
             let left = old.local_duration(set.due.saturating_sub(now));
             let (left, whole) = (skew.true_duration(left), skew.true_duration(old.local_duration(set.whole)));

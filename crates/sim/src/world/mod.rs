@@ -49,21 +49,21 @@ impl<P: ProtocolView> std::fmt::Debug for World<P> {
 impl<P: ProtocolView> World<P> {
     /// Creates a world at time 0, before its nodes have booted.
     pub fn new(config: P::Config, network: NetworkConfig, seed: u64) -> Self {
-        let (mut chairs, mut kinds, mut names, mut disks) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
-        for seat in P::roster(&config) {
-            chairs.push(NodeRoleAndPosition { role: seat.role, place: seat.place });
-            kinds.push(seat.kind);
-            names.push(seat.name);
-            disks.push(seat.disk);
+        let (mut infos, mut kinds, mut names, mut disks) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+        for spec in P::roster(&config) {
+            infos.push(NodeRoleAndPosition { role: spec.role, place: spec.place });
+            kinds.push(spec.kind);
+            names.push(spec.name);
+            disks.push(spec.disk);
         }
         let (usual, held) = (P::delay_rules(&config), P::holds_messages(&config));
         let network = Network { config: network, usual, held, ..Network::default() };
         let clocks: Vec<_> =
             (0..names.len()).map(|node| P::initial_clock_skew(node.into(), &config)).collect();
         let mut engine =
-            Engine::new(seed, network, chairs, names, ProtocolState::new(config, kinds.into(), disks));
-        for (lane, (offset, drift)) in engine.nodes.iter_mut().zip(clocks) {
-            lane.skew = SkewedClock::new(0, offset, drift);
+            Engine::new(seed, network, infos, names, ProtocolState::new(config, kinds.into(), disks));
+        for (runtime, (offset, drift)) in engine.nodes.iter_mut().zip(clocks) {
+            runtime.skew = SkewedClock::new(0, offset, drift);
         }
         for (node, _) in engine.protocol.slots.iter().enumerate().filter(|(_, slot)| slot.fault != 0) {
             engine.faults.byzantine.insert(node.into());

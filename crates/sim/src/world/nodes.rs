@@ -44,8 +44,9 @@ impl<P: ProtocolView> ProtocolState<P> {
         let slot = |(i, disk)| {
             let down = P::is_initially_down(NodeId::from(i), &config);
             let health = if down { Health::Crashed } else { Health::Up };
-            let lie = P::initial_byzantine_fault(NodeId::from(i), &config);
-            let place = lie.and_then(|lie| P::BYZANTINE_FAULTS.iter().position(|known| known.id == lie.id));
+            let fault = P::initial_byzantine_fault(NodeId::from(i), &config);
+            let place =
+                fault.and_then(|fault| P::BYZANTINE_FAULTS.iter().position(|known| known.id == fault.id));
             NodeState { state: None, disk, health, fault: place.map_or(0, |place| place as u8 + 1) }
         };
         ProtocolState {
@@ -222,8 +223,8 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
         self.slot(node).byzantine_fault()
     }
 
-    fn set_byzantine_fault(&mut self, node: NodeId, lie: u8) {
-        self.slot_mut(node).fault = lie;
+    fn set_byzantine_fault(&mut self, node: NodeId, fault: u8) {
+        self.slot_mut(node).fault = fault;
     }
 
     fn call_handler(&mut self, node: NodeId, call: HandlerCall, mut local: HandlerCallContext) {

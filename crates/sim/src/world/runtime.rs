@@ -110,9 +110,9 @@ fn mul_div(a: i64, b: i64, c: i64) -> i64 {
 
 impl NodeRuntime {
     /// Creates the bookkeeping for a node that has not yet booted.
-    pub fn new(seed: u64, node: NodeId, lanes: usize) -> Self {
+    pub fn new(seed: u64, node: NodeId, node_count: usize) -> Self {
         NodeRuntime {
-            clock: LogicalClock::new(lanes),
+            clock: LogicalClock::new(node_count),
             stream: RandomStream::new(seed, node),
             skew: SkewedClock::default(),
             timers: Vec::new(),
@@ -150,6 +150,6 @@ impl NodeRuntime {
 
     /// The timer that fires next.
     pub fn next_timer(&self) -> Option<ArmedTimer> {
-        self.timers.iter().filter_map(|alarm| alarm.set).min_by_key(|set| (set.due, set.seq))
+        self.timers.iter().filter_map(|slot| slot.set).min_by_key(|set| (set.due, set.seq))
     }
 }

@@ -24,31 +24,31 @@ use netsplit_text::msg;
 impl<T: ErasedProtocol + ?Sized> Engine<T> {
     /// Builds a node's inspector view.
     fn node_view(&self, node: NodeId) -> NodeView {
-        let lane = &self.nodes[node.index()];
+        let runtime = &self.nodes[node.index()];
         let mut view = NodeView::default();
         self.protocol.fill_node_view(node, &mut view);
         if self.protocol.clock_display().is_none() {
-            if !lane.clock.vector.is_empty() {
-                view.add_memory_field(msg!("vector clock"), Value::Clock(lane.clock.vector.to_vec()));
+            if !runtime.clock.vector.is_empty() {
+                view.add_memory_field(msg!("vector clock"), Value::Clock(runtime.clock.vector.to_vec()));
             }
-            view.add_memory_field(msg!("Lamport clock"), u64::from(lane.clock.lamport));
+            view.add_memory_field(msg!("Lamport clock"), u64::from(runtime.clock.lamport));
         }
-        view.add_memory_field(msg!("local clock"), Value::Time(lane.skew.local_time(self.now)));
+        view.add_memory_field(msg!("local clock"), Value::Time(runtime.skew.local_time(self.now)));
         view
     }
 
     fn node_frame(&self, i: usize) -> NodeFrame {
-        let (id, lane, chair) = (NodeId::from(i), &self.nodes[i], &self.infos[i]);
+        let (id, runtime, info) = (NodeId::from(i), &self.nodes[i], &self.infos[i]);
         NodeFrame {
             id,
-            kind: chair.role,
-            place: chair.place,
+            kind: info.role,
+            place: info.place,
             health: self.protocol.health(id),
             fault: self.protocol.byzantine_fault(id),
             glyph: self.protocol.glyph(id),
-            is_disk_stalled: lane.stall.is_some(),
+            is_disk_stalled: runtime.stall.is_some(),
             is_blocked: self.is_blocked(id),
-            skew: (lane.skew.offset, lane.skew.drift),
+            skew: (runtime.skew.offset, runtime.skew.drift),
             view: if self.nodes.len() <= SWARM_THRESHOLD { self.node_view(id) } else { NodeView::default() },
         }
     }
