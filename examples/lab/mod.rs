@@ -14,9 +14,13 @@ mod receiver;
 mod sender;
 pub mod story;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use disk::Disk;
 pub use message::Message;
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use sender::Sender;
 
 use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition};

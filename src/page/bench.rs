@@ -15,7 +15,7 @@ use netsplit_engine::lab::Lab;
 use netsplit_engine::player::{Player, Setup};
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::search::{Job, JobProgress, SearchProgress, SearchQuestion};
-use netsplit_sim::{When, float_sort_key, sorted_indices};
+use netsplit_sim::{Setting, When, float_sort_key, sorted_indices};
 use netsplit_text::{t, tr};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -261,8 +261,8 @@ impl BenchmarkPage {
     }
 }
 
-fn owned(settings: &[(&str, i64)]) -> Vec<(String, i64)> {
-    settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect()
+fn owned(settings: &[Setting]) -> Vec<(String, i64)> {
+    settings.iter().map(Setting::to_pair).collect()
 }
 
 impl Trial {

@@ -9,9 +9,6 @@ mod command_line;
 mod compare_and_set;
 mod disks;
 mod edits;
-#[path = "../effort.rs"]
-#[allow(dead_code, reason = "the other test program uses the rest")]
-mod effort;
 mod elections;
 mod embedded;
 mod language;

@@ -7,7 +7,9 @@ pub use commands::{CommandUsage, RejectedInput, command_usages};
 pub use program::{Compression, PLAYGROUND_ID, UserProgram};
 
 use netsplit_kit::lab::{About, Challenge, Faults, Scene};
-use netsplit_sim::{ByzantineFault, Config, Factory, Input, Label, NetworkConfig, Param, SettingError, Sim};
+use netsplit_sim::{
+    ByzantineFault, Config, Factory, Input, Label, NetworkConfig, Param, Setting, SettingError, Sim,
+};
 use netsplit_text::t;
 use std::fmt;
 
@@ -15,7 +17,7 @@ use std::fmt;
 pub type Settings = Vec<(String, i64)>;
 
 /// Settings that a lab fixes for its protocol, so that the user cannot change them.
-type Fixed = &'static [(&'static str, i64)];
+type Fixed = &'static [Setting];
 
 /// A protocol together with its scenes and challenges.
 pub struct Lab {
@@ -103,7 +105,7 @@ impl Lab {
 
     /// Returns whether the lab fixes the value of this setting.
     fn is_fixed(&self, key: &str) -> bool {
-        matches!(self.protocol, Protocol::BuiltIn(_, fixed) if fixed.iter().any(|(fixed, _)| *fixed == key))
+        matches!(self.protocol, Protocol::BuiltIn(_, fixed) if fixed.iter().any(|setting| setting.key == key))
     }
 
     /// Looks up a parameter by key.
@@ -171,7 +173,7 @@ impl Lab {
         }
         match self.protocol {
             Protocol::BuiltIn(factory, fixed) => {
-                let fixed = fixed.iter().map(|(key, value)| ((*key).to_owned(), *value));
+                let fixed = fixed.iter().map(Setting::to_pair);
                 (factory.build)(&fixed.chain(settings.iter().cloned()).collect::<Settings>(), seed)
             }
             Protocol::Program(program) => program.build(settings, seed),

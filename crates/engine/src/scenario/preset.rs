@@ -2,7 +2,7 @@
 
 use crate::lab::{Lab, Settings};
 use crate::scenario::{Goal, RoleBinding, Scenario, ScenarioError};
-use netsplit_sim::{Input, Micros, TimedInput, When};
+use netsplit_sim::{Input, Micros, Setting, TimedInput, When};
 
 /// The seed used when a URL doesn't give one. It was chosen because the first minute of its run makes a good
 /// introduction.
@@ -73,18 +73,18 @@ pub fn from_challenge(lab: &Lab, id: &str) -> Result<Scenario, ScenarioError> {
     let mut scenario = scripted(lab, challenge.id, run);
     let given = scenario.inputs.len() as u32;
     let aim = challenge.aim.map(|name| (*name).to_owned());
-    scenario.goal = Some(Goal { aim, par: challenge.par(), given });
+    scenario.goal = Some(Goal { aim, par: challenge.par, given });
     Ok(scenario)
 }
 
 /// The settings, seed and script of a scene or challenge.
-type Run = (&'static [(&'static str, i64)], u64, fn() -> Vec<(Micros, Input)>);
+type Run = (&'static [Setting], u64, fn() -> Vec<(Micros, Input)>);
 
 /// Builds the scenario for the scene or challenge `id` from its settings, seed and script.
 fn scripted(lab: &Lab, id: &str, (settings, seed, script): Run) -> Scenario {
     Scenario {
         lab: lab.about.id.to_owned(),
-        settings: settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect(),
+        settings: settings.iter().map(Setting::to_pair).collect(),
         seed,
         scene: Some(id.to_owned()),
         inputs: timed(script()),

@@ -1,5 +1,6 @@
 //! Challenges: goals for the user to achieve by hand, defined as data next to the protocol they target.
 
+use super::Settings;
 use netsplit_sim::{Input, MS, Micros};
 use serde::{Deserialize, Serialize};
 
@@ -43,21 +44,16 @@ pub struct Challenge {
     pub title: &'static str,
     /// Instructions for the learner, in a sentence or two.
     pub caption: &'static str,
-    /// The settings that differ from the lab's defaults, as raw values (see [`netsplit_sim::Param`]).
-    pub settings: &'static [(&'static str, i64)],
+    /// The settings that differ from the lab's defaults.
+    pub settings: Settings,
     pub seed: u64,
     /// Returns the setup inputs with their times in µs, in chronological order. The challenge starts after
     /// the last input.
     pub script: fn() -> Vec<(Micros, Input)>,
     /// The condition that completes the challenge.
     pub aim: Aim<&'static str>,
+    /// The number of actions in `solution`. Lists show it without loading the lab's code.
+    pub par: u16,
     /// Returns the shortest known solution, as inputs with their times in µs.
     pub solution: fn() -> Vec<(Micros, Input)>,
-}
-
-impl Challenge {
-    /// Returns the number of actions in the shortest known solution.
-    pub fn par(&self) -> u16 {
-        (self.solution)().len() as u16
-    }
 }

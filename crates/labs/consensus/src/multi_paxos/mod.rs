@@ -23,12 +23,16 @@ mod replica;
 mod server;
 pub mod story;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use client::Client;
 pub use disk::{Command, Disk, Entry, Log};
 pub use leader::{Leader, Proposal};
 pub use members::Members;
 pub use message::{Message, Promise};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use server::Server;
 

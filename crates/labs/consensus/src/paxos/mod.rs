@@ -19,10 +19,14 @@ mod properties;
 mod proposer;
 pub mod story;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use disk::{Disk, Proposal};
 pub use learner::Learner;
 pub use message::Message;
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use proposer::{Proposer, Step};
 

@@ -34,13 +34,17 @@ pub mod story;
 mod timers;
 mod view_changes;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use byzantine::Twin;
 pub use client::{Client, Replies};
 pub use disk::{Disk, Entry, Executed};
 pub use message::{
     Certificate, Checkpoint, Message, NewView, Phase, Reply, Request, Stable, State, Status, ViewChange, Vote,
 };
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use replica::Replica;
 pub use signature::{Digest, Signed};

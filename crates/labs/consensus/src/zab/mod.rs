@@ -26,11 +26,15 @@ mod server;
 pub mod story;
 mod synchronization;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use client::{Client, Session};
 pub use disk::{Change, Disk, History, Transaction, Zxid, zxid};
 pub use election::{Election, Vote};
 pub use message::Message;
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use server::{FollowerState, LeaderState, Phase, Server, Step};
 

@@ -19,11 +19,15 @@ mod properties;
 pub mod story;
 mod write;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use client::Client;
 pub use disk::Disk;
 pub use leader::Leader;
 pub use message::Message;
-pub use parameters::{Config, Topology};
+pub use parameters::{Config, Topology, param};
 pub use properties::Monitors;
 pub use write::Write;
 

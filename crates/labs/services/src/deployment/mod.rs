@@ -26,11 +26,15 @@ mod server;
 pub mod story;
 mod strategy;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use analysis::{Analysis, Group, Verdict};
 pub use balancer::{Assignment, Balancer};
 pub use database::Database;
 pub use message::{Job, Message};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use people::People;
 pub use properties::Monitors;
 pub use rollout::{Rollout, ServerVersion, Stage};

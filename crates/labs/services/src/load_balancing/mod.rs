@@ -25,11 +25,15 @@ mod rotation;
 mod server;
 pub mod story;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use balancer::{Assignment, Balancer};
 pub use choice::Algorithm;
 pub use client::Client;
 pub use message::{Job, Message, Reply};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use rotation::{Backend, Rotation, Status};
 pub use server::{Phase, Server};

@@ -25,10 +25,14 @@ pub mod story;
 pub mod word_count;
 mod worker;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use job::{Job, Status, Task};
 pub use master::Master;
 pub use message::{Message, Phase};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use word_count::{Counts, partition, words};
 pub use worker::{Activity, Worker};

@@ -45,11 +45,15 @@ mod two_phase;
 mod two_phase_recovery;
 mod two_phase_termination;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use coordinator::{ActiveTransaction, Coordinator, Phase, Replies};
 pub use disk::{Disk, Event, Prepared, Record};
 pub use message::{Body, Message, State};
 pub use outbox::Outbox;
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use participant::{Participant, Participation, Stage};
 pub use paxos_commit::Ballot;
 pub use paxos_commit_acceptor::{Acceptor, Proposal};

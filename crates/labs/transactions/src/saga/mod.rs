@@ -38,12 +38,16 @@ pub mod story;
 mod two_phase;
 mod work;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use books::{Account, Books};
 pub use customer::Customer;
 pub use disk::{Disk, Event, History, Lock, Record};
 pub use message::{Message, Signal};
 pub use outbox::OutboxEntry;
-pub use parameters::{Config, Coordination};
+pub use parameters::{Config, Coordination, param};
 pub use properties::Monitors;
 pub use service::Service;
 pub use work::{Purpose, Saga, Step};

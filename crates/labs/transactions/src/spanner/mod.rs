@@ -21,9 +21,13 @@ mod snapshot_reads;
 pub mod story;
 mod true_time;
 
+// Only rustfmt follows this declaration. `tests/labs` compiles the tests.
+#[cfg(false)]
+mod tests;
+
 pub use client::{Finished, Job, Running};
 pub use message::{Message, Txn, Version, Write};
-pub use parameters::Config;
+pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use shard::{CommitWait, Entry, Shard, Stage};
 pub use true_time::{Daemon, Interval, Timestamp};

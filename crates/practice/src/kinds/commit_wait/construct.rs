@@ -1,14 +1,15 @@
 //! Questions that look for the limits of external consistency. The judges play the reader's numbers.
 
-use super::lab::{BOB, PICKS, SHARD_A, System, TIME_MASTER, WAIT_OVER, wait_for};
+use super::lab::{BOB, PICKS, SHARD_A, System, TIME_MASTER, WAIT_OVER, timestamp_in, wait_for};
 use crate::Part;
 use crate::dice::Dice;
 use crate::kinds::finding::{Extreme, Finding, Question, boxes};
-use crate::kinds::scripted::{advance_to, command, micros, number, rounded};
+use crate::kinds::scripted::{advance_to, command, micros, rounded};
 use netsplit_engine::lab::Lab;
 use netsplit_kit::script::kill;
 use netsplit_sim::{FormattedMs, MS};
 use netsplit_text::t;
+use netsplit_transactions::spanner::param;
 
 /// The true time at which Shard A picks its timestamp, in ms.
 const PICKED: u32 = 200;
@@ -36,12 +37,12 @@ pub fn questions(lab: &'static Lab, dice: &mut Dice) -> Option<(String, Vec<Part
 /// violation of external consistency.
 fn observe(mut system: System, has_wait: bool, slow: u32, gap: u32) -> Finding<bool> {
     system.errors[BOB] = -(slow as i32);
-    let mut run = system.start(&[("commit_wait", has_wait.into())]);
+    let mut run = system.start(&[param::commit_wait.is(has_wait)]);
     system.deposit(&mut run, PICKED);
     let acknowledged = wait_for(&mut run, &["spanner.committed"]);
     advance_to(&mut run, (acknowledged.when.at / MS) as u32 + gap);
     command(&mut run, BOB, "read", &[]);
-    let (s, read) = (number(&acknowledged, 1), number(&wait_for(&mut run, &["spanner.sees"]), 3));
+    let (s, read) = (timestamp_in(&acknowledged, 1), timestamp_in(&wait_for(&mut run, &["spanner.sees"]), 3));
     let is_violated = run.world().verdicts()[0].violation.is_some();
     let explanation = if is_violated {
         t!(
@@ -156,7 +157,7 @@ fn polling(lab: &'static Lab, dice: &mut Dice) -> Option<Part> {
     )];
     let system = System { lab, epsilon, delay: 3, errors: [0; 4] };
     let test = move |seconds: u32| {
-        let mut run = system.start(&[("drift_bound", drift.into())]);
+        let mut run = system.start(&[param::drift_bound.is(drift.into())]);
         run.apply(kill(TIME_MASTER.into()));
         system.deposit(&mut run, 1_000 * seconds);
         let [begin, end] = [PICKS, WAIT_OVER].map(|ids| wait_for(&mut run, ids).when.at);

@@ -6,7 +6,8 @@ use crate::run::Run;
 use netsplit_engine::lab::Lab;
 use netsplit_kit::script::run_command;
 use netsplit_kit::transactions::Level as Isolation;
-use netsplit_sim::{Input, MS, Micros, NodeId, Operation, Outcome, Panel, StoryRecord, Value, When};
+use netsplit_sim::{Input, MS, Micros, NodeId, Operation, Outcome, Panel, Setting, StoryRecord, Value, When};
+use netsplit_transactions::acid::{Level, param};
 
 /// The delay of every message.
 const DELAY: Micros = 20 * MS;
@@ -62,22 +63,22 @@ impl Setup {
         played
     }
 
-    fn settings(self, clients: usize) -> [(&'static str, i64); 7] {
+    fn settings(self, clients: usize) -> [Setting; 7] {
         let isolation = match self.level {
-            Isolation::ReadUncommitted => 0,
-            Isolation::ReadCommitted => 1,
-            Isolation::RepeatableRead => 3,
-            Isolation::SnapshotIsolation => 4,
-            Isolation::Serializable | Isolation::StrictSerializable => 5,
+            Isolation::ReadUncommitted => Level::ReadUncommitted,
+            Isolation::ReadCommitted => Level::ReadCommitted,
+            Isolation::RepeatableRead => Level::RepeatableRead,
+            Isolation::SnapshotIsolation => Level::Snapshot,
+            Isolation::Serializable | Isolation::StrictSerializable => Level::Serializable,
         };
         [
-            ("isolation", isolation),
-            ("clients", clients as i64),
-            ("balance", self.balance.into()),
-            ("rate", 0),
-            ("write_after", 60_000 * MS as i64),
-            ("delay_min", DELAY as i64),
-            ("delay_max", DELAY as i64),
+            param::isolation.is(isolation),
+            param::clients.is(clients as u64),
+            param::balance.is(self.balance.into()),
+            param::rate.per_second(0),
+            param::write_after.ms(60_000),
+            param::delay_min.micros(DELAY),
+            param::delay_max.micros(DELAY),
         ]
     }
 }
@@ -130,10 +131,8 @@ impl Played {
         let mut arrows = Vec::new();
         for panel in self.run.world().panels() {
             let Panel::Graph(graph) = panel else { continue };
-            let node = |index: u16| named(&graph.nodes[usize::from(index)].0);
-            arrows.extend(
-                graph.edges.iter().filter_map(|it| Some(((node(it.ends.0)?, node(it.ends.1)?), it.lit))),
-            );
+            let node = |index: u16| Tx(graph.transactions[usize::from(index)]);
+            arrows.extend(graph.edges.iter().map(|it| ((node(it.ends.0), node(it.ends.1)), it.lit)));
         }
         arrows
     }
@@ -172,9 +171,5 @@ fn command(step: Step) -> Input {
 }
 
 fn transaction(value: &Value) -> Option<Tx> {
-    if let Value::Text(name) = value { named(name) } else { None }
-}
-
-fn named(name: &str) -> Option<Tx> {
-    name.strip_prefix('T')?.parse().ok().map(Tx)
+    value.as_int().map(|number| Tx(number as u32))
 }

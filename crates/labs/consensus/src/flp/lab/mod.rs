@@ -6,10 +6,13 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::flp::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -19,6 +22,7 @@ pub static FACTORY: Factory = Factory::of::<super::Process>();
 /// The description of the FLP lab.
 pub static ABOUT: About = About {
     id: "flp",
+    standard_name: None,
     title: "FLP impossibility",
     group: "Consensus",
     hook: "Three processes, one bit to agree on, and a proof that they might never finish.",
@@ -48,7 +52,10 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
     measured: Measured {
-        loads: &[(msg!("3 processes"), &[("coin", 1)])],
-        sizes: &[(msg!("3 processes"), &[]), (msg!("5 processes"), &[("processes", 5), ("faults", 2)])],
+        loads: &[(msg!("3 processes"), &[param::coin.on()])],
+        sizes: &[
+            (msg!("3 processes"), &[]),
+            (msg!("5 processes"), &[param::processes.is(5), param::faults.is(2)]),
+        ],
     },
 };

@@ -1,6 +1,7 @@
 //! Challenges and side-by-side comparisons.
 
 use super::scenes::{BY_HAND, P2, P3, P4, P5, RING, elect, suspect};
+use crate::elections::{RingOrder, param};
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::kill;
 use netsplit_sim::{Input, MS};
@@ -15,6 +16,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Violate("Highest Number Wins"),
+        par: 1,
         solution: || vec![(20 * MS, Input::Pause(P5))],
     },
     Challenge {
@@ -26,6 +28,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(5 * MS, kill(P5))],
         aim: Aim::Reach("election repeated"),
+        par: 2,
         solution: || vec![(10 * MS, suspect(P3)), (55 * MS, kill(P4))],
     },
     Challenge {
@@ -37,6 +40,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("number discarded"),
+        par: 2,
         solution: || vec![(5 * MS, elect(P2)), (6 * MS, elect(P5))],
     },
 ];
@@ -60,6 +64,6 @@ pub static COMPARISONS: &[Comparison] = &[
             and only 9 messages are needed.",
         scene: "all-start",
         with: None,
-        right: &[("order", crate::elections::RingOrder::Ascending as i64)],
+        right: &[param::order.is(RingOrder::Ascending)],
     },
 ];

@@ -8,11 +8,14 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
 use super::properties::MODEL;
+use crate::consistency::param;
 use netsplit_kit::client;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
@@ -23,6 +26,7 @@ pub static FACTORY: Factory = Factory::of::<super::SharedMemory>();
 /// The lab's description.
 pub static ABOUT: About = About {
     id: "consistency",
+    standard_name: None,
     title: "Consistency models",
     group: "Replication",
     hook: "You write 1. A friend reads 0. Is that allowed?",
@@ -59,11 +63,11 @@ pub static ABOUT: About = About {
     measured: Measured {
         loads: &[
             (msg!("2 requests/s per client"), &[]),
-            (msg!("10 requests/s per client"), &[("rate", 1_000)]),
+            (msg!("10 requests/s per client"), &[param::rate.per_second(10)]),
         ],
         sizes: &[
-            (msg!("3 servers"), &[("rate", 1_000)]),
-            (msg!("5 servers"), &[("rate", 1_000), ("servers", 5), ("clients", 5)]),
+            (msg!("3 servers"), &[param::rate.per_second(10)]),
+            (msg!("5 servers"), &[param::rate.per_second(10), param::servers.is(5), param::clients.is(5)]),
         ],
     },
 };

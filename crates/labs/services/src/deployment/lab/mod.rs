@@ -6,10 +6,13 @@ mod glossary;
 mod messages;
 mod picture;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::deployment::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -18,6 +21,7 @@ pub static FACTORY: Factory = Factory::of::<super::Deployment>();
 
 pub static ABOUT: About = About {
     id: "deployment",
+    standard_name: None,
     title: "Deployment strategies",
     group: "Microservices",
     hook: "How do you replace every server without closing the shop?",
@@ -76,7 +80,7 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
     measured: Measured {
-        loads: &[(msg!("moderate load"), &[]), (msg!("heavy load"), &[("rate", 10_000)])],
-        sizes: &[(msg!("4 servers"), &[]), (msg!("12 servers"), &[("servers", 12)])],
+        loads: &[(msg!("moderate load"), &[]), (msg!("heavy load"), &[param::rate.per_second(100)])],
+        sizes: &[(msg!("4 servers"), &[]), (msg!("12 servers"), &[param::servers.is(12)])],
     },
 };

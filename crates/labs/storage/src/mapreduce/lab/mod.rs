@@ -8,10 +8,13 @@ mod panels;
 mod picture;
 mod reduce_card;
 mod scenes;
+mod variants;
 mod view;
 
 pub use glossary::GLOSSARY;
+pub use variants::VARIANTS;
 
+use crate::mapreduce::param;
 use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
@@ -20,6 +23,7 @@ pub static FACTORY: Factory = Factory::of::<super::MapReduce>();
 
 pub static ABOUT: About = About {
     id: "mapreduce",
+    standard_name: None,
     title: "MapReduce",
     group: "Storage and processing",
     hook: "Your job runs on a thousand machines. What if one dies?",
@@ -61,7 +65,10 @@ pub static ABOUT: About = About {
     fault_model: fault_model::FAULT_MODEL,
     judged: None,
     measured: Measured {
-        loads: &[(msg!("5 splits"), &[]), (msg!("20 splits"), &[("splits", 20)])],
-        sizes: &[(msg!("4 workers"), &[]), (msg!("12 workers"), &[("workers", 12), ("splits", 20)])],
+        loads: &[(msg!("5 splits"), &[]), (msg!("20 splits"), &[param::splits.is(20)])],
+        sizes: &[
+            (msg!("4 workers"), &[]),
+            (msg!("12 workers"), &[param::workers.is(12), param::splits.is(20)]),
+        ],
     },
 };

@@ -1,0 +1,161 @@
+//! Tests for the Chord lab: its scenes and the published hop count.
+
+use crate::every::TestPlan;
+use crate::fault_script::{assert_outcome, play_script};
+use crate::replay;
+use netsplit_kit::experiment::PublishedFigure;
+use netsplit_kit::script::{heal, kill, run_command};
+use netsplit_sim::{Figure, MS, NodeId, PropertyStatus, When};
+use netsplit_test_support::runs::{lab, measured, pairs, play_on, played, scripted, set, world};
+
+pub const PLAN: TestPlan = TestPlan::DEFAULT;
+
+/// A partition leaves two separate rings unless nodes contact peers that they knew before the partition.
+#[test]
+fn two_rings_merge_only_if_nodes_contact_former_neighbours() {
+    let closed = |id: &str| played(lab("chord"), id).violated().is_empty();
+    assert_eq!(["ring-split", "two-rings-bug"].map(closed), [true, false]);
+}
+
+#[test]
+fn the_lookup_of_bird_takes_three_hops() {
+    assert_eq!(played(lab("chord"), "look-up").facts("chord.found")[0], ["n8", "n5", "3"]);
+}
+
+/// Zave 2012: under the original rules, these joins and crashes leave a node without a live successor. Under
+/// the corrected rules, they don't.
+#[test]
+fn zaves_corrections_keep_a_live_successor() {
+    for (id, rule) in [("broken-ring-bug", "verify"), ("dead-successor-bug", "join_with_list")] {
+        let original = played(lab("chord"), id);
+        assert_eq!(original.violated(), ["One Live Successor"], "{id}");
+        let mut inputs = (original.scene.script)();
+        inputs.insert(0, (0, set(rule, 1)));
+        let mut corrected = world(lab("chord"), &pairs(original.scene.settings), original.scene.seed);
+        assert!(play_on(&mut *corrected, &inputs).is_empty(), "{id}");
+        corrected.run(When::after_all_events_at(3_000 * MS), None);
+        assert_eq!(corrected.violation_count(), 0, "{id}");
+        assert_eq!(original.milestones("alone"), 1, "{id}");
+    }
+}
+
+#[test]
+fn a_join_that_meets_a_crashed_successor_is_repeated() {
+    let mut world = world(lab("chord"), &[("rate", 0), ("nodes", 5), ("outside", 1)], 1);
+    let join = run_command(NodeId(5), "join", &[]);
+    play_on(&mut *world, &[(50 * MS, kill(NodeId(4))), (60 * MS, join), (3_000 * MS, heal())]);
+    let picture = world.picture().expect("it has one");
+    let Figure::HashRing(ring) = &picture.figures[0] else { panic!("the ring comes first") };
+    assert_eq!(ring.nodes[5].successor, Some(NodeId(1)));
+}
+
+/// The lesson works through this table and this lookup by hand.
+#[test]
+fn the_picture_shows_the_finger_table_and_the_path_in_whole_numbers() {
+    let played = replay::scripted("chord", "rate=0 nodes=10", 1, &[(50, "n1 look-up key=lamp")], 300);
+    let picture = played.world.picture().expect("it has one");
+    let [Figure::HashRing(ring), Figure::FingerTable(table)] = &picture.figures[..] else {
+        panic!("two figures")
+    };
+    let rows: Vec<String> =
+        table.fingers.iter().map(|finger| format!("{} {}", finger.start, finger.node)).collect();
+    assert_eq!(rows, ["10 N14", "11 N14", "13 N14", "17 N19", "25 N33", "41 N42"]);
+    let path: Vec<&str> = ring.path.iter().map(|node| picture.cards[node.index()].status.as_str()).collect();
+    assert_eq!(path, ["N9", "N42", "N47"]);
+    assert_eq!(table.remark.text, "Found in 2 hops: key 50 belongs to N57");
+}
+
+#[test]
+fn no_two_nodes_show_the_same_identifier() {
+    for (nodes, outside) in [(12, 0), (13, 0), (27, 0), (28, 0), (60, 4)] {
+        let titles = world(lab("chord"), &[("nodes", nodes), ("outside", outside)], 1).node_titles();
+        assert!(titles.iter().enumerate().all(|(nth, title)| !titles[..nth].contains(title)), "{titles:?}");
+    }
+}
+
+#[test]
+fn a_small_ring_has_room_for_the_largest_number_of_nodes() {
+    let titles = world(lab("chord"), &[("nodes", 60), ("outside", 4), ("small_ring", 7)], 1).node_titles();
+    assert!((0..64).all(|id| titles.contains(&format!("Node {id}"))), "{titles:?}");
+}
+
+/// Timing out on live nodes breaks the paper's assumptions, so it must not count as a violation.
+#[test]
+fn timeouts_that_are_too_short_cause_a_warning_but_no_violation() {
+    for setting in [("patience", 25_000), ("period", 10_000)] {
+        let mut world = world(lab("chord"), &[("nodes", 5), ("rate", 200), setting], 1);
+        world.run(When::after_all_events_at(12_100 * MS), None);
+        assert!(
+            world.verdicts().iter().all(|verdict| verdict.standing != PropertyStatus::Violated),
+            "{setting:?}"
+        );
+        assert_eq!(world.setting_warnings().len(), 1, "{setting:?}");
+    }
+}
+
+/// Stoica et al. 2001, §6.3: a lookup takes half of log₂ N steps on average.
+#[test]
+fn a_lookup_takes_half_of_log_n_hops_on_average() {
+    for row in measured(lab("chord"), "steps", &[("nodes", "64,256,1024"), ("trials", "100")]) {
+        let (Some(PublishedFigure::Mean(published)), Some(mean)) = (row.published[0], row.tallies[0].mean())
+        else {
+            panic!("{}: nothing measured", row.label);
+        };
+        assert!((mean - published).abs() < 0.5, "{}: {mean}, published {published}", row.label);
+    }
+}
+
+#[test]
+fn timers_left_from_a_long_interval_cause_no_violation() {
+    let inputs = [(100, run_command(NodeId(8), "join", &[])), (500, set("period", 200_000))];
+    let played =
+        scripted(lab("chord"), &[("rate", 0), ("outside", 1), ("period", 100_000_000)], 1, &inputs, 14_000);
+    assert!(played.violated().is_empty());
+}
+
+#[test]
+fn a_lookup_routes_around_only_the_crashed_node() {
+    let inputs = [(100, "kill n2"), (150, "n1 look-up key=lamp")];
+    let played = replay::scripted("chord", "rate=0 successors=1", 1, &inputs, 3_000);
+    let detours = played.facts("chord.goes-round");
+    assert!(!detours.is_empty() && detours.iter().all(|facts| facts[1] == "n2"), "{detours:?}");
+}
+
+mod ring {
+    use netsplit_storage::chord::ring::*;
+
+    #[test]
+    fn intervals_wrap_around_the_ring() {
+        let cases = [
+            (5, 3, 8, true),
+            (8, 3, 8, true),
+            (3, 3, 8, false),
+            (9, 3, 8, false),
+            (1, 8, 3, true),
+            (9, 8, 3, true),
+            (5, 8, 3, false),
+        ];
+        for (id, from, to, wanted) in cases {
+            assert_eq!(within(id, from, to), wanted, "{id} in ({from}, {to}]");
+        }
+        assert!(within(4, 4, 4) && within(5, 4, 4) && !between(4, 4, 4) && between(5, 4, 4));
+        assert!(!between(8, 3, 8) && between(7, 3, 8));
+    }
+}
+
+#[test]
+fn a_wiped_node_joins_again_unless_no_ring_is_left() {
+    let script = "10 n9 join; 2000 wipe n9; 2000 wipe n2; 2010 restart n9; 2010 restart n2; 15000";
+    let run = play_script("chord", "outside=1", script);
+    assert_outcome(&run, &[], &[]);
+    assert!(run.told("chord.joins").len() >= 3);
+    let script = "100 wipe n1; 100 wipe n2; 110 restart n1; 110 restart n2; 15000";
+    let run = play_script("chord", "nodes=2", script);
+    assert_outcome(&run, &["One Ring"], &["chord.forgotten"]);
+}
+
+#[test]
+fn lookups_go_round_a_wiped_node_that_has_yet_to_join_again() {
+    let run = play_script("chord", "rate=20", "10 kill n5; 10 wipe n6; 10 restart n6; 1000");
+    assert!(run.facts("chord.goes-round").iter().any(|facts| facts[1] == "n6"));
+}

@@ -1,0 +1,49 @@
+//! Checks a lab's chapter.
+
+use netsplit_catalogue::labs;
+use netsplit_catalogue::route;
+use netsplit_engine::lab::Lab;
+use netsplit_lab_folders::folder_of;
+use netsplit_lesson_format::{Chapter, Element, Inline, read_chapter};
+
+pub fn chapter_of(lab: &Lab) -> Chapter {
+    let file = folder_of(lab.about.id).chapter();
+    let path = file.display();
+    let text = std::fs::read_to_string(&file)
+        .unwrap_or_else(|why| panic!("every lab needs a chapter: {path}: {why}"));
+    read_chapter(&text).unwrap_or_else(|problems| panic!("{path}: {problems:?}"))
+}
+
+pub fn the_chapter_has_the_agreed_length_and_sections(lab: &'static Lab) {
+    let chapter = chapter_of(lab);
+    assert_eq!((&*chapter.lab, &*chapter.topic), (lab.about.id, lab.about.group));
+    let headings = chapter.elements.iter().filter_map(|element| match element {
+        Element::Heading(heading) => Some(heading.as_str()),
+        _ => None,
+    });
+    let headings: Vec<&str> = headings.collect();
+    let requirements = [
+        ((600..=1_000).contains(&chapter.words()), "600 to 1,000 words"),
+        (chapter.figures().next().is_some(), "a figure"),
+        (headings.iter().any(|heading| heading.starts_with("Why")), "a heading that starts with Why"),
+        (
+            headings.ends_with(&["What it costs", "Who uses it", "Further reading"]),
+            "the three closing sections",
+        ),
+    ];
+    let missing = requirements.into_iter().filter(|(is_met, _)| !is_met);
+    let missing: Vec<_> = missing.map(|(_, what)| what).collect();
+    assert!(missing.is_empty(), "the chapter ({} words) needs {missing:?}", chapter.words());
+}
+
+pub fn every_link_within_netsplit_leads_to_a_chapter_or_a_page(lab: &'static Lab) {
+    let chapter = chapter_of(lab);
+    for piece in chapter.elements.iter().flat_map(Element::lines).flatten() {
+        let Inline::Link(target, _) = piece else { continue };
+        let works = match target.strip_prefix("#/chapter/") {
+            Some(id) => labs::cards().any(|card| card.id == id),
+            None => !target.starts_with('#') || route::parse(target).is_ok(),
+        };
+        assert!(works, "{}: {target}", chapter.lab);
+    }
+}

@@ -1,0 +1,84 @@
+//! Plays short runs whose settings and inputs are written as a person would type them.
+
+use netsplit_catalogue::file;
+use netsplit_engine::scenario::Scenario;
+use netsplit_lab_folders::LabFolder;
+use netsplit_sim::{Cause, MS, Trace, Verdict, When};
+use netsplit_test_support::runs::{Played, lab};
+use serde_json::{Map, Value, json};
+
+/// Plays a run such as `typed("rpc rate=0", "100 ann pay; 300 wipe payment", 400)`. Times are in ms.
+pub fn typed(setup: &str, inputs: &str, until_ms: u64) -> Played {
+    let settings = setup.split(' ').filter_map(|word| word.split_once('='));
+    let config: Map<_, _> = settings.map(|(key, value)| (key.to_owned(), json!(value))).collect();
+    let input = |(at, what): (&str, &str)| json!({"at_ms": at.parse::<u64>().expect("a time"), "do": what});
+    let inputs: Vec<_> =
+        inputs.split(';').filter_map(|text| text.trim().split_once(' ')).map(input).collect();
+    let (lab, show) = (setup.split(' ').next(), json!({"at_ms": until_ms}));
+    let file = json!({"version": 1, "lab": lab, "seed": 1, "config": config, "inputs": inputs, "show": show});
+    replay_file(&file.to_string())
+}
+
+/// Plays a scenario file up to the moment that it shows.
+pub fn replay_file(text: &str) -> Played {
+    replay_scenario(&file::read(text).expect("the file is a scenario"))
+}
+
+fn replay_scenario(scenario: &Scenario) -> Played {
+    let (lab, mut trace) = (lab(&scenario.lab), Trace::default());
+    let mut world = lab.build(&scenario.settings, scenario.seed).expect("the settings are valid");
+    scenario.play(&mut *world, Some(&mut trace));
+    Played { scene: &lab.about.scenes[0], world, trace }
+}
+
+/// Returns the ids of the sentences that name broken assumptions.
+pub fn broken(played: &Played) -> Vec<&'static str> {
+    played.world.broken_assumptions().iter().map(|line| line.id).collect()
+}
+
+/// Returns the kinds of cause that are given for the violation of a property.
+pub fn causes(played: &Played, property: &str) -> Vec<&'static str> {
+    let is_wanted = |verdict: &Verdict| verdict.property.label.id() == property;
+    let verdict = played.world.verdicts().into_iter().find(is_wanted).expect("the property is checked");
+    verdict.causes.iter().map(Cause::kind).collect()
+}
+
+/// Like [`typed`], but every message takes 10 ms.
+pub fn replay(lab: &str, settings: &str, inputs: &str, until_ms: u64) -> Played {
+    typed(&format!("{lab} {settings} delay_min=10 delay_max=10"), inputs, until_ms)
+}
+
+/// Returns the time (ms) at which a safety property was violated.
+pub fn violated_at(played: &Played, property: &str) -> Option<u64> {
+    let verdict = played.world.verdicts().into_iter().find(|verdict| verdict.property.label.id() == property);
+    Some(verdict.expect("the lab has this property").violation?.when.at / 1000)
+}
+
+/// Plays a scenario up to `until` ms.
+pub fn replay_until(scenario: Scenario, until: u64) -> Played {
+    replay_scenario(&Scenario { shown: When::after_all_events_at(until * MS), ..scenario })
+}
+
+/// Builds and plays a scenario from command-line settings (`servers=3 rate=0`) and timed inputs. Times are in
+/// ms.
+pub fn scripted(lab: &str, settings: &str, seed: u64, inputs: &[(u64, &str)], until: u64) -> Played {
+    let pairs = settings.split_whitespace().filter_map(|setting| setting.split_once('='));
+    let config: Map<String, Value> = pairs.map(|(key, value)| (key.to_owned(), value.into())).collect();
+    let inputs: Vec<Value> = inputs.iter().map(|(at, input)| json!({ "at_ms": at, "do": input })).collect();
+    let text = json!({ "version": 1, "lab": lab, "config": config, "seed": seed, "inputs": inputs });
+    replay_until(file::read(&text.to_string()).expect("the scenario can be read"), until)
+}
+
+/// Returns the kinds of cause that are given for the run's violations.
+pub fn all_causes(played: &Played) -> Vec<&'static str> {
+    let mut kinds: Vec<_> =
+        played.world.verdicts().iter().flat_map(|it| &it.causes).map(Cause::kind).collect();
+    kinds.dedup();
+    kinds
+}
+
+/// Returns the text of a scenario file from the `cases` of whichever lab has it.
+pub fn case_text(name: &str) -> String {
+    let read = |lab: &LabFolder| std::fs::read_to_string(lab.path.join(format!("cases/{name}.json"))).ok();
+    netsplit_lab_folders::labs().iter().find_map(read).unwrap_or_else(|| panic!("no lab has the case {name}"))
+}
