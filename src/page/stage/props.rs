@@ -1,6 +1,6 @@
 //! What a page tells the stage.
 
-use netsplit_draw::stage::layout::Viewport;
+use netsplit_draw::stage::arrange::Viewport;
 use netsplit_draw::stage::look::Highlights;
 use netsplit_engine::controls::{Msg, PlayerHandle, Selection, Tool};
 use std::rc::Rc;

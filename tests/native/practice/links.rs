@@ -2,7 +2,7 @@
 
 use netsplit_catalogue::resolve;
 use netsplit_catalogue::route::{self, Route};
-use netsplit_draw::stage::layout::{LayoutRequest, Viewport};
+use netsplit_draw::stage::arrange::{LayoutRequest, Viewport};
 use netsplit_engine::scenario::Scenario;
 use netsplit_practice::{Level, kinds};
 use netsplit_sim::{CardForm, Figure, Input, Sim, Trace};

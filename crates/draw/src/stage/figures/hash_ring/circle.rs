@@ -2,7 +2,7 @@
 
 use super::Member;
 use crate::stage::geometry::{Point, Rect};
-use crate::stage::layout::RingScale;
+use crate::stage::ring_scale::RingScale;
 use std::f64::consts::TAU;
 
 /// The number of straight segments that approximate the circle.
@@ -51,8 +51,7 @@ impl Circle {
 
     /// Returns the point that lies at `share` along the ring, moved inwards by `inset` pixels.
     pub fn point(&self, share: f64, inset: f64) -> Point {
-        let (sin, cos) = libm::sincos(share * TAU);
-        self.middle + Point::new(sin, -cos) * (self.radius - inset)
+        self.middle + Point::clockwise(share) * (self.radius - inset)
     }
 
     /// Returns points along the ring between the shares `from` and `to`. `to` must be the larger of the two.
