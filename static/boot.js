@@ -7,7 +7,7 @@ restrict();
 
 const embedded = new URLSearchParams(location.search).has("embed");
 
-// Set the theme before the first paint to avoid a flash of white. As in src/page/theme.rs, the reader's choice overrides the system
+// Set the theme before the first paint to avoid a flash of white. As in src/page/widgets/theme.rs, the reader's choice overrides the system
 // preference.
 document.documentElement.dataset.theme ??= (embedded ? null : chosenTheme()) ?? (matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light");
 

@@ -21,7 +21,7 @@ const WORDS = {
   },
 };
 
-// The `localStorage` key for the reader's chosen language (src/page/language.rs).
+// The `localStorage` key for the reader's chosen language (src/page/header/language.rs).
 const CHOSEN = "netsplit.language";
 
 // Returns the code of the first supported language among `tags` (such as `de-AT`), falling back to English.

@@ -102,8 +102,10 @@ fn parts_with<'a>(file: &'a str, protocols: &BTreeSet<String>) -> Vec<&'a str> {
             }
         }
         ["crates", "kit", "src", "glossary"] => vec!["words"],
-        ["crates", "practice", "src", "course", ..] | ["src", "page", "courses", ..] => vec!["courses"],
-        ["crates", "practice", ..] | ["src", "page", "practice" | "exam" | "homework", ..] => {
+        ["crates", "practice", "src", "course", ..] | ["src", "page", "teaching", "courses", ..] => {
+            vec!["courses"]
+        }
+        ["crates", "practice", ..] | ["src", "page", "teaching", "practice" | "exam" | "homework", ..] => {
             vec!["practice"]
         }
         ["crates", "playground", ..] | ["src", "page", "playground", ..] => vec!["playground"],

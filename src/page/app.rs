@@ -1,19 +1,21 @@
 //! The root component, which shows the page for the current URL.
 
-use super::bench::BenchmarkPage;
-use super::catalogue::{LESSONS, load_home_page};
-use super::compare::ComparePage;
-use super::consistency_board::BOARD;
-use super::exercise_pages::EXERCISES;
-use super::glossary::GLOSSARY;
 use super::lab::LabPage;
 use super::lesson::{PRINT, SUMMARIES, poll_lesson_file_for_change};
-use super::partition_comparison::SPLIT;
+use super::own_runs;
 use super::playground::{RESTORE_DRAFT, load_editor};
-use super::presentation::NOTES;
-use super::real_systems::SYSTEMS;
 use super::route_loader::{self, RouteLoadResult};
-use super::{courses, own_runs, theme};
+use crate::page::home::catalogue::{LESSONS, load_home_page};
+use crate::page::lab::compare::ComparePage;
+use crate::page::reference::bench::BenchmarkPage;
+use crate::page::reference::consistency_board::BOARD;
+use crate::page::reference::glossary::GLOSSARY;
+use crate::page::reference::partition_comparison::SPLIT;
+use crate::page::reference::real_systems::SYSTEMS;
+use crate::page::run::presentation::NOTES;
+use crate::page::teaching::courses;
+use crate::page::teaching::exercise_pages::EXERCISES;
+use crate::page::widgets::theme;
 use crate::platform;
 use netsplit_catalogue::labs;
 use netsplit_catalogue::lazy::{Lazy, LoadError, lazy};

@@ -1,8 +1,8 @@
 //! Parses an address and loads everything that the corresponding page needs.
 
-use super::exercise_pages::PREPARE_EXERCISES;
 use super::lesson::{LOAD_LESSON, OPEN_LESSON};
 use super::playground::FETCH_CODE;
+use crate::page::teaching::exercise_pages::PREPARE_EXERCISES;
 use netsplit_catalogue::lazy::LoadError;
 use netsplit_catalogue::route::{self, Route, playground};
 use netsplit_catalogue::{labs, languages};

@@ -1,7 +1,7 @@
 // Adds the theme, the live figures and the reader's progress to a chapter, which is complete without this script. It isn't a module,
 // because a module would set the theme only after the first paint.
 
-// The keys are shared with the program (src/page/theme.rs, src/page/courses/progress.rs).
+// The keys are shared with the program (src/page/widgets/theme.rs, src/page/teaching/courses/progress.rs).
 const THEME = "netsplit.theme";
 const READ = "netsplit.chapters";
 

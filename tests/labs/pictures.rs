@@ -91,7 +91,7 @@ const OWN_THUMBNAILS: [(&str, &str, u64); 2] = [
     ),
 ];
 
-/// Checks the thumbnails on the home page (`src/page/catalogue/thumbnail.rs`).
+/// Checks the thumbnails on the home page (`src/page/home/catalogue/thumbnail.rs`).
 #[test]
 #[ignore = "slow: `cargo xtask test --full` runs it"]
 fn the_thumbnails_with_their_own_scenarios_are_up_to_date() {

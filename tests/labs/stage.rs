@@ -2,10 +2,10 @@
 
 use crate::plan_of;
 use netsplit_catalogue::{labs, lessons, resolve};
+use netsplit_draw::stage::arrange::{LayoutRequest, Viewport};
 use netsplit_draw::stage::cuts::{Cuts, CutsRequest};
 use netsplit_draw::stage::drawing::{Attention, Drawing, Stage};
 use netsplit_draw::stage::geometry::{Point, Rect};
-use netsplit_draw::stage::arrange::{LayoutRequest, Viewport};
 use netsplit_draw::stage::layout::{Detail, Layout};
 use netsplit_draw::stage::look::Highlights;
 use netsplit_draw::stage::picture::staged;

@@ -138,6 +138,18 @@ fn modules_of_a_large_layer_have_no_import_cycles() {
 }
 
 #[test]
+fn the_folders_that_group_pages_have_no_import_cycles() {
+    let sources = sources_in(&["src/page"]);
+    for folder in ["home/", "reference/", "run/", "teaching/", "widgets/"] {
+        let mut uses: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+        for (module, used) in sources.iter().filter_map(|source| source.siblings_in(folder)) {
+            uses.entry(module).or_default().extend(used);
+        }
+        assert_eq!(tidy_support::circle(&uses), None, "modules in {folder} use each other in a circle");
+    }
+}
+
+#[test]
 fn no_folder_of_draw_has_an_import_cycle() {
     let mut folders: BTreeMap<String, BTreeMap<String, BTreeSet<String>>> = BTreeMap::new();
     for source in sources_in(&["crates/draw/src"]) {

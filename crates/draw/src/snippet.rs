@@ -1,7 +1,7 @@
 //! The HTML snippet that an author copies to embed a lab in their own page (see `docs/embedding.md`).
 
-use netsplit_engine::scenario::query;
 use crate::export::escaped;
+use netsplit_engine::scenario::query;
 
 /// The default height, in CSS pixels. An element that doesn't state its height grows taller on a phone.
 pub const HEIGHT: u32 = 420;

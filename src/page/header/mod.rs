@@ -1,9 +1,12 @@
 //! The header of every page.
 
-use super::find::SearchBox;
-use super::language::language_picker_view;
-use super::menu::Menu;
-use super::theme;
+pub mod find;
+pub mod language;
+
+use crate::page::header::find::SearchBox;
+use crate::page::header::language::language_picker_view;
+use crate::page::widgets::menu::Menu;
+use crate::page::widgets::theme;
 use crate::platform;
 use netsplit_catalogue::route::ExerciseVisit;
 use netsplit_draw::icons::{self, icon, logo};

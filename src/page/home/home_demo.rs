@@ -1,9 +1,9 @@
 //! The demo on the home page: a small live cluster that is already in trouble. The reader can kill its nodes
 //! and cut its network.
 
-use super::lazy_view::load_error_view;
-use super::memo::memo_view_by_version;
-use super::stage::{StageProps, stage_view, unmeasured_stage_view};
+use crate::page::run::stage::{StageProps, stage_view, unmeasured_stage_view};
+use crate::page::widgets::lazy_view::load_error_view;
+use crate::page::widgets::memo::memo_view_by_version;
 use crate::platform::{self, FrameLoop, SizeObserver, VisibilityObserver};
 use netsplit_catalogue::labs::{self, Card};
 use netsplit_catalogue::lazy::LoadError;

@@ -3,8 +3,8 @@
 use super::controls::ControlSlots;
 use super::host_mode::{EmbedControls, EmbedOptions, HostMode};
 use super::{LabPage, frames};
-use crate::page::diagram::{AutoSizedDiagram, DiagramProps};
-use crate::page::lazy_view::lazy_view;
+use crate::page::run::diagram::{AutoSizedDiagram, DiagramProps};
+use crate::page::widgets::lazy_view::lazy_view;
 use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_draw::class::class;
 use netsplit_engine::controls::Notice;

@@ -3,22 +3,24 @@
 
 mod banner;
 mod clock_key;
+pub mod compare;
 mod controls;
 mod embedded;
 mod goal;
 pub mod host_commands;
 pub mod host_mode;
+pub mod lab_panels;
 mod lesson;
 mod pending_commands;
 mod sentence;
 mod status;
 mod update;
 
-use super::lab_panels::{self, LAB_PANELS, LabPanels, LayoutSlots};
-use super::lazy_view::{lazy_view, load_error_view};
 use super::lesson::{ActiveLesson, OPEN_LESSON};
 use super::playground::{WORKBENCH, WorkbenchProps};
-use super::stage::{StageProps, stage_view, unmeasured_stage_view};
+use crate::page::lab::lab_panels::{LAB_PANELS, LabPanels, LayoutSlots};
+use crate::page::run::stage::{StageProps, stage_view, unmeasured_stage_view};
+use crate::page::widgets::lazy_view::{lazy_view, load_error_view};
 use crate::platform::{self, FrameLoop, Listener, SizeObserver};
 use controls::{CONTROLS, ControlSlots};
 use host_commands::{HostCommand, HostQueue};
@@ -348,7 +350,7 @@ impl LabPage {
     /// Listens for key presses: anywhere on a standalone page, but only inside the lab when it is embedded.
     fn listen(&self, ctx: &Context<Self>) -> Listener {
         let root = self.root.cast::<web_sys::Element>().filter(|_| self.place.is_embedded());
-        super::keys::listen(
+        crate::page::run::keys::listen(
             root.as_ref(),
             ctx.link().clone(),
             |page, key| page.msg_for_key(key).is_some(),

@@ -1,7 +1,7 @@
 //! Reminders that the run isn't in its usual state: the network is degraded, a seek is under way, or the
 //! playhead is in the past.
 
-use crate::page::playback_bar::rewound_notice_view;
+use crate::page::run::playback_bar::rewound_notice_view;
 use netsplit_engine::controls::{Msg, PlayerHandle};
 use netsplit_sim::Input;
 use netsplit_text::{marked, t};

@@ -3,8 +3,8 @@
 use super::controls::CONTROLS;
 use super::host_mode::HostMode;
 use super::{Event, LabPage, frames};
-use crate::page::lab_panels::{self, LAB_PANELS};
-use crate::page::{keys, solved_challenges};
+use crate::page::lab::lab_panels::{self, LAB_PANELS};
+use crate::page::run::{keys, solved_challenges};
 use crate::platform;
 use netsplit_catalogue::labs;
 use netsplit_catalogue::lazy::LoadError;

@@ -3,7 +3,7 @@
 use super::card::{LessonCardProps, lesson_card_view};
 use super::progress::save_progress;
 use super::speaker;
-use crate::page::memo::memo_view_by_version;
+use crate::page::widgets::memo::memo_view_by_version;
 use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_catalogue::lessons;
 use netsplit_catalogue::route::{self, LessonSource};

@@ -3,9 +3,9 @@
 
 use super::active_lesson::stage_highlights_for_guide;
 use super::card::answer_letter;
-use crate::page::dialogs::qr::qr_code_svg;
-use crate::page::memo::{keyed_memo_view, memo_view};
-use crate::page::theme;
+use crate::page::run::dialogs::qr::qr_code_svg;
+use crate::page::widgets::memo::{keyed_memo_view, memo_view};
+use crate::page::widgets::theme;
 use crate::platform;
 use gloo_timers::callback::Timeout;
 use netsplit_catalogue::lazy::{Lazy, lazy};

@@ -1,6 +1,6 @@
 //! Renders lesson text. Content is always inserted as text, never as raw markup.
 
-use crate::page::prose::text_with_glossary_tooltips_view;
+use crate::page::widgets::prose::text_with_glossary_tooltips_view;
 use netsplit_draw::words::Glossary;
 use netsplit_lessons::{Said, Speech};
 use yew::prelude::*;

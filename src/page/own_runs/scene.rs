@@ -2,7 +2,7 @@
 
 use super::state::Action;
 use super::viewer::{PartProps, use_size};
-use crate::page::panels::waterfall::waterfall_view;
+use crate::page::run::panels::waterfall::waterfall_view;
 use netsplit_draw::numbers::px;
 use netsplit_own_runs::shortened;
 use netsplit_own_runs_draw::stage;

@@ -8,7 +8,7 @@ use super::page::{Event, Form};
 use super::scene::ScenePanel;
 use super::state::{Action, Opened};
 use super::toolbar::{LineControls, file_bar, switches};
-use crate::page::memo::memo_view;
+use crate::page::widgets::memo::memo_view;
 use crate::platform::SizeObserver;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -2,7 +2,7 @@
 
 use super::drafts::{self, Draft, query_for};
 use super::reference::reference_view;
-use crate::page::solved_challenges::{is_solved, load_solved_challenges};
+use crate::page::run::solved_challenges::{is_solved, load_solved_challenges};
 use crate::platform;
 use netsplit_catalogue::labs::PLAYGROUND;
 use netsplit_draw::icons::{self, icon};

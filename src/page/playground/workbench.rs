@@ -5,7 +5,7 @@ use super::editor::{Editor, Marks};
 use super::event::{event_view, shown_event};
 use super::text_with_code_view;
 use super::toolbar::{Action, Menu, search_button_view, toolbar_view};
-use crate::page::memo::memo_view_by_version;
+use crate::page::widgets::memo::memo_view_by_version;
 use crate::platform::{self, Listener};
 use gloo_timers::callback::Timeout;
 use netsplit_catalogue::labs;

@@ -1,10 +1,10 @@
 //! The benchmark page, which measures the simulator's performance in this browser and lets the reader copy
 //! the results.
 
-use super::header::page_header;
-use super::lab::LabPage;
-use super::lab::host_mode::HostMode;
-use super::search::{SearchWorkers, WorkerUpdate};
+use crate::page::header::page_header;
+use crate::page::lab::LabPage;
+use crate::page::lab::host_mode::HostMode;
+use crate::page::run::search::{SearchWorkers, WorkerUpdate};
 use crate::platform::{self, FrameLoop};
 use gloo_timers::callback::Timeout;
 use gloo_timers::future::TimeoutFuture;

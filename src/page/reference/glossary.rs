@@ -1,7 +1,7 @@
 //! The glossary: an alphabetical list of the technical terms used in the labs.
 
-use super::find::term_anchor_id;
-use super::header::page_header;
+use crate::page::header::find::term_anchor_id;
+use crate::page::header::page_header;
 use crate::platform;
 use netsplit_catalogue::labs::find::plain;
 use netsplit_catalogue::labs::{self, Card};

@@ -1,7 +1,7 @@
 //! A table that compares how different replication strategies handle the same network partition. Each row
 //! links to the corresponding run.
 
-use super::header::page_header;
+use crate::page::header::page_header;
 use crate::platform;
 use netsplit_catalogue::labs;
 use netsplit_catalogue::lazy::{Lazy, lazy};

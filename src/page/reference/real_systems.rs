@@ -1,7 +1,7 @@
 //! A page that describes how several well-known systems work, with one paragraph per system and links to the
 //! relevant labs.
 
-use super::header::page_header;
+use crate::page::header::page_header;
 use crate::platform;
 use netsplit_catalogue::labs::systems::about::ABOUT;
 use netsplit_catalogue::labs::systems::names::{NAMES, Name};

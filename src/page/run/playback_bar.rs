@@ -1,7 +1,7 @@
 //! The playback bar: the play, pause and step buttons, the scrubber, the speed control and the branch
 //! selector.
 
-use super::memo::memo_view_by_version;
+use crate::page::widgets::memo::memo_view_by_version;
 use netsplit_draw::class::class;
 use netsplit_draw::icons::{self, icon};
 use netsplit_draw::numbers::{clock, fixed, number, shown};

@@ -1,8 +1,8 @@
 //! The header of a page that plays a run: a lab, a lesson or a comparison.
 
-use super::header::{HeaderExtras, header_view};
 use super::playback_bar::speed_control_view;
 use super::presentation::presenter_buttons_view;
+use crate::page::header::{HeaderExtras, header_view};
 use crate::platform;
 use netsplit_draw::icons::{self, icon};
 use netsplit_engine::controls::{Dialog, Msg};

@@ -1,6 +1,6 @@
 //! Warnings about the settings. They appear below the stage so that they don't cover any nodes.
 
-use super::memo::memo_view_by_version;
+use crate::page::widgets::memo::memo_view_by_version;
 use netsplit_engine::controls::Playback;
 use netsplit_engine::player::{Player, Side};
 use yew::prelude::*;

@@ -91,7 +91,7 @@ pub struct About {
     /// The title shown on the page.
     pub title: &'static str,
     /// The heading under which the home page lists the lab. Must be a heading from
-    /// `src/page/catalogue/mod.rs`.
+    /// `src/page/home/catalogue/mod.rs`.
     pub group: &'static str,
     /// A teaser of at most ten words for a reader who has never heard of the protocol.
     pub hook: &'static str,

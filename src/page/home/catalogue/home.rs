@@ -2,8 +2,8 @@
 //! the copy of the page in `index.html`.
 
 use super::{SURROUNDINGS, Surroundings};
-use crate::page::home_demo::{HomePageDemo, demo_lab};
-use crate::page::lazy_view::load_error_view;
+use crate::page::home::home_demo::{HomePageDemo, demo_lab};
+use crate::page::widgets::lazy_view::load_error_view;
 use crate::platform;
 use netsplit_catalogue::labs;
 use netsplit_catalogue::lazy::LoadError;

@@ -8,8 +8,8 @@ mod thumbnail;
 pub use home::load_home_page;
 pub use lessons::LESSONS;
 
-use super::header::page_header;
-use super::lesson::progress;
+use crate::page::header::page_header;
+use crate::page::lesson::progress;
 use crate::platform;
 use card::{Topic, all_topics, topic_card_view};
 use netsplit_catalogue::lazy::{Lazy, lazy};

@@ -4,8 +4,8 @@
 mod side;
 mod view;
 
-use super::keys;
-use super::presentation::{ConnectToNotesWindow, NotesEvent, Presentation};
+use crate::page::run::keys;
+use crate::page::run::presentation::{ConnectToNotesWindow, NotesEvent, Presentation};
 use crate::platform::{self, FrameLoop, Listener, SizeObserver};
 use netsplit_catalogue::lazy::LoadError;
 use netsplit_catalogue::resolve;

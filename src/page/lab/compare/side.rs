@@ -2,10 +2,10 @@
 //! side are highlighted.
 
 use super::{ComparePage, Event};
-use crate::page::memo::memo_view_by_version;
-use crate::page::panels::status_symbol_and_css_class;
-use crate::page::prose::sentence_view;
-use crate::page::stage::{StageProps, stage_view};
+use crate::page::run::panels::status_symbol_and_css_class;
+use crate::page::run::stage::{StageProps, stage_view};
+use crate::page::widgets::memo::memo_view_by_version;
+use crate::page::widgets::prose::sentence_view;
 use netsplit_catalogue::labs;
 use netsplit_draw::class::class;
 use netsplit_draw::numbers::{capital, seconds, shown, thousands};

@@ -1,11 +1,11 @@
 //! Layout of the comparison page: a header, a toolbar, the two runs and their shared playback controls.
 
 use super::{ComparePage, Event};
-use crate::page::actions::{ActionsProps, actions_view, tool_hint_view};
-use crate::page::dialogs::{Props as Asked, active_dialog_view};
-use crate::page::memo::{memo_view, memo_view_by_version};
-use crate::page::playback_bar::playback_controls_view;
-use crate::page::run_header::{RunHeader, RunPage, run_header_view};
+use crate::page::run::actions::{ActionsProps, actions_view, tool_hint_view};
+use crate::page::run::dialogs::{Props as Asked, active_dialog_view};
+use crate::page::run::playback_bar::playback_controls_view;
+use crate::page::run::run_header::{RunHeader, RunPage, run_header_view};
+use crate::page::widgets::memo::{memo_view, memo_view_by_version};
 use netsplit_draw::class::class;
 use netsplit_engine::controls::{Dialog, Msg, Notice, caption_of_run};
 use netsplit_engine::player::Side;

@@ -3,7 +3,7 @@
 use super::challenges::challenge_list_view;
 use super::settings::param_view;
 use super::title_row::lesson_of;
-use crate::page::panels::fold_view;
+use crate::page::run::panels::fold_view;
 use netsplit_engine::controls::{Dialog, Msg};
 use netsplit_engine::player::Player;
 use netsplit_kit::lab::Comparison;

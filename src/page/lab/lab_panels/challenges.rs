@@ -1,7 +1,7 @@
 //! The list of challenges in the *Break it* tab.
 
-use crate::page::panels::fold_view;
-use crate::page::solved_challenges::{is_solved, load_solved_challenges};
+use crate::page::run::panels::fold_view;
+use crate::page::run::solved_challenges::{is_solved, load_solved_challenges};
 use netsplit_draw::class::class;
 use netsplit_engine::controls::{Msg, current_challenge};
 use netsplit_engine::player::Player;

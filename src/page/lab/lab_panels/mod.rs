@@ -9,9 +9,9 @@ mod settings;
 mod slots;
 mod title_row;
 
-use super::lesson::ActiveLesson;
-use super::presentation::{ConnectToNotesWindow, NotesEvent, Presentation};
-use super::{panels, search};
+use crate::page::lesson::ActiveLesson;
+use crate::page::run::presentation::{ConnectToNotesWindow, NotesEvent, Presentation};
+use crate::page::run::{panels, search};
 use crate::platform;
 use netsplit_catalogue::lazy::{Lazy, LoadError, lazy};
 use netsplit_catalogue::route::{Evidence, ExerciseVisit};

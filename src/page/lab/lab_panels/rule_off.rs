@@ -1,7 +1,7 @@
 //! The line shown above the stage when a run is opened with a rule switched off, for example from the end of
 //! a lesson.
 
-use crate::page::search::search_button;
+use crate::page::run::search::search_button;
 use netsplit_engine::controls::Msg;
 use netsplit_engine::player::Player;
 use netsplit_sim::Param;

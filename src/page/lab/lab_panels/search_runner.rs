@@ -1,9 +1,9 @@
 //! Runs the violation search for the page: starts the search, handles worker updates and shows the result.
 
 use super::{LoadedLabPanels, scroll_to_stage};
-use crate::page::panels::BREAK_IT;
-use crate::page::search::{SearchWorkers, WorkerUpdate};
-use crate::page::solved_challenges::mark_solved;
+use crate::page::run::panels::BREAK_IT;
+use crate::page::run::search::{SearchWorkers, WorkerUpdate};
+use crate::page::run::solved_challenges::mark_solved;
 use crate::platform;
 use netsplit_catalogue::file::print;
 use netsplit_catalogue::labs::find_lab;

@@ -1,6 +1,6 @@
 //! The *Settings* tab: the seed, the lab's parameters and its sources.
 
-use crate::page::setting_controls::{
+use crate::page::widgets::setting_controls::{
     read_and_reset_input, setting_control_view, setting_slider_view, should_use_slider,
 };
 use crate::platform;

@@ -1,13 +1,13 @@
 //! Renders each region around the stage.
 
 use super::{Event, LayoutSlots, LoadedLabPanels, break_it, rule_off, settings, title_row};
-use crate::page::diagram::{DiagramProps, DiagramStrip};
 use crate::page::header::back_to_exercise;
 use crate::page::lesson::ActiveLesson;
-use crate::page::memo::{memo_view, memo_view_by_version};
-use crate::page::panels::{self, TabbedPanels};
-use crate::page::run_header::{RunHeader, RunPage, run_header_view};
-use crate::page::search::search_card_view;
+use crate::page::run::diagram::{DiagramProps, DiagramStrip};
+use crate::page::run::panels::{self, TabbedPanels};
+use crate::page::run::run_header::{RunHeader, RunPage, run_header_view};
+use crate::page::run::search::search_card_view;
+use crate::page::widgets::memo::{memo_view, memo_view_by_version};
 use netsplit_catalogue::route::{Evidence, ExerciseVisit};
 use netsplit_draw::icons::{self, icon};
 use netsplit_engine::controls::{LessonAction, Msg, Playback};

@@ -1,7 +1,7 @@
 //! The row above the stage: the title, the menu of scenarios and the link to the lab's lesson.
 
 use crate::page::lesson::ActiveLesson;
-use crate::page::menu::Menu;
+use crate::page::widgets::menu::Menu;
 use netsplit_catalogue::{lessons, route};
 use netsplit_draw::icons::{self, icon};
 use netsplit_engine::controls::{Msg, PlayerHandle};

@@ -7,7 +7,7 @@ mod model_hierarchy;
 mod pointer;
 mod verdict;
 
-use super::header::{back_to_exercise, page_header};
+use crate::page::header::{back_to_exercise, page_header};
 use crate::platform::{self, SizeObserver};
 use gloo_timers::callback::Timeout;
 use netsplit_catalogue::lazy::{Lazy, lazy};

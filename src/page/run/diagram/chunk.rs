@@ -1,6 +1,6 @@
 //! The visible chunks of the diagram. A chunk is re-rendered only when its data changes.
 
-use crate::page::memo::memo_view;
+use crate::page::widgets::memo::memo_view;
 use netsplit_draw::diagram::causal::{Focus, Highlighter};
 use netsplit_draw::diagram::piece::chunk_view;
 use netsplit_draw::diagram::scale::{CHUNK, Lanes, chunk_span};

@@ -4,7 +4,7 @@ use super::chunk::VisibleDiagramChunks;
 use super::controls::{ControlsProps, diagram_toolbar_view};
 use super::overlay;
 use super::pointer::{DiagramPointerHandler, MessageDrag, PointerState};
-use crate::page::memo::memo_view;
+use crate::page::widgets::memo::memo_view;
 use gloo_events::{EventListener, EventListenerOptions};
 use netsplit_draw::class::class;
 use netsplit_draw::diagram::backdrop::{self, Area};

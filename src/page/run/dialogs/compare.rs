@@ -1,7 +1,7 @@
 //! The dialog for choosing what to compare a run with: a related lab, another branch, or the same lab with
 //! different settings.
 
-use crate::page::setting_controls::setting_control_view;
+use crate::page::widgets::setting_controls::setting_control_view;
 use netsplit_catalogue::labs::{self, Card};
 use netsplit_engine::controls::{ComparisonTarget, Msg, PlayerHandle};
 use netsplit_engine::lab::Lab;

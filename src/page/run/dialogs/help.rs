@@ -1,6 +1,6 @@
 //! The help dialog that lists the keyboard shortcuts.
 
-use crate::page::keys;
+use crate::page::run::keys;
 use crate::platform;
 use netsplit_text::{msg, t, tr};
 use web_sys::HtmlInputElement;

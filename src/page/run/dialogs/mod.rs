@@ -12,7 +12,7 @@ mod share;
 mod skew;
 
 use super::experiments::ExperimentsDialog;
-use super::lazy_view::lazy_view;
+use crate::page::widgets::lazy_view::lazy_view;
 use compare::ComparisonForm;
 use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_draw::class::class;
@@ -73,7 +73,7 @@ fn open(props: &Props) -> Html {
             )
         }
         Dialog::Export => {
-            let shown = export::Props { player, dark: super::theme::is_dark() };
+            let shown = export::Props { player, dark: crate::page::widgets::theme::is_dark() };
             (t!("Export"), lazy_view("export", shown, &export::EXPORT))
         }
         Dialog::Embed => {

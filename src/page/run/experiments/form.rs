@@ -1,7 +1,7 @@
 //! The form for choosing an experiment and its parameters.
 
 use super::view::Event;
-use crate::page::setting_controls::setting_control_view;
+use crate::page::widgets::setting_controls::setting_control_view;
 use netsplit_kit::experiment::{Experiment, Plan};
 use netsplit_sim::Param;
 use netsplit_text::{t, tr};

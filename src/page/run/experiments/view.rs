@@ -3,7 +3,7 @@
 use super::form::{ExperimentFormProps, experiment_form_view};
 use super::matrix::outcome_table_view;
 use super::run::ExperimentRun;
-use crate::page::memo::memo_view;
+use crate::page::widgets::memo::memo_view;
 use crate::platform::{self, FrameLoop, SizeObserver};
 use netsplit_draw::chart::{chart, swatch};
 use netsplit_draw::experiments::numbers::{self, Row};

@@ -1,7 +1,7 @@
 //! The guarantees in the *Break it* tab: each property in plain words, with its published name and status.
 
 use super::fold_view;
-use crate::page::prose::{sentence_view, text_with_glossary_tooltips_view};
+use crate::page::widgets::prose::{sentence_view, text_with_glossary_tooltips_view};
 use netsplit_catalogue::labs;
 use netsplit_draw::class::class;
 use netsplit_draw::describe::name;

@@ -1,8 +1,8 @@
 //! The story panel: one sentence per notable event, newest first.
 
 use super::PanelProps;
-use crate::page::memo::keyed_memo_view;
-use crate::page::prose::sentence_view;
+use crate::page::widgets::memo::keyed_memo_view;
+use crate::page::widgets::prose::sentence_view;
 use netsplit_catalogue::labs;
 use netsplit_draw::class::class;
 use netsplit_draw::numbers::seconds;

@@ -2,7 +2,7 @@
 //! audience window.
 
 use super::audience::broadcast_channel_name;
-use crate::page::theme;
+use crate::page::widgets::theme;
 use crate::platform::{self, Channel, Listener};
 use gloo_timers::callback::Interval;
 use netsplit_catalogue::lazy::{Lazy, lazy};
@@ -97,8 +97,12 @@ impl Component for SpeakerNotesWindow {
         let leaving = gone.map(|gone| {
             platform::listen("pagehide", move |_| gone.send(&encode(&MessageFromSpeakerWindow::Gone)))
         });
-        let keys =
-            crate::page::keys::listen(None, pressed, |notes, key| notes.pressed(key).is_some(), Event::Key);
+        let keys = crate::page::run::keys::listen(
+            None,
+            pressed,
+            |notes, key| notes.pressed(key).is_some(),
+            Event::Key,
+        );
         let notes = SpeakerNotesWindow {
             channel,
             status: None,

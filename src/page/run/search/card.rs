@@ -1,6 +1,6 @@
 //! The search card, which shows a search's parameters, progress and result.
 
-use crate::page::memo::memo_view;
+use crate::page::widgets::memo::memo_view;
 use netsplit_catalogue::labs;
 use netsplit_draw::class::class;
 use netsplit_draw::numbers::{seconds, shown, thousands};

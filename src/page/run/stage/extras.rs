@@ -2,7 +2,7 @@
 
 use super::action_bar::action_bar_view;
 use super::props::StageProps;
-use crate::page::lazy_view::load_error_view;
+use crate::page::widgets::lazy_view::load_error_view;
 use crate::platform;
 use netsplit_catalogue::lazy::{Lazy, LoadError, lazy};
 use netsplit_draw::stage::cuts::{Cuts, CutsRequest};

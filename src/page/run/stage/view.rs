@@ -10,8 +10,8 @@ use super::pointer::{
 };
 use super::props::StageProps;
 use super::swarm::SwarmCanvasStage;
-use crate::page::lazy_view::lazy_view;
-use crate::page::memo::memo_view;
+use crate::page::widgets::lazy_view::lazy_view;
+use crate::page::widgets::memo::memo_view;
 use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_draw::class::class;
 use netsplit_draw::numbers::{number, px};

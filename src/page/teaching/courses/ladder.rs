@@ -2,7 +2,7 @@
 
 use super::progress::{progress_view, tick_view, use_fresh_progress};
 use crate::page::header::page_header;
-use crate::page::solved_challenges::{is_solved, load_solved_challenges};
+use crate::page::run::solved_challenges::{is_solved, load_solved_challenges};
 use crate::platform;
 use netsplit_catalogue::labs::{self, ChallengeCard};
 use netsplit_practice::course::challenge_address;

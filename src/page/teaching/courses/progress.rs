@@ -1,7 +1,7 @@
 //! Which assignments the reader has done. This stays in the browser, and counts in every course.
 
 use crate::page::lesson::progress::load_progress;
-use crate::page::solved_challenges::{is_solved, load_solved_challenges};
+use crate::page::run::solved_challenges::{is_solved, load_solved_challenges};
 use crate::platform;
 use netsplit_lessons::progress::Progress;
 use netsplit_practice::course::{Activity, Assignment, Course};

@@ -1,6 +1,6 @@
 //! One week in the course editor.
 
-use crate::page::practice::answers_warning;
+use crate::page::teaching::practice::answers_warning;
 use netsplit_draw::icons::{self, icon};
 use netsplit_practice::course::{Activity, Contents, ENTRIES_MAX, Entry, Week, is_challenge};
 use netsplit_practice::plan::{INSTRUCTIONS_MAX, TITLE_MAX};

@@ -7,8 +7,8 @@ mod settings;
 pub use field::Field;
 pub use settings::{Change, exercises_view};
 
-use super::header::page_header;
 use super::practice::load_resources;
+use crate::page::header::page_header;
 use crate::platform;
 use gloo_timers::callback::Timeout;
 use netsplit_catalogue::labs;

@@ -1,6 +1,6 @@
 //! An exam's outputs: printed sheets, downloads and links.
 
-use crate::page::practice::CopyLink;
+use crate::page::teaching::practice::CopyLink;
 use crate::platform;
 use netsplit_practice::draw::{Sheets, json, markdown, moodle};
 use netsplit_practice::plan::Plan;

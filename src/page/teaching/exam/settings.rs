@@ -1,7 +1,7 @@
 //! The form for an exam's settings.
 
 use super::field::Field;
-use crate::page::practice::lab_choice_view;
+use crate::page::teaching::practice::lab_choice_view;
 use crate::platform;
 use netsplit_practice::plan::{self, INSTRUCTIONS_MAX, Item, POINTS, Plan, PlanError, TITLE_MAX, VARIANTS};
 use netsplit_practice::{DEFAULT_LEVEL, Exam, Kind, Level, Points, kinds};

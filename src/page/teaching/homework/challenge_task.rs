@@ -1,6 +1,6 @@
 //! A challenge in a homework. The answer is the link to a run that solves the challenge.
 
-use crate::page::practice::{Edit, RunField};
+use crate::page::teaching::practice::{Edit, RunField};
 use netsplit_practice::homework::ChallengeItem;
 use netsplit_text::{t, tn, tr};
 use yew::prelude::*;

@@ -1,6 +1,8 @@
 //! An exercise in a homework. The student answers the parts in any order, and gets no verdict.
 
-use crate::page::practice::{Edit, InteractiveFigure, PHONE, controls_view, figures_with_draft, hint};
+use crate::page::teaching::practice::{
+    Edit, InteractiveFigure, PHONE, controls_view, figures_with_draft, hint,
+};
 use crate::platform;
 use netsplit_practice::draw::part_letter;
 use netsplit_practice::{Address, Answer, Draft, Exercise, Figure, Part, Task};

@@ -2,7 +2,7 @@
 
 use super::report;
 use crate::page::header::page_header;
-use crate::page::practice::answers_warning;
+use crate::page::teaching::practice::answers_warning;
 use crate::platform;
 use gloo_timers::callback::Timeout;
 use js_sys::Uint8Array;

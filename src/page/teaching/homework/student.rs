@@ -2,7 +2,7 @@
 
 use super::work::Work;
 use crate::page::header::page_header;
-use crate::page::practice::{IdForm, remembered_id};
+use crate::page::teaching::practice::{IdForm, remembered_id};
 use crate::platform;
 use netsplit_practice::homework::{HandIn, Homework, StudentId};
 use netsplit_text::{t, tn};

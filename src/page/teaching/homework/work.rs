@@ -3,7 +3,7 @@
 
 use super::challenge_task::ChallengeTask;
 use super::exercise_task::ExerciseTask;
-use crate::page::practice::hand_in_view;
+use crate::page::teaching::practice::hand_in_view;
 use crate::platform;
 use netsplit_draw::class::class;
 use netsplit_practice::homework::{HandIn, Homework, Marks, Refusal, StudentId, Variant};

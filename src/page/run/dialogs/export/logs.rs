@@ -1,7 +1,7 @@
 //! Exports the run so far as a log for other programs to read.
 
 use super::{ExportStatus, saved};
-use crate::page::prose::sentence_with_links_view;
+use crate::page::widgets::prose::sentence_with_links_view;
 use crate::platform;
 use netsplit_draw::numbers::thousands;
 use netsplit_draw::text_export;

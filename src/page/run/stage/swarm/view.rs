@@ -4,10 +4,10 @@ use super::highlight::{HighlightReason, HighlightedNode, NodeListeners, highligh
 use super::paint::{NodeCanvasPainter, PaintContext, paint_messages};
 use super::palette::Palette;
 use super::pointer::{PointerHandlers, SwarmPointerContext, on_node_key_down, use_pointer_handlers};
-use crate::page::stage::action_bar::{NodeActionBar, message_action_bar_view};
-use crate::page::stage::cuts::{HealButton, shading_view, stroke_view};
-use crate::page::stage::props::StageProps;
-use crate::page::stage::view::{selected_cut, selected_message, tool_css_class};
+use crate::page::run::stage::action_bar::{NodeActionBar, message_action_bar_view};
+use crate::page::run::stage::cuts::{HealButton, shading_view, stroke_view};
+use crate::page::run::stage::props::StageProps;
+use crate::page::run::stage::view::{selected_cut, selected_message, tool_css_class};
 use crate::platform::{self, AttributeObserver};
 use netsplit_draw::class::class;
 use netsplit_draw::numbers::px;
@@ -55,7 +55,7 @@ pub fn SwarmCanvasStage(props: &StageProps) -> Html {
     let wanted = selected_message(props.selection);
     let air = swarm_messages(&props.player.get(), &grid, wanted, props.reduced);
     let on_press =
-        crate::page::stage::pointer::use_node_click_handler(&props.player, props.tool, &props.dispatch);
+        crate::page::run::stage::pointer::use_node_click_handler(&props.player, props.tool, &props.dispatch);
     let hands = use_pointer_handlers(SwarmPointerContext {
         svg: svg.clone(),
         grid: grid.clone(),

@@ -1,0 +1,4 @@
+//! The home page: the live demo, and the catalogue of labs and lessons.
+
+pub mod catalogue;
+pub mod home_demo;

@@ -1,0 +1,15 @@
+//! The views of a run and its controls. Labs, lessons and comparisons are assembled from these.
+
+pub mod actions;
+pub mod diagram;
+pub mod dialogs;
+pub mod experiments;
+pub mod keys;
+pub mod panels;
+pub mod playback_bar;
+pub mod presentation;
+pub mod run_header;
+pub mod search;
+pub mod solved_challenges;
+pub mod stage;
+pub mod warnings;

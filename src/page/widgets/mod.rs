@@ -1,0 +1,8 @@
+//! Small building blocks that many pages share.
+
+pub mod lazy_view;
+pub mod memo;
+pub mod menu;
+pub mod prose;
+pub mod setting_controls;
+pub mod theme;
