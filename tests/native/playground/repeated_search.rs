@@ -2,6 +2,7 @@
 //! left on screen.
 
 use super::{lab, scenario};
+use netsplit_catalogue::labs;
 use netsplit_catalogue::resolve;
 use netsplit_engine::controls::search::SearchState;
 use netsplit_engine::controls::{Msg, Playback};

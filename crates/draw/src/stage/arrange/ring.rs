@@ -3,7 +3,7 @@
 use crate::stage::geometry::{Point, Rect, length, point_at};
 use crate::stage::layout::{Detail, Extent};
 use crate::stage::ring_scale::RingScale;
-use netsplit_sim::{RingPlaces, float_sort_key, sorted_indices};
+use netsplit_sim::RingPlaces;
 use std::sync::OnceLock;
 
 /// The number of straight segments that approximate an ellipse.
