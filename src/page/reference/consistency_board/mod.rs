@@ -1,0 +1,316 @@
+//! The consistency board, where the reader draws, moves and resizes operations, and sees which consistency
+//! models allow the resulting history.
+
+mod editor;
+mod lanes;
+mod model_hierarchy;
+mod pointer;
+mod verdict;
+
+use crate::page::header::{back_to_exercise, page_header};
+use crate::platform::{self, SizeObserver};
+use gloo_timers::callback::Timeout;
+use netsplit_catalogue::lazy::{Lazy, lazy};
+use netsplit_catalogue::route::{ExerciseVisit, Route};
+use netsplit_checkers::consistency_board::{
+    self, Board, BoardOperation, Consistency, EDGES, ForbiddenPart, Judged, Step,
+};
+use netsplit_draw::consistency_board::chart::{Chart, Hit};
+use netsplit_sim::PropertyStatus;
+use netsplit_text::t;
+use pointer::DragState;
+use std::rc::Rc;
+use web_sys::Element;
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+/// The lazily loaded view of the consistency board.
+pub static BOARD: Lazy<fn(u32, &Rc<Route>) -> Html> =
+    lazy!(board: fn(u32, &Rc<Route>) -> Html = |key, route| html! { <BoardPage {key} {route} /> });
+
+/// How much work the check for each model may do before it gives up (see [`consistency_board::judge`]).
+const LIMIT: u32 = 20_000;
+/// Boards with more bars than this are checked only after a short pause in editing.
+const IMMEDIATE_CHECK_BARS_MAX: usize = 120;
+/// How long a large board must stay unchanged before it is checked, in milliseconds.
+const PAUSE: u32 = 120;
+
+/// Properties of [`BoardPage`].
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    route: Rc<Route>,
+}
+
+/// An event handled by the board page.
+pub enum Event {
+    /// The width available to the board changed. Holds the new width, in pixels.
+    Width(f64),
+    /// Pointer events: press, move, release and cancel.
+    Press(PointerEvent),
+    Move(PointerEvent),
+    Release(PointerEvent),
+    Cancel,
+    /// A key was pressed on a bar.
+    Key(usize, KeyboardEvent),
+    /// Appends an operation after all the others.
+    Append,
+    /// Applies an edit to the board.
+    Change(Rc<dyn Fn(&mut Board)>),
+    /// Sets whether pressing on empty space draws a write (`true`) or a read (`false`).
+    Draws(bool),
+    /// Undoes the last change.
+    Undo,
+    /// Selects the consistency model whose verdict is explained.
+    Ask(Consistency),
+    /// Loads an example history that distinguishes two models. Holds the example's index in [`EDGES`].
+    Example(usize),
+    /// A file was read.
+    File(Result<Board, String>),
+    /// The delay before checking a large board has elapsed.
+    Judge,
+    /// The link was copied.
+    Copied,
+}
+
+/// Each consistency model's verdict on the current board.
+struct Judgements {
+    all: [PropertyStatus; Consistency::ALL.len()],
+    /// The verdict of the selected model.
+    asked: Judged,
+    /// The smallest part of the history that the selected model forbids, if any.
+    part: Option<ForbiddenPart>,
+}
+
+pub struct BoardPage {
+    board: Board,
+    before: Vec<Board>,
+    selected: Option<usize>,
+    model: Consistency,
+    draws_writes: bool,
+    drag: Option<DragState>,
+    width: f64,
+    /// `None` while the check is still pending.
+    judgements: Option<Judgements>,
+    wait: Option<Timeout>,
+    /// The error from loading a link or a file, if any.
+    error: Option<String>,
+    /// The exercise that the reader came from, if any.
+    visit: Option<ExerciseVisit>,
+    copied: bool,
+    scroll: NodeRef,
+    observer: Option<SizeObserver>,
+}
+
+impl Component for BoardPage {
+    type Message = Event;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        platform::set_title(t!("Consistency · Netsplit"));
+        let Route::Board(asked) = &*ctx.props().route else {
+            unreachable!("only its own address leads here")
+        };
+        let named =
+            |wanted: &str| asked.iter().find(|(name, _)| name == wanted).map(|(_, value)| value.as_str());
+        let known = named("model").and_then(|id| Consistency::ALL.into_iter().find(|model| model.id() == id));
+        let (board, error) = match named("bars").map(consistency_board::read) {
+            Some(Ok(board)) => (board, None),
+            Some(Err(why)) => (example(0), Some(format!("{why}."))),
+            None => (example(0), None),
+        };
+        let mut page = BoardPage {
+            board,
+            before: Vec::new(),
+            selected: None,
+            model: known.unwrap_or(Consistency::Linearizable),
+            draws_writes: false,
+            drag: None,
+            width: 640.0,
+            judgements: None,
+            wait: None,
+            error,
+            visit: ExerciseVisit::of(&platform::hash()),
+            copied: false,
+            scroll: NodeRef::default(),
+            observer: None,
+        };
+        page.recheck_and_update_url(ctx);
+        page
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
+        if let Some(element) = self.scroll.cast::<Element>().filter(|_| first) {
+            let link = ctx.link().clone();
+            self.observer =
+                SizeObserver::new(&element, move |width, _| link.send_message(Event::Width(width)));
+        }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
+        match event {
+            Event::Width(width) => self.width = width,
+            Event::Press(event) => self.on_pointer_down(&event),
+            Event::Move(event) => return self.on_pointer_move(ctx, &event),
+            Event::Release(event) => self.on_pointer_up(ctx, &event),
+            Event::Cancel => self.on_pointer_cancel(ctx),
+            Event::Key(place, event) => return self.on_key_down(ctx, place, &event),
+            Event::Change(change) => {
+                let mut board = self.board.clone();
+                change(&mut board);
+                self.alter(ctx, board);
+            }
+            Event::Append => {
+                let mut board = self.board.clone();
+                board.add(self.new_operation_at_end());
+                self.alter(ctx, board);
+            }
+            Event::Draws(writes) => self.draws_writes = writes,
+            Event::Undo => {
+                let Some(before) = self.before.pop() else { return false };
+                (self.board, self.selected) = (before, None);
+                self.recheck_and_update_url(ctx);
+            }
+            Event::Ask(model) => {
+                self.model = model;
+                self.recheck_and_update_url(ctx);
+            }
+            Event::Example(place) => {
+                (self.model, self.selected) = (EDGES[place].stronger, None);
+                self.alter(ctx, example(place));
+                // On a phone, the model hierarchy is far below the bars.
+                if platform::media("(max-width: 900px)") {
+                    platform::show_element("board-lanes");
+                }
+            }
+            Event::File(Ok(board)) => {
+                self.selected = None;
+                self.alter(ctx, board);
+            }
+            Event::File(Err(why)) => self.error = Some(why),
+            Event::Judge => self.judge(),
+            Event::Copied => self.copied = true,
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let link = ctx.link();
+        html! {
+            <div class="catalogue board-page" data-board={consistency_board::write(&self.board)}>
+                { page_header() }
+                <main>
+                    <div class="board-words">
+                        { for self.visit.as_ref().map(|visit| html! { <p class="buttons way-back">{ back_to_exercise(visit) }</p> }) }
+                        <h1>{ t!("Consistency board") }</h1>
+                        <p class="lede">
+                            { t!("Each bar is an operation, from the client's request to the reply. Draw a \
+                                history and see which consistency models allow it. Choose a model to see the \
+                                reason for its verdict: either an order that explains the history, or the \
+                                operations that contradict each other.") }
+                        </p>
+                    </div>
+                    if let Some(why) = &self.error { <p class="card board-error" role="alert">{ why }</p> }
+                    <div class="board-place">
+                        { self.toolbar_view(link) }
+                        { self.client_lanes_view(link) }
+                        { self.operation_editor_view(link) }
+                        { self.verdict_view() }
+                    </div>
+                    { self.model_hierarchy_view(link) }
+                </main>
+            </div>
+        }
+    }
+}
+
+/// Returns the example history for an edge of the model hierarchy.
+fn example(place: usize) -> Board {
+    consistency_board::read(EDGES[place].board).expect("a test reads them all")
+}
+
+impl BoardPage {
+    fn chart(&self) -> Chart {
+        Chart::of(&self.board, self.width)
+    }
+
+    /// Replaces the board, pushing the old one onto the undo stack if the two differ.
+    fn alter(&mut self, ctx: &Context<Self>, board: Board) {
+        if self.board != board {
+            self.before.push(self.board.clone());
+            self.error = None;
+        }
+        self.board = board;
+        self.recheck_and_update_url(ctx);
+    }
+
+    /// Checks the board again, after a short delay if it is large, and updates the URL.
+    fn recheck_and_update_url(&mut self, ctx: &Context<Self>) {
+        (self.copied, self.wait) = (false, None);
+        // Always keep an empty lane to draw in.
+        let busy = |client: usize| self.board.bars.iter().any(|bar| bar.client == client);
+        if self.board.clients.len() < 2 || busy(self.board.clients.len() - 1) {
+            self.board.add_client();
+        }
+        if self.board.bars.len() <= IMMEDIATE_CHECK_BARS_MAX {
+            self.judge();
+        } else {
+            self.judgements = None;
+            let link = ctx.link().clone();
+            self.wait = Some(Timeout::new(PAUSE, move || link.send_message(Event::Judge)));
+        }
+        if self.drag.is_none() {
+            platform::set_address(&self.address());
+        }
+    }
+
+    fn judge(&mut self) {
+        let asked = consistency_board::judge(&self.board, self.model, LIMIT);
+        let forbidden = matches!(asked, Judged::Forbidden(_));
+        self.judgements = Some(Judgements {
+            all: consistency_board::judge_all(&self.board, LIMIT),
+            part: forbidden
+                .then(|| consistency_board::smallest_forbidden_part(&self.board, self.model, LIMIT))
+                .flatten(),
+            asked,
+        });
+    }
+
+    fn address(&self) -> String {
+        format!("#/board?model={}&bars={}", self.model.id(), consistency_board::write(&self.board))
+    }
+
+    /// Creates an operation on the most recently used key. The drawing mode determines whether it is a read
+    /// or a write.
+    fn new_operation(&self, board: &Board, client: usize, from: u32, to: u32) -> BoardOperation {
+        let latest = board.bars.last().and_then(|bar| bar.steps.last());
+        let key = latest.map_or_else(|| "x".into(), |step| step.key().clone());
+        let step = if self.draws_writes {
+            Step::Write(key, board.fresh_value())
+        } else {
+            let newest = board.written(&key).pop();
+            Step::Read(key, newest)
+        };
+        BoardOperation { client, from, to: Some(to), steps: vec![step] }
+    }
+
+    /// Hit-tests a point on the board, with a larger tolerance for touch.
+    fn hit(&self, at: (f64, f64), touch: bool) -> Hit {
+        self.chart().hit(&self.board, at, if touch { 12.0 } else { 4.0 })
+    }
+}
+
+/// Reads the file chosen in a file input and passes the parsed board to `opened`.
+fn open_file(event: &web_sys::Event, opened: Callback<Result<Board, String>>) {
+    let field = event.target_unchecked_into::<web_sys::HtmlInputElement>();
+    let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
+    spawn_local(async move {
+        let text = wasm_bindgen_futures::JsFuture::from(file.text()).await;
+        let text = text.ok().and_then(|text| text.as_string());
+        let read = text.ok_or_else(|| t!("can't be read. Try another file").to_owned());
+        let board =
+            read.and_then(|text| consistency_board::of_file(text.as_bytes()).map_err(|why| why.to_string()));
+        opened.emit(board.map_err(|why| t!("{file}: {why}.", file = file.name(), why)));
+    });
+    // Clear the input so that the same file can be opened again.
+    field.set_value("");
+}

@@ -1,0 +1,119 @@
+//! Modal dialogs, built on the native `<dialog>` element. The element traps focus, closes on Escape and
+//! restores focus afterwards.
+
+mod command;
+mod compare;
+mod embed;
+mod export;
+mod help;
+mod partition;
+pub mod qr;
+mod share;
+mod skew;
+
+use super::experiments::ExperimentsDialog;
+use crate::page::widgets::lazy_view::lazy_view;
+use compare::ComparisonForm;
+use netsplit_catalogue::lazy::{Lazy, lazy};
+use netsplit_draw::class::class;
+use netsplit_engine::controls::{Dialog, Msg, PlayerHandle};
+use netsplit_text::{t, tr};
+use web_sys::HtmlDialogElement;
+use yew::prelude::*;
+
+/// Properties of [`active_dialog_view`].
+#[derive(Clone, PartialEq)]
+pub struct Props {
+    /// The open dialog, if any.
+    pub open: Option<Dialog>,
+    /// The error message to show below the dialog's form, if any.
+    pub problem: Option<String>,
+    pub player: PlayerHandle,
+    /// The other run of a comparison, to include in the shared link.
+    pub beside: Option<PlayerHandle>,
+    /// The URL of the active lesson, if any.
+    pub lesson: Option<String>,
+    /// Sends a message to the page.
+    pub dispatch: Callback<Msg>,
+}
+
+/// Renders the open dialog, if any.
+pub fn active_dialog_view(props: &Props) -> Html {
+    let open = props.open.is_some().then(|| lazy_view("dialog", props.clone(), &OPEN));
+    html! { <div class="dialogs">{ for open }</div> }
+}
+
+static OPEN: Lazy<fn(&Props) -> Html> = lazy!(dialogs: fn(&Props) -> Html = open);
+
+fn open(props: &Props) -> Html {
+    let Some(dialog) = &props.open else { return Html::default() };
+    let (player, dispatch) = (props.player.clone(), props.dispatch.clone());
+    let (title, body) = match dialog.clone() {
+        Dialog::Split => {
+            (t!("Split the network"), html! { <partition::PartitionForm {player} {dispatch} /> })
+        }
+        Dialog::Command(name, node) => {
+            let command = player.get().world().commands().into_iter().find(|command| command.name == name);
+            let Some(command) = command else { return Html::default() };
+            (tr(command.label), html! { <command::CommandForm {player} {name} {node} {dispatch} /> })
+        }
+        Dialog::Skew(node) => {
+            (t!("Set the clock"), html! { <skew::ClockSkewForm {player} {node} {dispatch} /> })
+        }
+        Dialog::Experiments => {
+            let lab = player.get().lab();
+            (t!("Run experiments"), html! { <ExperimentsDialog {lab} /> })
+        }
+        Dialog::Compare => (t!("Compare"), html! { <ComparisonForm {player} {dispatch} /> }),
+        Dialog::Share => {
+            let (beside, lesson) = (props.beside.clone(), props.lesson.clone());
+            (
+                t!("Share this moment"),
+                html! { <share::ShareLinkForm {player} {beside} {lesson} {dispatch} /> },
+            )
+        }
+        Dialog::Export => {
+            let shown = export::Props { player, dark: crate::page::widgets::theme::is_dark() };
+            (t!("Export"), lazy_view("export", shown, &export::EXPORT))
+        }
+        Dialog::Embed => {
+            let lesson = props.lesson.clone();
+            (t!("Embed"), html! { <embed::EmbedCodeForm {player} {lesson} /> })
+        }
+        Dialog::Help => (t!("Shortcuts"), help::keyboard_help_view()),
+    };
+    let close = props.dispatch.reform(|()| Msg::Dialog(None));
+    html! { <Frame {title} wide={*dialog == Dialog::Experiments} problem={props.problem.clone()} {close}>{ body }</Frame> }
+}
+
+#[derive(Properties, PartialEq)]
+struct FrameProps {
+    title: &'static str,
+    /// Whether the dialog takes up all the available width.
+    wide: bool,
+    problem: Option<String>,
+    close: Callback<()>,
+    children: Html,
+}
+
+#[component]
+fn Frame(props: &FrameProps) -> Html {
+    let node = use_node_ref();
+    use_effect_with(node.clone(), |node| {
+        let dialog = node.cast::<HtmlDialogElement>();
+        if let Some(dialog) = &dialog {
+            let _ = dialog.show_modal();
+        }
+        // The browser returns the focus to the button that opened a dialog only if it is closed, not removed.
+        move || dialog.iter().for_each(HtmlDialogElement::close)
+    });
+    let onclose = props.close.reform(|_: Event| ());
+    let click = props.close.reform(|_: MouseEvent| ());
+    html! {
+        <dialog ref={node} class={class!(props.wide.then_some("wide"))} aria-labelledby="dialog-title" {onclose}>
+            <header><h2 id="dialog-title">{ props.title }</h2><button class="btn ghost" onclick={click} aria-label={t!("Close")}>{ "✕" }</button></header>
+            { props.children.clone() }
+            <div role="alert">{ for props.problem.iter().map(|problem| html! { <p class="problem">{ problem }</p> }) }</div>
+        </dialog>
+    }
+}
