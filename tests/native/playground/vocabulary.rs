@@ -1,9 +1,9 @@
 //! Checks that a program can use the whole vocabulary of pictures, and that no value makes the stage fail.
 
 use super::{lab, run};
+use netsplit_draw::stage::arrange::{LayoutRequest, Viewport};
 use netsplit_draw::stage::cuts::Cuts;
 use netsplit_draw::stage::drawing::{Attention, Stage};
-use netsplit_draw::stage::layout::{LayoutRequest, Viewport};
 use netsplit_draw::stage::look::Highlights;
 use netsplit_draw::stage::picture::staged;
 use netsplit_engine::player::{Player, Setup};

@@ -51,6 +51,31 @@ pub struct Measured {
 }
 
 impl About {
+    /// Describes a lab that has no teaching material.
+    pub const fn bare(id: &'static str, title: &'static str, fault_model: FaultModel) -> Self {
+        About {
+            id,
+            standard_name: None,
+            title,
+            group: "",
+            hook: "",
+            also: "",
+            about: "",
+            source: "",
+            simplifications: &[],
+            opening: Opening::plain(""),
+            scenes: &[],
+            family: None,
+            comparisons: &[],
+            challenges: &[],
+            story: &[],
+            experiments: &[],
+            fault_model,
+            judged: None,
+            measured: Measured { loads: &[], sizes: &[] },
+        }
+    }
+
     /// Iterates over all the sentence templates in the lab's story.
     pub fn sentences(&self) -> impl Iterator<Item = &'static StoryTemplate> {
         self.story.iter().copied().flatten().copied()
@@ -66,7 +91,7 @@ pub struct About {
     /// The title shown on the page.
     pub title: &'static str,
     /// The heading under which the home page lists the lab. Must be a heading from
-    /// `src/page/catalogue/mod.rs`.
+    /// `src/page/home/catalogue/mod.rs`.
     pub group: &'static str,
     /// A teaser of at most ten words for a reader who has never heard of the protocol.
     pub hook: &'static str,

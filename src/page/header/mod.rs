@@ -1,0 +1,91 @@
+//! The header of every page.
+
+pub mod find;
+pub mod language;
+
+use crate::page::header::find::SearchBox;
+use crate::page::header::language::language_picker_view;
+use crate::page::widgets::menu::Menu;
+use crate::page::widgets::theme;
+use crate::platform;
+use netsplit_catalogue::route::ExerciseVisit;
+use netsplit_draw::icons::{self, icon, logo};
+use netsplit_text::t;
+use yew::prelude::*;
+
+/// What a page adds to the common header.
+#[derive(Default)]
+pub struct HeaderExtras {
+    /// The link that skips to the page's content.
+    pub skip_link: Html,
+    /// Replaces the site's name on small screens and in presenter mode.
+    pub title: Option<String>,
+    pub buttons: Html,
+    /// Entries at the top of the menu.
+    pub menu: Html,
+}
+
+/// Renders the header of a page that adds nothing to it.
+pub fn page_header() -> Html {
+    header_view(HeaderExtras::default())
+}
+
+pub fn header_view(extras: HeaderExtras) -> Html {
+    let HeaderExtras { skip_link, title, buttons, menu } = extras;
+    let toggle = Callback::from(|_: MouseEvent| theme::toggle_and_save());
+    // The name isn't a link of its own, because *Labs* beside it leads to the same page.
+    let home = Callback::from(|_: MouseEvent| platform::go("#/"));
+    let label = html! {
+        <>
+            <span class="wide-only">{ icon(icons::MORE) }</span><span class="narrow-only">{ icon(icons::MENU) }</span>
+            <span class="unseen">{ t!("Menu") }</span>
+        </>
+    };
+    html! {
+        <header class={if title.is_some() { "top site titled" } else { "top site" }}>
+            { skip_link }
+            <span class="brand" onclick={home}>{ logo() }{ "Netsplit" }</span>
+            <nav class="sections wide-only" aria-label={t!("Sections")}>{ section_links() }</nav>
+            <span class="top-title" aria-hidden="true">{ title.clone() }</span>
+            <SearchBox />
+            { buttons }
+            <Menu class="more" name={t!("Menu")} {label}>
+                <div class="menu-group narrow-only">{ section_links() }</div>
+                { menu }
+                <div class="menu-group">
+                    <a href="#/glossary">{ icon(icons::BOOK) }{ t!("Glossary") }</a>
+                    <button type="button" onclick={toggle}>{ icon(icons::THEME) }{ t!("Switch theme") }</button>
+                    { language_picker_view() }
+                </div>
+            </Menu>
+        </header>
+    }
+}
+
+fn section_links() -> Html {
+    let hash = platform::hash();
+    let current = match hash.trim_start_matches("#/").split(['/', '?']).next() {
+        Some("lesson" | "lessons" | "courses" | "course" | "course-editor" | "challenges") => "#/courses",
+        Some("practice" | "exam" | "homework" | "mark") => "#/practice",
+        Some("playground") => "#/playground",
+        Some("open") => "#/open",
+        Some("glossary" | "systems" | "board" | "bench") => "",
+        _ => "#/",
+    };
+    let sections = [
+        ("#/", t!("Labs")),
+        ("#/courses", t!("Courses")),
+        ("#/practice", t!("Practice")),
+        ("#/playground", t!("Playground")),
+        ("#/open", t!("Your logs")),
+    ];
+    let link = |(href, name): (&'static str, &'static str)| {
+        html! { <a {href} aria-current={(href == current).then_some("true")}>{ name }</a> }
+    };
+    sections.into_iter().map(link).collect()
+}
+
+/// Renders a link back to the exercise that the reader came from.
+pub fn back_to_exercise(visit: &ExerciseVisit) -> Html {
+    html! { <a class="btn primary" href={visit.exercise.clone()}>{ icon(icons::BACK) }{ t!("Back to the exercise") }</a> }
+}

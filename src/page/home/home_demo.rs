@@ -1,0 +1,302 @@
+//! The demo on the home page: a small live cluster that is already in trouble. The reader can kill its nodes
+//! and cut its network.
+
+use crate::page::run::stage::{StageProps, stage_view, unmeasured_stage_view};
+use crate::page::widgets::lazy_view::load_error_view;
+use crate::page::widgets::memo::memo_view_by_version;
+use crate::platform::{self, FrameLoop, SizeObserver, VisibilityObserver};
+use netsplit_catalogue::labs::{self, Card};
+use netsplit_catalogue::lazy::LoadError;
+use netsplit_catalogue::{resolve, route};
+use netsplit_draw::icons::{self, icon};
+use netsplit_draw::numbers::clock;
+use netsplit_draw::stage::look::Highlights;
+use netsplit_engine::controls::{AdvanceOutcome, Msg, Playback, PlayerHandle, Tool};
+use netsplit_engine::player::{Player, Side, StepSize, StopReason};
+use netsplit_engine::scenario::preset;
+use netsplit_sim::{StagePosition, format_decimal};
+use netsplit_text::t;
+use std::rc::Rc;
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+/// Properties of [`HomePageDemo`].
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    /// Called when the demo is about to show its stage, or an error instead.
+    pub on_shown: Callback<()>,
+}
+
+/// An event handled by the home page demo.
+pub enum Event {
+    /// The demo's lab finished loading, or failed to load.
+    Loaded(Result<(), LoadError>),
+    /// *Try again* was pressed.
+    Again,
+    /// An animation frame, with the seconds elapsed since the previous one.
+    Frame(f64),
+    /// The stage was resized.
+    Size(f64, f64),
+    /// The demo was scrolled into or out of view.
+    Seen(bool),
+    /// A message from the stage.
+    Do(Msg),
+    /// *Play* or *Pause* was pressed.
+    Play(bool),
+    /// *Start over* was pressed.
+    StartOver,
+    /// The link to the lab was clicked.
+    Open(MouseEvent),
+}
+
+/// The scene to show and the milestone to start at: a network partition with two leaders.
+const SCENE: (&str, &str) = ("leader-in-minority", "two leaders at once");
+
+/// The width from which the clients fit beside the servers, in px. A narrower stage leaves them out, because
+/// above the servers they would break the cut into two lines.
+const CLIENTS_WIDTH: f64 = 760.0;
+
+/// A small view of a scene from the first lab, with the kill tool selected.
+pub struct HomePageDemo {
+    run: Option<Run>,
+    failed: Option<LoadError>,
+    /// The size of the stage, once it has been measured.
+    size: Option<(f64, f64)>,
+    reduced: bool,
+    seen: bool,
+    dispatch: Callback<Msg>,
+    stage: NodeRef,
+    observers: Option<(SizeObserver, Option<VisibilityObserver>)>,
+    /// Runs only while the demo is playing, so that an idle demo uses no CPU time.
+    frames: Option<FrameLoop>,
+}
+
+struct Run {
+    playback: Playback,
+    /// Whether the run should play whenever it is in view.
+    wanted: bool,
+    /// Whether the reader has interacted with the demo. Until then, nothing is announced to screen readers.
+    touched: bool,
+}
+
+/// Returns the lab used for the demo, which is the first in the catalogue.
+pub fn demo_lab() -> &'static Card {
+    labs::cards().next().expect("there are labs")
+}
+
+fn load(ctx: &Context<HomePageDemo>) {
+    let link = ctx.link().clone();
+    spawn_local(async move { link.send_message(Event::Loaded(labs::load(demo_lab().id).await)) });
+}
+
+impl Component for HomePageDemo {
+    type Message = Event;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let reduced = platform::media("(prefers-reduced-motion: reduce)");
+        let run = Run::begin(!reduced);
+        if run.is_none() {
+            load(ctx);
+        }
+        HomePageDemo {
+            run,
+            failed: None,
+            size: None,
+            reduced,
+            seen: false,
+            dispatch: ctx.link().callback(Event::Do),
+            stage: NodeRef::default(),
+            observers: None,
+            frames: None,
+        }
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+        let Some(element) = self.stage.cast::<web_sys::Element>().filter(|_| self.observers.is_none()) else {
+            return;
+        };
+        let (size, sight) = (ctx.link().clone(), ctx.link().clone());
+        let sized =
+            SizeObserver::new(&element, move |width, height| size.send_message(Event::Size(width, height)));
+        let seen = VisibilityObserver::new(&element, move |seen| sight.send_message(Event::Seen(seen)));
+        self.seen |= seen.is_none();
+        self.observers = sized.map(|sized| (sized, seen));
+        ctx.props().on_shown.emit(());
+        self.move_or_rest(ctx);
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
+        match event {
+            Event::Frame(passed) => {
+                if self.run.as_mut().is_some_and(|run| run.frame(passed)) {
+                    return true;
+                }
+            }
+            Event::Loaded(Ok(())) => self.run = Run::begin(!self.reduced),
+            Event::Loaded(Err(why)) => {
+                self.failed = Some(why);
+                ctx.props().on_shown.emit(());
+            }
+            Event::Again => {
+                self.failed = None;
+                load(ctx);
+            }
+            Event::Size(width, height) => self.size = Some((width, height)),
+            Event::Seen(seen) => self.seen = seen,
+            Event::StartOver => self.run = Run::begin(self.run.as_ref().is_none_or(|run| run.wanted)),
+            Event::Open(click) => self.open(&click),
+            Event::Do(_) | Event::Play(_) => {
+                if let Some(run) = &mut self.run {
+                    run.handle_event(event);
+                }
+            }
+        }
+        self.move_or_rest(ctx);
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        if let Some(why) = &self.failed {
+            return load_error_view(why, ctx.link().callback(|_| Event::Again));
+        }
+        let Some(run) = &self.run else {
+            return html! { <p class="hint loading" role="status">{ t!("Loading…") }</p> };
+        };
+        let player = run.playback.player();
+        let (slow, open) =
+            (run.playback.player_at_last_panel_refresh(Side::Left).clone(), ctx.link().callback(Event::Open));
+        let links = links(&slow, &open);
+        html! {
+            <section class="hero" aria-label={t!("Try it")} data-lab={demo_lab().id} data-time={format_decimal(player.current_instant().at as i64, 3)}
+                data-events={player.current_instant().events.to_string()} data-running={player.is_playing().to_string()}>
+                <p class="hero-hint">
+                    { t!("A cable has broken, and now two servers wear the crown. The real leader is the one that can reach three of the five.") }
+                    <b>{ t!("Click a server to kill it, or drag a line across the picture to split the network.") }</b>
+                </p>
+                <div class="hero-stage" ref={self.stage.clone()}>{ self.drawing(run) }</div>
+                <div class="hero-buttons">
+                    { play(run.wanted, ctx) }
+                    <button type="button" class="btn" onclick={ctx.link().callback(|_| Event::StartOver)}>{ t!("Start over") }</button>
+                    { memo_view_by_version((run.playback.revision_at_last_panel_refresh(), 0), move || line(&slow.get())) }
+                    { links }
+                </div>
+                <div class="unseen" role="status" aria-live="polite">{ run.touched.then_some(run.playback.screen_reader_text()) }</div>
+            </section>
+        }
+    }
+}
+
+impl HomePageDemo {
+    /// Plays the run and requests animation frames, but only while the demo is visible and not paused.
+    fn move_or_rest(&mut self, ctx: &Context<Self>) {
+        let moves = self.seen && self.run.as_ref().is_some_and(|run| run.wanted);
+        if let Some(run) = self.run.as_mut().filter(|run| run.playback.is_playing() != moves) {
+            run.playback.set_playing(moves);
+            run.playback.refresh_after_change();
+        }
+        if moves != self.frames.is_some() {
+            let link = ctx.link().clone();
+            self.frames =
+                moves.then(|| FrameLoop::new(move |passed| link.send_message(Event::Frame(passed))));
+        }
+    }
+
+    /// Opens the lab at the current moment. If a modifier key is held, the browser handles the link as usual.
+    fn open(&mut self, click: &MouseEvent) {
+        let Some(run) =
+            self.run.as_mut().filter(|_| !(click.ctrl_key() || click.meta_key() || click.shift_key()))
+        else {
+            return;
+        };
+        click.prevent_default();
+        run.wanted = false;
+        platform::go(&run.playback.url_fragment());
+    }
+
+    fn drawing(&self, run: &Run) -> Html {
+        let Some(size) = self.size else { return unmeasured_stage_view() };
+        let frame = run.playback.player().frame();
+        let clients = frame.nodes.iter().filter(|node| node.place == StagePosition::Side).map(|node| node.id);
+        let hidden = if size.0 < CLIENTS_WIDTH { clients.collect() } else { Vec::new() };
+        stage_view(StageProps {
+            player: run.playback.current_player(Side::Left).clone(),
+            time: run.playback.playhead_time_us(),
+            selection: None,
+            tool: Tool::Kill,
+            size,
+            big: false,
+            reduced: self.reduced,
+            insets: Some((16.0, 8.0)),
+            light: Rc::new(Highlights { hidden, ..Highlights::default() }),
+            dispatch: self.dispatch.clone(),
+        })
+    }
+}
+
+fn play(wanted: bool, ctx: &Context<HomePageDemo>) -> Html {
+    let (name, path) = if wanted { (t!("Pause"), icons::PAUSE) } else { (t!("Play"), icons::PLAY) };
+    let onclick = ctx.link().callback(move |_: MouseEvent| Event::Play(!wanted));
+    html! { <button type="button" class="round play" aria-label={name} title={name} {onclick}>{ icon(path) }</button> }
+}
+
+impl Run {
+    /// Creates a new run, advanced to the demo's opening milestone.
+    fn begin(wanted: bool) -> Option<Run> {
+        let scenario = preset::from_scene(labs::find(demo_lab().id)?, SCENE.0).ok()?;
+        let (mut player, _) = resolve::player(&scenario).ok()?;
+        let there = |player: &Player| {
+            player.latest_story_line().is_some_and(|line| line.line.has_id_or_milestone(SCENE.1))
+        };
+        while !there(&player) && player.step_forward(StepSize::Milestone) {}
+        Some(Run { playback: Playback::from_player(player), wanted, touched: false })
+    }
+
+    /// Advances playback by `passed` seconds and returns whether it should continue.
+    fn frame(&mut self, passed: f64) -> bool {
+        match self.playback.play_for(passed, platform::now) {
+            AdvanceOutcome::Stopped(StopReason::RecordingFull | StopReason::Stuck) => self.wanted = false,
+            // The demo has no reason to pause, so resume playback.
+            AdvanceOutcome::Stopped(_) => self.playback.set_playing(true),
+            AdvanceOutcome::Unchanged
+            | AdvanceOutcome::TimePassed
+            | AdvanceOutcome::PanelsDue
+            | AdvanceOutcome::Jumped => {}
+        }
+        self.wanted
+    }
+
+    fn handle_event(&mut self, event: Event) {
+        let input = match event {
+            Event::Play(wanted) => {
+                (self.wanted, self.touched) = (wanted, true);
+                return;
+            }
+            Event::Do(Msg::Act(input)) => input,
+            _ => return,
+        };
+        self.touched = true;
+        self.playback.handle_msg(Side::Left, Msg::Act(input));
+        self.playback.refresh_after_change();
+    }
+}
+
+/// Renders the latest line of the story.
+fn line(player: &Player) -> Html {
+    html! {
+        <p class="hero-line">
+            if let Some(line) = player.latest_story_line() {
+                <span><span class="mono t">{ clock(line.when.at as f64) }</span>{ line.line.plain_text(player.node_names()) }</span>
+            }
+        </p>
+    }
+}
+
+/// Renders the link that opens the lab at the current moment.
+fn links(player: &PlayerHandle, open: &Callback<MouseEvent>) -> Html {
+    let (player, open) = (player.clone(), open.clone());
+    memo_view_by_version((player.revision(), 1), move || {
+        let here = route::address(&player.get().to_scenario());
+        html! { <a class="btn" href={here} onclick={open.clone()}>{ t!("Open the lab") }</a> }
+    })
+}

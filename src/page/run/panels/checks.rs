@@ -1,0 +1,170 @@
+//! The guarantees in the *Break it* tab: each property in plain words, with its published name and status.
+
+use super::fold_view;
+use crate::page::widgets::prose::{sentence_view, text_with_glossary_tooltips_view};
+use netsplit_catalogue::labs;
+use netsplit_draw::class::class;
+use netsplit_draw::describe::name;
+use netsplit_draw::numbers::{seconds, thousands};
+use netsplit_engine::controls::{Msg, PlayerHandle};
+use netsplit_engine::player::Player;
+use netsplit_engine::scenario::verdict::{causes_heading, describe_missed_deadline};
+use netsplit_sim::{Cause, PropertyKind, PropertyStatus, Verdict};
+use netsplit_text::{t, tn, tr};
+use yew::prelude::*;
+
+pub fn status_symbol_and_css_class(standing: PropertyStatus) -> (&'static str, &'static str) {
+    match standing {
+        PropertyStatus::Holds => ("✔", "ok"),
+        PropertyStatus::Violated => ("✖", "bad"),
+        PropertyStatus::Pending => ("…", "pending"),
+        PropertyStatus::Unknown => ("?", "pending"),
+    }
+}
+
+/// The number of guarantees that are shown before the fold, unless more are violated.
+const SHOWN: usize = 3;
+
+/// Renders the properties, with the violated ones first.
+pub fn guarantees_view((player, dispatch): &(PlayerHandle, Callback<Msg>)) -> Html {
+    let player = player.get();
+    let verdicts = player.world().verdicts();
+    let (mut sorted, rest): (Vec<&Verdict>, Vec<&Verdict>) =
+        verdicts.iter().partition(|verdict| verdict.standing == PropertyStatus::Violated);
+    let count = sorted.len().max(SHOWN).min(verdicts.len());
+    sorted.extend(rest);
+    let (shown, folded) = sorted.split_at(count);
+    let list = |verdicts: &[&Verdict], detailed: bool| {
+        html! { <ul class="checks">{ for verdicts.iter().map(|verdict| check(verdict, detailed, &player, dispatch)) }</ul> }
+    };
+    let more = tn!(
+        folded.len() as u64,
+        "and {n} more, checked after every event",
+        "and {n} more, checked after every event"
+    );
+    html! {
+        <section class="sect guarantees" aria-label={t!("Checks")}>
+            <h3 title={t!("Checked after every event ({events} so far)", events = thousands(player.current_instant().events))}>{ t!("What it guarantees") }</h3>
+            if verdicts.is_empty() { <p class="hint">{ t!("With these settings, the lab checks no properties.") }</p> }
+            { broken_assumptions_view(&player) }
+            { list(shown, false) }
+            if !folded.is_empty() { { fold_view(more, false, list(folded, true)) } }
+        </section>
+    }
+}
+
+/// Says how the run has left the protocol's fault model, if it has. From then on, a tick is no guarantee.
+pub fn broken_assumptions_view(player: &Player) -> Html {
+    let lines = player.world().broken_assumptions();
+    if lines.is_empty() {
+        return Html::default();
+    }
+    let heading = if lines.len() == 1 { t!("Broken assumption") } else { t!("Broken assumptions") };
+    html! {
+        <div class="assumptions" role="note" aria-label={heading}>
+            <b>{ heading }</b>
+            { for lines.iter().map(|line| html! { <p>{ line.plain_text(player.node_titles()) }</p> }) }
+        </div>
+    }
+}
+
+/// Splits a property's description into the statement and the reference in brackets at its end.
+fn statement_and_source(about: &str) -> (&str, Option<&str>) {
+    let parts = about.strip_suffix(')').and_then(|rest| rest.rsplit_once(". ("));
+    parts.map_or((about, None), |(statement, source)| (&about[..=statement.len()], Some(source)))
+}
+
+/// Renders a property. The first few are meant to be taken in at a glance, so they aren't `detailed`.
+fn check(verdict: &Verdict, detailed: bool, player: &Player, dispatch: &Callback<Msg>) -> Html {
+    let (names, glossary) = (player.node_titles(), labs::words_of(player.lab()));
+    // A running playground program is the only kind of protocol that always reports what it is waiting for,
+    // so only then does `None` mean that the property currently holds.
+    let is_true_now =
+        player.lab().program().is_some() && !player.world().is_stuck() && verdict.awaited.is_none();
+    // A lab's clients are often waiting for a moment, so this line would flicker while all is well.
+    let is_wait_shown = match verdict.standing {
+        PropertyStatus::Holds | PropertyStatus::Pending => {
+            player.lab().program().is_some() || !player.is_playing()
+        }
+        PropertyStatus::Unknown => true,
+        PropertyStatus::Violated => false,
+    };
+    let (mark, class) = status_symbol_and_css_class(verdict.standing);
+    let property = verdict.property;
+    let (statement, source) = statement_and_source(tr(property.about));
+    let (first, rest) = statement.split_at(statement.find(". ").map_or(statement.len(), |end| end + 1));
+    html! {
+        <li key={property.label.id()} class="law" data-check={property.label.id()} data-verdict={verdict.standing.as_str()}>
+            <span class={class!("sign", class)} aria-hidden="true">{ mark }</span>
+            if detailed {
+                <p>{ text_with_glossary_tooltips_view(statement, glossary) }</p>
+            } else {
+                <p title={(!rest.is_empty()).then_some(statement)}>{ first }<span class="rest">{ rest }</span></p>
+            }
+            <p class="hint">
+                <span>{ property.label.text() }</span>
+                if let Some(source) = source { { " · " }{ source } }
+                <span class={if verdict.standing == PropertyStatus::Holds { "unseen" } else { class }}>{ " · " }{ tr(verdict.standing.as_str()) }</span>
+            </p>
+            { deadline(property.kind) }
+            if let Some(awaited) = verdict.awaited.as_ref().filter(|_| is_wait_shown) {
+                <p class="hint">{ awaited.plain_text(names) }</p>
+            }
+            if is_true_now && verdict.standing == PropertyStatus::Pending {
+                <p class="hint">{ t!("The property holds for now, but the result isn't final until the deadline.") }</p>
+            }
+            { violation(verdict, player, dispatch) }
+        </li>
+    }
+}
+
+fn deadline(kind: PropertyKind) -> Html {
+    match kind {
+        PropertyKind::Safety => Html::default(),
+        PropertyKind::Eventually(after) => {
+            let time = netsplit_sim::FormattedMs(after);
+            html! { <p class="hint">{ t!("Must hold no later than {time} after the last fault has \
+            ended.", time) }</p> }
+        }
+    }
+}
+
+/// Renders what went wrong and why, if the property is violated.
+fn violation(verdict: &Verdict, player: &Player, dispatch: &Callback<Msg>) -> Html {
+    let names = player.node_titles();
+    let cause =
+        |cause: &Cause| html! { <span data-cause={cause.kind()}>{ " " }{ cause.plain_text(names) }</span> };
+    let causes = causes_heading(player.lab(), &verdict.causes).map(
+        |heading| html! { <p class="why"><b>{ heading }</b>{ for verdict.causes.iter().map(cause) }</p> },
+    );
+    if let Some(text) = describe_missed_deadline(verdict, names) {
+        return html! { <div class="violation"><p>{ text }</p>{ causes }</div> };
+    }
+    let Some(violation) = &verdict.violation else { return Html::default() };
+    let (when, event) = (violation.when, player.event_behind(violation));
+    let onclick = {
+        let dispatch = dispatch.clone();
+        Callback::from(move |_: MouseEvent| {
+            dispatch.emit(Msg::Seek(when));
+            if let Some(event) = event {
+                dispatch.emit(Msg::ReplayCauses(event));
+            }
+        })
+    };
+    let time = seconds(when.at);
+    let at = t!("{time} s, event {number}", time, number = thousands(when.events));
+    let nodes: Vec<&str> = violation.nodes.iter().map(|node| name(names, *node)).collect();
+    html! {
+        <div class="violation">
+            <p>{ sentence_view(&violation.line.sentence_parts(names), labs::words_of(player.lab())) }</p>
+            { causes }
+            <dl class="kv">
+                <dt>{ t!("at") }</dt><dd>{ at }</dd>
+                <dt>{ t!("nodes") }</dt><dd>{ nodes.join(" ") }</dd>
+            </dl>
+            <button type="button" class="btn" {onclick}>
+                if event.is_some() { { t!("Replay what led to this") } } else { { t!("Go to {time} s", time) } }
+            </button>
+        </div>
+    }
+}

@@ -1,0 +1,207 @@
+//! The tab bar and the active panel.
+
+use super::causes::causes;
+use super::inspect::inspector_view;
+use super::protocol_panels::{ProtocolPanelProps, protocol_panel_view};
+use super::{ClientOperationsPanel, PanelProps, StoryPanel};
+use crate::page::widgets::lazy_view::lazy_view;
+use crate::page::widgets::memo::keyed_memo_view;
+use gloo_timers::future::TimeoutFuture;
+use netsplit_catalogue::lazy::{Lazy, lazy};
+use netsplit_draw::class::class;
+use netsplit_draw::icons::{self, icon};
+use netsplit_engine::controls::{Msg, PlayerHandle, Selection};
+use netsplit_sim::{CommandIssuer, Panel, PropertyStatus, SortedSet};
+use netsplit_text::{msg, t, tr};
+use std::cell::Cell;
+use std::rc::Rc;
+use web_sys::HtmlElement;
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct PanelsProps {
+    pub player: PlayerHandle,
+    pub selection: Option<Selection>,
+    /// The events that *Why?* identified as causes.
+    pub causes: Rc<SortedSet<u64>>,
+    /// Sends messages to the page.
+    pub dispatch: Callback<Msg>,
+    /// The tab that the reader has opened, or `None` for the lab's default tab.
+    pub tab: Option<usize>,
+    /// The index of the lab-specific panel to open initially, if the link specifies one.
+    pub own_panel: Option<usize>,
+    /// A lesson opens on *Inspect*, because its text is about the state of the nodes.
+    pub is_lesson: bool,
+    /// Whether the panel is open, in layouts where it is a sheet.
+    pub is_open: bool,
+    /// Closes the sheet.
+    pub close: Callback<()>,
+    /// The contents of the *Break it* and *Settings* tabs.
+    pub break_it: Html,
+    pub settings: Html,
+}
+
+/// The main tabs. The lab's further panels are numbered after these, and are listed inside *Inspect*.
+const TABS: [&str; 4] = [msg!("Break it"), msg!("Story"), msg!("Inspect"), msg!("Settings")];
+pub const BREAK_IT: usize = 0;
+const STORY: usize = 1;
+const INSPECT: usize = 2;
+pub const SETTINGS: usize = 3;
+
+// These panels are loaded lazily, because they are usually hidden at first.
+static CLIENTS_PANEL: Lazy<fn(&PanelProps) -> Html> =
+    lazy!(panels: fn(&PanelProps) -> Html = |props| html! { <ClientOperationsPanel ..props.clone() /> });
+static EXTRA_PANEL: Lazy<fn(&ProtocolPanelProps) -> Html> =
+    lazy!(panels: fn(&ProtocolPanelProps) -> Html = protocol_panel_view);
+
+/// The delay before hidden panels are prefetched, in ms. This gives the page time to finish rendering.
+const FETCHED_AFTER: u32 = 1_000;
+
+/// Prefetches the hidden panels after the page has rendered, so that they are ready when their tabs are
+/// opened.
+pub fn prefetch_panels() {
+    spawn_local(async {
+        TimeoutFuture::new(FETCHED_AFTER).await;
+        // A panel that fails to load is fetched again when its tab is opened.
+        let _ = (CLIENTS_PANEL.load().await, EXTRA_PANEL.load().await);
+    });
+}
+
+fn own_id() -> AttrValue {
+    thread_local!(static NEXT: Cell<u32> = const { Cell::new(0) });
+    format!("panels{}", NEXT.with(|next| next.replace(next.get() + 1))).into()
+}
+
+/// A row of tabs.
+struct TabList<'a> {
+    /// The number and title of each tab.
+    tabs: Vec<(usize, &'static str)>,
+    selected: usize,
+    /// The tab that gets a red dot.
+    alarm: Option<usize>,
+    /// The id of the panel that the tabs control.
+    panel: &'a AttrValue,
+    list: NodeRef,
+}
+
+impl TabList<'_> {
+    fn view(self, class: &'static str, label: &'static str, open: &Callback<usize>) -> Html {
+        let TabList { tabs, selected, alarm, panel, list } = self;
+        let place = tabs.iter().position(|(number, _)| *number == selected).unwrap_or(0);
+        let onkeydown = {
+            let (open, list, tabs) = (open.clone(), list.clone(), tabs.clone());
+            Callback::from(move |event: KeyboardEvent| {
+                let Some(to) = moved(place, tabs.len(), &event.key()) else { return };
+                event.prevent_default();
+                event.stop_propagation();
+                open.emit(tabs[to].0);
+                focus_tab(&list, to);
+            })
+        };
+        let tab = |(number, title): (usize, &'static str)| {
+            let is_selected = number == selected;
+            html! {
+                <button key={number} type="button" role="tab" aria-controls={panel.clone()} aria-selected={is_selected.to_string()}
+                    tabindex={if is_selected { "0" } else { "-1" }} onclick={open.reform(move |_| number)}>
+                    { tr(title) }<span class={class!((alarm == Some(number)).then_some("alarm"))} aria-hidden="true"></span>
+                </button>
+            }
+        };
+        html! { <div {class} role="tablist" aria-label={label} ref={list} {onkeydown}>{ for tabs.into_iter().map(tab) }</div> }
+    }
+}
+
+/// Shows the tabs and the contents of the active panel.
+#[component]
+pub fn TabbedPanels(props: &PanelsProps) -> Html {
+    let id = use_memo((), |()| own_id());
+    let lists = [use_node_ref(), use_node_ref()];
+    let player = props.player.get();
+    let panels = player.world().panels();
+    let clients = player.world().commands().iter().any(|command| command.issuer != CommandIssuer::User);
+    let further = clients.then_some(msg!("Clients")).into_iter().chain(panels.iter().map(Panel::title));
+    let titles: Vec<&'static str> = TABS.into_iter().chain(further).collect();
+    let first_own = titles.len() - panels.len();
+    // A terminal or an editor is what the reader came for, so *Inspect* opens on it.
+    let typing = panels.iter().position(|panel| matches!(panel, Panel::Screens(_) | Panel::Sheets(_)));
+    let inspect = props.own_panel.or(typing).map_or(INSPECT, |place| first_own + place);
+    // Until the reader picks a tab, selecting something shows its details. A replay of causes has its own list.
+    let has_details = props.selection.is_some() && props.causes.is_empty();
+    let inspects = props.is_lesson || props.own_panel.is_some() || has_details;
+    let shown = props.tab.unwrap_or(if inspects { inspect } else { BREAK_IT }).min(titles.len() - 1);
+    let selected = if shown < TABS.len() { shown } else { INSPECT };
+    let open_main = {
+        let (dispatch, close, is_open) = (props.dispatch.clone(), props.close.clone(), props.is_open);
+        Callback::from(move |tab: usize| match tab {
+            _ if tab == selected && is_open => close.emit(()),
+            _ if tab == selected => dispatch.emit(Msg::Tab(shown)),
+            INSPECT => dispatch.emit(Msg::Tab(inspect)),
+            _ => dispatch.emit(Msg::Tab(tab)),
+        })
+    };
+    let violated =
+        player.world().verdicts().iter().any(|verdict| verdict.standing == PropertyStatus::Violated);
+    let (alarm, panel, [list, inner]) = (violated.then_some(BREAK_IT), &*id, lists);
+    let main = TabList { tabs: TABS.into_iter().enumerate().collect(), selected, alarm, panel, list };
+    let further = titles.iter().copied().enumerate().skip(TABS.len());
+    let tabs = std::iter::once((INSPECT, msg!("Details"))).chain(further).collect();
+    let further = TabList { tabs, selected: shown, alarm: None, panel, list: inner };
+    let own = shown.checked_sub(first_own).map(|place| panels[place].clone());
+    let is_cause_selected =
+        matches!(props.selection, Some(Selection::Event(event)) if props.causes.contains(&event));
+    html! {
+        <div class={class!("panels", is_cause_selected.then_some("cause-selected"))}>
+            { main.view("tabs", t!("Panels"), &open_main) }
+            <div class="panel-body">
+                <button type="button" class="close-sheet" aria-label={t!("Close panels")} onclick={props.close.reform(drop)}>{ icon(icons::DOWN) }</button>
+                if selected == INSPECT && titles.len() > TABS.len() {
+                    { further.view("subtabs", t!("What to inspect"), &props.dispatch.reform(Msg::Tab)) }
+                }
+                <div class="panel-place">
+                    <div key={shown} class="panel" role="tabpanel" id={panel.clone()} tabindex="0" aria-label={tr(titles[shown])}>
+                        { panel_view(props, shown, own) }
+                    </div>
+                </div>
+                { causes(&player, &props.causes, &props.dispatch) }
+            </div>
+        </div>
+    }
+}
+
+/// Renders the contents of tab number `shown`. If that is one of the lab's own panels, `own` holds it.
+fn panel_view(props: &PanelsProps, shown: usize, own: Option<Panel>) -> Html {
+    let (player, dispatch) = (props.player.clone(), props.dispatch.clone());
+    if let Some(panel) = own {
+        return lazy_view(panel.title(), ProtocolPanelProps { player, panel, dispatch }, &EXTRA_PANEL);
+    }
+    let shared = PanelProps { player, selection: props.selection, dispatch };
+    match shown {
+        BREAK_IT => props.break_it.clone(),
+        STORY => html! { <StoryPanel ..shared /> },
+        INSPECT => keyed_memo_view("inspect", shared, inspector_view),
+        SETTINGS => props.settings.clone(),
+        _ => lazy_view("clients", shared, &CLIENTS_PANEL),
+    }
+}
+
+/// Returns the tab to switch to when `key` is pressed on the tab at index `open`, or `None` if `key` isn't a
+/// navigation key.
+fn moved(open: usize, count: usize, key: &str) -> Option<usize> {
+    match key {
+        "ArrowRight" => Some((open + 1) % count),
+        "ArrowLeft" => Some((open + count - 1) % count),
+        "Home" => Some(0),
+        "End" => Some(count - 1),
+        _ => None,
+    }
+}
+
+fn focus_tab(list: &NodeRef, tab: usize) {
+    let buttons = list.cast::<web_sys::Element>().map(|list| list.children());
+    let button = buttons.and_then(|buttons| buttons.item(tab as u32));
+    if let Some(button) = button.as_ref().and_then(wasm_bindgen::JsCast::dyn_ref::<HtmlElement>) {
+        // This fails only for elements that can't take focus, and a button always can.
+        let _ = button.focus();
+    }
+}

@@ -1,0 +1,15 @@
+//! The stage and its pointer and keyboard interactions.
+
+mod action_bar;
+mod cuts;
+mod extras;
+mod layout_animation;
+mod node;
+mod pointer;
+mod props;
+mod rate_limited_text;
+mod swarm;
+mod view;
+
+pub use props::StageProps;
+pub use view::{stage_view, unmeasured_stage_view};

@@ -1,0 +1,215 @@
+//! The stage component, which draws nodes, links, cuts and messages, and handles interaction with them.
+
+use super::cuts::{HealButton, shading_view, stroke_view};
+use super::extras::{Extras, use_extras};
+use super::layout_animation::use_animated_layout;
+use super::node::{NodeCallbacks, NodeCard, NodeFacts};
+use super::pointer::{
+    MessageDrag, NodeDragOffsets, PointerContext, PointerHandlers, use_node_click_handler,
+    use_node_key_handler, use_pointer_handlers,
+};
+use super::props::StageProps;
+use super::swarm::SwarmCanvasStage;
+use crate::page::widgets::lazy_view::lazy_view;
+use crate::page::widgets::memo::memo_view;
+use netsplit_catalogue::lazy::{Lazy, lazy};
+use netsplit_draw::class::class;
+use netsplit_draw::numbers::{number, px};
+use netsplit_draw::stage::arrange::LayoutRequest;
+use netsplit_draw::stage::card::CardDrawing;
+use netsplit_draw::stage::cut::DrawnCut;
+use netsplit_draw::stage::cuts::{Cuts, CutsRequest};
+use netsplit_draw::stage::drawing::{Attention, Stage};
+use netsplit_draw::stage::figure::card;
+use netsplit_draw::stage::geometry::Rect;
+use netsplit_draw::stage::layout::Layout;
+use netsplit_draw::stage::picture::staged;
+use netsplit_draw::stage::route::Route;
+use netsplit_draw::stage::shape::{Shapes, hatch, side_class};
+use netsplit_engine::controls::{Msg, Selection, Tool};
+use netsplit_sim::{Health, NodeId, Picture};
+use netsplit_text::t;
+use std::cell::RefCell;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Renders the stage. Nodes and messages are drawn as SVG shapes, or as dots on a canvas if there are too
+/// many nodes.
+pub fn stage_view(props: StageProps) -> Html {
+    let swarm = props.player.get().frame().is_swarm();
+    if swarm {
+        lazy_view("swarm", props, &SWARM)
+    } else {
+        html! { <SvgStage ..props /> }
+    }
+}
+
+/// Stands in for the stage until its size is known. Nothing fits into a size of zero, so the layout engine
+/// would try every arrangement for a picture that nobody sees.
+pub fn unmeasured_stage_view() -> Html {
+    html! { <div class="stage-view" aria-busy="true"></div> }
+}
+
+static SWARM: Lazy<fn(&StageProps) -> Html> =
+    lazy!(crowd: fn(&StageProps) -> Html = |props| html! { <SwarmCanvasStage ..props.clone() /> });
+
+/// Returns the layout to draw, which follows changes smoothly and includes the nodes that have been dragged.
+#[hook]
+fn use_layout(picture: &Picture, props: &StageProps, offsets: &Rc<RefCell<NodeDragOffsets>>) -> Rc<Layout> {
+    let wanted =
+        use_memo(LayoutRequest::new(picture, props.viewport(), &props.light.hidden), LayoutRequest::arrange);
+    let animated = use_animated_layout(&wanted, props.reduced);
+    use_memo((animated, offsets.borrow().clone()), |(layout, offsets)| layout.moved(offsets))
+}
+
+/// Lays out the cuts, once the code for that has loaded.
+#[hook]
+fn use_cuts(props: &StageProps, picture: &Picture, layout: &Rc<Layout>, extras: Option<Extras>) -> Rc<Cuts> {
+    let request = extras.map(|_| CutsRequest::new(&props.player.get(), picture));
+    use_memo((request, layout.clone(), selected_cut(props.selection)), |(request, layout, selected)| {
+        match (extras, request) {
+            (Some(extras), Some(request)) => (extras.cuts)(request, layout, *selected),
+            _ => Cuts::default(),
+        }
+    })
+}
+
+/// Returns the node that was focused last, and the callbacks of all nodes.
+#[hook]
+fn use_node_callbacks(props: &StageProps, svg: &NodeRef) -> (NodeId, NodeCallbacks) {
+    let stop = use_state_eq(|| NodeId(0));
+    let on_press = use_node_click_handler(&props.player, props.tool, &props.dispatch);
+    let on_focus = use_callback(stop.setter(), |node: NodeId, stop| stop.set(node));
+    (*stop, NodeCallbacks { key: use_node_key_handler(svg, &on_press), focus: on_focus, press: on_press })
+}
+
+/// The stage that draws each node as a card.
+#[component]
+pub fn SvgStage(props: &StageProps) -> Html {
+    let (svg, offsets, flights) =
+        (use_node_ref(), use_mut_ref(NodeDragOffsets::default), use_mut_ref(Vec::new));
+    // The bounds of the selection's action bar, which messages keep their words away from.
+    let bar_place = use_state_eq(|| None::<Rect>);
+    let placed = use_callback(bar_place.setter(), |place: Rect, bar_place| bar_place.set(Some(place)));
+    let (stop, callbacks) = use_node_callbacks(props, &svg);
+    let (player, light, (width, height)) = (&*props.player.get(), &*props.light, props.size);
+    let (frame, names) = (player.frame(), player.node_names());
+    let picture = use_memo((props.player.clone(), props.light.clone()), |_| staged(player, light));
+    let layout = use_layout(&picture, props, &offsets);
+    let (extras, failure) = use_extras(width > 0.0);
+    let is_loading = width > 0.0 && extras.is_none() && failure.is_none();
+    let cuts = use_cuts(props, &picture, &layout, extras);
+    let hands = use_pointer_handlers(PointerContext::new(props, &svg, &layout, &flights), offsets);
+    let attention = Attention {
+        node: if let Some(Selection::Node(node)) = props.selection { Some(node) } else { None },
+        message: selected_message(props.selection),
+        hovered: hands.hovered,
+        bar: bar_place.filter(|_| props.selection.is_some()).map(|bar| bar.scaled(1.0 / layout.scale)),
+        steps: props.reduced,
+    };
+    let stage = Stage { player, picture: &picture, layout: &layout, cuts: &cuts, light, attention };
+    let drawing = stage.draw_with(extras.map(|extras| extras.figures));
+    let bar =
+        extras.filter(|_| !hands.busy).map(|extras| (extras.action_bar)(props, &drawing, &layout, placed));
+    *flights.borrow_mut() = drawing.flights;
+    let (close_up, division) = (drawing.close_up.zip(attention.node), hands.division.as_ref());
+    // Each optional element gets its own group so that its siblings aren't recreated. A touch drag is lost if
+    // the element it started on is replaced.
+    html! {
+        <div class={class!("stage-view", tool_css_class(props.tool), props.big.then_some("big"))} aria-busy={is_loading.then_some("true")}>
+            <svg ref={svg} class="drawing" role="group" aria-label={t!("Stage")} width={px(width)} height={px(height)}
+                onpointerdown={&hands.down} onpointermove={&hands.moved} onpointerup={&hands.up}
+                onpointercancel={&hands.cancel} onpointerleave={&hands.leave} onclick={&hands.click}>
+                <g class="picture" transform={format!("scale({})", number(layout.scale, 3))}>
+                    { hatch() }
+                    { shading_view(division, layout.bounds()) }
+                    { memo_view(drawing.backdrop, Shapes::view) }
+                    { memo_view(drawing.links, Shapes::view) }
+                    <g class="motes">{ drawing.dots.view() }</g>
+                    { memo_view(cuts.clone(), |cuts| cuts.shapes.view()) }
+                    { cards_view(drawing.cards, props, division, stop, &callbacks) }
+                    <g class="timeouts">{ drawing.timeouts.view() }</g>
+                    <g class="close-up" aria-hidden="true">{ for close_up.map(|(drawn, node)| card(&drawn, frame.nodes[node.index()].health)) }</g>
+                    <g class="motes">{ drawing.messages.view() }</g>
+                    <g class="sending">{ gesture_shapes(&hands, &layout).view() }</g>
+                    { heal_buttons_view(&cuts, names, &props.dispatch) }
+                    { stroke_view(division, player.node_titles(), layout.bounds()) }
+                </g>
+            </svg>
+            { for bar }
+            { for failure }
+        </div>
+    }
+}
+
+/// Draws the cards. `stop` is the node that was focused last.
+fn cards_view(
+    cards: Vec<Option<CardDrawing>>,
+    props: &StageProps,
+    division: Option<&DrawnCut>,
+    stop: NodeId,
+    callbacks: &NodeCallbacks,
+) -> Html {
+    let (player, light) = (props.player.get(), &props.light);
+    let frame = player.frame();
+    let is_shown = |node: &usize| *node < frame.nodes.len() && cards[*node].is_some();
+    let stop = [stop.index()].into_iter().chain(0..cards.len()).find(is_shown);
+    let view = |(nth, drawn): (usize, Option<CardDrawing>)| {
+        let Some(node) = frame.nodes.get(nth) else {
+            return Some(html! { <g key={nth}>{ memo_view(drawn?, |drawn| card(drawn, Health::Up)) }</g> });
+        };
+        let emphasis = match division {
+            Some(division) => side_class(usize::from(!division.sides[0].contains(node.id))),
+            None if light.dims(node.id) => "dimmed",
+            None if light.pointed.contains(&node.id) => "pointed",
+            None => "",
+        };
+        Some(html! {
+            <NodeCard key={nth} card={drawn?} facts={NodeFacts::of(node, &player.node_names()[nth])} stop={stop == Some(nth)}
+                selected={props.selection == Some(Selection::Node(node.id))} {emphasis} callbacks={callbacks.clone()} />
+        })
+    };
+    html! { <g class="nodes">{ for cards.into_iter().enumerate().filter_map(view) }</g> }
+}
+
+fn heal_buttons_view(cuts: &Cuts, names: &[String], dispatch: &Callback<Msg>) -> Html {
+    let shown = cuts.lines.iter().zip(&cuts.buttons).filter(|(line, _)| !line.lines.is_empty());
+    let buttons = shown.map(|(line, rect)| HealButton::new(&line.cut, *rect, !line.single, names, dispatch));
+    html! { <g class="pills">{ for buttons.map(|button| memo_view(button, HealButton::view)) }</g> }
+}
+
+/// Draws the link that a click would cut, and the line of a message that is being dragged.
+fn gesture_shapes(hands: &PointerHandlers, layout: &Layout) -> Shapes {
+    let mut out = Shapes::default();
+    if let Some(route) = hands.aimed.and_then(|(a, b)| Route::between(layout, a.into(), b.into())) {
+        out.path(route.path(), ("aimed", ""));
+    }
+    if let Some(MessageDrag { from, at, to }) = hands.sending {
+        let (from, target) = (layout.spots[from].body, to.map(|to| layout.spots[to].body));
+        let end = target
+            .map_or(at, |target| target.exit(target.middle(), (from.middle() - target.middle()).unit()));
+        out.line(from.exit(from.middle(), (end - from.middle()).unit()), end, ("", ""));
+        out.circle(end, 6.5, ("", ""));
+        if let Some(target) = &target {
+            out.rect(target.inflated(4.0), 11.0, ("", ""));
+        }
+    }
+    out
+}
+
+pub(super) fn selected_message(selection: Option<Selection>) -> Option<u64> {
+    if let Some(Selection::Message(number)) = selection { Some(number) } else { None }
+}
+
+pub(super) fn selected_cut(selection: Option<Selection>) -> Option<netsplit_sim::CutId> {
+    if let Some(Selection::Cut(id)) = selection { Some(id) } else { None }
+}
+
+pub(super) fn tool_css_class(tool: Tool) -> &'static str {
+    match tool {
+        Tool::Select => "tool-select",
+        Tool::Kill => "tool-kill",
+        Tool::Cut => "tool-cut",
+        Tool::Links => "tool-links",
+    }
+}
