@@ -73,11 +73,11 @@ impl<'a> Place<'a> {
     /// Returns the registry's source with the new lab appended.
     fn entered(&self, text: &str) -> Option<String> {
         let Place { group, name } = self;
-        let (before, rest) = text.split_once("use netsplit_sim::")?;
+        let (before, rest) = text.split_once("use netsplit_")?;
         let (between, rest) = rest.split_once("\nlabs! {\n")?;
         let (labs, rest) = rest.split_once("}\n")?;
         Some(format!(
-            "{before}use netsplit_{group}::{name};\nuse netsplit_sim::{between}\nlabs! {{\n\
+            "{before}use netsplit_{group}::{name};\nuse netsplit_{between}\nlabs! {{\n\
              {labs}    {name}, {name}: ABOUT;\n}}\n{rest}"
         ))
     }
