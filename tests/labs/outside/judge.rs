@@ -9,6 +9,9 @@ use netsplit_sim::{Input, PropertyStatus};
 /// How many configurations an offline checker can examine before it gives up.
 pub const STEPS_MAX: u64 = 20_000;
 
+/// Without a workload, no later write hides a loss from the final reads.
+pub const IDLE: (&str, i64) = ("rate", 0);
+
 /// How one lab is tried and judged.
 pub struct Judge {
     /// The roles of the clients, which can crash and restart without leaving the fault model.

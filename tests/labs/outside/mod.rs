@@ -10,7 +10,6 @@ pub mod schedule;
 pub mod consensus;
 pub mod replication;
 pub mod storage;
-pub mod time;
 pub mod transactions;
 
 use judge::{Judge, Ruling};

@@ -6,9 +6,6 @@ use netsplit_kit::lab::Participants;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, NodeId, Operation, Outcome, StoryRecord};
 
-/// Without a workload, no later write hides a loss from the final reads.
-pub const IDLE: (&str, i64) = ("rate", 0);
-
 /// A key that is written only once.
 const CANARY: &str = "q";
 

@@ -1,7 +1,7 @@
 //! How `tests/labs/outside` attacks this lab's checks, and judges its runs without them.
 
-use crate::outside::judge::{Judge, linearizability};
-use crate::outside::replication::{IDLE, STORE};
+use crate::outside::judge::{IDLE, Judge, linearizability};
+use crate::outside::replication::STORE;
 
 pub const JUDGE: Judge = Judge {
     variants: &[

@@ -1,7 +1,7 @@
 //! How `tests/labs/outside` attacks this lab's checks, and judges its runs without them.
 
-use crate::outside::judge::{Judge, Ruling, STEPS_MAX, linearizability};
-use crate::outside::replication::{IDLE, STORE, is_same_session, own_writes, unread, vanished};
+use crate::outside::judge::{IDLE, Judge, Ruling, STEPS_MAX, linearizability};
+use crate::outside::replication::{STORE, is_same_session, own_writes, unread, vanished};
 use crate::outside::schedule::Run;
 use netsplit_checkers::history::History;
 use netsplit_checkers::linearizability::Judged;

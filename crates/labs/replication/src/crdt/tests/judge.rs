@@ -1,7 +1,6 @@
 //! How `tests/labs/outside` attacks this lab's checks, and judges its runs without them.
 
-use crate::outside::judge::{Judge, Ruling};
-use crate::outside::replication::IDLE;
+use crate::outside::judge::{IDLE, Judge, Ruling};
 use crate::outside::schedule::Run;
 use netsplit_sim::NodeId;
 

@@ -1,7 +1,7 @@
 //! How `tests/labs/outside` attacks this lab's checks, and judges its runs without them.
 
-use crate::outside::judge::{Judge, Ruling};
-use crate::outside::replication::{IDLE, has_settled, result};
+use crate::outside::judge::{IDLE, Judge, Ruling};
+use crate::outside::replication::{has_settled, result};
 use crate::outside::schedule::Run;
 use netsplit_kit::script::run_command;
 use netsplit_sim::StoryRecord;

@@ -1,7 +1,7 @@
 //! How `tests/labs/outside` attacks this lab's checks, and judges its runs without them.
 
-use crate::outside::judge::{Judge, Ruling};
-use crate::outside::replication::{IDLE, STORE, has_settled, missed_write, precedes, unread};
+use crate::outside::judge::{IDLE, Judge, Ruling};
+use crate::outside::replication::{STORE, has_settled, missed_write, precedes, unread};
 use crate::outside::schedule::Run;
 
 pub const JUDGE: Judge = Judge {

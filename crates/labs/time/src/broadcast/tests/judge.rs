@@ -1,15 +1,14 @@
 //! How `tests/labs/outside` attacks this lab's checks, and judges its runs without them.
 
-use crate::outside::judge::{Judge, Ruling};
+use crate::outside::judge::{IDLE, Judge, Ruling};
 use crate::outside::observed::{broken_by, overdue, text};
 use crate::outside::schedule::Run;
-use crate::outside::time::QUIET;
 use netsplit_sim::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub const JUDGE: Judge = Judge {
     clients: &["member"],
-    variants: &[&[QUIET, ("order", 1)], &[QUIET, ("order", 3)], &[QUIET, ("order", 4)]],
+    variants: &[&[IDLE, ("order", 1)], &[IDLE, ("order", 3)], &[IDLE, ("order", 4)]],
     rule: Some(chats_are_in_order),
     ..Judge::TRACED
 };

@@ -1,16 +1,15 @@
 //! How `tests/labs/outside` attacks this lab's checks, and judges its runs without them.
 
-use crate::outside::judge::{Judge, Ruling};
+use crate::outside::judge::{IDLE, Judge, Ruling};
 use crate::outside::observed::{broken_by, rule_on, text};
 use crate::outside::schedule::Run;
-use crate::outside::time::QUIET;
 use netsplit_kit::script::run_command;
 use netsplit_sim::EventKind;
 use std::collections::BTreeMap;
 
 pub const JUDGE: Judge = Judge {
     clients: &["process"],
-    variants: &[&[QUIET]],
+    variants: &[&[IDLE]],
     final_reads: |cast| cast.all().map(|node| run_command(node, "add", &[("item", "salt")])).collect(),
     rule: Some(|run| timestamps_grow(run).into_iter().chain(carts_keep_items(run)).collect()),
     ..Judge::TRACED

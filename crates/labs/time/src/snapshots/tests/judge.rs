@@ -1,15 +1,14 @@
 //! How `tests/labs/outside` attacks this lab's checks, and judges its runs without them.
 
-use crate::outside::judge::{Judge, Ruling};
+use crate::outside::judge::{IDLE, Judge, Ruling};
 use crate::outside::observed::{arrived, number, overdue, rule_on};
 use crate::outside::schedule::Run;
-use crate::outside::time::QUIET;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{DeliveryStatus, MessageRecord};
 use std::collections::BTreeMap;
 
 pub const JUDGE: Judge = Judge {
-    variants: &[&[("by_hand", 1)], &[QUIET, ("every", 0)]],
+    variants: &[&[("by_hand", 1)], &[IDLE, ("every", 0)]],
     final_reads: |cast| cast.all().map(|bank| run_command(bank, "record", &[])).collect(),
     rule: Some(money_is_conserved),
     ..Judge::TRACED
