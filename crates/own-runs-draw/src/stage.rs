@@ -1,9 +1,9 @@
 //! Draws the stage for a run loaded from a file, showing the nodes as they were just after a given event.
 
 use netsplit_draw::numbers::number;
+use netsplit_draw::stage::arrange::{LayoutRequest, Viewport};
 use netsplit_draw::stage::drawing::cards;
 use netsplit_draw::stage::figure::card;
-use netsplit_draw::stage::layout::{LayoutRequest, Viewport};
 use netsplit_draw::stage::look::spoken;
 use netsplit_draw::stage::route::Route;
 use netsplit_draw::stage::shape::{Shapes, hatch};

@@ -1,0 +1,226 @@
+//! The UI around the stage of a standalone lab: the header, panels, diagram, tools, violation search and
+//! presenter mode. This module loads once the stage is running; the stage doesn't depend on it.
+
+mod break_it;
+mod challenges;
+mod rule_off;
+mod search_runner;
+mod settings;
+mod slots;
+mod title_row;
+
+use crate::page::lesson::ActiveLesson;
+use crate::page::run::presentation::{ConnectToNotesWindow, NotesEvent, Presentation};
+use crate::page::run::{panels, search};
+use crate::platform;
+use netsplit_catalogue::lazy::{Lazy, LoadError, lazy};
+use netsplit_catalogue::route::{Evidence, ExerciseVisit};
+use netsplit_draw::class::class;
+use netsplit_engine::controls::{Msg, Notice, Playback};
+use netsplit_sim::NodeId;
+use netsplit_text::tr;
+use search_runner::SearchRunner;
+use yew::prelude::*;
+
+/// The lab page's interface to the lazily loaded UI around the stage.
+pub trait LabPanels {
+    /// Renders the content of each layout slot.
+    fn render_slots(&self, playback: &Playback, lesson: Option<&dyn ActiveLesson>) -> LayoutSlots;
+    /// Returns the page's CSS classes for the open panels, the open diagram and for presenter mode.
+    fn css_classes(&self) -> AttrValue;
+    /// Returns whether presenter mode is on, which enlarges the stage and hides the surrounding UI.
+    fn is_presenting(&self) -> bool;
+    /// Returns the node in the presenter's spotlight, if any.
+    fn spotlight_node(&self) -> Option<NodeId>;
+    /// Handles a message, and hands it back if the caller needs to handle it too.
+    fn handle_msg(&mut self, asked: Msg, playback: &mut Playback) -> Option<Msg>;
+    /// Handles a panel event and returns whether the page needs to re-render. `lesson` is true if a lesson is
+    /// active.
+    fn on_event(&mut self, event: Event, lesson: bool, playback: &mut Playback) -> bool;
+    /// Advances by `seconds` of real time and returns whether the page needs to re-render.
+    fn on_animation_frame(&mut self, seconds: f64, playback: &mut Playback) -> bool;
+    fn send_status_to_notes_window(&mut self, playback: &Playback, lesson: Option<&dyn ActiveLesson>);
+    /// Called after each render of the page.
+    fn after_render(&mut self);
+}
+
+/// The content of each region around the stage. The regions are empty until the panels have loaded.
+#[derive(Default)]
+pub struct LayoutSlots {
+    pub header: Html,
+    /// The title, the scenario menu and the link to the lesson.
+    pub title: Html,
+    /// A line directly above the stage.
+    pub above: Html,
+    pub diagram: Html,
+    /// The tabs and the open panel.
+    pub panels: Html,
+    pub blackout: Html,
+}
+
+/// An event handled by the panels.
+pub enum Event {
+    /// The reader pulled the diagram up (`true`) or put it back.
+    Diagram(bool),
+    /// The reader opened (`true`) or closed the panels, in a layout that doesn't always show them.
+    Panels(bool),
+    /// A progress report from a worker that is searching for a violation.
+    Searched(search::WorkerUpdate),
+    /// The code that connects to the notes window finished loading, or failed to load.
+    Talk(Result<ConnectToNotesWindow, LoadError>),
+    /// An event from the notes window.
+    Notes(NotesEvent),
+}
+
+/// Creates the panels from the page's callbacks for messages and for panel events.
+pub type CreateLabPanels = fn(Callback<Msg>, Callback<Event>) -> Box<dyn LabPanels>;
+
+/// The lazily loaded constructor of the panels.
+pub static LAB_PANELS: Lazy<CreateLabPanels> =
+    lazy!(desk: CreateLabPanels = |dispatch, happens| Box::new(LoadedLabPanels::new(dispatch, happens)));
+
+/// Scrolls to the playground's stage, which is below the code on a phone.
+fn scroll_to_stage() {
+    crate::platform::scroll_to(".playground .stage-place");
+}
+
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
+struct LoadedLabPanels {
+    dispatch: Callback<Msg>,
+    happens: Callback<Event>,
+    /// Created once, because a new callback on every frame would re-render the panels.
+    close_panels: Callback<()>,
+    /// Whether the panels are open on a small screen or in presenter mode.
+    are_panels_open: bool,
+    is_diagram_open: bool,
+    /// Whether to open the panels once the causes have been replayed, so that the reader can
+    /// see the list of causes.
+    opens_on_causes: bool,
+    /// Whether the run that the link leads to has yet to appear.
+    is_opening: bool,
+    /// The index of the tab that the reader opened, if any.
+    tab: Option<usize>,
+    /// The exercise that the reader came from, if any.
+    visit: Option<ExerciseVisit>,
+    search: SearchRunner,
+    shown: Presentation,
+}
+
+impl LoadedLabPanels {
+    fn new(dispatch: Callback<Msg>, happens: Callback<Event>) -> Self {
+        panels::prefetch_panels();
+        let visit = ExerciseVisit::of(&platform::hash());
+        let evidence = visit.as_ref().map(|visit| visit.evidence);
+        LoadedLabPanels {
+            search: SearchRunner::new(happens.reform(Event::Searched)),
+            shown: Presentation::from_session_storage(
+                happens.reform(Event::Notes),
+                happens.reform(Event::Talk),
+            ),
+            close_panels: happens.reform(|()| Event::Panels(false)),
+            dispatch,
+            happens,
+            are_panels_open: matches!(evidence, Some(Evidence::Panel(_))),
+            is_diagram_open: matches!(evidence, Some(Evidence::Diagram)),
+            visit,
+            opens_on_causes: false,
+            is_opening: true,
+            tab: None,
+        }
+    }
+
+    fn open_tab(&mut self, tab: usize) {
+        (self.tab, self.are_panels_open) = (Some(tab), true);
+    }
+}
+
+impl LabPanels for LoadedLabPanels {
+    fn render_slots(&self, playback: &Playback, lesson: Option<&dyn ActiveLesson>) -> LayoutSlots {
+        self.slots(playback, lesson)
+    }
+
+    fn css_classes(&self) -> AttrValue {
+        class!(
+            self.is_presenting().then_some("presenting"),
+            self.are_panels_open.then_some("open-right"),
+            self.is_diagram_open.then_some("open-diagram")
+        )
+    }
+
+    fn is_presenting(&self) -> bool {
+        self.shown.is_presenting()
+    }
+
+    fn spotlight_node(&self) -> Option<NodeId> {
+        self.shown.spot
+    }
+
+    fn handle_msg(&mut self, asked: Msg, playback: &mut Playback) -> Option<Msg> {
+        self.opens_on_causes = matches!(asked, Msg::ReplayCauses(_));
+        match asked {
+            Msg::Tab(tab) => self.open_tab(tab),
+            Msg::ShowSettings => self.open_tab(panels::SETTINGS),
+            Msg::Search(ask) => self.handle_search_msg(ask, playback),
+            other => {
+                match other {
+                    // These messages take effect on the stage, so uncover it.
+                    Msg::Scene(_) => self.are_panels_open = false,
+                    Msg::ReplayCauses(_) => {
+                        // In the playground, the open panel takes no room from the stage.
+                        self.are_panels_open =
+                            playback.player().lab().program().is_some() && !self.is_presenting();
+                        scroll_to_stage();
+                    }
+                    Msg::CodeChanged => self.search.forget(),
+                    _ => {}
+                }
+                return self.shown.handle_msg(other, playback);
+            }
+        }
+        None
+    }
+
+    fn on_event(&mut self, event: Event, lesson: bool, playback: &mut Playback) -> bool {
+        match event {
+            Event::Diagram(is_open) => {
+                self.is_diagram_open = is_open;
+                self.are_panels_open &= !is_open;
+            }
+            Event::Panels(is_open) => self.are_panels_open = is_open,
+            Event::Searched(told) => return self.on_worker_update(told, playback),
+            Event::Talk(loaded) => self.shown.connect_to_notes_window(loaded, playback),
+            Event::Notes(heard) => {
+                if let Some(msg) = self.shown.on_notes_window_event(&heard, lesson, playback) {
+                    self.dispatch.emit(msg);
+                }
+            }
+        }
+        true
+    }
+
+    fn on_animation_frame(&mut self, seconds: f64, playback: &mut Playback) -> bool {
+        if self.is_opening && !playback.is_catching_up() {
+            self.is_opening = false;
+            if matches!(playback.notice, Some(Notice::Violation { .. })) {
+                scroll_to_stage();
+            }
+        }
+        let played = self.opens_on_causes && !playback.is_replaying_causes();
+        if played {
+            (self.opens_on_causes, self.are_panels_open) = (false, !self.is_presenting());
+            scroll_to_stage();
+        }
+        self.advance_search(seconds, playback) || played
+    }
+
+    fn send_status_to_notes_window(&mut self, playback: &Playback, lesson: Option<&dyn ActiveLesson>) {
+        let title =
+            lesson.map_or(tr(playback.player().lab().about.title), |lesson| lesson.title()).to_owned();
+        let lesson = lesson.map(|lesson| lesson.status_for_notes_window(&playback.player()));
+        self.shown.send_status_to_notes_window(&title, lesson, playback);
+    }
+
+    fn after_render(&mut self) {
+        self.search.focus_card_if_requested();
+    }
+}

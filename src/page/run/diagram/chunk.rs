@@ -1,0 +1,102 @@
+//! The visible chunks of the diagram. A chunk is re-rendered only when its data changes.
+
+use crate::page::widgets::memo::memo_view;
+use netsplit_draw::diagram::causal::{Focus, Highlighter};
+use netsplit_draw::diagram::piece::chunk_view;
+use netsplit_draw::diagram::scale::{CHUNK, Lanes, chunk_span};
+use netsplit_draw::diagram::scene::{ChunkContext, Detail, Scene, detail, events_between, room};
+use netsplit_draw::numbers::px;
+use netsplit_engine::controls::PlayerHandle;
+use netsplit_sim::{LogicalClockDisplay, SortedMap};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Properties of `VisibleDiagramChunks`.
+#[derive(Properties, PartialEq)]
+pub struct ChunksProps {
+    pub player: PlayerHandle,
+    /// Pixels per µs.
+    pub scale: f64,
+    pub lanes: Rc<Lanes>,
+    /// The index of the first chunk to draw.
+    pub first: i64,
+    /// The index of the last chunk to draw, inclusive.
+    pub last: i64,
+    /// Determines which events are highlighted.
+    pub focus: Focus,
+    pub shows_vector_clocks: bool,
+    /// The text in the search field.
+    pub query: AttrValue,
+}
+
+/// A cache of density chunks, each valid until its events change. Counting 100,000 events is too slow to do
+/// repeatedly.
+#[derive(Default)]
+struct Kept {
+    of: Option<(usize, f64, Rc<Lanes>, Focus, AttrValue)>,
+    scenes: SortedMap<i64, ((u64, u64), Rc<Scene>)>,
+}
+
+/// Renders the chunks that are in the viewport.
+#[component]
+pub fn VisibleDiagramChunks(props: &ChunksProps) -> Html {
+    let kept = use_mut_ref(Kept::default);
+    let player = props.player.get();
+    let (trace, edge) = (player.trace(), player.recording_end());
+    let span = (chunk_span(props.first, props.scale).0, chunk_span(props.last, props.scale).1);
+    let (first, end) = events_between(trace, edge, span.0, span.1);
+    let highlighter = Highlighter::new(&props.focus, trace, end);
+    let plan = ChunkContext {
+        trace,
+        edge,
+        scale: props.scale,
+        lanes: &props.lanes,
+        highlighter: &highlighter,
+        query: &props.query,
+        names: player.node_titles(),
+        detail: detail(
+            ((end - first) as f64 * props.lanes.share()) as u64,
+            room(trace, first, end) * props.scale,
+        ),
+        face: match player.world().clock_display().filter(|face| *face != LogicalClockDisplay::Hidden) {
+            None if props.shows_vector_clocks => Some(LogicalClockDisplay::Vector),
+            Some(LogicalClockDisplay::Lamport) if props.shows_vector_clocks => {
+                Some(LogicalClockDisplay::Both)
+            }
+            face => face,
+        },
+    };
+    let of = (
+        player.current_branch_index(),
+        props.scale,
+        props.lanes.clone(),
+        props.focus.clone(),
+        props.query.clone(),
+    );
+    let mut kept = kept.borrow_mut();
+    if kept.of.as_ref() != Some(&of) {
+        *kept = Kept { of: Some(of), scenes: SortedMap::default() };
+    }
+    kept.scenes.retain(|chunk, _| (props.first..=props.last).contains(chunk));
+    let pieces = (props.first..=props.last).map(|chunk| {
+        let scene = scene(&plan, chunk, &mut kept);
+        let shift = format!("translate({} 0)", px((chunk - props.first) as f64 * CHUNK));
+        html! { <g key={chunk.to_string()} transform={shift}>{ memo_view(scene, chunk_view) }</g> }
+    });
+    html! { <>{ for pieces }</> }
+}
+
+fn scene(plan: &ChunkContext, chunk: i64, kept: &mut Kept) -> Rc<Scene> {
+    if plan.detail != Detail::Density {
+        return Rc::new(plan.scene(chunk));
+    }
+    let (from, until) = chunk_span(chunk, plan.scale);
+    let events = events_between(plan.trace, plan.edge, from, until);
+    if let Some((same, scene)) = kept.scenes.get(&chunk).filter(|(same, _)| *same == events) {
+        debug_assert_eq!(*same, events);
+        return scene.clone();
+    }
+    let scene = Rc::new(plan.scene(chunk));
+    kept.scenes.insert(chunk, (events, scene.clone()));
+    scene
+}

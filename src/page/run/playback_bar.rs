@@ -1,0 +1,296 @@
+//! The playback bar: the play, pause and step buttons, the scrubber, the speed control and the branch
+//! selector.
+
+use crate::page::widgets::memo::memo_view_by_version;
+use netsplit_draw::class::class;
+use netsplit_draw::icons::{self, icon};
+use netsplit_draw::numbers::{clock, fixed, number, shown};
+use netsplit_engine::controls::{Msg, Playback, PlayerHandle, describe_pruned_history};
+use netsplit_engine::player::{Player, SpeedMode, StepSize};
+use netsplit_sim::format_decimal;
+use netsplit_text::t;
+use web_sys::{HtmlInputElement, HtmlSelectElement};
+use yew::prelude::*;
+
+/// Renders the playback controls for one or more synchronised runs. The controls reflect the state of the
+/// first run.
+pub fn playback_controls_view(playback: &Playback, dispatch: &Callback<Msg>) -> Html {
+    let (runs, time) = (playback.players_for_controls(), playback.playhead_time_us());
+    let player = runs[0].get();
+    let running = player.is_playing();
+    let button = |name: &'static str, class: &'static str, path: &'static str, msg: Msg| {
+        let onclick = dispatch.reform(move |_: MouseEvent| msg.clone());
+        html! { <button class={class!("round", class)} aria-label={name} title={name} {onclick}>{ icon(path) }</button> }
+    };
+    let step = |story: Msg, event: Msg| {
+        dispatch.reform(move |click: MouseEvent| if click.alt_key() { event.clone() } else { story.clone() })
+    };
+    let play = if running {
+        button(t!("Pause"), "play", icons::PAUSE, Msg::SetRunning(false))
+    } else {
+        button(t!("Play"), "play", icons::PLAY, Msg::SetRunning(true))
+    };
+    let back = step(Msg::Back(StepSize::Story), Msg::Back(StepSize::Event));
+    let forward = step(Msg::Forward(StepSize::Story), Msg::Forward(StepSize::Event));
+    html! {
+        <div class="transport" role="group" aria-label={t!("Playback")}>
+            { button(t!("Previous milestone"), "wide", icons::PREVIOUS, Msg::Back(StepSize::Milestone)) }
+            <button class="round step" aria-label={t!("Step back")} title={t!("Step back (Alt: one event)")} onclick={back}>{ icon(icons::BACK) }</button>
+            { play }
+            <button class="round step" aria-label={t!("Step forward")} title={t!("Step forward (Alt: one event)")} onclick={forward}>{ icon(icons::FORWARD) }</button>
+            { button(t!("Next milestone"), "wide", icons::NEXT, Msg::Forward(StepSize::Milestone)) }
+            <output class="clock mono" aria-label={t!("Simulated time")}>{ clock(time) }</output>
+            { scrubber(runs, time, dispatch) }
+            { branches(&player, dispatch) }
+            { speed_control_view(&player, dispatch) }
+            <button class="btn clocks" aria-pressed={playback.shows_vector_clocks.to_string()} onclick={dispatch.reform(|_| Msg::ToggleVectorClocks)}>{ t!("Vector clocks") }</button>
+        </div>
+    }
+}
+
+/// The time span that the scrubber covers at first in a run without a scenario, in µs.
+const SPAN_MIN: u64 = 2_000_000;
+
+/// Returns the time span that the scrubber covers, in µs. It starts at the length of the scenario, and
+/// doubles whenever the recording fills it.
+fn scale(player: &Player, edge: u64) -> u64 {
+    let scene = player.current_branch().setup.scene.and_then(|id| player.lab().scene(id));
+    // The margin keeps the span from doubling at the very moment at which the scenario ends.
+    let mut scale =
+        scene.map_or(SPAN_MIN, |scene| (scene.until + scene.until / 25 + 1).next_multiple_of(1_000));
+    while scale <= edge {
+        scale *= 2;
+    }
+    scale
+}
+
+/// Renders the scrubber with its milestone marks.
+fn scrubber(runs: &[PlayerHandle], time: f64, dispatch: &Callback<Msg>) -> Html {
+    let edge = runs.iter().map(|run| run.get().recording_end().at).max().unwrap_or_default();
+    let scale = scale(&runs[0].get(), edge);
+    let seek = dispatch.reform(|ms: f64| Msg::SeekTime((ms * 1_000.0).max(0.0) as u64));
+    let ms = time / 1_000.0;
+    let version = runs.iter().fold(0, |sum: u64, run| sum.wrapping_add(run.revision()));
+    let marked = runs.to_vec();
+    let marks_view = move || html! { { for marked.iter().map(|run| marks(&run.get(), scale)) } };
+    let end = format_decimal((edge / 1_000) as i64, 0);
+    // The track is drawn thinner over the part of a long run whose details have been pruned.
+    let outline = runs
+        .iter()
+        .filter_map(|run| run.get().current_branch().whole_run_trace().details_start_time())
+        .max()
+        .unwrap_or(0);
+    let share = |time: f64| number(time / scale as f64 * 1000.0, 3);
+    html! {
+        <div class="scrub" title={runs.iter().find_map(|run| describe_pruned_history(&run.get()))}>
+            { memo_view_by_version((version, scale), marks_view) }
+            <svg class="track" preserveAspectRatio="none" viewBox="0 0 1000 4" aria-hidden="true">
+                <rect class="whole" width="1000" height="4" />
+                <rect class="recorded" width={share(edge as f64)} height="4" />
+                <rect class="played" width={share(time)} height="4" />
+                <rect class="outline" width={share(outline as f64)} height="2" />
+            </svg>
+            <TimeSlider scale={scale / 1_000} {ms} spoken={t!("{time} ms of {end} ms", time = fixed(ms, 0), end)} {seek} />
+        </div>
+    }
+}
+
+/// Returns a click handler that takes the focus away from a slider when the page is in presenter mode. A
+/// focused slider would swallow key presses from a presentation remote.
+fn leave() -> Callback<MouseEvent> {
+    Callback::from(|event: MouseEvent| {
+        let slider: HtmlInputElement = event.target_unchecked_into();
+        if matches!(slider.closest(".presenting"), Ok(Some(_))) {
+            let _ = slider.blur();
+        }
+    })
+}
+
+/// Properties of [`TimeSlider`].
+#[derive(Properties, PartialEq)]
+struct RailProps {
+    /// The slider's maximum value, in ms. The `ms` field holds the time shown.
+    scale: u64,
+    ms: f64,
+    /// The current time as text for screen readers.
+    spoken: String,
+    /// Called with the time to seek to, in ms.
+    seek: Callback<f64>,
+}
+
+/// How far a touch must move horizontally to count as scrubbing, in CSS pixels.
+const ALONG: i32 = 5;
+
+/// The scrubber's slider. The browser moves the thumb as soon as a finger touches the slider, but the reader
+/// might only be scrolling the page. Seeking is therefore deferred until the finger moves sideways or is
+/// lifted.
+#[component]
+fn TimeSlider(props: &RailProps) -> Html {
+    // The x position at which the current touch began. It is cleared once the touch moves sideways.
+    let resting = use_mut_ref(|| None::<i32>);
+    let asked = |input: HtmlInputElement| input.value_as_number();
+    let down = {
+        let resting = resting.clone();
+        Callback::from(move |event: PointerEvent| {
+            *resting.borrow_mut() = (event.pointer_type() == "touch").then(|| event.client_x());
+        })
+    };
+    let moved = {
+        let resting = resting.clone();
+        Callback::from(move |event: PointerEvent| {
+            resting.borrow_mut().take_if(|from| (event.client_x() - *from).abs() > ALONG);
+        })
+    };
+    let up = {
+        let (resting, seek) = (resting.clone(), props.seek.clone());
+        Callback::from(move |event: PointerEvent| {
+            if resting.borrow_mut().take().is_some() {
+                seek.emit(asked(event.target_unchecked_into()));
+            }
+        })
+    };
+    // The touch turned into a page scroll. Restore the slider's value, because the browser won't.
+    let cancel = {
+        let (resting, ms) = (resting.clone(), props.ms);
+        Callback::from(move |event: PointerEvent| {
+            if resting.borrow_mut().take().is_some() {
+                event.target_unchecked_into::<HtmlInputElement>().set_value_as_number(ms);
+            }
+        })
+    };
+    let input = {
+        let seek = props.seek.clone();
+        Callback::from(move |event: InputEvent| {
+            if resting.borrow().is_none() {
+                seek.emit(asked(event.target_unchecked_into()));
+            }
+        })
+    };
+    html! {
+        <input type="range" aria-label={t!("Time")} min="0" max={props.scale.to_string()} step="any" value={fixed(props.ms, 3)}
+            aria-valuetext={props.spoken.clone()} onpointerdown={down} onpointermove={moved} onpointerup={up} onpointercancel={cancel} oninput={input} onclick={leave()} />
+    }
+}
+
+/// The maximum number of marks on the scrubber. The limit applies separately to milestones and faults. Any
+/// more marks would be unreadable.
+const MARKS_MAX: usize = 60;
+
+fn marks(player: &Player, scale: u64) -> Html {
+    let (trace, edge) = (player.current_branch().whole_run_trace(), player.recording_end());
+    let place = |at: u64| number(at as f64 / scale as f64 * 1000.0, 3);
+    // Iterate from newest to oldest, so that a long run costs no more than a short one.
+    let milestones = trace.story_lines(0..trace.story_index_after(edge)).rev();
+    let milestones = milestones.filter(|(_, line)| line.line.milestone.is_some());
+    let milestones = milestones.map(|(_, line)| (line.when.at, "milestone"));
+    let faults = trace.inputs.iter().rev().filter(|mark| mark.when <= edge && mark.applied);
+    let faults = faults.map(|mark| (mark.when.at, "fault"));
+    let violations = player
+        .current_branch()
+        .violations
+        .iter()
+        .filter(|when| **when <= edge)
+        .map(|when| (when.at, "violation"));
+    let all = milestones.take(MARKS_MAX).chain(faults.take(MARKS_MAX)).chain(violations);
+    html! {
+        <svg class="marks" preserveAspectRatio="none" viewBox="0 0 1000 12" aria-hidden="true">
+            { for all.enumerate().map(|(i, (at, class))| html! {
+                <line key={i} class={class} x1={place(at)} x2={place(at)} y1="0" y2="12" />
+            }) }
+        </svg>
+    }
+}
+
+/// Renders the speed slider and, once the reader has moved it, the button that returns to automatic speed.
+pub fn speed_control_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
+    let (pace, shown) = (player.pace(), pace_words(player));
+    let exponent = match pace {
+        SpeedMode::Automatic => -1.9,
+        SpeedMode::Fixed(exponent) => exponent,
+    };
+    let change = dispatch.reform(|event: InputEvent| {
+        let value = event.target_unchecked_into::<HtmlInputElement>().value_as_number();
+        Msg::Pace(SpeedMode::Fixed(if value.is_finite() { value.clamp(-3.0, 2.0) } else { 0.0 }))
+    });
+    let follow = dispatch.reform(|_: MouseEvent| Msg::Pace(SpeedMode::Automatic));
+    let is_automatic = pace == SpeedMode::Automatic;
+    let label = if is_automatic && !player.is_throttled() { t!("Speed: auto") } else { &shown };
+    html! {
+        <div class="pace">
+            <span class="factor num" title={shown.clone()}>{ label }</span>
+            if !is_automatic {
+                <button class="btn small" onclick={follow}
+                    title={t!("Slows down when something is happening and speeds up in between")}>{ t!("Auto") }</button>
+            }
+            <input type="range" aria-label={t!("Speed")} min="-3" max="2" step="0.1" value={number(exponent, 3)}
+                aria-valuetext={shown.clone()} oninput={change} onclick={leave()} />
+        </div>
+    }
+}
+
+/// Formats the playback speed. If the machine can't keep up, shows the actual speed prefixed with `≤`.
+fn pace_words(player: &Player) -> String {
+    if player.is_throttled() {
+        return format!("≤{}", speed_text(player.speed(), SpeedMode::Automatic));
+    }
+    speed_text(player.speed(), player.pace())
+}
+
+/// Formats a speed factor, such as `1/80×` or `2×`.
+pub fn speed_text(factor: f64, pace: SpeedMode) -> String {
+    let factor = match pace {
+        SpeedMode::Fixed(exponent) => libm::pow(10.0, exponent),
+        SpeedMode::Automatic if factor <= 0.0 => return "–".to_owned(),
+        SpeedMode::Automatic => factor,
+    };
+    if factor < 0.95 { format!("1/{}×", fixed(1.0 / factor, 0)) } else { format!("{}×", fixed(factor, 0)) }
+}
+
+/// Renders the branch selector if there is more than one branch.
+fn branches(player: &Player, dispatch: &Callback<Msg>) -> Html {
+    let change = dispatch.reform(|event: Event| {
+        let chosen = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
+        Msg::Branch(usize::try_from(chosen).unwrap_or_default())
+    });
+    let option = |(i, branch): (usize, &netsplit_engine::player::Branch)| {
+        html! { <option key={i} data-branch={branch.name.clone()} selected={i == player.current_branch_index()}>{ branch.name.clone() }</option> }
+    };
+    html! {
+        <div class="branches">
+            if player.branches().len() > 1 {
+                <span class="branch-icon">{ icon(icons::BRANCH) }</span>
+                <select class="field" aria-label={t!("Branch")} title={player.current_branch().name.clone()} onchange={change}>
+                    { for player.branches().iter().enumerate().map(option) }
+                </select>
+            }
+        </div>
+    }
+}
+
+/// If the run has been rewound, renders a notice that says how far back the playhead is, along with a button
+/// that returns to the present.
+pub fn rewound_notice_view(player: &PlayerHandle, dispatch: &Callback<Msg>) -> Html {
+    let player = player.get();
+    let past =
+        player.is_rewound().then(|| (player.recording_end().at - player.current_instant().at) as f64 / 1e6);
+    let back = dispatch.reform(|_: MouseEvent| Msg::SeekToEnd);
+    let ago = |seconds: f64| {
+        let time = format!("{} s", shown(seconds, if seconds < 0.1 { 3 } else { 1 }));
+        let said = t!("{time} ago", time);
+        // On narrow screens, show only the duration and hide the words around it.
+        let (before, after) = said.split_once(&time).unwrap_or_default();
+        let word = |word: &str| {
+            let word = Some(word.to_owned()).filter(|word| !word.is_empty());
+            word.map(|word| html! { <span class="wide-only">{ word }</span> })
+        };
+        html! { <>{ " · " }{ for word(before) }{ &time }{ for word(after) }</> }
+    };
+    html! {
+        if let Some(seconds) = past {
+            <span class="then">
+                <span class="chip past"><b>{ t!("Past") }</b>{ ago(seconds) }</span>
+                <button class="btn small" onclick={back}>{ t!("Back to now") }</button>
+            </span>
+        }
+    }
+}
