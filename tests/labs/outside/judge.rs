@@ -11,11 +11,12 @@ pub const STEPS_MAX: u64 = 20_000;
 
 /// How one lab is tried and judged.
 pub struct Judge {
-    pub lab: &'static str,
     /// The roles of the clients, which can crash and restart without leaving the fault model.
     pub clients: &'static [&'static str],
     /// Settings to try besides the search's clusters, such as other modes and weaker guarantees.
     pub variants: &'static [&'static [(&'static str, i64)]],
+    /// Commands that store something at the start. Nothing overwrites it, so nothing can hide its loss.
+    pub first_writes: fn(&Participants) -> Vec<Input>,
     /// Commands that show what has survived. They are given one after another, once the faults have ended.
     pub final_reads: fn(&Participants) -> Vec<Input>,
     /// Whether the judge needs the trace, because the history of operations doesn't have all that clients saw.
@@ -26,13 +27,16 @@ pub struct Judge {
 impl Judge {
     /// For a lab without clients. Its violations still have to have causes.
     pub const NONE: Judge = Judge {
-        lab: "",
         clients: &[],
         variants: &[],
+        first_writes: |_| Vec::new(),
         final_reads: |_| Vec::new(),
         reads_trace: false,
         rule: None,
     };
+
+    /// The starting point for a judge that reads the trace.
+    pub const TRACED: Judge = Judge { reads_trace: true, ..Judge::NONE };
 }
 
 pub enum Ruling {

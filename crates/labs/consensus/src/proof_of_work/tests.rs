@@ -1,6 +1,12 @@
 //! Tests for the proof-of-work lab: its scenes and the published figures.
 
+mod assumptions;
+mod judge;
+mod verdicts;
+
+use crate::durability::each;
 use crate::every::TestPlan;
+use crate::replay::{causes, typed, violated_at};
 use netsplit_draw::stage::layout::Detail;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::sha256::Hash;
@@ -8,11 +14,11 @@ use netsplit_sim::{Panel, Sim};
 use netsplit_test_support::runs::{Played, lab, measured, played, scripted, told_in_file};
 
 pub const PLAN: TestPlan = TestPlan {
+    judge: judge::JUDGE,
     // A figure shows the subject.
     low_embed_detail: Detail::Header,
     // The cost of an event grows with the length of the chain.
     events_with_random_settings: (2_000, 8_000),
-    ..TestPlan::DEFAULT
 };
 
 fn scene(id: &str) -> Played {
@@ -268,4 +274,38 @@ fn the_picture_shows_that_the_newest_block_contains_the_hash_of_its_parent() {
     let [(tip, remark)] = &remarks[..] else { panic!("the chain has forked: {remarks:?}") };
     let parent = tree.nodes[*tip as usize].parent.expect("the newest block has a parent");
     assert_eq!(remark.text, format!("contains {}", tree.nodes[parent as usize].label));
+}
+
+#[test]
+fn the_shop_delivers_twice_only_if_it_loses_its_disk() {
+    // The announcement of the payment arrives long after the block that contains it.
+    let slow = "1 slow from=m1 to=shop min=12000 max=12000; 100 m1 pay";
+    let after =
+        |fault| typed("proof-of-work", &format!("{slow}; 10000 {fault} shop; 10100 restart shop"), 20_000);
+    let (crashed, wiped) = (after("kill"), after("wipe"));
+    assert_eq!((crashed.told("proof-of-work.delivers").len(), crashed.violated()), (1, vec![]));
+    assert_eq!(
+        (wiped.violated(), causes(&wiped, "Delivered Only Once").len()),
+        (vec!["Delivered Only Once"], 1)
+    );
+}
+
+#[test]
+fn the_chain_of_a_crashed_miner_counts_for_the_common_prefix() {
+    let inputs = "1 cut m1 | m2 shop; 1 kill m2; 4000 kill m1; 4000 restart m2";
+    assert_eq!(typed("proof-of-work miners=2 interval=100", inputs, 8_000).violated(), ["Common Prefix"]);
+}
+
+#[test]
+fn forks_after_a_rise_in_the_hash_rate_are_blamed_on_that_setting() {
+    assert!(
+        causes(&typed("proof-of-work rate=1", "100 set rate 1000", 300), "Common Prefix")
+            .contains(&"setting")
+    );
+}
+
+#[test]
+fn a_confirmed_payment_between_miners_must_survive() {
+    let inputs = format!("100 m1 pay to=m2; {}", each(15_000, "wipe", "m1 m2 m3 m4 m5 shop"));
+    assert_eq!(violated_at(&typed("proof-of-work", &inputs, 15_001), "Durability"), Some(15_000));
 }

@@ -1,10 +1,12 @@
 //! Tests for the scenes of the remote procedure call lab.
 
+mod judge;
+
 use crate::every::TestPlan;
 use crate::replay::{broken, replay_file, typed};
 use netsplit_test_support::runs::{Played, lab, played, told_in_file};
 
-pub const PLAN: TestPlan = TestPlan::DEFAULT;
+pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("rpc"), id)
@@ -136,4 +138,16 @@ fn the_new_order_of_a_wiped_customer_is_not_taken_for_an_old_one() {
             (2, vec![], vec![])
         );
     }
+}
+
+/// Without unique call identifiers, a restarted customer takes the reply to an earlier call for its own.
+#[test]
+fn a_returned_total_must_include_the_payment() {
+    let link = include_str!("cases/rpc-reply-to-an-earlier-call.txt").trim();
+    let scenario = netsplit_catalogue::link::decode(link).expect("the link can be read");
+    let mut world = lab("rpc").build(&scenario.settings, scenario.seed).expect("the settings are valid");
+    scenario.play(&mut *world, None);
+    assert!(
+        world.verdicts().into_iter().filter_map(|it| it.violation).any(|it| it.line.id == "rpc.old-total")
+    );
 }
