@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 
 /// The folders that contain translatable text.
 const SPEAKING: &[&str] = &["crates", "src"];
-const SILENT: &[&str] = &["crates/text", "crates/catalogue/build.rs"];
+const SILENT: &[&str] = &["crates/harness", "crates/text", "crates/catalogue/build.rs"];
 
 /// A source file.
 #[derive(Debug)]

@@ -1,0 +1,34 @@
+//! The line shown above the stage when a run is opened with a rule switched off, for example from the end of
+//! a lesson.
+
+use crate::page::run::search::search_button;
+use netsplit_engine::controls::Msg;
+use netsplit_engine::player::Player;
+use netsplit_sim::Param;
+use netsplit_text::{t, tr};
+use yew::prelude::*;
+
+/// Returns the rule that was off when the run began, if it is still off. Returns `None` for scenarios and
+/// challenges, which explain their own settings.
+pub fn rule(player: &Player) -> Option<&'static Param> {
+    let setup = &player.current_branch().setup;
+    if setup.scene.is_some() || setup.goal.is_some() {
+        return None;
+    }
+    let off =
+        setup.settings.iter().filter(|(key, value)| *value == 0 && player.world().setting(key) == Some(0));
+    off.filter_map(|(key, _)| setup.lab.param(key).ok()).find(|param| param.rule && param.default != 0)
+}
+
+/// Renders the name of the disabled rule and, unless the run already has a violation, a button that searches for one.
+pub fn line(player: &Player, dispatch: &Callback<Msg>) -> Html {
+    let Some(rule) = rule(player) else { return Html::default() };
+    html! {
+        <div class="goal-place rule-off" data-rule-off={rule.key}>
+            <p>{ t!("The rule “{rule}” is switched off.", rule = tr(rule.label)) }</p>
+            if player.current_branch().violations.is_empty() {
+                { search_button(player.lab(), dispatch) }
+            }
+        </div>
+    }
+}
