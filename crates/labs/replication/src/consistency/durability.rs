@@ -60,7 +60,9 @@ impl Durability {
     }
 
     pub fn on_read(&mut self, client: NodeId, found: &Rc<Update>) {
-        let covers = |known: &Rc<Update>| known.op.key == found.op.key && known.rank() >= found.rank();
+        let covers = |known: &Rc<Update>| {
+            known.op.key == found.op.key && (known.dot == found.dot || replaces(known, found))
+        };
         if !self.writes.items().any(|write| write.update.as_ref().is_some_and(covers)) {
             let (origin, op) = (found.origin, found.op.clone());
             self.writes.watch(Acknowledged { client, origin, op, update: Some(found.clone()) });
@@ -101,10 +103,15 @@ fn carries(message: &Message, write: RequestId) -> bool {
     }
 }
 
-/// Whether a node has `write`, a retry of it, or a write that wins against it.
+/// A place in the sequencer's order settles which write is later. A higher timestamp alone doesn't.
+fn replaces(new: &Update, old: &Update) -> bool {
+    new.rank() > old.rank() && (new.stamp == 0 || new.past.contains(old.dot))
+}
+
+/// Whether a node has applied or buffered `write`, or has a retry of it or a write that replaces it.
 fn accounts_for(node: &NodeState<SharedMemory>, write: &Rc<Update>) -> bool {
     let stored = node.disk.store.get(&write.op.key);
     node.disk.known.contains(write.dot)
-        || stored.is_some_and(|stored| stored.origin == write.origin || stored.rank() > write.rank())
+        || stored.is_some_and(|stored| stored.origin == write.origin || replaces(stored, write))
         || matches!(&node.state, Some(SharedMemory::Server(server)) if server.early.contains(write))
 }

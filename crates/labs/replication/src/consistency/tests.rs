@@ -192,3 +192,11 @@ fn a_write_that_is_acknowledged_early_must_still_fit_the_common_order() {
     let endings = ["", "130 c1 read to=n2 key=x", overtaken, "150 cut n1 | n2"];
     assert_eq!(endings.map(broken_at), [None, Some(310), Some(310), Some(150)]);
 }
+
+#[test]
+fn a_higher_timestamp_elsewhere_does_not_excuse_a_wiped_write() {
+    let inputs = "1 cut n1 | n2 n3; 1 skew n2 offset=5000; 100 c2 write to=n2 key=x value=old; 500 c1 \
+        write to=n1 key=x value=new; 800 wipe n1";
+    let played = replay("consistency", "rate=0 promise=eventual", inputs, 900);
+    assert_eq!(violated_at(&played, "Durability"), Some(800));
+}

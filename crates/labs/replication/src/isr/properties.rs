@@ -37,8 +37,9 @@ netsplit_sim::properties! {
         "At any given offset, every consumer always reads the same record.";
     NO_ACKNOWLEDGED_RECORD_LOST "No Acknowledged Record Lost":
         "No acknowledged record is lost. A record that was acknowledged to its producer is in the logs of \
-         all later leaders. This can fail with acks=1, after an unclean leader election, or if brokers crash \
-         before they flush.";
+         all later leaders. This can fail with acks=1, after an unclean leader election, or if brokers \
+         crash before they flush. If brokers delay flushing, the properties about committed records don't \
+         apply, so only this one reports a loss.";
     MIN_ISR "Enough Copies":
         "A record is committed only when enough brokers have it. It must be stored on at least \
          min.insync.replicas brokers (or on all of them, if there are fewer), whatever acks is.";

@@ -22,6 +22,7 @@ pub struct Durability {
     newest: SortedMap<(NodeId, NodeId), Rc<Write>>,
     /// The acknowledged writes that haven't been superseded.
     acknowledged: DurabilityMonitor<Acknowledged>,
+    read: DurabilityMonitor<ReadBy>,
     /// The writes of which the story has said that no running leader has them.
     narrated: SortedSet<Dot>,
     /// The latest acknowledged write that no running leader had.
@@ -40,6 +41,18 @@ impl Durable for Acknowledged {
 
     fn loss(&self, _: NodeId) -> Loss {
         on_no_server(self.write.origin.client, self.write.to_string())
+    }
+}
+
+/// A client and a write that it has read. The writer might never have got an acknowledgement.
+#[derive(Clone, Debug)]
+struct ReadBy(NodeId, Rc<Write>);
+
+impl Durable for ReadBy {
+    const IS_NARRATED: bool = false;
+
+    fn loss(&self, _: NodeId) -> Loss {
+        on_no_server(self.0, self.1.to_string())
     }
 }
 
@@ -73,6 +86,8 @@ impl Durability {
                 let args = [seen.node.into(), leader.into(), write.to_string().into()];
                 report.add_violation(property, &[seen.node, leader], story::MISSING.fill_placeholders(args));
                 self.stranded = Some(write);
+            } else {
+                self.on_read(operation, &seen.nodes[leader.index()]);
             }
         }
     }
@@ -81,6 +96,7 @@ impl Durability {
     /// once. The next check looks for other copies.
     pub fn find_stranded(&mut self, nodes: &[NodeState<MultiLeader>], report: &mut PropertyReport) {
         self.acknowledged.unsettle();
+        self.read.unsettle();
         for Acknowledged { write, .. } in self.acknowledged.items().filter(|it| !survives(&it.write, nodes)) {
             self.stranded = Some(write.clone());
             if !self.narrated.contains(&write.version.dot) {
@@ -97,11 +113,33 @@ impl Durability {
         property: usize,
         report: &mut PropertyReport,
     ) {
-        let find = |Acknowledged { write, .. }: &Acknowledged| {
+        let find = |write: &Rc<Write>| {
             Copies::from(seen.nodes.iter().any(|node| stores(node, write) || holds_back(node, write)))
                 .or_in_flight(seen, |message| matches!(message, Message::Writes(all) if all.contains(write)))
         };
-        self.acknowledged.check(seen.node, find, property, report);
+        self.acknowledged.check(seen.node, |it| find(&it.write), property, report);
+        if !self.acknowledged.has_lost() && !self.read.has_lost() {
+            self.read.check(seen.node, |it| find(&it.1), property, report);
+            if self.read.has_lost() {
+                self.stranded =
+                    self.read.items().map(|it| &it.1).find(|write| find(write) == Copies::Gone).cloned();
+            }
+        }
+    }
+
+    fn on_read(&mut self, read: &Operation, leader: &NodeState<MultiLeader>) {
+        let Some((_, Outcome::Ok(Some(found)))) = &read.ended else { return };
+        let Some(stored) = leader.disk.store.get(read.key.as_str()) else { return };
+        let was_shown = |part: &str| found.split([',', '|']).any(|shown| shown.trim() == part.trim());
+        for version in stored.iter().filter(|version| version.value.split(',').all(was_shown)) {
+            if !self.read.items().any(|it| it.1.version.dot == version.dot)
+                && let Some(write) =
+                    leader.disk.log.iter().rev().find(|write| write.version.dot == version.dot)
+            {
+                self.read.release(|old| old.1.key == write.key && version.past.contains(old.1.version.dot));
+                self.read.watch(ReadBy(read.client, write.clone()));
+            }
+        }
     }
 
     fn on_acknowledged(&mut self, leader: NodeId, operation: &Operation, conflicts: Conflicts) {
@@ -117,6 +155,7 @@ impl Durability {
                 conflicts == Conflicts::LastWins || write.version.past.contains(old.version.dot)
             };
             self.acknowledged.release(|old| old.write.key == write.key && replaces(&old.write));
+            self.read.release(|old| old.1.key == write.key && replaces(&old.1));
             self.acknowledged.watch(entry);
         }
     }

@@ -30,11 +30,12 @@ netsplit_sim::properties! {
          that have burnt down don't count, and neither do the writes that they accepted.", eventually EVERYWHERE_WITHIN;
     DURABILITY "Acknowledged Writes Survive":
         "Acknowledged writes stay readable while a data centre is down. Asynchronous replication doesn't \
-         guarantee this, even with all rules on. It's violated as soon as no leader has the write and no \
-         copy is in flight. One read that misses a write because no running leader has it is also a \
-         violation, even if a restart brings the write back later. Writes that lose a conflict don't count. \
-         Under last write wins, a write also stops counting once a later write to the same key \
-         has been acknowledged, whatever their timestamps.";
+         guarantee this, even with all rules on. It's violated as soon as a write that was acknowledged or \
+         read is neither on a leader nor in flight. One read that misses an acknowledged write because no \
+         running leader has it is also a violation, even if a restart brings the write back later. Writes \
+         that lose a conflict don't count, even if clock skew lets an older write win. Under last write \
+         wins, a write also stops counting once a later write to the same key has been acknowledged, \
+         whatever their timestamps.";
 }
 
 /// The state that the property checks keep between events.

@@ -166,3 +166,11 @@ fn a_wipe_does_not_rebuild_a_destroyed_data_centre() {
     let played = replay("multi-leader", "rate=0", inputs, 400);
     assert_eq!(played.role(0), "destroyed");
 }
+
+#[test]
+fn a_write_that_was_read_counts_although_its_writer_died() {
+    let inputs = "100 c1 write to=n1 key=x value=1; 101 kill c1; 500 c2 read to=n2 key=x; 700 wipe n1; 700 \
+        wipe n2; 800 wipe n3";
+    let played = replay("multi-leader", "rate=0", inputs, 900);
+    assert_eq!(violated_at(&played, "Acknowledged Writes Survive"), Some(800));
+}

@@ -51,6 +51,11 @@ pub struct Durability {
     writes: DurabilityMonitor<Write>,
     /// Whether a write ranks below an earlier one, so that any event can destroy its last copy.
     is_outranked: bool,
+    /// The versions that each server of an AP store had after its latest event.
+    held: SortedMap<NodeId, Vec<Rc<Version>>>,
+    /// The versions that a wipe has just erased. It wasn't a conflict that removed them, so a higher timestamp
+    /// on another server doesn't account for them.
+    erased: Vec<Rc<Version>>,
 }
 
 impl Durability {
@@ -75,6 +80,9 @@ impl Durability {
                 self.on_read(&operation.key, found, seen);
             }
         }
+        if !seen.config.is_cp() {
+            self.observe_store(seen);
+        }
         if seen.is_wipe || self.is_outranked {
             self.writes.unsettle();
         }
@@ -85,7 +93,10 @@ impl Durability {
         let find = |write: &Write| {
             let has_it = |versions: &Siblings| {
                 versions.iter().any(|version| {
-                    write.is_covered_by(version, seen.config) || version.value == write.version.value
+                    let dot = write.version.dot;
+                    let can_replace = !self.erased.contains(&write.version) || version.past.contains(dot);
+                    can_replace && write.is_covered_by(version, seen.config)
+                        || version.value == write.version.value
                 })
             };
             let is_stored = seen.nodes.iter().filter_map(|node| node.disk.store.get(&write.key)).any(has_it);
@@ -99,6 +110,26 @@ impl Durability {
             })
         };
         self.writes.check(seen.node, find, property, report);
+    }
+
+    fn observe_store(&mut self, seen: &MonitorContext<Register>) {
+        let slot = &seen.nodes[seen.node.index()];
+        if seen.is_wipe {
+            self.erased.append(self.held.get_or_insert_default(seen.node));
+        } else if let Some(Register::Server(_)) = &slot.state {
+            let held = self.held.get_or_insert_default(seen.node);
+            held.clear();
+            held.extend(slot.disk.store.iter().flat_map(|(_, stored)| stored.iter()).cloned());
+            // A copy that has reached a server can lose a conflict there.
+            self.erased.retain(|erased| {
+                let has_it = |stored: &Siblings| stored.iter().any(|version| version == erased);
+                seen.in_flight().any(|message| match message {
+                    Message::New(_, stored) => has_it(stored),
+                    Message::Spread(all) => all.iter().any(|(_, stored)| has_it(stored)),
+                    _ => false,
+                })
+            });
+        }
     }
 
     fn on_read(&mut self, key: &str, found: &str, seen: &MonitorContext<Register>) {

@@ -152,3 +152,11 @@ fn the_write_of_a_crashed_client_does_not_count_as_acknowledged() {
     let inputs = "100 c1 write key=x value=1; 140 kill c1; 300 restart c1; 400 c1 read key=y";
     assert_eq!(replay("partitions", "rate=0", inputs, 600).violated(), [""; 0]);
 }
+
+#[test]
+fn a_higher_timestamp_elsewhere_does_not_excuse_a_wiped_write() {
+    let inputs = "1 cut n1 | n2 n3; 1 skew n2 offset=5000; 100 c2 write to=n2 key=x value=old; 500 c1 \
+        write to=n1 key=x value=new; 800 wipe n1";
+    let played = replay("partitions", "rate=0 strategy=the-latest-wins", inputs, 900);
+    assert_eq!(violated_at(&played, "Durability"), Some(800));
+}

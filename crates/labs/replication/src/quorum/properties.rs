@@ -9,6 +9,7 @@ use super::partitioning::home;
 use super::replication::replicas;
 use super::tombstones::{TOMBSTONE, is_tombstone, live};
 use super::{Config, Quorum, story};
+use crate::losses::on_no_server;
 use netsplit_kit::dotted_versions::{Dot, Siblings, Version, VersionSet};
 use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_kit::model::Model;
@@ -28,15 +29,15 @@ pub const MODEL: Model = Model::KeyValue;
 netsplit_sim::properties! {
     FRESH_READS "Fresh Reads":
         "Reads never return stale data. With strict quorums and R + W > N, a read never misses a write that \
-         was acknowledged before the read began, unless a concurrent or later write has replaced it. This \
-         holds while N, R and W stay the same.";
+         was acknowledged before the read began, unless a concurrent or later write has replaced it. \
+         Changing the quorums between the write and the read can break this guarantee.";
     READ_YOUR_WRITES "Read Your Writes":
         "A client always sees its own writes. A client that asks for this session guarantee reads its own \
          acknowledged writes, or versions that have replaced them. Its session ends if it crashes. With last \
          write wins, clock skew can break this guarantee.";
     NO_LOST_WRITE "No Lost Write":
         "No acknowledged write is lost. It stays on at least one node until it's replaced or deleted by a \
-         client that had seen it.";
+         client that had seen it. If a disk is wiped, values that a client has read count too.";
     CONVERGENCE "Convergence":
         "All replicas eventually agree. The store is eventually consistent: once faults and requests have \
          stopped, all replicas of a key end up with the same versions, and no hints are \
@@ -90,6 +91,18 @@ impl Acknowledged {
     }
 }
 
+/// A client and a write that it has read. The writer might never have got an acknowledgement.
+#[derive(Clone, Debug)]
+struct ReadBy(NodeId, Acknowledged);
+
+impl Durable for ReadBy {
+    const IS_NARRATED: bool = false;
+
+    fn loss(&self, _: NodeId) -> Loss {
+        on_no_server(self.0, format!("{} = {}", self.1.key, self.1.version.value))
+    }
+}
+
 /// An outstanding request, with the number of its regime and, for a read, the writes that it must see.
 #[derive(Clone, Debug)]
 struct Pending {
@@ -107,6 +120,9 @@ struct Pending {
 pub struct Monitors {
     /// The acknowledged writes that no other acknowledged write has replaced.
     acknowledged: DurabilityMonitor<Acknowledged>,
+    read: DurabilityMonitor<ReadBy>,
+    /// Whether a read has missed a write from an earlier regime.
+    has_missed_across_regimes: bool,
     pending: Rc<Vec<Pending>>,
     settings: Option<Regime>,
     regimes: u32,
@@ -143,6 +159,7 @@ impl Properties for Quorum {
             monitors.asked(seen);
         } else if monitors.has_changed(seen.node, slot.disk.changes) {
             monitors.acknowledged.unsettle();
+            monitors.read.unsettle();
             monitors.no_lost_write(seen, report);
             no_resurrection(seen.node, &slot.disk, report);
         } else {
@@ -188,8 +205,11 @@ impl Properties for Quorum {
     }
 
     /// Anti-entropy refills a new disk, but until then, a read quorum can miss an acknowledged write.
-    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], _: &Config) {
+    fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], _: &Config) {
         run.assume_disks_survive(&["node"]);
+        if monitors.has_missed_across_regimes {
+            run.only_for(&[FRESH_READS], |run| run.add_broken(story::QUORUMS_CHANGED.fill_placeholders([])));
+        }
     }
 }
 
@@ -244,6 +264,8 @@ impl Monitors {
                         self.fresh_read(seen, operation, (&told.found, &reflected), pending, report);
                     self.activity.on_success(operation.client, !is_fresh);
                     self.read_your_writes(operation, told, &reflected, pending, report);
+                    self.watch_read(operation, told);
+                    self.no_lost_write(seen, report);
                 }
                 (None, None) => {}
             }
@@ -281,14 +303,25 @@ impl Monitors {
     /// Records an acknowledged write, dropping the earlier writes that its client had seen.
     fn acknowledge(&mut self, write: Acknowledged, seen: &VersionSet) {
         self.acknowledged.release(|earlier| earlier.key == write.key && seen.contains(earlier.version.dot));
+        self.read.release(|ReadBy(_, old)| old.key == write.key && seen.contains(old.version.dot));
         self.acknowledged.watch(write);
+    }
+
+    fn watch_read(&mut self, read: &Operation, told: &ClientOutcome) {
+        self.read.release(|ReadBy(_, old)| *old.key == read.key && told.seen.contains(old.version.dot));
+        for found in told.found.iter().filter(|found| !is_tombstone(found)) {
+            let version = AcknowledgedVersion { dot: found.dot, value: found.value.clone() };
+            let key = read.key.as_str().into();
+            let write = Acknowledged { key, version, regime: 0, began: 0, older: Vec::new() };
+            self.read.watch(ReadBy(read.client, write));
+        }
     }
 
     /// Returns whether a read is fresh. With siblings, a read must reflect every acknowledged write. With
     /// last write wins, concurrent writes can take effect in either order, so a read is stale only if it
     /// misses a write that began after the returned write had ended.
     fn fresh_read(
-        &self,
+        &mut self,
         seen: &MonitorContext<Quorum>,
         operation: &Operation,
         (found, reflected): (&Siblings, &VersionSet),
@@ -312,8 +345,8 @@ impl Monitors {
             story::STALE.fill_placeholders([client.into(), key.into(), value.into()])
         };
         report.add_story_line(line.clone());
-        let unchanged = [missing.regime, pending.regime] == [self.regimes; 2];
-        if unchanged && Quorum::is_property_enabled(FRESH_READS, seen.config) {
+        if pending.regime == self.regimes && Quorum::is_property_enabled(FRESH_READS, seen.config) {
+            self.has_missed_across_regimes |= missing.regime != self.regimes;
             report.add_violation(FRESH_READS, &[client], line);
         }
         false
@@ -354,6 +387,9 @@ impl Monitors {
                 .or_in_flight(seen, |message| was_wiped && carries(message, write))
         };
         self.acknowledged.check(seen.node, find, NO_LOST_WRITE, report);
+        if was_wiped && !self.acknowledged.has_lost() {
+            self.read.check(seen.node, |read| find(&read.1), NO_LOST_WRITE, report);
+        }
     }
 }
 

@@ -30,6 +30,7 @@ netsplit_sim::story! {
     STALE "quorum.stale" "{0} reads stale data: {1} = {2} was acknowledged before the read began." => "stale read";
     FORGOT_OWN "quorum.forgot-own" "{0} reads {1} but doesn't see its own earlier write.";
     LOST "quorum.lost" "{0} = {1} is lost: it was acknowledged, but no node stores it or a version that has replaced it.";
+    QUORUMS_CHANGED "quorum.quorums-changed" "The quorum settings changed between a write and a read, but the protocol assumes that both use the same settings.";
     DELETES "quorum.deletes" "{0} deletes {2} by asking {1} to write a tombstone (†), a version that marks the key as deleted." => "delete requested";
     FOUND_TOMBSTONE "quorum.found-tombstone" "{0} gets no value for {2}: the newest version that {1} has found is a tombstone." => "client answered" => "request completed";
     PURGES "quorum.purges" "The grace period has expired, so {0} purges the tombstone for {1} and forgets the delete." => "tombstone purged";

@@ -643,3 +643,19 @@ fn replicas_need_not_agree_while_clients_keep_writing() {
         assert_ne!(standing(&*played.world, "Convergence"), PropertyStatus::Violated, "at {ms} ms");
     }
 }
+
+#[test]
+fn a_write_that_was_read_counts_although_its_writer_died() {
+    let inputs = "100 c1 write to=n1 key=x value=1; 115 kill c1; 500 c2 read to=n2 key=x; 700 wipe n1; 700 \
+        wipe n2; 800 wipe n3";
+    let played = replay("quorum", "rate=0 nodes=3 read_first=off", inputs, 900);
+    assert_eq!(violated_at(&played, "No Lost Write"), Some(800));
+}
+
+#[test]
+fn raising_the_quorums_does_not_excuse_a_stale_read() {
+    let inputs = "1 cut n1 | n2 n3; 100 c1 write to=n1 key=x value=1; 400 set w 2; 400 set r 2; \
+        500 c2 read to=n2 key=x";
+    let played = replay("quorum", "rate=0 nodes=3 r=1 w=1", inputs, 900);
+    assert_eq!((played.violated(), broken(&played)), (vec!["Fresh Reads"], vec!["quorum.quorums-changed"]));
+}

@@ -28,8 +28,8 @@ netsplit_sim::properties! {
     ENDS "Every Order Ends": "Every order is eventually packed or dead-lettered.", eventually WITHIN;
     ONE_SHIPMENT "Shipped Only Once": "No order is shipped twice, however often it is delivered to a packer.";
     DURABILITY "Durability":
-        "The shop keeps every order until the queue has stored it. A shared database keeps every shipment \
-            that it has confirmed.";
+        "The shop keeps every order until the queue has stored it. From then on, No Order Is Lost covers \
+         the order instead. A shared database keeps every shipment that it has confirmed.";
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -203,9 +203,13 @@ impl Properties for Messaging {
             .then(|| story::UNFINISHED.fill_placeholders([serial.into()]))
     }
 
-    /// No property rests on a packer's disk.
+    /// A packer's disk matters only if the packer uses it to recognize duplicates.
     fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &Config) {
-        run.assume_disks_survive(&["shop", "queue", "database"]);
+        run.assume_disks_survive(if config.deduplication == Deduplication::PerPacker {
+            &["shop", "queue", "packer"]
+        } else {
+            &["shop", "queue", "database"]
+        });
         if config.before {
             run.give_up(&[KEPT, ENDS], &["before"]);
         }

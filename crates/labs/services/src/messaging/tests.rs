@@ -212,3 +212,9 @@ fn new_orders_are_packed_after_a_wipe_of_the_shop_or_the_queue() {
         assert_eq!((played.milestones("packed"), played.violated()), (2, vec![]), "{node}");
     }
 }
+
+#[test]
+fn a_packer_that_deduplicates_needs_its_disk() {
+    let played = typed("messaging rate=0 deduplication=at-each-packer", "100 wipe pack1", 200);
+    assert_eq!(broken(&played), ["assumption.disk"]);
+}

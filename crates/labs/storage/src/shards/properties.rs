@@ -2,7 +2,7 @@ use super::group::Group;
 use super::map::{KEYS, Key};
 use super::message::Message;
 use super::{Config, Disk, Node, story};
-use netsplit_kit::durability::{self, Copies, DurabilityMonitor, Durable, Loss};
+use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_kit::linearizability_monitor::{self, LinearizabilityMonitor};
 use netsplit_kit::liveness;
 use netsplit_kit::model::Model;
@@ -23,7 +23,8 @@ netsplit_sim::properties! {
     ANSWERED "Every Request Is Answered":
         "Once the faults have stopped, every waiting client eventually gets its reply.", eventually 5_000 * MS;
     DURABILITY "Durability":
-        durability::ABOUT;
+        "A write that has been acknowledged or read is never lost. A copy of it exists until a later write \
+         replaces it. The controller never loses a configuration that it has published either.";
 }
 
 /// The result of an update. It counts from the moment when a group acknowledges it, because other clients can
@@ -55,6 +56,8 @@ pub struct Monitors {
     executors: SortedMap<NodeId, SharedVec<Option<NodeId>>>,
     /// The values that no later update has replaced.
     stored: DurabilityMonitor<Stored>,
+    /// The number of the controller's latest configuration.
+    published: u32,
     /// When each waiting client began its request.
     waiting: SortedMap<NodeId, Micros>,
     /// The client that last got an impossible reply, and the serial number of its request.
@@ -69,7 +72,16 @@ impl Properties for Node {
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let node = &seen.nodes[seen.node.index()];
         match &node.disk {
-            Disk::Controller(_) => {}
+            Disk::Controller(_) => {
+                let before = std::mem::replace(&mut monitors.published, node.disk.configuration().number);
+                if monitors.published < before {
+                    report.add_violation(
+                        DURABILITY,
+                        &[seen.node],
+                        story::MAP_LOST.fill_placeholders([before.into()]),
+                    );
+                }
+            }
             Disk::Group(group) => {
                 check_owners(group, seen, report);
                 monitors.check_update(group, seen.node, report);

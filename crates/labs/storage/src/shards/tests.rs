@@ -4,7 +4,7 @@ mod judge;
 
 use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
-use crate::replay::scripted;
+use crate::replay::{replay, scripted, violated_at};
 use netsplit_kit::script::run_command;
 use netsplit_sim::NodeId;
 use netsplit_storage::shards::Config;
@@ -144,4 +144,11 @@ fn a_second_execution_is_noticed_however_many_updates_lie_between() {
     ];
     let run = play_script("shards", "rate=0 delay_min=10 delay_max=10", &script.join("; "));
     assert_outcome(&run, &["No Update Executed Twice", "Durability"], &["assumption.disk"]);
+}
+
+#[test]
+fn a_published_configuration_is_lost_with_the_controllers_disk() {
+    let inputs = "10 wipe ctl; 20 restart ctl; 100 ctl move key=K group=g3; 500 wipe ctl";
+    let played = replay("shards", "rate=0", inputs, 600);
+    assert_eq!(violated_at(&played, "Durability"), Some(500));
 }

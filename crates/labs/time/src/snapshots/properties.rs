@@ -20,7 +20,7 @@ netsplit_sim::properties! {
         "Every snapshot eventually completes. Each bank records its balance and receives a marker on each of \
          its incoming channels. (§3.3)", eventually 2_000 * MS;
     DURABILITY "Durability":
-        "Money is never lost. It's always in a bank or in a payment that is on its way.";
+        "Money is neither lost nor created. It's always in one bank or in a payment that is on its way.";
 }
 
 /// The most global states that are remembered for one snapshot.
@@ -53,6 +53,10 @@ impl Properties for Bank {
         monitors.observed.resize(seen.nodes.len(), 0);
         let before = std::mem::replace(&mut monitors.observed[seen.node.index()], disk.transfers);
         if let Some(payment) = disk.last.filter(|_| before < disk.transfers) {
+            if payment.to == seen.node && !monitors.unreceived.items().any(|other| *other == payment) {
+                let args = [payment.from.into(), payment.to.into(), euros(payment.amount).into()];
+                report.add_violation(DURABILITY, &[seen.node], story::PAID_TWICE.fill_placeholders(args));
+            }
             monitors.observe_payment(payment, disk, seen);
             monitors.check_payments(seen, report);
         }
@@ -106,11 +110,11 @@ impl Properties for Bank {
         run.only_for(need_delivery, |run| {
             run.assume_no_crashes(ALL_ROLES);
             run.assume_no_message_loss();
+            run.assume_no_duplicates();
         });
         if config.by_hand {
-            return run.give_up(&[CONSISTENT_CUT], &["by_hand"]);
+            run.give_up(&[CONSISTENT_CUT], &["by_hand"]);
         }
-        run.only_for(&[CONSISTENT_CUT, MONEY_ADDS_UP, TERMINATION], Assumptions::assume_no_duplicates);
     }
 }
 
@@ -164,6 +168,10 @@ impl Monitors {
         };
         if seen.faulty {
             self.unreceived.check(seen.node, find, DURABILITY, report);
+        }
+        if self.unreceived.has_lost() {
+            // A lost payment isn't in transit across any cut.
+            self.transfers.retain(|one| one.received_after.is_some() || find(&one.payment) != Copies::Gone);
         }
     }
 

@@ -152,3 +152,18 @@ fn each_channel_that_is_being_recorded_has_a_tray_with_its_contents() {
         assert_eq!(count(&words("snapshots", "count-the-money", 36, size), "€30 so far"), 1, "on {size:?}");
     }
 }
+
+#[test]
+fn a_duplicated_payment_creates_money() {
+    let played =
+        replay("snapshots", "rate=0 every=0 duplicate=100 fifo=off", "100 b1 pay to=b2 amount=20", 900);
+    assert_eq!((played.violated(), broken(&played).len()), (vec!["Durability"], 1));
+}
+
+#[test]
+fn a_lost_payment_is_not_in_transit() {
+    let inputs =
+        "1 kill b2; 2 b1 pay to=b2 amount=20; 50 restart b2; 60 b1 record; 60 b2 record; 60 b3 record";
+    let played = replay("snapshots", "rate=0 by_hand=on", inputs, 100);
+    assert_eq!(played.told("snapshots.consistent").len(), 1);
+}

@@ -334,7 +334,13 @@ impl PhenomenonDetector {
                 all.push(found(Phenomenon::LostUpdate, Variant::Named));
             }
         }
-        all.extend(self.committed_beside(tx).filter_map(|other| self.skew(known, other)));
+        for skew in self.committed_beside(tx).filter_map(|other| self.skew(known, other)) {
+            // Missing a write and then overwriting it is a lost update, whatever other rows the two share.
+            let is_lost_update = all.iter().any(|lost| (lost.other, lost.row) == (skew.other, skew.row));
+            if skew.phenomenon != Phenomenon::WriteSkew || !is_lost_update {
+                all.push(skew);
+            }
+        }
         all
     }
 

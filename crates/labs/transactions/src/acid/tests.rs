@@ -407,3 +407,19 @@ fn a_restarted_client_inherits_neither_a_statement_nor_a_reply() {
     let reads = scripted("acid", "rate=0", 1, &inputs, 200).reads(1);
     assert_eq!(reads[0].1.as_deref(), Some("100"));
 }
+
+#[test]
+fn a_lost_update_is_not_also_called_write_skew() {
+    let inputs = [
+        (10, "c1 read row=alice"),
+        (10, "c2 read row=alice"),
+        (100, "c1 write row=alice value=50"),
+        (200, "c1 add row=bob more=50"),
+        (300, "c1 commit"),
+        (400, "c2 write row=alice value=50"),
+        (500, "c2 add row=bob more=50"),
+        (600, "c2 commit"),
+    ];
+    let played = scripted("acid", "rate=0 isolation=read-committed", 1, &inputs, 800);
+    assert_eq!(["acid.lost-update", "acid.write-skew"].map(|id| played.told(id).len()), [1, 0]);
+}

@@ -13,6 +13,7 @@
 //! | Termination | AC5 | once all failures are repaired, every process decides |
 
 use super::disk::{Event, Record};
+use super::message::State;
 use super::participant::{Participation, Stage};
 use super::transaction::{Decision, Transfer, Tx};
 use super::{Body, Commit, Config, Phase, Replies, assumptions, story};
@@ -53,8 +54,8 @@ netsplit_sim::properties! {
         "Every transaction is eventually decided. Once all failures are repaired and no new ones occur, \
          every process that knows of the transaction eventually decides.", eventually DECIDED_WITHIN;
     DURABILITY "Durability":
-        "An acknowledged commit is never forgotten. Once the client has been told, the decision survives \
-         until a bank has learned it.";
+        "A committed transfer is never forgotten. Once the client or a bank knows of the commit, a record \
+         of the decision survives, and no bank loses the disk with its part of the transfer.";
 }
 
 /// The properties at risk if a timeout expires early, but only ever leads to a safe decision.
@@ -68,6 +69,8 @@ struct Decisions {
     yes: Tally,
     /// The banks that have lost their Yes records.
     forgotten: Tally,
+    /// The banks that have lost their disks since they voted Yes.
+    wiped: Tally,
     /// The processes that have ever decided Commit.
     commit: Tally,
     abort: Tally,
@@ -90,7 +93,7 @@ pub struct Monitors {
     queued: Micros,
     /// The banks that were taking part in a transfer when they last ran.
     in_doubt: Tally,
-    /// The commits that a client has been told of, but no bank.
+    /// The commits that a client or a bank knows of, until all of their banks have forced them to disk.
     promised: DurabilityMonitor<Tx>,
 }
 
@@ -98,7 +101,7 @@ impl Durable for Tx {
     const IS_NARRATED: bool = false;
 
     fn loss(&self, _: NodeId) -> Loss {
-        let line = story::DECISION_LOST.fill_placeholders([(*self).into(), self.coordinator.into()]);
+        let line = story::DECISION_LOST.fill_placeholders([(*self).into()]);
         Loss { nodes: vec![self.coordinator], line }
     }
 }
@@ -153,12 +156,7 @@ impl Properties for Commit {
     }
 
     fn is_property_enabled(property: usize, config: &Config) -> bool {
-        match property {
-            NON_BLOCKING => config.trusts_timeouts(),
-            // In the other variants, the survivors can work the decision out again.
-            DURABILITY => !config.is_three_phase() && !config.replicated,
-            _ => true,
-        }
+        property != NON_BLOCKING || config.trusts_timeouts()
     }
 
     fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
@@ -208,6 +206,40 @@ impl Properties for Commit {
         let (since, node, tx) = waits.min().filter(|_| property == TERMINATION)?;
         Some(story::UNDECIDED.fill_placeholders([NodeId::from(node).into(), tx.into(), Value::Time(since)]))
     }
+}
+
+/// Looks for the decision to commit, or for anything from which the survivors could work it out again.
+fn copies_of_commit(tx: Tx, banks: Option<Tally>, seen: &MonitorContext<Commit>) -> Copies {
+    let implies_commit = |event: Event| match event {
+        Event::Decided(decision) | Event::Ready(decision) => decision == Decision::Commit,
+        Event::Acceptor(acceptor) => Some(acceptor.accepted.yes) == banks,
+        _ => false,
+    };
+    let has_record = |NodeState { state, disk, .. }: &NodeState<Commit>| {
+        let erased = if state.is_some() { 0 } else { disk.log.len() - disk.log.forced() };
+        disk.log
+            .iter()
+            .rev()
+            .skip(erased as usize)
+            .any(|record| record.tx == tx && implies_commit(record.event))
+    };
+    let is_committable = |slot: &NodeState<Commit>| match &slot.state {
+        Some(Commit::Participant(bank)) => {
+            bank.parts.iter().any(|part| part.tx == tx && part.stage == Stage::Committable)
+        }
+        _ => false,
+    };
+    Copies::from(has_record(&seen.nodes[tx.coordinator.index()]) || seen.nodes.iter().any(has_record))
+        .or_transient(|| seen.nodes.iter().any(is_committable))
+        .or_in_flight(seen, |message| {
+            message.tx == tx
+                && matches!(
+                    message.body,
+                    Body::Decision(Decision::Commit)
+                        | Body::PreCommit
+                        | Body::State(State::Committable | State::Committed)
+                )
+        })
 }
 
 /// The transactions that a process still has to decide.
@@ -262,27 +294,20 @@ impl Monitors {
         }
     }
 
-    /// Durability: once a bank has committed, any loss shows in the balances instead.
+    /// Durability: once every bank has forced a commit, only a wipe can lose it, which `all_or_nothing` reports.
     fn check_decisions(&mut self, seen: &MonitorContext<Commit>, report: &mut PropertyReport) {
-        let coordinators = Tally::first(seen.config.coordinators);
+        let banks = |tx: &Tx| self.known.get(tx).and_then(|known| known.transfer).map(|it| it.participants());
         self.promised.release(|tx| {
-            self.known.get(tx).is_some_and(|known| known.commit.except(coordinators).count() > 0)
+            let has_forced = |bank: NodeId| {
+                let disk = &seen.nodes[bank.index()].disk;
+                disk.log.forced() == disk.log.len() && disk.decision(*tx) == Some(Decision::Commit)
+            };
+            banks(tx).is_some_and(|banks| banks.iter().all(has_forced))
         });
         if seen.nodes[seen.node.index()].state.is_none() {
             self.promised.unsettle();
         }
-        let find = |tx: &Tx| {
-            let NodeState { state, disk, .. } = &seen.nodes[tx.coordinator.index()];
-            let erased = if state.is_some() { 0 } else { disk.log.len() - disk.log.forced() };
-            let is_commit = |record: &Record| {
-                record.tx == *tx && matches!(record.event, Event::Decided(Decision::Commit))
-            };
-            Copies::from(disk.log.iter().rev().skip(erased as usize).any(is_commit))
-                .or_in_flight(seen, |message| {
-                    message.tx == *tx && message.body == Body::Decision(Decision::Commit)
-                })
-        };
-        self.promised.check(seen.node, find, DURABILITY, report);
+        self.promised.check(seen.node, |tx| copies_of_commit(*tx, banks(tx), seen), DURABILITY, report);
     }
 
     /// A crash takes a bank's unforced Yes records, and a wipe takes all of them.
@@ -297,6 +322,9 @@ impl Monitors {
         for tx in lost {
             let known = self.known.get_or_insert_default(tx);
             known.forgotten.add(seen.node);
+            if seen.is_wipe {
+                known.wiped.add(seen.node);
+            }
             all_or_nothing(known, tx, report);
         }
     }
@@ -314,6 +342,7 @@ impl Monitors {
             Event::Yes(_) => {
                 known.yes.add(node);
                 known.forgotten = known.forgotten.without(node);
+                known.wiped = known.wiped.without(node);
             }
             Event::Decided(decision) => {
                 // A process that loses a commit in a crash applies it again when it relearns the decision, so
@@ -321,6 +350,11 @@ impl Monitors {
                 let first = decision == Decision::Commit && !known.commit.contains(node);
                 if let (Some(transfer), true) = (known.transfer, first) {
                     self.transferred[node.index()] += transfer.change(node);
+                    if transfer.participants().contains(node)
+                        && !self.promised.items().any(|other| *other == tx)
+                    {
+                        self.promised.watch(tx);
+                    }
                 }
                 known.add(node, decision);
                 stable(known, node, tx, decision, report);
@@ -420,10 +454,18 @@ fn stable(known: &Decisions, node: NodeId, tx: Tx, decision: Decision, report: &
 }
 
 /// Money Conserved: reports a violation if a transfer was committed at one bank and aborted at another, or
-/// if a bank no longer has the record that it needs to apply a committed transfer.
+/// if a bank no longer has the record that it needs to apply a committed transfer. A wipe also violates
+/// Durability, even if the balance happens to be right.
 fn all_or_nothing(known: &Decisions, tx: Tx, report: &mut PropertyReport) {
     let Some(transfer) = known.transfer else { return };
     let one = |those: Tally| those.among(transfer.participants()).iter().next();
+    if let Some(bank) = one(known.wiped).filter(|_| known.commit != Tally::default()) {
+        report.add_violation(
+            DURABILITY,
+            &[bank],
+            story::VOTE_LOST.fill_placeholders([tx.into(), bank.into()]),
+        );
+    }
     if let (Some(paid), Some(unpaid)) = (one(known.commit), one(known.abort.except(known.commit))) {
         let args = [tx.into(), paid.into(), unpaid.into()];
         report.add_violation(MONEY, &[paid, unpaid], story::MONEY_LOST.fill_placeholders(args));

@@ -67,7 +67,7 @@ netsplit_sim::story! {
     MONEY_WRONG "commit.money-wrong" "{0} has €{1}, but given the transfers that it has committed, it should have €{2}.";
     MONEY_LOST "commit.money-lost" "{0} has taken effect at {1} but not at {2}, so money was lost or created.";
     MONEY_MISSING "commit.money-missing" "The banks have €{0} in total, but they started with €{1}.";
-    DECISION_LOST "commit.decision-lost" "The client was told that {0} is committed, but {1} has lost that decision before any bank learned it.";
+    DECISION_LOST "commit.decision-lost" "{0} was committed, but every record of that decision has been lost.";
     VOTE_LOST "commit.vote-lost" "{0} has been committed, but {1} has lost its Yes record, and with it its part of the transfer.";
     UNDECIDED "commit.undecided" "{0} has been waiting for the decision on {1} since {2}.";
     PARTITIONED "commit.partitioned" "The network was partitioned, but three-phase commit assumes that a silent process has crashed. Each side can therefore decide without the other.";

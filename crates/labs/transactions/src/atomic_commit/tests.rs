@@ -516,7 +516,11 @@ fn a_wiped_coordinator_does_not_reuse_a_transaction_id() {
 fn losing_a_banks_part_of_a_committed_transfer_is_reported_immediately() {
     for (lab, at) in [("two-phase-commit", 550), ("three-phase-commit", 590)] {
         let inputs = [(100, "tm transfer from=p2 to=p1 amount=100"), (500, PAY), (at, "wipe p2")];
-        assert_eq!(scripted(lab, STEADY, 1, &inputs, at).violated(), ["Money Conserved"], "{lab}");
+        assert_eq!(
+            scripted(lab, STEADY, 1, &inputs, at).violated(),
+            ["Money Conserved", "Durability"],
+            "{lab}"
+        );
     }
 }
 
@@ -545,4 +549,33 @@ fn a_commit_that_the_client_knows_of_is_lost_with_the_coordinators_disk() {
     let endings =
         ["115 wipe tm", "125 wipe tm", "125 kill tm; 126 cut tm | p1 p2", "125 wipe tm; 126 cut tm | p1 p2"];
     assert_eq!(endings.map(lost_at), [None, None, None, Some(126)]);
+}
+
+#[test]
+fn an_unforced_commit_is_lost_with_the_last_process_that_knows_it() {
+    let inputs = "10 tm transfer from=p1 to=p2 amount=100; 500 kill p1; 600 kill tm; 700 kill p2";
+    let played = replay("two-phase-commit", "rate=0 force_decision=off", inputs, 800);
+    assert_eq!(violated_at(&played, "Durability"), Some(700));
+}
+
+#[test]
+fn an_empty_account_does_not_hide_the_loss_of_a_commit() {
+    let inputs = "10 tm transfer from=p1 to=p2 amount=100; 500 wipe p1";
+    let played = replay("two-phase-commit", "rate=0", inputs, 600);
+    assert_eq!(violated_at(&played, "Durability"), Some(500));
+}
+
+#[test]
+fn paxos_commit_loses_a_decision_with_its_last_acceptor() {
+    let inputs = "10 tm transfer from=p1 to=p2 amount=100; 35 kill p1; 35 kill p2; 300 wipe tm; 300 wipe \
+        tm2; 400 wipe tm3";
+    let played = replay("two-phase-commit", "rate=0 send_gap=0 replicated=on coordinators=3", inputs, 500);
+    assert_eq!(violated_at(&played, "Durability"), Some(400));
+}
+
+#[test]
+fn three_phase_commit_loses_a_decision_that_no_bank_has_logged() {
+    let inputs = "10 tm transfer from=p1 to=p2 amount=100; 55 kill p1; 55 kill p2; 100 wipe tm";
+    let played = replay("three-phase-commit", "rate=0 send_gap=0", inputs, 200);
+    assert_eq!(violated_at(&played, "Durability"), Some(100));
 }

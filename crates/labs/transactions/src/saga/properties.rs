@@ -28,7 +28,8 @@ netsplit_sim::properties! {
     UNDOABLE "Undo Always Possible": "When a saga is aborted, every step that it has executed can be undone.";
     DURABILITY "Durability":
         "A service never loses its books. They hold its opening balances and the result of every step or \
-         compensation that it has committed.";
+         compensation that it has committed. The order service keeps a saga's log for as long as it has \
+         work to do for that saga.";
 }
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -60,6 +61,8 @@ pub struct Monitors {
     orders: SharedMap<(u32, NodeId), OrderStatus>,
     /// The sagas that haven't ended, each with the time at which the order service lost it, if it has.
     open: SortedMap<Saga, Option<Micros>>,
+    /// A saga in the order service's outbox. Under two-phase commit, a saga ends before the services know that.
+    unanswered: Option<Saga>,
     /// The newest saga that has changed each service's books.
     booked: [Option<Saga>; Step::ALL.len()],
     /// Whether each service's books showed any money or stock after its latest event.
@@ -90,11 +93,16 @@ impl Properties for Shop {
         }
         monitors.observe_answer(seen, report);
         if seen.is_wipe && node == ORDER_SERVICE {
+            if let Some(saga) = monitors.open.iter().next().map(|(saga, _)| *saga).or(monitors.unanswered) {
+                report.add_violation(DURABILITY, &[node], story::LOG_LOST.fill_placeholders([saga.into()]));
+            }
             monitors.open.values_mut().for_each(|lost| *lost = lost.or(Some(seen.when.at)));
         } else if let Some(step) = Step::of(node).filter(|_| seen.is_wipe) {
             monitors.on_books_lost(step, report);
         }
-        if let Some(step) = Step::of(node) {
+        if node == ORDER_SERVICE {
+            monitors.unanswered = seen.nodes[place].disk.outbox.first().map(|entry| entry.saga);
+        } else if let Some(step) = Step::of(node) {
             monitors.has_assets[step as usize] =
                 seen.nodes[place].disk.books.iter().any(|(_, amount)| amount != 0);
         }

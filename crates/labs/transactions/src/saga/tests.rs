@@ -3,7 +3,7 @@
 mod judge;
 
 use crate::every::TestPlan;
-use crate::replay::{broken, scripted, typed, violated_at};
+use crate::replay::{broken, replay, scripted, typed, violated_at};
 use netsplit_test_support::runs::{Played, lab, played};
 
 pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
@@ -117,7 +117,7 @@ fn an_order_after_a_wipe_is_not_taken_for_a_duplicate() {
 #[test]
 fn a_wiped_order_service_abandons_a_saga_and_charges_the_customer_again() {
     let played = after_an_order("orchestration", &[(35, "wipe orders"), (36, "restart orders")], 6_000);
-    assert_eq!(played.violated(), ["Completed Or Compensated", "Done Once"]);
+    assert_eq!(played.violated(), ["Completed Or Compensated", "Done Once", "Durability"]);
 }
 
 #[test]
@@ -129,10 +129,20 @@ fn an_order_must_not_be_completed_after_its_customer_heard_that_it_was_cancelled
         (50, "payment refuse"),
         (1_200, "restart shipping"),
     ];
-    assert_eq!(after_an_order("choreography", &inputs, 2_000).violated(), ["Nothing Half Done"]);
+    assert_eq!(
+        after_an_order("choreography", &inputs, 2_000).violated(),
+        ["Nothing Half Done", "Durability"]
+    );
 }
 
 #[test]
 fn a_service_can_lose_its_opening_balances() {
     assert_eq!(violated_at(&typed("saga rate=0", "100 wipe payment", 200), "Durability"), Some(100));
+}
+
+#[test]
+fn a_lost_saga_log_is_reported_although_the_customer_is_down() {
+    let inputs = "10 ann buy; 11 kill ann; 45 wipe orders";
+    let played = replay("saga", "rate=0", inputs, 145);
+    assert_eq!(violated_at(&played, "Durability"), Some(45));
 }

@@ -9,7 +9,9 @@ use netsplit_text::msg;
 const DESTROY: CommandSpec = CommandSpec {
     name: "destroy",
     label: msg!("Burn down"),
-    about: msg!("Destroys this data centre for good. Unlike a crash, a fire also erases the disk."),
+    about: msg!(
+        "Destroys this data centre for good, if it's running. Unlike a crash, a fire also erases the disk."
+    ),
     at: &["server"],
     issuer: CommandIssuer::User,
     arguments: &[],
