@@ -70,13 +70,13 @@ pub struct Monitors {
     unordered_up_to: u32,
     /// Orders up to this serial number were taken before a wipe, so a packer might have the only copy.
     exposed_up_to: u32,
-    /// Every order that the shop has taken.
-    orders: SharedVec<Order>,
+    /// Every order that the shop has taken, and when it did.
+    orders: SharedVec<(Order, Micros)>,
     /// Every order that the queue has accepted.
     accepted: SharedMap<u32, ()>,
     /// The dead letters since the queue's latest wipe.
     dead_letters: SharedMap<u32, ()>,
-    /// When each order was lost that hadn't been packed or dead-lettered, in µs.
+    /// The lost orders that hadn't been packed or dead-lettered, and when the shop took them, in µs.
     unfinished: SortedMap<u32, Micros>,
     /// The oldest order in the queue, or else the one that the queue is waiting for in vain.
     oldest: Option<u32>,
@@ -96,7 +96,7 @@ impl Properties for Messaging {
         let known = monitors.seen.get(&node).copied().unwrap_or(0);
         if node == SHOP {
             if let Some(order) = disk.order(monitors.orders.len() as u32 + 1) {
-                monitors.orders.push(order);
+                monitors.orders.push((order, seen.when.at));
             }
         } else if node == QUEUE {
             monitors.last = monitors.last.max(disk.resumes_after.unwrap_or(0));
@@ -275,7 +275,7 @@ fn late_jobs(slots: &[NodeState<Messaging>]) -> impl Iterator<Item = (&Queue, &J
 
 impl Monitors {
     pub fn order(&self, serial: u32) -> Option<Order> {
-        self.orders.get(serial as usize - 1).copied()
+        self.orders.get(serial as usize - 1).map(|(order, _)| *order)
     }
 
     fn note_dead_letters(&mut self, stored: &SortedMap<u32, Order>) {
@@ -355,7 +355,8 @@ impl Monitors {
 
     fn report_loss(&mut self, serial: u32, now: Micros, report: &mut PropertyReport) {
         if !self.dead_letters.contains(&serial) {
-            self.unfinished.insert(serial, now);
+            let taken = self.orders.get(serial as usize - 1).map_or(now, |(_, at)| *at);
+            self.unfinished.insert(serial, taken);
         }
         if self.accepted.contains(&serial) {
             report.add_story_line(story::LOST.fill_placeholders([serial.into()]));

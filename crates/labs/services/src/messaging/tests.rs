@@ -218,3 +218,12 @@ fn a_packer_that_deduplicates_needs_its_disk() {
     let played = typed("messaging rate=0 deduplication=at-each-packer", "100 wipe pack1", 200);
     assert_eq!(broken(&played), ["assumption.disk"]);
 }
+
+#[test]
+fn a_late_loss_does_not_restart_an_orders_deadline() {
+    let inputs = format!(
+        "60 {ORDER}; 900 wipe queue; 910 restart queue; 1000 {ORDER}; 1050 wipe shop; 1100 restart shop; \
+        2000 {ORDER}"
+    );
+    assert_eq!(typed("messaging rate=0", &inputs, 32_001).violated(), ["Every Order Ends", "Durability"]);
+}

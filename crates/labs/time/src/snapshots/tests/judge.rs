@@ -6,7 +6,7 @@ use crate::outside::schedule::Run;
 use crate::outside::time::QUIET;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{DeliveryStatus, MessageRecord};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 pub const JUDGE: Judge = Judge {
     variants: &[&[("by_hand", 1)], &[QUIET, ("every", 0)]],
@@ -39,8 +39,16 @@ fn money_is_conserved(run: &Run) -> Vec<Ruling> {
         })
     };
     let is_payment_lost = lost().any(|message| message.style.kind.id() == "Payment" && !has_twin(message));
+    let mut credited = BTreeSet::new();
+    let is_paid_twice = arrived(run)
+        .filter(|it| it.style.kind.id() == "Payment")
+        .any(|it| !credited.insert((it.name.from, it.name.to, it.name.nth)));
     [
-        rule_on(run, &["Durability"], (destroyed > 0 || is_payment_lost).then_some("money is gone")),
+        rule_on(
+            run,
+            &["Durability"],
+            (destroyed > 0 || is_payment_lost || is_paid_twice).then_some("a wrong total"),
+        ),
         rule_on(run, &["Money Adds Up"], wrong),
         overdue(
             run,
