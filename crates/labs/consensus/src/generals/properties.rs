@@ -1,6 +1,6 @@
 //! The conditions IC1 and IC2 (§1), checked among the loyal generals as they decide.
 
-use super::{COMMANDER, Config, General, Plan, Traitor, story};
+use super::{COMMANDER, Config, General, Plan, Traitor, param, story};
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
     Assumptions, Health, Micros, MonitorContext, NodeId, NodeState, Properties, PropertyDescription,
@@ -76,13 +76,13 @@ impl Properties for General {
     /// At most m generals are traitors, and every message arrives (A1) within its round (A3).
     fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
         if !config.signed && config.generals <= 3 * config.traitors {
-            run.give_up(&[IC1, IC2], &["generals", "traitors", "signed"]);
+            run.give_up(&[IC1, IC2], &[param::generals.key, param::traitors.key, param::signed.key]);
         }
         if config.traitors == 0 && config.liar != Traitor::Nobody {
-            run.give_up(&[IC1, IC2], &["traitors", "liar"]);
+            run.give_up(&[IC1, IC2], &[param::traitors.key, param::liar.key]);
         }
         if config.round <= run.network.delay_max {
-            run.give_up(&[IC1, IC2], &["round", "delay_max"]);
+            run.give_up(&[IC1, IC2], &[param::round.key, param::delay_max.key]);
         }
         let traitors = monitors.traitors_max.max(monitors.stopped.count());
         if traitors > config.traitors {

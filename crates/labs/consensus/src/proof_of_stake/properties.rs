@@ -2,7 +2,7 @@
 
 use super::slashing::is_slashable;
 use super::validator::KEPT;
-use super::{Chain, Config, Disk, Evidence, Validator, Vote, story};
+use super::{Chain, Config, Disk, Evidence, Validator, Vote, param, story};
 use netsplit_kit::durability::{DurabilityMonitor, Durable, Loss};
 use netsplit_kit::quorum::Tally;
 use netsplit_kit::sha256::Hash;
@@ -214,7 +214,7 @@ impl Properties for Validator {
             run.only_for(&[FINALITY, LIVENESS], |run| run.add_broken(line));
         }
         if config.leak {
-            run.give_up(&[SAFETY, FINALITY], &["leak"]);
+            run.give_up(&[SAFETY, FINALITY], &[param::leak.key]);
         }
     }
 

@@ -3,7 +3,7 @@
 use super::chain::{allows, depth};
 use super::timestamps::{AHEAD_MAX, is_backdated, is_in_the_future};
 use super::work::difficulty;
-use super::{Block, Chain, Coin, Config, Node, OrderStatus, Payment, SHOP, Shop, story};
+use super::{Block, Chain, Coin, Config, Node, OrderStatus, Payment, SHOP, Shop, param, story};
 use netsplit_kit::blockchain::Entry;
 use netsplit_kit::durability::{DurabilityMonitor, Durable, Loss};
 use netsplit_kit::sha256::Hash;
@@ -319,18 +319,18 @@ impl Properties for Node {
         }
         run.only_for(NEED_SHORT_FORKS, |run| assume_short_forks(run, monitors, config));
         if Self::is_violation_expected(PERSISTENCE, config) {
-            run.give_up(&[PERSISTENCE], &["confirmations"]);
+            run.give_up(&[PERSISTENCE], &[param::confirmations.key]);
         }
         if config.has_dominant_miner() {
-            run.give_up(NEED_SHORT_FORKS, &["share", "miners"]);
+            run.give_up(NEED_SHORT_FORKS, &[param::share.key, param::miners.key]);
         }
         if run.network.delay_max > config.timely_delay() {
-            run.give_up(NEED_SHORT_FORKS, &["interval", "delay_max"]);
+            run.give_up(NEED_SHORT_FORKS, &[param::interval.key, param::delay_max.key]);
         } else if run.network.delay_max > monitors.timely_delay(config) {
-            run.give_up(NEED_SHORT_FORKS, &["rate", "delay_max"]);
+            run.give_up(NEED_SHORT_FORKS, &[param::rate.key, param::delay_max.key]);
         }
         if run.network.loss >= HEAVY_LOSS {
-            run.give_up(NEED_SHORT_FORKS, &["loss"]);
+            run.give_up(NEED_SHORT_FORKS, &[param::loss.key]);
         }
     }
 

@@ -8,7 +8,7 @@ use super::election::is_leader_stickiness_on;
 use super::leases::{HUNDRED_PERCENT, uses_leases};
 use super::reads::ReadMode;
 use super::server::{Role, Server};
-use super::{Config, Raft, story};
+use super::{Config, Raft, param, story};
 use crate::committed::{self, Write};
 use netsplit_kit::durability::DurabilityMonitor;
 use netsplit_kit::linearizability_monitor::{self, LinearizabilityMonitor};
@@ -152,11 +152,11 @@ impl Properties for Raft {
             run.only_for(&[LINEARIZABILITY], |run| assume_clocks_suit_leases(run, config));
         }
         if config.reads == ReadMode::Local {
-            run.give_up(&[LINEARIZABILITY], &["reads"]);
+            run.give_up(&[LINEARIZABILITY], &[param::reads.key]);
         }
         // A new leader's reads wait for a write that might never come.
         if config.reads.uses_rounds() && !config.noop {
-            run.give_up(&[LIVENESS], &["noop", "reads"]);
+            run.give_up(&[LIVENESS], &[param::noop.key, param::reads.key]);
         }
     }
 

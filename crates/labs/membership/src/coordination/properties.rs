@@ -2,7 +2,7 @@
 
 use super::configuration::address;
 use super::durability::Acknowledged;
-use super::{Client, Config, Node, Path, Phase, Recipe, Tree, story};
+use super::{Client, Config, Node, Path, Phase, Recipe, Tree, param, story};
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
     Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
@@ -138,7 +138,7 @@ impl Properties for Node {
             run.only_for(&[HANDOVER], |run| run.assume_no_clock_jumps(&["service"]));
         }
         if config.recipe == Recipe::SimpleLock {
-            run.give_up(&[NO_HERD], &["recipe"]);
+            run.give_up(&[NO_HERD], &[param::recipe.key]);
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The two requirements of an election, which textbooks number E1 and E2.
 
-use super::{Algorithm, Config, Process, story};
+use super::{Algorithm, Config, Process, param, story};
 use netsplit_sim::{
     ALL_ROLES, Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
     PropertyDescription, PropertyReport, SortedMap, StoryLine,
@@ -145,9 +145,9 @@ impl Properties for Process {
             run.add_broken(line.clone());
         }
         if run.network.loss > 0 {
-            run.give_up(&[HIGHEST], &["loss"]);
+            run.give_up(&[HIGHEST], &[param::loss.key]);
         } else if !config.is_synchronous(run.network) {
-            run.give_up(&[HIGHEST], &["timeout", "delay_max"]);
+            run.give_up(&[HIGHEST], &[param::timeout.key, param::delay_max.key]);
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::epidemic::{Epidemic, Seen, pittel};
 use super::parameters::Feedback;
-use super::{Config, Gossip, Message, Phase, Update, story};
+use super::{Config, Gossip, Message, Phase, Update, param, story};
 use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_sim::{
     ALL_ROLES, Assumptions, Health, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
@@ -153,7 +153,7 @@ impl Properties for Gossip {
     fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &Config) {
         run.only_for(&[NO_RESURRECTION, DURABILITY], |run| run.assume_disks_survive(ALL_ROLES));
         if config.retention > 0 {
-            run.give_up(&[NO_RESURRECTION], &["retention"]);
+            run.give_up(&[NO_RESURRECTION], &[param::retention.key]);
         }
     }
 }

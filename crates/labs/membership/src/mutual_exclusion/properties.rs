@@ -1,6 +1,6 @@
 //! The three requirements of mutual exclusion, which textbooks number ME1 to ME3.
 
-use super::{Algorithm, Config, Phase, Process, story};
+use super::{Algorithm, Config, Phase, Process, param, story};
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
     ALL_ROLES, Assumptions, Causality, LogicalClock, MS, Micros, MonitorContext, NetworkConfig, NodeId,
@@ -98,7 +98,7 @@ impl Properties for Process {
             run.assume_disks_survive(ALL_ROLES);
         }
         if !config.keeps_order() {
-            run.give_up(&[ORDER], &["algorithm"]);
+            run.give_up(&[ORDER], &[param::algorithm.key]);
         }
     }
 }

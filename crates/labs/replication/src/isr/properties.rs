@@ -11,7 +11,7 @@ use super::disk::{Disk, Log};
 use super::fetcher::{Fetcher, Step};
 use super::partition::Partition;
 use super::producer::Acknowledged;
-use super::{Acks, Config, Isr, story};
+use super::{Acks, Config, Isr, param, story};
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
     Assumptions, MonitorContext, NodeId, NodeState, Outcome, Properties, PropertyDescription, PropertyReport,
@@ -109,10 +109,10 @@ impl Properties for Isr {
     fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &Config) {
         run.assume_disks_survive(&["broker", "controller"]);
         if config.acks == Acks::One {
-            run.give_up(&[NO_ACKNOWLEDGED_RECORD_LOST], &["acks"]);
+            run.give_up(&[NO_ACKNOWLEDGED_RECORD_LOST], &[param::acks.key]);
         }
         if config.flush_interval > 0 {
-            run.give_up(&[NO_ACKNOWLEDGED_RECORD_LOST], &["flush_interval"]);
+            run.give_up(&[NO_ACKNOWLEDGED_RECORD_LOST], &[param::flush_interval.key]);
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The properties. Every strategy is judged on both halves of the CAP theorem, and gives up one of them.
 
 use super::durability::Durability;
-use super::{Config, Level, Register, story};
+use super::{Config, Level, Register, param, story};
 use crate::losses;
 use netsplit_kit::linearizability_monitor::LinearizabilityMonitor;
 use netsplit_kit::model::Model;
@@ -147,7 +147,7 @@ impl Properties for Register {
 
     fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &Config) {
         run.only_for(&[ATOMIC, DURABILITY], |run| run.assume_disks_survive(&["server"]));
-        run.give_up(if config.is_cp() { &[AVAILABILITY] } else { &[ATOMIC] }, &["strategy"]);
+        run.give_up(if config.is_cp() { &[AVAILABILITY] } else { &[ATOMIC] }, &[param::strategy.key]);
     }
 }
 

@@ -1,7 +1,7 @@
 //! The guarantees of primary-backup replication, checked after every event.
 
 use super::message::Message;
-use super::{Candidate, Config, Log, PrimaryBackup, Role, Server, story};
+use super::{Candidate, Config, Log, PrimaryBackup, Role, Server, param, story};
 use crate::losses::on_no_server;
 use netsplit_kit::kv::{Op, RequestId, Update};
 use netsplit_kit::model::Model;
@@ -106,7 +106,7 @@ impl Properties for PrimaryBackup {
     fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &Config) {
         run.assume_disks_survive(&["server"]);
         if config.fallback > 0 {
-            run.give_up(&[NOTHING_LOST, NO_DIRTY_READ], &["fallback"]);
+            run.give_up(&[NOTHING_LOST, NO_DIRTY_READ], &[param::fallback.key]);
         }
     }
 }

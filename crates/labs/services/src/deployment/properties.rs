@@ -1,6 +1,8 @@
 //! The guarantees of a rollout, checked by observing its effects on servers and users.
 
-use super::{BALANCER, Config, DATABASE, Deployment, FIRST_SERVER, PEOPLE, Rollout, Server, Stage, story};
+use super::{
+    BALANCER, Config, DATABASE, Deployment, FIRST_SERVER, PEOPLE, Rollout, Server, Stage, param, story,
+};
 use netsplit_sim::{
     Assumptions, Curve, LineChart, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
     PropertyDescription, PropertyReport, SharedVec, SortedMap, StoryLine, Tone, Value,
@@ -124,12 +126,12 @@ impl Properties for Deployment {
     fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &Config) {
         run.assume_disks_survive(&["balancer", "database"]);
         if config.is_hasty(run.network) {
-            run.give_up(&[DRAINED], &["grace", "delay_min", "delay_max"]);
+            run.give_up(&[DRAINED], &[param::grace.key, param::delay_min.key, param::delay_max.key]);
         }
         // Only a version that always fails is sure to stand out, even if half of the control group fails too.
         let is_obvious = config.bad == 10_000 && config.sample > 0 && config.bear < 5_000;
         if config.judge && config.bad > config.bear && !is_obvious {
-            run.give_up(&[FEW], &["bad", "sample"]);
+            run.give_up(&[FEW], &[param::bad.key, param::sample.key]);
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::disk::{Job, Order};
 use super::message::Message;
-use super::{Config, Deduplication, Messaging, QUEUE, Queue, SHOP, story};
+use super::{Config, Deduplication, Messaging, QUEUE, Queue, SHOP, param, story};
 use netsplit_kit::durability::{DurabilityMonitor, Durable, Loss};
 use netsplit_kit::shop;
 use netsplit_sim::{
@@ -211,7 +211,7 @@ impl Properties for Messaging {
             &["shop", "queue", "database"]
         });
         if config.before {
-            run.give_up(&[KEPT, ENDS], &["before"]);
+            run.give_up(&[KEPT, ENDS], &[param::before.key]);
         }
     }
 }

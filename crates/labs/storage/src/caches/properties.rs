@@ -1,7 +1,7 @@
 //! What a cache must not do to its readers, or to the database behind it.
 
 use super::web_server::CLOCK_ALLOWANCE;
-use super::{Body, Cache, Config, Item, Job, Node, Scheme, Steps, WebServer, story};
+use super::{Body, Cache, Config, Item, Job, Node, Scheme, Steps, WebServer, param, story};
 use netsplit_sim::{
     ALL_ROLES, Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
     PropertyDescription, PropertyReport, SortedMap, StoryLine,
@@ -110,7 +110,7 @@ impl Properties for Node {
     fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
         run.assume_disks_survive(&["database"]);
         if Self::is_violation_expected(FRESH, config) {
-            run.give_up(&[FRESH], &["scheme"]);
+            run.give_up(&[FRESH], &[param::scheme.key]);
         }
         match config.scheme {
             Scheme::Expiry => {}

@@ -1,5 +1,5 @@
 use super::ring::{Peer, identifier};
-use super::{Chord, Config, Disk, Trail, story};
+use super::{Chord, Config, Disk, Trail, param, story};
 use netsplit_sim::{
     Assumptions, Health, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Outcome, Properties,
     PropertyDescription, PropertyReport, StoryLine,
@@ -148,7 +148,7 @@ impl Properties for Chord {
     fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
         // Stabilization can need a round for every node that has to find its place.
         if (config.nodes + config.outside) * config.period > WITHIN / 2 {
-            run.give_up(&[ONE_RING], &["nodes", "period"]);
+            run.give_up(&[ONE_RING], &[param::nodes.key, param::period.key]);
         }
         if monitors.is_ring_forgotten {
             run.only_for(&[ONE_RING], |run| run.add_broken(story::FORGOTTEN.fill_placeholders([])));

@@ -3,7 +3,7 @@
 use super::client::{Client, name};
 use super::disk::{Chunk, Record, Replica};
 use super::message::Message;
-use super::{Config, FIRST_SERVER, Files, MASTER, story};
+use super::{Config, FIRST_SERVER, Files, MASTER, param, story};
 use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_sim::{
     Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Properties,
@@ -144,7 +144,7 @@ impl Properties for Files {
     fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
         run.assume_disks_survive(&["master", "server"]);
         if config.is_nfs() {
-            run.give_up(&[KEPT], &["system"]);
+            run.give_up(&[KEPT], &[param::system.key]);
         }
         if let Some(chunk) = monitors.wiped_out {
             run.add_broken(story::LAST_REPLICA.fill_placeholders([(chunk + 1).into()]));

@@ -1,6 +1,6 @@
 //! The clocks' guarantees, checked by an observer that knows the true time.
 
-use super::{Adjustment, Computer, Config, Correction, LEASE, Method, Node, SoftwareClock, story};
+use super::{Adjustment, Computer, Config, Correction, LEASE, Method, Node, SoftwareClock, param, story};
 use netsplit_sim::{
     Assumptions, ClockDial, Curve, LineChart, Micros, MonitorContext, NodeId, NodeState, Properties,
     PropertyDescription, PropertyReport, SharedVec, SortedMap, Tone, Value,
@@ -94,7 +94,7 @@ impl Properties for Node {
             run.assume_drift_within(&["computer"], config.ppm() as u32);
         });
         if config.adjust == Adjustment::Ntp {
-            run.give_up(&[FORWARD], &["adjust"]);
+            run.give_up(&[FORWARD], &[param::adjust.key]);
         }
         run.only_for(&[WITHIN], |run| {
             let is_wrong = |server: &NodeId| {
@@ -110,7 +110,7 @@ impl Properties for Node {
                 run.add_broken(story::WRONG_SERVERS.fill_placeholders([wrong.into(), all.into()]));
             }
             if config.least > config.shortest_delay(run.network.delay_min) {
-                run.give_up(&[WITHIN], &["least"]);
+                run.give_up(&[WITHIN], &[param::least.key]);
             } else if let Some(least) = monitors.undercut {
                 run.add_broken(story::TOO_FAST.fill_placeholders([Value::Time(least)]));
             }

@@ -2,7 +2,7 @@
 
 use super::cut::{GlobalState, Snapshot, Transfer};
 use super::story::{self, euros};
-use super::{Bank, Config, Disk, Message, OPENING_BALANCE, Payment};
+use super::{Bank, Config, Disk, Message, OPENING_BALANCE, Payment, param};
 use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_sim::{
     ALL_ROLES, Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
@@ -113,7 +113,7 @@ impl Properties for Bank {
             run.assume_no_duplicates();
         });
         if config.by_hand {
-            run.give_up(&[CONSISTENT_CUT], &["by_hand"]);
+            run.give_up(&[CONSISTENT_CUT], &[param::by_hand.key]);
         }
     }
 }

@@ -11,7 +11,7 @@ use super::history::{Action, History, HistoryEvent, ReadMethod};
 use super::parameters::Dataset;
 use super::phenomena::{Occurrence, Phenomenon, PhenomenonDetector, Variant, WatchedTransaction};
 use super::statement::{Datum, Row, Tx};
-use super::{Acid, Config, DATABASE, Database, Disk, Level, Record, constraint, story};
+use super::{Acid, Config, DATABASE, Database, Disk, Level, Record, constraint, param, story};
 use netsplit_kit::durability::{DurabilityMonitor, Durable, Loss};
 use netsplit_kit::transactions::{self, Anomaly, Dependency, Edge, Graph};
 use netsplit_sim::{
@@ -126,8 +126,8 @@ impl Properties for Acid {
         // Lost updates break the total. Write skew breaks only a constraint that spans several rows.
         match (config.isolation, config.keeps) {
             (Level::RepeatableRead | Level::Serializable, _) | (Level::Snapshot, Dataset::Accounts) => {}
-            (_, Dataset::Accounts) => run.give_up(&[MONEY], &["isolation"]),
-            (_, Dataset::Doctors) => run.give_up(&[CONSISTENT], &["isolation"]),
+            (_, Dataset::Accounts) => run.give_up(&[MONEY], &[param::isolation.key]),
+            (_, Dataset::Doctors) => run.give_up(&[CONSISTENT], &[param::isolation.key]),
         }
     }
 

@@ -2,7 +2,7 @@
 //! mean a crash (Bernstein et al. 1987, 7.5).
 
 use super::properties::{NEEDS_PATIENCE, NEEDS_SYNCHRONY};
-use super::{Config, story};
+use super::{Config, param, story};
 use netsplit_sim::{ALL_ROLES, Assumptions, Micros};
 
 /// The drift of an ordinary quartz clock, in ppm. Timeouts that can't absorb it are too short.
@@ -15,12 +15,12 @@ pub fn check(run: &mut Assumptions, config: &Config, queued: Micros) {
     // Sending takes part of each round trip. It's named as a cause if it takes the larger part.
     let slowest = if config.round_trip(0) > 2 * run.network.delay_max { "send_gap" } else { "delay_max" };
     if config.vote_timeout < round_trip + config.lock_timeout {
-        run.give_up(NEEDS_PATIENCE, &["vote_timeout", "lock_timeout", slowest]);
+        run.give_up(NEEDS_PATIENCE, &[param::vote_timeout.key, param::lock_timeout.key, slowest]);
     }
     let (at_risk, decision) = if config.trusts_timeouts() {
         run.only_for(NEEDS_SYNCHRONY, |run| assume_synchrony(run, config));
         if config.ack_timeout < round_trip {
-            run.give_up(NEEDS_SYNCHRONY, &["ack_timeout", slowest]);
+            run.give_up(NEEDS_SYNCHRONY, &[param::ack_timeout.key, slowest]);
         }
         (NEEDS_SYNCHRONY, config.slowest_decision(round_trip))
     } else if config.replicated || config.quorum {
@@ -30,11 +30,11 @@ pub fn check(run: &mut Assumptions, config: &Config, queued: Micros) {
     };
     if config.decision_timeout < decision {
         let wait = if config.trusts_timeouts() { "vote_timeout" } else { "lock_timeout" };
-        run.give_up(at_risk, &["decision_timeout", wait, slowest]);
+        run.give_up(at_risk, &[param::decision_timeout.key, wait, slowest]);
     } else if config.is_overloaded(round_trip) {
-        run.give_up(at_risk, &["rate", "send_gap"]);
+        run.give_up(at_risk, &[param::rate.key, param::send_gap.key]);
     } else if config.decision_timeout < decision + 2 * queued {
-        run.give_up(at_risk, &["send_gap", "decision_timeout"]);
+        run.give_up(at_risk, &[param::send_gap.key, param::decision_timeout.key]);
     }
 }
 
