@@ -16,7 +16,7 @@ const badge = (page, words) => page.locator(".stage-view").getByText(words, { ex
 const solution = (id) => readFileSync(new URL(`../native/playground/solutions/${id}.js`, import.meta.url), "utf8");
 const PING = "#/playground?example=ping";
 
-pageTest("an edit replays the same faults to the same moment, and the link includes the code", { route: PING, fresh: true, quick: true }, async ({ page, context }) => {
+pageTest("an edit replays the same faults to the same moment, and the link includes the code", { route: PING, fresh: true }, async ({ page, context }) => {
   await seek(page, 100);
   await (await select(page, "n3")).getByRole("button", { name: "Kill", exact: true }).click();
   await seek(page, 600);

@@ -1,8 +1,8 @@
 //! `cargo xtask test`: two tiers of tests.
 //!
 //! The quick tier runs the native tests, plus a sample of the browser tests against the development build of
-//! the page. The slow tier adds the lints, the published build, the other browsers, and the few native tests that
-//! are marked `#[ignore]`.
+//! the page. The slow tier adds the lints, the published build, the other browsers, the tests that need Wasmtime,
+//! and the native tests that are marked `#[ignore]`.
 
 use crate::browsers::Browsers;
 use crate::page::{self, Profile};
@@ -65,23 +65,20 @@ fn quick_tier() -> Outcome<String> {
 /// Runs the slow tier, reusing what the quick tier has compiled.
 fn slow_tier() -> Outcome<String> {
     tools::wasm_target()?;
-    build_native_tests()?;
+    // These tests replace the command-line tool with one that lacks Wasmtime, so they can't run beside the browser tests.
+    let native = || {
+        step("slow native tests", without_wasmtime(&["--test", "all", "--test", "labs", "--", "--ignored"]))?;
+        step("the playground's tests", with_wasmtime(&["--", "--include-ignored"]))
+    };
+    in_parallel(native, build_pages)?;
     let without_browser = || {
         lints()?;
-        step(
-            "slow native tests",
-            cargo(&["test", "--locked", "--test", "all", "--test", "labs", "--", "--ignored"]),
-        )?;
         let mut second_opinion = cargo(&["test", "--locked", "--features", "second-opinion"]);
         second_opinion.args(["--test", "stateright", "--test", "automerge"]);
         step("second opinion", second_opinion)?;
         if std::env::var_os(THOROUGH).is_some() { docs() } else { Ok(()) }
     };
-    let in_browsers = || {
-        build_pages()?;
-        step_with_last_line("browser tests", browser_tests(Browsers::All)?)
-    };
-    in_parallel(without_browser, in_browsers)
+    in_parallel(without_browser, || step_with_last_line("browser tests", browser_tests(Browsers::All)?))
 }
 
 /// Runs both tiers in a new process, so that every step inherits the `THOROUGH` environment variable.
@@ -141,16 +138,21 @@ fn docs() -> Outcome {
     step("docs", docs)
 }
 
-/// Builds the native tests and the command-line tool, `target/debug/netsplit`.
-fn build_native_tests() -> Outcome {
-    step("building the native tests", cargo(&["test", "--locked", "--no-run"]))
+/// `cargo test` for everything but the playground. It also builds the command-line tool, `target/debug/netsplit`.
+fn without_wasmtime(options: &[&str]) -> Command {
+    cargo(&[&["test", "--locked", "--no-default-features", "--features", "cli"], options].concat())
+}
+
+/// `cargo test` for the playground. It also builds a command-line tool that can run programs.
+fn with_wasmtime(options: &[&str]) -> Command {
+    cargo(&[&["test", "--locked", "--test", "playground"], options].concat())
 }
 
 /// Builds and runs the native tests. Calls `on_built` as soon as the command-line tool is ready.
 fn native(on_built: impl FnOnce()) -> Outcome {
-    build_native_tests()?;
+    step("building the native tests", without_wasmtime(&["--no-run"]))?;
     on_built();
-    step("native tests", cargo(&["test", "--locked"]))?;
+    step("native tests", without_wasmtime(&[]))?;
     step("xtask's tests", cargo(&["test", "--locked", "--profile", "dev", "--package", "xtask"]))
 }
 
@@ -163,7 +165,7 @@ fn build_pages() -> Outcome {
 
 /// Runs all the browser tests that an engine supports.
 fn browser(engine: &str) -> Outcome<String> {
-    build_native_tests()?;
+    step("building the command-line tool", with_wasmtime(&["--no-run"]))?;
     build_pages()?;
     let mut run = browser_tests(Browsers::All)?;
     run.env("ENGINE", engine);
