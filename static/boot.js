@@ -13,7 +13,11 @@ document.documentElement.dataset.theme ??= (embedded ? null : chosenTheme()) ?? 
 
 // In a sandboxed page, even accessing `localStorage` throws.
 function chosenTheme() {
-  try { return localStorage.getItem("netsplit.theme"); } catch { return null; }
+  try {
+    return localStorage.getItem("netsplit.theme");
+  } catch {
+    return null;
+  }
 }
 
 const language = wanted();
@@ -58,7 +62,11 @@ function restrict() {
 // lab and the names of the others. Most other pages have a part of their own name.
 async function preloadParts() {
   const { preload } = await import(new URL(names.loader, document.baseURI));
-  const parts = new Map([["", [names.labs.split(" ")[0], `${language}_catalogue`]], ["lesson", ["lessons", "words"]], ["lessons", ["course"]]]);
+  const parts = new Map([
+    ["", [names.labs.split(" ")[0], `${language}_catalogue`]],
+    ["lesson", ["lessons", "words"]],
+    ["lessons", ["course"]],
+  ]);
   preload(parts.get(page) ?? [page], language);
 }
 
@@ -67,7 +75,9 @@ function showFirstPage() {
   const copy = document.getElementById("first-page");
   if (page !== "" || embedded || language !== "en") return copy.remove();
   copy.querySelector(".hero-line").textContent = say("Loading…", language);
-  partsRequested.then(() => { copy.hidden = false; });
+  partsRequested.then(() => {
+    copy.hidden = false;
+  });
   addEventListener("scroll", () => copy.classList.add("scrolled"), { once: true });
   // Mark the page as visited, so that the live page doesn't scroll the reader back to the top (`start_at_top` in src/platform).
   history.replaceState(true, "");
@@ -128,7 +138,11 @@ function afterFirstFrame(act) {
 // module's own loader can fall back.
 async function compile() {
   const address = new URL(names.wasm, document.baseURI);
-  try { return await WebAssembly.compileStreaming(fetch(address)); } catch { return address; }
+  try {
+    return await WebAssembly.compileStreaming(fetch(address));
+  } catch {
+    return address;
+  }
 }
 
 async function begin() {
@@ -171,7 +185,11 @@ document.addEventListener("click", (event) => {
 function offlineKeeper() {
   const wanted = names.offline && window.top === window && !embedded;
   // In a sandboxed page, even accessing `serviceWorker` throws.
-  try { return wanted ? navigator.serviceWorker : undefined; } catch { return undefined; }
+  try {
+    return wanted ? navigator.serviceWorker : undefined;
+  } catch {
+    return undefined;
+  }
 }
 
 async function waitingVersion() {
@@ -184,7 +202,9 @@ async function waitingVersion() {
 // to close, since the previous page briefly counts as open after a navigation.
 async function take(waiting, patience = 0) {
   const { port1, port2 } = new MessageChannel();
-  const answer = new Promise((resolve) => { port1.onmessage = ({ data }) => resolve(data); });
+  const answer = new Promise((resolve) => {
+    port1.onmessage = ({ data }) => resolve(data);
+  });
   const tooLate = new Promise((resolve) => setTimeout(resolve, 3_000, false));
   keeper.addEventListener("controllerchange", () => location.reload(), { once: true });
   waiting.postMessage({ take: true, patience }, [port2]);
@@ -194,7 +214,9 @@ async function take(waiting, patience = 0) {
 async function keep() {
   if (!keeper) return;
   const registration = await keeper.register("sw.js", { updateViaCache: "none" });
-  keeper.ready.then(() => { document.documentElement.dataset.offline = "ready"; });
+  keeper.ready.then(() => {
+    document.documentElement.dataset.offline = "ready";
+  });
   watch(registration.waiting ?? registration.installing);
   registration.addEventListener("updatefound", () => watch(registration.installing));
   if (keeper.controller) await registration.update();
@@ -208,7 +230,9 @@ function styleSheets() {
 // Shows a notice once `worker` has installed a new version.
 function watch(worker) {
   if (!worker || !keeper.controller) return;
-  const look = () => { if (worker.state === "installed") announce(worker); };
+  const look = () => {
+    if (worker.state === "installed") announce(worker);
+  };
   worker.addEventListener("statechange", look);
   look();
 }
@@ -226,7 +250,11 @@ function announce(worker) {
   const reload = async () => {
     if (!(await take(worker))) words.textContent = say("Close the other tabs of Netsplit first, or use it next time.", language);
   };
-  notice.append(words, button(say("Reload", language), reload), button(say("Later", language), () => notice.remove()));
+  notice.append(
+    words,
+    button(say("Reload", language), reload),
+    button(say("Later", language), () => notice.remove()),
+  );
   document.body.append(notice);
   words.textContent = say("A new version is ready.", language);
 }

@@ -29,7 +29,9 @@ export async function run() {
     seen = entries.at(-1).isIntersecting;
     engine?.rest(!seen);
   }).observe(document.documentElement);
-  addEventListener("netsplit-broke", ({ detail }) => refuse(`${say("Something in Netsplit broke. That is our mistake. Reload the page to go on.", language)}\n${detail}`));
+  addEventListener("netsplit-broke", ({ detail }) =>
+    refuse(`${say("Something in Netsplit broke. That is our mistake. Reload the page to go on.", language)}\n${detail}`),
+  );
   await open();
 }
 
@@ -80,14 +82,22 @@ function picture(place, wake) {
   still.append(button);
   const isLesson = lab === "lesson";
   if (isLesson) labOf(id ?? new URLSearchParams(query).get("from") ?? "").then(draw, () => {});
-  else if (lab === "playground") codeOf(new URLSearchParams(query)).then((code) => still.prepend(title(code)), () => {});
+  else if (lab === "playground")
+    codeOf(new URLSearchParams(query)).then(
+      (code) => still.prepend(title(code)),
+      () => {},
+    );
   else draw(lab);
-  still.addEventListener("click", async () => {
-    [button.disabled, button.textContent] = [true, say("Loading…", language)];
-    await wake();
-    // A lesson controls its own playback.
-    if (!isLesson) await engine?.ask("play", false);
-  }, { once: true });
+  still.addEventListener(
+    "click",
+    async () => {
+      [button.disabled, button.textContent] = [true, say("Loading…", language)];
+      await wake();
+      // A lesson controls its own playback.
+      if (!isLesson) await engine?.ask("play", false);
+    },
+    { once: true },
+  );
   place.append(still);
 }
 
@@ -96,7 +106,7 @@ const title = (code) => Object.assign(document.createElement("p"), { textContent
 // Returns the protocol source that the address contains or links to. Like the lab itself, this never fetches from another origin.
 async function codeOf(query) {
   const file = new URL(query.get("from") ?? "about:blank", HOME);
-  return file.origin === location.origin ? text(file) : query.get("code") ?? "";
+  return file.origin === location.origin ? text(file) : (query.get("code") ?? "");
 }
 
 const flag = (value) => (value === null ? undefined : !["off", "false", "no"].includes(value));
@@ -131,7 +141,8 @@ const ASKED = {
   play: () => ask("play"),
   pause: () => ask("pause"),
   seek: ({ time }) => (Number.isFinite(time) ? ask(`seek ${time}`) : wrong("`time` should be a number: ms of simulated time")),
-  input: ({ line, waits }) => (typeof line === "string" && line.length <= 500 ? ask(line, waits === true) : wrong("`line` should be a text of at most 500 characters")),
+  input: ({ line, waits }) =>
+    typeof line === "string" && line.length <= 500 ? ask(line, waits === true) : wrong("`line` should be a text of at most 500 characters"),
   link: () => settled.then(() => ({ link: engine.link() })),
   state: () => settled.then(() => engine.state()),
 };

@@ -45,7 +45,13 @@ export function preload(names, language) {
 function part(own, ...needed) {
   parts.set(own, [own, ...needed]);
   return async (callback, argument) => {
-    const came = await link(own, needed).then(() => true, (error) => { console.error(error); return false; });
+    const came = await link(own, needed).then(
+      () => true,
+      (error) => {
+        console.error(error);
+        return false;
+      },
+    );
     initSync().__indirect_function_table.get(callback)(argument, came);
   };
 }

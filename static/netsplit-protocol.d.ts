@@ -133,13 +133,14 @@ export interface MeasuredRun extends Run {
 }
 
 /** `measurements`: numbers to show for a run, by name. Changes to `notes` aren't kept. */
-export type Measurements<State = Fields, Disk = Fields, Notes = Fields> =
-  Record<string, (all: NodeView<State, Disk>[], notes: Notes, run: MeasuredRun) => number | string | null | undefined>;
+export type Measurements<State = Fields, Disk = Fields, Notes = Fields> = Record<
+  string,
+  (all: NodeView<State, Disk>[], notes: Notes, run: MeasuredRun) => number | string | null | undefined
+>;
 
 /** The roles that have a look of their own. */
 export type Role =
-  | "leader" | "primary" | "coordinator" | "candidate" | "waiting" | "holder" | "sender"
-  | "done" | "committed" | "failed" | "aborted" | "client";
+  "leader" | "primary" | "coordinator" | "candidate" | "waiting" | "holder" | "sender" | "done" | "committed" | "failed" | "aborted" | "client";
 
 /** Up to 16 characters beside a node. `false`, `null`, `undefined` and `""` show nothing. */
 export type Badge = string | number | false | null | undefined;
@@ -162,24 +163,27 @@ export type List<Item> = readonly (Item | Blank)[] | Blank;
 export type Stretch = string | { text: string; above?: string; colour?: number; lost?: boolean };
 
 /** A piece of data. An object without `text` shows its other values. */
-export type Cell = string | number | {
-  text?: string | number;
-  /** Shown above the text in a log. It also selects the colour. */
-  term?: number;
-  /** A whole number that selects one of eight colours; 0 is white. */
-  colour?: number;
-  pending?: boolean;
-  lost?: boolean;
-  /** A hole where a cell should be. */
-  missing?: boolean;
-  /** Replaces the term above the text. */
-  above?: string;
-  /** A few words after a loose cell. */
-  note?: Words | Blank;
-  /** On a message, the position in the logs between which the cell travels, counting from 1. */
-  index?: number;
-  [other: string]: unknown;
-};
+export type Cell =
+  | string
+  | number
+  | {
+      text?: string | number;
+      /** Shown above the text in a log. It also selects the colour. */
+      term?: number;
+      /** A whole number that selects one of eight colours; 0 is white. */
+      colour?: number;
+      pending?: boolean;
+      lost?: boolean;
+      /** A hole where a cell should be. */
+      missing?: boolean;
+      /** Replaces the term above the text. */
+      above?: string;
+      /** A few words after a loose cell. */
+      note?: Words | Blank;
+      /** On a message, the position in the logs between which the cell travels, counting from 1. */
+      index?: number;
+      [other: string]: unknown;
+    };
 
 /** A number of voters, or the voters themselves. */
 export type Voters = number | readonly unknown[] | ReadonlySet<unknown>;
@@ -188,8 +192,24 @@ export type Voters = number | readonly unknown[] | ReadonlySet<unknown>;
 export type VectorClock = readonly number[] | Record<string, number>;
 
 export type Icon =
-  | "server" | "database" | "crown" | "hand" | "star" | "tick" | "bank" | "gear" | "pickaxe" | "fork" | "document" | "clock" | "eye" | "flag"
-  | "laptop" | "phone" | "cross" | "none";
+  | "server"
+  | "database"
+  | "crown"
+  | "hand"
+  | "star"
+  | "tick"
+  | "bank"
+  | "gear"
+  | "pickaxe"
+  | "fork"
+  | "document"
+  | "clock"
+  | "eye"
+  | "flag"
+  | "laptop"
+  | "phone"
+  | "cross"
+  | "none";
 
 /** How the stage draws a node. The parts of its card appear in the order in which you write them. */
 export interface Appearance {
@@ -261,9 +281,23 @@ export interface Appearance {
 export type Look<State = Fields, Disk = Fields> = (node: NodeView<State, Disk>) => Appearance | undefined;
 
 /** `carries`: what a message shows while it travels. If it returns nothing, the message shows its type. */
-export type Carries = (message: any, type: string) =>
-  | string | number | Blank | void
-  | { text?: string; cells?: readonly Cell[] | Blank; vectorClock?: VectorClock | Blank; dot?: boolean; minor?: boolean; hidden?: boolean; route?: readonly string[] };
+export type Carries = (
+  message: any,
+  type: string,
+) =>
+  | string
+  | number
+  | Blank
+  | void
+  | {
+      text?: string;
+      cells?: readonly Cell[] | Blank;
+      vectorClock?: VectorClock | Blank;
+      dot?: boolean;
+      minor?: boolean;
+      hidden?: boolean;
+      route?: readonly string[];
+    };
 
 /** A curve's `[x, y]` points, from left to right. */
 export type Points = readonly (readonly number[])[];
@@ -275,23 +309,41 @@ export type Points = readonly (readonly number[])[];
 export interface Figures {
   note?: Note | Blank;
   /** Up to 4 named curves. `x` and `y` name the axes. With `seconds`, x is the time and the chart scrolls. */
-  chart?: {
-    x?: string; y?: string; min?: number; max?: number; seconds?: number;
-    curves: Record<string, Points | { points: Points; tone?: Tone; filled?: boolean }>;
-    levels?: Record<string, number>;
-    events?: Record<string, readonly number[]>;
-  } | Blank;
+  chart?:
+    | {
+        x?: string;
+        y?: string;
+        min?: number;
+        max?: number;
+        seconds?: number;
+        curves: Record<string, Points | { points: Points; tone?: Tone; filled?: boolean }>;
+        levels?: Record<string, number>;
+        events?: Record<string, readonly number[]>;
+      }
+    | Blank;
   /** A tree of blocks, parents first. `nodes` are the nodes that build on a block. */
-  blocks?: readonly {
-    id: string | number; parent?: string | number | null; text?: string; nodes?: List<string>;
-    colour?: number; tone?: Tone | Blank; note?: Words | Blank; secret?: boolean; refused?: boolean; lost?: boolean;
-  }[] | Blank;
+  blocks?:
+    | readonly {
+        id: string | number;
+        parent?: string | number | null;
+        text?: string;
+        nodes?: List<string>;
+        colour?: number;
+        tone?: Tone | Blank;
+        note?: Words | Blank;
+        secret?: boolean;
+        refused?: boolean;
+        lost?: boolean;
+      }[]
+    | Blank;
   /** Arrows from a node to two of the `blocks`. */
   rivals?: { node: string; blocks: readonly (string | number)[]; text: string } | Blank;
   /** A waterfall, with each span followed by its children. */
   spans?: List<{ node: string; from: number; until?: number | Blank; depth?: number; tone?: Tone | Blank }>;
   /** Up to four intervals on one axis, with a line across them at `mark`. */
-  intervals?: { title?: string; mark: number; label?: string; bars?: List<{ from: number; to: number; text?: string; tone?: Tone | Blank; bracket?: boolean }> } | Blank;
+  intervals?:
+    | { title?: string; mark: number; label?: string; bars?: List<{ from: number; to: number; text?: string; tone?: Tone | Blank; bracket?: boolean }> }
+    | Blank;
   /** Cells joined by arrows, below up to two lines of words. */
   chain?: readonly Cell[] | { cells: readonly Cell[]; caption?: Words | List<Words> } | Blank;
   fingerTable?: { title?: string; rows: List<{ sum?: string; start: string | number; node: string; chosen?: boolean }>; note?: Words | Blank } | Blank;
@@ -319,16 +371,18 @@ export interface Figures {
   /** The clients' operations as bars. `true` takes them from `node.invoke`. */
   history?: true | List<{ node: string; from: number; until?: number | Blank; text?: string; note?: Words | Blank; colour?: number }>;
   /** A hash ring with `size` positions, or 100 by default. A list of positions gives a node virtual nodes. */
-  ring?: {
-    size?: number;
-    nodes: Record<string, number | List<number>>;
-    keys?: List<{ at: number; node: string; marked?: boolean }>;
-    lookups?: List<number | { at: number; text?: string }>;
-    caption?: Words | List<Words>;
-    successors?: Record<string, string | Blank>;
-    fingers?: List<readonly string[]>;
-    path?: List<string>;
-  } | Blank;
+  ring?:
+    | {
+        size?: number;
+        nodes: Record<string, number | List<number>>;
+        keys?: List<{ at: number; node: string; marked?: boolean }>;
+        lookups?: List<number | { at: number; text?: string }>;
+        caption?: Words | List<Words>;
+        successors?: Record<string, string | Blank>;
+        fingers?: List<readonly string[]>;
+        path?: List<string>;
+      }
+    | Blank;
   /** A band through the ring of cards, highlighted between these nodes. */
   band?: List<string>;
   /** A shared line between two rows of cards. All messages travel along it. */
@@ -336,10 +390,12 @@ export interface Figures {
   /** Puts the cards in a column, with numbers above their logs. */
   logAxis?: boolean | string | { name: string; first?: number };
   /** Up to three states that the run can reach next. */
-  states?: {
-    now?: string;
-    next: List<string | { text: string; tone?: Tone | Blank; note?: string; cause?: Words | Blank; taken?: boolean; blocked?: boolean; back?: boolean }>;
-  } | Blank;
+  states?:
+    | {
+        now?: string;
+        next: List<string | { text: string; tone?: Tone | Blank; note?: string; cause?: Words | Blank; taken?: boolean; blocked?: boolean; back?: boolean }>;
+      }
+    | Blank;
 }
 
 /** `figure`: takes the same arguments as a property, but its changes to `notes` aren't kept. */

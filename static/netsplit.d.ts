@@ -90,21 +90,13 @@ export interface NetsplitLab extends HTMLElement {
     listener: (this: NetsplitLab, event: NetsplitEventMap[K]) => unknown,
     options?: boolean | AddEventListenerOptions,
   ): void;
-  addEventListener(
-    type: string,
-    listener: EventListenerOrEventListenerObject,
-    options?: boolean | AddEventListenerOptions,
-  ): void;
+  addEventListener(type: string, listener: EventListenerOrEventListenerObject, options?: boolean | AddEventListenerOptions): void;
   removeEventListener<K extends keyof NetsplitEventMap>(
     type: K,
     listener: (this: NetsplitLab, event: NetsplitEventMap[K]) => unknown,
     options?: boolean | EventListenerOptions,
   ): void;
-  removeEventListener(
-    type: string,
-    listener: EventListenerOrEventListenerObject,
-    options?: boolean | EventListenerOptions,
-  ): void;
+  removeEventListener(type: string, listener: EventListenerOrEventListenerObject, options?: boolean | EventListenerOptions): void;
 }
 
 /** The attributes of `<netsplit-lab>`; whatever else there is, is a parameter of the lab (`servers`, `loss`). */

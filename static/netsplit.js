@@ -112,8 +112,30 @@ const PHONE_EXTRA = 220;
 // Attributes that aren't lab parameters. `OURS` belong to this element, and `HTML` to HTML or a framework.
 const OURS = new Set(["lab", "protocol", "lesson", "step", "moment", "theme", "controls", "autoplay", "loop", "height"]);
 const HTML = new Set([
-  "id", "class", "style", "hidden", "title", "lang", "dir", "slot", "part", "role", "tabindex", "inert", "is", "nonce", "translate",
-  "draggable", "contenteditable", "spellcheck", "autofocus", "popover", "exportparts", "accesskey", "ref", "key",
+  "id",
+  "class",
+  "style",
+  "hidden",
+  "title",
+  "lang",
+  "dir",
+  "slot",
+  "part",
+  "role",
+  "tabindex",
+  "inert",
+  "is",
+  "nonce",
+  "translate",
+  "draggable",
+  "contenteditable",
+  "spellcheck",
+  "autofocus",
+  "popover",
+  "exportparts",
+  "accesskey",
+  "ref",
+  "key",
 ]);
 const isParameter = (name) => !OURS.has(name) && !HTML.has(name) && !/^(data-|aria-|on|_|ng-|v-|x-|[^a-z])/.test(name);
 // Attributes that can change without restarting the run.
@@ -131,7 +153,11 @@ const isFile = (lesson) => /[./]/.test(lesson);
 
 // Returns a lesson's lab. Built-in lessons are listed in `FILES`, and a lesson file names its lab in its header.
 export async function labOf(lesson) {
-  if (!isFile(lesson)) return FILES.lessons.split(" ").map((pair) => pair.split(":")).find(([id]) => id === lesson)?.[1];
+  if (!isFile(lesson))
+    return FILES.lessons
+      .split(" ")
+      .map((pair) => pair.split(":"))
+      .find(([id]) => id === lesson)?.[1];
   return (await text(lesson)).match(/^lab:\s*(\S+)/m)?.[1];
 }
 
@@ -208,7 +234,9 @@ class NetsplitLab extends HTMLElement {
     const changed = new MutationObserver((changes) => this.#change(changes.map(({ attributeName }) => attributeName)));
     changed.observe(this, { attributes: true });
     // Follow the host page's own light/dark switch, if it has one.
-    const switched = new MutationObserver(() => { if (getComputedStyle(this).colorScheme !== this.#scheme) this.#dress(); });
+    const switched = new MutationObserver(() => {
+      if (getComputedStyle(this).colorScheme !== this.#scheme) this.#dress();
+    });
     for (const part of [document.documentElement, document.body]) switched.observe(part, { attributes: true });
     const themed = new AbortController();
     DARK.addEventListener("change", () => this.#dress(), { signal: themed.signal });
@@ -227,16 +255,30 @@ class NetsplitLab extends HTMLElement {
   }
 
   // Whether the simulation is playing.
-  get running() { return this.#engine?.state().running ?? false; }
+  get running() {
+    return this.#engine?.state().running ?? false;
+  }
   // The current time in simulated ms. `end` is the latest time reached so far.
-  get time() { return this.#engine?.state().time ?? 0; }
-  get end() { return this.#engine?.state().end ?? 0; }
+  get time() {
+    return this.#engine?.state().time ?? 0;
+  }
+  get end() {
+    return this.#engine?.state().end ?? 0;
+  }
   // The state of the run, or `undefined` before it starts.
-  get state() { return this.#engine?.state(); }
+  get state() {
+    return this.#engine?.state();
+  }
 
-  play() { return this.input("play"); }
-  pause() { return this.input("pause"); }
-  seek(ms) { return this.input(`seek ${ms}`); }
+  play() {
+    return this.input("play");
+  }
+  pause() {
+    return this.input("pause");
+  }
+  seek(ms) {
+    return this.input(`seek ${ms}`);
+  }
 
   // Executes a command such as `kill leader`, `step` or `start over`, starting the run first if necessary. With `waits`, a command that
   // names a role waits until some node has that role.
@@ -248,7 +290,9 @@ class NetsplitLab extends HTMLElement {
   }
 
   // Returns a link that opens the current moment as a full page.
-  link() { return this.#engine?.link() ?? HOME + this.#address(); }
+  link() {
+    return this.#engine?.link() ?? HOME + this.#address();
+  }
 
   // Builds an address from the element's attributes.
   #address() {
@@ -291,7 +335,7 @@ class NetsplitLab extends HTMLElement {
     // Drawing the image keeps a slow phone too busy to send requests.
     if (partsRequested) await partsRequested;
     const given = this.querySelector("img");
-    const [, ours] = given?.src.startsWith(here("figures/").href) ? given.src.match(/([^/]+)-(?:light|dark)\.svg$/) ?? [] : [];
+    const [, ours] = given?.src.startsWith(here("figures/").href) ? (given.src.match(/([^/]+)-(?:light|dark)\.svg$/) ?? []) : [];
     const lab = ours ?? this.getAttribute("lab") ?? this.#taught;
     const picture = given && !ours ? given.src : pictureOf(lab, this.#frame.dataset.theme, this.clientWidth);
     if (this.#picture.getAttribute("src") !== picture) picture ? (this.#picture.src = picture) : this.#picture.removeAttribute("src");
@@ -338,7 +382,11 @@ class NetsplitLab extends HTMLElement {
   // Queues an automatic start, which is skipped if the lab has scrolled out of view by its turn.
   #follow() {
     if (!this.#visible || !this.#isEager()) return;
-    before = before.then(async () => { if (this.#visible) await this.#open(); }).catch(() => {});
+    before = before
+      .then(async () => {
+        if (this.#visible) await this.#open();
+      })
+      .catch(() => {});
   }
 
   // Handles a click on the placeholder. A lesson is only opened, because it controls its own playback.
@@ -497,7 +545,13 @@ async function press(control) {
   if (!(lab instanceof NetsplitLab)) return console.error(`netsplit: the element with the id \`${id}\` is no <netsplit-lab>`);
   // Let a new lab run briefly before injecting a fault, so that the reader sees it working first.
   if (lab.state === undefined && /^(kill|cut|pause .|byzantine)/.test(line)) {
-    warmUps.set(lab, lab.play().catch(() => {}).then(() => new Promise((resolve) => setTimeout(resolve, 1_500))));
+    warmUps.set(
+      lab,
+      lab
+        .play()
+        .catch(() => {})
+        .then(() => new Promise((resolve) => setTimeout(resolve, 1_500))),
+    );
   }
   await warmUps.get(lab);
   // The lab displays its own errors.

@@ -33,7 +33,11 @@ async function fetchAll() {
   const cache = await caches.open(NAME);
   const unused = await unusedWords();
   try {
-    await Promise.all(Object.keys(FILES).filter((path) => !unused.some((word) => path.includes(word))).map((path) => fetchInto(cache, path)));
+    await Promise.all(
+      Object.keys(FILES)
+        .filter((path) => !unused.some((word) => path.includes(word)))
+        .map((path) => fetchInto(cache, path)),
+    );
   } catch (error) {
     await caches.delete(NAME);
     throw error;

@@ -10,8 +10,7 @@ const WORDS = {
     "Netsplit could not start: this browser has no WebAssembly. Any current Firefox, Chrome, Edge or Safari has.":
       "Netsplit konnte nicht starten: Dieser Browser hat kein WebAssembly. Jeder aktuelle Firefox, Chrome, Edge oder Safari hat es.",
     "A new version is ready.": "Eine neue Version ist da.",
-    "Close the other tabs of Netsplit first, or use it next time.":
-      "Schließe zuerst die anderen Tabs von Netsplit, oder nutze sie beim nächsten Mal.",
+    "Close the other tabs of Netsplit first, or use it next time.": "Schließe zuerst die anderen Tabs von Netsplit, oder nutze sie beim nächsten Mal.",
     "Reload": "Neu laden",
     "Later": "Später",
     "Open Netsplit": "Netsplit öffnen",
@@ -38,7 +37,11 @@ export function wanted() {
 
 // In a sandboxed page, even accessing `localStorage` throws.
 function chosen() {
-  try { return localStorage.getItem(CHOSEN); } catch { return null; }
+  try {
+    return localStorage.getItem(CHOSEN);
+  } catch {
+    return null;
+  }
 }
 
 // Translates `text` into `language`, falling back to the original.

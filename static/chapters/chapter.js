@@ -7,7 +7,11 @@ const READ = "netsplit.chapters";
 
 // In a sandboxed page, even accessing `localStorage` throws.
 function withStorage(use) {
-  try { return use(localStorage); } catch { return null; }
+  try {
+    return use(localStorage);
+  } catch {
+    return null;
+  }
 }
 
 document.documentElement.dataset.theme =

@@ -1,9 +1,27 @@
 // <netsplit-editor>: CodeMirror, as src/page/playground/editor.rs uses it. It lives in a shadow tree, because only there
 // does CodeMirror style itself without a <style> element, which the Content-Security-Policy forbids.
 import {
-  Decoration, EditorState, EditorView, StateEffect, StateField, StreamLanguage, autocompletion, bracketMatching, classHighlighter,
-  closeBrackets, closeBracketsKeymap, history, historyKeymap, indentOnInput, indentWithTab, javascript, keymap, lineNumbers,
-  standardKeymap, syntaxHighlighting, toggleComment,
+  Decoration,
+  EditorState,
+  EditorView,
+  StateEffect,
+  StateField,
+  StreamLanguage,
+  autocompletion,
+  bracketMatching,
+  classHighlighter,
+  closeBrackets,
+  closeBracketsKeymap,
+  history,
+  historyKeymap,
+  indentOnInput,
+  indentWithTab,
+  javascript,
+  keymap,
+  lineNumbers,
+  standardKeymap,
+  syntaxHighlighting,
+  toggleComment,
 } from "./codemirror.js";
 
 // The colours are the page's tokens (crates/draw/styles/style.css), so the editor follows the theme.
@@ -60,10 +78,22 @@ class NetsplitEditor extends HTMLElement {
 
   // `members` has a line for each member of `node`: its name, its parameters and its description, with tabs between them.
   open(text, label, members) {
-    const options = members.split("\n").map((line) => line.split("\t")).map(([label, detail, info]) => ({ label, detail, info }));
+    const options = members
+      .split("\n")
+      .map((line) => line.split("\t"))
+      .map(([label, detail, info]) => ({ label, detail, info }));
     const extensions = [
-      theme, marks, replaceSelection, lineNumbers(), history(), indentOnInput(), bracketMatching(), closeBrackets(), EditorView.lineWrapping,
-      StreamLanguage.define(javascript), syntaxHighlighting(classHighlighter),
+      theme,
+      marks,
+      replaceSelection,
+      lineNumbers(),
+      history(),
+      indentOnInput(),
+      bracketMatching(),
+      closeBrackets(),
+      EditorView.lineWrapping,
+      StreamLanguage.define(javascript),
+      syntaxHighlighting(classHighlighter),
       autocompletion({ override: [completeNode(options)], icons: false }),
       // Pressing Escape and then Tab leaves the editor.
       keymap.of([...closeBracketsKeymap, ...standardKeymap, ...historyKeymap, indentWithTab, { key: "Mod-/", run: toggleComment }]),
@@ -88,7 +118,14 @@ class NetsplitEditor extends HTMLElement {
     const start = (line) => doc.line(Math.min(line, doc.lines)).from;
     const ran = Array.from({ length: first && Math.min(count, doc.lines) }, (_, index) => [first + index, "ran"]);
     const lines = mistake ? [[mistake, "mistake"]] : ran;
-    const effects = [setMarks.of(Decoration.set(lines.map(([line, name]) => Decoration.line({ class: name }).range(start(line))), true))];
+    const effects = [
+      setMarks.of(
+        Decoration.set(
+          lines.map(([line, name]) => Decoration.line({ class: name }).range(start(line))),
+          true,
+        ),
+      ),
+    ];
     this.#view.dispatch({ effects });
     if (lines.length === 0 || this.#view.hasFocus) return;
     // Only the editor scrolls: on a phone, `scrollIntoView` would pull the page away from the stage.

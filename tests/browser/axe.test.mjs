@@ -48,13 +48,16 @@ pageTest("axe finds no violations in five dialogs", { route: "#/raft?seed=42" },
 });
 
 // One scenario per lab, at a busy moment, with the lab's own tabs.
-for (const [lab, scenario, ms, tabs] of sample([
-  ["clocks", "cart", 215, ["Story", "Total order", "Carts"]],
-  ["gossip", "split", 1_300, ["Break it", "Epidemic"]],
-  ["split-brain", "split", 1_700, ["Requests", "Leases"]],
-  ["two-phase-commit", "coordinator-crash", 1_500, ["Clients", "Logs", "Accounts"]],
-  ["quorum", "sloppy-stale", 1_300, ["Clients", "Keys", "Merkle trees"]],
-], 2)) {
+for (const [lab, scenario, ms, tabs] of sample(
+  [
+    ["clocks", "cart", 215, ["Story", "Total order", "Carts"]],
+    ["gossip", "split", 1_300, ["Break it", "Epidemic"]],
+    ["split-brain", "split", 1_700, ["Requests", "Leases"]],
+    ["two-phase-commit", "coordinator-crash", 1_500, ["Clients", "Logs", "Accounts"]],
+    ["quorum", "sloppy-stale", 1_300, ["Clients", "Keys", "Merkle trees"]],
+  ],
+  2,
+)) {
   pageTest(`axe finds no violations in the ${lab} lab`, { route: `#/${lab}?scenario=${scenario}` }, async ({ page }) => {
     await seek(page, ms);
     await clean(page, "Inspect");

@@ -39,7 +39,13 @@ pageTest("five truncated or altered links are rejected, and the intact link open
   await seek(page, 700);
   const whole = new URL(page.url()).hash;
   assert.match(whole, /^#\/m\/.{20,}$/);
-  const wrong = [whole.slice(0, -1), whole.slice(0, whole.length / 2), `${whole}AA`, whole.replace(/.{3}$/, "AAA"), whole.replace(/(?<=^#\/m\/.{9})./, (c) => (c === "A" ? "B" : "A"))];
+  const wrong = [
+    whole.slice(0, -1),
+    whole.slice(0, whole.length / 2),
+    `${whole}AA`,
+    whole.replace(/.{3}$/, "AAA"),
+    whole.replace(/(?<=^#\/m\/.{9})./, (c) => (c === "A" ? "B" : "A")),
+  ];
   for (const link of wrong) {
     await page.goto(url(link));
     await page.getByRole("heading", { name: "This link can't be opened" }).waitFor();

@@ -8,16 +8,20 @@ async function assertBelowStage(page, element) {
   assert.ok(box.y >= nodes.y + nodes.height - 1, `it begins at ${box.y}, but the stage ends at ${nodes.y + nodes.height}`);
 }
 
-pageTest("on a phone the retry storm chart appears without a click, and its tab has the numbers", { route: "#/retries?scenario=slow-moment-bug", size: "phone" }, async ({ page }) => {
-  await seek(page, 3_000);
-  const chart = await boxOf(stage(page).getByRole("group", { name: /^Live: / }));
-  for (const card of await page.locator("[data-node]").all()) {
-    const { y, height } = await boxOf(card);
-    assert.ok(y + height <= chart.y || y >= chart.y + chart.height, `a card at ${y} overlaps the chart at ${chart.y}`);
-  }
-  assert.deepEqual(await axe(page, { within: [".stage-view"] }), []);
-  await (await tab(page, "Load")).locator('[data-curve="goodput"][data-value="0"]').waitFor();
-});
+pageTest(
+  "on a phone the retry storm chart appears without a click, and its tab has the numbers",
+  { route: "#/retries?scenario=slow-moment-bug", size: "phone" },
+  async ({ page }) => {
+    await seek(page, 3_000);
+    const chart = await boxOf(stage(page).getByRole("group", { name: /^Live: / }));
+    for (const card of await page.locator("[data-node]").all()) {
+      const { y, height } = await boxOf(card);
+      assert.ok(y + height <= chart.y || y >= chart.y + chart.height, `a card at ${y} overlaps the chart at ${chart.y}`);
+    }
+    assert.deepEqual(await axe(page, { within: [".stage-view"] }), []);
+    await (await tab(page, "Load")).locator('[data-curve="goodput"][data-value="0"]').waitFor();
+  },
+);
 
 pageTest("a warning and a violation appear below the stage", { route: "#/load-balancing?scenario=none-left-bug" }, async ({ page }) => {
   await assertBelowStage(page, page.getByText("so queues keep growing"));

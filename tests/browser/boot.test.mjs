@@ -9,15 +9,11 @@ for (const base of ["/", SUB_PATH]) {
   });
 }
 
-pageTest(
-  "the page shows an error if its WebAssembly fails to load",
-  { problems: /wasm|Failed to (fetch|load)|ERR_FAILED|NetworkError/i },
-  async ({ page }) => {
-    await page.route(/\.wasm$/, (route) => route.abort());
-    await page.goto(`${page.url().replace(/#.*/, "")}?again`);
-    await page.getByRole("alert").getByText("Netsplit could not start").waitFor();
-  },
-);
+pageTest("the page shows an error if its WebAssembly fails to load", { problems: /wasm|Failed to (fetch|load)|ERR_FAILED|NetworkError/i }, async ({ page }) => {
+  await page.route(/\.wasm$/, (route) => route.abort());
+  await page.goto(`${page.url().replace(/#.*/, "")}?again`);
+  await page.getByRole("alert").getByText("Netsplit could not start").waitFor();
+});
 
 pageTest("axe finds no violations on the home page", { quick: true }, async ({ page }) => {
   assert.deepEqual(await axe(page), []);

@@ -53,8 +53,10 @@ pageTest("the Compare button on the banner shows both branches side by side", { 
   await killInThePast(page, "n3", 600);
   await button(page, "Compare").click();
   const n3 = (side) => page.locator(`[data-side="${side}"] [data-node="n3"]`);
-  await eventually("it is down at the left only", async () =>
-    (await n3("left").getAttribute("data-status")) === "crashed" && (await n3("right").getAttribute("data-status")) === "up");
+  await eventually(
+    "it is down at the left only",
+    async () => (await n3("left").getAttribute("data-status")) === "crashed" && (await n3("right").getAttribute("data-status")) === "up",
+  );
 });
 
 pageTest("an action at the end of the recording creates no branch and can be undone", { route: "#/raft?seed=42" }, async ({ page }) => {

@@ -23,7 +23,11 @@ pageTest("search finds labs and scenarios by related terms, and Enter opens a re
   await options(page).filter({ hasText: "Quorum" }).waitFor();
   await find(page).fill("split vote");
   await options(page).filter({ hasText: "Scenario in Raft" }).waitFor();
-  await options(page).filter({ hasText: "without a majority" }).or(options(page).filter({ hasText: /vote/i })).first().waitFor();
+  await options(page)
+    .filter({ hasText: "without a majority" })
+    .or(options(page).filter({ hasText: /vote/i }))
+    .first()
+    .waitFor();
   await find(page).fill("zzz");
   await page.getByText("No matches.").waitFor();
   await find(page).fill("gossip");

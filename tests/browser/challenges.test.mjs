@@ -1,6 +1,24 @@
 import { readFileSync } from "node:fs";
 import { assert, axe, newPage, pageTest, ready } from "./support/lib.mjs";
-import { boxOf, button, dialog, eventually, fromMenu, go, lab, node, noDialog, pause, realTime, seek, select, slider, stage, state, tab } from "./support/lab.mjs";
+import {
+  boxOf,
+  button,
+  dialog,
+  eventually,
+  fromMenu,
+  go,
+  lab,
+  node,
+  noDialog,
+  pause,
+  realTime,
+  seek,
+  select,
+  slider,
+  stage,
+  state,
+  tab,
+} from "./support/lab.mjs";
 
 const goal = (page) => page.locator("[data-goal]");
 const card = (page) => page.getByRole("group", { name: "Goal reached" });
@@ -29,57 +47,70 @@ async function breakElectionSafety(page) {
   await card(page).waitFor();
 }
 
-pageTest("a challenge opens from its address and is solved by clicks, and the shared link shows the result", { route: "#/raft?challenge=same-term" }, async ({ page, context }) => {
-  await pause(page);
-  assert.deepEqual(await about(page), { goal: "Election Safety", par: "2", deeds: "0", reached: "false" });
-  await page.locator(".caption").getByText("a server can vote for more than one candidate in a term").waitFor();
-  assert.equal(await item(page, "same-term").getAttribute("aria-current"), "true");
-  await breakElectionSafety(page);
-  assert.equal((await state(page)).running, false, "the run pauses where it is done");
-  await card(page).getByText(/Done in 2 actions \(par:? 2\)/).waitFor();
-  assert.deepEqual(await about(page), { goal: "Election Safety", par: "2", deeds: "2", reached: "true" });
-  await page.getByRole("status").filter({ hasText: /Goal reached\. Done in 2 actions \(par:? 2\)/ }).waitFor({ state: "attached" });
-  await tab(page, "Break it");
-  assert.equal(await item(page, "same-term").getAttribute("data-solved"), "true");
+pageTest(
+  "a challenge opens from its address and is solved by clicks, and the shared link shows the result",
+  { route: "#/raft?challenge=same-term" },
+  async ({ page, context }) => {
+    await pause(page);
+    assert.deepEqual(await about(page), { goal: "Election Safety", par: "2", deeds: "0", reached: "false" });
+    await page.locator(".caption").getByText("a server can vote for more than one candidate in a term").waitFor();
+    assert.equal(await item(page, "same-term").getAttribute("aria-current"), "true");
+    await breakElectionSafety(page);
+    assert.equal((await state(page)).running, false, "the run pauses where it is done");
+    await card(page)
+      .getByText(/Done in 2 actions \(par:? 2\)/)
+      .waitFor();
+    assert.deepEqual(await about(page), { goal: "Election Safety", par: "2", deeds: "2", reached: "true" });
+    await page
+      .getByRole("status")
+      .filter({ hasText: /Goal reached\. Done in 2 actions \(par:? 2\)/ })
+      .waitFor({ state: "attached" });
+    await tab(page, "Break it");
+    assert.equal(await item(page, "same-term").getAttribute("data-solved"), "true");
 
-  await card(page).getByRole("button", { name: "Share", exact: true }).click();
-  const share = dialog(page, "Share this moment");
-  const text = await share.getByRole("textbox", { name: "Your result" }).inputValue();
-  const link = await share.getByRole("textbox", { name: "Link to this moment" }).inputValue();
-  assert.equal(text, `Broke Raft in 2 actions, without “One vote per term”: ${link}`);
-  await share.getByText("Copied.").waitFor();
-  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), text);
-  assert.deepEqual(await axe(page), []);
+    await card(page).getByRole("button", { name: "Share", exact: true }).click();
+    const share = dialog(page, "Share this moment");
+    const text = await share.getByRole("textbox", { name: "Your result" }).inputValue();
+    const link = await share.getByRole("textbox", { name: "Link to this moment" }).inputValue();
+    assert.equal(text, `Broke Raft in 2 actions, without “One vote per term”: ${link}`);
+    await share.getByText("Copied.").waitFor();
+    assert.equal(await page.evaluate(() => navigator.clipboard.readText()), text);
+    assert.deepEqual(await axe(page), []);
 
-  const { page: other } = await newPage(context.browser());
-  await go(other, link);
-  assert.deepEqual(await about(other), { goal: "Election Safety", par: "2", deeds: "2", reached: "true" });
-  await card(other).waitFor();
-  await other.context().close();
-});
+    const { page: other } = await newPage(context.browser());
+    await go(other, link);
+    assert.deepEqual(await about(other), { goal: "Election Safety", par: "2", deeds: "2", reached: "true" });
+    await card(other).waitFor();
+    await other.context().close();
+  },
+);
 
-pageTest("rewinding and undoing lower the action count, and a reload keeps the goal and the count", { route: "#/raft?challenge=same-term" }, async ({ page }) => {
-  await breakElectionSafety(page);
-  const { time } = await state(page);
-  await seek(page, 200);
-  assert.equal((await about(page)).deeds, "0");
-  assert.equal((await about(page)).reached, "false");
-  assert.equal(await card(page).count(), 0, "before it was done it is not done");
-  await seek(page, Math.ceil(time));
-  await card(page).waitFor();
-  await page.reload();
-  await ready(page);
-  assert.deepEqual(await about(page), { goal: "Election Safety", par: "2", deeds: "2", reached: "true" });
-  await tab(page, "Break it");
-  assert.equal(await item(page, "same-term").getAttribute("data-solved"), "true");
-  await card(page).getByRole("button", { name: "Try again" }).click();
-  await pause(page);
-  assert.deepEqual(await about(page), { goal: "Election Safety", par: "2", deeds: "0", reached: "false" });
-  await timeOut(page, "n2");
-  assert.equal((await about(page)).deeds, "1");
-  await fromMenu(page, "Undo");
-  assert.equal((await about(page)).deeds, "0");
-});
+pageTest(
+  "rewinding and undoing lower the action count, and a reload keeps the goal and the count",
+  { route: "#/raft?challenge=same-term" },
+  async ({ page }) => {
+    await breakElectionSafety(page);
+    const { time } = await state(page);
+    await seek(page, 200);
+    assert.equal((await about(page)).deeds, "0");
+    assert.equal((await about(page)).reached, "false");
+    assert.equal(await card(page).count(), 0, "before it was done it is not done");
+    await seek(page, Math.ceil(time));
+    await card(page).waitFor();
+    await page.reload();
+    await ready(page);
+    assert.deepEqual(await about(page), { goal: "Election Safety", par: "2", deeds: "2", reached: "true" });
+    await tab(page, "Break it");
+    assert.equal(await item(page, "same-term").getAttribute("data-solved"), "true");
+    await card(page).getByRole("button", { name: "Try again" }).click();
+    await pause(page);
+    assert.deepEqual(await about(page), { goal: "Election Safety", par: "2", deeds: "0", reached: "false" });
+    await timeOut(page, "n2");
+    assert.equal((await about(page)).deeds, "1");
+    await fromMenu(page, "Undo");
+    assert.equal((await about(page)).deeds, "0");
+  },
+);
 
 pageTest("a challenge opens from the list, and Next challenge opens the following one", { route: "#/raft" }, async ({ page }) => {
   assert.equal(await goal(page).count(), 0);
@@ -91,7 +122,9 @@ pageTest("a challenge opens from the list, and Next challenge opens the followin
   const bar = await select(page, "n1");
   await bar.getByRole("button", { name: "Isolate", exact: true }).click();
   await play(page);
-  await card(page).getByText(/Done in 1 action \(par:? 1\)/).waitFor();
+  await card(page)
+    .getByText(/Done in 1 action \(par:? 1\)/)
+    .waitFor();
   await card(page).getByRole("button", { name: "Next challenge" }).click();
   await eventually("the next one", async () => (await about(page)).goal === "Election Safety");
 });
@@ -113,16 +146,20 @@ pageTest("a missed goal is reported, and Start over resets the challenge", { rou
 });
 
 for (const size of ["laptop", "phone"]) {
-  pageTest(`on a ${size} a challenge starts paused, and the result card appears above the stage`, { size, route: "#/pbft?challenge=one-liar" }, async ({ page }) => {
-    await page.getByRole("status").filter({ hasText: "It's your turn." }).waitFor();
-    const { time, running } = await state(page);
-    assert.deepEqual([time, running], [100, false]);
-    await go(page, page.url().replace(/#.*/, "#/raft?challenge=same-term"));
-    await page.locator('[data-lab="raft"]').waitFor();
-    await breakElectionSafety(page);
-    const [result, drawing] = await Promise.all([boxOf(card(page)), boxOf(stage(page))]);
-    assert.ok(result.y + result.height <= drawing.y + 1);
-  });
+  pageTest(
+    `on a ${size} a challenge starts paused, and the result card appears above the stage`,
+    { size, route: "#/pbft?challenge=one-liar" },
+    async ({ page }) => {
+      await page.getByRole("status").filter({ hasText: "It's your turn." }).waitFor();
+      const { time, running } = await state(page);
+      assert.deepEqual([time, running], [100, false]);
+      await go(page, page.url().replace(/#.*/, "#/raft?challenge=same-term"));
+      await page.locator('[data-lab="raft"]').waitFor();
+      await breakElectionSafety(page);
+      const [result, drawing] = await Promise.all([boxOf(card(page)), boxOf(stage(page))]);
+      assert.ok(result.y + result.height <= drawing.y + 1);
+    },
+  );
 }
 
 pageTest("a challenge is solved and shared with the keyboard", { route: "#/raft?challenge=two-leaders" }, async ({ page }) => {
@@ -166,7 +203,9 @@ pageTest("a caption is stored in the link and shown as text, not as HTML", { rou
 });
 
 pageTest("links of version 1 still open", {}, async ({ page, url }) => {
-  const links = readFileSync(new URL("../golden/links.txt", import.meta.url), "utf8").trim().split("\n");
+  const links = readFileSync(new URL("../golden/links.txt", import.meta.url), "utf8")
+    .trim()
+    .split("\n");
   assert.equal(links.filter((line) => line.startsWith("AQ")).length, 3);
   for (const line of links) {
     const [payload, digest] = line.split(" ");

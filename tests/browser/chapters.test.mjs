@@ -18,18 +18,26 @@ pageTest("a chapter opens from the home page, plays its figure, and prints the s
   assert.deepEqual(await shown(), [false, true]);
 });
 
-pageTest("without JavaScript, the list of chapters leads to the whole text with its stills", { ...FROM, chromium: "it opens a second context" }, async ({ context, url }) => {
-  const plain = await context.browser().newContext({ javaScriptEnabled: false });
-  const page = await plain.newPage();
-  await page.goto(url("chapters/"));
-  await page.getByRole("link", { name: "Raft", exact: true }).click();
-  await figure(page).getByRole("img").waitFor();
-  assert.ok((await page.getByRole("article").innerText()).split(/\s+/).length > 600);
-  await plain.close();
-});
+pageTest(
+  "without JavaScript, the list of chapters leads to the whole text with its stills",
+  { ...FROM, chromium: "it opens a second context" },
+  async ({ context, url }) => {
+    const plain = await context.browser().newContext({ javaScriptEnabled: false });
+    const page = await plain.newPage();
+    await page.goto(url("chapters/"));
+    await page.getByRole("link", { name: "Raft", exact: true }).click();
+    await figure(page).getByRole("img").waitFor();
+    assert.ok((await page.getByRole("article").innerText()).split(/\s+/).length > 600);
+    await plain.close();
+  },
+);
 
-pageTest("a German reader is told that the chapter isn't translated, and it fits a phone", { ...FROM, locale: "de-DE", size: "phone" }, async ({ page, url }) => {
-  await page.goto(url("chapters/raft.html"));
-  await page.getByText("noch nicht ins Deutsche").waitFor();
-  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
-});
+pageTest(
+  "a German reader is told that the chapter isn't translated, and it fits a phone",
+  { ...FROM, locale: "de-DE", size: "phone" },
+  async ({ page, url }) => {
+    await page.goto(url("chapters/raft.html"));
+    await page.getByText("noch nicht ins Deutsche").waitFor();
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
+  },
+);

@@ -14,8 +14,13 @@ pageTest("a run without faults is shown as linearizable, with linearization poin
   assert.ok(answered > 3, `${answered} answered`);
   assert.ok((await panel.locator("[data-point]").count()) >= answered);
   assert.equal(await panel.locator('[data-unplaced="true"]').count(), 0);
-  for (const name of ["sequential consistency", "read your writes", "monotonic reads", "writes follow reads (with monotonic reads)",
-    "monotonic writes (with monotonic reads)"]) {
+  for (const name of [
+    "sequential consistency",
+    "read your writes",
+    "monotonic reads",
+    "writes follow reads (with monotonic reads)",
+    "monotonic writes (with monotonic reads)",
+  ]) {
     assert.notEqual(await verdict(panel, name), "violated", name);
   }
   assert.deepEqual(await axe(page), []);
@@ -43,7 +48,9 @@ pageTest("a lost write violates linearizability, and the unexplained read is mar
   await seek(page, 1_200);
   const panel = await tab(page, "Clients");
   await eventually("it is violated", async () => (await verdict(panel, "Linearizability")) === "violated");
-  await check(panel, "Linearizability").getByText(/Not linearizable: no order explains read\(x\) .* by c\d\./).waitFor();
+  await check(panel, "Linearizability")
+    .getByText(/Not linearizable: no order explains read\(x\) .* by c\d\./)
+    .waitFor();
   assert.ok((await panel.locator('[data-unplaced="true"]').count()) >= 1);
   await panel.getByRole("table").getByText("fits nowhere").first().waitFor();
   assert.deepEqual(await axe(page), []);

@@ -1,5 +1,23 @@
 import { assert, pageTest } from "./support/lib.mjs";
-import { alert, button, cells, dialog, leaders, node, noDialog, oneLeader, seek, seekUntil, servers, split, state, status, tab, tool, write } from "./support/lab.mjs";
+import {
+  alert,
+  button,
+  cells,
+  dialog,
+  leaders,
+  node,
+  noDialog,
+  oneLeader,
+  seek,
+  seekUntil,
+  servers,
+  split,
+  state,
+  status,
+  tab,
+  tool,
+  write,
+} from "./support/lab.mjs";
 
 const SERVERS = ["n1", "n2", "n3", "n4", "n5"];
 
@@ -28,10 +46,15 @@ pageTest("a write to the leader is appended, committed on all servers and acknow
 
   const before = (await cells(page, leader.name)).length;
   await write(page, { key: "x", value: "5" });
-  const open = await seekUntil(page, "a cell that is not committed", async () => {
-    const all = await cells(page, leader.name);
-    return all.length > before && all.at(-1);
-  }, { step: 5 });
+  const open = await seekUntil(
+    page,
+    "a cell that is not committed",
+    async () => {
+      const all = await cells(page, leader.name);
+      return all.length > before && all.at(-1);
+    },
+    { step: 5 },
+  );
   assert.equal(open.committed, false);
   assert.equal(open.epoch, String(leader.epoch));
   await seekUntil(page, "committed on all servers", () => agree(page, before + 1), { step: 20 });
@@ -67,14 +90,22 @@ pageTest("after writes on both sides of a partition, healing makes the logs conv
   await write(page, { to: old.name, value: "old" });
   const next = await seekUntil(page, "a leader on the other side", async () => (await leaders(page)).find(({ name }) => rest.includes(name)));
   await write(page, { to: next.name, value: "new" });
-  await seekUntil(page, "the majority commits", async () => {
-    const log = await cells(page, next.name);
-    // The first entry of a term is the leader's own, without a command.
-    const written = log.filter(({ epoch }) => epoch === log.at(-1).epoch).length > 1;
-    return written && log.every(({ committed }) => committed);
-  }, { step: 20 });
+  await seekUntil(
+    page,
+    "the majority commits",
+    async () => {
+      const log = await cells(page, next.name);
+      // The first entry of a term is the leader's own, without a command.
+      const written = log.filter(({ epoch }) => epoch === log.at(-1).epoch).length > 1;
+      return written && log.every(({ committed }) => committed);
+    },
+    { step: 20 },
+  );
   const stuck = await cells(page, old.name);
-  assert.ok(stuck.some(({ committed }) => !committed), "the minority cannot commit");
+  assert.ok(
+    stuck.some(({ committed }) => !committed),
+    "the minority cannot commit",
+  );
   const apart = await logs(page);
   assert.match(apart[old.name], /old/);
   assert.match(apart[next.name], /new/);
@@ -113,8 +144,11 @@ pageTest("a write stays pending while all nine servers are down, and succeeds af
   await clients.getByRole("row").filter({ hasText: "write(x, void)" }).getByText("open", { exact: true }).waitFor();
   for (const name of ["n1", "n2", "n3", "n4", "n5"]) await node(page, name).click();
   await oneLeader(page);
-  await seekUntil(page, "the write is answered", async () =>
-    (await clients.getByRole("row").filter({ hasText: "write(x, void)" }).getByText("ok", { exact: true }).count()) > 0);
+  await seekUntil(
+    page,
+    "the write is answered",
+    async () => (await clients.getByRole("row").filter({ hasText: "write(x, void)" }).getByText("ok", { exact: true }).count()) > 0,
+  );
 });
 
 pageTest("a write in a run without clients shows an error", { route: "#/raft?clients=0" }, async ({ page }) => {

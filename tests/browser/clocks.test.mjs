@@ -57,16 +57,20 @@ async function swipe(page, from, to) {
   await touch("touchEnd", []);
 }
 
-pageTest("on a phone a touch drag sends a message", { size: "phone", touch: true, route: QUIET, chromium: "nothing else here can drag with a finger" }, async ({ page }) => {
-  await seek(page, 20);
-  await swipe(page, node(page, "A"), node(page, "B"));
-  await eventually("a message to B", async () => (await messages(page).getAttribute("data-to")) === "B");
-  await seek(page, 60);
-  await swipe(page, node(page, "B"), node(page, "C"));
-  await seek(page, 100);
-  const labels = await page.locator("[data-timestamp]").evaluateAll((all) => all.map((label) => label.dataset.timestamp));
-  assert.deepEqual(labels, ["[1,0,0]", "[1,1,0]", "[1,2,0]", "[1,2,1]"]);
-});
+pageTest(
+  "on a phone a touch drag sends a message",
+  { size: "phone", touch: true, route: QUIET, chromium: "nothing else here can drag with a finger" },
+  async ({ page }) => {
+    await seek(page, 20);
+    await swipe(page, node(page, "A"), node(page, "B"));
+    await eventually("a message to B", async () => (await messages(page).getAttribute("data-to")) === "B");
+    await seek(page, 60);
+    await swipe(page, node(page, "B"), node(page, "C"));
+    await seek(page, 100);
+    const labels = await page.locator("[data-timestamp]").evaluateAll((all) => all.map((label) => label.dataset.timestamp));
+    assert.deepEqual(labels, ["[1,0,0]", "[1,1,0]", "[1,2,0]", "[1,2,1]"]);
+  },
+);
 
 pageTest("the keyboard sends a message, which waits until a key delivers it", { route: "#/clocks?rate=0&by_hand=on" }, async ({ page }) => {
   await pause(page);
@@ -109,7 +113,9 @@ pageTest("events are compared by Shift+click and from the list, and a button fin
   await page.keyboard.up("Shift");
   await eventually("before", async () => (await pair(page).getAttribute("data-relation")) === "before");
   assert.match(await pair(page).innerText(), /a happened before b\./);
-  const rows = await pair(page).locator("tbody tr").evaluateAll((all) => all.map((row) => row.innerText.replaceAll(/\s+/g, " ")));
+  const rows = await pair(page)
+    .locator("tbody tr")
+    .evaluateAll((all) => all.map((row) => row.innerText.replaceAll(/\s+/g, " ")));
   assert.deepEqual(rows, ["A 1 = 1", "B 0 < 1", "C 0 = 0"]);
 
   const others = pair(page).getByLabel("Compare with");

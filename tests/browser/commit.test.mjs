@@ -16,11 +16,15 @@ pageTest("a blocked bank shows how long it has held its lock", { route: "#/two-p
   await eventually("the stopwatch runs", async () => (await card(page, "p2")) !== before);
 });
 
-pageTest("a partition makes three-phase commit commit on one side and abort on the other", { route: "#/three-phase-commit?scenario=split" }, async ({ page }) => {
-  await seekUntil(page, "AC1 is violated", async () => (await verdict(page, "AC1 Agreement")) === "violated", { step: 400 });
-  assert.ok((await state(page)).time >= 1_222);
-  assert.deepEqual([await money(page, "p1"), await money(page, "p2")], [["€70"], ["€100"]]);
-});
+pageTest(
+  "a partition makes three-phase commit commit on one side and abort on the other",
+  { route: "#/three-phase-commit?scenario=split" },
+  async ({ page }) => {
+    await seekUntil(page, "AC1 is violated", async () => (await verdict(page, "AC1 Agreement")) === "violated", { step: 400 });
+    assert.ok((await state(page)).time >= 1_222);
+    assert.deepEqual([await money(page, "p1"), await money(page, "p2")], [["€70"], ["€100"]]);
+  },
+);
 
 pageTest("the two-phase commit lab does not offer the PRE-COMMIT rule", { route: "#/two-phase-commit" }, async ({ page }) => {
   const panel = (await breakIt(page)).getByRole("region", { name: "Rules" });

@@ -71,44 +71,60 @@ pageTest("the pre-vote comparison opens with one click and shows a lower term wi
   assert.deepEqual(await axe(page), []);
 });
 
-pageTest("an action and its undo apply to both sides, and the address restores both runs", { route: "#/compare?left=raft&seed=42&right.prevote=on" }, async ({ page, url }) => {
-  const before = await seekBoth(page, 900);
-  await killIn(page, "right", "n2");
-  await eventually("n2 is down on both", async () => (await statusOf(page, "left", "n2")) === "crashed" && (await statusOf(page, "right", "n2")) === "crashed");
-  await fromMenu(page, "Undo");
-  await eventually("n2 is up on both", async () => (await statusOf(page, "left", "n2")) === "up" && (await statusOf(page, "right", "n2")) === "up");
-  assert.deepEqual(await both(page), before);
+pageTest(
+  "an action and its undo apply to both sides, and the address restores both runs",
+  { route: "#/compare?left=raft&seed=42&right.prevote=on" },
+  async ({ page, url }) => {
+    const before = await seekBoth(page, 900);
+    await killIn(page, "right", "n2");
+    await eventually(
+      "n2 is down on both",
+      async () => (await statusOf(page, "left", "n2")) === "crashed" && (await statusOf(page, "right", "n2")) === "crashed",
+    );
+    await fromMenu(page, "Undo");
+    await eventually("n2 is up on both", async () => (await statusOf(page, "left", "n2")) === "up" && (await statusOf(page, "right", "n2")) === "up");
+    assert.deepEqual(await both(page), before);
 
-  await seekBoth(page, 500);
-  await killIn(page, "left", "n3");
-  await page.getByRole("status").filter({ hasText: "You've changed the past, so both runs continue in new branches. The old ones are kept." }).waitFor();
-  const then = await seekBoth(page, 1_300);
-  const address = new URL(page.url()).hash;
-  assert.match(address, /^#\/compare\/[\w-]+\/[\w-]+$/);
-  await button(page, "Share this moment").click();
-  const link = await dialog(page, "Share this moment").getByLabel("Link to this moment").inputValue();
-  assert.equal(new URL(link).hash, address);
-  await page.keyboard.press("Escape");
-  await noDialog(page);
-  await go(page, url("#/"));
-  await go(page, url(address));
-  await side(page, "left").waitFor();
-  const opened = await both(page);
-  assert.deepEqual(opened.map(({ digest, time }) => [digest, time]), then.map(({ digest, time }) => [digest, time]));
-});
+    await seekBoth(page, 500);
+    await killIn(page, "left", "n3");
+    await page.getByRole("status").filter({ hasText: "You've changed the past, so both runs continue in new branches. The old ones are kept." }).waitFor();
+    const then = await seekBoth(page, 1_300);
+    const address = new URL(page.url()).hash;
+    assert.match(address, /^#\/compare\/[\w-]+\/[\w-]+$/);
+    await button(page, "Share this moment").click();
+    const link = await dialog(page, "Share this moment").getByLabel("Link to this moment").inputValue();
+    assert.equal(new URL(link).hash, address);
+    await page.keyboard.press("Escape");
+    await noDialog(page);
+    await go(page, url("#/"));
+    await go(page, url(address));
+    await side(page, "left").waitFor();
+    const opened = await both(page);
+    assert.deepEqual(
+      opened.map(({ digest, time }) => [digest, time]),
+      then.map(({ digest, time }) => [digest, time]),
+    );
+  },
+);
 
-pageTest("an action that is impossible on one side is skipped there with a notice", { route: "#/compare?left=raft&seed=42&right.servers=3" }, async ({ page }) => {
-  await seekBoth(page, 400);
-  await killIn(page, "left", "n4");
-  await page.getByRole("status").filter({ hasText: "Right: not possible (there is no node called `n4`" }).waitFor();
-  assert.equal(await statusOf(page, "left", "n4"), "crashed");
-  const now = await both(page);
-  assert.equal(now[0].time, now[1].time);
-});
+pageTest(
+  "an action that is impossible on one side is skipped there with a notice",
+  { route: "#/compare?left=raft&seed=42&right.servers=3" },
+  async ({ page }) => {
+    await seekBoth(page, 400);
+    await killIn(page, "left", "n4");
+    await page.getByRole("status").filter({ hasText: "Right: not possible (there is no node called `n4`" }).waitFor();
+    assert.equal(await statusOf(page, "left", "n4"), "crashed");
+    const now = await both(page);
+    assert.equal(now[0].time, now[1].time);
+  },
+);
 
 pageTest("a violation on one side pauses both runs", { route: "#/compare?left=raft&comparison=figure-8" }, async ({ page }) => {
   await slider(page, "Speed").fill("0");
-  await alert(page).filter({ hasText: /^Left: .* is violated/ }).waitFor();
+  await alert(page)
+    .filter({ hasText: /^Left: .* is violated/ })
+    .waitFor();
   const now = await stand(page);
   assert.equal(now[0].time, now[1].time);
   assert.equal(await side(page, "left").locator('[data-verdict="violated"]').count(), 1);
@@ -149,20 +165,30 @@ pageTest("the Compare dialog compares a run with a copy that has one rule off", 
   const now = await seekBoth(page, 900);
   assert.equal(await statusOf(page, "left", "n1"), "crashed");
   assert.equal(await statusOf(page, "right", "n1"), "crashed", "what had been done is done on both");
-  assert.deepEqual(now.map(({ lab }) => lab), ["raft", "raft"]);
+  assert.deepEqual(
+    now.map(({ lab }) => lab),
+    ["raft", "raft"],
+  );
   await side(page, "right").getByRole("button", { name: "Open this run" }).click();
   await page.locator("[data-check]").first().waitFor();
   await breakIt(page);
   assert.ok(!(await page.getByRole("switch", { name: "One vote per term" }).isChecked()));
 });
 
-pageTest("on a phone the two runs are stacked, and the kill tool affects both", { route: "#/compare?left=raft&comparison=prevote", size: "phone", touch: true }, async ({ page }) => {
-  await stand(page);
-  const [upper, lower] = await Promise.all(sides(page).map(boxOf));
-  assert.ok(lower.y >= upper.y + upper.height - 1);
-  const wide = await page.evaluate(() => document.documentElement.scrollWidth > document.documentElement.clientWidth);
-  assert.ok(!wide, "nothing scrolls sideways");
-  await tool(page, "Kill");
-  await nodeOf(page, "left", "n1").click();
-  await eventually("n1 is down on both", async () => (await statusOf(page, "left", "n1")) === "crashed" && (await statusOf(page, "right", "n1")) === "crashed");
-});
+pageTest(
+  "on a phone the two runs are stacked, and the kill tool affects both",
+  { route: "#/compare?left=raft&comparison=prevote", size: "phone", touch: true },
+  async ({ page }) => {
+    await stand(page);
+    const [upper, lower] = await Promise.all(sides(page).map(boxOf));
+    assert.ok(lower.y >= upper.y + upper.height - 1);
+    const wide = await page.evaluate(() => document.documentElement.scrollWidth > document.documentElement.clientWidth);
+    assert.ok(!wide, "nothing scrolls sideways");
+    await tool(page, "Kill");
+    await nodeOf(page, "left", "n1").click();
+    await eventually(
+      "n1 is down on both",
+      async () => (await statusOf(page, "left", "n1")) === "crashed" && (await statusOf(page, "right", "n1")) === "crashed",
+    );
+  },
+);

@@ -63,7 +63,10 @@ pageTest("a history file opens, and an invalid file is rejected with a line numb
   await open([event(0, "invoke", 7), event(0, "ok", 7)].join("\n"));
   await eventually("it is there", async () => (await drawn(page)) === "0:0-1:x=7");
   await open("nonsense");
-  await page.getByRole("alert").getByText(/mine\.jsonl: line 1: this is not JSON/).waitFor();
+  await page
+    .getByRole("alert")
+    .getByText(/mine\.jsonl: line 1: this is not JSON/)
+    .waitFor();
   assert.equal(await drawn(page), "0:0-1:x=7", "nothing is lost");
 });
 

@@ -60,36 +60,48 @@ pageTest("a teacher puts a course together, loses nothing in a reload, and its h
   await page.getByRole("heading", { name: "Raft", level: 1 }).waitFor();
 });
 
-const withHomework = (page) => page.route("**/course.md", (route) => route.fulfill({ body: readFileSync(new URL("../cases/homework/course.md", import.meta.url)) }));
-pageTest("a student is offered no link to the course's editor or its marking page", { route: "#/course?from=course.md", before: withHomework, chromium: "it intercepts a request" }, async ({ page }) => {
-  const forTeachers = page.locator('a[href*="course-editor/"], a[href*="course-editor?"], a[href*="#/mark"], a[href*="edit=on"], a[href*="#/exam?"]');
-  await week(page, 1).waitFor();
-  assert.equal(await forTeachers.count(), 0);
-  await link(week(page, 1), "Homework").click();
-  await page.getByLabel("Your student ID").fill("ann");
-  assert.equal(await forTeachers.count(), 0);
-  await button(page, "Start the homework").click();
-  await button(page, "Hand in").click();
-  assert.equal(await forTeachers.count(), 0);
-  await link(page, "Courses").click();
-  await link(page, "Continue “A short course”").waitFor();
-  assert.equal(await forTeachers.count(), 0);
-});
+const withHomework = (page) =>
+  page.route("**/course.md", (route) => route.fulfill({ body: readFileSync(new URL("../cases/homework/course.md", import.meta.url)) }));
+pageTest(
+  "a student is offered no link to the course's editor or its marking page",
+  { route: "#/course?from=course.md", before: withHomework, chromium: "it intercepts a request" },
+  async ({ page }) => {
+    const forTeachers = page.locator('a[href*="course-editor/"], a[href*="course-editor?"], a[href*="#/mark"], a[href*="edit=on"], a[href*="#/exam?"]');
+    await week(page, 1).waitFor();
+    assert.equal(await forTeachers.count(), 0);
+    await link(week(page, 1), "Homework").click();
+    await page.getByLabel("Your student ID").fill("ann");
+    assert.equal(await forTeachers.count(), 0);
+    await button(page, "Start the homework").click();
+    await button(page, "Hand in").click();
+    assert.equal(await forTeachers.count(), 0);
+    await link(page, "Courses").click();
+    await link(page, "Continue “A short course”").waitFor();
+    assert.equal(await forTeachers.count(), 0);
+  },
+);
 
 const onTheEighthDay = async (page) => {
   await page.clock.setFixedTime(new Date(2027, 0, 18, 9));
   await page.route("**/mine.md", (route) => route.fulfill({ body: FILE }));
 };
-pageTest("a course file with dates opens on this week, and its text stays text", { route: "#/course?from=mine.md", before: onTheEighthDay, chromium: "it sets the clock" }, async ({ page }) => {
-  await week(page, 2).getByText("This week").waitFor();
-  await week(page, 2).getByText("Jan 18").waitFor();
-  await page.getByRole("heading", { name: "<b>Systems</b>" }).waitFor();
-  await link(page, "Next: Paxos").waitFor();
-});
+pageTest(
+  "a course file with dates opens on this week, and its text stays text",
+  { route: "#/course?from=mine.md", before: onTheEighthDay, chromium: "it sets the clock" },
+  async ({ page }) => {
+    await week(page, 2).getByText("This week").waitFor();
+    await week(page, 2).getByText("Jan 18").waitFor();
+    await page.getByRole("heading", { name: "<b>Systems</b>" }).waitFor();
+    await link(page, "Next: Paxos").waitFor();
+  },
+);
 
 pageTest("a file with a mistake is refused with its line, and the course in the editor stays", { route: "#/course-editor/first" }, async ({ page }) => {
   await page.getByLabel("A course file…").setInputFiles({ name: "c.md", mimeType: "text/plain", buffer: Buffer.from(`${FILE}- lesson nothing`) });
-  await page.getByRole("alert").getByText(/line 10 .*`nothing` can't follow `lesson`/).waitFor();
+  await page
+    .getByRole("alert")
+    .getByText(/line 10 .*`nothing` can't follow `lesson`/)
+    .waitFor();
   assert.equal(await page.locator("[data-week]").count(), 12);
 });
 
@@ -98,7 +110,10 @@ pageTest("the ladder lists the challenges by par, and leads to the first unsolve
   await page.locator('[data-challenge="raft/two-leaders"]').getByRole("img", { name: "done" }).waitFor();
   const pars = (await page.locator("[data-challenge]").allInnerTexts()).map((text) => Number(text.match(/par (\d+)/)[1]));
   assert.ok(pars.length > 100);
-  assert.deepEqual(pars, pars.toSorted((a, b) => a - b));
+  assert.deepEqual(
+    pars,
+    pars.toSorted((a, b) => a - b),
+  );
   assert.deepEqual(await axe(page), []);
   await page.getByRole("link", { name: /^Next: / }).click();
   await page.locator('[data-goal][data-par="1"]').waitFor();

@@ -1,7 +1,11 @@
 import { assert, pageTest } from "./support/lib.mjs";
 import { boxOf, button, eventually, lab, oneLeader, seek, state, tab } from "./support/lab.mjs";
 
-const drawing = (page) => page.getByRole("group", { name: /^Space-time diagram/ }).or(page.getByRole("img", { name: /^Space-time diagram/ })).first();
+const drawing = (page) =>
+  page
+    .getByRole("group", { name: /^Space-time diagram/ })
+    .or(page.getByRole("img", { name: /^Space-time diagram/ }))
+    .first();
 
 // Clicks the centre of an element in the diagram.
 async function press(page, mark) {

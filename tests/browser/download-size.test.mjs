@@ -33,7 +33,10 @@ async function assertWithin(limit, page) {
   const sizes = [...new Map(files)];
   const total = sizes.reduce((sum, [, size]) => sum + size, 0);
   const list = sizes.map(([name, size]) => `${size.toFixed(0).padStart(5)} KiB  ${name}`).join("\n");
-  assert.ok(sizes.some(([name, size]) => name.endsWith("_bg.wasm") && size > 0), `the main module wasn't counted:\n${list}`);
+  assert.ok(
+    sizes.some(([name, size]) => name.endsWith("_bg.wasm") && size > 0),
+    `the main module wasn't counted:\n${list}`,
+  );
   console.error(`         ${total.toFixed(0)} KiB: ${page.url().replace(/.*\/\/[^/]*/, "")}`);
   assert.ok(total <= limit, `${total.toFixed(0)} KiB before the first frame, but the limit is ${limit} KiB:\n${list}`);
 }

@@ -1,5 +1,22 @@
 import { assert, pageTest } from "./support/lib.mjs";
-import { another, boxOf, eventually, frames, fromMenu, leaders, node, nodes, oneLeader, pause, play, seek, select, servers, state, tab } from "./support/lab.mjs";
+import {
+  another,
+  boxOf,
+  eventually,
+  frames,
+  fromMenu,
+  leaders,
+  node,
+  nodes,
+  oneLeader,
+  pause,
+  play,
+  seek,
+  select,
+  servers,
+  state,
+  tab,
+} from "./support/lab.mjs";
 
 pageTest("five servers elect a leader within two simulated seconds", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
   const began = await state(page);
@@ -15,7 +32,10 @@ pageTest("five servers elect a leader within two simulated seconds", { route: "#
   assert.ok(now.events > 0 && now.end >= now.time);
 
   const seen = await servers(page);
-  assert.deepEqual(seen.map(({ name }) => name), ["n1", "n2", "n3", "n4", "n5"]);
+  assert.deepEqual(
+    seen.map(({ name }) => name),
+    ["n1", "n2", "n3", "n4", "n5"],
+  );
   const [leader] = await leaders(page);
   assert.match(leader.spoken, new RegExp(`^${leader.name}, leader, term ${leader.epoch}, up$`));
   for (const other of seen.filter(({ name }) => name !== leader.name)) {

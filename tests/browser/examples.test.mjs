@@ -21,7 +21,15 @@ async function inView(page, id) {
   await page.locator(`#${id}`).scrollIntoViewIfNeeded();
   return eventually(`${id} runs`, () => state(page, id));
 }
-const ask = (page, id, line) => page.evaluate(([id, line]) => document.getElementById(id).input(line).then(() => ""), [id, line]);
+const ask = (page, id, line) =>
+  page.evaluate(
+    ([id, line]) =>
+      document
+        .getElementById(id)
+        .input(line)
+        .then(() => ""),
+    [id, line],
+  );
 
 exampleTest("the plain HTML tutorial runs its four labs, and its action links work", "tutorial/", {}, async ({ page }) => {
   assert.equal((await inView(page, "leader")).lab, "raft");
@@ -44,24 +52,30 @@ exampleTest("the plain HTML tutorial runs its four labs, and its action links wo
   assert.deepEqual(await axe(page), []);
 });
 
-if (THOROUGH) exampleTest("the React example builds and controls its lab", "react/dist/", {
-  before: () => {
-    // Always reinstall, because the package has just been rebuilt.
-    run("npm", ["ci", "--prefer-offline", "--no-audit", "--no-fund", "--ignore-scripts"], folder("react"));
-    run("npm", ["run", "build"], folder("react"));
-  },
-}, async ({ page }) => {
-  const lab = page.locator("netsplit-lab");
-  await lab.locator("[data-node=n5]").waitFor();
-  await eventually("the table follows the story", async () => (await page.getByRole("listitem").count()) > 0);
-  // Type the value, because in Firefox React doesn't notice Playwright's `fill`.
-  await page.getByLabel("Servers:").press("ControlOrMeta+a");
-  await page.keyboard.type("3");
-  await lab.locator("[data-node=n5]").waitFor({ state: "detached" });
-  await page.evaluate(() => document.querySelector("netsplit-lab").seek(1_000));
-  await page.getByRole("button", { name: "Kill the leader" }).click();
-  await lab.locator("[data-status=crashed]").waitFor();
-});
+if (THOROUGH)
+  exampleTest(
+    "the React example builds and controls its lab",
+    "react/dist/",
+    {
+      before: () => {
+        // Always reinstall, because the package has just been rebuilt.
+        run("npm", ["ci", "--prefer-offline", "--no-audit", "--no-fund", "--ignore-scripts"], folder("react"));
+        run("npm", ["run", "build"], folder("react"));
+      },
+    },
+    async ({ page }) => {
+      const lab = page.locator("netsplit-lab");
+      await lab.locator("[data-node=n5]").waitFor();
+      await eventually("the table follows the story", async () => (await page.getByRole("listitem").count()) > 0);
+      // Type the value, because in Firefox React doesn't notice Playwright's `fill`.
+      await page.getByLabel("Servers:").press("ControlOrMeta+a");
+      await page.keyboard.type("3");
+      await lab.locator("[data-node=n5]").waitFor({ state: "detached" });
+      await page.evaluate(() => document.querySelector("netsplit-lab").seek(1_000));
+      await page.getByRole("button", { name: "Kill the leader" }).click();
+      await lab.locator("[data-status=crashed]").waitFor();
+    },
+  );
 
 test("the copy command of the package replaces its own files and leaves other files alone", () => {
   const site = mkdtempSync(join(tmpdir(), "netsplit-site-"));
@@ -79,15 +93,24 @@ test("the copy command of the package replaces its own files and leaves other fi
   }
 });
 
-exampleTest("the mdBook example builds, and its element and iframe show a lab", "mdbook/book/majority.html", { before: () => run("mdbook", ["build"], folder("mdbook")) }, async ({ page }) => {
-  await inView(page, "leader");
-  await ask(page, "leader", "seek 1000");
-  await page.getByRole("button", { name: "kill the leader" }).click();
-  await page.locator("#leader [data-status=crashed]").waitFor();
-  await page.locator("iframe").scrollIntoViewIfNeeded();
-  await page.frameLocator("iframe").locator("[data-node=n1]").waitFor();
-});
+exampleTest(
+  "the mdBook example builds, and its element and iframe show a lab",
+  "mdbook/book/majority.html",
+  { before: () => run("mdbook", ["build"], folder("mdbook")) },
+  async ({ page }) => {
+    await inView(page, "leader");
+    await ask(page, "leader", "seek 1000");
+    await page.getByRole("button", { name: "kill the leader" }).click();
+    await page.locator("#leader [data-status=crashed]").waitFor();
+    await page.locator("iframe").scrollIntoViewIfNeeded();
+    await page.frameLocator("iframe").locator("[data-node=n1]").waitFor();
+  },
+);
 
 exampleTest("the gallery links to all three examples", "", {}, async ({ page }) => {
-  assert.deepEqual(await page.getByRole("link").evaluateAll((links) => links.map((link) => link.getAttribute("href"))), ["tutorial/", "react/dist/", "mdbook/book/"]);
+  assert.deepEqual(await page.getByRole("link").evaluateAll((links) => links.map((link) => link.getAttribute("href"))), [
+    "tutorial/",
+    "react/dist/",
+    "mdbook/book/",
+  ]);
 });

@@ -23,7 +23,10 @@ function finished(open) {
 async function copied(page, open) {
   await open.getByRole("button", { name: "Copy as CSV" }).click();
   await open.getByText("Copied.").waitFor();
-  const [head, ...rows] = (await page.evaluate(() => navigator.clipboard.readText())).trim().split("\n").map((line) => line.split(","));
+  const [head, ...rows] = (await page.evaluate(() => navigator.clipboard.readText()))
+    .trim()
+    .split("\n")
+    .map((line) => line.split(","));
   return rows.map((row) => Object.fromEntries(row.map((cell, i) => [head[i], cell])));
 }
 
@@ -85,27 +88,31 @@ pageTest("invalid experiment settings are rejected with a reason, and no trial r
   assert.equal(await open.getByRole("textbox", { name: "Latency" }).inputValue(), "2.5, 5, 10, 15, 20, 30, 40, 50");
   await enter(open.getByRole("textbox", { name: "Servers up" }), "2");
   await open.getByRole("button", { name: "Run", exact: true }).click();
-  await open.getByRole("alert").getByText(/2 of 5 servers can't elect a leader/).waitFor();
+  await open
+    .getByRole("alert")
+    .getByText(/2 of 5 servers can't elect a leader/)
+    .waitFor();
   assert.equal(await progress(open), 0);
 });
 
 // This test takes half a minute in a browser; the ACID lab's tests.rs checks the same table.
-if (THOROUGH) pageTest("the isolation phenomena experiment agrees with the published table and the command line", { route: "#/acid?seed=1" }, async ({ page }) => {
-  const title = "Phenomena at each isolation level";
-  const open = await experiment(page, title);
-  const table = open.getByRole("table", { name: title });
-  assert.equal(await table.locator("tbody tr").count(), 6);
-  assert.equal(await table.locator("[data-agrees]").count(), 0, "nothing is known yet");
-  await open.getByRole("button", { name: "Run", exact: true }).click();
-  await finished(open);
-  assert.equal(await table.locator('[data-agrees="true"]').count(), 48);
-  const { series } = native("experiment", "isolation-phenomena");
-  assert.deepEqual(
-    (await copied(page, open)).map((row) => [row.isolation, row["write-skew_found"], Number(row["write-skew_happened"])]),
-    // Compare the value used in links and commands, because the label might be reworded.
-    series.map((point) => [point.x, point.measures["write-skew"].found, point.measures["write-skew"].happened]),
-  );
-});
+if (THOROUGH)
+  pageTest("the isolation phenomena experiment agrees with the published table and the command line", { route: "#/acid?seed=1" }, async ({ page }) => {
+    const title = "Phenomena at each isolation level";
+    const open = await experiment(page, title);
+    const table = open.getByRole("table", { name: title });
+    assert.equal(await table.locator("tbody tr").count(), 6);
+    assert.equal(await table.locator("[data-agrees]").count(), 0, "nothing is known yet");
+    await open.getByRole("button", { name: "Run", exact: true }).click();
+    await finished(open);
+    assert.equal(await table.locator('[data-agrees="true"]').count(), 48);
+    const { series } = native("experiment", "isolation-phenomena");
+    assert.deepEqual(
+      (await copied(page, open)).map((row) => [row.isolation, row["write-skew_found"], Number(row["write-skew_happened"])]),
+      // Compare the value used in links and commands, because the label might be reworded.
+      series.map((point) => [point.x, point.measures["write-skew"].found, point.measures["write-skew"].happened]),
+    );
+  });
 
 pageTest("axe finds no violations in the experiments dialog at laptop and phone sizes", { route: "#/raft?seed=1" }, async ({ page }) => {
   const open = await experiment(page, "Time to replace a crashed leader", { Trials: "40" });

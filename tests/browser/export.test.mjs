@@ -32,7 +32,12 @@ function identified(bytes, kind) {
 }
 
 function has(program) {
-  try { execFileSync(program, ["--version"], { stdio: "ignore" }); return true; } catch { return false; }
+  try {
+    execFileSync(program, ["--version"], { stdio: "ignore" });
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 const size = (png) => ({ width: png.readUInt32BE(16), height: png.readUInt32BE(20) });
@@ -46,137 +51,173 @@ async function opened(context, svg) {
   return shot;
 }
 
-pageTest("the stage, the diagram and both are saved as SVG and PNG", { route: "#/raft?seed=7", chromium: DOWNLOADS, quick: true }, async ({ page, context }) => {
-  await oneLeader(page);
-  await seekUntil(page, "a message", async () => (await page.locator("[data-message]").count()) > 0, { step: 7 });
-  await pause(page);
-  const { form } = await exporting(page);
-  for (const [what, name] of [["Stage", "stage"], ["Space-time diagram", "diagram"], ["Both", "both"]]) {
-    await choose(form, "Content", what);
-    await choose(form, "Format", "SVG");
-    await form.getByRole("textbox", { name: "Scale" }).fill("1");
-    const svg = await saved(page, form, "Save picture");
-    assert.match(svg.file, new RegExp(`^raft-seed7-\\d+\\.\\d{3}s-${name}\\.svg$`));
-    const text = svg.bytes.toString();
-    assert.match(text, /^<svg xmlns="http:\/\/www.w3.org\/2000\/svg"[^>]*>\n<title>Raft: .+<\/title>\n<desc>.+<\/desc>/);
-    assert.doesNotMatch(text, /<style|<script|class=|var\(|href=/);
-    if (has("rsvg-convert")) {
-      // Check that an independent renderer can draw the SVG.
-      const { width, height } = size(execFileSync("rsvg-convert", { input: svg.bytes, maxBuffer: 1 << 26 }));
-      assert.equal(width, 960);
-      assert.ok(height >= 200, `${height}`);
+pageTest(
+  "the stage, the diagram and both are saved as SVG and PNG",
+  { route: "#/raft?seed=7", chromium: DOWNLOADS, quick: true },
+  async ({ page, context }) => {
+    await oneLeader(page);
+    await seekUntil(page, "a message", async () => (await page.locator("[data-message]").count()) > 0, { step: 7 });
+    await pause(page);
+    const { form } = await exporting(page);
+    for (const [what, name] of [
+      ["Stage", "stage"],
+      ["Space-time diagram", "diagram"],
+      ["Both", "both"],
+    ]) {
+      await choose(form, "Content", what);
+      await choose(form, "Format", "SVG");
+      await form.getByRole("textbox", { name: "Scale" }).fill("1");
+      const svg = await saved(page, form, "Save picture");
+      assert.match(svg.file, new RegExp(`^raft-seed7-\\d+\\.\\d{3}s-${name}\\.svg$`));
+      const text = svg.bytes.toString();
+      assert.match(text, /^<svg xmlns="http:\/\/www.w3.org\/2000\/svg"[^>]*>\n<title>Raft: .+<\/title>\n<desc>.+<\/desc>/);
+      assert.doesNotMatch(text, /<style|<script|class=|var\(|href=/);
+      if (has("rsvg-convert")) {
+        // Check that an independent renderer can draw the SVG.
+        const { width, height } = size(execFileSync("rsvg-convert", { input: svg.bytes, maxBuffer: 1 << 26 }));
+        assert.equal(width, 960);
+        assert.ok(height >= 200, `${height}`);
+      }
+      assert.ok((await opened(context, svg.bytes)).length > 8_000, "is it empty?");
+      await choose(form, "Format", "PNG");
+      await form.getByRole("textbox", { name: "Scale" }).fill("2.5");
+      const png = await saved(page, form, "Save picture");
+      assert.match(png.file, new RegExp(`-${name}\\.png$`));
+      const wanted = text
+        .match(/viewBox="0 0 (\S+) (\S+)"/)
+        .slice(1)
+        .map((side) => Math.round(Number(side) * 2.5));
+      assert.deepEqual(Object.values(size(png.bytes)), wanted);
+      assert.ok(png.bytes.length > 15_000, `${png.bytes.length} bytes: is it empty?`);
+      if (has("identify")) assert.ok(identified(png.bytes, "png").colours > 20);
     }
-    assert.ok((await opened(context, svg.bytes)).length > 8_000, "is it empty?");
-    await choose(form, "Format", "PNG");
-    await form.getByRole("textbox", { name: "Scale" }).fill("2.5");
-    const png = await saved(page, form, "Save picture");
-    assert.match(png.file, new RegExp(`-${name}\\.png$`));
-    const wanted = text.match(/viewBox="0 0 (\S+) (\S+)"/).slice(1).map((side) => Math.round(Number(side) * 2.5));
-    assert.deepEqual(Object.values(size(png.bytes)), wanted);
-    assert.ok(png.bytes.length > 15_000, `${png.bytes.length} bytes: is it empty?`);
-    if (has("identify")) assert.ok(identified(png.bytes, "png").colours > 20);
-  }
-});
+  },
+);
 
-pageTest("an exported diagram uses the chosen time range and theme, and invalid fields are rejected", { route: "#/raft?seed=7", chromium: DOWNLOADS }, async ({ page }) => {
-  await seek(page, 600);
-  const { form } = await exporting(page);
-  await choose(form, "Content", "Space-time diagram");
-  await choose(form, "Format", "SVG");
-  await choose(form, "Theme", "Dark");
-  await form.getByRole("textbox", { name: "From (ms)", exact: true }).fill("100");
-  await form.getByText("Until: `` isn't a valid time").waitFor();
-  assert.ok(await form.getByRole("button", { name: "Save picture" }).isDisabled());
-  await form.getByRole("textbox", { name: "Until (ms)", exact: true }).fill("500");
-  const { bytes } = await saved(page, form, "Save picture");
-  assert.ok(bytes.toString().includes(">100 ms</text>") && bytes.toString().includes('fill="#191d26"'));
-  await form.getByRole("textbox", { name: "Scale" }).fill("80");
-  await form.getByRole("alert").getByText("`80` isn't a valid scale. Enter a number from 0.5 to 8.").waitFor();
-  assert.deepEqual(await axe(page), []);
-});
+pageTest(
+  "an exported diagram uses the chosen time range and theme, and invalid fields are rejected",
+  { route: "#/raft?seed=7", chromium: DOWNLOADS },
+  async ({ page }) => {
+    await seek(page, 600);
+    const { form } = await exporting(page);
+    await choose(form, "Content", "Space-time diagram");
+    await choose(form, "Format", "SVG");
+    await choose(form, "Theme", "Dark");
+    await form.getByRole("textbox", { name: "From (ms)", exact: true }).fill("100");
+    await form.getByText("Until: `` isn't a valid time").waitFor();
+    assert.ok(await form.getByRole("button", { name: "Save picture" }).isDisabled());
+    await form.getByRole("textbox", { name: "Until (ms)", exact: true }).fill("500");
+    const { bytes } = await saved(page, form, "Save picture");
+    assert.ok(bytes.toString().includes(">100 ms</text>") && bytes.toString().includes('fill="#191d26"'));
+    await form.getByRole("textbox", { name: "Scale" }).fill("80");
+    await form.getByRole("alert").getByText("`80` isn't a valid scale. Enter a number from 0.5 to 8.").waitFor();
+    assert.deepEqual(await axe(page), []);
+  },
+);
 
-pageTest("a swarm exports as PNG, but its diagram and ShiViz log are refused", { route: "#/gossip?seed=7&nodes=1000", chromium: DOWNLOADS }, async ({ page }) => {
-  await seek(page, 300);
-  const { form } = await exporting(page);
-  const { bytes } = await saved(page, form, "Save picture");
-  assert.deepEqual(size(bytes), { width: 1920, height: 1280 });
-  if (has("identify")) assert.ok(identified(bytes, "png").colours > 20);
-  await choose(form, "Content", "Both");
-  await form.getByRole("alert").getByText("has room for 100 nodes, but this run has 1000 nodes").waitFor();
-  await form.getByRole("button", { name: "Save for ShiViz" }).click();
-  await form.getByText("only for runs with up to 100 nodes").waitFor();
-});
+pageTest(
+  "a swarm exports as PNG, but its diagram and ShiViz log are refused",
+  { route: "#/gossip?seed=7&nodes=1000", chromium: DOWNLOADS },
+  async ({ page }) => {
+    await seek(page, 300);
+    const { form } = await exporting(page);
+    const { bytes } = await saved(page, form, "Save picture");
+    assert.deepEqual(size(bytes), { width: 1920, height: 1280 });
+    if (has("identify")) assert.ok(identified(bytes, "png").colours > 20);
+    await choose(form, "Content", "Both");
+    await form.getByRole("alert").getByText("has room for 100 nodes, but this run has 1000 nodes").waitFor();
+    await form.getByRole("button", { name: "Save for ShiViz" }).click();
+    await form.getByText("only for runs with up to 100 nodes").waitFor();
+  },
+);
 
-pageTest("the JSON trace and the ShiViz log match the command line byte for byte and can be parsed", { route: "#/raft?seed=7", chromium: DOWNLOADS }, async ({ page }) => {
-  await oneLeader(page);
-  await seek(page, 1_500);
-  const { form, link } = await exporting(page);
-  const json = await saved(page, form, "Save trace as JSON");
-  assert.match(json.file, /^raft-seed7-1\.\d{3}s-trace\.json$/);
-  assert.equal(json.bytes.toString(), nativeFile(["run", link], "--trace"));
-  const { events, messages, story, nodes } = JSON.parse(json.bytes);
-  assert.ok(events.length > 100 && messages.length > 50 && story.length > 3 && nodes.includes("n1"));
-  if (has("jq")) {
-    const count = execFileSync("jq", [".events | length"], { input: json.bytes, encoding: "utf8" });
-    assert.equal(Number(count), events.length);
-  }
-  const log = (await saved(page, form, "Save for ShiViz")).bytes.toString();
-  assert.equal(log, nativeFile(["run", link], "--shiviz"));
-  // ShiViz's default parsing expression. It must match every event, and the clocks must be JSON.
-  const read = [...log.matchAll(/(?<event>.*)\n(?<host>\S*) (?<clock>{.*})/g)].map(({ groups }) => groups);
-  assert.equal(read.length, events.length);
-  const counts = {};
-  for (const { host, clock, event } of read) {
-    counts[host] = (counts[host] ?? 0) + 1;
-    assert.equal(JSON.parse(clock)[host], counts[host], event);
-  }
-  assert.deepEqual(new Set(Object.keys(counts)), new Set(nodes));
-});
+pageTest(
+  "the JSON trace and the ShiViz log match the command line byte for byte and can be parsed",
+  { route: "#/raft?seed=7", chromium: DOWNLOADS },
+  async ({ page }) => {
+    await oneLeader(page);
+    await seek(page, 1_500);
+    const { form, link } = await exporting(page);
+    const json = await saved(page, form, "Save trace as JSON");
+    assert.match(json.file, /^raft-seed7-1\.\d{3}s-trace\.json$/);
+    assert.equal(json.bytes.toString(), nativeFile(["run", link], "--trace"));
+    const { events, messages, story, nodes } = JSON.parse(json.bytes);
+    assert.ok(events.length > 100 && messages.length > 50 && story.length > 3 && nodes.includes("n1"));
+    if (has("jq")) {
+      const count = execFileSync("jq", [".events | length"], { input: json.bytes, encoding: "utf8" });
+      assert.equal(Number(count), events.length);
+    }
+    const log = (await saved(page, form, "Save for ShiViz")).bytes.toString();
+    assert.equal(log, nativeFile(["run", link], "--shiviz"));
+    // ShiViz's default parsing expression. It must match every event, and the clocks must be JSON.
+    const read = [...log.matchAll(/(?<event>.*)\n(?<host>\S*) (?<clock>{.*})/g)].map(({ groups }) => groups);
+    assert.equal(read.length, events.length);
+    const counts = {};
+    for (const { host, clock, event } of read) {
+      counts[host] = (counts[host] ?? 0) + 1;
+      assert.equal(JSON.parse(clock)[host], counts[host], event);
+    }
+    assert.deepEqual(new Set(Object.keys(counts)), new Set(nodes));
+  },
+);
 
 // Decodes a GIF in the browser and returns its frame count, repetition count, size and number of distinct frames.
-const frames = (page, bytes) => page.evaluate(async (data) => {
-  const decoder = new ImageDecoder({ data: Uint8Array.from(data), type: "image/gif" });
-  await decoder.tracks.ready;
-  const { frameCount, repetitionCount } = decoder.tracks.selectedTrack;
-  const sums = new Set();
-  let size;
-  for (let frameIndex = 0; frameIndex < frameCount; frameIndex++) {
-    const { image } = await decoder.decode({ frameIndex });
-    size = [image.displayWidth, image.displayHeight];
-    const pixels = new Uint8Array(image.allocationSize());
-    await image.copyTo(pixels);
-    // Chromium warns when it garbage-collects an unclosed frame, which can happen during a later test.
-    image.close();
-    sums.add(pixels.reduce((sum, byte, i) => (sum * 31 + byte * (i % 251)) % 4294967291, 7));
-  }
-  decoder.close();
-  return { frameCount, repetitionCount, size, different: sums.size };
-}, [...bytes]);
+const frames = (page, bytes) =>
+  page.evaluate(
+    async (data) => {
+      const decoder = new ImageDecoder({ data: Uint8Array.from(data), type: "image/gif" });
+      await decoder.tracks.ready;
+      const { frameCount, repetitionCount } = decoder.tracks.selectedTrack;
+      const sums = new Set();
+      let size;
+      for (let frameIndex = 0; frameIndex < frameCount; frameIndex++) {
+        const { image } = await decoder.decode({ frameIndex });
+        size = [image.displayWidth, image.displayHeight];
+        const pixels = new Uint8Array(image.allocationSize());
+        await image.copyTo(pixels);
+        // Chromium warns when it garbage-collects an unclosed frame, which can happen during a later test.
+        image.close();
+        sums.add(pixels.reduce((sum, byte, i) => (sum * 31 + byte * (i % 251)) % 4294967291, 7));
+      }
+      decoder.close();
+      return { frameCount, repetitionCount, size, different: sums.size };
+    },
+    [...bytes],
+  );
 
-pageTest("a time range exports as an animated GIF, and invalid fields are rejected", { route: "#/raft?scenario=leader-dies", chromium: DOWNLOADS }, async ({ page, url }) => {
-  await seek(page, 1_200);
-  const { form } = await exporting(page);
-  await form.getByRole("textbox", { name: "Scale" }).fill("0.5");
-  await form.getByRole("textbox", { name: "GIF from (ms)" }).fill("900");
-  await form.getByRole("textbox", { name: "GIF until (ms)" }).fill("1300");
-  await form.getByRole("button", { name: "Save GIF" }).click();
-  await form.getByText("can't be later than the moment shown (1200 ms)").waitFor();
-  await form.getByRole("textbox", { name: "GIF until (ms)" }).fill("1100");
-  await form.getByRole("textbox", { name: "GIF length (s)" }).fill("60");
-  await form.getByRole("button", { name: "Save GIF" }).click();
-  await form.getByText("`60` isn't a valid GIF length. Enter a number of seconds from 1 to 24.").waitFor();
-  await form.getByRole("textbox", { name: "GIF length (s)" }).fill("24");
-  await form.getByRole("button", { name: "Save GIF" }).click();
-  await form.getByRole("button", { name: "Cancel" }).click();
-  await form.getByRole("textbox", { name: "GIF length (s)" }).fill("2");
-  const film = await saved(page, form, "Save GIF");
-  assert.match(film.file, /^raft-leader-dies-1\.200s-film\.gif$/);
-  await page.goto(`${url("#/")}?again`);
-  const { frameCount, repetitionCount, size: [width, height], different } = await frames(page, film.bytes);
-  assert.deepEqual([frameCount, repetitionCount, width, height], [25, Infinity, 480, 320]);
-  assert.ok(different > 15, `${different} different pictures`);
-  if (has("identify")) {
-    const seen = execFileSync("identify", ["gif:-"], { input: film.bytes, encoding: "utf8" }).trim().split("\n");
-    assert.equal(seen.length, 25);
-  }
-});
+pageTest(
+  "a time range exports as an animated GIF, and invalid fields are rejected",
+  { route: "#/raft?scenario=leader-dies", chromium: DOWNLOADS },
+  async ({ page, url }) => {
+    await seek(page, 1_200);
+    const { form } = await exporting(page);
+    await form.getByRole("textbox", { name: "Scale" }).fill("0.5");
+    await form.getByRole("textbox", { name: "GIF from (ms)" }).fill("900");
+    await form.getByRole("textbox", { name: "GIF until (ms)" }).fill("1300");
+    await form.getByRole("button", { name: "Save GIF" }).click();
+    await form.getByText("can't be later than the moment shown (1200 ms)").waitFor();
+    await form.getByRole("textbox", { name: "GIF until (ms)" }).fill("1100");
+    await form.getByRole("textbox", { name: "GIF length (s)" }).fill("60");
+    await form.getByRole("button", { name: "Save GIF" }).click();
+    await form.getByText("`60` isn't a valid GIF length. Enter a number of seconds from 1 to 24.").waitFor();
+    await form.getByRole("textbox", { name: "GIF length (s)" }).fill("24");
+    await form.getByRole("button", { name: "Save GIF" }).click();
+    await form.getByRole("button", { name: "Cancel" }).click();
+    await form.getByRole("textbox", { name: "GIF length (s)" }).fill("2");
+    const film = await saved(page, form, "Save GIF");
+    assert.match(film.file, /^raft-leader-dies-1\.200s-film\.gif$/);
+    await page.goto(`${url("#/")}?again`);
+    const {
+      frameCount,
+      repetitionCount,
+      size: [width, height],
+      different,
+    } = await frames(page, film.bytes);
+    assert.deepEqual([frameCount, repetitionCount, width, height], [25, Infinity, 480, 320]);
+    assert.ok(different > 15, `${different} different pictures`);
+    if (has("identify")) {
+      const seen = execFileSync("identify", ["gif:-"], { input: film.bytes, encoding: "utf8" }).trim().split("\n");
+      assert.equal(seen.length, 25);
+    }
+  },
+);

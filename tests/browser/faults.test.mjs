@@ -1,26 +1,51 @@
 import { assert, pageTest } from "./support/lib.mjs";
-import { another, boxOf, button, cuts, eventually, leaders, node, noDialog, oneLeader, seek, seekUntil, select, servers, state, status, tab, tool } from "./support/lab.mjs";
+import {
+  another,
+  boxOf,
+  button,
+  cuts,
+  eventually,
+  leaders,
+  node,
+  noDialog,
+  oneLeader,
+  seek,
+  seekUntil,
+  select,
+  servers,
+  state,
+  status,
+  tab,
+  tool,
+} from "./support/lab.mjs";
 
-pageTest("after the leader is killed another is elected, and the old leader restarts as a follower", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
-  const leader = await oneLeader(page);
-  const bar = await select(page, leader.name);
-  assert.equal(await node(page, leader.name).getAttribute("aria-pressed"), "true");
-  await bar.getByRole("button", { name: "Kill", exact: true }).click();
-  await status(page, leader.name, "crashed");
-  assert.match(await node(page, leader.name).getAttribute("aria-label"), /crashed$/);
-  assert.equal((await leaders(page)).length, 0);
+pageTest(
+  "after the leader is killed another is elected, and the old leader restarts as a follower",
+  { route: "#/raft?seed=42", quick: true },
+  async ({ page }) => {
+    const leader = await oneLeader(page);
+    const bar = await select(page, leader.name);
+    assert.equal(await node(page, leader.name).getAttribute("aria-pressed"), "true");
+    await bar.getByRole("button", { name: "Kill", exact: true }).click();
+    await status(page, leader.name, "crashed");
+    assert.match(await node(page, leader.name).getAttribute("aria-label"), /crashed$/);
+    assert.equal((await leaders(page)).length, 0);
 
-  const next = await another(page, leader.name);
-  assert.ok(next.epoch > leader.epoch, `term ${next.epoch} after ${leader.epoch}`);
+    const next = await another(page, leader.name);
+    assert.ok(next.epoch > leader.epoch, `term ${next.epoch} after ${leader.epoch}`);
 
-  await bar.getByRole("button", { name: "Restart", exact: true }).click();
-  await status(page, leader.name, "up");
-  await seekUntil(page, "it follows", async () => {
-    const back = (await servers(page)).find(({ name }) => name === leader.name);
-    return back.role === "follower" && back.epoch === next.epoch;
-  });
-  assert.deepEqual((await leaders(page)).map(({ name }) => name), [next.name]);
-});
+    await bar.getByRole("button", { name: "Restart", exact: true }).click();
+    await status(page, leader.name, "up");
+    await seekUntil(page, "it follows", async () => {
+      const back = (await servers(page)).find(({ name }) => name === leader.name);
+      return back.role === "follower" && back.epoch === next.epoch;
+    });
+    assert.deepEqual(
+      (await leaders(page)).map(({ name }) => name),
+      [next.name],
+    );
+  },
+);
 
 pageTest("the kill tool kills and restarts with a click each", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
   await seek(page, 400);
@@ -102,7 +127,10 @@ pageTest("the clock dialog sets an offset and rejects a value that is not a numb
   await bar.getByRole("button", { name: "Set clock…" }).click();
   await form.getByLabel("Offset (ms)").fill("soon");
   await form.getByRole("button", { name: "Set the clock" }).click();
-  await form.getByRole("alert").getByText(/`soon`.*offset.*number/).waitFor();
+  await form
+    .getByRole("alert")
+    .getByText(/`soon`.*offset.*number/)
+    .waitFor();
   await form.getByLabel("Offset (ms)").fill("12.5");
   await form.getByRole("button", { name: "Set the clock" }).click();
   await noDialog(page);
@@ -146,6 +174,9 @@ pageTest("wiping the last copy of acknowledged data is reported immediately, wit
   const bar = await select(page, "bank");
   await bar.getByRole("button", { name: "Disk…" }).click();
   await bar.getByRole("button", { name: "Wipe disk" }).click();
-  await page.getByRole("alert").getByText(/is violated: .* Cause: .*disk/).waitFor();
+  await page
+    .getByRole("alert")
+    .getByText(/is violated: .* Cause: .*disk/)
+    .waitFor();
   await (await tab(page, "Break it")).locator('[data-verdict="violated"] [data-cause="assumption"]').first().waitFor();
 });

@@ -54,7 +54,9 @@ pageTest("the copy of the home page is up to date", { still: true, chromium: "on
 // Opens `address` afresh while holding back the files that match `pattern`. Returns a function that lets them through.
 async function openWithout(page, pattern, address) {
   let release;
-  const held = new Promise((resolve) => { release = resolve; });
+  const held = new Promise((resolve) => {
+    release = resolve;
+  });
   await page.goto("about:blank");
   await page.route(pattern, (route) => held.then(() => route.continue()));
   await page.goto(address, { waitUntil: "commit" });
@@ -62,16 +64,26 @@ async function openWithout(page, pattern, address) {
 }
 
 for (const theme of THEMES) {
-  pageTest(`the first page can be read before any WebAssembly has arrived, in the ${theme} theme`, { theme, quick: theme === "dark" }, async ({ page, url }) => {
-    const colours = () => page.locator("h1, .seat .body").evaluateAll((all) => all.slice(0, 2).map((one) => getComputedStyle(one)).map(({ color, stroke }) => [color, stroke]));
-    const live = await colours();
-    await openWithout(page, /\.wasm$/, url(""));
-    for (const name of ["Distributed systems you can break", "Foundations", "Raft"]) await page.getByRole("heading", { name, exact: true }).waitFor();
-    assert.ok((await page.locator(".seat:visible").count()) >= 5, "the still shows the servers");
-    assert.equal(await page.locator("[data-node]").count(), 0);
-    assert.deepEqual(await colours(), live);
-    assert.deepEqual(await axe(page), []);
-  });
+  pageTest(
+    `the first page can be read before any WebAssembly has arrived, in the ${theme} theme`,
+    { theme, quick: theme === "dark" },
+    async ({ page, url }) => {
+      const colours = () =>
+        page.locator("h1, .seat .body").evaluateAll((all) =>
+          all
+            .slice(0, 2)
+            .map((one) => getComputedStyle(one))
+            .map(({ color, stroke }) => [color, stroke]),
+        );
+      const live = await colours();
+      await openWithout(page, /\.wasm$/, url(""));
+      for (const name of ["Distributed systems you can break", "Foundations", "Raft"]) await page.getByRole("heading", { name, exact: true }).waitFor();
+      assert.ok((await page.locator(".seat:visible").count()) >= 5, "the still shows the servers");
+      assert.equal(await page.locator("[data-node]").count(), 0);
+      assert.deepEqual(await colours(), live);
+      assert.deepEqual(await axe(page), []);
+    },
+  );
 }
 
 for (const size of ["laptop", "phone"]) {
@@ -137,7 +149,9 @@ for (const route of ["#/", "#/chain"]) {
   pageTest(`the first frame of ${route} needs no file that is requested after the main module has arrived`, {}, async ({ page, url }) => {
     const release = await openWithout(page, /_bg\.wasm$/, url(route));
     await page.waitForFunction(() => performance.getEntriesByType("resource").some(({ name }) => name.endsWith(".wasm")));
-    await page.evaluate(() => { globalThis.fetch = () => new Promise(() => {}); });
+    await page.evaluate(() => {
+      globalThis.fetch = () => new Promise(() => {});
+    });
     release();
     await page.locator("[data-node]").first().waitFor();
   });

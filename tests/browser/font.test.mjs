@@ -11,20 +11,36 @@ function watchForFirstNode() {
 }
 
 for (const route of ["#/", "#/raft"]) {
-  pageTest(`the font and the thumbnails wait for the first frame of ${route}`, { route, fresh: true, before: (page) => page.addInitScript(watchForFirstNode) }, async ({ page }) => {
-    await page.waitForFunction(hasFont);
-    const early = await page.evaluate(() => performance.getEntriesByType("resource").filter(({ startTime }) => !(startTime >= globalThis.firstNodeAt)).map(({ name }) => name));
-    assert.deepEqual(early.filter((name) => /\/(font|thumbnails)\//.test(name)), []);
-  });
+  pageTest(
+    `the font and the thumbnails wait for the first frame of ${route}`,
+    { route, fresh: true, before: (page) => page.addInitScript(watchForFirstNode) },
+    async ({ page }) => {
+      await page.waitForFunction(hasFont);
+      const early = await page.evaluate(() =>
+        performance
+          .getEntriesByType("resource")
+          .filter(({ startTime }) => !(startTime >= globalThis.firstNodeAt))
+          .map(({ name }) => name),
+      );
+      assert.deepEqual(
+        early.filter((name) => /\/(font|thumbnails)\//.test(name)),
+        [],
+      );
+    },
+  );
 }
 
 pageTest("a page without a stage loads the font too", { route: "#/lessons", fresh: true }, ({ page }) => page.waitForFunction(hasFont));
 
-pageTest("the page works if the font is damaged", { route: "#/raft", fresh: true, before: (page) => page.route(/inter\.woff2$/, (route) => route.fulfill({ body: "" })) }, async ({ page }) => {
-  await page.waitForFunction(() => performance.getEntriesByType("resource").some(({ name }) => name.endsWith("inter.woff2")));
-  await page.locator("[data-node]").first().waitFor();
-  assert.equal(await page.evaluate(hasFont), false);
-});
+pageTest(
+  "the page works if the font is damaged",
+  { route: "#/raft", fresh: true, before: (page) => page.route(/inter\.woff2$/, (route) => route.fulfill({ body: "" })) },
+  async ({ page }) => {
+    await page.waitForFunction(() => performance.getEntriesByType("resource").some(({ name }) => name.endsWith("inter.woff2")));
+    await page.locator("[data-node]").first().waitFor();
+    assert.equal(await page.evaluate(hasFont), false);
+  },
+);
 
 const HOST = `<!doctype html><title>Host</title><link rel="icon" href="data:,"><script type="module" src="/netsplit.js"></script><netsplit-lab lab="raft"></netsplit-lab>`;
 hostTest("an embed adds only its privately named font to the host page", HOST, {}, async ({ page }) => {

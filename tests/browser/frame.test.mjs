@@ -12,7 +12,9 @@ function measure() {
   const { width, height } = document.querySelector(".stage").getBoundingClientRect();
   const controls = [...document.querySelectorAll("a[href], button, input, select, textarea, summary")].filter(isShown);
   const hasText = (element) => [...element.childNodes].some((child) => child.nodeType === Node.TEXT_NODE && child.data.trim());
-  const small = [...document.querySelectorAll("#app *")].filter((one) => hasText(one) && isShown(one) && Number.parseFloat(getComputedStyle(one).fontSize) < 12);
+  const small = [...document.querySelectorAll("#app *")].filter(
+    (one) => hasText(one) && isShown(one) && Number.parseFloat(getComputedStyle(one).fontSize) < 12,
+  );
   const tabs = [...document.querySelector("[role=tablist]").children].map((tab) => tab.getBoundingClientRect());
   return {
     // A warning about the settings takes its line from the stage.
@@ -40,16 +42,20 @@ for (const { id } of native("list")) {
 }
 
 for (const size of ["projector", "phone"]) {
-  pageTest(`on a ${size} the stage keeps its size and the transport its place, whatever the sentence`, { size, route: "#/raft?scenario=leader-dies" }, async ({ page }) => {
-    const boxes = async () => [await boxOf(stage(page)), await boxOf(slider(page, "Time"))];
-    await pause(page);
-    const before = await boxes();
-    for (let step = 0; step < 12; step += 1) {
-      await button(page, "Step forward").click();
-      assert.deepEqual(await boxes(), before);
-    }
-    if (size === "phone") assert.ok(before[0].height >= 500);
-  });
+  pageTest(
+    `on a ${size} the stage keeps its size and the transport its place, whatever the sentence`,
+    { size, route: "#/raft?scenario=leader-dies" },
+    async ({ page }) => {
+      const boxes = async () => [await boxOf(stage(page)), await boxOf(slider(page, "Time"))];
+      await pause(page);
+      const before = await boxes();
+      for (let step = 0; step < 12; step += 1) {
+        await button(page, "Step forward").click();
+        assert.deepEqual(await boxes(), before);
+      }
+      if (size === "phone") assert.ok(before[0].height >= 500);
+    },
+  );
 }
 
 pageTest("the skip link leads to the first node", { route: "#/raft", fresh: true, quick: true }, async ({ page }) => {
@@ -110,7 +116,10 @@ pageTest("Vector clocks labels the diagram's events without overlaps", { route: 
     return found.length > 5 && found;
   });
   const overlap = (a, b) => a !== b && a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom - 1 && b.top < a.bottom - 1;
-  assert.deepEqual(labels.filter((a) => labels.some((b) => overlap(a, b))), []);
+  assert.deepEqual(
+    labels.filter((a) => labels.some((b) => overlap(a, b))),
+    [],
+  );
 });
 
 pageTest("the diagram can be pulled up, and its last lane can't be hidden", { route: "#/raft?seed=42" }, async ({ page }) => {
@@ -128,18 +137,35 @@ pageTest("the diagram can be pulled up, and its last lane can't be hidden", { ro
   await button(page, "Zoom in").waitFor({ state: "detached" });
 });
 
-pageTest("presenter mode keeps the diagram, the panels and the scenarios within reach", { size: "projector", route: "#/clocks", fresh: true }, async ({ page }) => {
-  await button(page, "Present").click();
-  await page.getByRole("tab", { name: "Story" }).waitFor({ state: "hidden" });
-  await button(page, "Diagram").click();
-  await page.getByRole("group", { name: /^Space-time diagram/ }).waitFor();
-  await button(page, "Panels").click();
-  await tab(page, "Story");
-  for (const control of [scenarioMenu(page), button(page, "Vector clocks"), lab(page)]) assert.ok(await control.isVisible());
-});
+pageTest(
+  "presenter mode keeps the diagram, the panels and the scenarios within reach",
+  { size: "projector", route: "#/clocks", fresh: true },
+  async ({ page }) => {
+    await button(page, "Present").click();
+    await page.getByRole("tab", { name: "Story" }).waitFor({ state: "hidden" });
+    await button(page, "Diagram").click();
+    await page.getByRole("group", { name: /^Space-time diagram/ }).waitFor();
+    await button(page, "Panels").click();
+    await tab(page, "Story");
+    for (const control of [scenarioMenu(page), button(page, "Vector clocks"), lab(page)]) assert.ok(await control.isVisible());
+  },
+);
 
 pageTest("every page has the same header, and Find works in a lab", {}, async ({ page, url }) => {
-  const routes = ["", "lessons", "lesson/before", "practice", "exam", "playground", "open", "glossary", "systems", "board", "compare?left=raft&comparison=prevote", "raft"];
+  const routes = [
+    "",
+    "lessons",
+    "lesson/before",
+    "practice",
+    "exam",
+    "playground",
+    "open",
+    "glossary",
+    "systems",
+    "board",
+    "compare?left=raft&comparison=prevote",
+    "raft",
+  ];
   for (const route of routes) {
     await go(page, url(`#/${route}`));
     const links = page.getByRole("navigation", { name: "Sections" }).getByRole("link");

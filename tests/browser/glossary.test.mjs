@@ -9,7 +9,10 @@ pageTest("the glossary has no duplicate terms, links terms to labs and passes ax
   assert.equal(new Set(words).size, words.length);
   const entry = page.locator('[data-word="lease"]');
   const labs = await entry.getByRole("link").allInnerTexts();
-  assert.ok(["Raft", "Split brain"].every((lab) => labs.includes(lab)), labs.join(", "));
+  assert.ok(
+    ["Raft", "Split brain"].every((lab) => labs.includes(lab)),
+    labs.join(", "),
+  );
   assert.deepEqual(await axe(page), []);
   await entry.getByRole("link", { name: "Raft" }).click();
   await page.locator('[data-lab="raft"][data-seed]').waitFor();

@@ -96,10 +96,19 @@ pageTest("the keyboard alone kills a node and opens the lab", { route: "#/", red
 
 for (const size of ["laptop", "phone"]) {
   pageTest(`the home page demo keeps its height while it loads, on a ${size}`, { size, touch: size === "phone" }, async ({ page, url }) => {
-    const place = () => page.locator(".hero-place").first().evaluate((one) => one.getBoundingClientRect().height);
+    const place = () =>
+      page
+        .locator(".hero-place")
+        .first()
+        .evaluate((one) => one.getBoundingClientRect().height);
     let arrive;
-    const held = new Promise((resolve) => { arrive = resolve; });
-    await page.route(/-raft\.wasm$/, async (route) => { await held; return route.continue(); });
+    const held = new Promise((resolve) => {
+      arrive = resolve;
+    });
+    await page.route(/-raft\.wasm$/, async (route) => {
+      await held;
+      return route.continue();
+    });
     await page.goto(url("?again"), { waitUntil: "commit" });
     await page.getByRole("heading", { level: 1 }).waitFor();
     const before = await place();

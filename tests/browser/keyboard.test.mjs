@@ -39,7 +39,11 @@ pageTest("keyboard shortcuts kill, restart, pause, split, heal, write and share"
   await status(page, "n3", "paused");
   await press("u");
   await status(page, "n3", "up");
-  for (const [key, hint] of [["x", "a node to kill it"], ["c", "Drag a line"], ["l", "a link to cut"]]) {
+  for (const [key, hint] of [
+    ["x", "a node to kill it"],
+    ["c", "Drag a line"],
+    ["l", "a link to cut"],
+  ]) {
     await press(key);
     await page.getByRole("status").getByText(hint).waitFor();
   }
@@ -54,7 +58,9 @@ pageTest("keyboard shortcuts kill, restart, pause, split, heal, write and share"
   await list.getByRole("button", { name: "Split", exact: true }).focus();
   await press("Enter");
   await eventually("a cut", async () => (await cuts(page).count()) === 1);
-  await eventually("the focus is back in the lab", () => page.evaluate(() => document.querySelector("[data-lab]").contains(document.activeElement) || document.activeElement === document.body));
+  await eventually("the focus is back in the lab", () =>
+    page.evaluate(() => document.querySelector("[data-lab]").contains(document.activeElement) || document.activeElement === document.body),
+  );
   await press("h");
   await eventually("no cut", async () => (await cuts(page).count()) === 0);
 

@@ -31,7 +31,12 @@ const said = (page) =>
 // Any text in the translation catalogue counts as German, including names, loanwords and the forms of glossary terms.
 const catalogue = readFileSync(new URL("../../static/languages/de.po", import.meta.url), "utf8");
 const entries = catalogue.split("\n\n").map((entry) => {
-  const field = (name) => entry.match(new RegExp(`^${name} ((?:".*"\\n?)+)`, "m"))?.[1].split("\n").map((line) => line.slice(1, -1)).join("") ?? "";
+  const field = (name) =>
+    entry
+      .match(new RegExp(`^${name} ((?:".*"\\n?)+)`, "m"))?.[1]
+      .split("\n")
+      .map((line) => line.slice(1, -1))
+      .join("") ?? "";
   return { id: field("msgid"), text: field("msgstr") };
 });
 const same = new Set(entries.flatMap(({ text }) => text.split("|")));
@@ -79,32 +84,39 @@ pageTest("the lang parameter in the address selects the language", { route: "?la
 });
 
 // One scenario per lab, at a busy moment. Every tab must be in German, and the run must match the English one.
-for (const [lab, scenario, ms] of sample([
-  ["raft", "leader-in-minority", 1_500],
-  ["two-phase-commit", "coordinator-crash", 1_500],
-  ["three-phase-commit", "late", 1_100],
-  ["quorum", "sloppy-stale", 1_300],
-  ["split-brain", "split", 1_700],
-  ["gossip", "split", 1_300],
-  ["clocks", "cart", 215],
-], 3)) {
-  pageTest(`${lab} shows no English on the German page and has the same digest`, { ...GERMAN, route: `?lang=en#/${lab}?scenario=${scenario}` }, async ({ page, url }) => {
-    await seek(page, ms);
-    const { digest } = await state(page);
-    await page.goto(url(`#/${lab}?scenario=${scenario}`));
-    await page.waitForFunction(() => document.documentElement.lang === "de" && document.querySelector("[data-lab]"));
-    await germanSeek(page, ms);
-    assert.equal((await state(page)).digest, digest);
-    const tabs = page.getByRole("tab");
-    for (let i = 0; i < (await tabs.count()); i++) {
-      await tabs.nth(i).click();
-      await page.waitForFunction(() => !document.querySelector(".loading"));
-      await german(page, await tabs.nth(i).textContent());
-    }
-    await page.locator("[data-node]").first().click();
-    await german(page, "a node");
-    assert.deepEqual(await axe(page), []);
-  });
+for (const [lab, scenario, ms] of sample(
+  [
+    ["raft", "leader-in-minority", 1_500],
+    ["two-phase-commit", "coordinator-crash", 1_500],
+    ["three-phase-commit", "late", 1_100],
+    ["quorum", "sloppy-stale", 1_300],
+    ["split-brain", "split", 1_700],
+    ["gossip", "split", 1_300],
+    ["clocks", "cart", 215],
+  ],
+  3,
+)) {
+  pageTest(
+    `${lab} shows no English on the German page and has the same digest`,
+    { ...GERMAN, route: `?lang=en#/${lab}?scenario=${scenario}` },
+    async ({ page, url }) => {
+      await seek(page, ms);
+      const { digest } = await state(page);
+      await page.goto(url(`#/${lab}?scenario=${scenario}`));
+      await page.waitForFunction(() => document.documentElement.lang === "de" && document.querySelector("[data-lab]"));
+      await germanSeek(page, ms);
+      assert.equal((await state(page)).digest, digest);
+      const tabs = page.getByRole("tab");
+      for (let i = 0; i < (await tabs.count()); i++) {
+        await tabs.nth(i).click();
+        await page.waitForFunction(() => !document.querySelector(".loading"));
+        await german(page, await tabs.nth(i).textContent());
+      }
+      await page.locator("[data-node]").first().click();
+      await german(page, "a node");
+      assert.deepEqual(await axe(page), []);
+    },
+  );
 }
 
 // Like `seek`, which can't be used here because it finds controls by their English names.
@@ -150,7 +162,19 @@ pageTest("the German page shows and accepts decimal commas", { ...GERMAN, route:
   await eventually("the loss has changed", async () => (await loss.inputValue()) === "7,25");
 });
 
-for (const route of sample(["#/glossary", "#/bench", "#/m/nothing", "#/raft?timeout_min=9999999", "#/print/leader-election", "#/notes/nobody", "#/compare?left=two-phase-commit&comparison=coordinator-crash"], 2, 1)) {
+for (const route of sample(
+  [
+    "#/glossary",
+    "#/bench",
+    "#/m/nothing",
+    "#/raft?timeout_min=9999999",
+    "#/print/leader-election",
+    "#/notes/nobody",
+    "#/compare?left=two-phase-commit&comparison=coordinator-crash",
+  ],
+  2,
+  1,
+)) {
   pageTest(`${route} shows no English on the German page`, { ...GERMAN, route }, async ({ page }) => {
     await page.getByRole("main").first().waitFor();
     await page.waitForFunction(() => !document.querySelector(".loading"));
@@ -160,19 +184,23 @@ for (const route of sample(["#/glossary", "#/bench", "#/m/nothing", "#/raft?time
   });
 }
 
-pageTest("a German lesson shows no English in any step and can be finished with PageDown", { ...GERMAN, route: "#/lesson/leader-election" }, async ({ page }) => {
-  const card = page.locator("[data-lesson]");
-  await card.waitFor();
-  const steps = Number(await card.getAttribute("data-steps"));
-  const states = () => card.getAttribute("data-state");
-  await page.locator("[data-lab]").focus();
-  for (let presses = 0; (await states()) !== "over"; presses++) {
-    assert.ok(presses < 12 * steps, "the lesson ends");
-    await page.keyboard.press("PageDown");
-    await frames(page, 1);
-    await german(page, `step ${await card.getAttribute("data-step")}`);
-  }
-});
+pageTest(
+  "a German lesson shows no English in any step and can be finished with PageDown",
+  { ...GERMAN, route: "#/lesson/leader-election" },
+  async ({ page }) => {
+    const card = page.locator("[data-lesson]");
+    await card.waitFor();
+    const steps = Number(await card.getAttribute("data-steps"));
+    const states = () => card.getAttribute("data-state");
+    await page.locator("[data-lab]").focus();
+    for (let presses = 0; (await states()) !== "over"; presses++) {
+      assert.ok(presses < 12 * steps, "the lesson ends");
+      await page.keyboard.press("PageDown");
+      await frames(page, 1);
+      await german(page, `step ${await card.getAttribute("data-step")}`);
+    }
+  },
+);
 
 hostTest(
   "an embed uses the language of the surrounding element",

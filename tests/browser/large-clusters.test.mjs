@@ -100,7 +100,10 @@ pageTest("ten thousand nodes open and run", { route: "#/gossip?nodes=10000" }, a
   await eventually("time passes", async () => (await state(page)).time > time + 20);
   await pause(page);
   const counts = Object.values(await census(page));
-  assert.equal(counts.reduce((sum, count) => sum + count), 10_000);
+  assert.equal(
+    counts.reduce((sum, count) => sum + count),
+    10_000,
+  );
   const at = await point(page);
   await page.mouse.click(at.x, at.y);
   await page.getByRole("toolbar", { name: /^n\d+$/ }).waitFor();

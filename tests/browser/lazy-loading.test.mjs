@@ -13,14 +13,20 @@ pageTest("the home page loads only the Raft lab and no lesson module", {}, async
   await page.getByRole("heading", { name: "Foundations" }).waitFor();
   await page.getByRole("region", { name: "Try it" }).locator("[data-node]").first().waitFor();
   const modules = await loaded(page);
-  assert.deepEqual(modules.filter((name) => LABS.includes(name)), ["raft"]);
+  assert.deepEqual(
+    modules.filter((name) => LABS.includes(name)),
+    ["raft"],
+  );
   for (const other of ["lessons", "dialogs", "search", "bench", "export", "talk"]) assert.ok(!modules.includes(other), `${modules}`);
 });
 
 pageTest("a lab loads no other lab, and dialogs load on demand", { route: "#/split-brain", fresh: true }, async ({ page }) => {
   await lab(page).waitFor();
   const modules = await loaded(page);
-  assert.deepEqual(modules.filter((name) => LABS.includes(name)), ["split_brain"]);
+  assert.deepEqual(
+    modules.filter((name) => LABS.includes(name)),
+    ["split_brain"],
+  );
   for (const other of ["dialogs", "crowd", "search", "bench"]) assert.ok(!modules.includes(other), `${modules}`);
   await button(page, "Share this moment").click();
   await dialog(page, "Share this moment").waitFor();
@@ -31,14 +37,20 @@ pageTest("the glossary loads its own module and no lab", { route: "#/glossary", 
   await page.locator("[data-word]").first().waitFor();
   const modules = await loaded(page);
   assert.ok(modules.includes("words"));
-  assert.deepEqual(modules.filter((name) => LABS.includes(name)), []);
+  assert.deepEqual(
+    modules.filter((name) => LABS.includes(name)),
+    [],
+  );
 });
 
 pageTest("a comparison loads the second lab only when it is chosen", { route: "#/two-phase-commit", fresh: true }, async ({ page }) => {
   await button(await breakIt(page), "Compare…").click();
   const beside = page.getByRole("combobox", { name: "Compare with" });
   await beside.waitFor();
-  assert.deepEqual((await loaded(page)).filter((name) => LABS.includes(name)), ["two_phase_commit"]);
+  assert.deepEqual(
+    (await loaded(page)).filter((name) => LABS.includes(name)),
+    ["two_phase_commit"],
+  );
   await beside.selectOption("Three-phase commit");
   await page.getByText("Rules (right side)").waitFor();
   assert.ok((await loaded(page)).includes("three_phase_commit"));
@@ -51,8 +63,13 @@ const places = (nodes) =>
 for (const size of ["laptop", "phone"]) {
   pageTest(`the placeholder shows nodes within 4 px of their final positions, on a ${size}`, { size }, async ({ page, url }) => {
     let arrive;
-    const held = new Promise((resolve) => { arrive = resolve; });
-    await page.route(/-raft\.wasm$/, async (route) => { await held; return route.continue(); });
+    const held = new Promise((resolve) => {
+      arrive = resolve;
+    });
+    await page.route(/-raft\.wasm$/, async (route) => {
+      await held;
+      return route.continue();
+    });
     await page.goto("about:blank");
     await page.goto(url("#/raft"), { waitUntil: "commit" });
     const still = page.locator(".still .seat");
@@ -69,7 +86,9 @@ for (const size of ["laptop", "phone"]) {
 
 pageTest("a lab that fails to load shows an error, and Try again loads it", { problems: /wasm|fetch|ERR_FAILED/i }, async ({ page }) => {
   await page.route(/-quorum\.wasm$/, (route) => route.abort());
-  await page.evaluate(() => { location.hash = "#/quorum"; });
+  await page.evaluate(() => {
+    location.hash = "#/quorum";
+  });
   await page.getByRole("alert").getByText("could not be loaded").waitFor();
   await page.unroute(/-quorum\.wasm$/);
   await page.getByRole("link", { name: "Try again" }).click();
@@ -78,7 +97,9 @@ pageTest("a lab that fails to load shows an error, and Try again loads it", { pr
 
 pageTest("the stage runs if the panels fail to load, and Try again loads them", { problems: /wasm|fetch|ERR_FAILED/i }, async ({ page }) => {
   await page.route(/-desk\.wasm$/, (route) => route.abort());
-  await page.evaluate(() => { location.hash = "#/split-brain"; });
+  await page.evaluate(() => {
+    location.hash = "#/split-brain";
+  });
   await page.getByRole("alert").getByText("could not be loaded").waitFor();
   const { time } = await state(page);
   await eventually("the run goes on", async () => (await state(page)).time > time);
@@ -88,11 +109,15 @@ pageTest("the stage runs if the panels fail to load, and Try again loads them", 
   await button(page, "Share this moment").waitFor();
 });
 
-pageTest("a dialog that fails to load shows an error, and Try again loads it", { route: "#/split-brain", problems: /wasm|fetch|ERR_FAILED/i }, async ({ page }) => {
-  await page.route(/-dialogs\.wasm$/, (route) => route.abort());
-  await button(page, "Share this moment").click();
-  await page.getByRole("alert").getByText("could not be loaded").waitFor();
-  await page.unroute(/-dialogs\.wasm$/);
-  await button(page, "Try again").click();
-  await dialog(page, "Share this moment").waitFor();
-});
+pageTest(
+  "a dialog that fails to load shows an error, and Try again loads it",
+  { route: "#/split-brain", problems: /wasm|fetch|ERR_FAILED/i },
+  async ({ page }) => {
+    await page.route(/-dialogs\.wasm$/, (route) => route.abort());
+    await button(page, "Share this moment").click();
+    await page.getByRole("alert").getByText("could not be loaded").waitFor();
+    await page.unroute(/-dialogs\.wasm$/);
+    await button(page, "Try again").click();
+    await dialog(page, "Share this moment").waitFor();
+  },
+);

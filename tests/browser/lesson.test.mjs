@@ -4,7 +4,10 @@ import { boxOf, button, eventually, hurry, node, state } from "./support/lab.mjs
 import { nativeText, onThePage } from "./support/native.mjs";
 
 const contents = readFileSync(new URL("../../crates/labs/lessons.txt", import.meta.url), "utf8");
-const lessons = contents.trim().split("\n").map((line) => line.split(" ")[0]);
+const lessons = contents
+  .trim()
+  .split("\n")
+  .map((line) => line.split(" ")[0]);
 
 const card = (page) => page.getByRole("region", { name: "Lesson" });
 const stands = (page) => card(page).evaluate(({ dataset }) => ({ ...dataset }));
@@ -27,7 +30,17 @@ const inSight = (words) =>
 function transcript(id) {
   const [, ...steps] = nativeText("lesson", id).split(/^\d+\. .*\n/m);
   const said = steps.map((step) => step.split("\n\n")[0]).join("\n");
-  return new Set(said.split("\n").map((line) => line.slice(11).trim().replace(/^[?→] /, "")).filter(Boolean));
+  return new Set(
+    said
+      .split("\n")
+      .map((line) =>
+        line
+          .slice(11)
+          .trim()
+          .replace(/^[?→] /, ""),
+      )
+      .filter(Boolean),
+  );
 }
 
 // Runs in the page: presses PageDown until the lesson is over. Returns all text that the lesson showed, and anything that was clipped,
@@ -77,7 +90,11 @@ for (const id of sample(lessons, 3)) {
       if (size === "projector") await press(page, "f");
       const found = await page.evaluate(clickThrough);
       assert.equal((await stands(page)).state, "over", found.heard.at(-1));
-      assert.deepEqual(words.filter((line) => !found.heard.some((text) => onThePage(line).test(text))), [], "not said");
+      assert.deepEqual(
+        words.filter((line) => !found.heard.some((text) => onThePage(line).test(text))),
+        [],
+        "not said",
+      );
       misfits.push(...found.misfits.map((what) => `${size}, ${what}`));
     }
     // Presenters don't scroll, so each part of the summary has to fit on a projector.
@@ -153,11 +170,17 @@ pageTest("a custom lesson loads from the same site and reloads when its file cha
   text = own.replace("waits", "hopes");
   await card(page).getByText("n1 hopes.").waitFor();
   text = own.replace("{follower}", "{follower");
-  await page.getByRole("alert").getByText(/line 8, column 1: .*`\{follower waits\.`.*`\{leader\}`/).waitFor();
+  await page
+    .getByRole("alert")
+    .getByText(/line 8, column 1: .*`\{follower waits\.`.*`\{leader\}`/)
+    .waitFor();
   text = own;
   await card(page).getByText("n1 waits.").waitFor();
   await page.goto(url("#/lesson?from=https://example.org/x.md"));
-  await page.getByRole("alert").getByText(/`https:\/\/example\.org\/x\.md`.*a file on this site/).waitFor();
+  await page
+    .getByRole("alert")
+    .getByText(/`https:\/\/example\.org\/x\.md`.*a file on this site/)
+    .waitFor();
 });
 
 pageTest("skipping a wait that takes long to compute can be stopped", {}, async ({ page, url }) => {
@@ -171,7 +194,10 @@ pageTest("skipping a wait that takes long to compute can be stopped", {}, async 
 });
 
 pageTest("an unknown lesson shows an error that lists the available lessons", { route: "#/lesson/flying" }, async ({ page }) => {
-  await page.getByRole("alert").getByText(/no lesson called `flying`.*leader-election/).waitFor();
+  await page
+    .getByRole("alert")
+    .getByText(/no lesson called `flying`.*leader-election/)
+    .waitFor();
 });
 
 pageTest("axe finds no violations in a lesson", { route: "#/lesson/leader-election?step=2", quick: true }, async ({ page }) => {
@@ -239,18 +265,24 @@ pageTest("clicking the card at the head of a lane answers a question with that n
   assert.equal((await stands(page)).state, "resting");
 });
 
-pageTest("the summary hides the model answer at first, and links to the summaries and the next lesson", { ...PHONE, route: "#/lesson/leader-election?step=99" }, async ({ page }) => {
-  await page.locator('[data-summary="terms"]').waitFor();
-  await button(page, "Exam question").tap();
-  await page.locator('[data-summary="question"]').waitFor();
-  assert.ok(await inSight(page.locator('[data-summary="question"]')));
-  assert.equal(await page.locator('[data-summary="answer"]').count(), 0);
-  await button(page, "Model answer").tap();
-  await card(page).getByRole("link", { name: /^Next: / }).waitFor();
-  assert.deepEqual(await axe(page), []);
-  await card(page).getByRole("link", { name: "More summaries" }).tap();
-  await page.getByRole("button", { name: "Consensus", pressed: true }).waitFor();
-});
+pageTest(
+  "the summary hides the model answer at first, and links to the summaries and the next lesson",
+  { ...PHONE, route: "#/lesson/leader-election?step=99" },
+  async ({ page }) => {
+    await page.locator('[data-summary="terms"]').waitFor();
+    await button(page, "Exam question").tap();
+    await page.locator('[data-summary="question"]').waitFor();
+    assert.ok(await inSight(page.locator('[data-summary="question"]')));
+    assert.equal(await page.locator('[data-summary="answer"]').count(), 0);
+    await button(page, "Model answer").tap();
+    await card(page)
+      .getByRole("link", { name: /^Next: / })
+      .waitFor();
+    assert.deepEqual(await axe(page), []);
+    await card(page).getByRole("link", { name: "More summaries" }).tap();
+    await page.getByRole("button", { name: "Consensus", pressed: true }).waitFor();
+  },
+);
 
 pageTest("Run without this rule opens a lab that names the rule and offers Try to break it", { ...PHONE, route: "#/lesson/crdt?step=21" }, async ({ page }) => {
   await skipTo(page, "over");
@@ -260,7 +292,10 @@ pageTest("Run without this rule opens a lab that names the rule and offers Try t
 });
 
 pageTest("a client shows its last reply on the stage", { route: "#/lesson/distributed-systems?step=3" }, async ({ page }) => {
-  await page.locator(".stage").getByText(/Saved: plan.=.Park/).waitFor();
+  await page
+    .locator(".stage")
+    .getByText(/Saved: plan.=.Park/)
+    .waitFor();
 });
 
 pageTest("a lesson does not overwrite the address after the reader has left it", { route: "#/lesson/leader-election", still: true }, async ({ page }) => {

@@ -24,7 +24,9 @@ function offlineTest(name, options, body) {
     const base = server.url + (options.base ?? "/");
     const { context, page, problems } = await newPage(await browser, { offline: true, ...options });
     try {
-      const swap = (to) => { folder = to; };
+      const swap = (to) => {
+        folder = to;
+      };
       await body({ context, page, server, base, swap, problems });
     } finally {
       await context.close();
@@ -33,13 +35,14 @@ function offlineTest(name, options, body) {
   });
 }
 
-const kept = (page) => page.evaluate(async () => {
-  await navigator.serviceWorker.ready;
-  await new Promise((done) => {
-    if (navigator.serviceWorker.controller) done();
-    else navigator.serviceWorker.addEventListener("controllerchange", done, { once: true });
+const kept = (page) =>
+  page.evaluate(async () => {
+    await navigator.serviceWorker.ready;
+    await new Promise((done) => {
+      if (navigator.serviceWorker.controller) done();
+      else navigator.serviceWorker.addEventListener("controllerchange", done, { once: true });
+    });
   });
-});
 const offline = (page) => page.locator('meta[name="netsplit"]').getAttribute("data-offline");
 const build = (page) => page.evaluate(() => document.querySelector('meta[name="netsplit"]').dataset.module);
 const caches = (page) => page.evaluate(() => globalThis.caches.keys());
@@ -57,7 +60,11 @@ offlineTest("after one visit, labs, a lesson and the export dialog work offline"
   await page.goto("about:blank");
   await open(page, base);
   await page.getByRole("heading", { name: "Foundations" }).waitFor();
-  const own = await page.getByRole("main").getByRole("listitem").getByRole("link", { name: "Lab", exact: true }).evaluateAll((all) => all.map((a) => a.getAttribute("href")));
+  const own = await page
+    .getByRole("main")
+    .getByRole("listitem")
+    .getByRole("link", { name: "Lab", exact: true })
+    .evaluateAll((all) => all.map((a) => a.getAttribute("href")));
   assert.ok(own.length >= 7, `${own}`);
   for (const href of sample(own, 12)) {
     await page.goto("about:blank");
@@ -78,10 +85,11 @@ offlineTest("after one visit, labs, a lesson and the export dialog work offline"
 });
 
 offlineTest("exercises are cached only after the practice page is visited", {}, async ({ context, page, server, base }) => {
-  const keptForPractice = () => page.evaluate(async () => {
-    const requests = await (await globalThis.caches.open((await globalThis.caches.keys())[0])).keys();
-    return requests.filter(({ url }) => url.includes("practice")).length;
-  });
+  const keptForPractice = () =>
+    page.evaluate(async () => {
+      const requests = await (await globalThis.caches.open((await globalThis.caches.keys())[0])).keys();
+      return requests.filter(({ url }) => url.includes("practice")).length;
+    });
   await open(page, `${base}#/lessons`);
   await kept(page);
   assert.equal(await keptForPractice(), 0);
@@ -104,16 +112,24 @@ offlineTest("a log opens offline once its page has been visited", {}, async ({ c
   await page.locator("[data-finding=two-leaders]").waitFor();
 });
 
-for (const [when, first] of sample([["first", "#/playground"], ["later", "#/lessons"]], 2, 1)) {
+for (const [when, first] of sample(
+  [
+    ["first", "#/playground"],
+    ["later", "#/lessons"],
+  ],
+  2,
+  1,
+)) {
   offlineTest(`the playground is fully cached and works offline if it was opened ${when}`, {}, async ({ context, page, server, base }) => {
     await open(page, base + first);
     await kept(page);
     await go(page, `${base}#/playground`);
-    const missing = () => page.evaluate(async () => {
-      const files = Object.keys(JSON.parse((await (await fetch("sw.js")).text()).match(/FILES ?= ?(\{[^}]*\})/)[1]));
-      const found = await Promise.all(files.map((path) => globalThis.caches.match(path)));
-      return files.filter((path, index) => path.includes("playground") && !found[index]);
-    });
+    const missing = () =>
+      page.evaluate(async () => {
+        const files = Object.keys(JSON.parse((await (await fetch("sw.js")).text()).match(/FILES ?= ?(\{[^}]*\})/)[1]));
+        const found = await Promise.all(files.map((path) => globalThis.caches.match(path)));
+        return files.filter((path, index) => path.includes("playground") && !found[index]);
+      });
     await eventually("all its files are kept", async () => (await missing()).length === 0);
     await server.close();
     await context.setOffline(true);
@@ -140,7 +156,9 @@ async function said(page) {
 function release(from) {
   const folder = join(mkdtempSync(join(tmpdir(), "netsplit-")), "dist");
   cpSync(from, folder, { recursive: true });
-  const old = readdirSync(folder).find((name) => /-[0-9a-f]{16}\.js$/.test(name) && name.startsWith("netsplit-web")).match(/[0-9a-f]{16}/)[0];
+  const old = readdirSync(folder)
+    .find((name) => /-[0-9a-f]{16}\.js$/.test(name) && name.startsWith("netsplit-web"))
+    .match(/[0-9a-f]{16}/)[0];
   const fresh = createHash("sha256").update(folder).digest("hex").slice(0, 16);
   for (const name of readdirSync(folder)) {
     const path = join(folder, name);
@@ -177,8 +195,16 @@ offlineTest("a new version is cached in full, announced, and never mixed with th
   // The old page still loads modules of its own version, which the server no longer has.
   await go(page, `${base}#/gossip`);
   await page.locator("[data-lab=gossip]").waitFor();
-  const modules = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name).filter((name) => /netsplit-web-/.test(name)));
-  assert.ok(modules.some((name) => name.includes("-gossip.wasm")), `${modules}`);
+  const modules = await page.evaluate(() =>
+    performance
+      .getEntriesByType("resource")
+      .map(({ name }) => name)
+      .filter((name) => /netsplit-web-/.test(name)),
+  );
+  assert.ok(
+    modules.some((name) => name.includes("-gossip.wasm")),
+    `${modules}`,
+  );
   const hash = firstBuild.match(/[0-9a-f]{16}/)[0];
   for (const name of modules) assert.ok(name.includes(hash), `${name} is not of ${hash}`);
 
@@ -198,45 +224,52 @@ offlineTest("a new version is cached in full, announced, and never mixed with th
   assert.deepEqual(problems, []);
 });
 
-if (THOROUGH) offlineTest("a postponed update takes effect on a later visit", {}, async ({ page, base, swap }) => {
-  await open(page, base);
-  await kept(page);
-  const next = release(DIST);
-  swap(next.folder);
-  await page.reload();
-  await said(page);
-  await button(page, "Later").click();
-  // The browser briefly treats the page that was just left as still open, so the update can take another visit.
-  await eventually("the next version", async () => {
-    await page.goto("about:blank");
+if (THOROUGH)
+  offlineTest("a postponed update takes effect on a later visit", {}, async ({ page, base, swap }) => {
     await open(page, base);
-    return page.waitForFunction((version) => document.querySelector("[data-offline]").dataset.offline === version, next.version, { timeout: 3_000 }).catch(() => false);
+    await kept(page);
+    const next = release(DIST);
+    swap(next.folder);
+    await page.reload();
+    await said(page);
+    await button(page, "Later").click();
+    // The browser briefly treats the page that was just left as still open, so the update can take another visit.
+    await eventually("the next version", async () => {
+      await page.goto("about:blank");
+      await open(page, base);
+      return page
+        .waitForFunction((version) => document.querySelector("[data-offline]").dataset.offline === version, next.version, { timeout: 3_000 })
+        .catch(() => false);
+    });
+    await ready(page);
+    assert.equal((await caches(page)).length, 1);
   });
-  await ready(page);
-  assert.equal((await caches(page)).length, 1);
-});
 
-if (THOROUGH) offlineTest("a new version with a corrupt file is not installed", {}, async ({ page, base, swap }) => {
-  await open(page, base);
-  await kept(page);
-  const first = await offline(page);
-  const half = release(DIST);
-  // Simulate a half-finished deployment: the file list is new, but one file doesn't match its hash.
-  const style = readdirSync(half.folder).find((name) => name.startsWith("style-"));
-  writeFileSync(join(half.folder, style), "/* other */");
-  swap(half.folder);
-  await page.reload();
-  await ready(page);
-  await page.evaluate(async () => {
-    const registration = await navigator.serviceWorker.getRegistration();
-    await registration.update().catch(() => {});
-    const worker = registration.installing;
-    if (worker) await new Promise((done) => { worker.onstatechange = () => worker.state === "redundant" && done(); });
+if (THOROUGH)
+  offlineTest("a new version with a corrupt file is not installed", {}, async ({ page, base, swap }) => {
+    await open(page, base);
+    await kept(page);
+    const first = await offline(page);
+    const half = release(DIST);
+    // Simulate a half-finished deployment: the file list is new, but one file doesn't match its hash.
+    const style = readdirSync(half.folder).find((name) => name.startsWith("style-"));
+    writeFileSync(join(half.folder, style), "/* other */");
+    swap(half.folder);
+    await page.reload();
+    await ready(page);
+    await page.evaluate(async () => {
+      const registration = await navigator.serviceWorker.getRegistration();
+      await registration.update().catch(() => {});
+      const worker = registration.installing;
+      if (worker)
+        await new Promise((done) => {
+          worker.onstatechange = () => worker.state === "redundant" && done();
+        });
+    });
+    assert.equal(await offline(page), first);
+    assert.equal(await page.getByText("A new version is ready.").count(), 0);
+    await eventually("what there was of it is thrown away", async () => (await caches(page)).length === 1);
   });
-  assert.equal(await offline(page), first);
-  assert.equal(await page.getByText("A new version is ready.").count(), 0);
-  await eventually("what there was of it is thrown away", async () => (await caches(page)).length === 1);
-});
 
 offlineTest("an embed registers no service worker", {}, async ({ page, base }) => {
   await open(page, `${base}?embed#/raft`);
@@ -245,20 +278,27 @@ offlineTest("an embed registers no service worker", {}, async ({ page, base }) =
   assert.equal(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length), 0);
 });
 
-offlineTest("the manifest and icons are valid, and Chromium reports the app as installable", { chromium: "Firefox installs no pages" }, async ({ page, base }) => {
-  await open(page, base);
-  const client = await page.context().newCDPSession(page);
-  const { errors, data } = await client.send("Page.getAppManifest");
-  assert.deepEqual(errors, []);
-  const manifest = JSON.parse(data);
-  assert.equal(manifest.start_url, "./#/");
-  for (const { src, sizes } of manifest.icons) {
-    const size = await page.evaluate(async (src) => {
-      const image = await createImageBitmap(await (await fetch(src)).blob());
-      return `${image.width}x${image.height}`;
-    }, src);
-    assert.equal(size, sizes);
-  }
-  const { installabilityErrors } = await client.send("Page.getInstallabilityErrors");
-  assert.deepEqual(installabilityErrors.filter(({ errorId }) => errorId !== "in-incognito"), []);
-});
+offlineTest(
+  "the manifest and icons are valid, and Chromium reports the app as installable",
+  { chromium: "Firefox installs no pages" },
+  async ({ page, base }) => {
+    await open(page, base);
+    const client = await page.context().newCDPSession(page);
+    const { errors, data } = await client.send("Page.getAppManifest");
+    assert.deepEqual(errors, []);
+    const manifest = JSON.parse(data);
+    assert.equal(manifest.start_url, "./#/");
+    for (const { src, sizes } of manifest.icons) {
+      const size = await page.evaluate(async (src) => {
+        const image = await createImageBitmap(await (await fetch(src)).blob());
+        return `${image.width}x${image.height}`;
+      }, src);
+      assert.equal(size, sizes);
+    }
+    const { installabilityErrors } = await client.send("Page.getInstallabilityErrors");
+    assert.deepEqual(
+      installabilityErrors.filter(({ errorId }) => errorId !== "in-incognito"),
+      [],
+    );
+  },
+);

@@ -10,28 +10,40 @@ const findings = (page) => page.getByRole("region", { name: "Findings" });
 const link = (page, name) => page.getByRole("link", { name });
 const shown = (page) => lines(page).getByRole("option").allTextContents();
 
-pageTest("a log dropped on a lab opens without an upload, and is still open after a visit to the Raft lab", { route: "#/gossip", fresh: true }, async ({ page }) => {
-  const requests = [];
-  page.on("request", (request) => requests.push(request));
-  await page.evaluate((text) => {
-    const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File([text], "mine.log"));
-    document.querySelector("main").dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
-  }, readFileSync(example("course.log"), "utf8"));
-  await findings(page).getByRole("button", { name: /Two leaders in term 6/ }).click();
-  await selected(page, 296);
-  assert.match(await page.getByRole("region", { name: "Stage" }).getByRole("img").getAttribute("aria-label"), /S1, leader, term 6.*S2, leader, term 6/);
-  assert.deepEqual(requests.filter((request) => request.method() !== "GET" || request.url().includes("?")), []);
-  await button(page, "line 282").click();
-  assert.deepEqual(await axe(page, { bothThemes: true }), []);
+pageTest(
+  "a log dropped on a lab opens without an upload, and is still open after a visit to the Raft lab",
+  { route: "#/gossip", fresh: true },
+  async ({ page }) => {
+    const requests = [];
+    page.on("request", (request) => requests.push(request));
+    await page.evaluate(
+      (text) => {
+        const dataTransfer = new DataTransfer();
+        dataTransfer.items.add(new File([text], "mine.log"));
+        document.querySelector("main").dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+      },
+      readFileSync(example("course.log"), "utf8"),
+    );
+    await findings(page)
+      .getByRole("button", { name: /Two leaders in term 6/ })
+      .click();
+    await selected(page, 296);
+    assert.match(await page.getByRole("region", { name: "Stage" }).getByRole("img").getAttribute("aria-label"), /S1, leader, term 6.*S2, leader, term 6/);
+    assert.deepEqual(
+      requests.filter((request) => request.method() !== "GET" || request.url().includes("?")),
+      [],
+    );
+    await button(page, "line 282").click();
+    assert.deepEqual(await axe(page, { bothThemes: true }), []);
 
-  assert.equal(await link(page, "Show the same in Raft").getAttribute("href"), "#/raft?scenario=split-vote&at=212");
-  await link(page, "Show the same in Raft").click();
-  // The lab keeps playing from that moment.
-  await eventually("the lab at the split vote", async () => (await state(page)).time >= 212);
-  await page.goBack();
-  await selected(page, 282);
-});
+    assert.equal(await link(page, "Show the same in Raft").getAttribute("href"), "#/raft?scenario=split-vote&at=212");
+    await link(page, "Show the same in Raft").click();
+    // The lab keeps playing from that moment.
+    await eventually("the lab at the split vote", async () => (await state(page)).time >= 212);
+    await page.goBack();
+    await selected(page, 282);
+  },
+);
 
 pageTest("a finding links to the log line of its likely cause", { route: "#/open", fresh: true, quick: true }, async ({ page }) => {
   const said = ["S0 became candidate T3", "S0 <- S2 vote granted in T2", "S0 became leader T3", "S1 became leader T3"];
@@ -49,7 +61,10 @@ pageTest("lines are found by text, node, topic, number and time", from("course.l
   assert.equal(await page.locator('[data-lane="S0"]').count(), 0);
   await page.getByRole("group", { name: "Topics" }).getByRole("button", { name: "LEAD" }).click();
   await page.getByText("0 lines shown").waitFor();
-  for (const [field, text, line] of [["Go to line", "200", 200], ["Go to time", "4.1083 s", 295]]) {
+  for (const [field, text, line] of [
+    ["Go to line", "200", 200],
+    ["Go to time", "4.1083 s", 295],
+  ]) {
     await page.getByRole("textbox", { name: field }).fill(text);
     await page.keyboard.press("Enter");
     await selected(page, line);
@@ -59,7 +74,10 @@ pageTest("lines are found by text, node, topic, number and time", from("course.l
 });
 
 pageTest("a click on the diagram selects an event, and Why? keeps only its causes", from("govector.log"), async ({ page }) => {
-  await lines(page).getByRole("option", { name: /Got prepare for tx 1/ }).first().click();
+  await lines(page)
+    .getByRole("option", { name: /Got prepare for tx 1/ })
+    .first()
+    .click();
   const ring = await boxOf(page.locator(".st-ring"));
   await lines(page).press("Home");
   await selected(page, 3);
@@ -70,39 +88,52 @@ pageTest("a click on the diagram selects an event, and Why? keeps only its cause
   await eventually("only the causes", async () => (await shown(page)).map(parseFloat).join() === "3,33,5,35");
 });
 
-pageTest("OpenTelemetry, Porcupine, Jepsen and Netsplit examples open, with links to the board and a replay", { route: "#/open", fresh: true }, async ({ page }) => {
-  assert.deepEqual(await axe(page, { bothThemes: true }), []);
-  await link(page, /OpenTelemetry/).click();
-  await findings(page).getByText(/payments.*38 ms/).waitFor();
-  assert.match(await page.getByRole("region", { name: "Waterfall" }).getByRole("img").getAttribute("aria-label"), /payments/);
-  await page.locator("input[type=file]").setInputFiles(example("porcupine.html"));
-  await findings(page).getByText("Not linearizable").waitFor();
-  await page.locator("input[type=file]").setInputFiles(example("jepsen.edn"));
-  await link(page, /consistency board/).click();
-  await page.locator('[data-board*="x?2"]').waitFor();
-  await page.goBack();
-  await page.locator("input[type=file]").setInputFiles(example("netsplit.json"));
-  await link(page, /Replay/).click();
-  await eventually("the end of the exported run", async () => (await state(page)).time > 2_000);
-});
+pageTest(
+  "OpenTelemetry, Porcupine, Jepsen and Netsplit examples open, with links to the board and a replay",
+  { route: "#/open", fresh: true },
+  async ({ page }) => {
+    assert.deepEqual(await axe(page, { bothThemes: true }), []);
+    await link(page, /OpenTelemetry/).click();
+    await findings(page)
+      .getByText(/payments.*38 ms/)
+      .waitFor();
+    assert.match(await page.getByRole("region", { name: "Waterfall" }).getByRole("img").getAttribute("aria-label"), /payments/);
+    await page.locator("input[type=file]").setInputFiles(example("porcupine.html"));
+    await findings(page).getByText("Not linearizable").waitFor();
+    await page.locator("input[type=file]").setInputFiles(example("jepsen.edn"));
+    await link(page, /consistency board/).click();
+    await page.locator('[data-board*="x?2"]').waitFor();
+    await page.goBack();
+    await page.locator("input[type=file]").setInputFiles(example("netsplit.json"));
+    await link(page, /Replay/).click();
+    await eventually("the end of the exported run", async () => (await state(page)).time > 2_000);
+  },
+);
 
-pageTest("an unknown log format shows an error, and a custom regular expression is previewed and kept in the link", { route: "#/open", size: "phone", fresh: true }, async ({ page }) => {
-  const text = "alpha says <img src=x onerror=alert(1)>\nbeta says hello\nnoise\n";
-  await choose(page, "odd.txt", text);
-  await page.getByRole("alert").getByText(/odd\.txt/).waitFor();
-  const field = page.getByRole("textbox", { name: "Regular expression" });
-  await field.fill("(?<node>");
-  assert.equal(await field.getAttribute("aria-invalid"), "true");
-  await field.fill(String.raw`(?<node>\w+) says (?<event>.*)`);
-  await page.locator('[data-matched="true"]').nth(1).waitFor();
-  await field.press("Enter");
-  await lines(page).getByText("<img src=x").waitFor();
-  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
-  assert.ok(!page.url().includes("alpha"));
-  await page.reload();
-  await choose(page, "odd.txt", text);
-  await page.locator('[data-lane="beta"]').waitFor({ state: "attached" });
-});
+pageTest(
+  "an unknown log format shows an error, and a custom regular expression is previewed and kept in the link",
+  { route: "#/open", size: "phone", fresh: true },
+  async ({ page }) => {
+    const text = "alpha says <img src=x onerror=alert(1)>\nbeta says hello\nnoise\n";
+    await choose(page, "odd.txt", text);
+    await page
+      .getByRole("alert")
+      .getByText(/odd\.txt/)
+      .waitFor();
+    const field = page.getByRole("textbox", { name: "Regular expression" });
+    await field.fill("(?<node>");
+    assert.equal(await field.getAttribute("aria-invalid"), "true");
+    await field.fill(String.raw`(?<node>\w+) says (?<event>.*)`);
+    await page.locator('[data-matched="true"]').nth(1).waitFor();
+    await field.press("Enter");
+    await lines(page).getByText("<img src=x").waitFor();
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+    assert.ok(!page.url().includes("alpha"));
+    await page.reload();
+    await choose(page, "odd.txt", text);
+    await page.locator('[data-lane="beta"]').waitFor({ state: "attached" });
+  },
+);
 
 pageTest("a click on a node's name in one line opens a log, and corrects the nodes that were inferred", { route: "#/open", fresh: true }, async ({ page }) => {
   const pick = (name) => page.getByRole("list", { name: "Typical lines" }).getByRole("button", { name, exact: true }).first().click();

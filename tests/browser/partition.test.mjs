@@ -9,10 +9,16 @@ const count = (page, wanted) => eventually(`${wanted} cuts`, async () => (await 
 pageTest("dragging across the stage splits the network, and the pill on the cut heals it", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
   await oneLeader(page);
   await tool(page, "Cut");
-  await stroke(page, [[0.52, 0.3], [0.52, 0.75]]);
+  await stroke(page, [
+    [0.52, 0.3],
+    [0.52, 0.75],
+  ]);
   await count(page, 1);
   const words = await pill(page).getAttribute("aria-label");
-  const sides = words.split(" between ")[1].split(" and ").map((side) => side.split(" "));
+  const sides = words
+    .split(" between ")[1]
+    .split(" and ")
+    .map((side) => side.split(" "));
   assert.equal(sides.length, 2, words);
   assert.deepEqual(sides.flat().sort(), ["c1", "c2", "n1", "n2", "n3", "n4", "n5"], "clients have a side too");
   await seekUntil(page, "a message is seen to be lost", async () => (await page.locator('[data-message][data-fate="lost"]').count()) > 0, { step: 11 });
@@ -34,7 +40,10 @@ pageTest("drawing a loop around a node isolates it", { route: "#/raft?seed=42" }
 pageTest("a stroke that separates no nodes makes no cut and shows the reason", { route: "#/raft?seed=42" }, async ({ page }) => {
   await oneLeader(page);
   await tool(page, "Cut");
-  await stroke(page, [[0.01, 0.3], [0.01, 0.8]]);
+  await stroke(page, [
+    [0.01, 0.3],
+    [0.01, 0.8],
+  ]);
   await alert(page).getByText("on the same side of your line").waitFor();
   assert.equal(await cuts(page).count(), 0);
   await button(page, "Dismiss").click();

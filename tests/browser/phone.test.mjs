@@ -1,7 +1,10 @@
 import { assert, axe, pageTest } from "./support/lib.mjs";
 import { boxOf, button, chooseScenario, eventually, go, node, oneLeader, select, stage, state, status, stroke, tool } from "./support/lab.mjs";
 
-const PHONES = [{ width: 390, height: 844 }, { width: 320, height: 640 }];
+const PHONES = [
+  { width: 390, height: 844 },
+  { width: 320, height: 640 },
+];
 
 const SHEETS = ["Break it", "Story", "Inspect", "Settings", "Diagram"];
 const opener = (page, name) => (name === "Diagram" ? button(page, name) : page.getByRole("tab", { name, exact: true }));
@@ -14,7 +17,12 @@ const sideways = (page) =>
       return box.width > 0 && box.right > width + 1 && !one.closest("svg, .unseen") && getComputedStyle(one).position !== "fixed";
     });
     const scrolls = document.documentElement.scrollWidth > width || document.body.scrollWidth > width;
-    return scrolls ? wide.slice(0, 5).map((one) => `${one.tagName}.${one.className}`).concat("scrolls") : [];
+    return scrolls
+      ? wide
+          .slice(0, 5)
+          .map((one) => `${one.tagName}.${one.className}`)
+          .concat("scrolls")
+      : [];
   });
 
 for (const size of PHONES) {
@@ -26,41 +34,52 @@ for (const size of PHONES) {
     }
   });
 
-  pageTest(`on a phone of ${name} the stage has most of the height and the rest is in sheets`, { size, touch: true, route: "#/raft?seed=42" }, async ({ page }) => {
-    const leader = await oneLeader(page);
-    const [head, drawing] = await Promise.all([boxOf(page.getByRole("banner").first()), boxOf(stage(page))]);
-    assert.ok(drawing.height >= 0.55 * (size.height - head.height) - 1, `the stage has ${drawing.height} of ${size.height}`);
-    for (const name of SHEETS) {
-      await opener(page, name).click();
-      const sheet = name === "Diagram" ? page.getByRole("group", { name: /^Space-time diagram/ }) : page.getByRole("tabpanel", { name });
-      const [box, play] = [await boxOf(sheet), await boxOf(button(page, "Play"))];
-      assert.ok(box.y >= play.y + play.height, `${name} covers the playback controls`);
-      assert.ok((await boxOf(stage(page))).height >= 0.3 * size.height, `${name} leaves too little of the stage`);
-      assert.deepEqual(await sideways(page), [], name);
-      await opener(page, name).click();
-      await sheet.waitFor({ state: "hidden" });
-    }
+  pageTest(
+    `on a phone of ${name} the stage has most of the height and the rest is in sheets`,
+    { size, touch: true, route: "#/raft?seed=42" },
+    async ({ page }) => {
+      const leader = await oneLeader(page);
+      const [head, drawing] = await Promise.all([boxOf(page.getByRole("banner").first()), boxOf(stage(page))]);
+      assert.ok(drawing.height >= 0.55 * (size.height - head.height) - 1, `the stage has ${drawing.height} of ${size.height}`);
+      for (const name of SHEETS) {
+        await opener(page, name).click();
+        const sheet = name === "Diagram" ? page.getByRole("group", { name: /^Space-time diagram/ }) : page.getByRole("tabpanel", { name });
+        const [box, play] = [await boxOf(sheet), await boxOf(button(page, "Play"))];
+        assert.ok(box.y >= play.y + play.height, `${name} covers the playback controls`);
+        assert.ok((await boxOf(stage(page))).height >= 0.3 * size.height, `${name} leaves too little of the stage`);
+        assert.deepEqual(await sideways(page), [], name);
+        await opener(page, name).click();
+        await sheet.waitFor({ state: "hidden" });
+      }
 
-    const bar = await select(page, leader.name);
-    const box = await boxOf(bar);
-    assert.ok(box.x >= 0 && box.x + box.width <= size.width, `the bar reaches from ${box.x} to ${box.x + box.width}`);
-    await bar.getByRole("button", { name: "Kill", exact: true }).click();
-    await status(page, leader.name, "crashed");
-    await bar.getByRole("button", { name: "Close" }).click();
-    await tool(page, "Cut");
-    await stroke(page, [[0.1, 0.5], [0.9, 0.5]]);
-    await eventually("a cut", async () => (await page.locator("[data-cut]").count()) === 1);
-    assert.deepEqual(await sideways(page), []);
-    assert.equal((await state(page)).running, false);
-  });
+      const bar = await select(page, leader.name);
+      const box = await boxOf(bar);
+      assert.ok(box.x >= 0 && box.x + box.width <= size.width, `the bar reaches from ${box.x} to ${box.x + box.width}`);
+      await bar.getByRole("button", { name: "Kill", exact: true }).click();
+      await status(page, leader.name, "crashed");
+      await bar.getByRole("button", { name: "Close" }).click();
+      await tool(page, "Cut");
+      await stroke(page, [
+        [0.1, 0.5],
+        [0.9, 0.5],
+      ]);
+      await eventually("a cut", async () => (await page.locator("[data-cut]").count()) === 1);
+      assert.deepEqual(await sideways(page), []);
+      assert.equal((await state(page)).running, false);
+    },
+  );
 }
 
-pageTest("a tap selects a node, and a scenario is chosen from its menu", { size: "phone", touch: true, route: "#/raft?seed=42", chromium: "a stock Firefox takes no touches from a test" }, async ({ page }) => {
-  await oneLeader(page);
-  await node(page, "n2").tap();
-  await page.getByRole("toolbar", { name: "n2", exact: true }).waitFor();
-  await chooseScenario(page, "The leader crashes");
-});
+pageTest(
+  "a tap selects a node, and a scenario is chosen from its menu",
+  { size: "phone", touch: true, route: "#/raft?seed=42", chromium: "a stock Firefox takes no touches from a test" },
+  async ({ page }) => {
+    await oneLeader(page);
+    await node(page, "n2").tap();
+    await page.getByRole("toolbar", { name: "n2", exact: true }).waitFor();
+    await chooseScenario(page, "The leader crashes");
+  },
+);
 
 pageTest("axe finds no violations in a lab and its sheets on a phone", { size: "phone", touch: true, route: "#/raft?seed=42" }, async ({ page }) => {
   await oneLeader(page);
@@ -99,7 +118,10 @@ pageTest("a new page opens at its top, and Back restores the scroll position", {
   assert.equal(await page.evaluate(() => scrollY), 1500);
 });
 
-for (const [id, label] of [["elections", "Start an election"], ["mutual-exclusion", "Ask to print"]]) {
+for (const [id, label] of [
+  ["elections", "Start an election"],
+  ["mutual-exclusion", "Ask to print"],
+]) {
   pageTest(`${id} has a toolbar button for its own action`, { route: `#/${id}`, size: "phone", fresh: true }, async ({ page }) => {
     await button(page, label).click();
     await page.getByRole("dialog").getByRole("combobox", { name: "Node" }).waitFor();

@@ -117,7 +117,10 @@ pageTest("Go to on a story line seeks to its moment, and Why? seeks to another m
   });
   assert.ok(Math.abs(there.time / 1_000 - Number(said.match(/[\d.]+/)[0])) < 0.001, `${said}: ${there.time} ms`);
 
-  const asked = story.locator("[data-story]").filter({ has: page.getByRole("button", { name: /^Why/ }) }).first();
+  const asked = story
+    .locator("[data-story]")
+    .filter({ has: page.getByRole("button", { name: /^Why/ }) })
+    .first();
   await asked.getByRole("button", { name: /^Why/ }).click();
   const diagram = page.locator("[data-event]");
   await eventually("its causes are shown", async () => (await state(page)).time !== there.time);

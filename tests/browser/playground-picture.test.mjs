@@ -8,27 +8,39 @@ const EVERY_PART = readFileSync(new URL("../native/playground/every-part.js", im
 const GALLERY = readFileSync(new URL("../native/playground/gallery.js", import.meta.url), "utf8");
 const shows = (page, words) => eventually(`the stage shows ${words}`, async () => (await stage(page).textContent()).includes(words));
 
-pageTest("a program can fill its cards, and a crash neither moves its cards nor hides its disk", { route: addressOf(EVERY_PART), size: { width: 1920, height: 1200 }, fresh: true }, async ({ page }) => {
-  await seek(page, 350);
-  for (const words of ["Rack 1", "Rack 2", "in sync", "x=3", "votes", "42", "catching up", "copied", "120", "spare", "3 written", "stored", "<b>stale</b>"]) {
-    await shows(page, words);
-  }
-  assert.equal(await page.locator(".code-hint, .code-mistake").count(), 0);
-  const before = await boxOf(node(page, "b"));
-  await (await select(page, "a")).getByRole("button", { name: "Kill", exact: true }).click();
-  await status(page, "a", "crashed");
-  assert.deepEqual(await boxOf(node(page, "b")), before);
-  assert.equal(await page.locator('[data-cell="a"]').count(), 3);
-  assert.doesNotMatch(await stage(page).textContent(), /votes/);
-});
+pageTest(
+  "a program can fill its cards, and a crash neither moves its cards nor hides its disk",
+  { route: addressOf(EVERY_PART), size: { width: 1920, height: 1200 }, fresh: true },
+  async ({ page }) => {
+    await seek(page, 350);
+    for (const words of ["Rack 1", "Rack 2", "in sync", "x=3", "votes", "42", "catching up", "copied", "120", "spare", "3 written", "stored", "<b>stale</b>"]) {
+      await shows(page, words);
+    }
+    assert.equal(await page.locator(".code-hint, .code-mistake").count(), 0);
+    const before = await boxOf(node(page, "b"));
+    await (await select(page, "a")).getByRole("button", { name: "Kill", exact: true }).click();
+    await status(page, "a", "crashed");
+    assert.deepEqual(await boxOf(node(page, "b")), before);
+    assert.equal(await page.locator('[data-cell="a"]').count(), 3);
+    assert.doesNotMatch(await stage(page).textContent(), /votes/);
+  },
+);
 
-pageTest("a program can draw a hash ring with a finger table", { route: addressOf(GALLERY.replace('SHOWN = "parts"', 'SHOWN = "chord"')), fresh: true }, async ({ page }) => {
-  await seek(page, 350);
-  for (const words of ["key 54", "hop 1", "Fingers of a"]) await shows(page, words);
-  assert.equal(await page.locator(".code-hint, .code-mistake").count(), 0);
-});
+pageTest(
+  "a program can draw a hash ring with a finger table",
+  { route: addressOf(GALLERY.replace('SHOWN = "parts"', 'SHOWN = "chord"')), fresh: true },
+  async ({ page }) => {
+    await seek(page, 350);
+    for (const words of ["key 54", "hop 1", "Fingers of a"]) await shows(page, words);
+    assert.equal(await page.locator(".code-hint, .code-mistake").count(), 0);
+  },
+);
 
-pageTest("a part that can't be drawn gets a hint with its line", { route: addressOf(EVERY_PART.replace("[true, false, true]", "3")), fresh: true }, async ({ page }) => {
-  await seek(page, 350);
-  await page.locator(".code-hint", { hasText: /36.*can't draw 3 as look\.pieces/ }).waitFor();
-});
+pageTest(
+  "a part that can't be drawn gets a hint with its line",
+  { route: addressOf(EVERY_PART.replace("[true, false, true]", "3")), fresh: true },
+  async ({ page }) => {
+    await seek(page, 350);
+    await page.locator(".code-hint", { hasText: /36.*can't draw 3 as look\.pieces/ }).waitFor();
+  },
+);

@@ -7,7 +7,11 @@ import { native, nativeText } from "./support/native.mjs";
 
 const exercises = (...args) => native("exam", "--seed", "2027", "--kinds", ...args).variants[0].exercises;
 const link = (page, name) => page.getByRole("link", { name, exact: true });
-const parts = (page, state, count) => page.locator(`[data-part=${state}]`).nth(count - 1).waitFor();
+const parts = (page, state, count) =>
+  page
+    .locator(`[data-part=${state}]`)
+    .nth(count - 1)
+    .waitFor();
 const inFigure = (page, name) => page.locator(`svg [data-name="${name}"]`);
 
 async function show(page, url, exercise) {
@@ -33,66 +37,85 @@ pageTest("sampled exercises are solved with the answer key from the command line
   }
 });
 
-pageTest("a wrong answer links to its run and back, and the next exercise is of the same kind", { route: "#/practice", fresh: true, quick: true }, async ({ page, url }) => {
-  await link(page, "Start practising").waitFor();
-  assert.deepEqual(await axe(page), []);
-  const [exercise] = exercises("vector-clocks:2");
-  const [first] = exercise.parts;
-  await show(page, url, exercise);
-  await button(page, "Check").click();
-  await current(page).getByText("Type a whole number").waitFor();
-  await enter(page, first, first.accepted[0].map((number) => number + 1));
-  await page.keyboard.press("Enter");
-  const said = await page.locator("[data-part=wrong] [role=status]").innerText();
-  assert.deepEqual(await axe(page, { bothThemes: true }), []);
-  await link(page, "See where it goes wrong").click();
-  await lab(page).getByText(said.replace("Not quite. ", "").slice(0, 30)).first().waitFor();
-  assert.equal(await lab(page).getAttribute("data-running"), "false");
-  await link(page, "Back to the exercise").click();
-  await parts(page, "wrong", 1);
-  await solve(page, exercise);
-  await page.getByText("Try the same kind again").waitFor();
-  await link(page, "Next exercise").click();
-  await parts(page, "open", 1);
-  assert.match(page.url(), /#\/practice\/vector-clocks\?level=2&seed=\d+$/);
-  assert.ok(!page.url().endsWith(exercise.link));
-
-  await page.getByRole("main").getByRole("link", { name: "Practice", exact: true }).click();
-  await page.locator("[data-kind=vector-clocks]").getByRole("img", { name: "not solved" }).waitFor();
-  await button(page, "Reset my results").click();
-  await button(page, "Yes, delete all my results").click();
-  await page.reload();
-  await link(page, "Start practising").waitFor();
-});
-
-pageTest("on a phone exercises are answered by tapping events, drawing arrows and dragging bars", { route: "#/practice", size: "phone", touch: true, chromium: "only Chromium can be told to drag a finger" }, async ({ page, context, url }) => {
-  const [events, graph, history] = exercises("concurrency:1,serializability:2,consistency:3");
-  for (const [exercise, names] of [[events, (option) => [option]], [graph, (option) => option.split(" → ")]]) {
+pageTest(
+  "a wrong answer links to its run and back, and the next exercise is of the same kind",
+  { route: "#/practice", fresh: true, quick: true },
+  async ({ page, url }) => {
+    await link(page, "Start practising").waitFor();
+    assert.deepEqual(await axe(page), []);
+    const [exercise] = exercises("vector-clocks:2");
+    const [first] = exercise.parts;
     await show(page, url, exercise);
-    const [{ form, accepted }] = exercise.parts;
-    for (const name of accepted[0].flatMap((index) => names(form.options[index]))) await inFigure(page, name).getByText(name, { exact: true }).tap();
+    await button(page, "Check").click();
+    await current(page).getByText("Type a whole number").waitFor();
+    await enter(
+      page,
+      first,
+      first.accepted[0].map((number) => number + 1),
+    );
+    await page.keyboard.press("Enter");
+    const said = await page.locator("[data-part=wrong] [role=status]").innerText();
+    assert.deepEqual(await axe(page, { bothThemes: true }), []);
+    await link(page, "See where it goes wrong").click();
+    await lab(page).getByText(said.replace("Not quite. ", "").slice(0, 30)).first().waitFor();
+    assert.equal(await lab(page).getAttribute("data-running"), "false");
+    await link(page, "Back to the exercise").click();
+    await parts(page, "wrong", 1);
+    await solve(page, exercise);
+    await page.getByText("Try the same kind again").waitFor();
+    await link(page, "Next exercise").click();
+    await parts(page, "open", 1);
+    assert.match(page.url(), /#\/practice\/vector-clocks\?level=2&seed=\d+$/);
+    assert.ok(!page.url().endsWith(exercise.link));
+
+    await page.getByRole("main").getByRole("link", { name: "Practice", exact: true }).click();
+    await page.locator("[data-kind=vector-clocks]").getByRole("img", { name: "not solved" }).waitFor();
+    await button(page, "Reset my results").click();
+    await button(page, "Yes, delete all my results").click();
+    await page.reload();
+    await link(page, "Start practising").waitFor();
+  },
+);
+
+pageTest(
+  "on a phone exercises are answered by tapping events, drawing arrows and dragging bars",
+  { route: "#/practice", size: "phone", touch: true, chromium: "only Chromium can be told to drag a finger" },
+  async ({ page, context, url }) => {
+    const [events, graph, history] = exercises("concurrency:1,serializability:2,consistency:3");
+    for (const [exercise, names] of [
+      [events, (option) => [option]],
+      [graph, (option) => option.split(" → ")],
+    ]) {
+      await show(page, url, exercise);
+      const [{ form, accepted }] = exercise.parts;
+      for (const name of accepted[0].flatMap((index) => names(form.options[index]))) await inFigure(page, name).getByText(name, { exact: true }).tap();
+      await button(page, "Check").tap();
+      await parts(page, "right", 1);
+    }
+
+    await show(page, url, history);
+    const slider = current(page).getByRole("slider");
+    const bar = page.locator("svg .draggable rect");
+    await bar.scrollIntoViewIfNeeded();
+    const [{ x, y, width, height }, zero, one] = await Promise.all([bar, ...[0, 1].map((n) => page.locator("svg .tick").nth(n))].map(boxOf));
+    const from = { x: x + width / 2, y: y + height / 2 };
+    const to = { x: from.x, y: from.y + (history.parts[0].accepted[0][0] - (await slider.inputValue())) * (one.y - zero.y) };
+    const screen = await context.newCDPSession(page);
+    // The finger rests before it lifts. After a flick, the next tap would only stop the fling.
+    const start = Date.now() / 1_000;
+    for (const [second, type, touchPoints] of [
+      [0, "touchStart", [from]],
+      [1, "touchMove", [to]],
+      [2, "touchEnd", []],
+    ]) {
+      await screen.send("Input.dispatchTouchEvent", { type, touchPoints, timestamp: start - 2 + second });
+    }
+    await page.waitForFunction((wanted) => document.querySelector("[type=range]").value === wanted, String(history.parts[0].accepted[0][0]));
     await button(page, "Check").tap();
     await parts(page, "right", 1);
-  }
-
-  await show(page, url, history);
-  const slider = current(page).getByRole("slider");
-  const bar = page.locator("svg .draggable rect");
-  await bar.scrollIntoViewIfNeeded();
-  const [{ x, y, width, height }, zero, one] = await Promise.all([bar, ...[0, 1].map((n) => page.locator("svg .tick").nth(n))].map(boxOf));
-  const from = { x: x + width / 2, y: y + height / 2 };
-  const to = { x: from.x, y: from.y + (history.parts[0].accepted[0][0] - (await slider.inputValue())) * (one.y - zero.y) };
-  const screen = await context.newCDPSession(page);
-  // The finger rests before it lifts. After a flick, the next tap would only stop the fling.
-  const start = Date.now() / 1_000;
-  for (const [second, type, touchPoints] of [[0, "touchStart", [from]], [1, "touchMove", [to]], [2, "touchEnd", []]]) {
-    await screen.send("Input.dispatchTouchEvent", { type, touchPoints, timestamp: start - 2 + second });
-  }
-  await page.waitForFunction((wanted) => document.querySelector("[type=range]").value === wanted, String(history.parts[0].accepted[0][0]));
-  await button(page, "Check").tap();
-  await parts(page, "right", 1);
-  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "nothing sticks out");
-});
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "nothing sticks out");
+  },
+);
 
 pageTest("a worksheet is answered with keys alone", { route: "#/practice?kinds=serializability:3,elections:1&seed=2027" }, async ({ page }) => {
   const [schedule, election] = exercises("serializability:3,elections:1");
@@ -105,7 +128,10 @@ pageTest("a worksheet is answered with keys alone", { route: "#/practice?kinds=s
       await page.keyboard.press("Space");
       left.splice(left.indexOf(item), 1);
     }
-    await current(page).getByRole("button", { pressed: true }).nth(form.options.length - 1).waitFor();
+    await current(page)
+      .getByRole("button", { pressed: true })
+      .nth(form.options.length - 1)
+      .waitFor();
     for (const key of ["Tab", "Enter"]) await page.keyboard.press(key);
     await parts(page, "right", index + 1);
   }
@@ -116,47 +142,58 @@ pageTest("a worksheet is answered with keys alone", { route: "#/practice?kinds=s
   assert.deepEqual(await axe(page), []);
 });
 
-pageTest("the exam page makes 30 variants, and its JSON matches the command line", { route: "#/exam?seed=2027", chromium: DOWNLOADS }, async ({ page, url }) => {
-  const row = (name) => page.getByRole("row").filter({ has: page.getByRole("rowheader", { name }) });
-  for (const kind of ["vector clocks", "Raft elections"]) await row(kind).getByRole("checkbox").nth(1).check();
-  const variants = page.getByRole("textbox", { name: "Variants" });
-  await variants.fill("3000");
-  await variants.press("Enter");
-  await page.getByRole("alert").getByText("from 1 to 300").waitFor();
-  assert.deepEqual(await axe(page), []);
-  await variants.fill("30");
-  await variants.press("Enter");
-  // Text being typed survives while the sheets are generated.
-  const title = page.getByRole("textbox", { name: "Title" });
-  await title.fill("Resit");
-  await page.getByText("30 variants are ready.").waitFor();
-  assert.equal(await title.inputValue(), "Resit");
-  await title.fill("");
-  assert.equal(await page.locator("[data-variant]").count(), 30);
-  assert.ok(page.url().endsWith("#/exam?kinds=vector-clocks:2,elections:2&variants=30&seed=2027"), page.url());
+pageTest(
+  "the exam page makes 30 variants, and its JSON matches the command line",
+  { route: "#/exam?seed=2027", chromium: DOWNLOADS },
+  async ({ page, url }) => {
+    const row = (name) => page.getByRole("row").filter({ has: page.getByRole("rowheader", { name }) });
+    for (const kind of ["vector clocks", "Raft elections"]) await row(kind).getByRole("checkbox").nth(1).check();
+    const variants = page.getByRole("textbox", { name: "Variants" });
+    await variants.fill("3000");
+    await variants.press("Enter");
+    await page.getByRole("alert").getByText("from 1 to 300").waitFor();
+    assert.deepEqual(await axe(page), []);
+    await variants.fill("30");
+    await variants.press("Enter");
+    // Text being typed survives while the sheets are generated.
+    const title = page.getByRole("textbox", { name: "Title" });
+    await title.fill("Resit");
+    await page.getByText("30 variants are ready.").waitFor();
+    assert.equal(await title.inputValue(), "Resit");
+    await title.fill("");
+    assert.equal(await page.locator("[data-variant]").count(), 30);
+    assert.ok(page.url().endsWith("#/exam?kinds=vector-clocks:2,elections:2&variants=30&seed=2027"), page.url());
 
-  await page.getByText("Downloads and class links").click();
-  const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Download JSON").click()]);
-  const wanted = nativeText("exam", "--kinds", "vector-clocks,elections", "--variants", "30", "--seed", "2027", "--site", url(""), "--json");
-  assert.equal(readFileSync(await download.path(), "utf8"), wanted);
+    await page.getByText("Downloads and class links").click();
+    const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Download JSON").click()]);
+    const wanted = nativeText("exam", "--kinds", "vector-clocks,elections", "--variants", "30", "--seed", "2027", "--site", url(""), "--json");
+    assert.equal(readFileSync(await download.path(), "utf8"), wanted);
 
-  const address = page.url();
-  const addressAt = (event) => page.evaluate((event) => dispatchEvent(new Event(event)) && location.href, event);
-  assert.deepEqual([await addressAt("beforeprint"), await addressAt("afterprint")], [url("#/exam"), address]);
-  await page.emulateMedia({ media: "print" });
-  assert.doesNotMatch(await page.locator("body").innerText(), /2027|Make an exam|Solutions/);
-});
+    const address = page.url();
+    const addressAt = (event) => page.evaluate((event) => dispatchEvent(new Event(event)) && location.href, event);
+    assert.deepEqual([await addressAt("beforeprint"), await addressAt("afterprint")], [url("#/exam"), address]);
+    await page.emulateMedia({ media: "print" });
+    assert.doesNotMatch(await page.locator("body").innerText(), /2027|Make an exam|Solutions/);
+  },
+);
 
-pageTest("a lesson ends with a link to its exercises and does not download them earlier", { route: "#/lesson/before?step=999", fresh: true }, async ({ page }) => {
-  const practice = link(page.getByRole("region", { name: "Lesson" }), "Practice");
-  await page.getByRole("region", { name: "Lesson" }).waitFor();
-  await eventually("the summary", async () => (await practice.isVisible()) || page.keyboard.press("PageDown"));
-  const fetched = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
-  assert.deepEqual(fetched.filter((name) => name.includes("practice")), []);
-  await practice.click();
-  await link(page, "Start practising").click();
-  await page.locator("[data-exercise=vector-clocks]").waitFor();
-});
+pageTest(
+  "a lesson ends with a link to its exercises and does not download them earlier",
+  { route: "#/lesson/before?step=999", fresh: true },
+  async ({ page }) => {
+    const practice = link(page.getByRole("region", { name: "Lesson" }), "Practice");
+    await page.getByRole("region", { name: "Lesson" }).waitFor();
+    await eventually("the summary", async () => (await practice.isVisible()) || page.keyboard.press("PageDown"));
+    const fetched = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
+    assert.deepEqual(
+      fetched.filter((name) => name.includes("practice")),
+      [],
+    );
+    await practice.click();
+    await link(page, "Start practising").click();
+    await page.locator("[data-exercise=vector-clocks]").waitFor();
+  },
+);
 
 pageTest("an unknown exercise kind shows an error that lists the available kinds", { route: "#/practice/election" }, async ({ page }) => {
   await page.getByRole("alert").getByText("Available kinds: vector-clocks").waitFor();

@@ -32,29 +32,50 @@ function parted(pages) {
   return [pages.slice(0, upto), pages.slice(upto)];
 }
 
-for (const [id, format] of sample([["leader-election", "A4"], ["leader-election", "Letter"], ["rumours", "A4"], ["before", "Letter"]], 3)) {
-  pageTest(`the lesson ${id} prints on ${format} with each step on the same page as its figure and no half-empty pages`, { route: `#/print/${id}` }, async ({ page }) => {
-    await ready(page);
-    const steps = Number(await page.locator("[data-handout]").getAttribute("data-sheets"));
-    const parts = parted(await printed(page, format));
-    const [found, answered] = parts.map((pages) =>
-      pages.flatMap(({ text }) => {
-        const headings = numbers(text, "Step");
-        assert.deepEqual(numbers(text, "Figure"), headings, "a step was cut from its figure");
-        return headings;
-      }),
-    );
-    assert.deepEqual(found, Array.from({ length: steps }, (_, i) => i + 1));
-    assert.equal(answered.length, await page.locator(".question").count());
-    for (const pages of parts) {
-      // The last page of a part can be any length.
-      const filled = pages.slice(0, -1).map(({ filled }) => Math.round(filled * 100));
-      assert.ok(filled.every((share) => share > 65), `filled: ${filled} %`);
-    }
-  });
+for (const [id, format] of sample(
+  [
+    ["leader-election", "A4"],
+    ["leader-election", "Letter"],
+    ["rumours", "A4"],
+    ["before", "Letter"],
+  ],
+  3,
+)) {
+  pageTest(
+    `the lesson ${id} prints on ${format} with each step on the same page as its figure and no half-empty pages`,
+    { route: `#/print/${id}` },
+    async ({ page }) => {
+      await ready(page);
+      const steps = Number(await page.locator("[data-handout]").getAttribute("data-sheets"));
+      const parts = parted(await printed(page, format));
+      const [found, answered] = parts.map((pages) =>
+        pages.flatMap(({ text }) => {
+          const headings = numbers(text, "Step");
+          assert.deepEqual(numbers(text, "Figure"), headings, "a step was cut from its figure");
+          return headings;
+        }),
+      );
+      assert.deepEqual(
+        found,
+        Array.from({ length: steps }, (_, i) => i + 1),
+      );
+      assert.equal(answered.length, await page.locator(".question").count());
+      for (const pages of parts) {
+        // The last page of a part can be any length.
+        const filled = pages.slice(0, -1).map(({ filled }) => Math.round(filled * 100));
+        assert.ok(
+          filled.every((share) => share > 65),
+          `filled: ${filled} %`,
+        );
+      }
+    },
+  );
 }
 
-for (const [format, sides] of [["A4", ""], ["Letter", "&sides=2"]]) {
+for (const [format, sides] of [
+  ["A4", ""],
+  ["Letter", "&sides=2"],
+]) {
   const route = `#/exam?kinds=serializability:2,vector-clocks:3,isolation:2,pbft:3,safety-raft:2,ring:1&variants=3&seed=881726354019283${sides}`;
   pageTest(`each variant of an exam numbers its own pages on ${format}`, { route, fresh: true }, async ({ page }) => {
     await page.locator("[data-exam=true]").waitFor();
@@ -75,7 +96,11 @@ pageTest("a printed question does not reveal its answer", { route: "#/print/lead
   const [steps, answers] = parted(await printed(page)).map((pages) => pages.map(({ text }) => text).join(" "));
   assert.ok(steps.includes("What do the other servers notice?") && steps.includes("That they hear nothing"));
   // The feedback, and the text that follows it, appear only in the answers.
-  for (const given of ["Silence is all there is to notice", "One timeout expired first, and a new election began", "Three of five is a majority: more than half"]) {
+  for (const given of [
+    "Silence is all there is to notice",
+    "One timeout expired first, and a new election began",
+    "Three of five is a majority: more than half",
+  ]) {
     assert.ok(!steps.includes(given) && answers.includes(given), given);
   }
   assert.ok(steps.includes("Exam question") && !steps.includes("Model answer") && answers.includes("Model answer"));
@@ -86,19 +111,23 @@ pageTest("a printed question does not reveal its answer", { route: "#/print/lead
   assert.notEqual(...times.map((caption) => caption.match(/[\d.]+ s$/)[0]));
 });
 
-pageTest("a handout has the glossary terms, address and QR code of its lesson, but no speaker notes", { route: "#/print/leader-election" }, async ({ page, context, url }) => {
-  await ready(page);
-  const text = (await printed(page)).map(({ text }) => text).join(" ");
-  assert.match(text.slice(text.indexOf("Words")), /heartbeat A message.*majority More than half.*term A numbered period/);
-  assert.ok(!text.includes("ticket office"), "the speaker's notes are not for the class");
-  // The button and the header are not printed.
-  assert.ok(!text.includes("Open the lesson"));
-  const address = url("#/lesson/leader-election");
-  assert.ok(text.replaceAll(" ", "").includes(address), "in letters");
-  const { page: blank } = await newPage(context.browser());
-  assert.equal(await decoded(blank, page.getByRole("img", { name: "QR code for the link" })), address);
-  await blank.context().close();
-});
+pageTest(
+  "a handout has the glossary terms, address and QR code of its lesson, but no speaker notes",
+  { route: "#/print/leader-election" },
+  async ({ page, context, url }) => {
+    await ready(page);
+    const text = (await printed(page)).map(({ text }) => text).join(" ");
+    assert.match(text.slice(text.indexOf("Words")), /heartbeat A message.*majority More than half.*term A numbered period/);
+    assert.ok(!text.includes("ticket office"), "the speaker's notes are not for the class");
+    // The button and the header are not printed.
+    assert.ok(!text.includes("Open the lesson"));
+    const address = url("#/lesson/leader-election");
+    assert.ok(text.replaceAll(" ", "").includes(address), "in letters");
+    const { page: blank } = await newPage(context.browser());
+    assert.equal(await decoded(blank, page.getByRole("img", { name: "QR code for the link" })), address);
+    await blank.context().close();
+  },
+);
 
 pageTest("the lesson list and the end of a lesson link to the handout, and its Print button prints", { route: "#/lessons" }, async ({ page, url }) => {
   await page.getByRole("link", { name: "Print Leader election" }).click();
@@ -122,18 +151,22 @@ pageTest("the lesson list and the end of a lesson link to the handout, and its P
   assert.match(page.url(), /#\/print\/quorums$/);
 });
 
-pageTest("a handout stays light in the dark theme, passes axe and does not scroll sideways", { route: "#/print/two-phase-commit", theme: "dark" }, async ({ page, url }) => {
-  await ready(page);
-  for (const size of [SIZES.laptop, SIZES.phone]) {
-    await page.setViewportSize(size);
-    assert.equal(await page.locator("html").getAttribute("data-theme"), "light");
-    assert.deepEqual(await axe(page), []);
-    assert.ok((await page.evaluate(() => document.documentElement.scrollWidth)) <= size.width);
-  }
-  await page.goto(url("#/"));
-  await page.getByRole("heading", { name: "Foundations" }).waitFor();
-  assert.equal(await page.locator("html").getAttribute("data-theme"), "dark");
-});
+pageTest(
+  "a handout stays light in the dark theme, passes axe and does not scroll sideways",
+  { route: "#/print/two-phase-commit", theme: "dark" },
+  async ({ page, url }) => {
+    await ready(page);
+    for (const size of [SIZES.laptop, SIZES.phone]) {
+      await page.setViewportSize(size);
+      assert.equal(await page.locator("html").getAttribute("data-theme"), "light");
+      assert.deepEqual(await axe(page), []);
+      assert.ok((await page.evaluate(() => document.documentElement.scrollWidth)) <= size.width);
+    }
+    await page.goto(url("#/"));
+    await page.getByRole("heading", { name: "Foundations" }).waitFor();
+    assert.equal(await page.locator("html").getAttribute("data-theme"), "dark");
+  },
+);
 
 pageTest("a handout that takes long to compute shows its first steps, and can be stopped and continued", {}, async ({ page, url }) => {
   const text = "---\nlab: raft\ntopic: T\nabout: A.\n---\n# T\nEarly.\n\n---\n```netsplit\nbegin servers=31\nwait 3600 s\n```\nLate.\n";

@@ -40,14 +40,19 @@ pageTest("a stale read is reported and violates linearizability, and is gone wit
 pageTest("R and W can change during a run, and an N below W is rejected", { route: "#/quorum?rate=0" }, async ({ page }) => {
   await seek(page, 500);
   await tab(page, "Settings");
-  for (const [name, value] of [["W: write quorum", "3"], ["R: read quorum", "1"]]) {
+  for (const [name, value] of [
+    ["W: write quorum", "3"],
+    ["R: read quorum", "1"],
+  ]) {
     await slider(page, name).fill(value);
     await eventually(name, async () => (await slider(page, name).inputValue()) === value);
   }
   await (await tab(page, "Story")).getByText(/W: write quorum.* is now 3\./).waitFor();
   await tab(page, "Settings");
   await slider(page, "N: replicas per key").fill("2");
-  await alert(page).getByText(/w = 3, but n = 2/).waitFor();
+  await alert(page)
+    .getByText(/w = 3, but n = 2/)
+    .waitFor();
   assert.equal(await slider(page, "N: replicas per key").inputValue(), "3");
 });
 

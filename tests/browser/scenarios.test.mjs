@@ -23,7 +23,10 @@ async function playUntil(page, ms) {
 const GIVEN_UP = { partitions: "Availability" };
 
 // Only the first scenario of each lab; tests/labs/scenes.rs plays them all.
-for (const { id, scenarios: [scene] } of sample(native("list"), 3)) {
+for (const {
+  id,
+  scenarios: [scene],
+} of sample(native("list"), 3)) {
   pageTest(`${id}: the scenario "${scene.title}" plays to its end as it does natively`, { route: `#/${id}` }, async ({ page }) => {
     const run = native("run", id, "--scenario", scene.id);
     await chooseScenario(page, scene.title);
@@ -44,7 +47,11 @@ for (const { id, scenarios: [scene] } of sample(native("list"), 3)) {
       }),
     );
     assert.ok(lines.length > 0);
-    for (const { text } of run.milestones) assert.ok(lines.some((line) => onThePage(text).test(line)), `in the story there is no: ${text}`);
+    for (const { text } of run.milestones)
+      assert.ok(
+        lines.some((line) => onThePage(text).test(line)),
+        `in the story there is no: ${text}`,
+      );
 
     const checks = await tab(page, "Break it");
     for (const { property, verdict } of run.verdicts) {

@@ -15,7 +15,7 @@ const PLATFORM = `<!doctype html><title>Course</title><link rel="icon" href="dat
 // Returns the files of a zip archive as {name: text}, by walking its central directory.
 function unzip(zip) {
   const files = {};
-  for (let at = zip.readUInt32LE(zip.length - 6); zip.readUInt32LE(at) === 0x02014b50;) {
+  for (let at = zip.readUInt32LE(zip.length - 6); zip.readUInt32LE(at) === 0x02014b50; ) {
     const [nameLength, extraLength, commentLength] = [28, 30, 32].map((field) => zip.readUInt16LE(at + field));
     const header = zip.readUInt32LE(at + 42);
     const data = header + 30 + zip.readUInt16LE(header + 26) + zip.readUInt16LE(header + 28);
@@ -54,46 +54,53 @@ async function leave(page) {
 
 const resumed = ({ core, suspend_data }) => ({ core: { student_id: core.student_id, lesson_status: core.lesson_status, entry: "resume" }, suspend_data });
 
-pageTest("the SCORM package takes the ID from the platform, resumes, and reports score and status", { route: `${HOMEWORK}&edit=on`, fresh: true, chromium: DOWNLOADS }, async ({ page }) => {
-  const saved = await download(page, "Download SCORM package");
-  const served = (path, html) => [path, { html, headers: { "content-type": TYPES[extname(path)] ?? "text/xml" } }];
-  const files = Object.entries(unzip(saved.buffer)).map(([name, text]) => served(`/package/${name}`, text));
-  // The platform has its own server, so that the package and Netsplit have different origins.
-  const platform = await serve({ hostPages: Object.fromEntries([...files, served("/course.html", PLATFORM), served("/runtime.js", RUNTIME)]) });
-  try {
-    await page.goto(`${platform.url}/package/index.html`);
-    await page.getByRole("alert").getByText("This page can't reach your course.").waitFor();
+pageTest(
+  "the SCORM package takes the ID from the platform, resumes, and reports score and status",
+  { route: `${HOMEWORK}&edit=on`, fresh: true, chromium: DOWNLOADS },
+  async ({ page }) => {
+    const saved = await download(page, "Download SCORM package");
+    const served = (path, html) => [path, { html, headers: { "content-type": TYPES[extname(path)] ?? "text/xml" } }];
+    const files = Object.entries(unzip(saved.buffer)).map(([name, text]) => served(`/package/${name}`, text));
+    // The platform has its own server, so that the package and Netsplit have different origins.
+    const platform = await serve({ hostPages: Object.fromEntries([...files, served("/course.html", PLATFORM), served("/runtime.js", RUNTIME)]) });
+    try {
+      await page.goto(`${platform.url}/package/index.html`);
+      await page.getByRole("alert").getByText("This page can't reach your course.").waitFor();
 
-    const [{ parts }] = exercises("elections:2", 7);
-    let homework = await launch(page, platform, { core: { student_id: "S0042" } });
-    await homework.getByText("Student ID: s0042").waitFor();
-    await answerAll(homework, parts);
-    await button(homework, "Hand in").click();
-    const link = await field(homework, "The link with your answers").inputValue();
-    await eventually("the answers are committed", async () => link.endsWith(await page.evaluate(() => window.committed?.suspend_data || "nothing")));
-    let cmi = await leave(page);
-    assert.deepEqual([cmi.core.lesson_status, cmi.core.exit, cmi.core.score.raw], ["incomplete", "suspend", ""]);
+      const [{ parts }] = exercises("elections:2", 7);
+      let homework = await launch(page, platform, { core: { student_id: "S0042" } });
+      await homework.getByText("Student ID: s0042").waitFor();
+      await answerAll(homework, parts);
+      await button(homework, "Hand in").click();
+      const link = await field(homework, "The link with your answers").inputValue();
+      await eventually("the answers are committed", async () => link.endsWith(await page.evaluate(() => window.committed?.suspend_data || "nothing")));
+      let cmi = await leave(page);
+      assert.deepEqual([cmi.core.lesson_status, cmi.core.exit, cmi.core.score.raw], ["incomplete", "suspend", ""]);
 
-    homework = await launch(page, platform, resumed(cmi));
-    await button(homework, "Hand in").click();
-    await homework.getByText("You haven't answered 1 question yet.").waitFor();
-    await page.evaluate(() => (window.isBroken = true));
-    await button(homework, "Submit my answers").click();
-    await homework.getByText("Your learning platform couldn't save your work.").waitFor();
-    await page.evaluate(() => (window.isBroken = false));
-    await button(homework, "Submit my answers").click();
-    await homework.getByText("Your score is 6 out of 24.").waitFor();
-    cmi = await leave(page);
-    assert.deepEqual([cmi.core.lesson_status, Number(cmi.core.score.raw), cmi.core.score.max], ["completed", 25, "100"]);
+      homework = await launch(page, platform, resumed(cmi));
+      await button(homework, "Hand in").click();
+      await homework.getByText("You haven't answered 1 question yet.").waitFor();
+      await page.evaluate(() => (window.isBroken = true));
+      await button(homework, "Submit my answers").click();
+      await homework.getByText("Your learning platform couldn't save your work.").waitFor();
+      await page.evaluate(() => (window.isBroken = false));
+      await button(homework, "Submit my answers").click();
+      await homework.getByText("Your score is 6 out of 24.").waitFor();
+      cmi = await leave(page);
+      assert.deepEqual([cmi.core.lesson_status, Number(cmi.core.score.raw), cmi.core.score.max], ["completed", 25, "100"]);
 
-    homework = await launch(page, platform, resumed(cmi));
-    await homework.getByText("Your score is 6 out of 24.").waitFor();
-    assert.equal(await button(homework, "Submit my answers").count(), 0);
+      homework = await launch(page, platform, resumed(cmi));
+      await homework.getByText("Your score is 6 out of 24.").waitFor();
+      assert.equal(await button(homework, "Submit my answers").count(), 0);
 
-    // A teacher can check the score against the answers that the platform has stored.
-    writeFileSync(saved.path, JSON.stringify(cmi));
-    assert.deepEqual(native("mark", HOMEWORK, saved.path).marked.map(({ id, points }) => [id, points]), [["s0042", 6]]);
-  } finally {
-    await platform.close();
-  }
-});
+      // A teacher can check the score against the answers that the platform has stored.
+      writeFileSync(saved.path, JSON.stringify(cmi));
+      assert.deepEqual(
+        native("mark", HOMEWORK, saved.path).marked.map(({ id, points }) => [id, points]),
+        [["s0042", 6]],
+      );
+    } finally {
+      await platform.close();
+    }
+  },
+);

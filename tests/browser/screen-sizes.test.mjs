@@ -2,7 +2,15 @@
 import { assert, pageTest, sample } from "./support/lib.mjs";
 import { boxOf, button, eventually, frames, lab, seek, select, slider, state, status } from "./support/lab.mjs";
 
-const SIZES = [[1440, 900], [1280, 720], [1024, 768], [920, 700], [768, 1024], [390, 844], [320, 640]];
+const SIZES = [
+  [1440, 900],
+  [1280, 720],
+  [1024, 768],
+  [920, 700],
+  [768, 1024],
+  [390, 844],
+  [320, 640],
+];
 
 // Creates a second branch and seeks into its past, so that every optional control is shown.
 async function crowd(page) {
@@ -19,29 +27,33 @@ async function crowd(page) {
 }
 
 for (const [width, height] of sample(SIZES, 2)) {
-  pageTest(`at ${width} × ${height} the main controls are not cut off or covered`, { size: { width, height }, touch: width < 900, route: "#/raft?seed=42" }, async ({ page }) => {
-    await crowd(page);
-    const controls = [
-      ...["Kill nodes", "Split the network", "Heal the network", "Write"].map((name) => button(page, name)),
-      ...["Play", "Step back", "Step forward", "Vector clocks", "Back to now", "Share this moment", "Menu"].map((name) => button(page, name)),
-      slider(page, "Time"),
-      ...(width > 1200 ? [slider(page, "Speed")] : []),
-      page.getByRole("combobox", { name: "Branch" }),
-    ];
-    for (const control of controls) {
-      const box = await boxOf(control);
-      const name = `${control}: ${JSON.stringify(box)}`;
-      assert.ok(box && box.x >= 0 && box.y >= 0 && box.x + box.width <= width + 0.5 && box.y + box.height <= height + 0.5, name);
-      const hit = await control.evaluate((one) => {
-        const { x, y, width, height } = one.getBoundingClientRect();
-        const top = document.elementFromPoint(x + width / 2, y + height / 2);
-        return one === top || one.contains(top) || top?.closest("button") === one || `covered by ${top?.outerHTML.slice(0, 80)}`;
-      });
-      assert.equal(hit, true, name);
-    }
-    await button(page, "Back to now").click();
-    await eventually("now", async () => (await state(page)).time === 900);
-  });
+  pageTest(
+    `at ${width} × ${height} the main controls are not cut off or covered`,
+    { size: { width, height }, touch: width < 900, route: "#/raft?seed=42" },
+    async ({ page }) => {
+      await crowd(page);
+      const controls = [
+        ...["Kill nodes", "Split the network", "Heal the network", "Write"].map((name) => button(page, name)),
+        ...["Play", "Step back", "Step forward", "Vector clocks", "Back to now", "Share this moment", "Menu"].map((name) => button(page, name)),
+        slider(page, "Time"),
+        ...(width > 1200 ? [slider(page, "Speed")] : []),
+        page.getByRole("combobox", { name: "Branch" }),
+      ];
+      for (const control of controls) {
+        const box = await boxOf(control);
+        const name = `${control}: ${JSON.stringify(box)}`;
+        assert.ok(box && box.x >= 0 && box.y >= 0 && box.x + box.width <= width + 0.5 && box.y + box.height <= height + 0.5, name);
+        const hit = await control.evaluate((one) => {
+          const { x, y, width, height } = one.getBoundingClientRect();
+          const top = document.elementFromPoint(x + width / 2, y + height / 2);
+          return one === top || one.contains(top) || top?.closest("button") === one || `covered by ${top?.outerHTML.slice(0, 80)}`;
+        });
+        assert.equal(hit, true, name);
+      }
+      await button(page, "Back to now").click();
+      await eventually("now", async () => (await state(page)).time === 900);
+    },
+  );
 }
 
 pageTest("presenter mode hides the panels and enlarges the node labels", { size: "projector", route: "#/raft?seed=42" }, async ({ page }) => {
@@ -59,28 +71,38 @@ pageTest("presenter mode hides the panels and enlarges the node labels", { size:
   await page.getByRole("tab", { name: "Story" }).waitFor();
 });
 
-for (const [lab, scenario, ms] of sample([
-  ["clocks", "cart", 215],
-  ["two-phase-commit", "coordinator-crash", 1_500],
-  ["three-phase-commit", "split", 1_250],
-  ["gossip", "split", 1_300],
-  ["quorum", "sloppy-stale", 1_300],
-  ["split-brain", "split", 1_700],
-], 2)) {
-  pageTest(`presenter mode shows ${lab} in letters of 20 px on a full HD screen`, { size: { width: 1920, height: 1080 }, route: `#/${lab}?scenario=${scenario}` }, async ({ page }) => {
-    await seek(page, ms);
-    await button(page, "Present").click();
-    await page.getByRole("tab", { name: "Story" }).waitFor({ state: "hidden" });
-    await frames(page, 2);
-    const texts = await page.locator(".seat text").evaluateAll((all) =>
-      all.map((text) => {
-        const { left, right, top, bottom } = text.getBoundingClientRect();
-        const stage = text.closest("svg").getBoundingClientRect();
-        const inside = left >= stage.left && right <= stage.right && top >= stage.top && bottom <= stage.bottom;
-        return { text: text.textContent, size: Number.parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a + 0.01, inside };
-      }),
-    );
-    assert.ok(texts.length > 2);
-    assert.deepEqual(texts.filter(({ size, inside }) => size < 20 || !inside), []);
-  });
+for (const [lab, scenario, ms] of sample(
+  [
+    ["clocks", "cart", 215],
+    ["two-phase-commit", "coordinator-crash", 1_500],
+    ["three-phase-commit", "split", 1_250],
+    ["gossip", "split", 1_300],
+    ["quorum", "sloppy-stale", 1_300],
+    ["split-brain", "split", 1_700],
+  ],
+  2,
+)) {
+  pageTest(
+    `presenter mode shows ${lab} in letters of 20 px on a full HD screen`,
+    { size: { width: 1920, height: 1080 }, route: `#/${lab}?scenario=${scenario}` },
+    async ({ page }) => {
+      await seek(page, ms);
+      await button(page, "Present").click();
+      await page.getByRole("tab", { name: "Story" }).waitFor({ state: "hidden" });
+      await frames(page, 2);
+      const texts = await page.locator(".seat text").evaluateAll((all) =>
+        all.map((text) => {
+          const { left, right, top, bottom } = text.getBoundingClientRect();
+          const stage = text.closest("svg").getBoundingClientRect();
+          const inside = left >= stage.left && right <= stage.right && top >= stage.top && bottom <= stage.bottom;
+          return { text: text.textContent, size: Number.parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a + 0.01, inside };
+        }),
+      );
+      assert.ok(texts.length > 2);
+      assert.deepEqual(
+        texts.filter(({ size, inside }) => size < 20 || !inside),
+        [],
+      );
+    },
+  );
 }

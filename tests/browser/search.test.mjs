@@ -11,11 +11,9 @@ const choice = (page, name) => region(page).getByRole("radio", { name, exact: tr
 const press = (page, name) => region(page).getByRole("button", { name, exact: true }).click();
 
 // Returns the search's progress: {phase, schedules}.
-const search = (page) =>
-  region(page).evaluate(({ dataset }) => ({ phase: dataset.search, schedules: Number(dataset.schedules) }));
+const search = (page) => region(page).evaluate(({ dataset }) => ({ phase: dataset.search, schedules: Number(dataset.schedules) }));
 
-const phase = (page, ...wanted) =>
-  eventually(`the search is ${wanted.join(" or ")}`, async () => wanted.includes((await search(page)).phase));
+const phase = (page, ...wanted) => eventually(`the search is ${wanted.join(" or ")}`, async () => wanted.includes((await search(page)).phase));
 
 // Opens the Break it tab and starts the search.
 async function tryIt(page) {
@@ -83,48 +81,55 @@ async function playOut(page) {
   });
 }
 
-pageTest("with a rule off the search finds a violation, which plays and can be saved and shared", { route: "#/raft?seed=42", chromium: DOWNLOADS, quick: true }, async ({ page }) => {
-  await (await breakIt(page)).getByRole("switch", { name: "Keep term and vote on disk", exact: true }).uncheck();
-  const before = await state(page);
-  await button(page, "Try to break it").click();
-  await page.getByRole("tabpanel", { name: "Break it", exact: true }).waitFor();
-  await phase(page, "found");
-  // The found run immediately replaces the current one and starts playing.
-  await eventually("what was found is played", async () => BROKEN.test(await branch(page).innerText()));
-  assert.match(await region(page).innerText(), /Raft without “Keep term and vote on disk”, from the start/);
-  const found = await result(page);
-  assert.equal(found.steps.length, Number(/after (\d+) actions?/.exec(found.sentence)[1]));
-  assert.ok(found.steps.length <= 12, found.sentence);
-  await page.getByRole("status").getByText(/^Found: /).waitFor({ state: "attached" });
+pageTest(
+  "with a rule off the search finds a violation, which plays and can be saved and shared",
+  { route: "#/raft?seed=42", chromium: DOWNLOADS, quick: true },
+  async ({ page }) => {
+    await (await breakIt(page)).getByRole("switch", { name: "Keep term and vote on disk", exact: true }).uncheck();
+    const before = await state(page);
+    await button(page, "Try to break it").click();
+    await page.getByRole("tabpanel", { name: "Break it", exact: true }).waitFor();
+    await phase(page, "found");
+    // The found run immediately replaces the current one and starts playing.
+    await eventually("what was found is played", async () => BROKEN.test(await branch(page).innerText()));
+    assert.match(await region(page).innerText(), /Raft without “Keep term and vote on disk”, from the start/);
+    const found = await result(page);
+    assert.equal(found.steps.length, Number(/after (\d+) actions?/.exec(found.sentence)[1]));
+    assert.ok(found.steps.length <= 12, found.sentence);
+    await page
+      .getByRole("status")
+      .getByText(/^Found: /)
+      .waitFor({ state: "attached" });
 
-  await leadsIn(page);
-  assert.equal(await lab(page).locator(".marks .violation").count(), 1, "the violation stands on the scrubber");
-  await slider(page, "Speed").fill("0");
-  const broken = await eventually("paused at the violation", async () => {
-    const now = await state(page);
-    return !now.running && (await violated(page).count()) > 0 && now;
-  });
-  const property = await violated(page).first().getAttribute("data-check");
-  assert.ok(found.sentence.includes(`${property} is violated after`), `${property}: ${found.sentence}`);
-  await page.getByRole("alert").getByText(`${property} is violated`).waitFor();
+    await leadsIn(page);
+    assert.equal(await lab(page).locator(".marks .violation").count(), 1, "the violation stands on the scrubber");
+    await slider(page, "Speed").fill("0");
+    const broken = await eventually("paused at the violation", async () => {
+      const now = await state(page);
+      return !now.running && (await violated(page).count()) > 0 && now;
+    });
+    const property = await violated(page).first().getAttribute("data-check");
+    assert.ok(found.sentence.includes(`${property} is violated after`), `${property}: ${found.sentence}`);
+    await page.getByRole("alert").getByText(`${property} is violated`).waitFor();
 
-  // The saved scenario reproduces the violation on the command line.
-  const download = page.waitForEvent("download");
-  await press(page, "Save scenario");
-  const saved = native("run", await (await download).path());
-  assert.equal(saved.digest, broken.digest);
+    // The saved scenario reproduces the violation on the command line.
+    const download = page.waitForEvent("download");
+    await press(page, "Save scenario");
+    const saved = native("run", await (await download).path());
+    assert.equal(saved.digest, broken.digest);
 
-  // The link opens at the violation.
-  const again = await page.context().newPage();
-  await go(again, found.link);
-  const opened = await state(again);
-  assert.deepEqual([opened.time, opened.digest], [broken.time, broken.digest]);
-  await again.close();
+    // The link opens at the violation.
+    const again = await page.context().newPage();
+    await go(again, found.link);
+    const opened = await state(again);
+    assert.deepEqual([opened.time, opened.digest], [broken.time, broken.digest]);
+    await again.close();
 
-  await fromMenu(page, "Undo");
-  assert.equal((await state(page)).seed, before.seed);
-  assert.equal((await search(page)).phase, "found", "what was found stays");
-});
+    await fromMenu(page, "Undo");
+    assert.equal((await state(page)).seed, before.seed);
+    assert.equal((await search(page)).phase, "found", "what was found stays");
+  },
+);
 
 pageTest("the keyboard's focus moves from the search button to the result", { route: "#/raft?seed=42&vote_once=0" }, async ({ page }) => {
   await page.keyboard.press("Tab");
@@ -184,35 +189,35 @@ pageTest("the run keeps playing while workers search", { route: "#/raft?seed=42"
   assert.equal((await search(page)).phase, "searching");
 });
 
-const cores = (page, count) =>
-  page.addInitScript((count) => Object.defineProperty(Navigator.prototype, "hardwareConcurrency", { get: () => count }), count);
+const cores = (page, count) => page.addInitScript((count) => Object.defineProperty(Navigator.prototype, "hardwareConcurrency", { get: () => count }), count);
 
-if (THOROUGH) pageTest("the same seed finds the same schedule with one worker, two workers or none", { route: "#/m/nothing" }, async ({ context, url }) => {
-  const results = [];
-  for (const [prepare, hands] of [
-    [(page) => cores(page, 2), /1 worker,/],
-    [(page) => cores(page, 3), /2 workers,/],
-    [(page) => page.addInitScript(() => delete globalThis.Worker), /this page alone,/],
-  ]) {
-    const own = await context.newPage();
-    await prepare(own);
-    await go(own, url("#/raft?seed=42&vote_log_check=off"));
-    await pause(own);
-    await tab(own, "Break it");
-    // Search until a violation is found, then again with all rules on, which lasts long enough to read the number of workers.
-    await press(own, "Try to break it");
-    await phase(own, "found");
-    results.push(await result(own));
-    await (await breakIt(own)).getByRole("switch", { name: "Vote only for up-to-date logs", exact: true }).check();
-    await searchOn(own);
-    await region(own).getByText(hands).waitFor();
-    await press(own, "Cancel");
-    await own.close();
-  }
-  assert.deepEqual(results[1], results[0]);
-  assert.deepEqual(results[2], results[0]);
-  assert.ok(results[0].steps.length > 0);
-});
+if (THOROUGH)
+  pageTest("the same seed finds the same schedule with one worker, two workers or none", { route: "#/m/nothing" }, async ({ context, url }) => {
+    const results = [];
+    for (const [prepare, hands] of [
+      [(page) => cores(page, 2), /1 worker,/],
+      [(page) => cores(page, 3), /2 workers,/],
+      [(page) => page.addInitScript(() => delete globalThis.Worker), /this page alone,/],
+    ]) {
+      const own = await context.newPage();
+      await prepare(own);
+      await go(own, url("#/raft?seed=42&vote_log_check=off"));
+      await pause(own);
+      await tab(own, "Break it");
+      // Search until a violation is found, then again with all rules on, which lasts long enough to read the number of workers.
+      await press(own, "Try to break it");
+      await phase(own, "found");
+      results.push(await result(own));
+      await (await breakIt(own)).getByRole("switch", { name: "Vote only for up-to-date logs", exact: true }).check();
+      await searchOn(own);
+      await region(own).getByText(hands).waitFor();
+      await press(own, "Cancel");
+      await own.close();
+    }
+    assert.deepEqual(results[1], results[0]);
+    assert.deepEqual(results[2], results[0]);
+    assert.ok(results[0].steps.length > 0);
+  });
 
 pageTest("the search falls back to the main thread if the worker fails to load", { route: "#/", problems: /worker\.js|ERR_FAILED/ }, async ({ page, url }) => {
   await page.route(/worker\.js$/, (route) => route.abort());
@@ -228,40 +233,51 @@ pageTest("the search finds a violation in a sandboxed iframe", { route: "#/", pr
   await frame.locator('[data-search="found"]').waitFor();
 });
 
-pageTest("a search from the current moment finds a later violation and plays from that moment", { route: "#/raft?seed=42&vote_log_check=off" }, async ({ page }) => {
-  const { time } = await seek(page, 2_000);
-  await tryIt(page);
-  await phase(page, "found");
-  // The found run is playing, and Undo restores the previous run.
-  await eventually("it is played", async () => BROKEN.test(await branch(page).innerText()));
-  await fromMenu(page, "Undo");
-  await seek(page, 2_000);
-  await choice(page, "From this moment").check();
-  await press(page, "Search");
-  await phase(page, "found");
-  assert.match(await region(page).innerText(), /, from 2 s\b/);
-  await press(page, "Play it");
-  assert.ok((await state(page)).time >= time);
-  const broken = await playOut(page);
-  assert.ok(broken.time > time);
-});
+pageTest(
+  "a search from the current moment finds a later violation and plays from that moment",
+  { route: "#/raft?seed=42&vote_log_check=off" },
+  async ({ page }) => {
+    const { time } = await seek(page, 2_000);
+    await tryIt(page);
+    await phase(page, "found");
+    // The found run is playing, and Undo restores the previous run.
+    await eventually("it is played", async () => BROKEN.test(await branch(page).innerText()));
+    await fromMenu(page, "Undo");
+    await seek(page, 2_000);
+    await choice(page, "From this moment").check();
+    await press(page, "Search");
+    await phase(page, "found");
+    assert.match(await region(page).innerText(), /, from 2 s\b/);
+    await press(page, "Play it");
+    assert.ok((await state(page)).time >= time);
+    const broken = await playOut(page);
+    assert.ok(broken.time > time);
+  },
+);
 
 // The native tests' results with each rule switched off. For each lab, take the rule whose violation is found soonest.
 const folders = fileURLToPath(new URL("../../crates/labs/", import.meta.url));
 const files = readdirSync(folders, { recursive: true }).filter((file) => file.endsWith("counterexamples.txt"));
-const golden = files.toSorted().map((file) => readFileSync(folders + file, "utf8")).join("");
+const golden = files
+  .toSorted()
+  .map((file) => readFileSync(folders + file, "utf8"))
+  .join("");
 const found = [...golden.matchAll(/^(\S+) without (\S+): (.+), in schedule (\d+), by (\d+) inputs: /gm)];
 const soonest = new Map(found.sort((one, other) => other[4] - one[4]).map((one) => [one[1], one]));
 
 for (const [, lab, rule, property, , inputs] of sample([...soonest.values()], 12)) {
-  pageTest(`${lab} without ${rule}: the search finds the same property and action count as the native search`, { route: `#/${lab}?seed=1&${rule}=off` }, async ({ page }) => {
-    const { label } = native("list", lab).params.find(({ key }) => key === rule);
-    await tryIt(page);
-    await phase(page, "found");
-    assert.ok((await region(page).innerText()).includes(`without “${label}”`));
-    const steps = inputs === "0" ? "in an undisturbed run" : `after ${inputs} action${inputs === "1" ? "" : "s"}`;
-    assert.ok((await sentence(page).innerText()).includes(`${property} is violated ${steps}: `), await sentence(page).innerText());
-  });
+  pageTest(
+    `${lab} without ${rule}: the search finds the same property and action count as the native search`,
+    { route: `#/${lab}?seed=1&${rule}=off` },
+    async ({ page }) => {
+      const { label } = native("list", lab).params.find(({ key }) => key === rule);
+      await tryIt(page);
+      await phase(page, "found");
+      assert.ok((await region(page).innerText()).includes(`without “${label}”`));
+      const steps = inputs === "0" ? "in an undisturbed run" : `after ${inputs} action${inputs === "1" ? "" : "s"}`;
+      assert.ok((await sentence(page).innerText()).includes(`${property} is violated ${steps}: `), await sentence(page).innerText());
+    },
+  );
 }
 
 pageTest("the search works with the keyboard, and an invalid number is rejected", { route: "#/raft?seed=42&vote_once=off" }, async ({ page }) => {
@@ -280,7 +296,10 @@ pageTest("the search works with the keyboard, and an invalid number is rejected"
   await eventually("it plays", async () => BROKEN.test(await branch(page).innerText()));
   await field(page, "Schedules").fill("many");
   await page.keyboard.press("Tab");
-  await page.getByRole("alert").getByText(/^Schedules: `many`.*whole number/).waitFor();
+  await page
+    .getByRole("alert")
+    .getByText(/^Schedules: `many`.*whole number/)
+    .waitFor();
   assert.equal(await field(page, "Schedules").inputValue(), "100000");
 });
 

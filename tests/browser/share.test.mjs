@@ -30,26 +30,30 @@ async function shared(page) {
 const same = ({ lab, seed, time, events, digest }) => ({ lab, seed, time, events, digest });
 
 for (const base of ["/", SUB_PATH]) {
-  pageTest(`a shared link opens the same moment in another browser context, at ${base}`, { route: "#/raft?seed=11", base, quick: true }, async ({ page, context }) => {
-    const moment = await story(page);
-    const seen = await nodes(page);
-    const { link } = await shared(page);
-    assert.ok(link.length < 2_000, `${link.length} characters`);
-    assert.ok(link.includes(`${base}#/m/`), link);
-    assert.equal(await page.evaluate(() => navigator.clipboard.readText()), link);
+  pageTest(
+    `a shared link opens the same moment in another browser context, at ${base}`,
+    { route: "#/raft?seed=11", base, quick: true },
+    async ({ page, context }) => {
+      const moment = await story(page);
+      const seen = await nodes(page);
+      const { link } = await shared(page);
+      assert.ok(link.length < 2_000, `${link.length} characters`);
+      assert.ok(link.includes(`${base}#/m/`), link);
+      assert.equal(await page.evaluate(() => navigator.clipboard.readText()), link);
 
-    const { page: other } = await newPage(context.browser());
-    await go(other, link);
-    assert.deepEqual(same(await state(other)), same(moment));
-    assert.deepEqual(await nodes(other), seen);
-    assert.equal(await alert(other).count(), 0);
-    // Both pages continue identically from the shared moment.
-    await page.keyboard.press("Escape");
-    await noDialog(page);
-    await seek(page, 4_000);
-    assert.deepEqual(same(await seek(other, 4_000)), same(await state(page)));
-    await other.context().close();
-  });
+      const { page: other } = await newPage(context.browser());
+      await go(other, link);
+      assert.deepEqual(same(await state(other)), same(moment));
+      assert.deepEqual(await nodes(other), seen);
+      assert.equal(await alert(other).count(), 0);
+      // Both pages continue identically from the shared moment.
+      await page.keyboard.press("Escape");
+      await noDialog(page);
+      await seek(page, 4_000);
+      assert.deepEqual(same(await seek(other, 4_000)), same(await state(page)));
+      await other.context().close();
+    },
+  );
 }
 
 pageTest("a reload and the Back button restore the moment from the address", { route: "#/raft?seed=11", quick: true }, async ({ page }) => {

@@ -12,20 +12,29 @@ const answered = (page, name, wanted) =>
   seekUntil(page, `${name} is told ${wanted}`, async () => (await lines(page, name)).at(-1)?.includes(wanted), { step: 20, most: 1_000 });
 
 // Reproduces Berenson's P4 manually. The lab opens on its terminals.
-pageTest("transactions typed in two terminals cause a lost update under read committed", { route: "#/acid?rate=0&isolation=read-committed" }, async ({ page }) => {
-  await seek(page, 20);
-  await page.getByRole("tab", { name: "Inspect" }).click();
-  for (const name of ["c1", "c2"]) {
-    await type(page, name, "read alice");
-    await answered(page, name, "100");
-  }
-  for (const [name, line] of [["c1", "write alice 130"], ["c1", "commit"], ["c2", "write alice 120"], ["c2", "commit"]]) {
-    await type(page, name, line);
-    await answered(page, name, line === "commit" ? "committed" : line.split(" ").at(-1));
-  }
-  const phenomena = await tab(page, "Phenomena");
-  assert.match(await phenomena.innerText(), /Lost update/i);
-});
+pageTest(
+  "transactions typed in two terminals cause a lost update under read committed",
+  { route: "#/acid?rate=0&isolation=read-committed" },
+  async ({ page }) => {
+    await seek(page, 20);
+    await page.getByRole("tab", { name: "Inspect" }).click();
+    for (const name of ["c1", "c2"]) {
+      await type(page, name, "read alice");
+      await answered(page, name, "100");
+    }
+    for (const [name, line] of [
+      ["c1", "write alice 130"],
+      ["c1", "commit"],
+      ["c2", "write alice 120"],
+      ["c2", "commit"],
+    ]) {
+      await type(page, name, line);
+      await answered(page, name, line === "commit" ? "committed" : line.split(" ").at(-1));
+    }
+    const phenomena = await tab(page, "Phenomena");
+    assert.match(await phenomena.innerText(), /Lost update/i);
+  },
+);
 
 pageTest("a terminal rejects an unknown command and runs a suggested one", { route: "#/acid?rate=0" }, async ({ page }) => {
   await seek(page, 20);

@@ -7,17 +7,22 @@ import { native } from "./support/native.mjs";
 // Runs in the page. Returns a complaint for each text on the stage that is too small, cut off by an edge, or on top of other text.
 function illegibleTexts(svg) {
   const edges = svg.getBoundingClientRect();
-  const texts = [...svg.querySelectorAll("text")].filter((text) => text.textContent.trim()).map((text) => {
-    const size = parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a;
-    const { left, right, top, bottom } = text.getBoundingClientRect();
-    // The box includes the line's spacing and any halo, where there is no ink.
-    return { words: text.textContent, size, left: left + 2, right: right - 2, top: top + 0.2 * size, bottom: bottom - 0.2 * size };
-  });
+  const texts = [...svg.querySelectorAll("text")]
+    .filter((text) => text.textContent.trim())
+    .map((text) => {
+      const size = parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a;
+      const { left, right, top, bottom } = text.getBoundingClientRect();
+      // The box includes the line's spacing and any halo, where there is no ink.
+      return { words: text.textContent, size, left: left + 2, right: right - 2, top: top + 0.2 * size, bottom: bottom - 0.2 * size };
+    });
   const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
   return texts.flatMap((text, nth) => [
     ...(text.size < 11.99 ? [`“${text.words}” is ${text.size.toFixed(1)} px high`] : []),
     ...(text.left < edges.left || text.right > edges.right || text.top < edges.top || text.bottom > edges.bottom ? [`“${text.words}” is clipped`] : []),
-    ...texts.slice(0, nth).filter((other) => overlap(text, other)).map((other) => `“${text.words}” overlaps “${other.words}”`),
+    ...texts
+      .slice(0, nth)
+      .filter((other) => overlap(text, other))
+      .map((other) => `“${text.words}” overlaps “${other.words}”`),
   ]);
 }
 
@@ -40,34 +45,49 @@ for (const size of Object.keys(SIZES)) {
   });
 }
 
-pageTest("dragging across empty stage cuts without a tool, and the line stays where it was drawn", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
-  await oneLeader(page);
-  const [all, top, below] = await Promise.all([stage(page), node(page, "n1"), node(page, "n2")].map(boxOf));
-  const y = (top.y + top.height + below.y) / 2;
-  await stroke(page, [[0.05, (y - all.y) / all.height], [0.6, (y - all.y) / all.height]]);
-  await page.getByRole("button", { name: /^Heal partition between (n1 and|.* and n1$)/ }).waitFor();
-  const line = await boxOf(cuts(page));
-  assert.ok(line.height < 16 && Math.abs(line.y + line.height / 2 - y) < 3 && line.width > 0.95 * all.width, JSON.stringify(line));
-  await stage(page).getByText("4 of 5: a majority").waitFor();
-});
+pageTest(
+  "dragging across empty stage cuts without a tool, and the line stays where it was drawn",
+  { route: "#/raft?seed=42", quick: true },
+  async ({ page }) => {
+    await oneLeader(page);
+    const [all, top, below] = await Promise.all([stage(page), node(page, "n1"), node(page, "n2")].map(boxOf));
+    const y = (top.y + top.height + below.y) / 2;
+    await stroke(page, [
+      [0.05, (y - all.y) / all.height],
+      [0.6, (y - all.y) / all.height],
+    ]);
+    await page.getByRole("button", { name: /^Heal partition between (n1 and|.* and n1$)/ }).waitFor();
+    const line = await boxOf(cuts(page));
+    assert.ok(line.height < 16 && Math.abs(line.y + line.height / 2 - y) < 3 && line.width > 0.95 * all.width, JSON.stringify(line));
+    await stage(page).getByText("4 of 5: a majority").waitFor();
+  },
+);
 
-pageTest("a sideways swipe on a phone's stage cuts instead of going back", { route: "#/raft?seed=42", size: "phone", touch: true, chromium: "it needs real touch events" }, async ({ page }) => {
-  await oneLeader(page);
-  const [upper, lower] = await Promise.all([boxOf(node(page, "n5")), boxOf(node(page, "n4"))]);
-  const y = (upper.y + upper.height + lower.y) / 2;
-  const session = await page.context().newCDPSession(page);
-  const touch = (type, x) => session.send("Input.dispatchTouchEvent", { type, touchPoints: x ? [{ x, y }] : [] });
-  await touch("touchStart", 20);
-  for (let x = 50; x < 380; x += 30) await touch("touchMove", x);
-  await touch("touchEnd");
-  await page.getByRole("button", { name: /^Heal partition between (n3 n4 and|.* and n3 n4$)/ }).waitFor();
-});
+pageTest(
+  "a sideways swipe on a phone's stage cuts instead of going back",
+  { route: "#/raft?seed=42", size: "phone", touch: true, chromium: "it needs real touch events" },
+  async ({ page }) => {
+    await oneLeader(page);
+    const [upper, lower] = await Promise.all([boxOf(node(page, "n5")), boxOf(node(page, "n4"))]);
+    const y = (upper.y + upper.height + lower.y) / 2;
+    const session = await page.context().newCDPSession(page);
+    const touch = (type, x) => session.send("Input.dispatchTouchEvent", { type, touchPoints: x ? [{ x, y }] : [] });
+    await touch("touchStart", 20);
+    for (let x = 50; x < 380; x += 30) await touch("touchMove", x);
+    await touch("touchEnd");
+    await page.getByRole("button", { name: /^Heal partition between (n3 n4 and|.* and n3 n4$)/ }).waitFor();
+  },
+);
 
-pageTest("the Vector clocks switch puts each node's clock on its card and the sender's clock on messages", { route: "#/raft?seed=42&servers=3&clients=0" }, async ({ page }) => {
-  await seek(page, 208);
-  const description = () => node(page, "n2").getAttribute("aria-description");
-  assert.doesNotMatch(await description(), /n1, 0, n2, 2, n3, 0/);
-  await button(page, "Vector clocks").click();
-  await eventually("n2's card shows its clock", async () => /n1, 0, n2, 2, n3, 0/.test(await description()));
-  assert.deepEqual(await page.locator('[data-message][data-from="n2"][data-to="n1"] text').allTextContents(), ["0", "2", "0"]);
-});
+pageTest(
+  "the Vector clocks switch puts each node's clock on its card and the sender's clock on messages",
+  { route: "#/raft?seed=42&servers=3&clients=0" },
+  async ({ page }) => {
+    await seek(page, 208);
+    const description = () => node(page, "n2").getAttribute("aria-description");
+    assert.doesNotMatch(await description(), /n1, 0, n2, 2, n3, 0/);
+    await button(page, "Vector clocks").click();
+    await eventually("n2's card shows its clock", async () => /n1, 0, n2, 2, n3, 0/.test(await description()));
+    assert.deepEqual(await page.locator('[data-message][data-from="n2"][data-to="n1"] text').allTextContents(), ["0", "2", "0"]);
+  },
+);

@@ -28,27 +28,43 @@ const PAGES = [
 // A lab's dialogs and how to open them. Some use a key, because small windows don't show every button.
 const DIALOGS = [
   ["Share this moment", (page) => button(page, "Share this moment").click()],
-  ["Shortcuts", async (page) => {
-    await page.locator("[data-lab]").focus();
-    await page.keyboard.press("?");
-  }],
-  ["Embed", async (page) => {
-    await button(page, "Share this moment").click();
-    await dialog(page, "Share this moment").getByRole("button", { name: "Embed…", exact: true }).click();
-  }],
-  ["Export", async (page) => {
-    await button(page, "Share this moment").click();
-    await dialog(page, "Share this moment").getByRole("button", { name: "Export…", exact: true }).click();
-  }],
+  [
+    "Shortcuts",
+    async (page) => {
+      await page.locator("[data-lab]").focus();
+      await page.keyboard.press("?");
+    },
+  ],
+  [
+    "Embed",
+    async (page) => {
+      await button(page, "Share this moment").click();
+      await dialog(page, "Share this moment").getByRole("button", { name: "Embed…", exact: true }).click();
+    },
+  ],
+  [
+    "Export",
+    async (page) => {
+      await button(page, "Share this moment").click();
+      await dialog(page, "Share this moment").getByRole("button", { name: "Export…", exact: true }).click();
+    },
+  ],
   ["Split the network", (page) => button(page, "Split the network").click()],
   ["Write", (page) => button(page, "Write").click()],
 ];
 
 // A laptop and a projector at 200% zoom, and the narrowest window that content must reflow to (WCAG 2.2, 1.4.10).
-const ENLARGED = { "200 % on a laptop": { width: 720, height: 450 }, "200 % on a projector": { width: 640, height: 360 }, "400 %": { width: 320, height: 256 } };
+const ENLARGED = {
+  "200 % on a laptop": { width: 720, height: 450 },
+  "200 % on a projector": { width: 640, height: 360 },
+  "400 %": { width: 320, height: 256 },
+};
 
 // Only a thorough run includes the glossary: it has a thousand similar links, and glossary.test.mjs covers it too.
-for (const [name, route, prepare] of sample(PAGES.filter(([name]) => THOROUGH || name !== "glossary"), 2)) {
+for (const [name, route, prepare] of sample(
+  PAGES.filter(([name]) => THOROUGH || name !== "glossary"),
+  2,
+)) {
   pageTest(`${name}: Tab reaches every control with a visible focus, and the page fits when zoomed`, { route, reducedMotion: true }, async ({ page }) => {
     await page.getByRole("main").first().waitFor();
     assert.equal(await page.locator(".refusal").isVisible(), name === "refusal");
@@ -79,29 +95,33 @@ for (const [zoom, size] of Object.entries(ENLARGED)) {
 
 const live = (page) => page.locator('[data-lab] [aria-live="polite"]').first();
 
-pageTest("the live region announces each step, and node labels give name, role and status", { route: "#/raft?scenario=leader-dies", reducedMotion: true }, async ({ page }) => {
-  await seek(page, 200);
-  await page.getByRole("tab", { name: "Story", exact: true }).click();
-  await page.locator("[data-lab]").focus();
-  for (let i = 0; i < 12; i++) {
-    await page.keyboard.press("ArrowRight");
-    const line = page.locator('[data-story][aria-current="step"]');
-    await eventually("the line of the story is spoken", async () => {
-      const told = (await line.locator(".what").innerText()).replaceAll(/\s+/g, " ").trim();
-      return (await live(page).textContent()).endsWith(`: ${told}`);
-    });
-  }
-  const told = await live(page).textContent();
-  await page.keyboard.press("ArrowLeft");
-  await eventually("a step back is spoken too", async () => (await live(page).textContent()) !== told);
-  // A node's accessible name describes what the stage shows.
-  for (const one of await nodes(page)) {
-    const said = one.spoken.split(", ");
-    assert.equal(said[0], one.name);
-    assert.equal(said[1], one.role);
-    assert.equal(said.at(-1), one.status);
-  }
-});
+pageTest(
+  "the live region announces each step, and node labels give name, role and status",
+  { route: "#/raft?scenario=leader-dies", reducedMotion: true },
+  async ({ page }) => {
+    await seek(page, 200);
+    await page.getByRole("tab", { name: "Story", exact: true }).click();
+    await page.locator("[data-lab]").focus();
+    for (let i = 0; i < 12; i++) {
+      await page.keyboard.press("ArrowRight");
+      const line = page.locator('[data-story][aria-current="step"]');
+      await eventually("the line of the story is spoken", async () => {
+        const told = (await line.locator(".what").innerText()).replaceAll(/\s+/g, " ").trim();
+        return (await live(page).textContent()).endsWith(`: ${told}`);
+      });
+    }
+    const told = await live(page).textContent();
+    await page.keyboard.press("ArrowLeft");
+    await eventually("a step back is spoken too", async () => (await live(page).textContent()) !== told);
+    // A node's accessible name describes what the stage shows.
+    for (const one of await nodes(page)) {
+      const said = one.spoken.split(", ");
+      assert.equal(said[0], one.name);
+      assert.equal(said[1], one.role);
+      assert.equal(said.at(-1), one.status);
+    }
+  },
+);
 
 pageTest("with reduced motion messages step instead of gliding", { route: "#/raft?seed=42", reducedMotion: true }, async ({ page }) => {
   await seek(page, 100);

@@ -24,15 +24,17 @@ export function withPlacesAsNames(binary, count) {
 // Greedily takes the function that has most in common with the window. A run counts for more if few functions contain it.
 function bestOrder(bodies) {
   const known = new Map();
-  const runsOf = bodies.map((body, index) => {
-    const own = new Set();
-    for (let at = 0; at + RUN <= body.length; at++) own.add(body.readUIntLE(at, RUN));
-    return [...own].map((bytes) => {
-      if (!known.has(bytes)) known.set(bytes, { users: [], inWindow: 0 });
-      known.get(bytes).users.push(index);
-      return known.get(bytes);
-    });
-  }).map((runs) => runs.filter(({ users }) => users.length > 1 && users.length < COMMON));
+  const runsOf = bodies
+    .map((body, index) => {
+      const own = new Set();
+      for (let at = 0; at + RUN <= body.length; at++) own.add(body.readUIntLE(at, RUN));
+      return [...own].map((bytes) => {
+        if (!known.has(bytes)) known.set(bytes, { users: [], inWindow: 0 });
+        known.get(bytes).users.push(index);
+        return known.get(bytes);
+      });
+    })
+    .map((runs) => runs.filter(({ users }) => users.length > 1 && users.length < COMMON));
   const weights = runsOf.map((runs) => runs.reduce((sum, { users }) => sum + 1 / users.length, 1));
   const shared = new Float64Array(bodies.length);
   const [left, order] = [new Set(bodies.keys()), []];

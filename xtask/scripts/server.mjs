@@ -10,8 +10,7 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { gzipSync } from "node:zlib";
 
-export const CSP =
-  "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' data: blob:";
+export const CSP = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' data: blob:";
 export const SUB_PATH = "/some/sub/path/";
 const EXAMPLES = fileURLToPath(new URL("../../examples", import.meta.url));
 export const DIST = process.env.NETSPLIT_PAGE ?? fileURLToPath(new URL("../../dist", import.meta.url));
@@ -40,7 +39,11 @@ export async function serve({ port = 0, hostPages = {}, files = {}, dist = () =>
   });
   await new Promise((resolve, reject) => server.once("error", reject).listen(port, "127.0.0.1", resolve));
   const url = `http://127.0.0.1:${server.address().port}`;
-  const close = () => new Promise((resolve) => { server.close(resolve); server.closeAllConnections(); });
+  const close = () =>
+    new Promise((resolve) => {
+      server.close(resolve);
+      server.closeAllConnections();
+    });
   return { url, close };
 }
 

@@ -15,9 +15,15 @@ if (isMainThread) {
   writeFileSync(script, code);
   const workers = Math.min(availableParallelism(), files.length);
   const next = new Int32Array(new SharedArrayBuffer(4));
-  await Promise.all(Array.from({ length: workers }, () => new Promise((done, failed) => {
-    new Worker(new URL(import.meta.url), { workerData: { files, next, names } }).on("error", failed).on("exit", done);
-  })));
+  await Promise.all(
+    Array.from(
+      { length: workers },
+      () =>
+        new Promise((done, failed) => {
+          new Worker(new URL(import.meta.url), { workerData: { files, next, names } }).on("error", failed).on("exit", done);
+        }),
+    ),
+  );
 } else {
   const { default: binaryen } = await import("binaryen");
   binaryen.setOptimizeLevel(2);

@@ -32,5 +32,8 @@ sum(atOnce, "at the start");
 const script = readFileSync(join(folder, files.find(({ path }) => path.endsWith("-modules.js")).path), "utf8");
 for (const [, list] of script.matchAll(/ = part\((.*)\);/g)) {
   const parts = JSON.parse(`[${list}]`);
-  sum(parts.map((part) => files.find((file) => module(file) === part)), `loaded for ${parts.join(" + ")}`);
+  sum(
+    parts.map((part) => files.find((file) => module(file) === part)),
+    `loaded for ${parts.join(" + ")}`,
+  );
 }

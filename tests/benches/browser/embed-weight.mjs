@@ -10,10 +10,20 @@ ${Array.from({ length: count }, (_, i) => `<netsplit-lab id="lab${i}" lab="raft"
 const words = "<p>A text that says what is to be seen, and why.</p>".repeat(12);
 const article = (...labs) => `<!doctype html><title>Article</title><meta name="viewport" content="width=device-width"><link rel="icon" href="data:,">
 ${labs.length > 0 ? '<script type="module" src="/netsplit.js"></script>' : ""}${words}${labs.map((lab) => `<netsplit-lab id="${lab}" lab="${lab}"></netsplit-lab>${words}`).join("")}`;
-const server = await serve({ hostPages: { "/text.html": article(), "/article.html": article("raft", "two-phase-commit", "gossip"), "/one-lab.html": article("raft"), "/none.html": host(0, 0), "/one.html": host(1, 5_000), "/ten.html": host(10, 0) } });
+const server = await serve({
+  hostPages: {
+    "/text.html": article(),
+    "/article.html": article("raft", "two-phase-commit", "gossip"),
+    "/one-lab.html": article("raft"),
+    "/none.html": host(0, 0),
+    "/one.html": host(1, 5_000),
+    "/ten.html": host(10, 0),
+  },
+});
 const browser = await launch();
 
-const ready = (page, count) => page.waitForFunction((count) => [...document.querySelectorAll("netsplit-lab")].filter((lab) => lab.state).length === count, count);
+const ready = (page, count) =>
+  page.waitForFunction((count) => [...document.querySelectorAll("netsplit-lab")].filter((lab) => lab.state).length === count, count);
 const middle = (numbers) => numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)];
 
 async function opened(path, count, options = {}) {
@@ -23,7 +33,9 @@ async function opened(path, count, options = {}) {
   // Measure CPU time, which doesn't depend on the machine's load.
   await client.send("Performance.enable", { timeDomain: "threadTicks" });
   let bytes = 0;
-  client.on("Network.loadingFinished", ({ encodedDataLength }) => { bytes += encodedDataLength; });
+  client.on("Network.loadingFinished", ({ encodedDataLength }) => {
+    bytes += encodedDataLength;
+  });
   await page.goto(`${server.url}${path}`);
   await ready(page, count);
   const first = await page.evaluate(() => performance.now());
@@ -93,7 +105,9 @@ const heap = async () => {
   return `${(usedSize / 1024 / 1024).toFixed(1)} MB of JavaScript, ${nodes} nodes`;
 };
 console.log(`ten at once: ${await heap()}`);
-await ten.page.evaluate(() => { for (const lab of document.querySelectorAll("netsplit-lab")) lab.remove(); });
+await ten.page.evaluate(() => {
+  for (const lab of document.querySelectorAll("netsplit-lab")) lab.remove();
+});
 // A fetch scheduled a second after a lab is drawn keeps the lab in memory until then.
 await ten.page.waitForTimeout(2_500);
 console.log(`after removing all: ${await heap()}`);

@@ -43,7 +43,9 @@ async function visit({ url, node, times }) {
   await session.send("Emulation.setCPUThrottlingRate", { rate: SLOWER });
   const done = new Map();
   let [origin, requests] = [0, 0];
-  session.on("Network.requestWillBeSent", ({ timestamp }) => { origin ||= timestamp; });
+  session.on("Network.requestWillBeSent", ({ timestamp }) => {
+    origin ||= timestamp;
+  });
   session.on("Network.loadingFinished", ({ requestId, timestamp, encodedDataLength }) => done.set(requestId, [timestamp, encodedDataLength]));
   await page.addInitScript(tell, node);
   const seen = page.waitForEvent("console", (message) => message.text().startsWith("first node"));

@@ -22,13 +22,16 @@ async function measure(rules, warmUp, span) {
   const stage = document.querySelector("svg.drawing");
   const all = { script: [], layout: [], paint: [], interval: [] };
   const { port1, port2 } = new MessageChannel();
-  const frame = () => new Promise((resolve) => requestAnimationFrame((time) => {
-    const begun = performance.now();
-    stage.getBBox();
-    const laidOut = performance.now();
-    port1.onmessage = () => resolve({ time, script: begun - time, layout: laidOut - begun, paint: performance.now() - laidOut });
-    port2.postMessage(null);
-  }));
+  const frame = () =>
+    new Promise((resolve) =>
+      requestAnimationFrame((time) => {
+        const begun = performance.now();
+        stage.getBBox();
+        const laidOut = performance.now();
+        port1.onmessage = () => resolve({ time, script: begun - time, layout: laidOut - begun, paint: performance.now() - laidOut });
+        port2.postMessage(null);
+      }),
+    );
   const start = await frame();
   for (let last = start.time; last < start.time + span; ) {
     const { time, ...parts } = await frame();

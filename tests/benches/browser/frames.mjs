@@ -25,8 +25,7 @@ for (const [name, route, speed] of cases) {
   await page.waitForTimeout(3000);
   const session = await context.newCDPSession(page);
   await session.send("Performance.enable");
-  const read = async () =>
-    Object.fromEntries((await session.send("Performance.getMetrics")).metrics.map(({ name, value }) => [name, value]));
+  const read = async () => Object.fromEntries((await session.send("Performance.getMetrics")).metrics.map(({ name, value }) => [name, value]));
   const before = await read();
   const frames = await page.evaluate(
     (span) =>

@@ -31,7 +31,10 @@ const pan = async () => {
     document.querySelector(".st-scroll").dispatchEvent(new WheelEvent("wheel", { deltaX: frame % 2 ? 6 : -3, cancelable: true }));
     times.push(await new Promise(requestAnimationFrame));
   }
-  return times.slice(1).map((time, i) => time - times[i]).sort((a, b) => a - b)[30];
+  return times
+    .slice(1)
+    .map((time, i) => time - times[i])
+    .sort((a, b) => a - b)[30];
 };
 
 for (const [name, query] of cases) {
@@ -43,7 +46,9 @@ for (const [name, query] of cases) {
   const near = await page.evaluate(pan);
   await page.getByRole("button", { name: "Whole run" }).click();
   const whole = await page.evaluate(pan);
-  console.log(`${name}${query ? " with an expression" : ""}: opens in ${opened.toFixed(0)} ms, blocking for up to ${blocked.toFixed(0)} ms; frames ${near.toFixed(0)} ms, of the whole run ${whole.toFixed(0)} ms`);
+  console.log(
+    `${name}${query ? " with an expression" : ""}: opens in ${opened.toFixed(0)} ms, blocking for up to ${blocked.toFixed(0)} ms; frames ${near.toFixed(0)} ms, of the whole run ${whole.toFixed(0)} ms`,
+  );
   await page.close();
 }
 await browser.close();

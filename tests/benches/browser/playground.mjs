@@ -31,35 +31,40 @@ async function visit(route, measure) {
   return result;
 }
 
-const downloaded = (route) => visit(route, async (page, paths) => {
-  await page.waitForTimeout(3_000);
-  const size = (path) => gzipSync(readFileSync(new URL(`../../../dist${path === "/" ? "/index.html" : path}`, import.meta.url)), { level: 9 }).length;
-  return [...paths].reduce((sum, path) => sum + size(path), 0) / 1024;
-});
+const downloaded = (route) =>
+  visit(route, async (page, paths) => {
+    await page.waitForTimeout(3_000);
+    const size = (path) => gzipSync(readFileSync(new URL(`../../../dist${path === "/" ? "/index.html" : path}`, import.meta.url)), { level: 9 }).length;
+    return [...paths].reduce((sum, path) => sum + size(path), 0) / 1024;
+  });
 
 // Performs an action in the page. Returns the ms until the first visible change, the ms until the final result, and the longest gap between
 // frames.
-const timed = (page, action, value) => page.evaluate(async ([action, value]) => {
-  const digest = () => document.querySelector("[data-lab]").dataset.digest;
-  const [before, start] = [digest(), performance.now()];
-  if (action === "edit") {
-    document.querySelector("netsplit-editor").text = value;
-  } else {
-    const slider = document.querySelector(".scrub input");
-    slider.max = Math.max(slider.max, value);
-    slider.value = value;
-    slider.dispatchEvent(new Event("input", { bubbles: true }));
-  }
-  let [first, all, gap] = [0, 0, 0];
-  // There is no digest while the run is catching up.
-  do {
-    await new Promise(requestAnimationFrame);
-    const now = performance.now() - start;
-    [all, gap] = [now, Math.max(gap, now - all)];
-    if (digest() !== before) first ||= now;
-  } while (digest() === before || !digest());
-  return { first, all, gap };
-}, [action, value]);
+const timed = (page, action, value) =>
+  page.evaluate(
+    async ([action, value]) => {
+      const digest = () => document.querySelector("[data-lab]").dataset.digest;
+      const [before, start] = [digest(), performance.now()];
+      if (action === "edit") {
+        document.querySelector("netsplit-editor").text = value;
+      } else {
+        const slider = document.querySelector(".scrub input");
+        slider.max = Math.max(slider.max, value);
+        slider.value = value;
+        slider.dispatchEvent(new Event("input", { bubbles: true }));
+      }
+      let [first, all, gap] = [0, 0, 0];
+      // There is no digest while the run is catching up.
+      do {
+        await new Promise(requestAnimationFrame);
+        const now = performance.now() - start;
+        [all, gap] = [now, Math.max(gap, now - all)];
+        if (digest() !== before) first ||= now;
+      } while (digest() === before || !digest());
+      return { first, all, gap };
+    },
+    [action, value],
+  );
 
 async function searchSpeed(page) {
   await button(page, "Try to break it").click();
@@ -72,7 +77,10 @@ const inWords = ({ first, all, gap }) => `first change after ${first.toFixed(0)}
 const own = await downloaded("#/playground");
 for (const lab of ["raft", "quorum"]) console.log(`download: ${(own - (await downloaded(`#/${lab}?seed=1`))).toFixed(1)} KiB gzip more than ${lab}`);
 
-for (const [name, source] of [["Raft's election", RAFT], ["the same, uncached", UNCACHED]]) {
+for (const [name, source] of [
+  ["Raft's election", RAFT],
+  ["the same, uncached", UNCACHED],
+]) {
   console.log(`\n${name}`);
   await visit(addressOf(source), async (page) => {
     await seek(page, 2_000);

@@ -16,7 +16,8 @@ const LOG_LINES = 200_000;
 const STEPS = 190;
 const CROWDED = readFileSync(new URL("../../cases/memory-raft.link", import.meta.url), "utf8").trim();
 
-const lesson = (lab, moves) => `---\nlab: ${lab}\ntopic: Time\nabout: A long wait.\n---\n\n# Long\n\n## One\n\n\`\`\`netsplit\n${moves}\`\`\`\n\nThat took a while.\n\n## Two\n\nDone.\n`;
+const lesson = (lab, moves) =>
+  `---\nlab: ${lab}\ntopic: Time\nabout: A long wait.\n---\n\n# Long\n\n## One\n\n\`\`\`netsplit\n${moves}\`\`\`\n\nThat took a while.\n\n## Two\n\nDone.\n`;
 const LESSONS = {
   "many-waits.md": lesson("gossip", "begin nodes=10000\nwait 5 s\n".repeat(100)),
   "one-wait.md": lesson("raft", "begin servers=31 loss=30\nwait 600 s\n"),
@@ -117,7 +118,10 @@ for (const [name, link, then] of INPUTS.filter(([name]) => wanted.length === 0 |
   const { events, bytes } = await page.evaluate(() => ({ events: document.querySelector("#lab")?.dataset.events, bytes: globalThis.memory.buffer.byteLength }));
   const { clock, processor } = longestTask(await browser.stopTracing());
   const remarks = [processor > BAR_MS && `OVER ${BAR_MS} ms`, !hasFinished && "NOT FINISHED", ...problems].filter(Boolean);
-  console.log(`${name.padEnd(20)} longest task ${processor} ms of processor time, ${clock} ms by the clock; open after ${seconds} s; ${events ?? "no"} events; ${Math.round(bytes / 1e6)} MB`, ...remarks);
+  console.log(
+    `${name.padEnd(20)} longest task ${processor} ms of processor time, ${clock} ms by the clock; open after ${seconds} s; ${events ?? "no"} events; ${Math.round(bytes / 1e6)} MB`,
+    ...remarks,
+  );
   await context.close();
 }
 await browser.close();

@@ -24,12 +24,23 @@ export async function misfits(page) {
       const box = control.getBoundingClientRect();
       if (box.width === 0 || box.height === 0) continue;
       // One clickable spot is enough, because labels and neighbours can cover part of a control.
-      const spots = [[0.5, 0.5], [0.2, 0.5], [0.8, 0.5], [0.5, 0.2], [0.5, 0.8]];
+      const spots = [
+        [0.5, 0.5],
+        [0.2, 0.5],
+        [0.8, 0.5],
+        [0.5, 0.2],
+        [0.5, 0.8],
+      ];
       const free = spots.some(([x, y]) => {
         const hit = document.elementFromPoint(box.left + box.width * x, box.top + box.height * y);
-        return hit && (control.contains(hit) || hit.contains(control) && !hit.matches("dialog, main, body, html") || hit.closest("label")?.control === control);
+        return (
+          hit && (control.contains(hit) || (hit.contains(control) && !hit.matches("dialog, main, body, html")) || hit.closest("label")?.control === control)
+        );
       });
-      if (!free) complaints.push(`${name(control)} cannot be pressed at ${Math.round(box.left)},${Math.round(box.top)} (${Math.round(box.width)}×${Math.round(box.height)})`);
+      if (!free)
+        complaints.push(
+          `${name(control)} cannot be pressed at ${Math.round(box.left)},${Math.round(box.top)} (${Math.round(box.width)}×${Math.round(box.height)})`,
+        );
     }
     scrollTo(0, 0);
     return complaints;
@@ -69,10 +80,13 @@ export async function unreached(page, most = 1_500) {
       const name = `${now.tagName.toLowerCase()} ${now.getAttribute("aria-label") ?? now.textContent.trim().slice(0, 40)}`;
       // The focus is visible if some style changes when the element loses it.
       const near = [now, ...now.querySelectorAll("*"), now.parentElement, now.nextElementSibling].filter(Boolean);
-      const look = () => near.map((element) => {
-        const { outlineStyle, outlineWidth, outlineColor, boxShadow, stroke, strokeWidth, opacity, visibility, borderColor } = getComputedStyle(element);
-        return [outlineStyle, outlineWidth, outlineColor, boxShadow, stroke, strokeWidth, opacity, visibility, borderColor].join();
-      }).join("\n");
+      const look = () =>
+        near
+          .map((element) => {
+            const { outlineStyle, outlineWidth, outlineColor, boxShadow, stroke, strokeWidth, opacity, visibility, borderColor } = getComputedStyle(element);
+            return [outlineStyle, outlineWidth, outlineColor, boxShadow, stroke, strokeWidth, opacity, visibility, borderColor].join();
+          })
+          .join("\n");
       const focused = look();
       now.blur();
       const shown = look() !== focused;
@@ -85,8 +99,13 @@ export async function unreached(page, most = 1_500) {
     if (told.name && !told.inView) complaints.add(`the focus on ${told.name} is out of view`);
   }
   const missed = await page.evaluate(() =>
-    globalThis.wanted().filter((control) => globalThis.early.has(control) && !globalThis.stops.has(control))
-      .map((control) => `${control.tagName.toLowerCase()} ${control.getAttribute("aria-label") ?? control.textContent.trim().slice(0, 40)} is never reached by Tab`),
+    globalThis
+      .wanted()
+      .filter((control) => globalThis.early.has(control) && !globalThis.stops.has(control))
+      .map(
+        (control) =>
+          `${control.tagName.toLowerCase()} ${control.getAttribute("aria-label") ?? control.textContent.trim().slice(0, 40)} is never reached by Tab`,
+      ),
   );
   return [...complaints, ...missed];
 }

@@ -134,5 +134,7 @@ export async function open(page, url) {
 
 // Waits until the page has rendered, including the parts that load after its first frame.
 export function ready(page) {
-  return page.waitForFunction(() => document.querySelector("#app > *") && !document.querySelector("#boot, #first-page, #app > [aria-busy], .stage-view[aria-busy]"));
+  return page.waitForFunction(
+    () => document.querySelector("#app > *") && !document.querySelector("#boot, #first-page, #app > [aria-busy], .stage-view[aria-busy]"),
+  );
 }

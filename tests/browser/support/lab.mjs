@@ -74,7 +74,13 @@ export async function record(page, name) {
 
 // Pauses the run. Retries, because a scenario or a challenge can pause itself just before the click, which removes the button.
 export async function pause(page) {
-  const press = () => button(page, "Pause").click({ timeout: 5_000 }).then(() => true, () => false);
+  const press = () =>
+    button(page, "Pause")
+      .click({ timeout: 5_000 })
+      .then(
+        () => true,
+        () => false,
+      );
   await eventually("Pause is pressed", async () => !(await state(page)).running || press());
   return settled(page);
 }
@@ -129,15 +135,19 @@ export async function seekUntil(page, what, ask, { step = 100, most = 20_000 } =
 
 // Seeks forward until there is exactly one leader, and returns it.
 export function oneLeader(page, options) {
-  return seekUntil(page, "exactly one leader", async () => {
-    const found = await leaders(page);
-    return found.length === 1 && found[0];
-  }, options);
+  return seekUntil(
+    page,
+    "exactly one leader",
+    async () => {
+      const found = await leaders(page);
+      return found.length === 1 && found[0];
+    },
+    options,
+  );
 }
 
 // Seeks forward until a server other than `old` is the leader, and returns it.
-export const another = (page, old) =>
-  seekUntil(page, `a leader other than ${old}`, async () => (await leaders(page)).find(({ name }) => name !== old));
+export const another = (page, old) => seekUntil(page, `a leader other than ${old}`, async () => (await leaders(page)).find(({ name }) => name !== old));
 
 // Arms a tool: "Kill", "Cut" or "Links". "Cut" is put away after one use.
 export async function tool(page, name) {

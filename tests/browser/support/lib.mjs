@@ -91,7 +91,10 @@ export function hostTest(name, html, options, body) {
   test(name, { timeout: LIMIT, skip: cannot(options) }, async () => {
     const { browser } = await shared();
     const headers = { "content-security-policy": CSP };
-    const files = Object.entries(options.files ?? {}).map(([path, text]) => [path, { html: text, headers: { ...headers, "content-type": TYPES[extname(path)] } }]);
+    const files = Object.entries(options.files ?? {}).map(([path, text]) => [
+      path,
+      { html: text, headers: { ...headers, "content-type": TYPES[extname(path)] } },
+    ]);
     const server = await serve({ hostPages: { "/host.html": { html, headers }, ...Object.fromEntries(files) } });
     const requests = [];
     try {
@@ -153,7 +156,12 @@ async function violations(page, where, options = {}) {
     async ([where, options]) => {
       // Wait for colour transitions to finish.
       await new Promise(requestAnimationFrame);
-      await Promise.all(document.getAnimations().filter((one) => one instanceof CSSTransition).map((one) => one.finished.catch(() => {})));
+      await Promise.all(
+        document
+          .getAnimations()
+          .filter((one) => one instanceof CSSTransition)
+          .map((one) => one.finished.catch(() => {})),
+      );
       return (await globalThis.axe.run(where, { resultTypes: ["violations"], ...options })).violations;
     },
     [where, options],

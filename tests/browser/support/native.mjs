@@ -16,7 +16,9 @@ function netsplit() {
 
 function built() {
   const args = ["build", "--locked", "--quiet", "--profile", "test", "--bin", "netsplit", "--message-format", "json"];
-  const lines = execFileSync(process.env.CARGO ?? "cargo", args, { cwd: root, encoding: "utf8", maxBuffer: 1 << 26 }).trim().split("\n");
+  const lines = execFileSync(process.env.CARGO ?? "cargo", args, { cwd: root, encoding: "utf8", maxBuffer: 1 << 26 })
+    .trim()
+    .split("\n");
   return lines.map((line) => JSON.parse(line).executable).findLast(Boolean);
 }
 

@@ -4,8 +4,7 @@ import { fileURLToPath } from "node:url";
 export const example = (name) => fileURLToPath(new URL(`../../../static/own_runs/${name}`, import.meta.url));
 export const lines = (page) => page.getByRole("listbox", { name: "Lines" });
 
-export const choose = (page, name, text) =>
-  page.locator("input[type=file]").setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
+export const choose = (page, name, text) => page.locator("input[type=file]").setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
 
 const times = (count, line) => Array.from({ length: count }, (_, i) => line(i)).join("");
 
@@ -53,8 +52,14 @@ function transaction(i) {
 // Each span takes ten lines of indented JSON.
 function traces(count) {
   const span = (i) => ({
-    traceId: `${Math.floor(i / 5)}`, spanId: `${i}`, parentSpanId: i % 5 ? `${i - 1}` : "", name: "GET /items", kind: 2, flags: 1,
-    startTimeUnixNano: `${1e6 * i}`, endTimeUnixNano: `${1e6 * (i + 9 - 2 * (i % 5))}`,
+    traceId: `${Math.floor(i / 5)}`,
+    spanId: `${i}`,
+    parentSpanId: i % 5 ? `${i - 1}` : "",
+    name: "GET /items",
+    kind: 2,
+    flags: 1,
+    startTimeUnixNano: `${1e6 * i}`,
+    endTimeUnixNano: `${1e6 * (i + 9 - 2 * (i % 5))}`,
   });
   const service = (number) => ({
     resource: { attributes: [{ key: "service.name", value: { stringValue: `service-${number}` } }] },
@@ -64,4 +69,11 @@ function traces(count) {
 }
 
 /** For each format, a function that generates a log of about `count` lines. */
-export const LONG = { course: (count) => times(count, course), clocks, history: (count) => times(count, history), staleHistory, transactions: (count) => times(count, transaction), traces };
+export const LONG = {
+  course: (count) => times(count, course),
+  clocks,
+  history: (count) => times(count, history),
+  staleHistory,
+  transactions: (count) => times(count, transaction),
+  traces,
+};

@@ -16,7 +16,12 @@ export const MISTAKES = readFileSync(new URL("../../native/playground/mistakes.t
 
 // Returns the ids of the examples or the exercises, depending on `kind`.
 export const samples = (kind) =>
-  nativeText("playground").trim().split("\n").map((line) => line.split(/\s+/)).filter(([, found]) => found === kind).map(([id]) => id);
+  nativeText("playground")
+    .trim()
+    .split("\n")
+    .map((line) => line.split(/\s+/))
+    .filter(([, found]) => found === kind)
+    .map(([id]) => id);
 
 // Runs in the page: types each program into the editor, and returns the explanation of its mistake, or "!".
 export async function explanations(programs) {
@@ -38,4 +43,5 @@ export async function explanations(programs) {
 // Returns the entries of MISTAKES whose explanation is wrong, each with the actual explanation.
 export const wrongExplanations = (found) =>
   MISTAKES.map(([words, code], index) => [words.replaceAll("`", ""), code, found[index]]).filter(([words, , text]) =>
-    words === "!" ? text !== "!" : !(text.startsWith("Line 4:") && text.includes(words)));
+    words === "!" ? text !== "!" : !(text.startsWith("Line 4:") && text.includes(words)),
+  );

@@ -20,4 +20,8 @@ function failed({ name, details, file, line }) {
   return `FAILED   ${name}  ${place}\n${indent(cause?.stack ?? String(cause))}`;
 }
 
-const indent = (text) => text.split("\n").map((line) => `         ${line}\n`).join("");
+const indent = (text) =>
+  text
+    .split("\n")
+    .map((line) => `         ${line}\n`)
+    .join("");

@@ -49,7 +49,10 @@ function prepare(patience) {
   addEventListener("unhandledrejection", ({ reason }) => complaints.push(String(reason)));
   document.addEventListener("securitypolicyviolation", ({ violatedDirective, blockedURI }) => complaints.push(`${violatedDirective} blocked ${blockedURI}`));
   const { error } = console;
-  console.error = (...words) => { complaints.push(words.join(" ")); error(...words); };
+  console.error = (...words) => {
+    complaints.push(words.join(" "));
+    error(...words);
+  };
   // Polls `ask` until it returns a truthy value, and returns that value.
   const until = async (what, ask) => {
     for (const end = performance.now() + patience; ; ) {
@@ -67,7 +70,10 @@ function prepare(patience) {
     location.hash = route;
     return () => loaded() && !before.isConnected;
   };
-  const button = (name) => [...document.querySelectorAll("button, summary")].find((button) => shown(button) && !button.disabled && [button.getAttribute("aria-label"), button.textContent].includes(name));
+  const button = (name) =>
+    [...document.querySelectorAll("button, summary")].find(
+      (button) => shown(button) && !button.disabled && [button.getAttribute("aria-label"), button.textContent].includes(name),
+    );
   globalThis.tour = { complaints, until, shown, loaded, go, button };
 }
 
@@ -175,10 +181,21 @@ export function tour(engine, launch, missing) {
       const { link, digest } = native("run", `#/playground?example=${id}`, "--until", "1s");
       assert.deepEqual(await browser.run(follow, link, digest), [], id);
     }
-    const harmless = MISTAKES.filter(([words]) => words === "!").slice(-2).map(([, code]) => code).join(" ");
+    const harmless = MISTAKES.filter(([words]) => words === "!")
+      .slice(-2)
+      .map(([, code]) => code)
+      .join(" ");
     const { link, digest } = native("run", `#/playground?code=${encodeURIComponent(inStart(harmless))}`, "--until", "1s");
     assert.deepEqual(await browser.run(follow, link, digest), []);
-    assert.deepEqual(wrongExplanations(await browser.run(explanations, MISTAKES.map(([, code]) => inStart(code)))), []);
+    assert.deepEqual(
+      wrongExplanations(
+        await browser.run(
+          explanations,
+          MISTAKES.map(([, code]) => inStart(code)),
+        ),
+      ),
+      [],
+    );
   });
   for (const page of PAGES) {
     stop(`the page ${page[0]} opens without errors`, async () => {

@@ -17,14 +17,24 @@ export const WEBKIT = [DRIVER, SCREEN].every(existsSync) ? places.find(existsSyn
 // Launches a browser with one page. Returns {open(url), run(script, …values), screenshot(), close()}.
 export async function launch({ width = 1440, height = 900 } = {}) {
   const home = mkdtempSync(join(tmpdir(), "netsplit-webkit-"));
-  const screen = spawn(SCREEN, ["-displayfd", "3", "-screen", "0", `${width}x${height}x24`, "-nolisten", "tcp"], { stdio: ["ignore", "ignore", "ignore", "pipe"] });
+  const screen = spawn(SCREEN, ["-displayfd", "3", "-screen", "0", `${width}x${height}x24`, "-nolisten", "tcp"], {
+    stdio: ["ignore", "ignore", "ignore", "pipe"],
+  });
   const display = await new Promise((resolve, reject) => {
     screen.once("error", reject);
     screen.stdio[3].once("data", (number) => resolve(`:${String(number).trim()}`));
   });
   const port = await freePort();
   // There is no desktop session, so disable the settings backend and the accessibility bridge.
-  const env = { ...process.env, DISPLAY: display, HOME: home, XDG_RUNTIME_DIR: home, GSETTINGS_BACKEND: "memory", NO_AT_BRIDGE: "1", WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS: "1" };
+  const env = {
+    ...process.env,
+    DISPLAY: display,
+    HOME: home,
+    XDG_RUNTIME_DIR: home,
+    GSETTINGS_BACKEND: "memory",
+    NO_AT_BRIDGE: "1",
+    WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS: "1",
+  };
   const driver = spawn(DRIVER, [`--port=${port}`], { env, stdio: "ignore", detached: true });
   const stop = () => {
     process.kill(-driver.pid);

@@ -32,14 +32,7 @@ function span(parent, [s, name, kind, from, to, kids = [], error]) {
   }
   sp.end(time(s, to));
 }
-const call = (a, b, name, from, to, kids, error) => [
-  a,
-  name,
-  K.CLIENT,
-  from,
-  to,
-  [[b, name, K.SERVER, from + 2, to - 2, kids, error]],
-];
+const call = (a, b, name, from, to, kids, error) => [a, name, K.CLIENT, from, to, [[b, name, K.SERVER, from + 2, to - 2, kids, error]]];
 [
   [
     "gateway",
@@ -54,14 +47,7 @@ const call = (a, b, name, from, to, kids, error) => [
       ]),
     ],
   ],
-  [
-    "gateway",
-    "GET /items",
-    K.SERVER,
-    160,
-    195,
-    [call("gateway", "stock", "GET /stock", 162, 192, [["stock", "SELECT items", K.CLIENT, 167, 186]])],
-  ],
+  ["gateway", "GET /items", K.SERVER, 160, 195, [call("gateway", "stock", "GET /stock", 162, 192, [["stock", "SELECT items", K.CLIENT, 167, 186]])]],
   [
     "gateway",
     "POST /checkout",
@@ -75,7 +61,9 @@ const call = (a, b, name, from, to, kids, error) => [
       ]),
     ],
   ],
-].forEach((t) => { span(ROOT_CONTEXT, t); });
+].forEach((t) => {
+  span(ROOT_CONTEXT, t);
+});
 await new Promise((r) => setTimeout(r, 50));
 const bodies = [],
   server = http.createServer(async (q, a) => {

@@ -74,8 +74,7 @@ export const STYLES = {
     lead: (s) => `won the election, became leader term=${s.term}`,
     down: (s, old) => `steps down to follower, term ${old} -> ${s.term}`,
     start: (_s, c, i) => `Start(${c}) index=${i}`,
-    send: (_s, p, m) =>
-      `sending ${m.es.length ? "AppendEntries" : "heartbeat"} to S${p} prevLogIndex=${m.prev} n=${m.es.length} leaderCommit=${m.commit}`,
+    send: (_s, p, m) => `sending ${m.es.length ? "AppendEntries" : "heartbeat"} to S${p} prevLogIndex=${m.prev} n=${m.es.length} leaderCommit=${m.commit}`,
     take: (_s, p, m) => `received AppendEntries from S${p} prevLogIndex=${m.prev} n=${m.es.length} leaderCommit=${m.commit}`,
     refuse: (_s, p, why) => `rejected AppendEntries from S${p} (${why})`,
     ack: (s, p, m) => `reply from S${p} success=${m.ok} nextIndex=${s.next[p]}`,
@@ -269,8 +268,7 @@ export function run({ seed, style, bug, tests, max = 600 }) {
             text: `S${first.id} and S${s.id} both lead term ${term}`,
           });
           at(ms(100, 200), () => {
-            if (nodes.filter((n) => n.up && n.role === "Leader" && n.term === term).length > 1)
-              error ??= `    config.go:461: term ${term} has 2 (>1) leaders`;
+            if (nodes.filter((n) => n.up && n.role === "Leader" && n.term === term).length > 1) error ??= `    config.go:461: term ${term} has 2 (>1) leaders`;
           });
         }
         beat(s, term);
@@ -307,8 +305,7 @@ export function run({ seed, style, bug, tests, max = 600 }) {
         s.next[p] = Math.min(last + 1, m.ok ? s.match[p] + 1 : Math.max(s.match[p] + 1, m.hint));
         say(s, "ack", p, m);
         for (let i = last; i > s.commit; i--)
-          if ((bug === "old-terms" || s.log[i].term === s.term) && (1 + peers(s).filter((q) => s.match[q] >= i).length) * 2 > N)
-            return commit(s, i);
+          if ((bug === "old-terms" || s.log[i].term === s.term) && (1 + peers(s).filter((q) => s.match[q] >= i).length) * 2 > N) return commit(s, i);
       }
     };
     const T = {
@@ -372,9 +369,7 @@ export function run({ seed, style, bug, tests, max = 600 }) {
       `--- PASS: ${test.name} (${secs.toFixed(2)}s)`,
     );
   }
-  out.push(
-    ...(failed ? [`FAIL\t6.5840/raft\t${(now / 1e4).toFixed(3)}s`] : ["PASS", `ok  \t6.5840/raft\t${(now / 1e4).toFixed(3)}s`]),
-  );
+  out.push(...(failed ? [`FAIL\t6.5840/raft\t${(now / 1e4).toFixed(3)}s`] : ["PASS", `ok  \t6.5840/raft\t${(now / 1e4).toFixed(3)}s`]));
   return { out, found, failed };
 }
 function* elected(T) {
@@ -489,9 +484,7 @@ if (process.argv[1] && import.meta.url === pathToFileURL(process.argv[1]).href) 
     const r = run({ ...log, seed });
     if (!process.argv[3] && !(r.out.length >= 200 && r.out.length <= 600 && log.good(r))) continue;
     console.log(r.out.join("\n"));
-    console.error(
-      `seed ${seed}, ${r.out.length} lines; ${r.found.map((f) => `${f.text} (lines ${f.lines.join(", ")})`).join("; ") || "no finding"}`,
-    );
+    console.error(`seed ${seed}, ${r.out.length} lines; ${r.found.map((f) => `${f.text} (lines ${f.lines.join(", ")})`).join("; ") || "no finding"}`);
     break;
   }
 }

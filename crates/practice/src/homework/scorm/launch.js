@@ -64,10 +64,14 @@ function start() {
     set("cmi.core.exit", "suspend");
   }
   addEventListener("message", hear);
-  addEventListener("pagehide", () => {
-    commit();
-    api.LMSFinish("");
-  }, { once: true });
+  addEventListener(
+    "pagehide",
+    () => {
+      commit();
+      api.LMSFinish("");
+    },
+    { once: true },
+  );
   frame.src = frame.dataset.address;
   frame.hidden = false;
 }
