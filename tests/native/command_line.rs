@@ -1,8 +1,6 @@
-//! Tests for behaviour that all commands share: the examples in their help work, and they stop cleanly when
-//! interrupted.
+//! Tests for behaviour that all commands share: they speak the chosen language, and stop cleanly when interrupted.
 
 use std::io::{BufRead, BufReader};
-use std::path::Path;
 use std::process::{Command, Output, Stdio};
 
 const NETSPLIT: &str = env!("CARGO_BIN_EXE_netsplit");
@@ -10,14 +8,6 @@ const NETSPLIT: &str = env!("CARGO_BIN_EXE_netsplit");
 pub fn stdout(arguments: &[&str]) -> String {
     let output = Command::new(NETSPLIT).args(arguments).output().expect("the program was built");
     String::from_utf8(output.stdout).expect("it prints text")
-}
-
-fn commands() -> Vec<String> {
-    let help = stdout(&["-h"]);
-    let list =
-        help.lines().skip_while(|line| *line != "Commands:").skip(1).take_while(|line| !line.is_empty());
-    let names = list.filter_map(|line| line.strip_prefix("  ")?.split(' ').next());
-    names.filter(|name| !["", "help"].contains(name)).map(str::to_owned).collect()
 }
 
 #[test]
@@ -90,46 +80,6 @@ fn a_command_that_needs_another_setting_is_listed_with_it() {
     assert!(text.lines().any(|line| line.trim_start().starts_with("recipe=")), "{text}");
 }
 
-/// The examples run in order and in one folder, because some read a file that an earlier one writes.
-#[cfg(unix)]
-#[test]
-fn every_command_has_examples_that_work() {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("help-examples");
-    let _ = std::fs::remove_dir_all(&folder);
-    std::fs::create_dir_all(&folder).expect("the folder can be made");
-    for (name, text) in READERS_FILES {
-        std::fs::write(folder.join(name), text).expect("the file can be written");
-    }
-    assert!(commands().len() >= 12, "{:?}", commands());
-    for command in commands() {
-        let help = stdout(&["help", &command]);
-        let examples: Vec<&str> = help.lines().filter_map(|line| line.strip_prefix("  netsplit ")).collect();
-        assert!(examples.iter().any(|example| example.starts_with(&command)), "`{command}` has no example");
-        for example in examples {
-            let mut shell = Command::new("sh");
-            shell.args(["-c", &format!("\"$0\" {example}"), NETSPLIT]).current_dir(&folder);
-            let output = shell.output().expect("there is a shell");
-            // Exit code 1 reports a violation, which some examples look for.
-            let complaint = String::from_utf8_lossy(&output.stderr);
-            assert!(matches!(output.status.code(), Some(0 | 1)), "netsplit {example}: {complaint}");
-        }
-    }
-}
-
-/// The files that the examples expect the reader to have.
-const READERS_FILES: &[(&str, &str)] = &[
-    ("ann-1.txt", include_str!("../cases/homework/one-answer.txt")),
-    ("ann-2.txt", include_str!("../cases/homework/real.txt")),
-    ("raft.log", include_str!("../../static/own_runs/course.log")),
-    ("app.log", "0.1 a starts\n0.2 b starts\n"),
-    ("my-lesson.md", include_str!("../../crates/labs/consensus/src/raft/lessons/leader-election.md")),
-    ("scenario.json", include_str!("../../crates/labs/replication/src/chain/cases/chain-other-key.json")),
-    ("hand-in.txt", include_str!("../cases/homework-hand-in.txt")),
-    ("submissions.zip", ""),
-    ("links.txt", "#/raft\n"),
-    ("jepsen.jsonl", include_str!("../cases/register-write-skew.jsonl")),
-];
-
 /// Waits for a command's first progress report, and then interrupts it. Returns its output and the rest of its standard error.
 #[cfg(unix)]
 fn interrupted(arguments: &str, activity: &str) -> (String, String) {
@@ -176,4 +126,12 @@ fn an_interrupted_run_reports_the_moment_that_it_reached() {
     let result: serde_json::Value = serde_json::from_str(&output).expect("it prints JSON");
     let ms = result["time_ms"].as_f64().expect("there is a time") as u64;
     assert!(report.contains(&format!("interrupted while simulating: {ms} of 600000000 ms")), "{report}");
+}
+
+#[cfg(not(feature = "playground"))]
+#[test]
+fn a_build_without_wasmtime_says_how_to_run_a_program() {
+    let mut command = Command::new(NETSPLIT);
+    let output = command.args(["run", "#/playground?example=ping"]).output().expect("the program was built");
+    assert!(String::from_utf8_lossy(&output.stderr).contains("--features playground"), "{output:?}");
 }

@@ -47,6 +47,7 @@ fn split_votes_and_election_times_match_the_published_figures() {
 
 /// In every experiment's tables, cells are separated and numeric columns are right-aligned.
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn tables_line_up() {
     let trials = netsplit_test_support::effort::effort(1, 3);
     let listed = json("list --json");

@@ -277,6 +277,7 @@ fn checkers_match_brute_force_on_all_small_register_histories() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn checkers_match_brute_force_on_four_operations_by_two_processes() {
     assert!(exhaust(Model::Register, 4, 2).1 > 10_000);
 }
@@ -374,6 +375,7 @@ proptest! {
     /// The monitor sets abandoned writes aside, so these histories have many of them, and slow reads. A wrong
     /// reply ends a history, so each is checked on a copy and then replaced by another.
     #[test]
+    #[ignore = "slow: `cargo xtask test --full` runs it"]
     fn the_monitor_matches_the_search_on_long_histories_with_abandoned_writes(
         values in 2_i64..40,
         moves in prop::collection::vec((0_usize..4, 0_i64..1_000), 0..60),
@@ -440,6 +442,7 @@ fn points_explain(run: &SharedVec<Operation>, model: Model, points: &[Option<f64
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn the_online_monitor_and_the_offline_search_agree_on_raft_runs() {
     let model = labs::find("raft").and_then(|lab| lab.about.judged).expect("its clients are judged");
     let rules = [None, Some("vote_log_check"), Some("vote_once"), Some("append_check")];

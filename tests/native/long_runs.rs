@@ -324,6 +324,7 @@ fn slices_to_arrive(player: &mut Player) -> usize {
 
 /// Slow messages make this world so large that only a few snapshots fit into memory.
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn a_crowded_run_rewinds_in_slices_with_the_same_result() {
     let mut player = opened("#/raft?servers=31&delay_max=60000").player().clone_with_current_branch_only();
     // Far more messages are in flight than the trace keeps, so which of them are visible can differ.

@@ -68,6 +68,7 @@ fn settings_that_could_conflict_with_the_searchs_own_are_accepted() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn the_search_finds_no_violation_in_raft_with_all_rules_on() {
     let search = resolve::search(&question(&scenario(&[]))).expect("a question that can be asked");
     assert_eq!(find(&search, 3_000), None);

@@ -198,6 +198,7 @@ fn exhaust_sessions(operations: usize, keys: usize) {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn the_session_checker_agrees_with_brute_force_on_every_small_history() {
     exhaust_sessions(netsplit_test_support::effort::effort(4, 5), 1);
     exhaust_sessions(4, 2);

@@ -357,6 +357,7 @@ fn a_run_in_which_time_no_longer_passes_is_stopped() {
 
 /// A resumed node handles its whole backlog in one instant, which must not be mistaken for a stuck run.
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn a_long_backlog_after_a_pause_does_not_count_as_a_stuck_run() {
     let config = ToyConfig { period: 1_000, nodes: 2, ..ToyConfig::default() };
     let mut world = World::<Letters>::new(config, fixed(0), 7);

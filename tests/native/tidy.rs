@@ -201,14 +201,15 @@ fn deterministic_layers_call_no_platform_dependent_float_functions() {
         "hypot", "sin", "cos", "tan", "sin_cos", "atan", "atan2", "tanh",
     ];
     let why = "platforms round differently: use libm";
+    // Of the banned float methods, only these take an argument. If any other is called with an argument,
+    // as in `log.exp(x)`, it isn't a float method.
+    let with_argument = ["powf", "powi", "hypot", "atan2"];
+    let calls = banned.map(|name| {
+        let end = if with_argument.contains(&name) { "" } else { ")" };
+        [format!(".{name}({end}"), format!("f64::{name}(")]
+    });
     report(&scan(DETERMINISTIC, why, |_, line| {
-        let called =
-            |name: &&&str| line.contains(&format!(".{name}()")) || line.contains(&format!("f64::{name}("));
-        // Of the banned float methods, only these take an argument. If any other is called with an argument,
-        // as in `log.exp(x)`, it isn't a float method.
-        let with_argument = ["powf", "powi", "hypot", "atan2"];
-        let argued = |name: &&&str| with_argument.contains(name) && line.contains(&format!(".{name}("));
-        banned.iter().find(|name| called(name) || argued(name)).map(|name| format!("`.{name}`"))
+        calls.as_flattened().iter().find(|call| line.contains(*call)).map(|call| format!("`{call}`"))
     }));
 }
 

@@ -494,6 +494,7 @@ proptest! {
     /// Uses short transactions, mostly with blind writes, so that the search has to choose an order. A read
     /// can return any write.
     #[test]
+    #[ignore = "slow: `cargo xtask test --full` runs it"]
     fn the_checker_agrees_with_brute_force_on_blind_writes(
         plan in prop::collection::vec((1_u8..10, prop::collection::vec((0_u8..2, any::<bool>()), 1..3)), 4..=7),
         choices in prop::collection::vec(any::<prop::sample::Index>(), 14),

@@ -3,7 +3,7 @@
 use std::process::Command;
 
 /// Runs `netsplit` and returns its exit code and its combined stdout and stderr.
-fn netsplit(args: &[&str]) -> (i32, String) {
+pub fn netsplit(args: &[&str]) -> (i32, String) {
     let output = Command::new(env!("CARGO_BIN_EXE_netsplit")).args(args).output().expect("it starts");
     (
         output.status.code().expect("it exits"),

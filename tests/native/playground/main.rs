@@ -11,6 +11,8 @@ mod disks;
 mod edits;
 mod elections;
 mod embedded;
+#[cfg(unix)]
+mod help_examples;
 mod language;
 mod links;
 mod measurements;

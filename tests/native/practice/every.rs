@@ -31,6 +31,7 @@ fn exercise(kind: &Kind, level: Level, seed: u64) -> Exercise {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn exercises_are_sound_and_hard_to_guess() {
     let seeds =
         std::env::var("SEEDS").map_or(effort(60, 10_000), |seeds| seeds.parse().expect("SEEDS is a number"));

@@ -18,7 +18,7 @@ pub fn without_comments(text: &str) -> String {
 }
 
 /// Returns each comment with its first line number. Consecutive comment lines are merged, up to an empty
-/// comment line.
+/// comment line outside a code block.
 pub fn comments(text: &str) -> Vec<(usize, String)> {
     let mut comments: Vec<(usize, String)> = Vec::new();
     // `next` is the line on which the previous comment would continue.
@@ -36,7 +36,8 @@ pub fn comments(text: &str) -> Vec<(usize, String)> {
             _ => {}
         }
         line += taken.matches('\n').count();
-        if is_comment && !words.is_empty() {
+        let is_in_code = || comments.last().is_some_and(|(_, text)| text.matches("```").count() % 2 == 1);
+        if is_comment && (!words.is_empty() || is_in_code()) {
             next = line + 1;
         } else if is_comment || !first.is_whitespace() {
             next = 0;

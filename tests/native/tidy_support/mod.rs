@@ -46,8 +46,9 @@ fn rust_files(folder: &Path, files: &mut Vec<PathBuf>) {
 }
 
 /// Returns every Rust file in the programs and libraries, sorted by path.
-pub fn sources() -> Vec<Source> {
-    sources_in(&["crates", "src"])
+pub fn sources() -> &'static [Source] {
+    static SOURCES: LazyLock<Vec<Source>> = LazyLock::new(|| sources_in(&["crates", "src"]));
+    &SOURCES
 }
 
 /// Returns every Rust file in `folders`, sorted by path.

@@ -40,6 +40,7 @@ fn starts() -> impl Iterator<Item = (i64, i64, i64)> {
 /// crashes and every configuration is bivalent. From a univalent start there is no such run, and the lab
 /// warns about it.
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn the_adversary_keeps_every_bivalent_start_bivalent() {
     let mut bivalent = Vec::new();
     for (n, t, ones) in starts() {

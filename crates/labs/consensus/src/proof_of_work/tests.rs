@@ -184,11 +184,13 @@ fn agrees(experiment: &str, settings: &[(&str, &str)]) {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn double_spends_succeed_as_often_as_calculated() {
     agrees("double-spending", &[("confirmations", "1, 2, 3"), ("trials", "500")]);
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn forks_are_as_frequent_as_calculated() {
     agrees("fork-rate", &[("delay", "5, 20"), ("trials", "400")]);
 }

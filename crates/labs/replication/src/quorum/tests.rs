@@ -403,6 +403,7 @@ fn measured(settings: &[(&str, &str)]) -> Vec<Measured> {
 
 /// Bailis et al. 2012: the share of fresh reads is within one percentage point of the published figure.
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn the_share_of_fresh_reads_is_within_one_point_of_the_published_figures() {
     for (point, figure) in measured(&[("trials", "40000")]).into_iter().zip([0.974, 0.439]) {
         let Measured { label, published, tallies } = point;

@@ -167,6 +167,7 @@ fn random_faults_find_a_violation_without_joint_consensus() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn random_faults_find_a_violation_if_a_leader_reconfigures_before_committing() {
     let few = [("servers", 4), ("spares", 1), ("noop", 0), ("reads", 0)];
     must_be_caught("change_in_own_term", &few, 50 * MS, 2_000);

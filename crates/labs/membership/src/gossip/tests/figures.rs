@@ -25,6 +25,7 @@ fn agrees(what: &str, (mean, published): Mean, part: f64, printed: f64) {
 
 /// Table 1: push, feedback, counter.
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn push_with_feedback_matches_table_1_of_demers() {
     for (label, means) in measured("demers", &[("k", "1,2"), ("trials", "400")]) {
         agrees(&format!("{label}: residue"), means[0], 0.08, 0.001);
@@ -61,6 +62,7 @@ fn pull_with_feedback_matches_table_3_of_demers() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn pushing_takes_log_n_plus_ln_n_cycles_give_or_take_a_few() {
     for (label, means) in measured("pittel", &[("nodes", "30,300,3000"), ("trials", "60")]) {
         let (mean, Some(PublishedFigure::Mean(theory))) = means[0] else { panic!("{label}: no formula") };
