@@ -14,3 +14,4 @@ mod delivery;
 mod leases;
 mod losses;
 mod replica_ids;
+mod write_order;

@@ -8,8 +8,8 @@ use netsplit_kit::blockchain::Entry;
 use netsplit_kit::durability::{DurabilityMonitor, Durable, Loss};
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::{
-    ALL_ROLES, Assumptions, MonitorContext, NodeId, NodeSet, NodeState, Properties, PropertyDescription,
-    PropertyReport, SortedSet, Value,
+    ALL_ROLES, Assumptions, Health, MonitorContext, NodeId, NodeSet, NodeState, Properties,
+    PropertyDescription, PropertyReport, SortedSet, Value,
 };
 
 /// The number of blocks at the end of a chain that may differ without violating the common prefix property.
@@ -30,8 +30,9 @@ netsplit_sim::properties! {
         "Honest nodes reject blocks with implausible timestamps. A timestamp must not be far behind the \
          blocks before it or far ahead of the node's own clock.";
     PERSISTENCE "Persistence":
-        "A confirmed payment is never reversed. Once the shop has delivered the goods, it never switches to \
-         a longer chain that lacks the payment. Each extra confirmation makes a reversal less likely.";
+        "A confirmed payment is never reversed. Once the shop has delivered the goods, its chain is never \
+         replaced by a longer one that lacks the payment. Each extra confirmation makes a reversal less \
+         likely.";
     DURABILITY "Durability":
         "A confirmed payment is never lost. Once a payment has enough confirmations, at least one node stores \
          a block with it.";
@@ -83,6 +84,8 @@ pub struct Monitors {
     nodes: Vec<Watched>,
     /// The nodes that have been Byzantine at any time.
     liars: SortedSet<NodeId>,
+    /// The first miner that has altered a block.
+    rewriter: Option<NodeId>,
     /// The payments for which the shop has delivered, and the confirmed payments between miners.
     confirmed: DurabilityMonitor<Payment>,
     /// The coins for which the shop remembered a delivery after its latest event.
@@ -105,6 +108,10 @@ impl Durable for Payment {
         };
         Loss { nodes: vec![node], line }
     }
+}
+
+fn work(blocks: &Chain, head: Hash) -> u64 {
+    blocks.get(head).map_or(0, |entry| entry.weight)
 }
 
 impl Monitors {
@@ -182,24 +189,45 @@ impl Monitors {
     fn persistence(&mut self, slot: &NodeState<Node>, report: &mut PropertyReport) {
         let Some(Node::Shop(_, shop)) = &slot.state else { return };
         self.observe_deliveries(shop, report);
-        let (blocks, head) = (&self.blocks, slot.disk.head);
-        let work = |hash| blocks.get(hash).map_or(0, |entry| entry.weight);
-        for old in self.shop_heads.extract_if(.., |old| *old == head || work(*old) < work(head)) {
+        let head = slot.disk.head;
+        if let Some(buyer) = self.find_reversal(head) {
+            let line = story::REVERSED.fill_placeholders([SHOP.into(), buyer.into()]);
+            report.add_violation(PERSISTENCE, &[SHOP], line);
+        }
+        self.shop_heads.retain(|old| *old != head && work(&self.blocks, *old) >= work(&self.blocks, head));
+        self.shop_heads.push(head);
+    }
+
+    /// Checks an honest miner's new head on behalf of a shop that is down, and would otherwise switch to it.
+    fn persistence_without_shop(
+        &mut self,
+        head: Hash,
+        seen: &MonitorContext<Node>,
+        report: &mut PropertyReport,
+    ) {
+        if seen.nodes[SHOP.index()].health != Health::Up
+            && self.nodes.iter().map(|node| node.best).max() == Some(work(&self.blocks, head))
+            && let Some(buyer) = self.find_reversal(head)
+        {
+            let line = story::OUTWEIGHED.fill_placeholders([SHOP.into(), buyer.into()]);
+            report.add_violation(PERSISTENCE, &[SHOP, seen.node], line);
+        }
+    }
+
+    /// Returns a buyer who has got the goods, and whose payment the shop loses by switching to `head`.
+    fn find_reversal(&mut self, head: Hash) -> Option<NodeId> {
+        let (blocks, mut buyer) = (&self.blocks, None);
+        let is_reversed = |it: &&Payment| {
+            it.to == SHOP && self.confirmed.items().any(|sale| sale == *it) && depth(blocks, head, it) == 0
+        };
+        for &old in self.shop_heads.iter().filter(|old| work(blocks, **old) < work(blocks, head)) {
             let fork = blocks.common_ancestor(old, head).block.height;
             for entry in blocks.ancestors(old).take_while(|entry| entry.block.height > fork) {
                 self.has_deep_fork |= entry.block.height > fork + DEPTH;
-                let mut sold = entry
-                    .block
-                    .payments
-                    .iter()
-                    .filter(|it| it.to == SHOP && self.confirmed.items().any(|sale| sale == *it));
-                if let Some(payment) = sold.find(|payment| depth(blocks, head, payment) == 0) {
-                    let line = story::REVERSED.fill_placeholders([SHOP.into(), payment.by.into()]);
-                    report.add_violation(PERSISTENCE, &[SHOP], line);
-                }
+                buyer = buyer.or_else(|| entry.block.payments.iter().find(is_reversed).map(|it| it.by));
             }
         }
-        self.shop_heads.push(head);
+        buyer
     }
 
     /// Records the confirmed payments between miners in the chain that an honest node has just lost.
@@ -255,6 +283,9 @@ impl Properties for Node {
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         monitors.nodes.resize_with(seen.nodes.len(), Watched::default);
         let slot = &seen.nodes[seen.node.index()];
+        if slot.disk.note.is_some() {
+            monitors.rewriter.get_or_insert(seen.node);
+        }
         if slot.fault > 0 {
             monitors.liars.insert(seen.node, ());
         }
@@ -265,6 +296,9 @@ impl Properties for Node {
         monitors.persistence(slot, report);
         let head = slot.disk.head;
         let old = std::mem::replace(&mut monitors.nodes[seen.node.index()].head, head);
+        if old != head && !monitors.liars.contains(&seen.node) {
+            monitors.persistence_without_shop(head, seen, report);
+        }
         let is_honest = |node: NodeId, slot: &NodeState<Self>| {
             !monitors.liars.contains(&node) && slot.disk.note.is_none()
         };
@@ -363,6 +397,9 @@ fn assume_short_forks(run: &mut Assumptions, monitors: &Monitors, config: &Confi
         run.add_broken(story::NO_HONEST_MAJORITY.fill_placeholders(percent));
     } else if byzantine > 0 && monitors.has_deep_fork {
         run.add_broken(story::LUCKY_MINORITY.fill_placeholders(percent));
+    }
+    if let Some(miner) = monitors.rewriter.filter(|_| monitors.has_deep_fork) {
+        run.add_broken(story::REWRITTEN.fill_placeholders([miner.into()]));
     }
     let errors = || nodes().map(|node| run.clock_error(node));
     let bound = AHEAD_MAX * config.interval;

@@ -37,4 +37,6 @@ netsplit_sim::story! {
     LUCKY_MINORITY "proof-of-work.lucky-minority" "A fork has grown deep in a run where Byzantine miners have had {0}% of the hash rate. The protocol assumes that such a minority can't keep up for long, which is likely but not certain.";
     CLOCKS_APART "proof-of-work.clocks-apart" "Two clocks have been more than {0} apart, but the timestamp check assumes that they are closer.";
     SPREAD_SLOWLY "proof-of-work.spread-slowly" "A fork has grown deep after miners were down or messages were lost or late, but the protocol assumes that every block quickly reaches all miners.";
+    OUTWEIGHED "proof-of-work.outweighed" "The {0} has delivered the goods to {1}, but the chain with the most work now lacks the payment.";
+    REWRITTEN "proof-of-work.rewritten" "{0} has rewritten an old block, but the protocol assumes that miners extend the longest chain.";
 }

@@ -311,3 +311,21 @@ fn a_confirmed_payment_between_miners_must_survive() {
     let inputs = format!("100 m1 pay to=m2; {}", each(15_000, "wipe", "m1 m2 m3 m4 m5 shop"));
     assert_eq!(violated_at(&typed("proof-of-work", &inputs, 15_001), "Durability"), Some(15_000));
 }
+
+#[test]
+fn a_payment_can_be_reversed_while_the_shop_is_down() {
+    let inputs = "100 m1 pay to=shop; 8999 kill shop; 9000 wipe m1; 9000 wipe m2; 9000 wipe m3; 9000 wipe \
+        m4; 9000 wipe m5; 9001 restart m1; 9001 restart m2; 9001 restart m3; 9001 restart m4; \
+        9001 restart m5";
+    let played = typed("proof-of-work", inputs, 35_000);
+    assert!(causes(&played, "Persistence").contains(&"assumption"));
+}
+
+#[test]
+fn a_deep_fork_is_blamed_on_miners_that_alter_a_block() {
+    let inputs = "100 m1 pay to=shop; 20000 m1 alter block=1 words=hi; 20000 m2 alter block=1 words=hi; \
+        20000 m3 alter block=1 words=hi; 20000 m4 alter block=1 words=hi; 20000 m5 alter block=1 \
+        words=hi";
+    let played = typed("proof-of-work", inputs, 30_000);
+    assert!(causes(&played, "Common Prefix").contains(&"assumption"));
+}

@@ -48,7 +48,7 @@ netsplit_sim::properties! {
     LIVENESS "Liveness":
         liveness::ABOUT, eventually liveness::DEADLINE;
     DURABILITY "Durability":
-        committed::ABOUT;
+        "A committed write is never lost. It stays on at least one disk, and every later leader has it.";
 }
 
 /// A server's progress as of the previous check.
@@ -86,6 +86,8 @@ pub struct Monitors {
     /// Checks the replies to clients for linearizability.
     answers: LinearizabilityMonitor,
     writes: DurabilityMonitor<Write>,
+    /// For each leader, the length of `order` when it was elected, or 0 once its history has been checked.
+    inherited: SortedMap<NodeId, u64>,
     /// Whether a client has done a read without a sync. If so, the run needn't be linearizable.
     has_plain_reads: bool,
     /// For each client, a lower bound on how much of `order` the client has observed, as an index.
@@ -109,6 +111,11 @@ impl Properties for Zab {
         let phase = server_of(slot).map(|server| &server.phase);
         let leads = matches!(phase, Some(Phase::Leading(LeaderState { step: Step::Broadcast, .. })));
         monitors.waits.observe_server(seen, leads);
+        if matches!(phase, Some(Phase::Leading(_))) {
+            monitors.check_leader(leads, seen, report);
+        } else {
+            monitors.inherited.remove(&seen.node);
+        }
         monitors.seen.resize(seen.config.servers as usize, Seen::default());
         let (before, after) = (monitors.seen[place], Seen::of(slot));
         if before == after {
@@ -161,6 +168,27 @@ impl Properties for Zab {
 }
 
 impl Monitors {
+    /// Followers adopt an established leader's history, so their copies can't save a write that it lacks. A slow
+    /// leader can rightly lack the writes that a successor has committed since its election.
+    fn check_leader(
+        &mut self,
+        is_established: bool,
+        seen: &MonitorContext<Zab>,
+        report: &mut PropertyReport,
+    ) {
+        let inherited = self.inherited.get(&seen.node).copied().unwrap_or(self.order.last_index());
+        self.inherited.insert(seen.node, if is_established { 0 } else { inherited });
+        if !is_established || inherited == 0 {
+            return;
+        }
+        let history = &seen.nodes[seen.node.index()].disk.history;
+        if let Some(write) = self.writes.items().find(|it| it.index <= inherited && !stores(history, it)) {
+            let line =
+                story::LEADS_WITHOUT.fill_placeholders([seen.node.into(), write.op.to_string().into()]);
+            report.add_violation(DURABILITY, &[seen.node], line);
+        }
+    }
+
     /// Checks the replies that a client has received. A client that restarts begins a new session.
     fn replies(&mut self, seen: &MonitorContext<Zab>, report: &mut PropertyReport) {
         if seen.nodes[seen.node.index()].state.is_none() {

@@ -22,6 +22,7 @@ netsplit_sim::story! {
     PROPOSES "zab.proposes" "{0} proposes {1} to its followers as transaction {2}." => "proposed";
     COMMITS "zab.commits" "{0} commits {1}: enough servers have accepted it." => "committed";
     PAST "zab.past" "{0} read {1} and got a stale reply: {2}." => "read the past" => "stale read";
+    LEADS_WITHOUT "zab.leads-without" "{0} is now the established leader, but its history lacks the committed write {1}.";
 }
 
 // Descriptions of property violations.

@@ -5,7 +5,7 @@ mod leaders;
 
 use crate::consensus::lost_at_ms;
 use crate::every::TestPlan;
-use crate::replay::typed;
+use crate::replay::{causes, typed};
 use crate::verdicts::case;
 use netsplit_sim::Outcome;
 use netsplit_test_support::runs::{Played, lab, played, told_in_file};
@@ -81,4 +81,12 @@ fn zab_is_judged_by_what_servers_deliver() {
 fn zab_says_that_the_write_is_lost_when_all_servers_are_wiped() {
     let (world, lost) = told_in_file(include_str!("cases/wipe-zab.json"), 15_000, "committed.lost");
     assert_eq!((lost_at_ms(&*world), lost.len(), &*lost[0].1[0]), (Some(3_000), 1, "x←1"));
+}
+
+#[test]
+fn a_write_is_lost_once_a_leader_is_established_without_it() {
+    let inputs = "100 c1 write to=n1 key=x value=7; 1500 kill n3; 2000 wipe n1; 2000 wipe n2; 2001 restart \
+        n1; 2001 restart n2";
+    let played = typed("zab servers=3 rate=0 delay_min=10 delay_max=10", inputs, 5_000);
+    assert!(causes(&played, "Durability").contains(&"assumption"));
 }

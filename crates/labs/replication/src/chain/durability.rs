@@ -1,9 +1,10 @@
 //! Checks that some server still has each write that was acknowledged or read.
 
 use super::message::Message;
-use super::{ChainReplication, Client, Member, master};
+use super::{ChainReplication, Client, Member, master, story};
 use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_kit::kv::{Op, RequestId, Update};
+use netsplit_kit::quorum::Tally;
 use netsplit_sim::{MonitorContext, NodeId, Outcome, PropertyReport, SortedMap};
 
 type Seen<'a> = MonitorContext<'a, ChainReplication>;
@@ -27,7 +28,8 @@ impl Known {
 
 impl Durable for Known {
     fn loss(&self, _: NodeId) -> Loss {
-        Loss::acknowledged(self.client, self.op.to_string())
+        let line = story::WRITE_LOST.fill_placeholders([self.client.into(), self.op.to_string().into()]);
+        Loss { nodes: vec![self.client], line }
     }
 }
 
@@ -45,6 +47,8 @@ pub struct Durability {
     /// The serial number of each client's latest request.
     serials: SortedMap<NodeId, u32>,
     servers: Vec<SeenServer>,
+    /// The servers whose copies no longer count, because they will discard them when they rejoin.
+    removed: Tally,
     /// Whether, at some point, all of the chain's up-to-date members had lost their disks.
     pub has_lost_all_disks: bool,
 }
@@ -65,18 +69,26 @@ impl Durability {
             if server.has < had {
                 self.writes.unsettle();
             }
-            self.check(seen, property, report);
         }
         let members = &seen.nodes[master(seen.config).index()].disk.chain.members;
         let is_intact = |member: &Member| {
             member.current && member.incarnation > self.servers[member.node.index()].wiped_in
         };
         self.has_lost_all_disks |= !members.iter().any(is_intact);
+        if self.has_lost_all_disks {
+            let is_removed = |node: &NodeId| members.iter().all(|member| member.node != *node);
+            let servers = (0..self.servers.len()).map(NodeId::from);
+            let removed = servers.filter(is_removed).fold(Tally::default(), Tally::with);
+            if std::mem::replace(&mut self.removed, removed) != removed {
+                self.writes.unsettle();
+            }
+        }
+        self.check(seen, property, report);
     }
 
     pub fn check(&mut self, seen: &Seen, property: usize, report: &mut PropertyReport) {
         let find = |write: &Known| {
-            Copies::from(is_stored(write, seen)).or_in_flight(seen, |message| match message {
+            Copies::from(is_stored(write, self.removed, seen)).or_in_flight(seen, |message| match message {
                 Message::Updates { entries, .. } => entries.iter().any(|entry| write.is(&entry.command)),
                 _ => false,
             })
@@ -105,8 +117,10 @@ impl Durability {
 }
 
 /// Searches all histories backwards in step, so that a server that lags behind doesn't slow the search down.
-fn is_stored(write: &Known, seen: &Seen) -> bool {
-    let logs = || seen.nodes[..seen.config.servers as usize].iter().map(|server| &server.disk.log);
+fn is_stored(write: &Known, removed: Tally, seen: &Seen) -> bool {
+    let servers =
+        || (0..seen.config.servers as usize).filter(|place| !removed.contains(NodeId::from(*place)));
+    let logs = || servers().map(|place| &seen.nodes[place].disk.log);
     let longest = logs().map(super::Log::last_index).max().unwrap_or(0);
     (0..longest).any(|depth| {
         let mut entries = logs().filter_map(|log| log.get(log.last_index().saturating_sub(depth)));

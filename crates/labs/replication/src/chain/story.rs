@@ -36,4 +36,5 @@ netsplit_sim::story! {
     NO_INTACT_SERVER "chain.no-intact-server"
         "Every up-to-date server in the chain has lost its disk, but the protocol assumes that at least one of \
          them keeps its data.";
+    WRITE_LOST "chain.write-lost" "{0} was told that {1} is stored, but no server in the chain has it.";
 }

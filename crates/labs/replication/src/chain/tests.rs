@@ -170,11 +170,11 @@ fn all_servers_but_one_can_lose_their_disks() {
 }
 
 #[test]
-fn a_rejoining_server_can_discard_the_last_copy() {
+fn a_copy_on_a_removed_server_does_not_count() {
     let inputs = "100 c1 write to=n1 key=x value=1; 200 kill n2; 1000 wipe n1; 1010 restart n1; 1500 restart \
         n2";
     let played = replay("chain", "rate=0 servers=2", inputs, 2_000);
-    assert_eq!(violated_at(&played, "Durability"), Some(1_520));
+    assert_eq!(violated_at(&played, "Durability"), Some(1_000));
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use super::message::Message;
 use super::{SharedMemory, Update, story};
 use crate::losses::on_no_server;
+use crate::write_order::WriteOrderMonitor;
 use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_kit::kv::{Op, RequestId};
 use netsplit_sim::{MonitorContext, NodeId, NodeState, PropertyReport};
@@ -43,6 +44,7 @@ impl Durable for Unnumbered {
 
 #[derive(Clone, Debug, Default)]
 pub struct Durability {
+    pub order: WriteOrderMonitor,
     writes: DurabilityMonitor<Acknowledged>,
     unnumbered: DurabilityMonitor<Unnumbered>,
 }

@@ -2,10 +2,10 @@
 
 use super::durability::Durability;
 use super::sessions::{Read, Sessions};
-use super::{Client, Config, Disk, Promise, SharedMemory, Update, story};
+use super::{Client, Config, Disk, Promise, SharedMemory, Update, param, story};
 use crate::delivery::DeliveryMonitor;
-use crate::losses;
 use crate::replica_ids::replica_id;
+use crate::{losses, write_order};
 use netsplit_kit::kv::{Op, RequestId};
 use netsplit_kit::linearizability_monitor::{self, LinearizabilityMonitor};
 use netsplit_kit::model::Model;
@@ -41,6 +41,7 @@ netsplit_sim::properties! {
         "A client never gets older data than before. Unless the store is linearizable, the client has to \
          stay with one server or use causal tokens. Its session ends if it crashes.";
     DURABILITY "Durability": losses::ABOUT;
+    LATER_SURVIVES "Later Write Survives": write_order::ABOUT;
 }
 
 /// The state of the property monitors.
@@ -106,6 +107,11 @@ impl Properties for SharedMemory {
         }
         monitors.observe_server(seen, report);
         monitors.check_copies(seen, report);
+        let disk = &seen.nodes[seen.node.index()].disk;
+        let prefers = |key: &str, earlier, later| {
+            disk.known.contains(later) && disk.store.get(key).is_some_and(|stored| stored.dot == earlier)
+        };
+        monitors.durability.order.check(seen.node, prefers, LATER_SURVIVES, report);
     }
 
     fn check_after_message_loss(
@@ -121,8 +127,13 @@ impl Properties for SharedMemory {
             LINEARIZABLE => config.promise == Promise::Linearizable,
             ONE_ORDER => config.promise.is_ordered(),
             CAUSE_FIRST => config.promise == Promise::Causal,
+            LATER_SURVIVES => !config.promise.is_ordered(),
             _ => true,
         }
+    }
+
+    fn is_violation_expected(property: usize, _: &Config) -> bool {
+        property == LATER_SURVIVES
     }
 
     /// There is no bound on how long anti-entropy takes if it runs rarely or its messages can be lost.
@@ -155,6 +166,9 @@ impl Properties for SharedMemory {
 
     fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
         run.assume_disks_survive(&["server"]);
+        if Self::is_property_enabled(LATER_SURVIVES, config) {
+            run.give_up(&[LATER_SURVIVES], &[param::promise.key]);
+        }
         if let Some(client) = monitors.strayed.filter(|_| config.promise != Promise::Linearizable) {
             let line = story::CHANGED_SERVER.fill_placeholders([client.into()]);
             run.only_for(&[ONE_ORDER, CAUSE_FIRST, OWN_WRITES, MONOTONIC_READS], |run| run.add_broken(line));
@@ -233,7 +247,8 @@ impl Monitors {
         let answered = ended.find(|operation| matches!(operation.ended, Some((_, Outcome::Ok(_)))));
         if let (Some(operation), Some(reply)) = (answered, &client.memory.reply) {
             let place = if let Some(value) = &operation.value {
-                self.on_acknowledged(reply.origin, Op::write(&operation.key, value)).map(|number| 2 * number)
+                self.on_acknowledged(operation, reply.origin, Op::write(&operation.key, value))
+                    .map(|number| 2 * number)
             } else {
                 let flaw = self.check_read(seen, &Read { key: &operation.key, reply }, report);
                 self.flawed_reads.extend(flaw.map(|flaw| (operation.events.1, flaw)));
@@ -259,11 +274,12 @@ impl Monitors {
     }
 
     /// Returns the sequence number of the write's update, if that exists already.
-    fn on_acknowledged(&mut self, origin: RequestId, op: Op) -> Option<u32> {
+    fn on_acknowledged(&mut self, operation: &Operation, origin: RequestId, op: Op) -> Option<u32> {
         let update =
             self.sessions.add_acknowledgement(origin, op.clone()).filter(|update| update.origin == origin);
         self.durability.on_acknowledged(origin, op, update.as_ref());
         let update = update?;
+        self.durability.order.on_acknowledged(operation, update.rank());
         let number = sort_key(update.dot.node, update.dot.count);
         if self.acknowledged.get(&update.op.key).is_none_or(|newest| newest.rank() < update.rank()) {
             self.acknowledged.insert(update.op.key.clone(), update);

@@ -3,7 +3,7 @@
 mod judge;
 
 use crate::every::TestPlan;
-use crate::replay::{broken, replay, violated_at};
+use crate::replay::{broken, causes, replay, violated_at};
 use netsplit_checkers::consistency_board::{self, Consistency};
 use netsplit_draw::stage::layout::Detail;
 use netsplit_engine::controls::requesting_client;
@@ -199,4 +199,14 @@ fn a_higher_timestamp_elsewhere_does_not_excuse_a_wiped_write() {
         write to=n1 key=x value=new; 800 wipe n1";
     let played = replay("consistency", "rate=0 promise=eventual", inputs, 900);
     assert_eq!(violated_at(&played, "Durability"), Some(800));
+}
+
+#[test]
+fn last_write_wins_is_blamed_when_a_fast_clock_defeats_a_later_write() {
+    let inputs = "50 cut n1 | n2 n3; 100 c1 write to=n1 key=x value=7; 1000 c2 write to=n2 key=x value=9; \
+        2000 heal";
+    let play = |inputs: &str| replay("consistency", "rate=0 promise=eventual", inputs, 4_000);
+    assert_eq!(play(inputs).violated(), [""; 0]);
+    let skewed = play(&format!("1 skew n1 offset=5000; {inputs}"));
+    assert_eq!(causes(&skewed, "Later Write Survives"), ["setting"]);
 }

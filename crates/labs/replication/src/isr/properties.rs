@@ -38,8 +38,7 @@ netsplit_sim::properties! {
     NO_ACKNOWLEDGED_RECORD_LOST "No Acknowledged Record Lost":
         "No acknowledged record is lost. A record that was acknowledged to its producer is in the logs of \
          all later leaders. This can fail with acks=1, after an unclean leader election, or if brokers \
-         crash before they flush. If brokers delay flushing, the properties about committed records don't \
-         apply, so only this one reports a loss.";
+         crash before they flush.";
     MIN_ISR "Enough Copies":
         "A record is committed only when enough brokers have it. It must be stored on at least \
          min.insync.replicas brokers (or on all of them, if there are fewer), whatever acks is.";
@@ -100,10 +99,9 @@ impl Properties for Isr {
         monitors.acknowledgements.check_copies(seen, NO_ACKNOWLEDGED_RECORD_LOST, report);
     }
 
-    /// If brokers can lose unflushed records, the invariants about committed records no longer apply.
+    /// With delayed flushing, a crash can take a record from one replica without the partition losing it.
     fn is_property_enabled(property: usize, config: &Config) -> bool {
-        config.flush_interval == 0
-            || matches!(property, LEADER_IN_ISR | LOG_MATCHING | NO_ACKNOWLEDGED_RECORD_LOST)
+        config.flush_interval == 0 || !matches!(property, WEAK_ISR | STRONG_ISR | MIN_ISR)
     }
 
     fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &Config) {
@@ -112,7 +110,10 @@ impl Properties for Isr {
             run.give_up(&[NO_ACKNOWLEDGED_RECORD_LOST], &[param::acks.key]);
         }
         if config.flush_interval > 0 {
-            run.give_up(&[NO_ACKNOWLEDGED_RECORD_LOST], &[param::flush_interval.key]);
+            run.give_up(
+                &[NO_COMMITTED_RECORD_LOST, CONSISTENT_READ, NO_ACKNOWLEDGED_RECORD_LOST],
+                &[param::flush_interval.key],
+            );
         }
     }
 }

@@ -3,7 +3,7 @@
 mod judge;
 
 use crate::every::TestPlan;
-use crate::replay::{broken, replay, replay_file, violated_at};
+use crate::replay::{broken, causes, replay, replay_file, typed, violated_at};
 use crate::stage::{SIZES, draw, layout, texts};
 use netsplit_catalogue::{labs, resolve};
 use netsplit_draw::stage::look::Highlights;
@@ -310,6 +310,10 @@ fn hold(more: &[(&'static str, i64)]) {
         if world.setting("acks") == Some(1) || world.setting("flush_interval") != Some(0) {
             violated.remove(ACKNOWLEDGED_LOST);
         }
+        if world.setting("flush_interval") != Some(0) {
+            violated.remove("No Committed Record Lost");
+            violated.remove("Consistent Read");
+        }
         assert!(violated.is_empty(), "seed {seed}: {violated:?}");
         assert_eq!(stuck(&*world), None, "seed {seed}");
     });
@@ -428,4 +432,12 @@ fn a_cut_says_what_it_is_in_a_lab_without_majorities() {
         let texts = texts(&draw(&player, &layout(&player, size), &Highlights::default()));
         assert!(texts.iter().any(|(text, _)| text == "network partition"), "on {size:?}");
     }
+}
+
+#[test]
+fn delayed_flushing_is_blamed_for_the_loss_of_a_committed_record() {
+    let inputs = "500 p1 produce value=x; 1500 kill b1; 1500 kill b2; 1500 kill b3";
+    let played = typed("isr acks=0 flush_interval=5000 rate=0 delay_min=10 delay_max=10", inputs, 1_600);
+    assert_eq!(violated_at(&played, "No Committed Record Lost"), Some(1_500));
+    assert!(causes(&played, "No Committed Record Lost").contains(&"setting"));
 }

@@ -6,6 +6,7 @@
 use super::message::Message;
 use super::{MultiLeader, Write, story};
 use crate::losses::on_no_server;
+use crate::write_order::WriteOrderMonitor;
 use netsplit_kit::conflicts::Conflicts;
 use netsplit_kit::dotted_versions::Dot;
 use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
@@ -17,6 +18,7 @@ use std::rc::Rc;
 /// Tracks the writes that have been acknowledged to clients.
 #[derive(Clone, Debug, Default)]
 pub struct Durability {
+    pub order: WriteOrderMonitor,
     /// Each client's newest write at each leader. An acknowledgement can arrive after the leader's log has
     /// been destroyed, so the write can't be looked up in that log.
     newest: SortedMap<(NodeId, NodeId), Rc<Write>>,
@@ -144,6 +146,9 @@ impl Durability {
 
     fn on_acknowledged(&mut self, leader: NodeId, operation: &Operation, conflicts: Conflicts) {
         let Some(write) = self.newest.get(&(operation.client, leader)) else { return };
+        if conflicts == Conflicts::LastWins {
+            self.order.on_acknowledged(operation, (write.version.stamp, write.version.dot));
+        }
         // A late acknowledgement must not displace the write that has replaced this one.
         let supersedes =
             |other: &Write| other.key == write.key && other.version.past.contains(write.version.dot);

@@ -1,9 +1,11 @@
 //! The properties of multi-leader replication.
 
 use super::durability::{Durability, is_running};
-use super::{Config, Disk, MultiLeader, Topology, Write, story};
+use super::{Config, Disk, MultiLeader, Topology, Write, param, story};
 use crate::delivery::DeliveryMonitor;
 use crate::replica_ids::{host, replica_id};
+use crate::write_order;
+use netsplit_kit::conflicts::Conflicts;
 use netsplit_sim::{
     Assumptions, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
     PropertyReport, StoryLine,
@@ -36,6 +38,7 @@ netsplit_sim::properties! {
          that lose a conflict don't count, even if clock skew lets an older write win. Under last write \
          wins, a write also stops counting once a later write to the same key has been acknowledged, \
          whatever their timestamps.";
+    LATER_SURVIVES "Later Write Survives": write_order::ABOUT;
 }
 
 /// The state that the property checks keep between events.
@@ -68,6 +71,11 @@ impl Properties for MultiLeader {
         monitors.checked.resize(servers, 0);
         let Some(checked) = monitors.checked.get_mut(node.index()) else { return };
         let disk = &slot.disk;
+        let prefers = |key: &str, earlier, later| {
+            disk.known.contains(later)
+                && disk.store.get(key).is_some_and(|stored| stored.iter().any(|it| it.dot == earlier))
+        };
+        monitors.durability.order.check(seen.node, prefers, LATER_SURVIVES, report);
         let checked = std::mem::replace(checked, disk.log.len());
         for write in disk.log.iter_from(checked) {
             check_applied(node, write, disk, report);
@@ -95,6 +103,14 @@ impl Properties for MultiLeader {
         report: &mut PropertyReport,
     ) {
         monitors.durability.check(seen, DURABILITY, report);
+    }
+
+    fn is_property_enabled(property: usize, config: &Config) -> bool {
+        property != LATER_SURVIVES || config.conflicts == Conflicts::LastWins
+    }
+
+    fn is_violation_expected(property: usize, _: &Config) -> bool {
+        property == LATER_SURVIVES
     }
 
     /// There is no bound on how long anti-entropy takes if messages can be lost, if rounds are too
@@ -129,7 +145,10 @@ impl Properties for MultiLeader {
         monitors.delivery.describe_wait(ToString::to_string).filter(|_| property == EVERY_WRITE_EVERYWHERE)
     }
 
-    fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], _: &Config) {
+    fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
+        if Self::is_property_enabled(LATER_SURVIVES, config) {
+            run.give_up(&[LATER_SURVIVES], &[param::conflicts.key]);
+        }
         run.only_for(&[EVERY_WRITE_EVERYWHERE, DURABILITY], |run| run.assume_disks_survive(&["server"]));
         if let Some(write) = &monitors.durability.stranded {
             let line = story::ALL_COPIES_DOWN.fill_placeholders([write.to_string().into()]);

@@ -3,7 +3,7 @@
 mod judge;
 
 use crate::every::TestPlan;
-use crate::replay::{broken, replay, violated_at};
+use crate::replay::{broken, causes, replay, violated_at};
 use netsplit_kit::lab::Faults;
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::{Input, MS, NodeId, PropertyStatus, Sim, Trace};
@@ -173,4 +173,14 @@ fn a_write_that_was_read_counts_although_its_writer_died() {
         wipe n2; 800 wipe n3";
     let played = replay("multi-leader", "rate=0", inputs, 900);
     assert_eq!(violated_at(&played, "Acknowledged Writes Survive"), Some(800));
+}
+
+#[test]
+fn last_write_wins_is_blamed_when_a_fast_clock_defeats_a_later_write() {
+    let inputs = "50 cut n1 | n2 n3; 100 c1 write to=n1 key=x value=7; 1000 c2 write to=n2 key=x value=9; \
+        2000 heal";
+    let play = |inputs: &str| replay("multi-leader", "rate=0", inputs, 4_000);
+    assert_eq!(play(inputs).violated(), [""; 0]);
+    let skewed = play(&format!("1 skew n1 offset=5000; {inputs}"));
+    assert_eq!(causes(&skewed, "Later Write Survives"), ["setting"]);
 }

@@ -3,6 +3,7 @@
 use super::message::Message;
 use super::{Config, Register, Server, Strategy};
 use crate::losses::on_no_server;
+use crate::write_order::WriteOrderMonitor;
 use netsplit_kit::dotted_versions::{Dot, Siblings, Version};
 use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_sim::{MonitorContext, NodeId, Operation, Outcome, PropertyReport, SortedMap};
@@ -46,6 +47,7 @@ impl Durable for Write {
 
 #[derive(Clone, Debug, Default)]
 pub struct Durability {
+    pub order: WriteOrderMonitor,
     /// The version that was created for each client's latest write.
     created: SortedMap<NodeId, Rc<Version>>,
     writes: DurabilityMonitor<Write>,
@@ -152,6 +154,9 @@ impl Durability {
     }
 
     fn acknowledge(&mut self, write: &Operation, version: Rc<Version>, config: &Config) {
+        if config.strategy == Strategy::LatestWins {
+            self.order.on_acknowledged(write, rank(&version));
+        }
         let is_earlier = |old: &Write| *old.key == write.key && config.is_cp() && old.event <= write.events.0;
         let bar = self
             .writes

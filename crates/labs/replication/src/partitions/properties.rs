@@ -1,8 +1,8 @@
 //! The properties. Every strategy is judged on both halves of the CAP theorem, and gives up one of them.
 
 use super::durability::Durability;
-use super::{Config, Level, Register, param, story};
-use crate::losses;
+use super::{Config, Level, Register, Strategy, param, story};
+use crate::{losses, write_order};
 use netsplit_kit::linearizability_monitor::LinearizabilityMonitor;
 use netsplit_kit::model::Model;
 use netsplit_sim::{
@@ -33,6 +33,7 @@ netsplit_sim::properties! {
         "All replicas eventually agree. Once clients stop writing, the replicas end up with the same \
          data.", eventually CONVERGES_WITHIN;
     DURABILITY "Durability": losses::ABOUT;
+    LATER_SURVIVES "Later Write Survives": write_order::ABOUT;
 }
 
 /// The state that the property checks keep between events.
@@ -115,6 +116,12 @@ impl Properties for Register {
             }
         }
         monitors.durability.observe(seen, DURABILITY, report);
+        let disk = &seen.nodes[seen.node.index()].disk;
+        let prefers = |key: &str, earlier, later| {
+            disk.seen.get(key).is_some_and(|known| known.contains(later))
+                && disk.store.get(key).is_some_and(|stored| stored.iter().any(|it| it.dot == earlier))
+        };
+        monitors.durability.order.check(seen.node, prefers, LATER_SURVIVES, report);
     }
 
     fn check_after_message_loss(
@@ -127,7 +134,11 @@ impl Properties for Register {
 
     /// No store is both linearizable and available during a partition (Gilbert and Lynch 2002, theorem 1).
     fn is_violation_expected(property: usize, config: &Config) -> bool {
-        property == if config.is_cp() { AVAILABILITY } else { ATOMIC }
+        property == LATER_SURVIVES || property == if config.is_cp() { AVAILABILITY } else { ATOMIC }
+    }
+
+    fn is_property_enabled(property: usize, config: &Config) -> bool {
+        property != LATER_SURVIVES || config.strategy == Strategy::LatestWins
     }
 
     /// There is no bound on how long anti-entropy takes if messages can be lost.
@@ -148,6 +159,9 @@ impl Properties for Register {
     fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &Config) {
         run.only_for(&[ATOMIC, DURABILITY], |run| run.assume_disks_survive(&["server"]));
         run.give_up(if config.is_cp() { &[AVAILABILITY] } else { &[ATOMIC] }, &[param::strategy.key]);
+        if Self::is_property_enabled(LATER_SURVIVES, config) {
+            run.give_up(&[LATER_SURVIVES], &[param::strategy.key]);
+        }
     }
 }
 

@@ -160,7 +160,6 @@ impl Properties for Messaging {
         match property {
             CUSTOMERS => config.by_customer && !config.before,
             ENDS => !config.before && config.has_spare_capacity(),
-            ONE_SHIPMENT => config.deduplication == Deduplication::Shared,
             _ => true,
         }
     }
@@ -213,6 +212,14 @@ impl Properties for Messaging {
         if config.before {
             run.give_up(&[KEPT, ENDS], &[param::before.key]);
         }
+        if Self::is_violation_expected(ONE_SHIPMENT, config) {
+            run.give_up(&[ONE_SHIPMENT], &[param::deduplication.key]);
+        }
+    }
+
+    /// Only a shared database recognises an order that is redelivered to another packer.
+    fn is_violation_expected(property: usize, config: &Config) -> bool {
+        property == ONE_SHIPMENT && config.deduplication != Deduplication::Shared
     }
 }
 

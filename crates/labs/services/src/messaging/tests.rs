@@ -227,3 +227,8 @@ fn a_late_loss_does_not_restart_an_orders_deadline() {
     );
     assert_eq!(typed("messaging rate=0", &inputs, 32_001).violated(), ["Every Order Ends", "Durability"]);
 }
+
+#[test]
+fn a_second_shipment_is_blamed_on_the_deduplication_setting() {
+    assert_eq!(causes(&scene("packed-twice"), "Shipped Only Once"), ["setting"]);
+}

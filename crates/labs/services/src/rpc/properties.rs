@@ -4,7 +4,7 @@
 
 use super::parameters::Semantics;
 use super::stubs::{OrderId, Procedure};
-use super::{Config, PAYMENT, PendingCall, Receipt, Rpc, story};
+use super::{Config, PAYMENT, PendingCall, Receipt, Rpc, param, story};
 use netsplit_kit::durability::{DurabilityMonitor, Durable, Loss};
 use netsplit_kit::liveness::UNANSWERED;
 use netsplit_sim::{
@@ -94,7 +94,6 @@ impl Properties for Rpc {
 
     fn is_property_enabled(property: usize, config: &Config) -> bool {
         match property {
-            AT_MOST_ONCE => matches!(config.semantics, Semantics::AtMostOnce | Semantics::ByKey),
             AT_LEAST_ONCE => {
                 config.deadline == 0 && matches!(config.semantics, Semantics::AtLeastOnce | Semantics::ByKey)
             }
@@ -115,8 +114,16 @@ impl Properties for Rpc {
         !slots.iter().filter_map(pending_call).any(in_vain)
     }
 
-    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], _: &Config) {
+    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &Config) {
         run.assume_disks_survive(&["server"]);
+        if Self::is_violation_expected(AT_MOST_ONCE, config) {
+            run.give_up(&[AT_MOST_ONCE], &[param::semantics.key]);
+        }
+    }
+
+    /// A server that doesn't filter duplicates executes every copy of a request.
+    fn is_violation_expected(property: usize, config: &Config) -> bool {
+        property == AT_MOST_ONCE && !matches!(config.semantics, Semantics::AtMostOnce | Semantics::ByKey)
     }
 
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {

@@ -3,7 +3,7 @@
 mod judge;
 
 use crate::every::TestPlan;
-use crate::replay::{broken, replay_file, typed};
+use crate::replay::{broken, causes, replay_file, typed};
 use netsplit_test_support::runs::{Played, lab, played, told_in_file};
 
 pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
@@ -150,4 +150,11 @@ fn a_returned_total_must_include_the_payment() {
     assert!(
         world.verdicts().into_iter().filter_map(|it| it.violation).any(|it| it.line.id == "rpc.old-total")
     );
+}
+
+#[test]
+fn maybe_semantics_are_blamed_when_a_duplicate_charges_twice() {
+    let inputs = "100 ann pay";
+    let played = typed("rpc rate=0 duplicate=100 semantics=maybe", inputs, 500);
+    assert!(causes(&played, "At Most Once").contains(&"setting"));
 }

@@ -43,13 +43,24 @@ impl Durable for Line {
 }
 
 impl Line {
-    fn copies(&self, seen: &MonitorContext<Files>) -> Copies {
+    /// Stale replicas can't make up for wiped ones, because the master will have them deleted (§4.5).
+    fn copies(&self, wiped_out: Option<u32>, seen: &MonitorContext<Files>) -> Copies {
         let (nodes, line) = (seen.nodes, Some(self.record));
-        let has_it = |replica: &Replica| replica.records.contains(&line);
+        let master = &nodes[MASTER.index()].disk;
+        let has_it = |server: usize, chunk: u32, replica: &Replica| {
+            let is_stale = wiped_out.is_some()
+                && seen.config.versions
+                && master.chunks.get(chunk as usize).is_some_and(|known| {
+                    replica.version < known.confirmed && !known.up_to_date.contains(&NodeId::from(server))
+                });
+            !is_stale && replica.records.contains(&line)
+        };
+        let servers = || nodes.iter().map(|node| &node.disk.replicas).enumerate();
         // A failed attempt can have left the line in another chunk.
-        let is_stored = nodes[MASTER.index()].disk.file.iter().rev().any(|record| *record == self.record)
-            || nodes.iter().filter_map(|node| node.disk.replicas.get(&self.chunk)).any(has_it)
-            || nodes.iter().flat_map(|node| &node.disk.replicas).any(|(_, replica)| has_it(replica));
+        let is_stored = master.file.iter().rev().any(|record| *record == self.record)
+            || servers()
+                .any(|(server, all)| all.get(&self.chunk).is_some_and(|it| has_it(server, self.chunk, it)))
+            || servers().any(|(server, all)| all.iter().any(|(chunk, it)| has_it(server, *chunk, it)));
         Copies::from(is_stored).or_in_flight(seen, |message| match message {
             Message::Copy { records, .. } => records.contains(&line),
             Message::Apply { record, .. } | Message::WriteAt { record, .. } => *record == self.record,
@@ -113,7 +124,7 @@ impl Properties for Files {
         seen: &MonitorContext<Self>,
         report: &mut PropertyReport,
     ) {
-        monitors.stored.check(seen.node, |line| line.copies(seen), KEPT, report);
+        monitors.stored.check(seen.node, |line| line.copies(monitors.wiped_out, seen), KEPT, report);
     }
 
     fn is_property_enabled(property: usize, config: &Config) -> bool {
@@ -213,10 +224,10 @@ impl Monitors {
         let erasures = seen.nodes[seen.node.index()].disk.erasures;
         let has_erased =
             std::mem::replace(self.erasures.get_or_insert_default(seen.node), erasures) < erasures;
-        if has_erased || seen.is_wipe {
+        if has_erased || seen.is_wipe || (seen.node == MASTER && self.wiped_out.is_some()) {
             self.stored.unsettle();
         }
-        self.stored.check(seen.node, |line| line.copies(seen), KEPT, report);
+        self.stored.check(seen.node, |line| line.copies(self.wiped_out, seen), KEPT, report);
         // Replicas are of no use once the master has forgotten their chunk (§4.4).
         if !seen.config.is_nfs()
             && let Some(Line { chunk, record }) = self.stored.items().next_back()

@@ -280,3 +280,10 @@ fn gfs_restores_the_replicas_of_a_wiped_chunkserver() {
         }
     });
 }
+
+#[test]
+fn a_stale_replica_does_not_save_a_line() {
+    let wipes = each(6_000, "wipe", "u1 u2 v2 w1 w2");
+    let played = typed("dfs rate=0", &format!("500 ann append; 1000 kill v1; {wipes}"), 6_100);
+    assert_eq!(played.violated(), ["No Acknowledged Append Is Lost"]);
+}

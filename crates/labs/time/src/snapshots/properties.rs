@@ -58,7 +58,9 @@ impl Properties for Bank {
                 report.add_violation(DURABILITY, &[seen.node], story::PAID_TWICE.fill_placeholders(args));
             }
             monitors.observe_payment(payment, disk, seen);
-            monitors.check_payments(seen, report);
+            if seen.faulty {
+                monitors.check_payments(seen, report);
+            }
         }
         monitors.observe_recordings(disk, seen, report);
         monitors.balances.resize(seen.nodes.len(), OPENING_BALANCE);
@@ -166,9 +168,7 @@ impl Monitors {
             Copies::Gone
                 .or_in_flight(seen, |message| matches!(message, Message::Payment(it) if it == payment))
         };
-        if seen.faulty {
-            self.unreceived.check(seen.node, find, DURABILITY, report);
-        }
+        self.unreceived.check(seen.node, find, DURABILITY, report);
         if self.unreceived.has_lost() {
             // A lost payment isn't in transit across any cut.
             self.transfers.retain(|one| one.received_after.is_some() || find(&one.payment) != Copies::Gone);

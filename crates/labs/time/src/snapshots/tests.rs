@@ -4,7 +4,7 @@ mod judge;
 
 use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
-use crate::replay::{broken, replay, scripted, violated_at};
+use crate::replay::{broken, replay, scripted, typed, violated_at};
 use crate::stage::{LOW_EMBEDS, PHONE_EMBED, SIZES, count, words};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::run_command;
@@ -166,4 +166,11 @@ fn a_lost_payment_is_not_in_transit() {
         "1 kill b2; 2 b1 pay to=b2 amount=20; 50 restart b2; 60 b1 record; 60 b2 record; 60 b3 record";
     let played = replay("snapshots", "rate=0 by_hand=on", inputs, 100);
     assert_eq!(played.told("snapshots.consistent").len(), 1);
+}
+
+#[test]
+fn a_dropped_payment_is_reported_although_it_is_the_first_fault() {
+    let inputs = "100 b1 pay to=b2 amount=20; 101 drop b1>b2#1";
+    let played = typed("snapshots rate=0 by_hand=on", inputs, 200);
+    assert_eq!(violated_at(&played, "Durability"), Some(101));
 }

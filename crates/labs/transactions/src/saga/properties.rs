@@ -2,6 +2,7 @@
 //! execute all of its steps or undo the executed ones in reverse order.
 
 use super::disk::{Event, Record};
+use super::message::Message;
 use super::parameters::Coordination;
 use super::work::{Purpose, Saga, Step};
 use super::{Account, Config, Disk, ORDER_SERVICE, Shop, story};
@@ -93,7 +94,7 @@ impl Properties for Shop {
         }
         monitors.observe_answer(seen, report);
         if seen.is_wipe && node == ORDER_SERVICE {
-            if let Some(saga) = monitors.open.iter().next().map(|(saga, _)| *saga).or(monitors.unanswered) {
+            if let Some(saga) = monitors.saga_that_needs_log(seen) {
                 report.add_violation(DURABILITY, &[node], story::LOG_LOST.fill_placeholders([saga.into()]));
             }
             monitors.open.values_mut().for_each(|lost| *lost = lost.or(Some(seen.when.at)));
@@ -147,6 +148,20 @@ fn open(disk: &Disk) -> impl Iterator<Item = Saga> {
 }
 
 impl Monitors {
+    /// A choreographed saga carries on without the order service once its first event is on its way.
+    fn saga_that_needs_log(&self, seen: &MonitorContext<Shop>) -> Option<Saga> {
+        let mut open = self.open.iter().map(|(saga, _)| *saga);
+        if seen.config.way != Coordination::Choreography {
+            return open.next().or(self.unanswered);
+        }
+        open.find(|open| {
+            seen.nodes.iter().all(|node| node.disk.latest(*open).is_none())
+                && !seen
+                    .in_flight()
+                    .any(|message| matches!(message, Message::Step { saga, .. } if saga == open))
+        })
+    }
+
     fn on_order_service_record(&mut self, Record { saga, event }: Record, report: &mut PropertyReport) {
         let known = self.known.get_or_insert_default(saga);
         known.aborted |= event == Event::Abort;
