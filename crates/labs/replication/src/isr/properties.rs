@@ -166,7 +166,12 @@ impl Monitors {
         let brokers = &seen.nodes[..seen.config.brokers as usize];
         let is_gone = |offset: &u64| {
             let committed = self.committed.get(*offset as usize).map(|(_, fingerprint)| *fingerprint);
-            !brokers.iter().any(|broker| Some(broker.disk.log.fingerprint(offset + 1)) == committed)
+            !brokers.iter().any(|broker| {
+                // A crashed broker has only what it had flushed.
+                let is_whole = broker.state.is_some() || seen.config.flush_interval == 0;
+                (is_whole || *offset < broker.disk.flushed)
+                    && Some(broker.disk.log.fingerprint(offset + 1)) == committed
+            })
         };
         if let Some(offset) = (0..self.committed.len() as u64).rev().take_while(is_gone).last() {
             let line = story::COMMITTED_GONE.fill_placeholders([offset.into()]);

@@ -157,10 +157,13 @@ fn leader_epochs_prevent_the_loss_in_scenario_1_of_kip_101() {
 #[test]
 fn leader_epochs_prevent_the_divergence_in_scenario_2_of_kip_101() {
     let by_watermark = scene("kip-101-diverge");
-    assert_eq!(by_watermark.violated(), ["Log Matching", ACKNOWLEDGED_LOST]);
+    assert_eq!(
+        by_watermark.violated(),
+        ["No Committed Record Lost", "Log Matching", "Consistent Read", ACKNOWLEDGED_LOST]
+    );
     assert_eq!(logs(&by_watermark), ["x1 y1", "x1 z3"]);
     let by_epoch = scene("kip-101-diverge-epochs");
-    assert_eq!(by_epoch.violated(), [ACKNOWLEDGED_LOST]);
+    assert_eq!(by_epoch.violated(), ["No Committed Record Lost", "Consistent Read", ACKNOWLEDGED_LOST]);
     assert_eq!(
         by_epoch.facts("isr.elects-last-leader"),
         [["ctrl", "b2", "3"]],
@@ -436,8 +439,9 @@ fn a_cut_says_what_it_is_in_a_lab_without_majorities() {
 
 #[test]
 fn delayed_flushing_is_blamed_for_the_loss_of_a_committed_record() {
-    let inputs = "500 p1 produce value=x; 1500 kill b1; 1500 kill b2; 1500 kill b3";
+    let inputs = "500 p1 produce value=x; 1500 kill b1; 1500 kill b2; 1500 kill b3; 1501 restart b1; \
+        1501 restart b2; 1501 restart b3";
     let played = typed("isr acks=0 flush_interval=5000 rate=0 delay_min=10 delay_max=10", inputs, 1_600);
-    assert_eq!(violated_at(&played, "No Committed Record Lost"), Some(1_500));
+    assert_eq!(violated_at(&played, "No Committed Record Lost"), Some(1_521));
     assert!(causes(&played, "No Committed Record Lost").contains(&"setting"));
 }

@@ -49,7 +49,7 @@ fn every_strategy_is_judged_on_both_properties_and_fails_the_one_that_it_gives_u
     ];
     for strategy in 0..5 {
         let played = scripted(lab("partitions"), &[("strategy", strategy), ("rate", 0)], 1, &inputs, 10_000);
-        assert_eq!(played.world.verdicts().len(), 4);
+        assert_eq!(played.world.verdicts().len(), if strategy == 2 { 5 } else { 4 });
         assert_eq!(played.violated(), [if strategy < 2 { "Availability" } else { "Linearizability" }]);
         assert_eq!(played.world.violation_count(), 0, "the search doesn't count it as a find");
     }

@@ -188,8 +188,10 @@ impl Properties for Messaging {
         late_jobs(slots).next().is_none() && !has_stranded_order(slots)
     }
 
+    /// Only a shared database recognises an order that is redelivered to another packer.
     fn is_violation_expected(property: usize, config: &Config) -> bool {
-        property == KEPT && config.before
+        (property == KEPT && config.before)
+            || (property == ONE_SHIPMENT && config.deduplication != Deduplication::Shared)
     }
 
     fn waiting_since(_: usize, monitors: &Monitors) -> Option<Micros> {
@@ -215,11 +217,6 @@ impl Properties for Messaging {
         if Self::is_violation_expected(ONE_SHIPMENT, config) {
             run.give_up(&[ONE_SHIPMENT], &[param::deduplication.key]);
         }
-    }
-
-    /// Only a shared database recognises an order that is redelivered to another packer.
-    fn is_violation_expected(property: usize, config: &Config) -> bool {
-        property == ONE_SHIPMENT && config.deduplication != Deduplication::Shared
     }
 }
 

@@ -38,7 +38,7 @@ netsplit_sim::story! {
     AFTER "messaging.after" "The queue accepted order {0} when order {1} should have been next.";
     NOWHERE "messaging.nowhere" "The queue had acknowledged order {0}, but no node has it any more.";
     WRONG_ORDER "messaging.wrong-order" "{2}'s order {0} was packed after order {1}.";
-    SHIPPED_TWICE "messaging.shipped-twice" "The database has recorded a second shipment for order {0}.";
+    SHIPPED_TWICE "messaging.shipped-twice" "Order {0} has been shipped a second time.";
     SHOP_FORGETS "messaging.shop-forgets" "The shop had taken order {0}, but has lost it before the queue stored it.";
     UNFINISHED "messaging.unfinished" "Order {0} hasn't been packed or dead-lettered.";
 }

@@ -129,10 +129,7 @@ fn an_order_must_not_be_completed_after_its_customer_heard_that_it_was_cancelled
         (50, "payment refuse"),
         (1_200, "restart shipping"),
     ];
-    assert_eq!(
-        after_an_order("choreography", &inputs, 2_000).violated(),
-        ["Nothing Half Done", "Durability"]
-    );
+    assert_eq!(after_an_order("choreography", &inputs, 2_000).violated(), ["Nothing Half Done"]);
 }
 
 #[test]

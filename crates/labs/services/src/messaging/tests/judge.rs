@@ -31,7 +31,10 @@ fn parcels(run: &Run) -> Vec<Ruling> {
             | "messaging.ships-without-id"
             | "messaging.sets-aside") => {
                 open.retain(|(order, _)| *order != text(told, 1));
-                is_shipped_twice |= id.contains("ships") && !shipped.insert(text(told, 1));
+                // Without a shared database, a packer ships whatever it packs.
+                let is_shipment =
+                    id.contains(if run.setting("deduplication") == 2 { "ships" } else { "packs" });
+                is_shipped_twice |= is_shipment && !shipped.insert(text(told, 1));
             }
             _ => {}
         }
