@@ -46,17 +46,17 @@ fn check_all<T: Sync>(items: &[T], check: impl Fn(&T) -> Vec<String> + Sync) {
 }
 
 /// A new lab can do without the exercise. The full tier demands it in `tests/labs/rules.rs`.
-fn has_exercise(lab: &&Lab) -> bool {
+fn has_exercise(lab: &Lab) -> bool {
     labs::variants(lab.about.id).is_some_and(|variants| !variants.safe.is_empty())
 }
 
 fn lab_ids() -> Vec<&'static str> {
-    chosen_labs().into_iter().filter(has_exercise).map(|lab| lab.about.id).collect()
+    chosen_labs().into_iter().filter(|lab| has_exercise(lab)).map(|lab| lab.about.id).collect()
 }
 
 #[test]
 fn every_lab_has_a_kind_that_loads_only_that_lab() {
-    let labs: Vec<_> = labs::all().into_iter().filter(has_exercise).collect();
+    let labs: Vec<_> = labs::all().into_iter().filter(|lab| has_exercise(lab)).collect();
     assert_eq!(kinds::safety::kinds().len(), labs.len());
     for lab in labs {
         let address = Address::parse(&format!("/{}?level=2", kind_of(lab).id)).unwrap();
