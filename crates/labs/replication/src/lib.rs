@@ -11,6 +11,7 @@ pub mod quorum;
 pub mod split_brain;
 
 mod delivery;
+mod held_back;
 mod leases;
 mod losses;
 mod replica_ids;

@@ -31,11 +31,11 @@ netsplit_sim::properties! {
          blocks before it or far ahead of the node's own clock.";
     PERSISTENCE "Persistence":
         "A confirmed payment is never reversed. Once the shop has delivered the goods, its chain is never \
-         replaced by a longer one that lacks the payment. Each extra confirmation makes a reversal less \
-         likely.";
+         replaced by a longer one that lacks the payment. The same goes for an honest miner's chain and a \
+         confirmed payment between miners. Each extra confirmation makes a reversal less likely.";
     DURABILITY "Durability":
-        "A confirmed payment is never lost. Once a payment has enough confirmations, at least one node stores \
-         a block with it.";
+        "A confirmed block or payment is never lost. Once it has enough confirmations, at least one node \
+         stores it.";
     ONE_DELIVERY "Delivered Only Once": "The shop never delivers the goods twice for the same payment.";
 }
 
@@ -88,6 +88,8 @@ pub struct Monitors {
     rewriter: Option<NodeId>,
     /// The payments for which the shop has delivered, and the confirmed payments between miners.
     confirmed: DurabilityMonitor<Payment>,
+    /// The newest confirmed block of each chain that an honest node has lost.
+    confirmed_blocks: DurabilityMonitor<ConfirmedBlock>,
     /// The coins for which the shop remembered a delivery after its latest event.
     delivered: SortedSet<Coin>,
     has_delivered_twice: bool,
@@ -108,6 +110,23 @@ impl Durable for Payment {
         };
         Loss { nodes: vec![node], line }
     }
+}
+
+#[derive(Clone, Copy, Debug)]
+struct ConfirmedBlock {
+    hash: Hash,
+    height: u64,
+}
+
+impl Durable for ConfirmedBlock {
+    fn loss(&self, node: NodeId) -> Loss {
+        Loss { nodes: vec![node], line: story::BLOCK_LOST.fill_placeholders([self.height.into()]) }
+    }
+}
+
+/// Returns whether one miner pays another.
+fn is_transfer(payment: &Payment) -> bool {
+    ![SHOP, payment.by].contains(&payment.to)
 }
 
 fn work(blocks: &Chain, head: Hash) -> u64 {
@@ -230,18 +249,43 @@ impl Monitors {
         buyer
     }
 
-    /// Records the confirmed payments between miners in the chain that an honest node has just lost.
-    fn watch_transfers(&mut self, head: Hash, seen: &MonitorContext<Node>) {
-        let is_valid =
-            self.blocks.place(head).is_some_and(|place| self.judged[place as usize] == Validity::VALID);
-        if !is_valid || !seen.is_wipe || self.liars.contains(&seen.node) {
+    fn is_valid(&self, head: Hash) -> bool {
+        self.blocks.place(head).is_some_and(|place| self.judged[place as usize] == Validity::VALID)
+    }
+
+    /// Checks that an honest miner loses no confirmed payment between miners by leaving the head `old`.
+    fn persistence_of_transfers(
+        &mut self,
+        old: Hash,
+        seen: &MonitorContext<Node>,
+        report: &mut PropertyReport,
+    ) {
+        let (blocks, head) = (&self.blocks, seen.nodes[seen.node.index()].disk.head);
+        if seen.node == SHOP || !self.is_valid(old) || work(blocks, head) <= work(blocks, old) {
             return;
         }
-        let deep = self.blocks.ancestors(head).skip(seen.config.confirmations as usize - 1);
+        let fork = blocks.common_ancestor(old, head).block.height;
+        let abandoned = || blocks.ancestors(old).take_while(|entry| entry.block.height > fork);
+        let deep = abandoned().skip(seen.config.confirmations as usize - 1);
+        let mut payments = deep.flat_map(|entry| &entry.block.payments);
+        if let Some(payment) = payments.find(|it| is_transfer(it) && depth(blocks, head, it) == 0) {
+            self.has_deep_fork |= abandoned().count() as u64 > DEPTH;
+            let args = [payment.by.into(), payment.to.into(), seen.node.into()];
+            report.add_violation(PERSISTENCE, &[seen.node], story::TRANSFER_REVERSED.fill_placeholders(args));
+        }
+    }
+
+    /// Records what was confirmed in the chain that an honest node has just lost.
+    fn watch_confirmed(&mut self, head: Hash, seen: &MonitorContext<Node>) {
+        if !self.is_valid(head) || !seen.is_wipe || self.liars.contains(&seen.node) {
+            return;
+        }
+        let mut deep = self.blocks.ancestors(head).skip(seen.config.confirmations as usize - 1).peekable();
+        if let Some(block) = deep.peek().map(|entry| &entry.block).filter(|block| block.height > 0) {
+            self.confirmed_blocks.watch(ConfirmedBlock { hash: block.hash, height: block.height });
+        }
         for payment in deep.flat_map(|entry| &entry.block.payments) {
-            if ![SHOP, payment.by].contains(&payment.to)
-                && !self.confirmed.items().any(|known| known == payment)
-            {
+            if is_transfer(payment) && !self.confirmed.items().any(|known| known == payment) {
                 self.confirmed.watch(*payment);
             }
         }
@@ -255,9 +299,14 @@ impl Monitors {
         let is_stored = |payment: &Payment| {
             chains().flat_map(|chain| chain.since(0)).any(|it| it.block.payments.contains(payment))
         };
-        self.watch_transfers(old_head, seen);
+        self.watch_confirmed(old_head, seen);
         self.confirmed.unsettle();
         self.confirmed.check(seen.node, is_stored, DURABILITY, report);
+        if !self.confirmed.has_lost() {
+            let is_stored = |block: &ConfirmedBlock| chains().any(|chain| chain.place(block.hash).is_some());
+            self.confirmed_blocks.unsettle();
+            self.confirmed_blocks.check(seen.node, is_stored, DURABILITY, report);
+        }
     }
 
     /// Like [`Config::timely_delay`], but allows for a hash rate that has risen since the difficulty was set.
@@ -298,6 +347,7 @@ impl Properties for Node {
         let old = std::mem::replace(&mut monitors.nodes[seen.node.index()].head, head);
         if old != head && !monitors.liars.contains(&seen.node) {
             monitors.persistence_without_shop(head, seen, report);
+            monitors.persistence_of_transfers(old, seen, report);
         }
         let is_honest = |node: NodeId, slot: &NodeState<Self>| {
             !monitors.liars.contains(&node) && slot.disk.note.is_none()
@@ -345,7 +395,7 @@ impl Properties for Node {
 
     fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
         // A wiped node normally downloads the chain again, like any newcomer.
-        if monitors.has_lost_blocks || monitors.confirmed.has_lost() {
+        if monitors.has_lost_blocks || monitors.confirmed.has_lost() || monitors.confirmed_blocks.has_lost() {
             run.assume_disks_survive(ALL_ROLES);
         }
         if monitors.has_delivered_twice {

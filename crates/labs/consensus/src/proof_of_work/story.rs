@@ -32,6 +32,8 @@ netsplit_sim::story! {
     REVERSED "proof-of-work.reversed" "The {0} has delivered the goods to {1}, but now follows a chain without the payment.";
     LOST "proof-of-work.lost" "The {0} has delivered the goods to {1}, but the confirmed payment is gone: the last stored copy of its block has been lost.";
     TRANSFER_LOST "proof-of-work.transfer-lost" "{0}'s payment to {1} was confirmed, but the last stored copy of its block has been lost.";
+    TRANSFER_REVERSED "proof-of-work.transfer-reversed" "{0}'s payment to {1} was confirmed, but {2} now follows a chain without it.";
+    BLOCK_LOST "proof-of-work.block-lost" "Block {0} was confirmed, but its last stored copy has been lost.";
     DELIVERS_TWICE "proof-of-work.delivers-twice" "The {0} has delivered the goods to {1} twice for the same payment.";
     NO_HONEST_MAJORITY "proof-of-work.no-honest-majority" "Byzantine miners have had {0}% of the hash rate, but the protocol assumes that honest miners have more than half.";
     LUCKY_MINORITY "proof-of-work.lucky-minority" "A fork has grown deep in a run where Byzantine miners have had {0}% of the hash rate. The protocol assumes that such a minority can't keep up for long, which is likely but not certain.";

@@ -329,3 +329,19 @@ fn a_deep_fork_is_blamed_on_miners_that_alter_a_block() {
     let played = typed("proof-of-work", inputs, 30_000);
     assert!(causes(&played, "Common Prefix").contains(&"assumption"));
 }
+
+#[test]
+fn a_reorganisation_must_not_reverse_a_confirmed_payment_between_miners() {
+    let inputs = "50 cut m1 m2 | m3 m4 m5 shop; 100 m1 pay to=m2; 7500 wipe m1; 7501 restart m1; 7501 heal; \
+        7501 cut m2 | m1 m3 m4 m5 shop; 7600 m1 pay to=shop; 12000 heal";
+    let played = typed("proof-of-work", inputs, 20_000);
+    assert!(violated_at(&played, "Persistence") >= Some(12_000));
+    assert!(causes(&played, "Persistence").contains(&"assumption"));
+}
+
+#[test]
+fn a_confirmed_block_without_payments_must_survive() {
+    let lost_at =
+        |nodes| violated_at(&typed("proof-of-work", &each(15_000, "wipe", nodes), 15_001), "Durability");
+    assert_eq!(["m1 m2 m3 m4 shop", "m1 m2 m3 m4 m5 shop"].map(lost_at), [None, Some(15_000)]);
+}

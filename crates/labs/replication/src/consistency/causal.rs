@@ -6,9 +6,9 @@
 
 use super::server::{Server, acknowledge, apply_update, broadcast, is_written, read};
 use super::update::Update;
-use super::{Context, Promise, story};
+use super::{Config, Context, Promise, story};
 use crate::replica_ids::replica_id;
-use netsplit_kit::dotted_versions::Dot;
+use netsplit_kit::dotted_versions::{Dot, VersionSet};
 use netsplit_kit::kv::{Op, RequestId};
 use netsplit_sim::narrate;
 use std::rc::Rc;
@@ -35,9 +35,9 @@ impl Server {
     }
 }
 
-/// Whether all of a write's dependencies have been applied here.
-pub fn has_causes(update: &Update, cx: &Context) -> bool {
-    cx.config.promise != Promise::Causal || !cx.config.causes_first || cx.disk.known.covers(&update.past)
+/// Whether all of a write's dependencies have been applied.
+pub fn has_causes(update: &Update, known: &VersionSet, config: &Config) -> bool {
+    config.promise != Promise::Causal || !config.causes_first || known.covers(&update.past)
 }
 
 /// Last write wins: whether a write replaces the stored one. Every replica decides the same way.

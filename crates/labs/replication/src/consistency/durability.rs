@@ -1,12 +1,15 @@
 //! Checks that some server still has each write that was acknowledged or read.
 
 use super::message::Message;
+use super::server::is_ready;
 use super::{SharedMemory, Update, story};
+use crate::held_back::{BLOCKED, recoverable};
 use crate::losses::on_no_server;
 use crate::write_order::WriteOrderMonitor;
 use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_kit::kv::{Op, RequestId};
 use netsplit_sim::{MonitorContext, NodeId, NodeState, PropertyReport};
+use std::cell::{LazyCell, OnceCell};
 use std::rc::Rc;
 
 type Seen<'a> = MonitorContext<'a, SharedMemory>;
@@ -47,6 +50,8 @@ pub struct Durability {
     pub order: WriteOrderMonitor,
     writes: DurabilityMonitor<Acknowledged>,
     unnumbered: DurabilityMonitor<Unnumbered>,
+    /// Whether a write has been reported that can never be applied.
+    has_blocked_write: bool,
 }
 
 impl Durability {
@@ -79,15 +84,45 @@ impl Durability {
     }
 
     pub fn check(&mut self, seen: &Seen, property: usize, report: &mut PropertyReport) {
+        if self.has_blocked_write {
+            return;
+        }
         if seen.nodes[seen.node.index()].state.is_none() {
             self.writes.unsettle();
         }
+        let recoverable = LazyCell::new(|| {
+            recoverable(
+                seen.nodes.iter().map(|node| &node.disk.known),
+                pending(seen).map(|update| (update.dot, update)),
+                |update, known| is_ready(update, known, seen.config),
+            )
+        });
+        let blocked = OnceCell::new();
+        let is_pending = |write: &Acknowledged| {
+            let mut copies = pending(seen).filter(|update| update.origin == write.origin).peekable();
+            let exists = copies.peek().is_some();
+            if exists && !copies.any(|update| recoverable.contains(update.dot)) {
+                blocked.get_or_init(|| (write.client, write.op.to_string()));
+            }
+            exists
+        };
         let find = |write: &Acknowledged| {
             let is_stored = |update| seen.nodes.iter().any(|node| accounts_for(node, update));
             Copies::from(write.update.as_ref().is_some_and(is_stored))
-                .or_in_flight(seen, |message| carries(message, write.origin))
+                .or_in_flight(seen, |message| {
+                    !matches!(message, Message::Updates(_)) && carries(message, write.origin)
+                })
+                .or_transient(|| is_pending(write))
         };
         self.writes.check(seen.node, find, property, report);
+        if let Some((client, write)) = blocked.into_inner().filter(|_| !self.writes.has_lost()) {
+            self.has_blocked_write = true;
+            report.add_violation(
+                property,
+                &[client],
+                BLOCKED.fill_placeholders([client.into(), write.into()]),
+            );
+        }
     }
 
     /// Checks that every acknowledged write can still get its place in the sequencer's order.
@@ -110,10 +145,22 @@ fn replaces(new: &Update, old: &Update) -> bool {
     new.rank() > old.rank() && (new.stamp == 0 || new.past.contains(old.dot))
 }
 
-/// Whether a node has applied or buffered `write`, or has a retry of it or a write that replaces it.
+/// Whether a node has applied `write`, or has a retry of it or a write that replaces it.
 fn accounts_for(node: &NodeState<SharedMemory>, write: &Rc<Update>) -> bool {
     let stored = node.disk.store.get(&write.op.key);
     node.disk.known.contains(write.dot)
         || stored.is_some_and(|stored| stored.origin == write.origin || replaces(stored, write))
-        || matches!(&node.state, Some(SharedMemory::Server(server)) if server.early.contains(write))
+}
+
+/// Returns the updates that are held back or in flight.
+fn pending<'a>(seen: &'a Seen) -> impl Iterator<Item = &'a Rc<Update>> {
+    let held_back = seen.nodes.iter().filter_map(|node| match &node.state {
+        Some(SharedMemory::Server(server)) => Some(&server.early),
+        _ => None,
+    });
+    let in_flight = seen.in_flight().filter_map(|message| match message {
+        Message::Updates(updates) => Some(updates),
+        _ => None,
+    });
+    held_back.chain(in_flight).flatten()
 }

@@ -7,7 +7,7 @@
 use super::message::Message;
 use super::server::{Server, acknowledge, apply_update, broadcast, is_written, read};
 use super::update::Update;
-use super::{Context, Promise, story};
+use super::{Config, Context, Promise, story};
 use crate::replica_ids::replica_id;
 use netsplit_kit::dotted_versions::{Dot, VersionSet};
 use netsplit_kit::kv::{Op, RequestId};
@@ -56,7 +56,7 @@ impl Server {
 }
 
 /// Whether all updates with smaller numbers have been applied.
-pub fn is_next(update: &Update, cx: &Context) -> bool {
+pub fn is_next(update: &Update, known: &VersionSet, config: &Config) -> bool {
     let Dot { node, count } = update.dot;
-    !cx.config.in_order || count == 1 || cx.disk.known.contains_all_up_to(Dot { node, count: count - 1 })
+    !config.in_order || count == 1 || known.contains_all_up_to(Dot { node, count: count - 1 })
 }

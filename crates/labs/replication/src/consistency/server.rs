@@ -3,7 +3,7 @@
 use super::message::{Message, Reply};
 use super::tokens::Deferred;
 use super::update::Update;
-use super::{Context, Timer, causal, ordered, story};
+use super::{Config, Context, Timer, causal, ordered, story};
 use netsplit_kit::dotted_versions::{VersionSet, missing};
 use netsplit_kit::kv::{Op, RequestId};
 use netsplit_kit::quorum::Tally;
@@ -57,14 +57,9 @@ impl Server {
                 self.early.push(update);
             }
         }
-        let is_ready = |update: &Rc<Update>, cx: &Context| {
-            if cx.config.promise.is_ordered() {
-                ordered::is_next(update, cx)
-            } else {
-                causal::has_causes(update, cx)
-            }
-        };
-        while let Some(place) = self.early.iter().position(|update| is_ready(update, cx)) {
+        while let Some(place) =
+            self.early.iter().position(|update| is_ready(update, &cx.disk.known, cx.config))
+        {
             let update = self.early.remove(place);
             if update.op.value.is_some() {
                 narrate!(cx, story::COPIES, update.to_string());
@@ -87,6 +82,15 @@ impl Server {
                 cx.send(other, Message::Have(have.clone()));
             }
         }
+    }
+}
+
+/// Whether a server that has applied the updates in `known` can apply `update`.
+pub fn is_ready(update: &Update, known: &VersionSet, config: &Config) -> bool {
+    if config.promise.is_ordered() {
+        ordered::is_next(update, known, config)
+    } else {
+        causal::has_causes(update, known, config)
     }
 }
 

@@ -210,3 +210,18 @@ fn last_write_wins_is_blamed_when_a_fast_clock_defeats_a_later_write() {
     let skewed = play(&format!("1 skew n1 offset=5000; {inputs}"));
     assert_eq!(causes(&skewed, "Later Write Survives"), ["setting"]);
 }
+
+#[test]
+fn a_held_back_write_is_lost_with_the_last_copy_of_its_predecessor() {
+    let write = "write to=n1 key=x value=1";
+    for (promise, first) in [("causal", write), ("sequential", write), ("linearizable", "read to=n1 key=x")] {
+        let lost_at = |fault| {
+            let inputs = format!(
+                "50 cut n1 | n2 n3; 100 c1 {first}; 200 heal; 201 c1 write to=n1 key=x value=2; {fault}"
+            );
+            let settings = format!("rate=0 delay_min=10 delay_max=10 promise={promise}");
+            violated_at(&replay("consistency", &settings, &inputs, 900), "Durability")
+        };
+        assert_eq!(["240 kill n1", "240 wipe n1"].map(lost_at), [None, Some(240)], "{promise}");
+    }
+}

@@ -31,7 +31,8 @@ netsplit_sim::properties! {
         "No device ever shows more guests than there are seats. Convergence alone doesn't guarantee an \
          invariant like this.";
     DURABILITY "Durability":
-        "A saved change is never lost. It's always on a device or on its way to one.";
+        "A saved change is never lost. It's always on a device or on its way to one. A title never loses \
+         to an older one from the same device.";
 }
 
 /// The state of the property monitors.
@@ -66,6 +67,18 @@ struct Device {
     counted: i64,
     /// The device's version vector when it was last compared with the other devices.
     known: VersionSet,
+    /// Of the titles that the device has saved, the one with the highest timestamp.
+    highest_title: Option<Rc<Operation>>,
+    /// The device's latest title, if its timestamp is lower because a wipe has reset the Lamport clock.
+    outranked_title: Option<Rc<Operation>>,
+}
+
+impl Device {
+    fn on_title(&mut self, new: &Rc<Operation>) {
+        let higher = self.highest_title.take().filter(|old| old.stamp > new.stamp);
+        self.outranked_title = higher.as_ref().filter(|old| old.update != new.update).map(|_| new.clone());
+        self.highest_title = higher.or_else(|| Some(new.clone()));
+    }
 }
 
 impl Properties for Replica {
@@ -84,6 +97,7 @@ impl Properties for Replica {
             monitors.saved.unsettle();
         }
         monitors.check_copies(seen, report);
+        monitors.check_titles(seen, report);
         let (counted, right) = (disk.note.guests.value(), monitors.sum(&disk.known));
         if counted != right {
             let args = [node.into(), counted.to_string().into(), right.to_string().into()];
@@ -168,11 +182,30 @@ impl Monitors {
             let more = if let Update::Increment(by) = operation.update { by } else { 0 };
             let totals = self.guests.get_or_insert_default(id);
             totals.push(totals.last().map_or(more, |before| before + more));
+            if matches!(operation.update, Update::Assign(_)) {
+                self.devices[seen.node.index()].on_title(operation);
+            }
             self.saved.watch(Saved(operation.clone()));
             self.delivery.add(seen.when.at, operation.clone());
         }
     }
 
+    fn check_titles(&self, seen: &MonitorContext<Replica>, report: &mut PropertyReport) {
+        let disk = &seen.nodes[seen.node.index()].disk;
+        for device in &self.devices {
+            if let (Some(old), Some(new)) = (&device.highest_title, &device.outranked_title)
+                && disk.known.contains(new.dot)
+                && disk.note.title.stamp() == Some(old.stamp)
+            {
+                let author = host(new.dot.node);
+                let [new, old] = [new, old].map(|title| title.update.to_string());
+                let args = [author.into(), new.into(), old.into(), seen.node.into()];
+                report.add_violation(DURABILITY, &[seen.node], story::OLD_TITLE_WINS.fill_placeholders(args));
+            }
+        }
+    }
+
+    /// A held-back operation counts as a copy, because the operations that it waits for are watched too.
     fn check_copies(&mut self, seen: &MonitorContext<Replica>, report: &mut PropertyReport) {
         let has_copy = |operation: &Rc<Operation>| {
             seen.nodes.iter().any(|device| {

@@ -33,5 +33,6 @@ netsplit_sim::story! {
     DIFFER "crdt.differ" "The {0} and the {1} have received the same changes, but their notes differ.";
     OVERBOOKED "crdt.overbooked" "The {0} now counts {1} guests, but the limit is {2}. Every guest was accepted by a device that still saw a free seat.";
     MISCOUNTS "crdt.miscounts" "The {0}'s counter shows {1}, but the increments and decrements that have reached it add up to {2}.";
+    OLD_TITLE_WINS "crdt.old-title-wins" "The {0} saved {1} after {2}, but the {3} keeps the older title and discards the newer one.";
     LOST "crdt.lost" "The {0} had saved the change {1}, but no device has it any more.";
 }

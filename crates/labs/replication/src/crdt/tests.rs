@@ -153,3 +153,20 @@ fn a_wiped_device_becomes_a_new_replica() {
         assert_eq!(played.violated(), [""; 0]);
     }
 }
+
+#[test]
+fn a_title_must_not_lose_to_an_older_one_from_the_same_device() {
+    let start = "100 laptop title title=A; 200 laptop title title=B; 1000 wipe laptop; 1001 restart laptop";
+    let lost_at = |at_ms| {
+        let inputs = format!("{start}; {at_ms} laptop title title=C");
+        violated_at(&replay("crdt", "rate=0 delay_min=10 delay_max=10", &inputs, 3_000), "Durability")
+    };
+    assert_eq!([1_002, 2_000].map(lost_at), [Some(1_012), None]);
+}
+
+#[test]
+fn a_held_back_change_does_not_hide_the_loss_of_its_predecessor() {
+    let inputs = "50 cut laptop | phone tablet; 100 laptop title title=A; 200 heal; 201 laptop title \
+        title=B; 240 wipe laptop";
+    assert_eq!(violated_at(&replay("crdt", "rate=0 catch_up=4000", inputs, 300), "Durability"), Some(240));
+}

@@ -1,10 +1,11 @@
 //! Detects acknowledged writes that no running leader has, a risk inherent in asynchronous replication.
 //!
 //! The story reports such a write immediately. The property is violated as soon as no crashed leader or message
-//! has it either, or once a client's read has missed it.
+//! can bring it back, or once a client's read has missed it.
 
 use super::message::Message;
 use super::{MultiLeader, Write, story};
+use crate::held_back::{BLOCKED, recoverable};
 use crate::losses::on_no_server;
 use crate::write_order::WriteOrderMonitor;
 use netsplit_kit::conflicts::Conflicts;
@@ -13,6 +14,7 @@ use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_sim::{
     MonitorContext, NodeId, NodeState, Operation, Outcome, PropertyReport, SortedMap, SortedSet,
 };
+use std::cell::{LazyCell, OnceCell};
 use std::rc::Rc;
 
 /// Tracks the writes that have been acknowledged to clients.
@@ -29,6 +31,8 @@ pub struct Durability {
     narrated: SortedSet<Dot>,
     /// The latest acknowledged write that no running leader had.
     pub stranded: Option<Rc<Write>>,
+    /// The write that the first violation is about.
+    pub lost: Option<Rc<Write>>,
 }
 
 #[derive(Clone, Debug)]
@@ -87,7 +91,7 @@ impl Durability {
             } else if let Some(write) = self.missed_by(operation, leader, seen.nodes).cloned() {
                 let args = [seen.node.into(), leader.into(), write.to_string().into()];
                 report.add_violation(property, &[seen.node, leader], story::MISSING.fill_placeholders(args));
-                self.stranded = Some(write);
+                self.lost.get_or_insert(write);
             } else {
                 self.on_read(operation, &seen.nodes[leader.index()]);
             }
@@ -115,17 +119,36 @@ impl Durability {
         property: usize,
         report: &mut PropertyReport,
     ) {
-        let find = |write: &Rc<Write>| {
-            Copies::from(seen.nodes.iter().any(|node| stores(node, write) || holds_back(node, write)))
-                .or_in_flight(seen, |message| matches!(message, Message::Writes(all) if all.contains(write)))
-        };
-        self.acknowledged.check(seen.node, |it| find(&it.write), property, report);
-        if !self.acknowledged.has_lost() && !self.read.has_lost() {
-            self.read.check(seen.node, |it| find(&it.1), property, report);
-            if self.read.has_lost() {
-                self.stranded =
-                    self.read.items().map(|it| &it.1).find(|write| find(write) == Copies::Gone).cloned();
+        if self.lost.is_some() {
+            return;
+        }
+        let recoverable = LazyCell::new(|| {
+            recoverable(
+                seen.nodes.iter().map(|node| &node.disk.known),
+                pending(seen).map(|write| (write.version.dot, write)),
+                |write, known| !seen.config.causal || known.covers(&write.version.past),
+            )
+        });
+        let (gone, blocked) = (OnceCell::new(), OnceCell::new());
+        let find = |client: NodeId, write: &Rc<Write>| {
+            let copies = Copies::from(seen.nodes.iter().any(|node| stores(node, write)))
+                .or_transient(|| pending(seen).any(|other| other == write));
+            if copies == Copies::Gone {
+                gone.get_or_init(|| write.clone());
+            } else if copies == Copies::Transient && !recoverable.contains(write.version.dot) {
+                blocked.get_or_init(|| (client, write.clone()));
             }
+            copies
+        };
+        self.acknowledged.check(seen.node, |it| find(it.write.origin.client, &it.write), property, report);
+        if !self.acknowledged.has_lost() {
+            self.read.check(seen.node, |it| find(it.0, &it.1), property, report);
+        }
+        self.lost = gone.into_inner();
+        if let Some((client, write)) = blocked.into_inner().filter(|_| self.lost.is_none()) {
+            let line = BLOCKED.fill_placeholders([client.into(), write.to_string().into()]);
+            report.add_violation(property, &[client], line);
+            self.lost = Some(write);
         }
     }
 
@@ -200,6 +223,15 @@ fn stores(node: &NodeState<MultiLeader>, write: &Write) -> bool {
         || stored.is_some_and(|stored| stored.iter().any(|version| version.value == write.version.value))
 }
 
-fn holds_back(node: &NodeState<MultiLeader>, write: &Rc<Write>) -> bool {
-    matches!(&node.state, Some(MultiLeader::Leader(leader)) if leader.held_back.contains(write))
+/// Returns the writes that are held back or in flight.
+fn pending<'a>(seen: &'a MonitorContext<MultiLeader>) -> impl Iterator<Item = &'a Rc<Write>> {
+    let held_back = seen.nodes.iter().filter_map(|node| match &node.state {
+        Some(MultiLeader::Leader(leader)) => Some(&leader.held_back),
+        _ => None,
+    });
+    let in_flight = seen.in_flight().filter_map(|message| match message {
+        Message::Writes(writes) => Some(writes),
+        _ => None,
+    });
+    held_back.chain(in_flight).flatten()
 }

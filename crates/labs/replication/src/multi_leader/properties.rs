@@ -150,7 +150,7 @@ impl Properties for MultiLeader {
             run.give_up(&[LATER_SURVIVES], &[param::conflicts.key]);
         }
         run.only_for(&[EVERY_WRITE_EVERYWHERE, DURABILITY], |run| run.assume_disks_survive(&["server"]));
-        if let Some(write) = &monitors.durability.stranded {
+        if let Some(write) = monitors.durability.lost.as_ref().or(monitors.durability.stranded.as_ref()) {
             let line = story::ALL_COPIES_DOWN.fill_placeholders([write.to_string().into()]);
             run.only_for(&[DURABILITY], |run| run.add_broken(line));
         }

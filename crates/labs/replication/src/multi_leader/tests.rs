@@ -184,3 +184,29 @@ fn last_write_wins_is_blamed_when_a_fast_clock_defeats_a_later_write() {
     let skewed = play(&format!("1 skew n1 offset=5000; {inputs}"));
     assert_eq!(causes(&skewed, "Later Write Survives"), ["setting"]);
 }
+
+#[test]
+fn a_held_back_write_is_lost_only_if_its_predecessor_is() {
+    let lost_at = |then| {
+        let inputs = format!(
+            "50 cut n1 | n3; 50 slow from=n1 to=n2 min=300 max=300; 100 c1 write to=n1 key=x value=1; \
+             150 slow from=n1 to=n2 min=10 max=10; 201 c1 write to=n1 key=x value=2; {then}"
+        );
+        violated_at(&replay("multi-leader", "rate=0 catch_up=4000", &inputs, 900), DURABILITY)
+    };
+    assert_eq!(["240 wipe n1", "240 wipe n1; 300 cut n1 | n2"].map(lost_at), [None, Some(300)]);
+}
+
+#[test]
+fn the_cause_names_the_write_that_was_lost() {
+    for (key, lost) in [("x", "x←2"), ("y", "y←1")] {
+        let inputs = format!(
+            "50 cut n1 | n2 n3; 100 c1 write to=n1 key={key} value=1; 200 heal; 201 c1 write to=n1 key=x \
+             value=2; 240 n1 destroy; 500 c2 read to=n2 key=x"
+        );
+        let played = replay("multi-leader", "rate=0 delay_min=10 delay_max=10", &inputs, 900);
+        assert_eq!(violated_at(&played, DURABILITY), Some(240));
+        let causes = format!("{:?}", crate::consensus::verdict(&*played.world, DURABILITY).causes);
+        assert!(causes.contains(lost), "{causes}");
+    }
+}
