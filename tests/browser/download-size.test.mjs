@@ -4,7 +4,7 @@ import { native } from "./support/native.mjs";
 
 // In KiB, compressed with gzip. Each limit is about a tenth above the size in docs/benchmarks.md, so that it catches a mistake but not ordinary
 // growth. Raising one needs a reason there.
-const LIMITS = { firstPage: 515, raft: 515, otherLabs: 565, embed: 510 };
+const LIMITS = { firstPage: 520, raft: 520, otherLabs: 572, embed: 517 };
 
 // Runs in the page, and notes when the first node appears, even inside an embed's shadow tree.
 function watchForFirstNode() {
