@@ -19,7 +19,9 @@ pub const JUDGE: Judge = Judge {
 
 fn shop(run: &Run) -> Vec<Ruling> {
     let Some(sold_at) = first_told(run, "proof-of-work.delivers") else {
-        return vec![Ruling::Kept("Persistence"), Ruling::Kept("Durability")];
+        // A wipe can destroy confirmed blocks even if nothing has been sold.
+        let durability = first_told(run, "world.wiped").is_none().then_some(Ruling::Kept("Durability"));
+        return durability.into_iter().chain([Ruling::Kept("Persistence")]).collect();
     };
     let unpaid_at =
         first_told(run, "proof-of-work.is-unpaid").or(first_told(run, "proof-of-work.is-cheated"));
