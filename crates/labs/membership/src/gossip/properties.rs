@@ -29,6 +29,8 @@ netsplit_sim::properties! {
     DURABILITY "Durability":
         "The newest update is never lost. It's on a node or in flight until the item is deleted or an update with \
          a later timestamp replaces it.";
+    LATER_SURVIVES "Later Write Survives":
+        "The latest update or deletion never loses to an earlier one. This is only guaranteed if the clocks agree.";
 }
 
 /// The state of the property monitors.
@@ -41,6 +43,10 @@ pub struct Monitors {
     newest: Newest,
     /// The updates that were the newest when their last stored copy was destroyed.
     unstored: DurabilityMonitor<Update>,
+    /// The update that was made last in true time, whatever its timestamp.
+    latest: Option<Update>,
+    /// The first node that made an update while its clock was wrong.
+    skewed: Option<NodeId>,
 }
 
 /// The newest update that any node stores, and how many nodes store it.
@@ -73,7 +79,7 @@ impl Properties for Gossip {
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
-        let Monitors { nodes, epidemic, newest, unstored } = monitors;
+        let Monitors { nodes, epidemic, newest, unstored, .. } = monitors;
         if nodes.is_empty() {
             *nodes = seen.nodes.iter().map(Seen::of).collect();
             *epidemic = Epidemic::none(nodes);
@@ -98,6 +104,7 @@ impl Properties for Gossip {
         } else {
             epidemic.count(&before, &after, seen, report);
         }
+        monitors.later_survives(seen, &before, &after, report);
         monitors.check_unstored(seen, report);
     }
 
@@ -150,7 +157,11 @@ impl Properties for Gossip {
         (count > 0).then(|| sentence.fill_placeholders([count.into(), counts.total().into()]))
     }
 
-    fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], config: &Config) {
+    fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
+        if let Some(node) = monitors.skewed {
+            let line = story::WRONG_CLOCK.fill_placeholders([node.into()]);
+            run.only_for(&[LATER_SURVIVES], |run| run.add_broken(line));
+        }
         run.only_for(&[NO_RESURRECTION, DURABILITY], |run| run.assume_disks_survive(ALL_ROLES));
         if config.retention > 0 {
             run.give_up(&[NO_RESURRECTION], &[param::retention.key]);
@@ -194,6 +205,29 @@ impl Durable for Update {
 }
 
 impl Monitors {
+    fn later_survives(
+        &mut self,
+        seen: &MonitorContext<Gossip>,
+        before: &Seen,
+        after: &Seen,
+        report: &mut PropertyReport,
+    ) {
+        let Some(has) = after.update.filter(|_| after.update > before.update) else { return };
+        if has.origin == seen.node && has.stamp == Update::stamp_after(before.update, seen.local_time) {
+            self.latest = Some(has);
+            self.skewed = self.skewed.or((seen.local_time != seen.when.at).then_some(seen.node));
+        } else if let Some(had) = before.update
+            && self.latest == Some(had)
+            // With exact clocks, the two updates were made at the same instant.
+            && self.skewed.is_some()
+            && !(had.is_certificate && has.is_certificate)
+        {
+            let line =
+                story::EARLIER_WINS.fill_placeholders([seen.node, had.origin, has.origin].map(Value::from));
+            report.add_violation(LATER_SURVIVES, &[seen.node], line);
+        }
+    }
+
     fn check_unstored(&mut self, seen: &MonitorContext<Gossip>, report: &mut PropertyReport) {
         let find = |gone: &Update| {
             // A death certificate has done its job once no copy of the item is left.

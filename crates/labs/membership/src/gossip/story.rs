@@ -29,4 +29,6 @@ netsplit_sim::story! {
     DELETION_LOST "gossip.deletion-lost" "{0} deleted the item (timestamp {1}), but no node stores that death certificate any more, and an old copy remains.";
     STILL_MISSING "gossip.still-missing" "The newest update is still missing at {0} of {1} running nodes.";
     STILL_SPREADING "gossip.still-spreading" "The rumour is still being spread by {0} of {1} running nodes.";
+    EARLIER_WINS "gossip.earlier-wins" "{0} discards {1}'s change and keeps {2}'s, which was made earlier but has the later timestamp.";
+    WRONG_CLOCK "gossip.wrong-clock" "{0} changed the item while its clock was wrong, but the protocol assumes that timestamps show the true order of changes.";
 }

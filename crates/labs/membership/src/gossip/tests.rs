@@ -60,3 +60,19 @@ fn changing_a_start_only_setting_during_a_run_is_refused_with_a_reason() {
     let refused = world(lab("gossip"), &[], 1).check_input(&set("nodes", 20)).expect_err("it isn't live");
     assert_says(&refused.to_string(), &["`nodes`", "at the start"]);
 }
+
+#[test]
+fn a_fast_clock_that_undoes_a_later_update_or_deletion_is_reported() {
+    for command in ["tell", "delete"] {
+        let with_offset = |offset: u32| {
+            let lines = format!("3000 skew n1 offset={offset}; 3100 n1 tell; 3102 n2 {command}");
+            typed("gossip nodes=10 spread=anti-entropy", &lines, 6_000)
+        };
+        let far = with_offset(9_000);
+        assert_eq!(
+            (far.violated(), broken(&far)),
+            (vec!["Later Write Survives"], vec!["gossip.wrong-clock"])
+        );
+        assert!(with_offset(1).violated().is_empty());
+    }
+}

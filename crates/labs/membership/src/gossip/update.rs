@@ -18,11 +18,14 @@ pub struct Update {
 }
 
 impl Update {
-    /// Creates an update at this node. Its timestamp is later than that of the stored update, even if the
-    /// node's clock is behind.
+    /// Creates an update at this node.
     pub(super) fn next(cx: &Context) -> Self {
-        let later = cx.disk.update().map_or(0, |update| update.stamp + 1);
-        Update { stamp: cx.now.max(later), origin: cx.me, is_certificate: false }
+        Update { stamp: Update::stamp_after(cx.disk.update(), cx.now), origin: cx.me, is_certificate: false }
+    }
+
+    /// A new timestamp is later than that of the stored update, even if the node's clock is behind.
+    pub(super) fn stamp_after(stored: Option<Update>, now: Micros) -> Micros {
+        stored.map_or(now, |update| now.max(update.stamp + 1))
     }
 }
 

@@ -5,7 +5,7 @@ use crate::gossip::parameters::{Mode, Spread};
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{CommandCall, Input, MS, RandomStream, Sim};
 
-/// Gossip's properties are weak, but they hold under any fault.
+/// Gossip's properties are weak, but they hold under any fault except wrong clocks (§1.1).
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["node"],
     tolerated,
@@ -26,7 +26,7 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
 };
 
 fn tolerated(_: &dyn Sim) -> Faults {
-    Faults::ALL
+    Faults { offset: 0, drift: 0, slight_drift: false, ..Faults::ALL }
 }
 
 /// Generates a random command that updates or deletes the item.
