@@ -39,6 +39,7 @@ netsplit_sim::story! {
     NOBODY_LEFT "acid.nobody-left" "According to {0}, no doctor is on call any more.";
     NOT_ISOLATED "acid.not-isolated" "Isolation level {0} should prevent this: {1}";
     CIRCLE "acid.circle" "{0}: each of these transactions waits for the next, so none can continue.";
+    INTERRUPTED "acid.interrupted" "{0} gets an error for “{1}”: its transaction was rolled back when the connection broke.";
 }
 
 /// Returns the story template for a phenomenon. The template's arguments are T1, T2 and the row.

@@ -30,6 +30,8 @@ pub struct Terminal {
     pub typed: VecDeque<Statement>,
     /// The most recent statements, with their replies.
     pub screen: VecDeque<ScreenLine>,
+    /// Whether the connection broke between two statements of a transaction. The next statement reports that.
+    is_interrupted: bool,
 }
 
 /// A statement that is awaiting its reply.
@@ -71,12 +73,24 @@ impl Terminal {
         let Some(statement) = self.typed.pop_front() else { return };
         let (f, key, value) = history_entry(statement);
         let operation = cx.begin_operation(f, key, value.as_deref());
+        if std::mem::take(&mut self.is_interrupted) && statement != Statement::Begin {
+            return self.refuse(statement, operation, cx);
+        }
         if self.serial.number == 0 {
             self.serial.session = operation;
         }
         self.serial.number += 1;
         self.sent = Some(SentStatement { statement, operation, waits: None });
         cx.send(DATABASE, Message { serial: self.serial, body: Body::Ask(statement) });
+    }
+
+    /// Fails a statement whose transaction is gone. In a new transaction, it could commit half of a transfer.
+    fn refuse(&mut self, statement: Statement, operation: u32, cx: &mut Context) {
+        cx.end_operation(operation, Outcome::Fail(msg!("aborted").to_owned()));
+        narrate!(cx, story::INTERRUPTED, statement);
+        self.show(statement, None);
+        self.start_over();
+        self.send_next(cx);
     }
 
     pub(super) fn on_answer(&mut self, serial: Serial, answer: Answer, cx: &mut Context) {
@@ -127,6 +141,9 @@ impl Terminal {
             narrate!(cx, story::CUT_OFF, statement);
             self.show(statement, None);
         }
+        let latest = self.screen.back().and_then(|line| line.answer);
+        self.is_interrupted =
+            matches!(latest, Some(Answer::Begun(_) | Answer::Value(_) | Answer::Written(_)));
         self.typed.clear();
     }
 

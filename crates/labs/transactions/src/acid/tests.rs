@@ -4,7 +4,7 @@
 mod judge;
 
 use crate::every::TestPlan;
-use crate::replay::{all_causes, broken, scripted};
+use crate::replay::{all_causes, broken, scripted, typed};
 use netsplit_draw::stage::layout::Detail;
 use netsplit_engine::lab::Lab;
 use netsplit_kit::experiment::{Kind, Plan, PublishedFigure};
@@ -422,4 +422,13 @@ fn a_lost_update_is_not_also_called_write_skew() {
     ];
     let played = scripted("acid", "rate=0 isolation=read-committed", 1, &inputs, 800);
     assert_eq!(["acid.lost-update", "acid.write-skew"].map(|id| played.told(id).len()), [1, 0]);
+}
+
+#[test]
+fn a_crash_between_two_statements_cannot_commit_half_of_a_transfer() {
+    let lines = "100 c1 add row=alice more=-50; 400 kill db; 450 restart db; 600 c1 add row=bob more=50; \
+                 800 c1 commit; 1000 c2 read row=bob";
+    let played = typed("acid rate=0", lines, 1_200);
+    assert_eq!(played.told("acid.interrupted").len(), 1);
+    assert_eq!(played.reads(2)[0].1.as_deref(), Some("100"));
 }

@@ -60,11 +60,6 @@ pub static ABOUT: About = About {
             "Recovery happens in a single step, so the database can't crash in the middle of it. ARIES \
              handles that case too."
         ),
-        msg!(
-            "A client that is idle while the database crashes or the connection breaks isn't told that its \
-             transaction has been rolled back, and its next statement starts a new one. A real client \
-             would get an error."
-        ),
     ],
     opening: Opening::scene("reader-waits", "waits"),
     scenes: scenes::SCENES,
