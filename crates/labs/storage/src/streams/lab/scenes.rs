@@ -108,8 +108,9 @@ pub static SCENES: &[Scene] = &[
             source replays the event too.",
         settings: &[MIN, MAX, BY_HAND, param::align.off()],
         seed: 1,
-        script: slow_barrier_and_crash,
-        until: 420 * MS,
+        // The sink publishes the wrong sum only after another checkpoint.
+        script: || [slow_barrier_and_crash(), vec![(480 * MS, checkpoint())]].concat(),
+        until: 590 * MS,
         point: Aim::Reach("streams.saves"),
         opens: 150 * MS,
     },
