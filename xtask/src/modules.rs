@@ -10,6 +10,7 @@ use crate::run::{command, output_of, root, run};
 use crate::{Outcome, failed};
 use std::hash::Hasher;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 /// The minimum size, in bytes, for a shared chunk to get its own file. Smaller chunks are merged, because
 /// dozens of one-kilobyte requests would cost more than they save.
@@ -133,6 +134,10 @@ fn split(linked: &Path, work: &Path) -> Outcome<Vec<Shared>> {
     for one in &mut shared {
         one.size = std::fs::metadata(file(work, &one.name)).map_or(0, |data| data.len());
     }
+    // All chunks import the same memory and table, so any of them can tell the sizes.
+    let mut text = binaryen("wasm-dis");
+    text.arg(file(work, &shared[0].name));
+    let adapter = passing_on(&output_of(text).unwrap_or_default());
     let Plan {
         with_main,
         with_labs,
@@ -151,20 +156,18 @@ fn split(linked: &Path, work: &Path) -> Outcome<Vec<Shared>> {
         (SHARED, with_panels),
         (LATER, afterwards),
     ] {
-        alone.extend(join(work, name, pieces)?);
+        alone.extend(join(work, name, pieces, &adapter)?);
     }
     for (number, pieces) in bundle(with_few_labs).into_iter().enumerate() {
-        alone.extend(join(work, &format!("{LABS}_{number}"), pieces)?);
+        alone.extend(join(work, &format!("{LABS}_{number}"), pieces, &adapter)?);
     }
     Ok(alone)
 }
 
 /// Merges `pieces` into one file called `name`. Returns `None` if there are no pieces.
-fn join(work: &Path, name: &str, pieces: Vec<Shared>) -> Outcome<Option<Shared>> {
+fn join(work: &Path, name: &str, pieces: Vec<Shared>, adapter: &str) -> Outcome<Option<Shared>> {
     let Some(first) = pieces.first() else { return Ok(None) };
-    let mut text = command("wasm-dis");
-    text.arg(file(work, &first.name));
-    write(&file(work, name), passing_on(&output_of(text).unwrap_or_default()))?;
+    write(&file(work, name), adapter)?;
     // The first input determines the allowed WebAssembly features, so the adapter must not come first.
     merge(work, &[&names(&pieces)[..], &[(name, IMPORTED)]].concat())?;
     std::fs::rename(file(work, &first.name), file(work, name))
@@ -224,6 +227,14 @@ fn names(shared: &[Shared]) -> Vec<(&str, &str)> {
     shared.iter().map(|one| (&*one.name, &*one.name)).collect()
 }
 
+/// Creates the command for one of binaryen's programs. These are WebAssembly themselves and are started about seventy
+/// times, each too briefly to repay Node for optimising them.
+fn binaryen(program: &str) -> Command {
+    let mut node = command("node");
+    node.arg("--liftoff-only").arg(format!("xtask/scripts/node_modules/binaryen/bin/{program}"));
+    node
+}
+
 /// Merges `modules` into the first one. Each entry holds a file name and the name under which other modules
 /// import that file.
 fn merge(work: &Path, modules: &[(&str, &str)]) -> Outcome {
@@ -231,7 +242,7 @@ fn merge(work: &Path, modules: &[(&str, &str)]) -> Outcome {
     if rest.is_empty() {
         return Ok(());
     }
-    let mut merge = command("wasm-merge");
+    let mut merge = binaryen("wasm-merge");
     merge.arg("-g");
     for (name, imported) in modules {
         merge.arg(file(work, name)).arg(imported);
