@@ -65,20 +65,20 @@ fn quick_tier() -> Outcome<String> {
 /// Runs the slow tier, reusing what the quick tier has compiled.
 fn slow_tier() -> Outcome<String> {
     tools::wasm_target()?;
-    // These tests replace the command-line tool with one that lacks Wasmtime, so they can't run beside the browser tests.
-    let native = || {
-        step("slow native tests", without_wasmtime(&["--test", "all", "--test", "labs", "--", "--ignored"]))?;
-        step("the playground's tests", with_wasmtime(&["--", "--include-ignored"]))
-    };
-    in_parallel(native, build_pages)?;
-    let without_browser = || {
-        lints()?;
-        let mut second_opinion = cargo(&["test", "--locked", "--features", "second-opinion"]);
-        second_opinion.args(["--test", "stateright", "--test", "automerge"]);
-        step("second opinion", second_opinion)?;
-        if std::env::var_os(THOROUGH).is_some() { docs() } else { Ok(()) }
-    };
-    in_parallel(without_browser, || step_with_last_line("browser tests", browser_tests(Browsers::All)?))
+    // Much of the published build uses only one core, so the native steps run beside it.
+    in_parallel(slow_native, build_pages)?;
+    step_with_last_line("browser tests", browser_tests(Browsers::All)?)
+}
+
+/// The order matters: the last tests leave a command-line tool with Wasmtime, which the browser tests need.
+fn slow_native() -> Outcome {
+    lints()?;
+    step("slow native tests", without_wasmtime(&["--test", "all", "--test", "labs", "--", "--ignored"]))?;
+    step("the playground's tests", with_wasmtime(&["--", "--include-ignored"]))?;
+    let mut second_opinion = cargo(&["test", "--locked", "--features", "second-opinion"]);
+    second_opinion.args(["--test", "stateright", "--test", "automerge"]);
+    step("second opinion", second_opinion)?;
+    if std::env::var_os(THOROUGH).is_some() { docs() } else { Ok(()) }
 }
 
 /// Runs both tiers in a new process, so that every step inherits the `THOROUGH` environment variable.
