@@ -17,6 +17,11 @@ pub fn within(value: f64, low: f64, high: f64) -> f64 {
     value.max(low).min(high)
 }
 
+/// Returns the steps that suit an axis, in ascending order: 1, 2 and 5 times each power of ten.
+pub fn round_steps() -> impl Iterator<Item = u64> {
+    (0..u64::MAX.ilog10()).flat_map(|power| [1, 2, 5].map(|factor| factor * 10_u64.pow(power)))
+}
+
 /// Formats a number with at most `places` decimals, such as `2` or `2.5`.
 pub fn number(value: f64, places: u32) -> String {
     format_decimal(libm::round(value * 10_u64.pow(places) as f64) as i64, places)

@@ -2,7 +2,9 @@
 
 use super::class::class;
 use super::describe::name;
-use super::numbers::px;
+use super::numbers::{px, round_steps};
+use super::stage::geometry::Point;
+use super::stage::route::Route;
 use netsplit_sim::{BlockBranchStatus, BlockTree, BlockTreeNode};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
@@ -96,34 +98,23 @@ pub fn tree(tree: &BlockTree, view: &View) -> Html {
     let height = HEAD + (rows.iter().max().unwrap_or(&0) + 1) as f64 * down + 4.0;
     let size = (px(width(tree, view.scale)), px(height));
     let place = |node: usize| {
-        (left(tree.nodes[node].level - first, view.scale), HEAD + above + rows[node] as f64 * down)
+        Point::new(left(tree.nodes[node].level - first, view.scale), HEAD + above + rows[node] as f64 * down)
     };
     let broken = broken(tree, view.altered);
-    let step = (1..=last.max(1))
-        .find(|step| *step as f64 * STEP.0 * view.scale >= NUMBERS && is_round(*step))
+    let step = round_steps()
+        .take_while(|step| *step <= last)
+        .find(|step| *step as f64 * STEP.0 * view.scale >= NUMBERS)
         .unwrap_or(1);
     let number = |level: u64| {
         let x = ((level - first) as f64 * STEP.0 + SIZE.0 / 2.0) * view.scale + 4.0;
         html! { <text key={level.to_string()} class="logs-head" x={px(x)} y="13">{ level }</text> }
     };
     let line = |(i, node): (usize, &BlockTreeNode)| {
-        let parent = node.parent? as usize;
-        let (from, to) = (place(parent), place(i));
-        let (width, half) = (SIZE.0 * view.scale, SIZE.1 * view.scale / 2.0);
-        let (x, y) = (from.0 + width, from.1 + half);
-        let (end, low) = (to.0, to.1 + half);
-        let bend = (end - x).max(4.0) / 2.0;
-        let path = format!(
-            "M{} {}C{} {} {} {} {} {}",
-            px(x),
-            px(y),
-            px(x + bend),
-            px(y),
-            px(end - bend),
-            px(low),
-            px(end),
-            px(low)
-        );
+        let half = SIZE.1 * view.scale / 2.0;
+        let from = place(node.parent? as usize) + Point::new(SIZE.0 * view.scale, half);
+        let to = place(i) + Point::new(0.0, half);
+        let bend = Point::new((to.x - from.x).max(4.0) / 2.0, 0.0);
+        let path = Route::Curve([from, from + bend, to - bend, to]).path();
         let class = class!(
             "tree-line",
             (node.status == BlockBranchStatus::Main).then_some("main"),
@@ -131,10 +122,7 @@ pub fn tree(tree: &BlockTree, view: &View) -> Html {
         );
         Some(html! { <path key={i} {class} d={path} /> })
     };
-    let shown = |(i, node): (usize, &BlockTreeNode)| {
-        let at = place(i);
-        block(node, at, view, (i, broken[i]))
-    };
+    let shown = |(i, node): (usize, &BlockTreeNode)| block(node, place(i), view, (i, broken[i]));
     html! {
         <svg class="logs tree" width={size.0} height={size.1} role="group" aria-label={spoken(tree)}>
             <g aria-hidden="true">{ for (first..=last).filter(|level| level.is_multiple_of(step)).map(number) }</g>
@@ -142,15 +130,6 @@ pub fn tree(tree: &BlockTree, view: &View) -> Html {
             { for tree.nodes.iter().enumerate().map(shown) }
         </svg>
     }
-}
-
-/// Returns whether `step` is a round number: 1, 2 or 5 times a power of ten.
-fn is_round(step: u64) -> bool {
-    let mut rest = step;
-    while rest.is_multiple_of(10) {
-        rest /= 10;
-    }
-    matches!(rest, 1 | 2 | 5)
 }
 
 /// Returns, for each block, whether tampering with block `altered` invalidates it.
@@ -220,7 +199,7 @@ fn told(node: &BlockTreeNode, names: &[String]) -> String {
     t!("{what}; chain tip for {nodes}", what, nodes)
 }
 
-fn block(node: &BlockTreeNode, (x, y): (f64, f64), view: &View, (place, broken): (usize, bool)) -> Html {
+fn block(node: &BlockTreeNode, Point { x, y }: Point, view: &View, (place, broken): (usize, bool)) -> Html {
     let hue = (node.level > 0).then(|| format!("e{}", node.hue.saturating_sub(1) % 6 + 1));
     let stands = match node.status {
         BlockBranchStatus::Main => None,

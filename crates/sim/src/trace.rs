@@ -102,6 +102,13 @@ pub struct MessageRecord {
     pub fate: DeliveryStatus,
 }
 
+impl MessageRecord {
+    /// Returns whether the message is held, and so has no arrival time yet.
+    pub fn is_held(&self) -> bool {
+        self.due == Micros::MAX
+    }
+}
+
 /// A recorded input.
 #[derive(Clone, Debug, Serialize)]
 pub struct InputRecord {

@@ -1,6 +1,7 @@
 //! Computes the layout of the bars that show client operations.
 
 use crate::numbers::within;
+use crate::stage::geometry::Point;
 use netsplit_sim::{Micros, NodeId, NodeSet, Operation, Outcome, SharedVec, float_sort_key, sorted_indices};
 use netsplit_text::{t, tr, tr_as};
 
@@ -89,9 +90,8 @@ fn give_room(bars: &mut [OperationBar]) {
     }
 }
 
-/// The point at which an operation takes effect. Holds the operation's index and the x and y coordinates in
-/// px.
-pub type Point = (usize, f64, f64);
+/// An operation's index, and the place on its bar at which it takes effect.
+pub type LinearizationPoint = (usize, Point);
 
 /// Returns the points for each key, sorted by time. `at` returns the time at which an operation takes effect,
 /// in µs.
@@ -99,21 +99,21 @@ pub fn orders(
     chart: &Chart,
     history: &SharedVec<Operation>,
     at: impl Fn(usize) -> Option<f64>,
-) -> Vec<Vec<Point>> {
+) -> Vec<Vec<LinearizationPoint>> {
     let (start, scale) = chart.scale;
-    let mut keys: Vec<(&str, Vec<Point>)> = Vec::new();
+    let mut keys: Vec<(&str, Vec<LinearizationPoint>)> = Vec::new();
     for bar in &chart.bars {
         let Some((operation, at)) = history.get(bar.number).zip(at(bar.number)) else { continue };
         let (left, top, width) = bar.place;
         let x = within((at - start as f64) * scale, left, left + width);
-        let point = (bar.number, x, top + 20.0);
+        let point = (bar.number, Point::new(x, top + 20.0));
         match keys.iter_mut().find(|(key, _)| *key == operation.key) {
             Some((_, points)) => points.push(point),
             None => keys.push((&operation.key, vec![point])),
         }
     }
-    let sorted = |points: Vec<Point>| {
-        sorted_indices(points.iter().map(|(_, x, _)| float_sort_key(*x)))
+    let sorted = |points: Vec<LinearizationPoint>| {
+        sorted_indices(points.iter().map(|(_, at)| float_sort_key(at.x)))
             .into_iter()
             .map(|i| points[i])
             .collect()

@@ -204,15 +204,7 @@ pub fn gutter(names: &[String], labels: &[Option<String>]) -> f64 {
 
 /// Returns the interval between ticks, in µs. It is 1, 2 or 5 times a power of ten, and spans at least 90 px.
 pub fn tick_step(scale: f64) -> u64 {
-    let mut step = 1;
-    loop {
-        for factor in [1, 2, 5] {
-            if (step * factor) as f64 * scale >= 90.0 {
-                return step * factor;
-            }
-        }
-        step *= 10;
-    }
+    crate::numbers::round_steps().find(|step| *step as f64 * scale >= 90.0).unwrap_or(u64::MAX)
 }
 
 /// Formats a tick's label, such as `4180 ms`.

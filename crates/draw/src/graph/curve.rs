@@ -1,7 +1,7 @@
 //! Draws each arrow as a quadratic curve between the outlines of two nodes. The curves are bent so that
 //! arrows in opposite directions don't overlap.
 
-use super::ring::{HEIGHT, RingNode};
+use super::ring::{HEIGHT, Vertex};
 use crate::numbers::px;
 use crate::stage::geometry::Point;
 
@@ -15,8 +15,8 @@ pub struct Curve([Point; 3]);
 
 impl Curve {
     /// Creates the curve from one node to another, trimmed to exclude the parts under the nodes.
-    pub fn between(from: &RingNode, to: &RingNode) -> Self {
-        let (start, end) = (Point::new(from.x, from.y), Point::new(to.x, to.y));
+    pub fn between(from: &Vertex, to: &Vertex) -> Self {
+        let (start, end) = (from.middle, to.middle);
         let way = end - start;
         // Bend to the left of the direction of travel, which is outwards for a clockwise arrow.
         let bend = way.unit().turned() * (14.0 + way.length() * 0.08);
@@ -62,6 +62,7 @@ fn pair(point: Point) -> String {
 }
 
 /// Returns whether a point lies on a node or too close to it.
-fn covers(seat: &RingNode, at: Point) -> bool {
-    (at.x - seat.x).abs() < seat.width / 2.0 + GAP && (at.y - seat.y).abs() < HEIGHT / 2.0 + GAP
+fn covers(vertex: &Vertex, at: Point) -> bool {
+    let apart = at - vertex.middle;
+    apart.x.abs() < vertex.width / 2.0 + GAP && apart.y.abs() < HEIGHT / 2.0 + GAP
 }

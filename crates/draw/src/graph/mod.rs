@@ -9,12 +9,12 @@ mod ring;
 mod tests;
 
 use super::class::class;
-use super::stage::geometry::{Point, Rect};
+use super::stage::geometry::Point;
 use super::stage::shape::{Align, Shapes, tone_class};
 use curve::Curve;
 use netsplit_sim::{DependencyGraph, GraphEdge};
 use netsplit_text::{t, tn, tr};
-use ring::{Ring, RingNode};
+use ring::{Ring, Vertex};
 use yew::prelude::*;
 
 /// The graph's nominal width, in px. The SVG is scaled to fit its container.
@@ -33,19 +33,19 @@ struct Arrow<'a> {
 pub fn graph(graph: &DependencyGraph) -> Html {
     let ring = Ring::of(graph, WIDTH);
     let arrows = arrows(graph, &ring);
-    let hidden = (graph.nodes.len() - ring.seats.len()) as u64;
+    let hidden = (graph.nodes.len() - ring.vertices.len()) as u64;
     let mut out = Shapes::default();
     // Highlighted arrows are drawn on top.
     let by = |lit: bool| arrows.iter().filter(move |arrow| arrow.edge.lit == lit);
     for arrow in by(false).chain(by(true)) {
         line(&mut out, arrow);
     }
-    for seat in &ring.seats {
-        node(&mut out, graph, &arrows, seat);
+    for vertex in &ring.vertices {
+        node(&mut out, graph, &arrows, vertex);
     }
     for label in labels::place(&ring, &arrows, WIDTH) {
         let style = ("graph-label", if label.lit { "lit" } else { "" });
-        out.label(&label.text, (Point::new(label.x, label.y + 4.0), Align::Middle), style);
+        out.label(&label.text, (label.middle + Point::new(0.0, 4.0), Align::Middle), style);
     }
     html! {
         <>
@@ -85,7 +85,7 @@ fn arrows<'a>(graph: &'a DependencyGraph, ring: &Ring) -> Vec<Arrow<'a>> {
             }
             continue;
         }
-        let (from, to) = (ring.seat(edge.ends.0), ring.seat(edge.ends.1));
+        let (from, to) = (ring.vertex(edge.ends.0), ring.vertex(edge.ends.1));
         if let (Some(from), Some(to)) = (from, to)
             && edge.ends.0 != edge.ends.1
         {
@@ -105,14 +105,14 @@ fn line(out: &mut Shapes, Arrow { edge, labels, curve }: &Arrow<'_>) {
     out.group(attributes, shapes);
 }
 
-fn node(out: &mut Shapes, graph: &DependencyGraph, arrows: &[Arrow<'_>], seat: &RingNode) {
-    let (name, colour) = &graph.nodes[usize::from(seat.node)];
+fn node(out: &mut Shapes, graph: &DependencyGraph, arrows: &[Arrow<'_>], vertex: &Vertex) {
+    let (name, colour) = &graph.nodes[usize::from(vertex.node)];
     let mut shapes = Shapes::titled(name.clone());
-    let body = Rect::around(Point::new(seat.x, seat.y), seat.width, ring::HEIGHT);
-    if arrows.iter().any(|arrow| arrow.edge.lit && arrow.edge.ends.0 == seat.node) {
+    let body = vertex.body();
+    if arrows.iter().any(|arrow| arrow.edge.lit && arrow.edge.ends.0 == vertex.node) {
         shapes.rect(body.inflated(3.5), 11.5, ("around", ""));
     }
     shapes.rect(body, 8.0, ("body", ""));
-    shapes.label(&ring::short(name), (Point::new(seat.x, seat.y + 4.5), Align::Middle), ("", ""));
+    shapes.label(&ring::short(name), (vertex.middle + Point::new(0.0, 4.5), Align::Middle), ("", ""));
     out.group(vec![("class", format!("graph-node {}", tone_class(*colour)))], shapes);
 }

@@ -1,6 +1,7 @@
 //! Chooses the nodes to show and places them on a ring. Highlighted nodes are spread out in order, so that a
 //! cycle goes around the ring once.
 
+use crate::stage::geometry::{Point, Rect};
 use netsplit_sim::DependencyGraph;
 
 /// The maximum number of nodes shown.
@@ -15,21 +16,24 @@ const LETTERS: usize = 12;
 const MARGIN: f64 = 6.0;
 
 /// A node's position and size on the ring.
-pub struct RingNode {
+pub struct Vertex {
     /// The node's index in the graph.
     pub node: u16,
-    /// The x coordinate of the centre, in px.
-    pub x: f64,
-    /// The y coordinate of the centre, in px.
-    pub y: f64,
+    pub middle: Point,
     /// The width, in px.
     pub width: f64,
+}
+
+impl Vertex {
+    pub fn body(&self) -> Rect {
+        Rect::around(self.middle, self.width, HEIGHT)
+    }
 }
 
 /// The layout of the visible nodes.
 pub struct Ring {
     /// The nodes, in clockwise order.
-    pub seats: Vec<RingNode>,
+    pub vertices: Vec<Vertex>,
     /// The total height, in px.
     pub height: f64,
 }
@@ -59,21 +63,17 @@ impl Ring {
         // With an odd number of nodes, one sits at the top. With an even number, two sit there side by side.
         let turn = std::f64::consts::TAU / count.max(1) as f64;
         let first = -std::f64::consts::FRAC_PI_2 - if count.is_multiple_of(2) { turn / 2.0 } else { 0.0 };
-        let seat = |(place, node): (usize, u16)| {
+        let vertex = |(place, node): (usize, u16)| {
             let (sin, cos) = libm::sincos(first + place as f64 * turn);
-            RingNode {
-                node,
-                x: width / 2.0 + radius.0 * cos,
-                y: height / 2.0 + radius.1 * sin,
-                width: wide(node),
-            }
+            let middle = Point::new(width / 2.0 + radius.0 * cos, height / 2.0 + radius.1 * sin);
+            Vertex { node, middle, width: wide(node) }
         };
-        Ring { seats: shown.into_iter().enumerate().map(seat).collect(), height }
+        Ring { vertices: shown.into_iter().enumerate().map(vertex).collect(), height }
     }
 
     /// Returns a node's position, or `None` if it isn't shown.
-    pub fn seat(&self, node: u16) -> Option<&RingNode> {
-        self.seats.iter().find(|seat| seat.node == node)
+    pub fn vertex(&self, node: u16) -> Option<&Vertex> {
+        self.vertices.iter().find(|vertex| vertex.node == node)
     }
 }
 

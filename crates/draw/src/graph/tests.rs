@@ -39,8 +39,12 @@ fn labels_cover_neither_names_nor_each_other() {
         let labels = labels::place(&ring, &arrows, WIDTH);
         let boxes: Vec<[f64; 4]> = labels
             .iter()
-            .map(|label| [label.x, label.y, label.text.chars().count() as f64 * 3.0, 6.0])
-            .chain(ring.seats.iter().map(|seat| [seat.x, seat.y, seat.width / 2.0, HEIGHT / 2.0]))
+            .map(|label| [label.middle.x, label.middle.y, label.text.chars().count() as f64 * 3.0, 6.0])
+            .chain(
+                ring.vertices
+                    .iter()
+                    .map(|vertex| [vertex.middle.x, vertex.middle.y, vertex.width / 2.0, HEIGHT / 2.0]),
+            )
             .collect();
         for (i, one) in boxes.iter().enumerate() {
             assert!(one[0] - one[2] >= 0.0 && one[0] + one[2] <= WIDTH, "{count} {long}: {one:?}");
@@ -61,7 +65,7 @@ fn a_large_graph_shows_only_the_cycle_and_its_neighbours() {
     let mut edges = vec![(40, 7, true), (7, 21, true), (21, 40, true), (3, 21, false), (9, 10, false)];
     let shown = |edges: &[(u16, u16, bool)]| {
         let ring = Ring::of(&graph(43, edges), WIDTH);
-        ring.seats.iter().map(|seat| seat.node).collect::<Vec<_>>()
+        ring.vertices.iter().map(|vertex| vertex.node).collect::<Vec<_>>()
     };
     assert_eq!(shown(&edges), [40, 3, 7, 21]);
     for edge in &mut edges {

@@ -35,7 +35,7 @@ pub fn is_shown(message: &MessageRecord, time: f64, events: u64) -> bool {
 
 /// Returns how long a lost message stays visible, in µs.
 fn linger(message: &MessageRecord) -> f64 {
-    if message.due == Micros::MAX {
+    if message.is_held() {
         return 5_000.0;
     }
     message.due.saturating_sub(message.sent) as f64 * LINGER
@@ -45,14 +45,14 @@ fn linger(message: &MessageRecord) -> f64 {
 /// second).
 pub fn is_quick(message: &MessageRecord, factor: f64) -> bool {
     let flight = message.due.saturating_sub(message.sent) as f64 / 1e6;
-    message.due != Micros::MAX && factor > 0.0 && flight / factor < QUICK
+    !message.is_held() && factor > 0.0 && flight / factor < QUICK
 }
 
 /// Returns the fraction of its path that a message has covered. `crossing` is the fraction at which the path
 /// meets a cut that blocks the message.
 fn share(message: &MessageRecord, time: f64, crossing: Option<f64>) -> f64 {
     let sent = message.sent as f64;
-    if message.due == Micros::MAX {
+    if message.is_held() {
         return 0.16;
     }
     let passed = time.min(message.ends as f64) - sent;

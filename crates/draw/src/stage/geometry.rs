@@ -127,6 +127,10 @@ impl Rect {
             && other.at.y < self.at.y + self.height
     }
 
+    pub fn overlaps_any(&self, others: &[Rect]) -> bool {
+        others.iter().any(|other| self.overlaps(other))
+    }
+
     /// Returns the area of the intersection of two rectangles.
     pub fn shared(&self, other: &Rect) -> f64 {
         let overlap = |a: f64, b: f64, c: f64, d: f64| (b.min(d) - a.max(c)).max(0.0);

@@ -54,7 +54,7 @@ fn patches(members: &NodeSet, rect: Rect, layout: &Layout) -> Vec<Rect> {
         .collect();
     let mut patches: Vec<Rect> = Vec::new();
     for (_, spot) in inside.filter(|(card, _)| members.contains(NodeId(card.0))) {
-        let can_grow = |patch: &&mut Rect| !others.iter().any(|other| patch.union(spot.room).overlaps(other));
+        let can_grow = |patch: &&mut Rect| !patch.union(spot.room).overlaps_any(&others);
         match patches.last_mut().filter(can_grow) {
             Some(patch) => *patch = patch.union(spot.room),
             None => patches.push(spot.room),
@@ -88,7 +88,7 @@ pub fn rings(out: &mut Shapes, rings: &[NodeRing], layout: &Layout) {
         out.group(vec![("class", format!("ring {}", side_class(nth)))], band);
         let taken = out.texts().into_iter().map(super::shape::Text::bounds);
         let taken: Vec<Rect> = taken.chain(layout.shown().map(|(_, spot)| spot.room.inflated(4.0))).collect();
-        let is_free = |place: &Rect| !taken.iter().any(|other| place.overlaps(other));
+        let is_free = |place: &Rect| !place.overlaps_any(&taken);
         let near = if let [a, b, ..] = middles[..] { a.towards(b, 0.5) } else { last.middle() };
         if let Some(place) =
             nearest_place((Font::SmallBold.width(label), 16.0), near, &layout.bounds(), is_free)

@@ -85,7 +85,7 @@ pub fn flights(
             label: message.label.clone(),
             sent_by: message.sent_by,
             fate: message.fate,
-            held: message.due == Micros::MAX || player.world().holds_messages(),
+            held: message.is_held() || player.world().holds_messages(),
             dim: false,
             has_own_line: false,
             message_dot: message_dot(message, time, &route, crossing.min_by(f64::total_cmp), steps),

@@ -3,6 +3,7 @@
 //! the style sheets, such as `crates/draw/styles/stage.css`.
 
 use super::geometry::{Point, Rect, path};
+use super::icons;
 use super::text::Font;
 use crate::class::class;
 use crate::numbers::{number, px, translate};
@@ -97,6 +98,11 @@ impl Shapes {
 
     pub fn icon(&mut self, data: &'static str, at: Point, scale: f64, style: Style) {
         self.0.push(Shape::Icon(data, at, scale, style));
+    }
+
+    /// Adds the cross that marks a lost message or a crash.
+    pub fn cross(&mut self, at: Point, scale: f64) {
+        self.icon(icons::CROSS, at, scale, ("lost-mark", ""));
     }
 
     /// Adds a line of text, unless it is empty, and returns its width.

@@ -5,7 +5,6 @@
 
 use super::card::{CELL_HEIGHT, cell, cell_width, clock_cells, clock_width};
 use super::geometry::{Point, Rect};
-use super::icons;
 use super::in_flight::Flight;
 use super::route::Route;
 use super::shape::{Align, Shape, Shapes, hue, tone_class};
@@ -161,12 +160,11 @@ impl Placer<'_> {
     }
 
     fn is_clear_of_cards(&self, rect: &Rect) -> bool {
-        rect.shared(&self.stage) >= rect.width * rect.height - 1e-6
-            && !self.solids.iter().any(|solid| rect.overlaps(solid))
+        rect.shared(&self.stage) >= rect.width * rect.height - 1e-6 && !rect.overlaps_any(&self.solids)
     }
 
     fn is_clear_of_text(&self, rect: &Rect) -> bool {
-        !self.texts.iter().any(|text| rect.overlaps(text))
+        !rect.overlaps_any(&self.texts)
     }
 
     /// Returns the free place on a message's route that is nearest to the message.
@@ -241,7 +239,7 @@ impl Placer<'_> {
         let is_free = |place: &Rect| {
             self.is_clear_of_cards(place)
                 && self.is_clear_of_text(&place.inflated(AIR))
-                && !self.dots.iter().any(|dot| place.overlaps(dot))
+                && !place.overlaps_any(&self.dots)
         };
         let Some(place) = places.find(is_free) else { return false };
         token.shapes.text(text, (place.middle(), Align::Middle), font, style);
@@ -332,7 +330,7 @@ fn square(token: &mut Token, flight: &Flight, carried: &Cell) {
 
 fn lost(token: &mut Token, flight: &Flight) {
     let (at, scale) = (flight.message_dot.at, if flight.face.routine { 0.6 } else { 1.0 });
-    token.shapes.icon(icons::CROSS, at, scale, ("lost-mark", ""));
+    token.shapes.cross(at, scale);
     token.bounds = Rect::around(at, 12.0, 12.0);
 }
 

@@ -7,12 +7,14 @@ use crate::platform;
 use netsplit_checkers::consistency_board;
 use netsplit_draw::class::class;
 use netsplit_draw::clients::bars::{
-    Chart, HEAD, OperationBar, Point, SHOWN_MAX, answer_text, call_text, chart, orders, short_call_text,
+    Chart, HEAD, LinearizationPoint, OperationBar, SHOWN_MAX, answer_text, call_text, chart, orders,
+    short_call_text,
 };
 use netsplit_draw::clients::verdict::{JUDGED_MAX, Judgement, fingerprint, in_words, judgement};
 use netsplit_draw::describe::name;
 use netsplit_draw::diagram::scale::{tick_label, tick_step};
 use netsplit_draw::numbers::{capital, px, seconds};
+use netsplit_draw::stage::geometry::path;
 use netsplit_engine::controls::{Msg, PlayerHandle};
 use netsplit_sim::{Operation, Outcome, PropertyStatus, SharedVec, When};
 use netsplit_text::{t, tn, tr};
@@ -213,14 +215,12 @@ fn picture(chart: &Chart, history: &SharedVec<Operation>, marks: &Marks, dispatc
 }
 
 /// Draws the linearization points for one key, with a line that connects them in order.
-fn order_line(order: &[Point], marks: &Marks) -> Html {
-    let corner =
-        |(i, (_, x, y)): (usize, &Point)| format!("{}{} {}", if i == 0 { "M" } else { "L" }, px(*x), px(*y));
-    let line: String = order.iter().enumerate().map(corner).collect();
-    let diamond = |(number, x, y): &Point| {
+fn order_line(order: &[LinearizationPoint], marks: &Marks) -> Html {
+    let line = path(&order.iter().map(|(_, at)| *at).collect::<Vec<_>>(), false);
+    let diamond = |(number, at): &LinearizationPoint| {
         let place = marks.point(*number).map_or(0, |(_, place)| place);
         html! {
-            <path key={*number} class="op-point" data-point={place.to_string()} d={format!("M{} {}l4.5 4.5-4.5 4.5-4.5-4.5z", px(*x), px(y - 4.5))}>
+            <path key={*number} class="op-point" data-point={place.to_string()} d={format!("M{} {}l4.5 4.5-4.5 4.5-4.5-4.5z", px(at.x), px(at.y - 4.5))}>
                 <title>{ t!("Linearization point {place} for this key", place) }</title>
             </path>
         }

@@ -33,8 +33,7 @@ pub fn draw(out: &mut Shapes, arrows: &[LabelledArrow], layout: &Layout) {
             continue;
         }
         let areas = LABEL_PLACES.map(|share| pill_area(&note.text, route.at(share)));
-        let is_free =
-            |area: &&Rect| area.inside(layout.size) && !taken.iter().any(|other| area.overlaps(other));
+        let is_free = |area: &&Rect| area.inside(layout.size) && !area.overlaps_any(&taken);
         // On a crossing, a label could belong to either arrow.
         let is_clear = |area: &&Rect| {
             let mut others = routes.iter().filter(|(other, _)| other != route);

@@ -94,7 +94,7 @@ pub fn draw(out: &mut Shapes, channels: &[LabelledArrow], cx: FigureContext) {
             let is_clear =
                 |other: &Route| Route::shares().all(|share| area.distance_to(other.at(share)) > 4.0);
             area.inflated(2.0).inside(layout.size)
-                && !taken.iter().any(|other| area.inflated(2.0).overlaps(other))
+                && !area.inflated(2.0).overlaps_any(&taken)
                 && (*is_filled || lanes.iter().all(|(_, (other, _))| other == route || is_clear(other)))
         };
         let Some((hook, area)) = places.find(is_free) else { continue };

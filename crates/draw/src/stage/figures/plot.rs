@@ -57,7 +57,7 @@ impl Labels {
         let bounds = Rect::new(start.x, start.y - font.height() / 2.0, font.width(text), font.height());
         let places = [0.0, 1.0, -1.0, 2.0, -2.0, 3.0, -3.0, 4.0, -4.0]
             .map(|steps| bounds.moved(step * steps).pushed_into(&self.room, 0.0));
-        let is_free = |place: &Rect| !self.taken.iter().any(|other| place.overlaps(other));
+        let is_free = |place: &Rect| !place.overlaps_any(&self.taken);
         let Some(place) = places.into_iter().find(is_free) else { return };
         let style = (if tone.is_some() { "toned halo" } else { "muted halo" }, ink(tone, "").1);
         self.shapes.text(text, (Point::new(place.at.x, place.middle().y), Align::Start), font, style);

@@ -6,7 +6,6 @@ use super::FigureContext;
 use super::arrows::{arrow, pill, pill_area};
 use crate::stage::flight::is_shown;
 use crate::stage::geometry::{Point, Rect, path};
-use crate::stage::icons;
 use crate::stage::layout::Layout;
 use crate::stage::route::Route;
 use crate::stage::shape::{Shapes, tone_class};
@@ -60,7 +59,7 @@ pub fn draw(out: &mut Shapes, since: Micros, cx: FigureContext) {
         let tip = route.at(1.0);
         if is_lost {
             out.path(route.path(), ("transfer toned pending", tone_class(tone)));
-            labels.icon(icons::CROSS, tip + (route.at(0.98) - tip).unit() * 7.0, 1.0, ("lost-mark", ""));
+            labels.cross(tip + (route.at(0.98) - tip).unit() * 7.0, 1.0);
         } else {
             arrow(out, &route, Some(tone), true);
         }
@@ -73,9 +72,7 @@ pub fn draw(out: &mut Shapes, since: Micros, cx: FigureContext) {
         let area = |(share, right): (f64, f64)| {
             pill_area(&text, route.at(share) + Point::new(right, 0.0)).pushed_inside(layout.size, 1.0)
         };
-        let is_free = |area: &Rect| {
-            area.distance_to(tip) > 16.0 && !taken.iter().any(|other| area.inflated(2.0).overlaps(other))
-        };
+        let is_free = |area: &Rect| area.distance_to(tip) > 16.0 && !area.inflated(2.0).overlaps_any(&taken);
         // Rising arrows to one card meet early, so a label near their end could belong to any of them.
         let places = LABEL_PLACES.into_iter().skip(usize::from(tip.y < route.at(0.0).y));
         // To the right of a reply run the requests.

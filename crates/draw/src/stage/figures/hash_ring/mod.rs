@@ -30,7 +30,7 @@ struct Taken(Vec<Rect>);
 impl Taken {
     /// Takes the first of `places` that is free, and returns it.
     fn first_free(&mut self, mut places: impl Iterator<Item = Rect>) -> Option<Rect> {
-        let free = places.find(|place| !self.0.iter().any(|taken| taken.overlaps(place)))?;
+        let free = places.find(|place| !place.overlaps_any(&self.0))?;
         self.0.push(free);
         Some(free)
     }

@@ -9,13 +9,12 @@ pub use plan::Plan;
 
 use crate::stage::flight::{is_shown, message_dot};
 use crate::stage::geometry::{Point, Rect};
-use crate::stage::icons;
 use crate::stage::in_flight::Flight;
 use crate::stage::layout::Layout;
 use crate::stage::look::Highlights;
 use crate::stage::shape::{Align, Shapes};
 use crate::stage::text::Font;
-use netsplit_sim::{EventKind, EventRecord, Health, MessageRecord, Micros, NodeId, Part, Picture};
+use netsplit_sim::{EventKind, EventRecord, Health, MessageRecord, NodeId, Part, Picture};
 use netsplit_text::t;
 
 /// The places along its arrow at which a held message can wait, best first.
@@ -23,12 +22,12 @@ const WAITING_PLACES: [f64; 6] = [0.36, 0.5, 0.64, 0.76, 0.24, 0.86];
 
 /// Moves each held message to a place on its arrow where it hides nothing, so that the reader can pick it.
 pub fn park_held_messages(flights: &mut [Flight], plan: &Plan, solids: &[Rect]) {
-    let is_held = |number| plan.player.trace().message(number).is_some_and(|sent| sent.due == Micros::MAX);
+    let is_held = |number| plan.player.trace().message(number).is_some_and(MessageRecord::is_held);
     let mut taken = solids.to_vec();
     for flight in flights.iter_mut().filter(|flight| is_held(flight.number)) {
         let route = flight.route;
         let area = |share: f64| Rect::around(route.at(share), 70.0, 26.0);
-        let is_free = |share: &f64| !taken.iter().any(|other| area(*share).overlaps(other));
+        let is_free = |share: &f64| !area(*share).overlaps_any(&taken);
         let share = WAITING_PLACES.into_iter().find(is_free).unwrap_or(WAITING_PLACES[0]);
         (flight.message_dot.share, flight.message_dot.at) = (share, route.at(share));
         taken.push(area(share));
@@ -61,7 +60,7 @@ pub fn draw(
         let at = plan.position(placed);
         if placed.event.kind == EventKind::Start {
             // A node that boots again has crashed since its previous event.
-            shapes.icon(icons::CROSS, at, 1.0, ("lost-mark", ""));
+            shapes.cross(at, 1.0);
         } else {
             let radius = if latest.is_some_and(|latest| latest.number == placed.number) { 7.0 } else { 4.8 };
             shapes.circle(at, radius, ("happening", if is_past(placed.event) { "past" } else { "" }));
@@ -124,7 +123,7 @@ fn arrow(out: &mut Shapes, plan: &Plan, message: &MessageRecord, is_past: bool) 
         let end = message_dot(message, time, &route, None, false).at;
         out.line(from, end, ("transfer", "pending"));
         if !is_shown(message, time, events) {
-            out.icon(icons::CROSS, end, 0.8, ("lost-mark", ""));
+            out.cross(end, 0.8);
         }
     } else if plan.receipt(message).is_none() {
         out.line(from, to, ("transfer", "pending"));

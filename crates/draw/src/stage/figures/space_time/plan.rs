@@ -11,8 +11,8 @@ use crate::stage::route::Route;
 use crate::stage::text::Font;
 use netsplit_engine::player::Player;
 use netsplit_sim::{
-    DeliveryStatus, EventKind, EventRecord, Figure, LogicalClock, LogicalClockDisplay, MessageRecord, Micros,
-    NodeId, Picture,
+    DeliveryStatus, EventKind, EventRecord, Figure, LogicalClock, LogicalClockDisplay, MessageRecord, NodeId,
+    Picture,
 };
 
 /// How many events are placed. It is more than fit, so that dropping the oldest doesn't move the visible ones.
@@ -181,11 +181,10 @@ impl<'a> Plan<'a> {
 
     /// Returns how much further a held message's arrow reaches, so that the arrows of held messages fan out.
     fn fanned(&self, message: &MessageRecord) -> f64 {
-        let is_held = |message: &MessageRecord| message.due == Micros::MAX;
         let earlier =
-            self.events.iter().filter(|placed| is_held(message) && placed.number <= message.sent_by);
+            self.events.iter().filter(|placed| message.is_held() && placed.number <= message.sent_by);
         let sent = earlier.flat_map(|placed| self.player.trace().messages_sent_by(placed.number));
-        sent.filter(|(_, other)| is_held(other)).take(6).count() as f64 * self.steps().1
+        sent.filter(|(_, other)| other.is_held()).take(6).count() as f64 * self.steps().1
     }
 
     /// Returns whether a message has been lost by now.

@@ -10,12 +10,11 @@ pub use steps::Steps;
 use crate::stage::figures::arrows::{arrow, pill, pill_area, plate_area};
 use crate::stage::flight::{is_shown, message_dot};
 use crate::stage::geometry::{Point, Rect};
-use crate::stage::icons;
 use crate::stage::layout::Layout;
 use crate::stage::route::Route;
 use crate::stage::shape::{Align, Shapes, ink, tone_or_grey};
 use crate::stage::text::Font;
-use netsplit_sim::{DeliveryStatus, Health, MessageRecord, Micros, NodeId, Note, Tone};
+use netsplit_sim::{DeliveryStatus, Health, MessageRecord, NodeId, Note, Tone};
 use netsplit_text::t;
 use steps::{Content, Step};
 
@@ -38,7 +37,7 @@ impl Words<'_> {
     fn take(&mut self, areas: &[Rect]) -> Option<Rect> {
         let is_free = |area: &Rect| {
             area.inside(self.layout.size)
-                && !self.taken.iter().any(|other| area.overlaps(other))
+                && !area.overlaps_any(&self.taken)
                 && !self.layout.shown().any(|(_, spot)| area.overlaps(&spot.room))
         };
         let area = areas.iter().copied().find(is_free)?;
@@ -168,7 +167,7 @@ fn message(out: &mut Shapes, words: &mut Words, steps: &Steps, sent: &MessageRec
     let has_arrived = !is_flying && !is_lost;
     if inbox.is_some_and(|inbox| inbox.node != sent.name.to) {
         // A line is only needed to lead to a cross, or to a token that the reader has to deliver.
-        if is_lost || is_flying && sent.due == Micros::MAX {
+        if is_lost || is_flying && sent.is_held() {
             out.line(from, end, ("transfer aside", tone_or_grey(tone)));
         }
     } else if tone.is_none() && phase.is_some_and(|phase| phase.is_faint) {
@@ -179,7 +178,7 @@ fn message(out: &mut Shapes, words: &mut Words, steps: &Steps, sent: &MessageRec
         if has_arrived && marked.is_some() && inbox.is_some_and(|inbox| inbox.ignores_marked) {
             let short = from.towards(end, 0.72);
             out.line(from, short, ("transfer ignored", tone_or_grey(tone)));
-            out.icon(icons::CROSS, short, 0.7, ("lost-mark", ""));
+            out.cross(short, 0.7);
         } else {
             let tally = words.tally.filter(|area| inbox.is_some() && area.distance_to(end) < 1.0);
             let tip = tally.map_or(end, |area| area.exit(end, (from - end).unit()));
@@ -197,7 +196,7 @@ fn message(out: &mut Shapes, words: &mut Words, steps: &Steps, sent: &MessageRec
         return;
     }
     if is_lost {
-        out.icon(icons::CROSS, end, if steps.has_bands() { 0.7 } else { 1.1 }, ("lost-mark", ""));
+        out.cross(end, if steps.has_bands() { 0.7 } else { 1.1 });
     }
     if steps.has_bands() || from.distance(route.at(1.0)) < 60.0 {
         return;
@@ -229,7 +228,7 @@ fn remark(words: &mut Words, steps: &Steps, step: &Step) {
     let Some(across) = steps.lanes.of(node).filter(|_| along > steps.lanes.span.0) else { return };
     let at = steps.lanes.point(along, across);
     if matches!(step.content, Content::Crash(_)) {
-        words.shapes.icon(icons::CROSS, at, 1.1, ("lost-mark", ""));
+        words.shapes.cross(at, 1.1);
     } else {
         words.shapes.circle(at, 5.0, ("solid", tone_or_grey(note.tone)));
     }

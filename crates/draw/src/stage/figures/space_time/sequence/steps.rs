@@ -200,9 +200,7 @@ impl<'a> Steps<'a> {
     /// Returns the visible part of the arrow along which a message's token travels. A message that isn't drawn
     /// has no token, unless the reader has to deliver it.
     pub fn route(&self, number: u64, message: &MessageRecord) -> Option<Route> {
-        if message.due != Micros::MAX
-            && self.inbox(message).is_some_and(|inbox| inbox.node != message.name.to)
-        {
+        if !message.is_held() && self.inbox(message).is_some_and(|inbox| inbox.node != message.name.to) {
             return None;
         }
         let nth =
