@@ -2,7 +2,7 @@
 
 use super::sha256::Hash;
 use netsplit_sim::{
-    BlockBranchStatus, BlockTree, BlockTreeNode, NodeId, Panel, SharedMap, SharedVec, SortedMap, Value,
+    BlockBranchStatus, BlockTree, BlockTreeNode, NodeId, SharedMap, SharedVec, SortedMap, Value,
 };
 use netsplit_text::t;
 use serde::{Serialize, Serializer};
@@ -218,14 +218,14 @@ pub fn nodes_by_head(heads: impl Iterator<Item = Hash>) -> SortedMap<Hash, Vec<N
 /// The maximum number of blocks in the tree panel. Only the newest are shown.
 const SHOWN: usize = 250;
 
-/// Renders the tree as a panel. The chain that ends at `main` is marked as the main branch, and `show`
+/// Describes the tree for a panel or a figure. The chain that ends at `main` is marked as the main branch, and `show`
 /// determines the rest of each block's appearance.
 pub fn tree<B: Block>(
     title: &'static str,
     chain: &Chain<B>,
     main: Option<Hash>,
     show: impl Fn(usize, &B) -> BlockTreeNode,
-) -> Panel {
+) -> BlockTree {
     let first = chain.len().saturating_sub(SHOWN);
     let mut counts = vec![false; chain.len() - first];
     let places = main.into_iter().flat_map(|main| chain.ancestors(main));
@@ -244,7 +244,7 @@ pub fn tree<B: Block>(
             ..shown
         }
     };
-    Panel::Tree(BlockTree { title, nodes: (first..chain.len()).map(node).collect() })
+    BlockTree { title, nodes: (first..chain.len()).map(node).collect() }
 }
 
 #[cfg(test)]

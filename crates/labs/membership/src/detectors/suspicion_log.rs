@@ -8,6 +8,8 @@ use std::collections::VecDeque;
 
 /// How far back the log reaches, in µs.
 pub const SPAN: Micros = 8_000 * MS;
+/// The time between consecutive points on the curve, in µs.
+const STEP: Micros = SPAN / 200;
 
 /// How the level of suspicion grows. Times are measured on the observer's clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -102,6 +104,21 @@ impl SuspicionLog {
         if self.segments.back().is_none_or(|last| last.growth != growth) {
             self.segments.push_back(Segment { start: self.now, local_start: seen.local_time, growth });
         }
+    }
+
+    /// Returns the earliest time that the log covers, in µs.
+    pub fn start(&self) -> Micros {
+        self.now.saturating_sub(SPAN)
+    }
+
+    /// Samples the suspicion level over time. Both ends of each segment are included, so that a heartbeat shows
+    /// as a vertical drop.
+    pub fn samples(&self, until: Micros) -> impl Iterator<Item = (Micros, f64)> {
+        let ends = self.segments.iter().skip(1).map(|next| next.start).chain([until]);
+        self.segments.iter().zip(ends).flat_map(move |(segment, end)| {
+            let times = (segment.start.max(self.start())..end).step_by(STEP as usize).chain([end]);
+            times.map(move |at| (at, segment.level(at)))
+        })
     }
 
     fn choose_pair(&self, seen: &MonitorContext<Member>) -> Option<(NodeId, NodeId)> {

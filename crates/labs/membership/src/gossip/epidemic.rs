@@ -121,6 +121,11 @@ impl Epidemic {
         Epidemic { counts: Counts::all(nodes, None), ..Epidemic::default() }
     }
 
+    /// Returns one of the counts in each cycle, as the points of a curve.
+    pub fn points(&self, of: fn(Counts) -> u32) -> Vec<(f64, f64)> {
+        self.course.iter().map(|(cycle, counts)| (f64::from(*cycle), f64::from(of(*counts)))).collect()
+    }
+
     /// Starts the epidemic of an update that is newer than all others.
     pub fn begin(update: Option<Update>, nodes: &[Seen], began: Micros) -> Self {
         let counts = Counts::all(nodes, update);

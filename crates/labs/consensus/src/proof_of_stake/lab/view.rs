@@ -102,11 +102,10 @@ pub fn tree(
     describe: impl Fn(&Block) -> BlockTreeNode,
 ) -> BlockTree {
     let at = blockchain::nodes_by_head(slots.iter().map(|slot| slot.disk.head));
-    let panel = blockchain::tree(msg!("Blocks"), &monitors.blocks, main_head(slots, monitors), |_, block| {
-        BlockTreeNode { at: at.get(&block.hash).cloned().unwrap_or_default(), ..describe(block) }
-    });
-    let Panel::Tree(tree) = panel else { unreachable!("it builds a tree") };
-    tree
+    blockchain::tree(msg!("Blocks"), &monitors.blocks, main_head(slots, monitors), |_, block| BlockTreeNode {
+        at: at.get(&block.hash).cloned().unwrap_or_default(),
+        ..describe(block)
+    })
 }
 
 /// Formats a stake in coins, rounded up to hundredths so that only a slashed validator shows 0.

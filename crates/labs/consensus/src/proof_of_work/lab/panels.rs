@@ -60,7 +60,6 @@ pub fn tree(
         at: at.get(&block.hash).cloned().unwrap_or_default(),
         ..describe(block)
     });
-    let Panel::Tree(tree) = tree else { unreachable!("blockchain::tree returns a tree") };
     (tree, best)
 }
 

@@ -5,9 +5,6 @@ use crate::detectors::{Config, Member, Method};
 use netsplit_sim::{Curve, LineChart, Micros, NodeState, Panel, Tone};
 use netsplit_text::msg;
 
-/// The time between consecutive points on the curve, in µs.
-const STEP: Micros = SPAN / 200;
-
 /// A horizontal line: its name, its colour and its height.
 type Line = (&'static str, Tone, f64);
 
@@ -47,7 +44,8 @@ pub fn suspicion_chart(slots: &[NodeState<Member>], log: &SuspicionLog, config: 
         tone,
         points: vec![(0.0, height), (seconds(SPAN), height)],
     };
-    let level = Curve { name, tone: Tone::Follow, points: points(log, cap) };
+    let points = log.samples(log.now).map(|(at, level)| (seconds(at - log.start()), level.min(cap)));
+    let level = Curve { name, tone: Tone::Follow, points: points.collect() };
     Panel::Series(LineChart {
         title: "Suspicion level",
         x: (msg!("The last 8 seconds"), seconds(SPAN)),
@@ -59,17 +57,4 @@ pub fn suspicion_chart(slots: &[NodeState<Member>], log: &SuspicionLog, config: 
             (msg!("monitored member"), log.target.into()),
         ],
     })
-}
-
-/// Samples the suspicion level over time. Both ends of each segment are included, so that a heartbeat shows
-/// as a vertical drop.
-fn points(log: &SuspicionLog, cap: f64) -> Vec<(f64, f64)> {
-    let left = log.now.saturating_sub(SPAN);
-    let ends = log.segments.iter().skip(1).map(|next| next.start).chain([log.now]);
-    let mut points = Vec::new();
-    for (segment, end) in log.segments.iter().zip(ends) {
-        let times = (segment.start.max(left)..end).step_by(STEP as usize).chain([end]);
-        points.extend(times.map(|at| (seconds(at - left), segment.level(at).min(cap))));
-    }
-    points
 }

@@ -1,12 +1,9 @@
 //! The plot of one member's suspicion of another, with a horizontal line for each threshold.
 
-use crate::detectors::suspicion_log::{SPAN, SuspicionLog};
+use crate::detectors::suspicion_log::SPAN;
 use crate::detectors::{Member, Method};
 use netsplit_sim::{FormattedMs, Micros, Note, PictureContext, Plot, PlotAxis, PlotCurve, Tone};
 use netsplit_text::t;
-
-/// The time between consecutive points on the curve, in µs.
-const STEP: Micros = SPAN / 200;
 
 /// With φ accrual, the plot shows φ and the applications' thresholds; otherwise, it shows the running timeout.
 pub fn suspicion(world: &PictureContext<Member>) -> Plot {
@@ -43,7 +40,8 @@ pub fn suspicion(world: &PictureContext<Member>) -> Plot {
     };
     let top = 1.25 * levels.iter().map(|(height, _)| *height).fold(0.0, f64::max);
     // The observer's next event is at most a period away.
-    let points = points(log, log.now + config.every.min(SPAN));
+    let until = log.now + config.every.min(SPAN);
+    let points = log.samples(until).map(|(at, level)| (at as f64, level)).collect();
     let heartbeats = log.segments.iter().filter_map(|segment| Some(segment.heartbeat()? as f64));
     Plot {
         title,
@@ -56,17 +54,4 @@ pub fn suspicion(world: &PictureContext<Member>) -> Plot {
             t!("last heartbeat").to_owned(),
         ),
     }
-}
-
-/// Samples the suspicion level over time. Both ends of each segment are included, so that a heartbeat shows
-/// as a vertical drop.
-fn points(log: &SuspicionLog, until: Micros) -> Vec<(f64, f64)> {
-    let left = log.now.saturating_sub(SPAN);
-    let ends = log.segments.iter().skip(1).map(|next| next.start).chain([until]);
-    let mut points = Vec::new();
-    for (segment, end) in log.segments.iter().zip(ends) {
-        let times = (segment.start.max(left)..end).step_by(STEP as usize).chain([end]);
-        points.extend(times.map(|at| (at as f64, segment.level(at))));
-    }
-    points
 }

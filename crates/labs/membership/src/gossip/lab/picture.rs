@@ -60,11 +60,7 @@ fn plot(world: &World) -> Plot {
     let curve = |name: &str, tone: Option<Tone>, of: fn(Counts) -> u32| PlotCurve {
         name: name.to_owned(),
         tone: tone.map(|tone| if is_deletion { Tone::Bad } else { tone }),
-        points: epidemic
-            .course
-            .iter()
-            .map(|(cycle, counts)| (f64::from(*cycle), f64::from(of(*counts))))
-            .collect(),
+        points: epidemic.points(of),
         is_filled: tone == Some(Tone::Lead),
     };
     let mut curves = vec![

@@ -102,11 +102,7 @@ impl ProtocolView for Gossip {
 /// Builds the chart of susceptible, infective and removed nodes per cycle.
 fn epidemic(epidemic: &Epidemic, config: &Config) -> Panel {
     let runs = config.running();
-    let curve = |name, tone, of: fn(Counts) -> u32| {
-        let points =
-            epidemic.course.iter().map(|(cycle, counts)| (f64::from(*cycle), f64::from(of(*counts))));
-        Curve { name, tone, points: points.collect() }
-    };
+    let curve = |name, tone, of: fn(Counts) -> u32| Curve { name, tone, points: epidemic.points(of) };
     let theory = pittel(runs);
     let marks =
         if epidemic.course.is_empty() { Vec::new() } else { vec![("log₂ n + ln n".to_owned(), theory)] };
