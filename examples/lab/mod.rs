@@ -70,14 +70,14 @@ impl Protocol for Station {
     type Disk = Disk;
 
     fn roster(_: &Config) -> Vec<NodeSpec<Self>> {
-        let seat = |name: &str, kind, role| NodeSpec {
+        let spec = |name: &str, kind, role| NodeSpec {
             name: name.to_owned(),
             kind,
             role,
             place: StagePosition::Ring,
             disk: Disk::default(),
         };
-        vec![seat("A", Kind::Sender, noun!("sender")), seat("B", Kind::Receiver, noun!("receiver"))]
+        vec![spec("A", Kind::Sender, noun!("sender")), spec("B", Kind::Receiver, noun!("receiver"))]
     }
 
     fn start(kind: Kind, cx: &mut Context) -> Self {

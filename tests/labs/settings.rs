@@ -105,7 +105,7 @@ impl Trial<'_> {
             offset: 0,
             drift: 0,
             slight_drift: false,
-            liars: 0,
+            byzantine_nodes: 0,
         };
         let faults = if self.is_faulty { self.lab.tolerated_faults(world) } else { none };
         let plan = Plan::of(world, model.targets, faults, model.length, model.gap);

@@ -124,11 +124,17 @@ fn the_search_injects_clock_drift_into_failure_detectors_and_casper() {
 
 #[test]
 fn the_any_fault_option_adds_a_byzantine_node_to_pbft_but_not_to_raft() {
-    let liars = |lab: &str, any_fault| {
+    let byzantine_nodes = |lab: &str, any_fault| {
         let question = question(&Scenario { lab: lab.to_owned(), ..scenario(&[]) });
-        resolve::search(&SearchQuestion { any_fault, ..question }).expect("a question").faults().liars
+        resolve::search(&SearchQuestion { any_fault, ..question })
+            .expect("a question")
+            .faults()
+            .byzantine_nodes
     };
-    assert_eq!((liars("pbft", false), liars("pbft", true), liars("raft", true)), (1, 2, 0));
+    assert_eq!(
+        (byzantine_nodes("pbft", false), byzantine_nodes("pbft", true), byzantine_nodes("raft", true)),
+        (1, 2, 0)
+    );
 }
 
 #[test]

@@ -72,14 +72,14 @@ macro_rules! toy {
             const LINK_KIND: LinkKind = $link;
 
             fn roster(config: &ToyConfig) -> Vec<NodeSpec<Self>> {
-                let seat = |i| NodeSpec {
+                let spec = |i| NodeSpec {
                     name: format!("n{}", i + 1),
                     kind: (),
                     role: "node",
                     place: StagePosition::Ring,
                     disk: Disk::default(),
                 };
-                (0..config.nodes).map(seat).collect()
+                (0..config.nodes).map(spec).collect()
             }
             fn start((): (), cx: &mut Context<Self>) -> Self {
                 if cx.me == NodeId(0) {

@@ -164,7 +164,7 @@ fn state(event: &Event) -> NodeState {
         "Client" => Tone::Client,
         "Good" => Tone::Good,
         "Bad" => Tone::Bad,
-        "Lie" => Tone::Lie,
+        "Lie" => Tone::Byzantine,
         _ => Tone::Follow,
     };
     state.glyph.shape = match &*event.shape {

@@ -1,7 +1,7 @@
 //! An answer that the reader is still putting together.
 
 use super::claim::Claim;
-use super::figure::Figure;
+use super::figure::ExerciseFigure;
 use super::form::{Answer, Form};
 use netsplit_text::t;
 
@@ -22,7 +22,7 @@ pub struct Draft {
 
 impl Draft {
     /// Creates an empty answer for `form`.
-    pub fn new(form: &Form, figures: &[Figure]) -> Self {
+    pub fn new(form: &Form, figures: &[ExerciseFigure]) -> Self {
         match form {
             Form::Numbers { labels, .. } => {
                 Draft { typed: vec![String::new(); labels.len()], ..Draft::default() }
@@ -37,7 +37,7 @@ impl Draft {
     }
 
     /// Creates a draft that is filled in with an earlier answer, which must fit `form`.
-    pub fn filled_in(form: &Form, figures: &[Figure], answer: &Answer) -> Self {
+    pub fn filled_in(form: &Form, figures: &[ExerciseFigure], answer: &Answer) -> Self {
         let (answer, typed) = match form {
             Form::Run { .. } => {
                 let link = Claim::of(answer).and_then(|claim| claim.link());

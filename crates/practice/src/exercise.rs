@@ -1,7 +1,7 @@
 //! An exercise: a situation, and questions about it.
 
 use super::claim::Claim;
-use super::figure::Figure;
+use super::figure::ExerciseFigure;
 use super::form::{Answer, Form};
 use std::rc::Rc;
 
@@ -12,7 +12,7 @@ pub struct Exercise {
     /// The paragraphs that describe the situation, including every assumption that the answers depend on.
     pub setting: Vec<String>,
     /// The figures that the questions refer to.
-    pub figures: Vec<Figure>,
+    pub figures: Vec<ExerciseFigure>,
     /// The questions. On paper they are all visible together, so no question may give away the answer to
     /// another.
     pub parts: Vec<Part>,

@@ -1,4 +1,5 @@
-//! The figures of exercises, as data. `draw::practice` draws them.
+//! The figures of exercises, as data. [`crate::draw::figure`] draws them. Unlike the figures on the stage, they
+//! need no run, and show only what the question gives away.
 
 use super::form::{Answer, Drag, Form, Handle};
 use super::words::list;
@@ -6,7 +7,7 @@ use netsplit_text::t;
 
 /// A figure in an exercise. Questions refer to its elements by their names, which are short and unique.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Figure {
+pub enum ExerciseFigure {
     /// A table of logs, schedules or replica states.
     Table(Table),
     /// Events and the messages between them.
@@ -120,21 +121,23 @@ pub struct Graph {
     pub arrows: Vec<(usize, usize)>,
 }
 
-impl Figure {
+impl ExerciseFigure {
     /// Returns the names of the figure's elements.
     pub fn names(&self) -> Vec<&String> {
         match self {
-            Figure::Table(table) => table.columns.iter().chain(table.rows.iter().map(|row| &row.0)).collect(),
-            Figure::SpaceTime(diagram) => diagram.events.iter().map(|event| &event.name).collect(),
-            Figure::History(history) => history.bars.iter().map(|bar| &bar.name).collect(),
-            Figure::Ring(ring) => ring.nodes.iter().chain(&ring.keys).map(|point| &point.0).collect(),
-            Figure::Graph(graph) => graph.nodes.iter().collect(),
+            ExerciseFigure::Table(table) => {
+                table.columns.iter().chain(table.rows.iter().map(|row| &row.0)).collect()
+            }
+            ExerciseFigure::SpaceTime(diagram) => diagram.events.iter().map(|event| &event.name).collect(),
+            ExerciseFigure::History(history) => history.bars.iter().map(|bar| &bar.name).collect(),
+            ExerciseFigure::Ring(ring) => ring.nodes.iter().chain(&ring.keys).map(|point| &point.0).collect(),
+            ExerciseFigure::Graph(graph) => graph.nodes.iter().collect(),
         }
     }
 
     /// Returns the tick at which a draggable bar's handle lies, or `None` if the bar isn't in this figure.
     pub fn position(&self, drag: &Drag) -> Option<u32> {
-        let Figure::History(history) = self else { return None };
+        let ExerciseFigure::History(history) = self else { return None };
         let bar = history.bars.iter().find(|bar| bar.name == drag.name)?;
         Some(if drag.handle == Handle::End { bar.end } else { bar.start })
     }
@@ -142,7 +145,7 @@ impl Figure {
     /// Updates the figure to show an answer, by moving the dragged bar or drawing the arrows.
     pub fn show_answer(&mut self, form: &Form, answer: &Answer) {
         match (self, form, &answer[..]) {
-            (Figure::History(history), Form::Drag(drag), &[to]) => {
+            (ExerciseFigure::History(history), Form::Drag(drag), &[to]) => {
                 for bar in history.bars.iter_mut().filter(|bar| bar.name == drag.name) {
                     (bar.start, bar.end) = match drag.handle {
                         Handle::Whole => (to, to + bar.end - bar.start),
@@ -150,7 +153,7 @@ impl Figure {
                     };
                 }
             }
-            (Figure::Graph(graph), Form::Arrows(nodes), _) if graph.nodes == *nodes => {
+            (ExerciseFigure::Graph(graph), Form::Arrows(nodes), _) if graph.nodes == *nodes => {
                 let all = Form::arrows(nodes.len());
                 graph.arrows = answer.iter().filter_map(|index| all.get(*index as usize)).copied().collect();
             }
@@ -161,11 +164,11 @@ impl Figure {
     /// Returns a complete text description of the figure, for readers who can't see it.
     pub fn description(&self) -> Vec<String> {
         match self {
-            Figure::Table(table) => table.description(),
-            Figure::SpaceTime(diagram) => diagram.description(),
-            Figure::History(history) => history.description(),
-            Figure::Ring(ring) => ring.description(),
-            Figure::Graph(graph) => graph.description(),
+            ExerciseFigure::Table(table) => table.description(),
+            ExerciseFigure::SpaceTime(diagram) => diagram.description(),
+            ExerciseFigure::History(history) => history.description(),
+            ExerciseFigure::Ring(ring) => ring.description(),
+            ExerciseFigure::Graph(graph) => graph.description(),
         }
     }
 }
@@ -176,9 +179,9 @@ impl Table {
         caption: &str,
         columns: &[impl ToString],
         rows: impl IntoIterator<Item = Vec<String>>,
-    ) -> Figure {
+    ) -> ExerciseFigure {
         let row = |mut cells: Vec<String>| (cells.remove(0), cells.into_iter().map(Cell::from).collect());
-        Figure::Table(Table {
+        ExerciseFigure::Table(Table {
             caption: caption.to_owned(),
             columns: columns.iter().map(ToString::to_string).collect(),
             rows: rows.into_iter().map(row).collect(),

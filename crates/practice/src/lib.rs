@@ -32,7 +32,7 @@ pub use claim::Claim;
 pub use draft::Draft;
 pub use exam::{Exam, Points, Problem};
 pub use exercise::{Exercise, Judge, Part, Verdict};
-pub use figure::Figure;
+pub use figure::ExerciseFigure;
 pub use form::{Answer, Drag, Form, Handle};
 pub use kind::{Kind, Level, Task};
 pub use replay::RunError;

@@ -49,15 +49,15 @@ pub enum Panel {
         rows: Vec<Vec<Value>>,
     },
     /// A line chart that grows as the run progresses.
-    Series(LineChart),
+    LineChart(LineChart),
     /// A graph of dependencies, e.g. between transactions or blocks.
     Graph(DependencyGraph),
     /// Terminals in which the user types commands to nodes.
-    Screens(Vec<TerminalScreen>),
+    Terminals(Vec<TerminalScreen>),
     /// A blockchain, which can fork.
-    Tree(BlockTree),
+    BlockTree(BlockTree),
     /// Each node's replica of a user-editable document.
-    Sheets(Vec<DocumentReplica>),
+    Documents(Vec<DocumentReplica>),
     /// The nested spans of a trace, with their durations.
     Waterfall(SpanWaterfall),
 }
@@ -253,11 +253,11 @@ impl Panel {
     pub fn title(&self) -> &'static str {
         match self {
             Panel::Grid { title, .. } | Panel::Table { title, .. } => title,
-            Panel::Series(series) => series.title,
+            Panel::LineChart(series) => series.title,
             Panel::Graph(graph) => graph.title,
-            Panel::Tree(tree) => tree.title,
-            Panel::Screens(_) => msg!("Terminals"),
-            Panel::Sheets(_) => msg!("Write"),
+            Panel::BlockTree(tree) => tree.title,
+            Panel::Terminals(_) => msg!("Terminals"),
+            Panel::Documents(_) => msg!("Write"),
             Panel::Waterfall(waterfall) => waterfall.title,
         }
     }

@@ -62,7 +62,8 @@ pub enum Tone {
     /// A rejection.
     Bad,
     /// Byzantine behaviour and its consequences.
-    Lie,
+    #[serde(rename = "Lie")] // Saved traces use this name.
+    Byzantine,
 }
 
 /// Whether a node is up, crashed or paused.

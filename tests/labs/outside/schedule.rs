@@ -73,7 +73,7 @@ fn some_of(all: Faults, rng: &mut RandomStream) -> Faults {
         network: all.network && keep(),
         offset: if is_skewed { all.offset } else { 0 },
         drift: if is_skewed { all.drift } else { 0 },
-        liars: if keep() { all.liars } else { 0 },
+        byzantine_nodes: if keep() { all.byzantine_nodes } else { 0 },
         ..all
     }
 }
@@ -95,8 +95,12 @@ impl Schedule {
         while one_in(2, rng) {
             schedule.switch_a_rule_off(rng);
         }
-        let any =
-            |tolerated: Faults| Faults { wipe: true, stall: true, liars: tolerated.liars + 1, ..Faults::ALL };
+        let any = |tolerated: Faults| Faults {
+            wipe: true,
+            stall: true,
+            byzantine_nodes: tolerated.byzantine_nodes + 1,
+            ..Faults::ALL
+        };
         let mut plan = schedule.plan(any, rng);
         if one_in(3, rng) {
             plan.struck = plan.cast.all().collect();

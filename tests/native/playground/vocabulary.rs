@@ -45,7 +45,7 @@ fn a_program_can_use_every_part_figure_form_and_payload() {
     let unused = [
         unused!(cards().flat_map(|card| &card.parts), Part: Log Cells Document Row Value Note Divider Tags Table Tally Gauge ClockFace Pieces VectorClock),
         unused!(cards().map(|card| &card.form), CardForm: Box Sheet Disc Person Crowd),
-        unused!(figures, Figure: Note LogAxis History Chain Band HashRing FingerTable Bus BlockTree Plot Intervals SpaceTime Sequence StateTree Arrows Channels Stairs Waterfall),
+        unused!(figures, Figure: Note LogAxis History Chain Band HashRing FingerTable Bus BlockTree Plot Intervals CausalOrder Sequence StateTree Arrows Channels Stairs Waterfall),
         unused!(payloads, PayloadContent: Label Text Cells VectorClock Dot Minor Hidden),
     ]
     .concat();

@@ -4,7 +4,7 @@
 use super::transcript::{near_misses, question, transcript};
 use netsplit_catalogue::route::{self, Route};
 use netsplit_catalogue::{languages, lessons, resolve};
-use netsplit_practice::{Answer, Exercise, Figure, Form, Kind, Level, Part, kinds};
+use netsplit_practice::{Answer, Exercise, ExerciseFigure, Form, Kind, Level, Part, kinds};
 use netsplit_test_support::effort::effort;
 use netsplit_test_support::golden_files;
 use std::collections::{BTreeMap, BTreeSet};
@@ -74,7 +74,7 @@ fn check(exercise: &Exercise, seed: u64) -> Result<(), String> {
 }
 
 /// Checks that the answer key is well formed, hard to guess and not given away by the figure.
-fn check_key(part: &Part, figures: &[Figure]) -> Result<(), String> {
+fn check_key(part: &Part, figures: &[ExerciseFigure]) -> Result<(), String> {
     let (accepted, possible) = (part.accepted.len() as u64, part.form.answer_count());
     ensure((1..=ACCEPTED_MAX).contains(&accepted) && 2 * accepted <= possible, || {
         format!("{accepted} of {possible} answers are right")
@@ -85,7 +85,7 @@ fn check_key(part: &Part, figures: &[Figure]) -> Result<(), String> {
     ensure(part.points > 0 && !part.reasoning.is_empty(), || "it can't be marked".to_owned())?;
     let options = part.form.options();
     ensure(BTreeSet::from_iter(&options).len() == options.len(), || "two options are the same".to_owned())?;
-    let names: Vec<&String> = figures.iter().flat_map(Figure::names).collect();
+    let names: Vec<&String> = figures.iter().flat_map(ExerciseFigure::names).collect();
     ensure(part.focus.iter().all(|name| names.contains(&name)), || {
         format!("{:?} is in no figure", part.focus)
     })?;
@@ -142,13 +142,15 @@ pub fn replay(link: &str) -> Result<(), String> {
 }
 
 /// Returns whether a figure stays within the limits that the drawing code relies on.
-fn is_legible(figure: &Figure) -> bool {
+fn is_legible(figure: &ExerciseFigure) -> bool {
     let fits = |text: &str, most: usize| text.chars().count() <= most;
     let names = figure.names();
     let are_unique = BTreeSet::from_iter(&names).len() == names.len();
     match figure {
-        Figure::Table(table) => table.rows.iter().all(|(_, cells)| cells.len() + 1 == table.columns.len()),
-        Figure::SpaceTime(diagram) => {
+        ExerciseFigure::Table(table) => {
+            table.rows.iter().all(|(_, cells)| cells.len() + 1 == table.columns.len())
+        }
+        ExerciseFigure::SpaceTime(diagram) => {
             let events = &diagram.events;
             let places: BTreeSet<_> = events.iter().map(|event| (event.lane, event.column)).collect();
             are_unique
@@ -160,7 +162,7 @@ fn is_legible(figure: &Figure) -> bool {
                     .all(|event| event.column < 12 && fits(&event.name, 3) && fits(&event.note, 10))
                 && diagram.messages.iter().all(|(from, to)| events[*from].column < events[*to].column)
         }
-        Figure::History(history) => {
+        ExerciseFigure::History(history) => {
             let bars = &history.bars;
             are_unique
                 && history.clients.len() <= 4
@@ -169,7 +171,7 @@ fn is_legible(figure: &Figure) -> bool {
                     .iter()
                     .all(|bar| bar.start + 3 <= bar.end && bar.end <= history.ticks && fits(&bar.label, 10))
         }
-        Figure::Ring(ring) => {
+        ExerciseFigure::Ring(ring) => {
             let are_apart = |points: &[(String, u32)]| {
                 let gap = |a: u32, b: u32| a.abs_diff(b).min(ring.size - a.abs_diff(b));
                 points
@@ -179,7 +181,7 @@ fn is_legible(figure: &Figure) -> bool {
             };
             are_unique && are_apart(&ring.nodes) && are_apart(&ring.keys)
         }
-        Figure::Graph(graph) => are_unique && graph.nodes.len() <= 5,
+        ExerciseFigure::Graph(graph) => are_unique && graph.nodes.len() <= 5,
     }
 }
 

@@ -1,11 +1,12 @@
 //! Formats an exercise as plain text, with its answer key and the judges' explanations.
 
-use netsplit_practice::{Answer, Exercise, Figure, Form, Kind, Level, Part};
+use netsplit_practice::{Answer, Exercise, ExerciseFigure, Form, Kind, Level, Part};
 use std::fmt::Write;
 
 /// Formats the part of an exercise that the reader sees.
 pub fn question(exercise: &Exercise) -> String {
-    let figures = exercise.figures.iter().flat_map(Figure::description).map(|line| format!("    {line}"));
+    let figures =
+        exercise.figures.iter().flat_map(ExerciseFigure::description).map(|line| format!("    {line}"));
     let parts = exercise.parts.iter().map(|part| format!("- {} {}", part.question, form(&part.form)));
     exercise.setting.iter().cloned().chain(figures).chain(parts).collect::<Vec<_>>().join("\n")
 }

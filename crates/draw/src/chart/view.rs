@@ -24,7 +24,7 @@ const MARKS: [&str; 5] = [
 ];
 
 /// The scales and pixel size of a chart.
-struct Plot {
+struct Scales {
     x: Scale,
     y: Scale,
     size: (f64, f64),
@@ -35,12 +35,12 @@ pub fn chart(chart: &Chart, size: (f64, f64), spoken: &str) -> Html {
     let (top, right, bottom, left) = MARGIN;
     let x = Scale::new(&chart.x, (left, size.0 - right), 64.0);
     let y = Scale::new(&chart.y, (size.1 - bottom, top), 36.0);
-    let plot = Plot { x, y, size };
+    let scales = Scales { x, y, size };
     let mut out = Shapes::default();
-    out.group(vec![("class", "axes".to_owned())], plot.axes(chart));
+    out.group(vec![("class", "axes".to_owned())], scales.axes(chart));
     for item in &chart.items {
         let attributes = vec![("class", class_of(item.look)), ("data-item", kind(&item.shape).to_owned())];
-        out.group(attributes, plot.item(item));
+        out.group(attributes, scales.item(item));
     }
     out.image("chart", size, spoken.to_owned())
 }
@@ -58,7 +58,7 @@ fn class_of(look: usize) -> String {
     format!("look-{}", look % LOOKS)
 }
 
-impl Plot {
+impl Scales {
     fn axes(&self, chart: &Chart) -> Shapes {
         let (top, right, bottom, left) = (MARGIN.0, self.size.0 - MARGIN.1, self.size.1 - MARGIN.2, MARGIN.3);
         let (mut out, at) = (Shapes::default(), Point::new);

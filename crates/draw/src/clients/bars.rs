@@ -16,7 +16,7 @@ pub const HEAD: f64 = 6.0;
 
 /// One operation's bar.
 #[derive(Clone, Debug, PartialEq)]
-pub struct OperationBar {
+pub struct PlacedBar {
     /// The operation's index in the history.
     pub number: usize,
     /// The bar's left edge, top edge and width, in px.
@@ -27,8 +27,8 @@ pub struct OperationBar {
 
 /// The layout of all bars and client headings.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Chart {
-    pub bars: Vec<OperationBar>,
+pub struct HistoryChart {
+    pub bars: Vec<PlacedBar>,
     /// Each client, paired with the y coordinate of the top of its section, in px.
     pub clients: Vec<(NodeId, f64)>,
     /// Width and height, in px.
@@ -38,11 +38,11 @@ pub struct Chart {
 }
 
 /// Lays out the most recent operations up to `now`, in a chart at least `width` px wide.
-pub fn chart(history: &SharedVec<Operation>, now: Micros, width: f64) -> Chart {
+pub fn chart(history: &SharedVec<Operation>, now: Micros, width: f64) -> HistoryChart {
     let first = history.len().saturating_sub(SHOWN_MAX);
     let shown: Vec<(usize, &Operation)> = (first..).zip(history.iter_from(first)).collect();
     let Some(start) = shown.iter().map(|(_, operation)| operation.invoked).min() else {
-        return Chart::default();
+        return HistoryChart::default();
     };
     let span = now.saturating_sub(start).max(1) as f64;
     let end = |operation: &Operation| operation.ended.as_ref().map_or(now, |(at, _)| *at);
@@ -52,7 +52,7 @@ pub fn chart(history: &SharedVec<Operation>, now: Micros, width: f64) -> Chart {
     let scale = (width / span).max((BAR / median as f64).min(6_000.0 / span));
     let x = |at: Micros| at.saturating_sub(start) as f64 * scale;
     let clients: NodeSet = shown.iter().map(|(_, operation)| operation.client).collect();
-    let mut chart = Chart { scale: (start, scale), ..Chart::default() };
+    let mut chart = HistoryChart { scale: (start, scale), ..HistoryChart::default() };
     let mut top = 0.0;
     for client in clients.iter() {
         chart.clients.push((client, top));
@@ -68,11 +68,7 @@ pub fn chart(history: &SharedVec<Operation>, now: Micros, width: f64) -> Chart {
                 rows.push(0.0);
             }
             rows[row] = left + bar_width;
-            chart.bars.push(OperationBar {
-                number: *number,
-                place: (left, y, bar_width),
-                room: f64::INFINITY,
-            });
+            chart.bars.push(PlacedBar { number: *number, place: (left, y, bar_width), room: f64::INFINITY });
         }
         give_room(&mut chart.bars[begin..]);
         top += HEAD + rows.len() as f64 * ROW + 6.0;
@@ -82,7 +78,7 @@ pub fn chart(history: &SharedVec<Operation>, now: Micros, width: f64) -> Chart {
 }
 
 /// Computes the gap between each bar and the next one in its row.
-fn give_room(bars: &mut [OperationBar]) {
+fn give_room(bars: &mut [PlacedBar]) {
     for i in 0..bars.len() {
         let (left, top, width) = bars[i].place;
         let next = bars[i + 1..].iter().find(|other| (other.place.1 - top).abs() < 0.5);
@@ -96,7 +92,7 @@ pub type LinearizationPoint = (usize, Point);
 /// Returns the points for each key, sorted by time. `at` returns the time at which an operation takes effect,
 /// in µs.
 pub fn orders(
-    chart: &Chart,
+    chart: &HistoryChart,
     history: &SharedVec<Operation>,
     at: impl Fn(usize) -> Option<f64>,
 ) -> Vec<Vec<LinearizationPoint>> {
@@ -206,6 +202,6 @@ mod tests {
 
     #[test]
     fn an_empty_history_gives_an_empty_chart() {
-        assert_eq!(chart(&SharedVec::new(), 10, 300.0), Chart::default());
+        assert_eq!(chart(&SharedVec::new(), 10, 300.0), HistoryChart::default());
     }
 }

@@ -24,7 +24,7 @@ const GRIP: f64 = 9.0;
 
 /// The scale and size of a board.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Chart {
+pub struct BoardChart {
     /// The width of a tick, in px.
     pub tick: f64,
     /// Width and height, in px.
@@ -42,7 +42,7 @@ pub enum Hit {
     Lane(usize),
 }
 
-impl Chart {
+impl BoardChart {
     /// Lays out a board at least `width` px wide, so that every bar has room for its label.
     pub fn of(board: &Board, width: f64) -> Self {
         let last = board.bars.iter().map(BoardOperation::end).max().unwrap_or(0);
@@ -55,7 +55,7 @@ impl Chart {
             .fold((width - EDGE) / ticks, f64::max)
             .min(WIDTH_MAX.max(width) / ticks)
             .clamp(TICK.0, TICK.1);
-        Chart { tick, size: (width.max(EDGE + tick * ticks), LANE * board.clients.len() as f64) }
+        BoardChart { tick, size: (width.max(EDGE + tick * ticks), LANE * board.clients.len() as f64) }
     }
 
     /// Returns how many characters fit in a bar that is `width` px wide.
@@ -129,7 +129,7 @@ mod tests {
     #[test]
     fn hit_testing_finds_a_bar_its_ends_or_its_lane() {
         let board = read("a:0-4:x=1;b:2-8:x?1").expect("a board");
-        let chart = Chart::of(&board, 640.0);
+        let chart = BoardChart::of(&board, 640.0);
         let (left, top, width) = chart.bar(&board, 1);
         let hit = |x, y| chart.hit(&board, (x, y), 4.0);
         assert_eq!(hit(left + width / 2.0, top + 5.0), Hit::Bar(1));

@@ -73,7 +73,7 @@ fn tone_class(tone: Tone) -> &'static str {
         Tone::Follow => "follow",
         Tone::Candidate => "cand",
         Tone::Client | Tone::Good => "client",
-        Tone::Bad | Tone::Lie => "bad",
+        Tone::Bad | Tone::Byzantine => "bad",
     }
 }
 

@@ -83,7 +83,7 @@ pub enum FigureError {
 
 /// A finished figure.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Figure {
+pub struct SvgFile {
     /// The SVG source.
     pub svg: String,
     /// The width and height after scaling, in px.
@@ -103,12 +103,12 @@ pub struct Part {
 ///
 /// # Errors
 /// Fails if the diagram's span is empty or the run has too many nodes for a diagram.
-pub fn svg(player: &Player, how: &FigureOptions) -> Result<Figure, FigureError> {
+pub fn svg(player: &Player, how: &FigureOptions) -> Result<SvgFile, FigureError> {
     Ok(assembled(&parts(player, how)?, how, &title(player), about(player, how).trim()))
 }
 
 /// Stacks the parts vertically into one SVG with a title and a description.
-pub fn assembled(parts: &[Part], how: &FigureOptions, title: &str, about: &str) -> Figure {
+pub fn assembled(parts: &[Part], how: &FigureOptions, title: &str, about: &str) -> SvgFile {
     let (width, height) = (how.size.0, parts.iter().map(|part| part.height).sum());
     let size = |length: f64| fixed(length * how.scale, if how.scale == 1.0 { 0 } else { 2 });
     let mut out = format!(
@@ -126,7 +126,7 @@ pub fn assembled(parts: &[Part], how: &FigureOptions, title: &str, about: &str) 
         out += &written(part, how.dark, (width, top));
         top += part.height;
     }
-    Figure { svg: out + "</svg>\n", size: (width * how.scale, height * how.scale) }
+    SvgFile { svg: out + "</svg>\n", size: (width * how.scale, height * how.scale) }
 }
 
 fn parts(player: &Player, how: &FigureOptions) -> Result<Vec<Part>, FigureError> {

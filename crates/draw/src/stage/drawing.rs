@@ -3,7 +3,8 @@
 
 use super::card::{CardContext, CardDrawing, CardSize, LogGrid, fitted, timeout_bar};
 use super::cuts::{Cuts, CutsRequest};
-use super::figures::space_time::{self, Plan, sequence};
+use super::figures::causal_order::{self, Plan};
+use super::figures::sequence;
 use super::figures::{self, FigureContext};
 use super::geometry::{Point, Rect};
 use super::in_flight::{self, Flight};
@@ -174,9 +175,9 @@ pub fn draw_figures(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
         return Some(flights);
     }
     let diagram = Plan::new(player, picture, layout, light.vector_clocks)?;
-    out.solids.extend(space_time::draw(&mut out.backdrop, &diagram, (picture, layout), light));
+    out.solids.extend(causal_order::draw(&mut out.backdrop, &diagram, (picture, layout), light));
     let mut flights = stage.flights(&|_, message| diagram.route(message));
-    space_time::park_held_messages(&mut flights, &diagram, &out.solids);
+    causal_order::park_held_messages(&mut flights, &diagram, &out.solids);
     Some(flights)
 }
 

@@ -227,7 +227,7 @@ pub fn tone_class(tone: Tone) -> &'static str {
         Tone::Client => "tone-client",
         Tone::Good => "tone-good",
         Tone::Bad => "tone-bad",
-        Tone::Lie => "tone-lie",
+        Tone::Byzantine => "tone-lie",
     }
 }
 

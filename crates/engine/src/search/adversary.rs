@@ -94,7 +94,7 @@ impl Tactics {
             command_gap: (plan.gap / 2)
                 << (rng.random_in_range(0, 3) + 2 * u64::from(plan.is_harsh && !one_in(3, rng))),
             has_specialists: lets_faults_last || one_in(3, rng),
-            has_noise: faults.liars > 0 || one_in(4, rng),
+            has_noise: faults.byzantine_nodes > 0 || one_in(4, rng),
         }
     }
 

@@ -122,9 +122,10 @@ impl Search {
         let build = |settings: &Settings| lab.build(settings, scenario.seed).map_err(ScenarioError::from);
         let plan = |world: &dyn Sim| {
             let tolerated = lab.tolerated_faults(world);
-            let liars = if world.byzantine_faults().is_empty() { 0 } else { tolerated.liars + 1 };
+            let byzantine_nodes =
+                if world.byzantine_faults().is_empty() { 0 } else { tolerated.byzantine_nodes + 1 };
             let faults = if question.any_fault {
-                Faults { liars, wipe: true, stall: true, ..Faults::ALL }
+                Faults { byzantine_nodes, wipe: true, stall: true, ..Faults::ALL }
             } else {
                 tolerated
             };
@@ -269,7 +270,7 @@ impl Search {
             stall: all.stall && some(),
             slight_drift: all.slight_drift,
             // A protocol that claims to tolerate Byzantine nodes faces them in every run.
-            liars: all.liars,
+            byzantine_nodes: all.byzantine_nodes,
         };
         let gap = (plan.gap / 2) << rng.random_in_range(0, 3);
         let chatter = Probability(rng.random_in_range(100_000, 700_000) as u32);

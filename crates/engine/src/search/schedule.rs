@@ -67,13 +67,13 @@ pub(super) struct ActiveFaults {
     has_slow_links: bool,
     /// The nodes that may turn Byzantine. The set never changes, because a node that has lied once counts as
     /// faulty for the whole run.
-    liars: Vec<NodeId>,
+    byzantine_nodes: Vec<NodeId>,
 }
 
 impl ActiveFaults {
     /// Starts without faults, but picks the nodes that may turn Byzantine.
     pub fn new(plan: &Plan, rng: &mut RandomStream) -> Self {
-        ActiveFaults { liars: plan.draw_liars(rng), ..ActiveFaults::default() }
+        ActiveFaults { byzantine_nodes: plan.draw_byzantine_nodes(rng), ..ActiveFaults::default() }
     }
 
     /// Returns whether any node is cut off, slowed down, crashed or paused.
@@ -106,10 +106,10 @@ impl Plan {
     }
 
     /// Randomly picks the nodes that will be Byzantine.
-    fn draw_liars(&self, rng: &mut RandomStream) -> Vec<NodeId> {
+    fn draw_byzantine_nodes(&self, rng: &mut RandomStream) -> Vec<NodeId> {
         let mut able: Vec<NodeId> =
             self.struck.iter().copied().filter(|node| self.byzantine_fault_count(*node) > 0).collect();
-        (0..self.faults.liars).filter_map(|_| Injector::take(rng, &mut able)).collect()
+        (0..self.faults.byzantine_nodes).filter_map(|_| Injector::take(rng, &mut able)).collect()
     }
 
     /// Returns the nodes whose clocks can go wrong. A program's clients count too, because they hold leases.
@@ -279,7 +279,7 @@ impl Injector<'_> {
     /// Randomly picks the next fault or recovery.
     pub fn next(&mut self) -> Option<Input> {
         let Faults { crash, pause, wipe, stall, cut, network, offset, drift, .. } = self.plan.faults;
-        if !self.active.liars.is_empty() && self.rng.random_in_range(0, 2) == 0 {
+        if !self.active.byzantine_nodes.is_empty() && self.rng.random_in_range(0, 2) == 0 {
             return self.byzantine_fault();
         }
         if wipe && self.rng.random_in_range(0, 7) == 0 {
@@ -311,11 +311,11 @@ impl Injector<'_> {
 
     /// Switches a random Byzantine node to a random fault, or makes it honest for a while.
     fn byzantine_fault(&mut self) -> Option<Input> {
-        let last = self.active.liars.len().checked_sub(1)?;
-        let liar = self.active.liars[self.rng.random_in_range(0, last as u64) as usize];
-        let ways: Vec<u8> = self.plan.cast.byzantine_faults(liar).collect();
+        let last = self.active.byzantine_nodes.len().checked_sub(1)?;
+        let node = self.active.byzantine_nodes[self.rng.random_in_range(0, last as u64) as usize];
+        let ways: Vec<u8> = self.plan.cast.byzantine_faults(node).collect();
         let way = self.rng.random_in_range(0, ways.len() as u64) as usize;
-        Some(Input::Byzantine(liar, way.checked_sub(1).map_or(0, |way| ways[way])))
+        Some(Input::Byzantine(node, way.checked_sub(1).map_or(0, |way| ways[way])))
     }
 
     fn crash_or_restart(&mut self) -> Option<Input> {
@@ -511,7 +511,7 @@ impl Injector<'_> {
         inputs.extend(self.wake_nodes());
         let right = |node| Input::Skew { node, offset: 0, drift: 0 };
         inputs.extend(self.active.skewed.drain(..).map(right));
-        inputs.extend(self.active.liars.drain(..).map(|liar| Input::Byzantine(liar, 0)));
+        inputs.extend(self.active.byzantine_nodes.drain(..).map(|node| Input::Byzantine(node, 0)));
         inputs
     }
 }

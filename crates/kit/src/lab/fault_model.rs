@@ -34,7 +34,7 @@ pub struct Faults {
     /// Whether the search tries the slight drift that every real clock has, even if `drift` is 0.
     pub slight_drift: bool,
     /// The maximum number of Byzantine nodes, each of which may use any of the protocol's Byzantine faults.
-    pub liars: u16,
+    pub byzantine_nodes: u16,
 }
 
 impl Faults {
@@ -51,7 +51,7 @@ impl Faults {
         offset: 100 * MS,
         drift: 200_000,
         slight_drift: true,
-        liars: 0,
+        byzantine_nodes: 0,
     };
 
     /// Lists the permitted faults in words, separated by commas.
@@ -66,7 +66,7 @@ impl Faults {
             (self.network, t!("unreliable message delivery")),
             (self.offset > 0, t!("clock offsets")),
             (self.drift > 0, t!("clock drift")),
-            (self.liars > 0, t!("Byzantine faults")),
+            (self.byzantine_nodes > 0, t!("Byzantine faults")),
         ];
         let words: Vec<_> = kinds.into_iter().filter(|(may, _)| *may).map(|(_, word)| word).collect();
         if words.is_empty() { t!("none").to_owned() } else { words.join(", ") }

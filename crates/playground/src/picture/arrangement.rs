@@ -83,7 +83,7 @@ fn around_first_figure(
     let (figure, all) = (Block::Figure(0), cards(picture).collect::<Vec<_>>());
     let (nodes, others) = all.split_at(wishes.nodes);
     Some(match picture.figures.first()? {
-        Figure::SpaceTime { .. } => lanes(nodes, others).into(),
+        Figure::CausalOrder { .. } => lanes(nodes, others).into(),
         Figure::Sequence(diagram) => {
             // Bands can't run down the stage.
             lanes(nodes, others).into_iter().take(if diagram.phases.is_empty() { 2 } else { 1 }).collect()

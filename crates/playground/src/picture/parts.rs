@@ -25,7 +25,7 @@ const TONES: [(&str, Tone); 7] = [
     ("leader", Tone::Lead),
     ("follower", Tone::Follow),
     ("client", Tone::Client),
-    ("byzantine", Tone::Lie),
+    ("byzantine", Tone::Byzantine),
 ];
 /// The fields that say how a cell is drawn, rather than what is in it.
 const CELL_STYLE: [&str; 7] = ["term", "index", "colour", "color", "pending", "lost", "missing"];

@@ -4,7 +4,7 @@ use super::figure::svg;
 use super::wording::blanks;
 use crate::figure::Cell;
 use crate::plan::Plan;
-use crate::{Address, Drag, Exam, Figure, Form, Part, Points, Problem};
+use crate::{Address, Drag, Exam, ExerciseFigure, Form, Part, Points, Problem};
 use serde_json::{Value, json};
 
 /// Serialises the questions and solutions of every variant. `site` is Netsplit's URL, used for links.
@@ -39,8 +39,8 @@ fn exercise(Problem { task, exercise, points: shares }: &Problem, site: &str) ->
     })
 }
 
-fn figure(figure: &Figure) -> Value {
-    let Figure::Table(table) = figure else {
+fn figure(figure: &ExerciseFigure) -> Value {
+    let ExerciseFigure::Table(table) = figure else {
         return json!({ "svg": svg(figure), "description": figure.description() });
     };
     let row = |(name, cells): &(String, Vec<Cell>)| -> Value {

@@ -6,7 +6,7 @@ use super::wording::{
     total, variant_name, written,
 };
 use crate::figure::{Cell, Table};
-use crate::{Address, Exam, Figure, Form, Level, Part, Points, Problem};
+use crate::{Address, Exam, ExerciseFigure, Form, Level, Part, Points, Problem};
 use base64::{Engine, engine::general_purpose::STANDARD};
 use netsplit_text::t;
 
@@ -77,8 +77,8 @@ impl Document {
         }
     }
 
-    fn figure(&mut self, figure: &Figure) {
-        if let Figure::Table(table) = figure {
+    fn figure(&mut self, figure: &ExerciseFigure) {
+        if let ExerciseFigure::Table(table) = figure {
             self.blocks.extend([escaped(&table.caption), table_text(table)]);
         } else if let Some(svg) = svg(figure) {
             let name = format!("figure-{}", self.pictures.len() + 1);

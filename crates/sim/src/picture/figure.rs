@@ -43,8 +43,9 @@ pub enum Figure {
     },
     Plot(super::Plot),
     Intervals(super::IntervalChart),
-    /// The latest events as a space-time diagram. The nodes' cards, in a line beside it, head its lanes.
-    SpaceTime {
+    /// The latest events as a space-time diagram that shows their order, but not their times. The nodes' cards, in a
+    /// line beside it, head its lanes.
+    CausalOrder {
         /// Whether each event shows its name, such as `B2` for the second event of node B.
         has_names: bool,
     },

@@ -3,7 +3,7 @@
 use super::{BoardPage, Event, Judgements};
 use netsplit_checkers::consistency_board::{Judged, Spot, Step};
 use netsplit_draw::class::class;
-use netsplit_draw::consistency_board::chart::{BAR, Chart, LANE, effects};
+use netsplit_draw::consistency_board::chart::{BAR, BoardChart, LANE, effects};
 use netsplit_draw::consistency_board::words::{cut, label, letters, spoken};
 use netsplit_draw::numbers::px;
 use netsplit_text::t;
@@ -44,7 +44,7 @@ impl BoardPage {
         }
     }
 
-    fn bar(&self, chart: &Chart, place: usize, link: &Scope<Self>) -> Html {
+    fn bar(&self, chart: &BoardChart, place: usize, link: &Scope<Self>) -> Html {
         let ((x, y, width), bar) = (chart.bar(&self.board, place), &self.board.bars[place]);
         let part = self.judgements.as_ref().and_then(|judgements| judgements.part.as_ref());
         let blamed = part.is_some_and(|part| part.bars.contains(&place));
@@ -58,13 +58,13 @@ impl BoardPage {
                 onkeydown={link.callback(move |event| Event::Key(place, event))}>
                 <rect x={px(x)} y={px(y)} width={px(width)} height={px(BAR)} rx="6" />
                 <path class="grip" d={format!("M{} {}v{}M{} {}v{}", px(x + 4.0), px(y + 9.0), px(BAR - 18.0), px(x + width - 4.0), px(y + 9.0), px(BAR - 18.0))} />
-                <text x={px(x + width / 2.0)} y={px(y + BAR / 2.0 + 4.5)}>{ cut(&label(&bar.steps), Chart::room(width)) }</text>
+                <text x={px(x + width / 2.0)} y={px(y + BAR / 2.0 + 4.5)}>{ cut(&label(&bar.steps), BoardChart::room(width)) }</text>
             </g>
         }
     }
 
     /// Draws vertical guides across all lanes at the start and end of the selected bar.
-    fn guides(&self, chart: &Chart, place: usize) -> Html {
+    fn guides(&self, chart: &BoardChart, place: usize) -> Html {
         let Some(bar) = self.board.bars.get(place) else { return html! {} };
         let line = |tick: u32| format!("M{} 0V{}", px(chart.x(f64::from(tick)) - 1.0), px(chart.size.1));
         html! { <path class="board-guide" d={line(bar.from) + &line(bar.end())} /> }
@@ -72,7 +72,7 @@ impl BoardPage {
 
     /// Draws the evidence for the verdict: either numbers that show a valid order, or letters that mark the
     /// operations that contradict each other.
-    fn marks(&self, chart: &Chart, judgements: &Judgements) -> Html {
+    fn marks(&self, chart: &BoardChart, judgements: &Judgements) -> Html {
         let mark = |place: usize, bar: usize, at: f64, text: String| {
             let (left, top, width) = chart.bar(&self.board, bar);
             let x = at.clamp(left + 10.0, (left + width - 10.0).max(left + 10.0));

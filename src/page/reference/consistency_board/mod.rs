@@ -15,7 +15,7 @@ use netsplit_catalogue::route::{ExerciseVisit, Route};
 use netsplit_checkers::consistency_board::{
     self, Board, BoardOperation, Consistency, EDGES, ForbiddenPart, Judged, Step,
 };
-use netsplit_draw::consistency_board::chart::{Chart, Hit};
+use netsplit_draw::consistency_board::chart::{BoardChart, Hit};
 use netsplit_sim::PropertyStatus;
 use netsplit_text::t;
 use pointer::DragState;
@@ -229,8 +229,8 @@ fn example(place: usize) -> Board {
 }
 
 impl BoardPage {
-    fn chart(&self) -> Chart {
-        Chart::of(&self.board, self.width)
+    fn chart(&self) -> BoardChart {
+        BoardChart::of(&self.board, self.width)
     }
 
     /// Replaces the board, pushing the old one onto the undo stack if the two differ.

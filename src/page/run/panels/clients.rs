@@ -7,7 +7,7 @@ use crate::platform;
 use netsplit_checkers::consistency_board;
 use netsplit_draw::class::class;
 use netsplit_draw::clients::bars::{
-    Chart, HEAD, LinearizationPoint, OperationBar, SHOWN_MAX, answer_text, call_text, chart, orders,
+    HEAD, HistoryChart, LinearizationPoint, PlacedBar, SHOWN_MAX, answer_text, call_text, chart, orders,
     short_call_text,
 };
 use netsplit_draw::clients::verdict::{JUDGED_MAX, Judgement, fingerprint, in_words, judgement};
@@ -181,7 +181,7 @@ fn seek(operation: &Operation, dispatch: &Callback<Msg>) -> Callback<MouseEvent>
 }
 
 /// Draws the client names, which stay in place while the bars scroll.
-fn lane_names(chart: &Chart, names: &[String]) -> Html {
+fn lane_names(chart: &HistoryChart, names: &[String]) -> Html {
     html! {
         <svg width={px(NAMES)} height={px(chart.size.1 + 18.0)} aria-hidden="true">
             { for chart.clients.iter().map(|(client, top)| html! {
@@ -191,9 +191,14 @@ fn lane_names(chart: &Chart, names: &[String]) -> Html {
     }
 }
 
-fn picture(chart: &Chart, history: &SharedVec<Operation>, marks: &Marks, dispatch: &Callback<Msg>) -> Html {
+fn picture(
+    chart: &HistoryChart,
+    history: &SharedVec<Operation>,
+    marks: &Marks,
+    dispatch: &Callback<Msg>,
+) -> Html {
     let (width, height) = (chart.size.0 + TAIL, chart.size.1 + 18.0);
-    let bar = |bar: &OperationBar| {
+    let bar = |bar: &PlacedBar| {
         let onclick = seek(history.get(bar.number)?, dispatch);
         let unplaced = marks.is_unplaced(bar.number);
         Some(draw(bar, width, history.get(bar.number)?, unplaced, onclick))
@@ -228,7 +233,7 @@ fn order_line(order: &[LinearizationPoint], marks: &Marks) -> Html {
     html! { <g key={order.first().map_or(0, |(number, ..)| *number)}><path class="op-order" d={line} />{ for order.iter().map(diamond) }</g> }
 }
 
-fn ticks(chart: &Chart, height: f64) -> Html {
+fn ticks(chart: &HistoryChart, height: f64) -> Html {
     let (start, scale) = chart.scale;
     let step = tick_step(scale);
     let until = start + (chart.size.0 / scale) as u64;
@@ -270,7 +275,7 @@ fn texts(operation: &Operation, unplaced: bool) -> [String; 2] {
 }
 
 fn draw(
-    bar: &OperationBar,
+    bar: &PlacedBar,
     edge: f64,
     operation: &Operation,
     unplaced: bool,

@@ -82,6 +82,6 @@ fn look(tone: Tone) -> usize {
         Tone::Lead => 1,
         Tone::Client | Tone::Good => 2,
         Tone::Candidate => 3,
-        Tone::Bad | Tone::Lie => 4,
+        Tone::Bad | Tone::Byzantine => 4,
     }
 }

@@ -51,10 +51,10 @@ pub fn protocol_panel_view(props: &ProtocolPanelProps) -> Html {
         Panel::Table { title, head, rows } => html! {
             <section class="sect" aria-label={tr(title)}>{ table(tr(title), head, rows, names) }</section>
         },
-        Panel::Series(curves) => line_chart_view(curves, names),
+        Panel::LineChart(curves) => line_chart_view(curves, names),
         Panel::Graph(of) => html! { <section class="sect" aria-label={tr(of.title)}>{ graph(of) }</section> },
-        Panel::Tree(tree) => html! { <BlockTreePanel tree={tree.clone()} names={names.to_vec()} /> },
-        Panel::Screens(screens) => {
+        Panel::BlockTree(tree) => html! { <BlockTreePanel tree={tree.clone()} names={names.to_vec()} /> },
+        Panel::Terminals(screens) => {
             let terminal = |screen: &TerminalScreen| {
                 let (player, dispatch) = (props.player.clone(), props.dispatch.clone());
                 html! { <Terminal key={screen.node.0.to_string()} {player} screen={screen.clone()} {dispatch} /> }
@@ -64,7 +64,7 @@ pub fn protocol_panel_view(props: &ProtocolPanelProps) -> Html {
         Panel::Waterfall(waterfall) => html! {
             <WaterfallPanel waterfall={waterfall.clone()} names={names.to_vec()} dispatch={props.dispatch.clone()} />
         },
-        Panel::Sheets(sheets) => {
+        Panel::Documents(sheets) => {
             let paper = |sheet: &DocumentReplica| {
                 let (player, dispatch) = (props.player.clone(), props.dispatch.clone());
                 html! { <DocumentEditor key={sheet.node.0.to_string()} {player} sheet={sheet.clone()} {dispatch} /> }

@@ -79,7 +79,7 @@ struct TabList<'a> {
     tabs: Vec<(usize, &'static str)>,
     selected: usize,
     /// The tab that gets a red dot.
-    alarm: Option<usize>,
+    flagged: Option<usize>,
     /// The id of the panel that the tabs control.
     panel: &'a AttrValue,
     list: NodeRef,
@@ -87,7 +87,7 @@ struct TabList<'a> {
 
 impl TabList<'_> {
     fn view(self, class: &'static str, label: &'static str, open: &Callback<usize>) -> Html {
-        let TabList { tabs, selected, alarm, panel, list } = self;
+        let TabList { tabs, selected, flagged, panel, list } = self;
         let place = tabs.iter().position(|(number, _)| *number == selected).unwrap_or(0);
         let onkeydown = {
             let (open, list, tabs) = (open.clone(), list.clone(), tabs.clone());
@@ -104,7 +104,7 @@ impl TabList<'_> {
             html! {
                 <button key={number} type="button" role="tab" aria-controls={panel.clone()} aria-selected={is_selected.to_string()}
                     tabindex={if is_selected { "0" } else { "-1" }} onclick={open.reform(move |_| number)}>
-                    { tr(title) }<span class={class!((alarm == Some(number)).then_some("alarm"))} aria-hidden="true"></span>
+                    { tr(title) }<span class={class!((flagged == Some(number)).then_some("alarm"))} aria-hidden="true"></span>
                 </button>
             }
         };
@@ -124,7 +124,7 @@ pub fn TabbedPanels(props: &PanelsProps) -> Html {
     let titles: Vec<&'static str> = TABS.into_iter().chain(further).collect();
     let first_own = titles.len() - panels.len();
     // A terminal or an editor is what the reader came for, so *Inspect* opens on it.
-    let typing = panels.iter().position(|panel| matches!(panel, Panel::Screens(_) | Panel::Sheets(_)));
+    let typing = panels.iter().position(|panel| matches!(panel, Panel::Terminals(_) | Panel::Documents(_)));
     let inspect = props.own_panel.or(typing).map_or(INSPECT, |place| first_own + place);
     // Until the reader picks a tab, selecting something shows its details. A replay of causes has its own list.
     let has_details = props.selection.is_some() && props.causes.is_empty();
@@ -142,11 +142,11 @@ pub fn TabbedPanels(props: &PanelsProps) -> Html {
     };
     let violated =
         player.world().verdicts().iter().any(|verdict| verdict.standing == PropertyStatus::Violated);
-    let (alarm, panel, [list, inner]) = (violated.then_some(BREAK_IT), &*id, lists);
-    let main = TabList { tabs: TABS.into_iter().enumerate().collect(), selected, alarm, panel, list };
+    let (flagged, panel, [list, inner]) = (violated.then_some(BREAK_IT), &*id, lists);
+    let main = TabList { tabs: TABS.into_iter().enumerate().collect(), selected, flagged, panel, list };
     let further = titles.iter().copied().enumerate().skip(TABS.len());
     let tabs = std::iter::once((INSPECT, msg!("Details"))).chain(further).collect();
-    let further = TabList { tabs, selected: shown, alarm: None, panel, list: inner };
+    let further = TabList { tabs, selected: shown, flagged: None, panel, list: inner };
     let own = shown.checked_sub(first_own).map(|place| panels[place].clone());
     let is_cause_selected =
         matches!(props.selection, Some(Selection::Event(event)) if props.causes.contains(&event));

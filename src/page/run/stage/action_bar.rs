@@ -92,7 +92,7 @@ pub struct NodeActionBarProps {
 pub fn NodeActionBar(props: &NodeActionBarProps) -> Html {
     let bar = use_node_ref();
     let node = props.node;
-    let (kind, health, lie, name, count, commands, lies, (disk, is_stalled)) = {
+    let (kind, health, fault, name, count, commands, faults, (disk, is_stalled)) = {
         let player = props.player.get();
         let frame = player.frame();
         let Some(shown) = frame.nodes.get(node.index()) else { return Html::default() };
@@ -110,13 +110,13 @@ pub fn NodeActionBar(props: &NodeActionBarProps) -> Html {
         )
     };
     let more = use_state(|| false);
-    let lying = use_state(|| false);
+    let shows_faults = use_state(|| false);
     let is_disk_open = use_state(|| false);
     let shows_disk = *is_disk_open || is_stalled;
     use_anchored(
         bar.clone(),
         props.anchor.clone(),
-        format!("{node:?} {health:?} {} {} {lie:?} {shows_disk} {is_stalled}", *more, *lying),
+        format!("{node:?} {health:?} {} {} {fault:?} {shows_disk} {is_stalled}", *more, *shows_faults),
         props.placed.clone(),
     );
     let offered: Vec<_> = commands
@@ -146,13 +146,13 @@ pub fn NodeActionBar(props: &NodeActionBarProps) -> Html {
             if !down { { button("pause", tr(pause.0), &props.dispatch, Msg::Act(pause.1)) } }
             // The number of the other buttons varies, and the fragment keeps that from shifting these two.
             <>
-                { for (1_u8..).zip(lies).filter(|(_, way)| *lying && way.at.contains(&kind)).map(|(place, way)| html! {
+                { for (1_u8..).zip(faults).filter(|(_, way)| *shows_faults && way.at.contains(&kind)).map(|(place, way)| html! {
                     <span key={way.id} title={tr(way.about)}>{ act(way.label, Input::Byzantine(node, place)) }</span>
                 }) }
-                if lie.is_some() { { act(msg!("Make it honest"), Input::Byzantine(node, 0)) } }
-                if !*lying && lies.iter().any(|way| way.at.contains(&kind)) {
+                if fault.is_some() { { act(msg!("Make it honest"), Input::Byzantine(node, 0)) } }
+                if !*shows_faults && faults.iter().any(|way| way.at.contains(&kind)) {
                     <button key="lie" class="btn" type="button" aria-expanded="false"
-                        onclick={Callback::from(move |_: MouseEvent| lying.set(true))}>{ t!("Make it lie…") }</button>
+                        onclick={Callback::from(move |_: MouseEvent| shows_faults.set(true))}>{ t!("Make it lie…") }</button>
                 }
                 { for isolate_node_input(node, count).map(|cut| act(msg!("Isolate"), cut)) }
                 { button("clock", t!("Set clock…"), &props.dispatch, clock) }

@@ -465,11 +465,11 @@ pub fn use_node_key_handler(svg: &NodeRef, on_press: &Callback<NodeId>) -> Callb
             event.prevent_default();
             event.stop_propagation();
             let Some(svg) = svg.cast::<Element>() else { return };
-            let seat = |nth: usize| {
+            let card = |nth: usize| {
                 svg.query_selector(&format!("[data-seat='{}']", (node.index() + nth * step) % count)).ok()?
             };
             if let Some(element) =
-                (1..=count).find_map(seat).and_then(|element| element.dyn_into::<SvgElement>().ok())
+                (1..=count).find_map(card).and_then(|element| element.dyn_into::<SvgElement>().ok())
             {
                 let _ = element.focus();
             }

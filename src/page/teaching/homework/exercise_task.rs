@@ -5,7 +5,7 @@ use crate::page::teaching::practice::{
 };
 use crate::platform;
 use netsplit_practice::draw::part_letter;
-use netsplit_practice::{Address, Answer, Draft, Exercise, Figure, Part, Task};
+use netsplit_practice::{Address, Answer, Draft, Exercise, ExerciseFigure, Part, Task};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
@@ -91,9 +91,10 @@ impl Component for ExerciseTask {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let (Exercise { setting, figures, parts }, kind) = (&self.exercise, ctx.props().task.kind);
         let (figures, marks) = figures_with_draft(figures, &parts[self.current], &self.drafts[self.current]);
-        let is_in_figure = figures.iter().flat_map(Figure::names).any(|name| marks.options.contains(name));
+        let is_in_figure =
+            figures.iter().flat_map(ExerciseFigure::names).any(|name| marks.options.contains(name));
         let edit = ctx.link().callback(Event::Edit);
-        let figure = |figure: Figure| html! { <InteractiveFigure {figure} marks={marks.clone()} edit={edit.clone()} /> };
+        let figure = |figure: ExerciseFigure| html! { <InteractiveFigure {figure} marks={marks.clone()} edit={edit.clone()} /> };
         html! {
             <div class="exercise" data-exercise={kind.id}>
                 <div class="situation">

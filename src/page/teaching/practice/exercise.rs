@@ -13,7 +13,7 @@ use netsplit_draw::class::class;
 use netsplit_practice::homework::Homework;
 use netsplit_practice::plan::Plan;
 use netsplit_practice::progress::Progress;
-use netsplit_practice::{Address, Attempt, Draft, Figure, Level, Selection, Task};
+use netsplit_practice::{Address, Attempt, Draft, ExerciseFigure, Level, Selection, Task};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
@@ -116,7 +116,10 @@ impl Component for ExercisePage {
             level: self.task.level,
             draft: &self.draft,
             complaint: self.complaint.as_deref(),
-            is_in_figure: figures.iter().flat_map(Figure::names).any(|name| marks.options.contains(name)),
+            is_in_figure: figures
+                .iter()
+                .flat_map(ExerciseFigure::names)
+                .any(|name| marks.options.contains(name)),
             visit: ExerciseVisit { exercise: ctx.props().address(), evidence: kind.evidence },
             edit: link.callback(Event::Edit),
             check: link.callback(|event: SubmitEvent| {
@@ -125,7 +128,7 @@ impl Component for ExercisePage {
             }),
             reveal: link.callback(|_| Event::Reveal),
         };
-        let figure = |figure: Figure| html! { <InteractiveFigure {figure} marks={marks.clone()} edit={editor.edit.clone()} /> };
+        let figure = |figure: ExerciseFigure| html! { <InteractiveFigure {figure} marks={marks.clone()} edit={editor.edit.clone()} /> };
         let recent = self.attempt.reached().filter(|(_, state)| state.latest.is_some()).count();
         let parts = self
             .attempt

@@ -3,7 +3,7 @@
 use super::answer_form::Edit;
 use crate::platform;
 use netsplit_practice::draw::figure::{Marks, NARROW, WIDE, figure_view, tick_at};
-use netsplit_practice::{Answer, Attempt, Draft, Figure, Form, Handle, Part};
+use netsplit_practice::{Answer, Attempt, Draft, ExerciseFigure, Form, Handle, Part};
 use netsplit_text::t;
 use web_sys::Element;
 use yew::prelude::*;
@@ -12,7 +12,7 @@ use yew::prelude::*;
 pub const PHONE: &str = "(max-width: 640px)";
 
 /// Returns the exercise's figures and marks, updated with the answers given so far.
-pub fn figures_with_work(attempt: &Attempt, draft: &Draft) -> (Vec<Figure>, Marks) {
+pub fn figures_with_work(attempt: &Attempt, draft: &Draft) -> (Vec<ExerciseFigure>, Marks) {
     let (mut figures, mut marks) = (attempt.exercise().figures.clone(), Marks::default());
     let count = attempt.reached().count();
     for (index, (part, state)) in attempt.reached().enumerate() {
@@ -45,7 +45,11 @@ pub fn figures_with_work(attempt: &Attempt, draft: &Draft) -> (Vec<Figure>, Mark
 }
 
 /// Returns an exercise's figures and marks for the draft of a single part, without any verdict.
-pub fn figures_with_draft(figures: &[Figure], part: &Part, draft: &Draft) -> (Vec<Figure>, Marks) {
+pub fn figures_with_draft(
+    figures: &[ExerciseFigure],
+    part: &Part,
+    draft: &Draft,
+) -> (Vec<ExerciseFigure>, Marks) {
     let (mut figures, mut marks) = (figures.to_vec(), Marks::default());
     for figure in &mut figures {
         figure.show_answer(&part.form, &draft.answer);
@@ -98,7 +102,7 @@ fn mark_choices(part: &Part, answer: &Answer, marks: &mut Marks) {
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub figure: Figure,
+    pub figure: ExerciseFigure,
     pub marks: Marks,
     pub edit: Callback<Edit>,
 }
@@ -143,7 +147,7 @@ pub fn InteractiveFigure(Props { figure, marks, edit }: &Props) -> Html {
     let onpointermove = move |event| _ = onpointermove.emit(event);
     let release = Callback::from(move |_: PointerEvent| *grab.borrow_mut() = None);
     let onclick = edit.filter_reform(|event: MouseEvent| name_under(&event).map(Edit::Click));
-    let is_table = matches!(figure, Figure::Table(_));
+    let is_table = matches!(figure, ExerciseFigure::Table(_));
     html! {
         <figure>
             // A wide table scrolls, so it must be focusable for keyboard users.

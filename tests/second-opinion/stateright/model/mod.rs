@@ -129,15 +129,15 @@ where
     }
 
     fn first(&self) -> Whole<P> {
-        let seats: Vec<NodeSpec<P>> = P::roster(&self.config);
-        let node = |seat: &NodeSpec<P>| {
-            let slot = NodeState { state: None, disk: seat.disk.clone(), health: Health::Crashed, fault: 0 };
+        let specs: Vec<NodeSpec<P>> = P::roster(&self.config);
+        let node = |spec: &NodeSpec<P>| {
+            let slot = NodeState { state: None, disk: spec.disk.clone(), health: Health::Crashed, fault: 0 };
             Rc::new(Node { slot, timers: Vec::new(), key: Key::default() })
         };
-        let nodes = seats.iter().map(node).collect();
+        let nodes = specs.iter().map(node).collect();
         let mut whole = Whole { nodes, messages: Vec::new(), crashes: 0, commands: 0 };
-        for (node, seat) in seats.iter().enumerate() {
-            self.handle(&mut whole, node, Some(NodeEvent::Start(seat.kind)));
+        for (node, spec) in specs.iter().enumerate() {
+            self.handle(&mut whole, node, Some(NodeEvent::Start(spec.kind)));
         }
         whole
     }

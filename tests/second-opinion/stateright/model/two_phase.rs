@@ -88,14 +88,14 @@ impl Protocol for TwoPhase {
     type Disk = ();
 
     fn roster(config: &Parties) -> Vec<NodeSpec<Self>> {
-        let seat = |i| NodeSpec {
+        let spec = |i| NodeSpec {
             name: format!("r{i}"),
             kind: i == 0,
             role: "party",
             place: StagePosition::Ring,
             disk: (),
         };
-        (0..=config.managers).map(seat).collect()
+        (0..=config.managers).map(spec).collect()
     }
 
     fn start(is_tm: bool, _: &mut Context<Self>) -> Self {

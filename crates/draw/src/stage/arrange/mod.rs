@@ -55,7 +55,7 @@ impl LayoutRequest {
 
 fn cards_with_clocks(picture: &Picture) -> Option<[Vec<CardId>; 2]> {
     let has_clock = |card: &Card| matches!(card.parts.first(), Some(Part::VectorClock { .. }));
-    let has_diagram = picture.figures.iter().any(|figure| matches!(figure, Figure::SpaceTime { .. }));
+    let has_diagram = picture.figures.iter().any(|figure| matches!(figure, Figure::CausalOrder { .. }));
     (picture.cards.iter().any(has_clock) && !has_diagram).then(|| {
         let form = |id: &CardId| picture.cards[id.index()].form;
         let cards = (0..).map(CardId).take(picture.cards.len()).filter(|id| form(id) != CardForm::Sheet);

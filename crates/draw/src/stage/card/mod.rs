@@ -70,7 +70,7 @@ pub struct CardDrawing {
 impl CardDrawing {
     pub fn new(card: &Card, spot: &Spot, detail: Detail, cx: CardContext) -> Self {
         let tone =
-            if cx.health == Health::Crashed { None } else { cx.fault.map(|_| Tone::Lie).or(card.tone) };
+            if cx.health == Health::Crashed { None } else { cx.fault.map(|_| Tone::Byzantine).or(card.tone) };
         let is_faded = card.is_bystander && tone.is_none() && cx.health == Health::Up;
         let tone = if is_faded { "tone-idle bystander" } else { tone_or_grey(tone) };
         let mut out = CardDrawing { body: spot.body, corner: CORNER, tone, ..Self::default() };

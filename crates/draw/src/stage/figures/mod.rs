@@ -5,13 +5,14 @@ mod axis;
 mod band;
 mod block_tree;
 mod bus;
+pub mod causal_order;
 mod chain;
 mod channels;
 mod hash_ring;
 mod history;
 mod intervals;
 mod plot;
-pub mod space_time;
+pub mod sequence;
 mod stairs;
 mod state_tree;
 mod waterfall;
@@ -50,7 +51,7 @@ pub fn extent(figure: &Figure, stage_width: f64) -> Extent {
         Figure::BlockTree { .. } => Extent::new((history(350.0), 170.0), (900.0, 250.0)),
         Figure::Plot(_) => Extent::new((history(290.0).min(340.0), 160.0), (560.0, 300.0)),
         Figure::Intervals(_) => Extent::new((300.0, 192.0), (620.0, 310.0)),
-        Figure::SpaceTime { .. } => Extent::new((history(284.0), 230.0), (1_200.0, 620.0)),
+        Figure::CausalOrder { .. } => Extent::new((history(284.0), 230.0), (1_200.0, 620.0)),
         Figure::Sequence(diagram) => {
             let least = if diagram.phases.is_empty() { 330.0 } else { 210.0 };
             Extent::new((history(least), 150.0), (1_200.0, 620.0))
@@ -107,7 +108,7 @@ pub fn draw(out: &mut Shapes, cx: FigureContext) {
                 block_tree::draw(&mut shapes, tree, [contents, remarks], rivals.as_ref(), rect, cx);
             }
             // The stage draws these figures itself, because messages travel inside them.
-            Figure::SpaceTime { .. } | Figure::Sequence(_) => {}
+            Figure::CausalOrder { .. } | Figure::Sequence(_) => {}
             Figure::StateTree(tree) => state_tree::draw(&mut shapes, tree, rect, cx.layout),
             Figure::Arrows(told) => arrows::draw(&mut shapes, told, cx.layout),
             Figure::Channels(all) => channels::draw(&mut shapes, all, cx),

@@ -101,7 +101,7 @@ fn inks(tone: Tone) -> (&'static str, &'static str) {
         Tone::Client => ("--client", "--client-soft"),
         Tone::Good => ("--ok", "--client-soft"),
         Tone::Bad => ("--bad", "--bad-soft"),
-        Tone::Lie => ("--byz", "--byz-soft"),
+        Tone::Byzantine => ("--byz", "--byz-soft"),
     }
 }
 

@@ -55,14 +55,14 @@ impl Protocol for Process {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let seat = |(place, disk): (usize, Disk)| NodeSpec {
+        let spec = |(place, disk): (usize, Disk)| NodeSpec {
             name: format!("p{}", place + 1),
             kind: (),
             role: noun!("process"),
             place: StagePosition::Ring,
             disk,
         };
-        config.initial_disks().enumerate().map(seat).collect()
+        config.initial_disks().enumerate().map(spec).collect()
     }
 
     fn start((): (), cx: &mut Context) -> Self {

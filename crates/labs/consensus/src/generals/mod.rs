@@ -74,15 +74,15 @@ impl Protocol for General {
     const BYZANTINE_FAULTS: &'static [ByzantineFault] = byzantine::BYZANTINE_FAULTS;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let seat = |name: String, kind, role| NodeSpec {
+        let spec = |name: String, kind, role| NodeSpec {
             name,
             kind,
             role,
             place: StagePosition::Ring,
             disk: Disk::default(),
         };
-        let commander = seat("C".to_owned(), Kind::Commander, noun!("commander"));
-        let lieutenant = |nth: u64| seat(format!("L{nth}"), Kind::Lieutenant, noun!("lieutenant"));
+        let commander = spec("C".to_owned(), Kind::Commander, noun!("commander"));
+        let lieutenant = |nth: u64| spec(format!("L{nth}"), Kind::Lieutenant, noun!("lieutenant"));
         std::iter::once(commander).chain((1..config.generals).map(lieutenant)).collect()
     }
 

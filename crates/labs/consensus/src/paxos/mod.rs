@@ -92,16 +92,16 @@ impl Protocol for Paxos {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let seat =
+        let spec =
             |name: String, kind, role, place| NodeSpec { name, kind, role, place, disk: Disk::default() };
         let proposer = |nth: u64| NodeSpec {
             disk: Disk { wish: WISHES[nth as usize % WISHES.len()].into(), ..Disk::default() },
-            ..seat(format!("p{}", nth + 1), Kind::Proposer, noun!("proposer"), StagePosition::Side)
+            ..spec(format!("p{}", nth + 1), Kind::Proposer, noun!("proposer"), StagePosition::Side)
         };
         let acceptor =
-            |nth: u64| seat(format!("a{}", nth + 1), Kind::Acceptor, noun!("acceptor"), StagePosition::Ring);
+            |nth: u64| spec(format!("a{}", nth + 1), Kind::Acceptor, noun!("acceptor"), StagePosition::Ring);
         let learner =
-            |nth: u64| seat(format!("l{}", nth + 1), Kind::Learner, noun!("learner"), StagePosition::Side);
+            |nth: u64| spec(format!("l{}", nth + 1), Kind::Learner, noun!("learner"), StagePosition::Side);
         let proposers = (0..config.proposers).map(proposer);
         proposers
             .chain((0..config.acceptors).map(acceptor))

@@ -187,7 +187,7 @@ fn the_number_of_messages_per_request_matches_figure_1() {
 /// behaviour.
 fn lies_and_faults(world: &dyn Sim, f: i64, seed: u64) -> Vec<(Micros, Input)> {
     let plan = runs::plan(lab("pbft"), world, 8 * SECOND, 150 * MS);
-    let plan = Plan { faults: Faults { liars: 0, ..plan.faults }, ..plan };
+    let plan = Plan { faults: Faults { byzantine_nodes: 0, ..plan.faults }, ..plan };
     let mut inputs = schedule(&plan, seed);
     let mut rng = RandomStream::new(seed, NodeId(u16::MAX - 1));
     let replicas = 3 * f as u64 + 1;

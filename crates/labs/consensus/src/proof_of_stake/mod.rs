@@ -62,14 +62,14 @@ impl Protocol for Validator {
     const BYZANTINE_FAULTS: &'static [ByzantineFault] = byzantine::BYZANTINE_FAULTS;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let seat = |place: u64| NodeSpec {
+        let spec = |place: u64| NodeSpec {
             name: format!("v{}", place + 1),
             kind: (),
             role: noun!("validator"),
             place: StagePosition::Ring,
             disk: Disk::default(),
         };
-        (0..config.validators).map(seat).collect()
+        (0..config.validators).map(spec).collect()
     }
 
     fn start((): (), cx: &mut Context) -> Self {

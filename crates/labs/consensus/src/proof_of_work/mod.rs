@@ -118,13 +118,13 @@ impl Protocol for Node {
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let disk = Disk::new(config);
-        let seat = |place: u64, kind, role, stands| {
+        let spec = |place: u64, kind, role, stands| {
             let name = block::name(NodeId(place as u16));
             NodeSpec { name, kind, role, place: stands, disk: disk.clone() }
         };
-        let shop = seat(0, Kind::Shop, noun!("shop"), StagePosition::Side);
+        let shop = spec(0, Kind::Shop, noun!("shop"), StagePosition::Side);
         let miners =
-            (1..=config.miners).map(|place| seat(place, Kind::Miner, noun!("miner"), StagePosition::Ring));
+            (1..=config.miners).map(|place| spec(place, Kind::Miner, noun!("miner"), StagePosition::Ring));
         std::iter::once(shop).chain(miners).collect()
     }
 

@@ -103,12 +103,12 @@ impl Protocol for Zab {
     const LINK_KIND: LinkKind = LinkKind::Stream;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let seat =
+        let spec =
             |name: String, kind, role, place| NodeSpec { name, kind, role, place, disk: Disk::default() };
         let server =
-            |nth: u64| seat(format!("n{}", nth + 1), Kind::Server, noun!("server"), StagePosition::Ring);
+            |nth: u64| spec(format!("n{}", nth + 1), Kind::Server, noun!("server"), StagePosition::Ring);
         let client =
-            |nth: u64| seat(format!("c{}", nth + 1), Kind::Client, noun!("client"), StagePosition::Side);
+            |nth: u64| spec(format!("c{}", nth + 1), Kind::Client, noun!("client"), StagePosition::Side);
         (0..config.servers).map(server).chain((0..config.clients).map(client)).collect()
     }
 

@@ -136,14 +136,14 @@ impl Protocol for Member {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let seat = |nth: u64| NodeSpec {
+        let spec = |nth: u64| NodeSpec {
             name: format!("n{}", nth + 1),
             kind: (),
             role: noun!("member"),
             place: StagePosition::Ring,
             disk: Disk::default(),
         };
-        (0..config.members).map(seat).collect()
+        (0..config.members).map(spec).collect()
     }
 
     fn start((): (), cx: &mut Context) -> Self {

@@ -124,14 +124,14 @@ impl Protocol for Gossip {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let seat = |place: u64| NodeSpec {
+        let spec = |place: u64| NodeSpec {
             name: format!("n{}", place + 1),
             kind: (),
             role: noun!("node"),
             place: StagePosition::Ring,
             disk: Disk::default(),
         };
-        (0..config.nodes).map(seat).collect()
+        (0..config.nodes).map(spec).collect()
     }
 
     fn is_initially_down(node: NodeId, config: &Config) -> bool {

@@ -82,7 +82,7 @@ impl Protocol for SharedMemory {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let seat = |letter: char, place: u64, kind, role, at| NodeSpec {
+        let spec = |letter: char, place: u64, kind, role, at| NodeSpec {
             name: format!("{letter}{}", place + 1),
             kind,
             role,
@@ -90,8 +90,8 @@ impl Protocol for SharedMemory {
             disk: Disk::default(),
         };
         let site = |place: u64| StagePosition::Site((place % config.servers) as u8);
-        let server = |place| seat('n', place, Kind::Server, noun!("server"), site(place));
-        let client = |place| seat('c', place, Kind::Client, noun!("client"), site(place));
+        let server = |place| spec('n', place, Kind::Server, noun!("server"), site(place));
+        let client = |place| spec('c', place, Kind::Client, noun!("client"), site(place));
         (0..config.servers).map(server).chain((0..config.clients).map(client)).collect()
     }
 

@@ -82,15 +82,15 @@ impl Protocol for Register {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let seat = |letter: char, place: u64, kind, role, at| NodeSpec {
+        let spec = |letter: char, place: u64, kind, role, at| NodeSpec {
             name: format!("{letter}{}", place + 1),
             kind,
             role,
             place: at,
             disk: Disk::default(),
         };
-        let server = |place| seat('n', place, Kind::Server, noun!("server"), StagePosition::Ring);
-        let client = |place| seat('c', place, Kind::Client, noun!("client"), StagePosition::Side);
+        let server = |place| spec('n', place, Kind::Server, noun!("server"), StagePosition::Ring);
+        let client = |place| spec('c', place, Kind::Client, noun!("client"), StagePosition::Side);
         (0..config.servers).map(server).chain((0..config.clients).map(client)).collect()
     }
 

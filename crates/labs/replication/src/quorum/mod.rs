@@ -108,10 +108,10 @@ impl Protocol for Quorum {
     type Disk = Disk;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        let seat =
+        let spec =
             |name: String, kind, role, place| NodeSpec { name, kind, role, place, disk: Disk::default() };
-        let node = |i: u64| seat(format!("n{}", i + 1), Kind::Replica, noun!("node"), StagePosition::Ring);
-        let client = |i: u64| seat(format!("c{}", i + 1), Kind::Client, noun!("client"), StagePosition::Side);
+        let node = |i: u64| spec(format!("n{}", i + 1), Kind::Replica, noun!("node"), StagePosition::Ring);
+        let client = |i: u64| spec(format!("c{}", i + 1), Kind::Client, noun!("client"), StagePosition::Side);
         (0..config.nodes).map(node).chain((0..config.clients).map(client)).collect()
     }
 

@@ -44,7 +44,7 @@ fn full_jitter_more_than_halves_the_number_of_calls() {
 #[test]
 fn failures_have_their_own_latency_curve() {
     let latency = scene("breaker").world.panels().into_iter().find(|panel| panel.title() == "Latency");
-    let Some(Panel::Series(chart)) = latency else { panic!("the lab has this chart") };
+    let Some(Panel::LineChart(chart)) = latency else { panic!("the lab has this chart") };
     let fastest = |name: &str| {
         let curve = chart.curves.iter().find(|curve| curve.name == name).expect("the chart has this curve");
         curve.points.iter().map(|(_, ms)| *ms).reduce(f64::min)
@@ -55,7 +55,9 @@ fn failures_have_their_own_latency_curve() {
 
 /// Returns the values of a curve in the first panel, starting at `from` seconds.
 fn curve(played: &Played, name: &str, from: f64) -> Vec<f64> {
-    let Some(Panel::Series(chart)) = played.world.panels().into_iter().next() else { panic!("it's a chart") };
+    let Some(Panel::LineChart(chart)) = played.world.panels().into_iter().next() else {
+        panic!("it's a chart")
+    };
     let curve = chart.curves.iter().find(|curve| curve.name == name).expect("the chart has this curve");
     let values: Vec<f64> =
         curve.points.iter().filter(|(at, _)| *at >= from).map(|(_, value)| *value).collect();

@@ -149,7 +149,7 @@ impl<'a> Figures<'a> {
     ) -> Result<Figure, Mistake> {
         let ([nodes, cards], first) = (names, self.first.get(name));
         Ok(match name {
-            "spaceTime" => Figure::SpaceTime { has_names: false },
+            "spaceTime" => Figure::CausalOrder { has_names: false },
             "sequence" => Figure::Sequence(timelines::sequence(field, &first, self.world, nodes)?),
             "history" => Figure::History(timelines::history(field, self.world, picture, nodes)?),
             "bus" => Figure::Bus,

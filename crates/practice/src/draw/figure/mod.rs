@@ -9,7 +9,7 @@ mod ring;
 mod space_time;
 mod table;
 
-use crate::{Drag, Figure};
+use crate::{Drag, ExerciseFigure};
 use netsplit_draw::class::class;
 use netsplit_draw::export::picture;
 use netsplit_draw::stage::geometry::Point;
@@ -69,21 +69,21 @@ impl Marks {
 }
 
 /// Returns a figure's size and shapes, or `None` for a table.
-fn drawing(figure: &Figure, marks: &Marks, width: f64) -> Option<((f64, f64), Shapes)> {
+fn drawing(figure: &ExerciseFigure, marks: &Marks, width: f64) -> Option<((f64, f64), Shapes)> {
     let mut out = Shapes::default();
     let size = match figure {
-        Figure::Table(_) => return None,
-        Figure::SpaceTime(diagram) => space_time::draw(&mut out, diagram, marks, width),
-        Figure::History(history) => history::draw(&mut out, history, marks, width),
-        Figure::Ring(ring) => ring::draw(&mut out, ring, marks),
-        Figure::Graph(graph) => graph::draw(&mut out, graph, marks),
+        ExerciseFigure::Table(_) => return None,
+        ExerciseFigure::SpaceTime(diagram) => space_time::draw(&mut out, diagram, marks, width),
+        ExerciseFigure::History(history) => history::draw(&mut out, history, marks, width),
+        ExerciseFigure::Ring(ring) => ring::draw(&mut out, ring, marks),
+        ExerciseFigure::Graph(graph) => graph::draw(&mut out, graph, marks),
     };
     Some(((size.x, size.y), out))
 }
 
 /// Renders a figure to fit within `width` px.
-pub fn figure_view(figure: &Figure, marks: &Marks, width: f64) -> Html {
-    if let Figure::Table(table) = figure {
+pub fn figure_view(figure: &ExerciseFigure, marks: &Marks, width: f64) -> Html {
+    if let ExerciseFigure::Table(table) = figure {
         return table::view(table, marks);
     }
     let (size, shapes) = drawing(figure, marks, width).unwrap_or_default();
@@ -91,15 +91,15 @@ pub fn figure_view(figure: &Figure, marks: &Marks, width: f64) -> Html {
 }
 
 /// Renders a figure as an SVG file. Returns `None` for a table.
-pub(super) fn svg(figure: &Figure) -> Option<String> {
+pub(super) fn svg(figure: &ExerciseFigure) -> Option<String> {
     let (size, shapes) = drawing(figure, &Marks::default(), WIDE)?;
     Some(picture(shapes.view(), size, (CLASS, &super::STYLES), &figure.description().join(" ")))
 }
 
 /// Returns the tick under `point` in a history figure. The coordinates are fractions of the figure's width
 /// and height.
-pub fn tick_at(figure: &Figure, width: f64, point: (f64, f64)) -> Option<f64> {
-    let Figure::History(history) = figure else { return None };
+pub fn tick_at(figure: &ExerciseFigure, width: f64, point: (f64, f64)) -> Option<f64> {
+    let ExerciseFigure::History(history) = figure else { return None };
     Some(history::tick_at(history, width, point))
 }
 

@@ -104,7 +104,7 @@ fn notes(out: &mut Shapes, event: &Event, is_before: bool, marks: &Marks, axes: 
 mod tests {
     use super::*;
     use crate::draw::figure::{NARROW, WIDE};
-    use crate::{Figure, Level, kinds};
+    use crate::{ExerciseFigure, Level, kinds};
 
     #[test]
     fn no_arrow_touches_an_event_that_it_only_passes() {
@@ -112,7 +112,7 @@ mod tests {
             (0..200).filter_map(|seed| kinds::ALL[seed % 2].exercise(Level::ALL[seed % 3], seed as u64));
         let mut checked = 0;
         for figure in exercises.flat_map(|exercise| exercise.figures) {
-            let Figure::SpaceTime(diagram) = figure else { continue };
+            let ExerciseFigure::SpaceTime(diagram) = figure else { continue };
             for (arrow, others) in
                 [WIDE, NARROW].into_iter().flat_map(|width| arrows(&diagram, &axes(&diagram, width)))
             {

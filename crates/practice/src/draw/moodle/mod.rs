@@ -7,7 +7,7 @@ mod patterns;
 use super::figure::{Marks, WIDE, figure_view, svg};
 use super::html::markup;
 use super::wording::{part_letter, problem_name, variant_name};
-use crate::{Address, Exam, Figure, Form, Part, Points, Problem};
+use crate::{Address, Exam, ExerciseFigure, Form, Part, Points, Problem};
 use base64::{Engine, engine::general_purpose::STANDARD};
 use fields::Peers;
 use netsplit_draw::export::escaped;
@@ -45,7 +45,7 @@ fn question(name: &str, problem: &Problem, peers: &[Peers], site: &str) -> Strin
     let Problem { task, exercise, points } = problem;
     let is_essay = exercise.parts.iter().any(|part| matches!(part.form, Form::Run { .. }));
     let mut files = String::new();
-    let mut figure = |(index, figure): (usize, &Figure)| {
+    let mut figure = |(index, figure): (usize, &ExerciseFigure)| {
         let Some(svg) = svg(figure) else {
             // Moodle uses these classes to style tables.
             return markup(&figure_view(figure, &Marks::default(), WIDE))

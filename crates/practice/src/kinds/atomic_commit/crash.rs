@@ -1,7 +1,7 @@
 //! Simulates a transfer whose coordinator crashes, and reports the outcome for each bank.
 
 use super::rule::{Bank, Fate, Protocol, Record, State};
-use crate::figure::{Cell, Figure, Table};
+use crate::figure::{Cell, ExerciseFigure, Table};
 use crate::kinds::logs;
 use crate::kinds::scripted::lose;
 use crate::run::Run;
@@ -101,7 +101,7 @@ impl Crash {
         }
     }
 
-    pub fn table(&self) -> Figure {
+    pub fn table(&self) -> ExerciseFigure {
         let row = |bank: &Bank| {
             let (vote, received) = match bank.state {
                 State::NotVoted => (t!(vote: "none"), t!(message: "none")),
@@ -117,7 +117,7 @@ impl Crash {
             Protocol::ThreePhase => t!("Three-phase commit (3PC)"),
             Protocol::TwoPhase | Protocol::Cooperative => t!("Two-phase commit (2PC)"),
         };
-        Figure::Table(Table {
+        ExerciseFigure::Table(Table {
             caption: caption.to_owned(),
             columns: [t!("Bank"), t!("Vote sent"), t!("Last message from tm")].map(str::to_owned).into(),
             rows: self.banks.iter().map(row).collect(),

@@ -1,6 +1,6 @@
 //! Broadcasts among three members: the textbook's rules, and the same events played in the lab.
 
-use crate::Figure;
+use crate::ExerciseFigure;
 use crate::dice::Dice;
 use crate::figure::Table;
 use crate::kinds::finding::Finding;
@@ -143,7 +143,7 @@ impl Chat {
         state
     }
 
-    pub fn figure(&self) -> Figure {
+    pub fn figure(&self) -> ExerciseFigure {
         let cell = |member: usize, row: usize| match self.sequence(member)[row] {
             message if message.sender == member => t!("broadcasts {message}", message),
             message => t!("receives {message}", message),

@@ -7,7 +7,7 @@ use super::finding::{Finding, Question, boxes};
 use super::selection::{answer, except, sample, select, selected, subsets};
 use crate::dice::Dice;
 use crate::words::list;
-use crate::{Exercise, Figure, Form, Kind, Level, Part, figure};
+use crate::{Exercise, ExerciseFigure, Form, Kind, Level, Part, figure};
 use netsplit_catalogue::route::Evidence;
 use netsplit_engine::lab::Lab;
 use netsplit_text::{msg, t};
@@ -82,7 +82,8 @@ fn exercise(overlay: &Overlay, level: Level, dice: &mut Dice) -> Option<Exercise
         setting.push(lookups.to_owned());
     }
     let nodes = ring.0.iter().map(|node| (name(*node), *node)).collect();
-    let figure = Figure::Ring(figure::Ring { size: SIZE, nodes, keys: vec![(format!("K{key}"), key)] });
+    let figure =
+        ExerciseFigure::Ring(figure::Ring { size: SIZE, nodes, keys: vec![(format!("K{key}"), key)] });
     Some(Exercise { setting, figures: vec![figure], parts })
 }
 

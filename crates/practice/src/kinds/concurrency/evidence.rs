@@ -1,6 +1,6 @@
 //! The two ways to determine how events are causally related, and the explanations that go with each method.
 
-use crate::figure::{Figure, Table};
+use crate::figure::{ExerciseFigure, Table};
 use crate::kinds::space_time::{Diagram, Event, PROCESSES, Played, vector_text};
 use netsplit_sim::Causality;
 use netsplit_text::t;
@@ -12,7 +12,7 @@ pub enum Evidence {
     Vectors,
 }
 
-pub fn table(played: &Played, events: &[Event]) -> Figure {
+pub fn table(played: &Played, events: &[Event]) -> ExerciseFigure {
     let row = |&event: &Event| {
         let clock = played.clock(event);
         (
@@ -20,7 +20,7 @@ pub fn table(played: &Played, events: &[Event]) -> Figure {
             vec![clock.lamport.to_string().into(), vector_text(&clock.vector).into()],
         )
     };
-    Figure::Table(Table {
+    ExerciseFigure::Table(Table {
         caption: t!("Timestamps of the later events").to_owned(),
         columns: [t!("Event"), t!("Lamport"), t!("Vector [A,B,C]")].map(String::from).into(),
         rows: events.iter().map(row).collect(),

@@ -2,7 +2,7 @@
 
 use super::MODELS;
 use crate::dice::Dice;
-use crate::figure::{Bar, Figure, History};
+use crate::figure::{Bar, ExerciseFigure, History};
 use crate::run::Run;
 use netsplit_checkers::consistency_board::Consistency;
 use netsplit_engine::lab::Lab;
@@ -62,7 +62,7 @@ pub fn ticks(history: &[Operation]) -> u32 {
 }
 
 /// Builds the history's figure, showing a question mark as the result of the `hidden` read.
-pub fn figure(caption: &str, history: &[Operation], hidden: Option<usize>) -> Figure {
+pub fn figure(caption: &str, history: &[Operation], hidden: Option<usize>) -> ExerciseFigure {
     let bar = |(index, operation): (usize, &Operation)| {
         let Operation { client, key, start, end, .. } = *operation;
         let value = if hidden == Some(index) { "?".to_owned() } else { operation.value.to_string() };
@@ -74,7 +74,7 @@ pub fn figure(caption: &str, history: &[Operation], hidden: Option<usize>) -> Fi
         Bar { name: operation.to_string(), client, start, end, label }
     };
     let bars = history.iter().enumerate().map(bar).collect();
-    Figure::History(History {
+    ExerciseFigure::History(History {
         caption: caption.to_owned(),
         clients: CLIENTS.map(String::from).into(),
         ticks: ticks(history),

@@ -1,7 +1,7 @@
 //! A space-time diagram of payments, and cuts through it.
 
 use super::lab::{self, BANKS, Payment, Step, euros};
-use crate::Figure;
+use crate::ExerciseFigure;
 use crate::dice::Dice;
 use crate::kinds::finding::Finding;
 use crate::kinds::scripted::{lines, number};
@@ -58,7 +58,7 @@ impl History {
         Some(if event == send { Step::Send(payment) } else { Step::Receive(payment) })
     }
 
-    pub fn figure(&self) -> Figure {
+    pub fn figure(&self) -> ExerciseFigure {
         // A note breaks its line at any space, and some languages put a space before the euro sign.
         self.diagram.figure(|event| match self.step(event) {
             Some(Step::Send(payment)) => euros(payment.amount).split_whitespace().collect(),

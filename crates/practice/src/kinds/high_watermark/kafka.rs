@@ -6,7 +6,7 @@ use crate::figure::{Cell, Table};
 use crate::kinds::logs::{DELAY, NEVER, position, rows, settle, story, verdict};
 use crate::kinds::selection::names;
 use crate::run::Run;
-use crate::{Figure, Verdict};
+use crate::{ExerciseFigure, Verdict};
 use netsplit_engine::lab::Lab;
 use netsplit_kit::script::{cut, kill, restart, run_command, set};
 use netsplit_replication::isr::{self, param};
@@ -157,7 +157,7 @@ impl Kafka {
         Partition { acks: self.acks.clone(), ends, isr: self.isr(), min_isr: self.min_isr }
     }
 
-    pub fn figure(&self) -> Figure {
+    pub fn figure(&self) -> ExerciseFigure {
         let mut rows = rows(&self.run, self.brokers, |cell| Record(cell.index as usize).to_string());
         let acks = self.acks.iter().map(|acks| Cell::from(if *acks == Acks::One { "1" } else { "all" }));
         rows.push(("acks".to_owned(), acks.collect()));
@@ -165,7 +165,7 @@ impl Kafka {
         let caption =
             t!("The brokers' logs. The last row shows the acks setting that each record was sent with.")
                 .to_owned();
-        Figure::Table(Table { caption, columns, rows })
+        ExerciseFigure::Table(Table { caption, columns, rows })
     }
 
     pub fn verdict(&self, is_right: bool, explanation: String) -> Verdict {

@@ -7,7 +7,7 @@ use crate::figure::Table;
 use crate::kinds::selection::{except, names};
 use crate::run::Run;
 use crate::words::list;
-use crate::{Figure, Verdict};
+use crate::{ExerciseFigure, Verdict};
 use netsplit_consensus::raft::param;
 use netsplit_engine::lab::Lab;
 use netsplit_kit::script::{cut, heal, kill, restart, run_command};
@@ -135,11 +135,11 @@ impl Cluster {
         Logs(SERVERS.map(|server| cells[server.0].iter().map(|cell| cell.epoch as u32).collect()))
     }
 
-    pub fn figure(&self) -> Figure {
+    pub fn figure(&self) -> ExerciseFigure {
         let rows = rows(&self.run, SERVERS.len(), |cell| cell.epoch.to_string());
         let columns = [vec![t!("Index").to_owned()], names(1..=rows[0].1.len())].concat();
         let caption = t!("The servers' logs. Each cell shows the term of an entry.").to_owned();
-        Figure::Table(Table { caption, columns, rows })
+        ExerciseFigure::Table(Table { caption, columns, rows })
     }
 
     pub fn verdict(&self, is_right: bool, explanation: String) -> Verdict {

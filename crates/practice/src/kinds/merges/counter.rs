@@ -3,7 +3,7 @@
 use super::history::{Counter, DEVICES, Device, Step, Update, merge_counters, replicas};
 use super::played::Played;
 use crate::dice::Dice;
-use crate::figure::{Figure, Table};
+use crate::figure::{ExerciseFigure, Table};
 use crate::{Answer, Form, Part, Verdict};
 use netsplit_engine::lab::Lab;
 use netsplit_text::t;
@@ -75,12 +75,12 @@ impl Merge {
         Rc::new(Merge { pair, states, after: before.then(Step::Sync(pair[0], pair[1])) })
     }
 
-    pub fn table(&self) -> Figure {
+    pub fn table(&self) -> ExerciseFigure {
         let row = |side: usize| {
             let entries = self.states[side].map(|entry| entry.to_string().into());
             (t!("{device}'s state", device = DEVICES[self.pair[side]]), entries.into())
         };
-        Figure::Table(Table {
+        ExerciseFigure::Table(Table {
             caption: t!("The G-counter: each state has one entry per device").to_owned(),
             columns: [t!("Replica")].into_iter().chain(DEVICES).map(String::from).collect(),
             rows: vec![row(0), row(1)],

@@ -8,7 +8,7 @@ mod register;
 mod set;
 
 use crate::dice::Dice;
-use crate::figure::{Figure, Table};
+use crate::figure::{ExerciseFigure, Table};
 use crate::{Exercise, Kind, Level};
 use counter::Merge;
 use history::{DEVICES, Device, ITEMS, Step, TITLES, Update, replicas};
@@ -139,12 +139,12 @@ fn outline(pair: [Device; 2], dice: &mut Dice) -> Option<Vec<Step>> {
     (fits && counter::overlap(states)).then_some(steps)
 }
 
-fn table(histories: [&[Step]; 3]) -> Figure {
+fn table(histories: [&[Step]; 3]) -> ExerciseFigure {
     let row = |(index, step): (usize, &Step)| {
         let cells = [step.who()].into_iter().chain(histories.map(|history| history[index].what()));
         ((index + 1).to_string(), cells.map(Into::into).collect())
     };
-    Figure::Table(Table {
+    ExerciseFigure::Table(Table {
         caption: t!("The steps, in the order in which they occur").to_owned(),
         columns: [t!("Step"), t!("Device"), t!("Counter"), t!("Set"), t!("Register")]
             .map(String::from)

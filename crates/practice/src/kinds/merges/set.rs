@@ -4,7 +4,7 @@ use super::history::{DEVICES, Device, ITEMS, Step, Update, replicas, tag_names, 
 use super::ordering;
 use super::played::Played;
 use crate::dice::Dice;
-use crate::figure::{Figure, Table};
+use crate::figure::{ExerciseFigure, Table};
 use crate::kinds::selection::{first_mistake, select};
 use crate::words::list;
 use crate::{Answer, Form, Part, Verdict};
@@ -29,7 +29,7 @@ pub fn diverge(pair: [Device; 2], dice: &mut Dice) -> Option<Vec<Step>> {
 }
 
 /// Builds a table of the two devices' states before the last step.
-pub fn table(steps: &[Step], pair: [Device; 2]) -> Figure {
+pub fn table(steps: &[Step], pair: [Device; 2]) -> ExerciseFigure {
     let before = replicas(&steps[..steps.len() - 1]);
     let row = |item: &'static str| {
         let sets = pair.iter().flat_map(|device| [before[*device].added, before[*device].removed]);
@@ -38,7 +38,7 @@ pub fn table(steps: &[Step], pair: [Device; 2]) -> Figure {
     let headings = pair
         .map(|it| DEVICES[it])
         .map(|device| [t!("added ({device})", device), t!("removed ({device})", device)]);
-    Figure::Table(Table {
+    ExerciseFigure::Table(Table {
         caption: t!("The OR-set: the tags that each device has recorded as added and as removed").to_owned(),
         columns: [t!("Item").to_owned()].into_iter().chain(headings.into_iter().flatten()).collect(),
         rows: ITEMS.map(row).into(),

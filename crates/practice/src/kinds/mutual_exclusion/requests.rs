@@ -2,7 +2,7 @@
 
 use super::costs::Algorithm;
 use super::{name, quiet};
-use crate::Figure;
+use crate::ExerciseFigure;
 use crate::dice::Dice;
 use crate::figure::Table;
 use crate::kinds::scripted::{command, deliver_next};
@@ -125,7 +125,7 @@ impl Requests {
         }
     }
 
-    pub fn state_table(&self) -> Figure {
+    pub fn state_table(&self) -> ExerciseFigure {
         let row = |process: usize| match self.request_of(process) {
             Some((timestamp, _)) => vec![name(process), t!("waiting").to_owned(), timestamp.to_string()],
             None if self.holder == Some(process) => {
@@ -137,7 +137,7 @@ impl Requests {
         Table::figure(t!("The processes and their requests"), &columns, (0..self.count).map(row))
     }
 
-    pub fn step_table(&self) -> Figure {
+    pub fn step_table(&self) -> ExerciseFigure {
         let row = |(number, step): (u32, &Step)| {
             let event = match *step {
                 Step::Request(process) => t!("{process} makes a request", process = name(process)),

@@ -8,7 +8,7 @@ use super::selection::{self, answer, except, sample, select, selected, subsets};
 use crate::dice::Dice;
 use crate::figure::Table;
 use crate::words::list;
-use crate::{Exercise, Figure, Form, Kind, Level, Part};
+use crate::{Exercise, ExerciseFigure, Form, Kind, Level, Part};
 use netsplit_catalogue::route::Evidence;
 use netsplit_engine::lab::Lab;
 use netsplit_text::{msg, t, tn};
@@ -251,7 +251,7 @@ fn schedule_setting(proposers: usize) -> Vec<String> {
     [protocol(proposers), vec![steps.to_owned()]].concat()
 }
 
-fn state_table(state: &Outcome) -> Figure {
+fn state_table(state: &Outcome) -> ExerciseFigure {
     let number = |number: u32| if number == 0 { "–".to_owned() } else { format!("#{number}") };
     let acceptors = state.acceptors;
     let rows = [
@@ -266,7 +266,7 @@ fn state_table(state: &Outcome) -> Figure {
     )
 }
 
-fn schedule_table(steps: &[Step]) -> Figure {
+fn schedule_table(steps: &[Step]) -> ExerciseFigure {
     let rows = (1..).zip(steps).map(|(nth, step): (u32, _)| {
         let request = if step.phase == Phase::Prepare { "prepare" } else { "accept" };
         Table::row(nth, [format!("{request} #{}", step.number), names(&step.reached).join(", ")])

@@ -51,7 +51,7 @@ pub fn received(run: &Run, to: NodeId, kind: &str, by: When) -> u32 {
     let messages = run.trace().messages.iter().filter(|message| {
         let has_arrived = matches!(message.fate, DeliveryStatus::Arrived(event) if event <= by.events);
         let style = message.style;
-        has_arrived && message.name.to == to && style.kind.id() == kind && style.tone != Tone::Lie
+        has_arrived && message.name.to == to && style.kind.id() == kind && style.tone != Tone::Byzantine
     });
     messages.count() as u32
 }

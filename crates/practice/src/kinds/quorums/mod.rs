@@ -8,7 +8,7 @@ mod store;
 use super::selection::sample;
 use crate::dice::Dice;
 use crate::figure::{Cell, Table};
-use crate::{Exercise, Figure, Kind, Level, Part};
+use crate::{Exercise, ExerciseFigure, Kind, Level, Part};
 use netsplit_catalogue::route::Evidence;
 use netsplit_engine::lab::Lab;
 use netsplit_text::{msg, t};
@@ -191,7 +191,7 @@ fn cell(text: String, version: u32) -> Cell {
     Cell { text, shade: Some(version) }
 }
 
-fn table(store: &Store, caption: &str, corner: &str, rows: Vec<(String, Vec<Cell>)>) -> Figure {
+fn table(store: &Store, caption: &str, corner: &str, rows: Vec<(String, Vec<Cell>)>) -> ExerciseFigure {
     let columns = [corner.to_owned()].into_iter().chain(store.replica_names()).collect();
-    Figure::Table(Table { caption: caption.to_owned(), columns, rows })
+    ExerciseFigure::Table(Table { caption: caption.to_owned(), columns, rows })
 }

@@ -7,7 +7,7 @@ mod rule;
 
 use super::selection::sample;
 use crate::dice::Dice;
-use crate::figure::{Cell, Figure, Table};
+use crate::figure::{Cell, ExerciseFigure, Table};
 use crate::{Exercise, Kind, Level};
 use cluster::Cluster;
 use construct::Goals;
@@ -126,10 +126,10 @@ fn consistent_hashing() -> String {
     )
 }
 
-fn table(ring: &Ring, spares: &[NodeId]) -> Figure {
+fn table(ring: &Ring, spares: &[NodeId]) -> ExerciseFigure {
     let position = |node: &NodeId| ring.points.iter().find(|point| point.node == *node).map(|point| point.at);
     let cells = spares.iter().filter_map(position).map(|at| Cell::from(at.to_string()));
-    Figure::Table(Table {
+    ExerciseFigure::Table(Table {
         caption: t!("Spare nodes").to_owned(),
         columns: [t!("Node").to_owned()].into_iter().chain(names(spares)).collect(),
         rows: vec![(t!("Position").to_owned(), cells.collect())],

@@ -1,7 +1,7 @@
 //! Consistent hashing as it is worked out by hand, with successors, virtual nodes and replicas as in Dynamo
 //! (DeCandia et al. 2007, §4.2 and §4.3).
 
-use crate::figure::{self, Figure};
+use crate::figure::{self, ExerciseFigure};
 use netsplit_sim::NodeId;
 use netsplit_text::t;
 
@@ -87,8 +87,8 @@ impl Ring {
         }
     }
 
-    pub fn figure(&self) -> Figure {
-        Figure::Ring(figure::Ring {
+    pub fn figure(&self) -> ExerciseFigure {
+        ExerciseFigure::Ring(figure::Ring {
             size: SIZE,
             nodes: self.points_of(&self.members).map(|point| (point.name.clone(), point.at)).collect(),
             keys: self.keys.iter().map(|key| (key.name.clone(), key.at)).collect(),

@@ -8,7 +8,7 @@ use super::selection::{names, select, subsets};
 use crate::dice::Dice;
 use crate::figure::Table;
 use crate::words::list;
-use crate::{Answer, Exercise, Figure, Form, Kind, Level, Part};
+use crate::{Answer, Exercise, ExerciseFigure, Form, Kind, Level, Part};
 use calls::Calls;
 use netsplit_catalogue::route::Evidence;
 use netsplit_engine::lab::Lab;
@@ -200,7 +200,7 @@ fn fault_name(index: u32) -> String {
     format!("F{}", index + 1)
 }
 
-fn transmissions(faults: &Faults) -> Figure {
+fn transmissions(faults: &Faults) -> ExerciseFigure {
     let cell = |faults: &Vec<Fault>, index: usize| faults.get(index).map_or("–", |fault| fault.name());
     let rows = (0..3).map(|index| Table::row(index + 1, faults.iter().map(|faults| cell(faults, index))));
     Table::figure(
@@ -210,7 +210,7 @@ fn transmissions(faults: &Faults) -> Figure {
     )
 }
 
-fn menu(faults: &Faults) -> Figure {
+fn menu(faults: &Faults) -> ExerciseFigure {
     let calls = call_names().into_iter().zip(faults);
     let entries =
         calls.flat_map(|(call, faults)| faults.iter().map(move |it| [call.clone(), it.name().into()]));

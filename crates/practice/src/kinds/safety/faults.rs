@@ -22,7 +22,7 @@ impl Variant {
         for (_, prologue) in prologues.filter(|(rule, _)| self.world.setting(rule) == Some(0)) {
             for (_, input) in prologue(&nodes, faults) {
                 match input {
-                    Input::Byzantine(_, 1..) => faults.liars = faults.liars.max(1),
+                    Input::Byzantine(_, 1..) => faults.byzantine_nodes = faults.byzantine_nodes.max(1),
                     Input::Skew { offset, .. } => faults.offset = faults.offset.max(offset.unsigned_abs()),
                     _ => {}
                 }
@@ -77,7 +77,7 @@ impl Variant {
 
     fn admit_faults(&self, inputs: &[TimedInput]) -> Result<(), String> {
         let (faults, targets) = (self.faults(), self.targets());
-        let (mut crashed, mut liars) = (BTreeSet::new(), BTreeSet::new());
+        let (mut crashed, mut byzantine_nodes) = (BTreeSet::new(), BTreeSet::new());
         for TimedInput { when, input } in inputs {
             let is_tolerated = match *input {
                 Input::Crash(node) => {
@@ -106,8 +106,8 @@ impl Variant {
                 }
                 Input::Byzantine(node, 1..) => {
                     // Faulty clients don't count towards the limit.
-                    liars.extend(targets.contains(&node).then_some(node));
-                    faults.liars > 0 && liars.len() <= faults.liars.into()
+                    byzantine_nodes.extend(targets.contains(&node).then_some(node));
+                    faults.byzantine_nodes > 0 && byzantine_nodes.len() <= faults.byzantine_nodes.into()
                 }
                 Input::Rule(_)
                 | Input::Drop(_)

@@ -71,9 +71,9 @@ fn faults(variant: &Variant) -> Vec<String> {
     if faults.crash && !faults.restart {
         sentences.push(t!("Fewer than half of the nodes can crash.").to_owned());
     }
-    if faults.liars > 0 {
+    if faults.byzantine_nodes > 0 {
         sentences.push(tn!(
-            faults.liars.into(),
+            faults.byzantine_nodes.into(),
             "At most {n} of the nodes that can fail is Byzantine.",
             "At most {n} of the nodes that can fail are Byzantine."
         ));

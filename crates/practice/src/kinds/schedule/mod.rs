@@ -7,7 +7,7 @@ pub use lab::{Effect, Played, Setup};
 pub use order::{Goal, interleavings, order_part, reordered};
 
 use crate::dice::Dice;
-use crate::figure::{Cell, Figure, Table};
+use crate::figure::{Cell, ExerciseFigure, Table};
 
 use netsplit_text::t;
 use std::fmt;
@@ -131,7 +131,7 @@ pub fn is_interleaved(steps: &[Step]) -> bool {
 }
 
 /// A table with a row for each step and a column for each transaction.
-pub fn table(caption: &str, steps: &[Step], text: impl Fn(&Step) -> String) -> Figure {
+pub fn table(caption: &str, steps: &[Step], text: impl Fn(&Step) -> String) -> ExerciseFigure {
     let transactions = transactions(steps);
     let row = |step: &Step| {
         let cell = |tx: &Tx| {
@@ -140,7 +140,11 @@ pub fn table(caption: &str, steps: &[Step], text: impl Fn(&Step) -> String) -> F
         (step.number.to_string(), transactions.iter().map(cell).collect())
     };
     let columns = [t!("Step").to_owned()].into_iter().chain(names(&transactions)).collect();
-    Figure::Table(Table { caption: caption.to_owned(), columns, rows: steps.iter().map(row).collect() })
+    ExerciseFigure::Table(Table {
+        caption: caption.to_owned(),
+        columns,
+        rows: steps.iter().map(row).collect(),
+    })
 }
 
 pub fn names(items: impl IntoIterator<Item = impl fmt::Display>) -> Vec<String> {

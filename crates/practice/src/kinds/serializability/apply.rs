@@ -9,7 +9,7 @@ use crate::figure::Graph;
 use crate::kinds::schedule::{Setup, Step, Tx, names, reordered, search};
 use crate::kinds::selection::{first_mistake, select};
 use crate::words::list;
-use crate::{Answer, Exercise, Figure, Form, Part};
+use crate::{Answer, Exercise, ExerciseFigure, Form, Part};
 use netsplit_text::t;
 use std::rc::Rc;
 
@@ -34,7 +34,7 @@ pub fn exercise(setup: Setup, dice: &mut Dice) -> Option<Exercise> {
         setting: vec![setting()],
         figures: vec![
             figure(&steps),
-            Figure::Graph(Graph { nodes: names(TRANSACTIONS), arrows: Vec::new() }),
+            ExerciseFigure::Graph(Graph { nodes: names(TRANSACTIONS), arrows: Vec::new() }),
         ],
         parts: vec![
             draw(&steps, observed.clone()),

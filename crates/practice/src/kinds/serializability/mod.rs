@@ -10,7 +10,7 @@ mod recognise;
 
 use super::schedule::{self, Played, ROWS, Setup, Statement, Step, is_sensible, with_commits};
 use crate::dice::Dice;
-use crate::{Exercise, Figure, Kind, Level};
+use crate::{Exercise, ExerciseFigure, Kind, Level};
 use netsplit_catalogue::route::Evidence;
 use netsplit_engine::lab::Lab;
 use netsplit_kit::transactions::Level as Isolation;
@@ -108,7 +108,7 @@ fn setting() -> String {
     .to_owned()
 }
 
-fn figure(steps: &[Step]) -> Figure {
+fn figure(steps: &[Step]) -> ExerciseFigure {
     schedule::table(t!("The schedule, from top to bottom"), steps, text)
 }
 

@@ -1,7 +1,7 @@
 //! The events of three processes, and the messages between them.
 
 use crate::dice::Dice;
-use crate::figure::{self, Figure, SpaceTime};
+use crate::figure::{self, ExerciseFigure, SpaceTime};
 use std::ops::Range;
 
 /// The lab's names for its processes.
@@ -124,14 +124,14 @@ impl Diagram {
         self.names(&[from, to]).join(" → ")
     }
 
-    pub fn figure(&self, note: impl Fn(Event) -> String) -> Figure {
+    pub fn figure(&self, note: impl Fn(Event) -> String) -> ExerciseFigure {
         let event = |event| figure::Event {
             name: self.name(event),
             lane: self.processes[event],
             column: event as u32,
             note: note(event),
         };
-        Figure::SpaceTime(SpaceTime {
+        ExerciseFigure::SpaceTime(SpaceTime {
             lanes: PROCESSES.map(String::from).into(),
             events: self.events().map(event).collect(),
             messages: self.messages.clone(),

@@ -8,7 +8,7 @@
 use super::rule::{self, Army};
 use super::siege::{COMMANDER, Siege, Traitor, lieutenants};
 use crate::dice::Dice;
-use crate::figure::{Cell, Figure, Table};
+use crate::figure::{Cell, ExerciseFigure, Table};
 use crate::kinds::selection::{first_mistake, select, verdict};
 use crate::{Exercise, Form, Part, Verdict};
 use netsplit_engine::lab::Lab;
@@ -56,14 +56,14 @@ fn armies(dice: &mut Dice) -> Option<Vec<Army>> {
     (1..NAMES.len()).contains(&select(&armies, |army| army.is_safe()).len()).then(|| dice.shuffled(armies))
 }
 
-fn table(armies: &[Army]) -> Figure {
+fn table(armies: &[Army]) -> ExerciseFigure {
     let row = |(name, army): (&str, &Army)| {
         let messages = if army.is_signed { t!("signed") } else { t!("oral") };
         let [generals, traitors, rounds] =
             [army.generals, army.traitors, army.rounds].map(|it| it.to_string());
         (name.to_owned(), [generals, traitors, messages.to_owned(), rounds].map(Cell::from).into())
     };
-    Figure::Table(Table {
+    ExerciseFigure::Table(Table {
         caption: t!("Four armies").to_owned(),
         columns: [t!("Army"), t!("Generals"), t!("Traitors"), t!("Messages"), t!("Rounds")]
             .map(str::to_owned)

@@ -4,7 +4,7 @@
 use super::rule::{self, Army};
 use super::siege::{COMMANDER, Siege, Traitor, lieutenants, name, names, tally};
 use crate::dice::Dice;
-use crate::figure::{Cell, Figure, Table};
+use crate::figure::{Cell, ExerciseFigure, Table};
 use crate::kinds::selection::{first_mistake, sample, select, selected, verdict};
 use crate::words::list;
 use crate::{Exercise, Form, Part};
@@ -74,7 +74,7 @@ impl Messages {
         })
     }
 
-    fn table(&self) -> Figure {
+    fn table(&self) -> ExerciseFigure {
         let all = lieutenants(self.generals);
         let row = |(from, told): &(NodeId, Vec<NodeId>)| {
             let cell = |to: &NodeId| match told.contains(to) {
@@ -84,7 +84,7 @@ impl Messages {
             };
             (t!("from {general}", general = name(*from)), all.iter().map(cell).collect())
         };
-        Figure::Table(Table {
+        ExerciseFigure::Table(Table {
             caption: t!("What each lieutenant is told").to_owned(),
             columns: [t!("Message").to_owned()].into_iter().chain(names(&all)).collect(),
             rows: self.rows.iter().map(row).collect(),

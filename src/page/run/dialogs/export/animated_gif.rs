@@ -3,7 +3,7 @@
 use super::{ExportStatus, field, saved};
 use crate::platform;
 use gloo_timers::future::TimeoutFuture;
-use netsplit_draw::export::{self, Figure, FigureForm, FigureOptions, time};
+use netsplit_draw::export::{self, FigureForm, FigureOptions, SvgFile, time};
 use netsplit_draw::film::{Film, SECONDS_MAX, SECONDS_MIN, instants};
 use netsplit_draw::text_export::stem;
 use netsplit_engine::controls::PlayerHandle;
@@ -194,7 +194,7 @@ async fn render_gif(
             start_slice(platform::now);
             player.catch_up();
         }
-        let Figure { svg, size } = export::svg(&player, &plan.how).map_err(|why| why.to_string())?;
+        let SvgFile { svg, size } = export::svg(&player, &plan.how).map_err(|why| why.to_string())?;
         let (pixels, size) = platform::pixels(&svg, size).await.map_err(refused)?;
         if stop.get() {
             return Ok(None);

@@ -6,7 +6,7 @@ mod logs;
 use crate::platform;
 use logs::log_export_view;
 use netsplit_catalogue::lazy::{Lazy, lazy};
-use netsplit_draw::export::{self, Figure, FigureContent, FigureForm};
+use netsplit_draw::export::{self, FigureContent, FigureForm, SvgFile};
 use netsplit_draw::text_export::stem;
 use netsplit_engine::controls::PlayerHandle;
 use netsplit_text::{msg, t, tr};
@@ -69,7 +69,7 @@ fn Export(props: &Props) -> Html {
     html! {
         <div class="export-form">
             { form(&ask, &change) }
-            if let Ok(Figure { svg, .. }) = &*figure {
+            if let Ok(SvgFile { svg, .. }) = &*figure {
                 <img class="export-preview" src={platform::data_address(svg)} alt={t!("Preview of the picture")} />
             }
             <p class="buttons"><button class="btn primary" onclick={save} disabled={figure.is_err()}>{ t!("Save picture") }</button></p>
@@ -89,13 +89,13 @@ impl ExportStatus {
     }
 }
 
-fn draw(player: &PlayerHandle, ask: &FigureForm) -> Result<Figure, String> {
+fn draw(player: &PlayerHandle, ask: &FigureForm) -> Result<SvgFile, String> {
     let how = ask.how()?;
     export::svg(&player.get(), &how).map_err(|why| netsplit_draw::numbers::capital(&why.to_string()) + ".")
 }
 
-fn save(figure: &Result<Figure, String>, ask: &FigureForm, stem: &str, say: &Callback<ExportStatus>) {
-    let Ok(Figure { svg, size }) = figure.clone() else { return };
+fn save(figure: &Result<SvgFile, String>, ask: &FigureForm, stem: &str, say: &Callback<ExportStatus>) {
+    let Ok(SvgFile { svg, size }) = figure.clone() else { return };
     let what = WHAT.iter().find(|(what, ..)| *what == ask.what).map_or("", |(_, name, _)| name);
     let name = format!("{stem}-{what}.{}", if ask.png { "png" } else { "svg" });
     if !ask.png {

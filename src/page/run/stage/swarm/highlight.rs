@@ -67,13 +67,13 @@ pub fn highlighted_node_view(
     let look = pick.node;
     let HighlightReason { hovered, selected, focused } = pick.why;
     let shown = hovered || selected || focused;
-    let NodeId(seat) = look.id;
+    let NodeId(index) = look.id;
     let class = class!("node", tone_class(look.glyph.tone), look.health.as_str());
     let rim = pick.radius + 3.0;
     let button = html! {
         <g {class} role={listeners.map(|_| "button")} tabindex={listeners.map(|_| "0")} aria-label={listeners.map(|_| spoken(look, pick.name))}
             aria-hidden={listeners.is_none().then_some("true")} aria-pressed={listeners.map(|_| selected.to_string())} transform={translate(pick.at.x, pick.at.y)}
-            data-node={shown.then(|| pick.name.to_owned())} data-seat={shown.then(|| seat.to_string())}
+            data-node={shown.then(|| pick.name.to_owned())} data-seat={shown.then(|| index.to_string())}
             data-role={look.glyph.role.id()} data-status={look.health.as_str()}
             onkeydown={listeners.map(|listeners| listeners.key.clone())} onfocus={listeners.map(|listeners| listeners.focus.reform(|_: FocusEvent| true))}
             onblur={listeners.map(|listeners| listeners.focus.reform(|_: FocusEvent| false))}>
@@ -83,7 +83,7 @@ pub fn highlighted_node_view(
             if selected { <circle class="selected" r={px(rim)} /> }
         </g>
     };
-    html! { <g key={if listeners.is_some() { "at".to_owned() } else { seat.to_string() }}>{ button }if shown { { label(pick, size) } }</g> }
+    html! { <g key={if listeners.is_some() { "at".to_owned() } else { index.to_string() }}>{ button }if shown { { label(pick, size) } }</g> }
 }
 
 fn label(pick: &HighlightedNode, size: (f64, f64)) -> Html {

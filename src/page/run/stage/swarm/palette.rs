@@ -69,7 +69,7 @@ impl Palette {
             Tone::Client => 3,
             Tone::Good => 4,
             Tone::Bad => 5,
-            Tone::Lie => 6,
+            Tone::Byzantine => 6,
         };
         &self.tones[place]
     }

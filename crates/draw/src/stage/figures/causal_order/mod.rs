@@ -1,9 +1,8 @@
-//! The latest events as a space-time diagram, with a lane from each node's card. The causal past of the latest
-//! event is coloured.
+//! The order of the latest events and their logical clocks, with a lane from each node's card. The causal past of
+//! the latest event is coloured. Unlike [`crate::diagram`], this figure has no time scale.
 
 mod labels;
 mod plan;
-pub mod sequence;
 
 pub use plan::Plan;
 

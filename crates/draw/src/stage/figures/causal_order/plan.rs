@@ -44,13 +44,14 @@ pub struct Plan<'a> {
 impl<'a> Plan<'a> {
     /// Plans the picture's diagram, if it has one on the stage. `vector_clocks` is the reader's switch.
     pub fn new(player: &'a Player, picture: &Picture, layout: &Layout, vector_clocks: bool) -> Option<Self> {
-        let figure = picture.figures.iter().position(|figure| matches!(figure, Figure::SpaceTime { .. }))?;
+        let figure =
+            picture.figures.iter().position(|figure| matches!(figure, Figure::CausalOrder { .. }))?;
         let rect = layout.figures.get(figure).copied().flatten()?;
         let chosen = if vector_clocks { LogicalClockDisplay::Vector } else { LogicalClockDisplay::Hidden };
         let mut plan = Plan {
             player,
             display: player.world().clock_display().unwrap_or(chosen),
-            has_names: picture.figures[figure] == Figure::SpaceTime { has_names: true },
+            has_names: picture.figures[figure] == Figure::CausalOrder { has_names: true },
             lanes: Lifelines::from_cards(layout, rect, player.node_names().len(), &|_| true),
             events: Vec::new(),
         };

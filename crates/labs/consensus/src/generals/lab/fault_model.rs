@@ -23,7 +23,7 @@ fn tolerated(world: &dyn Sim) -> Faults {
     // A general who is a traitor from the start counts as one of the m traitors.
     let has_traitor = !param::liar.is(Traitor::Nobody).holds_in(world);
     let further = (traitors as u16).saturating_sub(u16::from(has_traitor));
-    let liars = if enough { further } else { 0 };
+    let byzantine_nodes = if enough { further } else { 0 };
     Faults {
         crash: false,
         restart: false,
@@ -35,6 +35,6 @@ fn tolerated(world: &dyn Sim) -> Faults {
         offset: 0,
         drift: 0,
         slight_drift: true,
-        liars,
+        byzantine_nodes,
     }
 }

@@ -46,7 +46,7 @@ fn arrows(world: &World) -> Vec<LabelledArrow> {
                 continue;
             }
             if order_known_to(world, from).is_some_and(|known| known != *plan) {
-                let lie = LabelledArrow::new(from, to, Note::toned(t!("lie: {word}", word), Tone::Lie));
+                let lie = LabelledArrow::new(from, to, Note::toned(t!("lie: {word}", word), Tone::Byzantine));
                 arrows.insert(0, LabelledArrow { is_filled: true, ..lie });
             } else if from == COMMANDER || world.config.generals <= ALL_ARROWS_MAX {
                 arrows.push(LabelledArrow::new(from, to, Note::toned(word, plan_tone(*plan))));
@@ -64,7 +64,7 @@ pub fn payload((from, to): (NodeId, NodeId), world: &World) -> PayloadContent {
 fn card(world: &World, node: NodeId) -> Card {
     let (general, card) = (world.node(node), world.card(node));
     let (value, tone) = match (general.fault, general.state.and_then(|state| state.obeys)) {
-        (Some(_), _) => (t!("traitor"), Some(Tone::Lie)),
+        (Some(_), _) => (t!("traitor"), Some(Tone::Byzantine)),
         (None, Some(plan)) if node == COMMANDER => {
             let order = if plan == Plan::Attack { t!("orders an attack") } else { t!("orders a retreat") };
             (order, Some(plan_tone(plan)))

@@ -19,7 +19,7 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
 };
 
 fn tolerated(world: &dyn Sim) -> Faults {
-    Faults { liars: param::f.value_in(world) as u16, ..Faults::ALL }
+    Faults { byzantine_nodes: param::f.value_in(world) as u16, ..Faults::ALL }
 }
 
 /// Returns a random input: a client sends a request or turns Byzantine, or a replica times out. Faulty

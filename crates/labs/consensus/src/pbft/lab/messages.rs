@@ -55,7 +55,7 @@ impl netsplit_sim::Message for Message {
             Message::Status(_) => (Label::untranslated("STATUS"), MessageRole::Request, Tone::Follow),
             Message::State(_) => (Label::untranslated("STATE"), MessageRole::Reply, Tone::Good),
         };
-        let tone = if self.is_lie() { Tone::Lie } else { tone };
+        let tone = if self.is_lie() { Tone::Byzantine } else { tone };
         MessageStyle { kind, form, tone, routine: matches!(self, Message::Status(_)) }
     }
 

@@ -96,7 +96,7 @@ fn phases(world: &World, replicas: &[NodeId]) -> Vec<PhaseBand> {
         kind,
         // The hyphen lets the longest name break on a narrow band.
         name: if kind == "CHECKPOINT" { "check-point".to_owned() } else { kind.to_ascii_lowercase() },
-        marked: Some((Tone::Lie, t!("lie").to_owned())),
+        marked: Some((Tone::Byzantine, t!("lie").to_owned())),
         ..PhaseBand::default()
     };
     let all_to_all = |kind: &'static str, phase: Option<Phase>| {
@@ -143,7 +143,9 @@ fn client_card(world: &World, node: NodeId) -> Card {
             let (yes, all) = (matching.max().unwrap_or(0) as u64, world.config.replies());
             Note::new(t!("replies: {count} of {all}", count = yes.min(all), all))
         }
-        Some(_) if memory.is_some_and(|memory| memory.taken_in) => Note::toned(t!("deceived"), Tone::Lie),
+        Some(_) if memory.is_some_and(|memory| memory.taken_in) => {
+            Note::toned(t!("deceived"), Tone::Byzantine)
+        }
         Some(operation) if matches!(operation.ended, Some((_, Outcome::Ok(_)))) => {
             Note::toned(t!("has its result"), Tone::Good)
         }
@@ -165,7 +167,7 @@ fn replica_card(world: &World, node: NodeId) -> Card {
         progress(replica.disk, world.config).unwrap_or_else(|| Note::new(t!("no request")))
     };
     let notes = match replica.fault {
-        Some(fault) => [Note::toned(t!("Byzantine"), Tone::Lie), Note::new(tr(fault.label))],
+        Some(fault) => [Note::toned(t!("Byzantine"), Tone::Byzantine), Note::new(tr(fault.label))],
         None if world.config.checkpoint <= SHORT_INTERVAL && !replica.disk.changing => {
             water_marks(replica.disk, world.config)
         }
@@ -196,14 +198,14 @@ fn progress(disk: &Disk, config: &Config) -> Option<Note> {
         let state = if is_prepared { t!("prepared") } else { t!("accepted") };
         return Some(Note::toned(
             format!("{state} {}", vote.d),
-            if vote.is_lie() { Tone::Lie } else { Tone::Follow },
+            if vote.is_lie() { Tone::Byzantine } else { Tone::Follow },
         ));
     }
     let Some(last) = disk.executed.last().and_then(Option::as_ref) else {
         return (disk.last_executed > 0).then(|| Note::new(t!("caught up")));
     };
     let state = if last.skipped { t!("skipped") } else { t!(card: "executed") };
-    Some(Note::toned(format!("{state} {}", last.d), if last.lie { Tone::Lie } else { Tone::Good }))
+    Some(Note::toned(format!("{state} {}", last.d), if last.lie { Tone::Byzantine } else { Tone::Good }))
 }
 
 /// The bands already name the honest votes and replies, so only requests, proposals and lies show words.

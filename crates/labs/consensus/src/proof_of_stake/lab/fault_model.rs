@@ -32,7 +32,7 @@ const SPLIT_BY_A_LIAR: Prologue = |cast, _| {
 };
 
 fn tolerated(world: &dyn Sim) -> Faults {
-    let liars =
+    let byzantine_nodes =
         if param::deposit.is(1).holds_in(world) { (param::validators.value_in(world) - 1) / 3 } else { 0 };
-    Faults { liars: liars as u16, ..Faults::ALL }
+    Faults { byzantine_nodes: byzantine_nodes as u16, ..Faults::ALL }
 }

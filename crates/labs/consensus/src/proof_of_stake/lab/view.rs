@@ -76,7 +76,7 @@ impl ProtocolView for Validator {
             },
             ..BlockTreeNode::default()
         });
-        vec![Panel::Tree(tree), stakes(slots, config)]
+        vec![Panel::BlockTree(tree), stakes(slots, config)]
     }
 
     fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {

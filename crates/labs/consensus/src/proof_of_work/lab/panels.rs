@@ -23,7 +23,7 @@ pub fn all(slots: &[NodeState<Node>], monitors: &Monitors, config: &Config) -> V
         ..BlockTreeNode::default()
     });
     let earned = Revenue::of(&monitors.blocks, longest.unwrap_or_default(), config);
-    vec![Panel::Tree(tree), revenue(&earned, config), odds(config)]
+    vec![Panel::BlockTree(tree), revenue(&earned, config), odds(config)]
 }
 
 /// Builds the tree of every block found so far, and also returns the tip of the longest valid public chain.

@@ -42,7 +42,7 @@ fn miner_card(world: &World, node: NodeId) -> Card {
     // Rounded to whole numbers, the shares wouldn't add up to 100.
     let label = t!("{share}%", share = shown(share as f64 / 100.0, u32::from(share % 100 != 0)));
     let conduct = match world.node(node).fault {
-        Some(_) => Note::toned(t!("attacker"), Tone::Lie),
+        Some(_) => Note::toned(t!("attacker"), Tone::Byzantine),
         None => Note::default(),
     };
     Card {
@@ -148,7 +148,7 @@ fn remarks(tree: &BlockTree, blocks: &[&pow::Block], is_attackers: impl Fn(u32) 
     };
     let has_reversal = tree.nodes.iter().any(|node| node.mark.is_some());
     let remark = |nth: u32, node: &BlockTreeNode| match node.status {
-        BlockBranchStatus::Secret => Note::toned(t!("attacker's secret chain"), Tone::Lie),
+        BlockBranchStatus::Secret => Note::toned(t!("attacker's secret chain"), Tone::Byzantine),
         BlockBranchStatus::Refused => Note::toned(t!("invalid"), Tone::Bad),
         BlockBranchStatus::Main | BlockBranchStatus::Side if side == main && Some(node.level) == main => {
             Note::new(t!("tied"))
@@ -158,7 +158,7 @@ fn remarks(tree: &BlockTree, blocks: &[&pow::Block], is_attackers: impl Fn(u32) 
             Note::new(t!("attacker's chain wins"))
         }
         BlockBranchStatus::Main if side.is_some() && is_attackers(nth) => {
-            Note::toned(t!("attacker's longer chain"), Tone::Lie)
+            Note::toned(t!("attacker's longer chain"), Tone::Byzantine)
         }
         BlockBranchStatus::Main if secret >= main => Note::new(t!("public chain")),
         BlockBranchStatus::Main if refused >= main => Note::new(t!("valid chain")),

@@ -46,7 +46,7 @@ pub fn suspicion_chart(slots: &[NodeState<Member>], log: &SuspicionLog, config: 
     };
     let points = log.samples(log.now).map(|(at, level)| (seconds(at - log.start()), level.min(cap)));
     let level = Curve { name, tone: Tone::Follow, points: points.collect() };
-    Panel::Series(LineChart {
+    Panel::LineChart(LineChart {
         title: "Suspicion level",
         x: (msg!("The last 8 seconds"), seconds(SPAN)),
         y: (axis, cap),

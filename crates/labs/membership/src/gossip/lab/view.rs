@@ -106,7 +106,7 @@ fn epidemic(epidemic: &Epidemic, config: &Config) -> Panel {
     let theory = pittel(runs);
     let marks =
         if epidemic.course.is_empty() { Vec::new() } else { vec![("log₂ n + ln n".to_owned(), theory)] };
-    Panel::Series(LineChart {
+    Panel::LineChart(LineChart {
         title: "Epidemic",
         x: (msg!("Cycles since the update"), libm::ceil(theory * 1.5)),
         y: (msg!("Nodes"), runs as f64),

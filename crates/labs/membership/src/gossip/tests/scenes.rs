@@ -10,7 +10,9 @@ fn scene(id: &str) -> Played {
 
 /// Returns the line chart of the epidemic.
 fn series(played: &Played) -> LineChart {
-    let Some(Panel::Series(series)) = played.world.panels().into_iter().next() else { panic!("no series") };
+    let Some(Panel::LineChart(series)) = played.world.panels().into_iter().next() else {
+        panic!("no series")
+    };
     series
 }
 

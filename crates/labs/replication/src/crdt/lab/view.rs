@@ -58,7 +58,7 @@ impl ProtocolView for Replica {
 
     fn panels(slots: &[NodeState<Self>], _: &Monitors, config: &Config) -> Vec<Panel> {
         let sheet = |(place, slot): (usize, &NodeState<Self>)| sheet(NodeId::from(place), slot, config);
-        vec![Panel::Sheets(slots.iter().enumerate().map(sheet).collect())]
+        vec![Panel::Documents(slots.iter().enumerate().map(sheet).collect())]
     }
 }
 

@@ -78,7 +78,7 @@ impl ProtocolView for Deployment {
     fn panels(slots: &[NodeState<Self>], monitors: &Monitors, config: &Config) -> Vec<Panel> {
         let analysis =
             config.strategy.watches().then(|| analysis_table(slots[BALANCER.index()].disk.rollout.analysis));
-        std::iter::once(Panel::Series(monitors.series())).chain(analysis).collect()
+        std::iter::once(Panel::LineChart(monitors.series())).chain(analysis).collect()
     }
 
     fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {

@@ -70,7 +70,7 @@ impl ProtocolView for Balancing {
     }
 
     fn panels(slots: &[NodeState<Self>], monitors: &Monitors, _: &Config) -> Vec<Panel> {
-        vec![Panel::Series(monitors.waits.series()), queues(slots)]
+        vec![Panel::LineChart(monitors.waits.series()), queues(slots)]
     }
 
     fn setting_warnings(config: &Config, _: &NetworkConfig) -> Vec<String> {

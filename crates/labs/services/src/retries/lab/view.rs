@@ -78,8 +78,8 @@ impl ProtocolView for Retries {
             return Vec::new();
         }
         vec![
-            Panel::Series(load_chart(&monitors.traffic.samples, config)),
-            Panel::Series(monitors.waits.series()),
+            Panel::LineChart(load_chart(&monitors.traffic.samples, config)),
+            Panel::LineChart(monitors.waits.series()),
             calls(slots),
         ]
     }

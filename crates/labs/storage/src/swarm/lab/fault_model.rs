@@ -5,7 +5,7 @@ use netsplit_sim::MS;
 /// Any peer can leave, the network can do anything, and one peer can send corrupt data.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["seed", "peer"],
-    tolerated: |_| Faults { offset: 0, drift: 0, liars: 1, ..Faults::ALL },
+    tolerated: |_| Faults { offset: 0, drift: 0, byzantine_nodes: 1, ..Faults::ALL },
     required_settings: &[],
     prologues: &[],
     clusters: &[

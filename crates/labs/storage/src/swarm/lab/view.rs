@@ -69,7 +69,7 @@ impl ProtocolView for Peer {
         let rows = slots.iter().zip(0..).map(row).collect();
         vec![
             Panel::Grid { title: msg!("Pieces"), first: 1, rows },
-            Panel::Series(monitors.series()),
+            Panel::LineChart(monitors.series()),
             uploads(slots),
         ]
     }

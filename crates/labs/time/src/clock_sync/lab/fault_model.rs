@@ -11,7 +11,7 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
         offset: 0,
         drift: 0,
         slight_drift: false,
-        liars: liars(world),
+        byzantine_nodes: byzantine_nodes(world),
         ..Faults::ALL
     },
     required_settings: &[(param::majority.key, &[param::method.is(Method::Ntp)])],
@@ -31,7 +31,7 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     gap: 100 * MS,
 };
 
-fn liars(world: &dyn Sim) -> u16 {
+fn byzantine_nodes(world: &dyn Sim) -> u16 {
     if param::method.is(Method::Ntp).holds_in(world) {
         (param::sources.value_in(world).max(1) as u16 - 1) / 2
     } else {

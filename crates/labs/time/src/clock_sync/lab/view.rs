@@ -53,7 +53,7 @@ impl ProtocolView for Node {
     }
 
     fn panels(slots: &[NodeState<Self>], monitors: &Monitors, _: &Config) -> Vec<Panel> {
-        let offsets = Panel::Series(monitors.series(["n1", "n2", "n3", "n4", "n5"]));
+        let offsets = Panel::LineChart(monitors.series(["n1", "n2", "n3", "n4", "n5"]));
         [offsets, answers(slots)].into_iter().chain(log(slots)).collect()
     }
 

@@ -24,7 +24,7 @@ pub fn panels(slots: &[NodeState<Acid>], monitors: &Monitors, config: &Config) -
     };
     let look = |tx| (format!("T{tx}"), Tone::Client);
     vec![
-        Panel::Screens(screens(slots, config)),
+        Panel::Terminals(screens(slots, config)),
         rows(database, &slot.disk),
         log(&slot.disk),
         Panel::Graph(monitors.graph.picture(msg!("Dependencies"), monitors.last_anomaly.as_deref(), look)),
