@@ -152,7 +152,7 @@ fn button(line: &CutLine, layout: &Layout, taken: &[Rect]) -> Rect {
     // On a full stage, the button covers a label or a figure rather than a card.
     let cards: Vec<Rect> = layout.shown().map(|(_, spot)| spot.body).collect();
     let clear_of = |taken: &[Rect]| {
-        let is_free = |place: &Rect| !place.overlaps_any(&taken);
+        let is_free = |place: &Rect| !place.overlaps_any(taken);
         let on_line = places.iter().copied().filter(is_free).max_by(lowest);
         on_line.or_else(|| nearest_place((width, BUTTON_HEIGHT), end.middle(), &layout.bounds(), is_free))
     };
@@ -165,7 +165,7 @@ fn caption(out: &mut Shapes, line: &CutLine, layout: &Layout, taken: &[Rect]) {
     let points = || line.lines.iter().flatten().copied();
     let Some(end) = points().min_by(|a, b| (a.x + a.y).total_cmp(&(b.x + b.y))) else { return };
     let is_free = |place: &Rect| {
-        !place.overlaps_any(&taken)
+        !place.overlaps_any(taken)
             && !runs_through(line, place.inflated(3.0))
             && points().any(|point| place.distance_to(point) < 30.0)
     };
@@ -212,7 +212,7 @@ fn majority(
     let is_allowed = |place: &Rect| {
         let at = place.middle();
         let nearest = line.sides[side].iter().min_by(|a, b| a.distance_to(at).total_cmp(&b.distance_to(at)));
-        !place.inflated(3.0).overlaps_any(&taken)
+        !place.inflated(3.0).overlaps_any(taken)
             && line.sides.iter().all(|other| distance(other, at) >= distance(&line.sides[side], at))
             && nearest.is_some_and(|card| !crosses(line, at, card.middle()))
             && !runs_through(line, place.inflated(5.0))

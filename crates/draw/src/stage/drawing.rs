@@ -4,8 +4,7 @@
 use super::card::{CardContext, CardDrawing, CardSize, LogGrid, fitted, timeout_bar};
 use super::cuts::{Cuts, CutsRequest};
 use super::figures::causal_order::{self, Plan};
-use super::figures::sequence;
-use super::figures::{self, FigureContext};
+use super::figures::{self, FigureContext, sequence};
 use super::geometry::{Point, Rect};
 use super::in_flight::{self, Flight};
 use super::layout::{Detail, Layout};

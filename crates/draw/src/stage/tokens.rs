@@ -160,7 +160,7 @@ impl Placer<'_> {
     }
 
     fn is_clear_of_cards(&self, rect: &Rect) -> bool {
-        rect.shared(&self.stage) >= rect.width * rect.height - 1e-6 && !rect.overlaps_any(&self.solids)
+        rect.shared(&self.stage) >= rect.width * rect.height - 1e-6 && !rect.overlaps_any(self.solids)
     }
 
     fn is_clear_of_text(&self, rect: &Rect) -> bool {

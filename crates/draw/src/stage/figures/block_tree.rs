@@ -249,7 +249,7 @@ fn remark(out: &mut Shapes, note: &Note, block: Rect, room: Rect, taken: &mut Ve
     let width = font.width(&note.text);
     let left = within(block.middle().x - width / 2.0, room.at.x, room.right() - width);
     let under = Rect::new(left, block.bottom() + 2.0, width, font.height());
-    let is_free = |place: &Rect| place.right() <= room.right() + 0.5 && !place.overlaps_any(&taken);
+    let is_free = |place: &Rect| place.right() <= room.right() + 0.5 && !place.overlaps_any(taken);
     let choices = [(beside, after), (under, vec![note.text.clone()])];
     let Some((place, lines)) = choices.into_iter().find(|(place, _)| is_free(place)) else { return };
     for (nth, line) in lines.iter().enumerate() {

@@ -7,7 +7,7 @@ use crate::run::Run;
 use netsplit_engine::lab::Lab;
 use netsplit_kit::script::run_command;
 use netsplit_kit::sha256::Hash;
-use netsplit_sim::{ExerciseFigure, MS, Micros, NodeId, Value};
+use netsplit_sim::{Figure, MS, Micros, NodeId, Value};
 use netsplit_storage::chord::param;
 
 /// The number of small rings that the lab offers.
@@ -82,10 +82,8 @@ impl Overlay {
         let (mut path, mut fingers) = (Vec::new(), Vec::new());
         for figure in run.world().picture().into_iter().flat_map(|picture| picture.figures) {
             match figure {
-                ExerciseFigure::HashRing(ring) => {
-                    path.extend(ring.path.iter().map(|node| self.ids[node.index()]))
-                }
-                ExerciseFigure::FingerTable(table) => {
+                Figure::HashRing(ring) => path.extend(ring.path.iter().map(|node| self.ids[node.index()])),
+                Figure::FingerTable(table) => {
                     fingers.extend(table.fingers.iter().filter_map(|finger| finger.id));
                 }
                 _ => {}

@@ -140,7 +140,7 @@ pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, 
                 dot - aside + Point::new(width / 2.0 + 4.0, 0.0),
             ]
         };
-        let is_free = |area: &Rect| area.inside(layout.size) && !area.overlaps_any(&taken);
+        let is_free = |area: &Rect| area.inside(layout.size) && !area.overlaps_any(taken);
         let joined = partner.map(|partner| Route::Straight(dot, plan.position(partner)));
         let between = joined.map(|line| beside_line(plan, &line, (width, height))).unwrap_or_default();
         let mut areas =
