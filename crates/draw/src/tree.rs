@@ -3,6 +3,7 @@
 use super::class::class;
 use super::describe::name;
 use super::numbers::{px, round_steps};
+use super::stage::branches::rows;
 use super::stage::geometry::Point;
 use super::stage::route::Route;
 use netsplit_sim::{BlockBranchStatus, BlockTree, BlockTreeNode};
@@ -21,46 +22,6 @@ const SIGNS: f64 = 14.0;
 const NUMBERS: f64 = 30.0;
 /// Below this scale, text is too small to read and is omitted.
 const LEGIBLE: f64 = 0.7;
-
-/// Returns the row of each block, counted from the top.
-pub fn rows(nodes: &[BlockTreeNode]) -> Vec<usize> {
-    // Assign each block to a branch, and record each branch's first and last level. Branch 0 is the main
-    // chain.
-    let mut branches: Vec<(u64, u64)> = vec![(0, u64::MAX)];
-    let mut on: Vec<usize> = Vec::with_capacity(nodes.len());
-    for node in nodes {
-        let parent = node.parent.map(|parent| parent as usize);
-        let goes_on = parent
-            .map(|parent| (on[parent], nodes[parent].level))
-            .filter(|(branch, level)| *branch > 0 && branches[*branch].1 == *level);
-        on.push(match goes_on {
-            _ if node.status == BlockBranchStatus::Main => 0,
-            Some((branch, _)) => {
-                branches[branch].1 = node.level;
-                branch
-            }
-            None => {
-                branches.push((node.level, node.level));
-                branches.len() - 1
-            }
-        });
-    }
-    // Put each branch in the first row where it fits with a gap before it.
-    let mut taken: Vec<Vec<(u64, u64)>> = vec![vec![branches[0]]];
-    let mut row_of = vec![0];
-    for (first, last) in branches.iter().skip(1) {
-        let is_free = |row: &Vec<(u64, u64)>| {
-            row.iter().all(|(from, to)| *last < *from || first.saturating_sub(1) > *to)
-        };
-        let row = taken.iter().position(is_free).unwrap_or(taken.len());
-        if row == taken.len() {
-            taken.push(Vec::new());
-        }
-        taken[row].push((*first, *last));
-        row_of.push(row);
-    }
-    on.into_iter().map(|branch| row_of[branch]).collect()
-}
 
 /// The options for drawing a block tree.
 pub struct View<'a> {

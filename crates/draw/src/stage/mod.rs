@@ -3,6 +3,7 @@
 
 pub mod arrange;
 pub mod beside;
+pub mod branches;
 pub mod card;
 mod contour;
 pub mod cut;

@@ -125,7 +125,7 @@ fn places(nodes: &[BlockTreeNode], is_backed: &[bool], rect: Rect) -> Vec<Option
     let (least, kept) = if rect.width > 460.0 { (COLUMN.1, REMARK) } else { (COLUMN.0, 0.0) };
     let span = rect.width - kept - BLOCK.0 - 2.0 * MARKER;
     let gaps = ((span / least) as usize).max(1);
-    let (levels, rows) = (levels(nodes, is_backed, gaps + 1), crate::tree::rows(nodes));
+    let (levels, rows) = (levels(nodes, is_backed, gaps + 1), crate::stage::branches::rows(nodes));
     let column = |node: &BlockTreeNode| levels.iter().position(|level| *level == node.level);
     let mut used: Vec<usize> = Vec::new();
     for (_, row) in nodes.iter().zip(&rows).filter(|(node, _)| column(node).is_some()) {
