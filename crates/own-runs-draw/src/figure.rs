@@ -3,7 +3,7 @@
 use crate::diagram::{Diagram, Geometry, Stretch, Visibility};
 use crate::stage;
 use netsplit_draw::export::{
-    DIAGRAM, Figure, FigureContent, FigureError, FigureOptions, Part, STAGE, assembled,
+    DIAGRAM, FigureContent, FigureError, FigureOptions, Part, STAGE, SvgFile, assembled,
 };
 use netsplit_own_runs::Run;
 use netsplit_text::tn;
@@ -16,7 +16,7 @@ const OWN_DIAGRAM: [&str; 3] = [DIAGRAM[0], DIAGRAM[1], include_str!("../../../s
 ///
 /// # Errors
 /// Fails if the span is empty, or if a stage is requested and the run has none.
-pub fn own_run_svg(run: &Run, title: &str, event: u32, how: &FigureOptions) -> Result<Figure, FigureError> {
+pub fn own_run_svg(run: &Run, title: &str, event: u32, how: &FigureOptions) -> Result<SvgFile, FigureError> {
     let (mut parts, mut about) = (Vec::new(), Vec::new());
     if how.what != FigureContent::Diagram {
         if !stage::has_stage(run) {

@@ -2,7 +2,7 @@
 
 use super::geometry::Point;
 use super::route::Route;
-use netsplit_sim::{DeliveryStatus, LossReason, MessageRecord, Micros};
+use netsplit_sim::{DeliveryStatus, LossReason, MessageRecord};
 
 /// How long a lost message stays visible, as a fraction of its flight time.
 pub const LINGER: f64 = 0.3;
@@ -87,7 +87,7 @@ pub fn message_dot(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use netsplit_sim::{MessageId, MessageRole, MessageStyle, NodeId, Tone};
+    use netsplit_sim::{MessageId, MessageRole, MessageStyle, Micros, NodeId, Tone};
 
     fn message(fate: DeliveryStatus, ends: Micros) -> MessageRecord {
         let name = MessageId { from: NodeId(0), to: NodeId(1), nth: 1, copy: 0 };
