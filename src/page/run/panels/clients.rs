@@ -7,12 +7,14 @@ use crate::platform;
 use netsplit_checkers::consistency_board;
 use netsplit_draw::class::class;
 use netsplit_draw::clients::bars::{
-    Chart, HEAD, OperationBar, Point, SHOWN_MAX, answer_text, call_text, chart, orders, short_call_text,
+    HEAD, HistoryChart, LinearizationPoint, PlacedBar, SHOWN_MAX, answer_text, call_text, chart, orders,
+    short_call_text,
 };
 use netsplit_draw::clients::verdict::{JUDGED_MAX, Judgement, fingerprint, in_words, judgement};
 use netsplit_draw::describe::name;
 use netsplit_draw::diagram::scale::{tick_label, tick_step};
 use netsplit_draw::numbers::{capital, px, seconds};
+use netsplit_draw::stage::geometry::path;
 use netsplit_engine::controls::{Msg, PlayerHandle};
 use netsplit_sim::{Operation, Outcome, PropertyStatus, SharedVec, When};
 use netsplit_text::{t, tn, tr};
@@ -179,7 +181,7 @@ fn seek(operation: &Operation, dispatch: &Callback<Msg>) -> Callback<MouseEvent>
 }
 
 /// Draws the client names, which stay in place while the bars scroll.
-fn lane_names(chart: &Chart, names: &[String]) -> Html {
+fn lane_names(chart: &HistoryChart, names: &[String]) -> Html {
     html! {
         <svg width={px(NAMES)} height={px(chart.size.1 + 18.0)} aria-hidden="true">
             { for chart.clients.iter().map(|(client, top)| html! {
@@ -189,9 +191,14 @@ fn lane_names(chart: &Chart, names: &[String]) -> Html {
     }
 }
 
-fn picture(chart: &Chart, history: &SharedVec<Operation>, marks: &Marks, dispatch: &Callback<Msg>) -> Html {
+fn picture(
+    chart: &HistoryChart,
+    history: &SharedVec<Operation>,
+    marks: &Marks,
+    dispatch: &Callback<Msg>,
+) -> Html {
     let (width, height) = (chart.size.0 + TAIL, chart.size.1 + 18.0);
-    let bar = |bar: &OperationBar| {
+    let bar = |bar: &PlacedBar| {
         let onclick = seek(history.get(bar.number)?, dispatch);
         let unplaced = marks.is_unplaced(bar.number);
         Some(draw(bar, width, history.get(bar.number)?, unplaced, onclick))
@@ -213,14 +220,12 @@ fn picture(chart: &Chart, history: &SharedVec<Operation>, marks: &Marks, dispatc
 }
 
 /// Draws the linearization points for one key, with a line that connects them in order.
-fn order_line(order: &[Point], marks: &Marks) -> Html {
-    let corner =
-        |(i, (_, x, y)): (usize, &Point)| format!("{}{} {}", if i == 0 { "M" } else { "L" }, px(*x), px(*y));
-    let line: String = order.iter().enumerate().map(corner).collect();
-    let diamond = |(number, x, y): &Point| {
+fn order_line(order: &[LinearizationPoint], marks: &Marks) -> Html {
+    let line = path(&order.iter().map(|(_, at)| *at).collect::<Vec<_>>(), false);
+    let diamond = |(number, at): &LinearizationPoint| {
         let place = marks.point(*number).map_or(0, |(_, place)| place);
         html! {
-            <path key={*number} class="op-point" data-point={place.to_string()} d={format!("M{} {}l4.5 4.5-4.5 4.5-4.5-4.5z", px(*x), px(y - 4.5))}>
+            <path key={*number} class="op-point" data-point={place.to_string()} d={format!("M{} {}l4.5 4.5-4.5 4.5-4.5-4.5z", px(at.x), px(at.y - 4.5))}>
                 <title>{ t!("Linearization point {place} for this key", place) }</title>
             </path>
         }
@@ -228,7 +233,7 @@ fn order_line(order: &[Point], marks: &Marks) -> Html {
     html! { <g key={order.first().map_or(0, |(number, ..)| *number)}><path class="op-order" d={line} />{ for order.iter().map(diamond) }</g> }
 }
 
-fn ticks(chart: &Chart, height: f64) -> Html {
+fn ticks(chart: &HistoryChart, height: f64) -> Html {
     let (start, scale) = chart.scale;
     let step = tick_step(scale);
     let until = start + (chart.size.0 / scale) as u64;
@@ -270,7 +275,7 @@ fn texts(operation: &Operation, unplaced: bool) -> [String; 2] {
 }
 
 fn draw(
-    bar: &OperationBar,
+    bar: &PlacedBar,
     edge: f64,
     operation: &Operation,
     unplaced: bool,

@@ -125,7 +125,7 @@ fn places(nodes: &[BlockTreeNode], is_backed: &[bool], rect: Rect) -> Vec<Option
     let (least, kept) = if rect.width > 460.0 { (COLUMN.1, REMARK) } else { (COLUMN.0, 0.0) };
     let span = rect.width - kept - BLOCK.0 - 2.0 * MARKER;
     let gaps = ((span / least) as usize).max(1);
-    let (levels, rows) = (levels(nodes, is_backed, gaps + 1), crate::tree::rows(nodes));
+    let (levels, rows) = (levels(nodes, is_backed, gaps + 1), crate::stage::branches::rows(nodes));
     let column = |node: &BlockTreeNode| levels.iter().position(|level| *level == node.level);
     let mut used: Vec<usize> = Vec::new();
     for (_, row) in nodes.iter().zip(&rows).filter(|(node, _)| column(node).is_some()) {
@@ -249,9 +249,7 @@ fn remark(out: &mut Shapes, note: &Note, block: Rect, room: Rect, taken: &mut Ve
     let width = font.width(&note.text);
     let left = within(block.middle().x - width / 2.0, room.at.x, room.right() - width);
     let under = Rect::new(left, block.bottom() + 2.0, width, font.height());
-    let is_free = |place: &Rect| {
-        place.right() <= room.right() + 0.5 && !taken.iter().any(|other| place.overlaps(other))
-    };
+    let is_free = |place: &Rect| place.right() <= room.right() + 0.5 && !place.overlaps_any(taken);
     let choices = [(beside, after), (under, vec![note.text.clone()])];
     let Some((place, lines)) = choices.into_iter().find(|(place, _)| is_free(place)) else { return };
     for (nth, line) in lines.iter().enumerate() {
