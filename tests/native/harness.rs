@@ -1,5 +1,7 @@
 //! Tests the library for other people's protocols. Its front page is a doctest.
 
+mod late_messages;
+
 use netsplit_harness::prelude::*;
 
 choices! { pub enum Storage { Memory "memory", Disk "disk", } }
@@ -59,7 +61,7 @@ impl<const IS_FIXED: bool> Properties for Counter<IS_FIXED> {
     fn check_after_event((): &mut (), seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let node = &seen.nodes[seen.node.index()];
         if node.state.as_ref().is_some_and(|counter| counter.0 < node.disk) {
-            report.add_violation(MONOTONIC, &[seen.node], "The counter went back.".to_owned().into());
+            report.add_violation(MONOTONIC, &[seen.node], "The counter went back.".into());
         }
     }
 }

@@ -42,6 +42,7 @@ impl Explorer {
     }
 
     /// Sets the simulated time over which a schedule's faults are spread. The default is `2_000 * MS`.
+    /// Every other schedule reacts to what the nodes do, and lasts twice as long.
     pub fn duration(self, duration: Micros) -> Self {
         Explorer { duration, ..self }
     }
@@ -51,7 +52,7 @@ impl Explorer {
         Explorer { seed, ..self }
     }
 
-    /// Sets the faults to inject, which can depend on the world's settings:
+    /// Sets the faults to inject, which can depend on the run's settings:
     /// `.faults(|_| Faults { crash: false, ..Faults::ALL })`. The default is [`Faults::ALL`].
     /// Only nodes with the role `server` crash or pause.
     pub fn faults(self, faults: fn(&dyn Sim) -> Faults) -> Self {
@@ -81,7 +82,7 @@ impl Explorer {
         }
     }
 
-    /// Searches, and returns the first failing run after shrinking it.
+    /// Searches, and returns the first failing run after shrinking it. If there is none, prints what was tried.
     ///
     /// # Panics
     /// Panics if the settings are invalid, or if a run gets stuck and so can't be checked.
@@ -90,7 +91,8 @@ impl Explorer {
         let lab = self.lab();
         let run = payload::encode(&Scenario { settings: self.settings.clone(), ..preset::fresh(lab) }, None);
         let question = SearchQuestion { run, from_shown: false, any_fault: false, seed: self.seed };
-        let search = Search::new(lab, &question).unwrap_or_else(|why| panic!("{why}"));
+        let search = Search::new(lab, &question).unwrap_or_else(|why| panic!("{why}")).harsh();
+        let mut events = 0;
         for number in 0..self.schedules {
             let attempt = search.attempt(number);
             if let Some(failure) = attempt.failure {
@@ -98,11 +100,14 @@ impl Explorer {
                 while shrinker.step() {}
                 return Some(Run::replay(lab, &shrinker.best().link).unwrap_or_else(|why| panic!("{why}")));
             }
+            events += attempt.events;
             assert!(
                 !attempt.stuck,
                 "schedule {number} got stuck. Look for a timer of 0, or for messages that multiply without end"
             );
         }
+        let faults = search.faults().describe();
+        println!("No violation in {} schedules with {events} events. Faults: {faults}.", self.schedules);
         None
     }
 

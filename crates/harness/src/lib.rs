@@ -18,7 +18,7 @@ pub mod prelude {
     pub use netsplit_sim::{
         Context, MS, Message, Micros, MonitorContext, NodeId, NodeSpec, NodeState, Properties,
         PropertyDescription, PropertyReport, Protocol, ProtocolView, Unit, choices, config, narrate,
-        properties, story,
+        network_param, properties, story,
     };
     // `config!` and `choices!` need the name `serde` in scope.
     pub use serde::{self, Serialize};

@@ -120,6 +120,12 @@ impl From<String> for StoryLine {
     }
 }
 
+impl From<&str> for StoryLine {
+    fn from(sentence: &str) -> Self {
+        sentence.to_owned().into()
+    }
+}
+
 impl StoryLine {
     pub fn new(template: &'static StoryTemplate, args: Vec<Value>) -> Self {
         StoryLine { id: template.id, text: template.text, milestone: template.milestone, args }

@@ -178,6 +178,16 @@ impl Search {
         })
     }
 
+    /// Adds the schedules that a playground program always gets, such as very late messages and immediate restarts.
+    /// They suit any protocol whose fault model hasn't been tuned to its timeouts.
+    #[must_use]
+    pub fn harsh(mut self) -> Self {
+        for (plan, _) in &mut self.casts {
+            plan.is_harsh = true;
+        }
+        self
+    }
+
     /// Returns the settings that the search adds so that a disabled rule can cause a visible failure.
     pub fn assumed(&self) -> &Settings {
         &self.assumed
@@ -283,9 +293,9 @@ impl Search {
             (Some(program), 1) if all.network => {
                 late(calm).draw_slow_kinds(program.handler_names(), &mut rng)
             }
-            (Some(_), 2) if all.network => late(calm).draw_stragglers(&mut rng),
-            (Some(_), 6) if all.network => late(faults).draw_stragglers(&mut rng),
-            (Some(_), 3 | 7) => plan.draw_lasting_fault(&mut rng),
+            (_, 1 | 2) if plan.is_harsh && all.network => late(calm).draw_stragglers(&mut rng),
+            (_, 6) if plan.is_harsh && all.network => late(faults).draw_stragglers(&mut rng),
+            (_, 3 | 7) if plan.is_harsh => plan.draw_lasting_fault(&mut rng),
             _ => Plan { faults, ..plan.clone() }.draw(&mut rng),
         };
         let inputs = self.with_opening(inputs, plan, number, &mut rng);
