@@ -1,7 +1,7 @@
 use super::group::Group;
-use super::map::{KEYS, Key};
+use super::map::{KEYS, Key, Range};
 use super::message::Message;
-use super::{Config, Disk, Node, story};
+use super::{CONTROLLER, Config, Disk, Node, story};
 use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_kit::linearizability_monitor::{self, LinearizabilityMonitor};
 use netsplit_kit::liveness;
@@ -25,6 +25,9 @@ netsplit_sim::properties! {
     DURABILITY "Durability":
         "A write that has been acknowledged or read is never lost. A copy of it exists until a later write \
          replaces it. The controller never loses a configuration that it has published either.";
+    HANDED_OVER "Every Hand-over Finishes":
+        "Every shard eventually reaches its new owner. Once the faults have stopped, all groups catch up with \
+         the latest configuration, even if no client is waiting.", eventually 5_000 * MS;
 }
 
 /// The result of an update. It counts from the moment when a group acknowledges it, because other clients can
@@ -47,6 +50,36 @@ impl Durable for Stored {
     }
 }
 
+/// A group that hasn't finished switching to a configuration.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Straggler {
+    group: NodeId,
+    configuration: u32,
+    /// A shard that the group is waiting for.
+    missing: Option<Range>,
+}
+
+impl Straggler {
+    /// Returns the group that is furthest behind, because the others might only be waiting for that group.
+    fn find(seen: &MonitorContext<Node>) -> Option<Self> {
+        let latest = seen.nodes[CONTROLLER.index()].disk.configuration().number;
+        let stragglers = seen.config.group_ids().filter_map(|id| {
+            let Disk::Group(group) = &seen.nodes[id.index()].disk else { return None };
+            let configuration = group.configuration.number + u32::from(!group.is_migrating());
+            let straggler = Straggler { group: id, configuration, missing: group.incoming.first().copied() };
+            (group.is_migrating() || configuration <= latest).then_some(straggler)
+        });
+        stragglers.min_by_key(|it| (it.configuration, it.missing.is_none()))
+    }
+
+    fn describe(self) -> StoryLine {
+        match self.missing {
+            Some(range) => story::STRANDED.fill_placeholders([self.group.into(), range.to_string().into()]),
+            None => story::BEHIND.fill_placeholders([self.group.into(), self.configuration.into()]),
+        }
+    }
+}
+
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     history: LinearizabilityMonitor,
@@ -58,6 +91,9 @@ pub struct Monitors {
     stored: DurabilityMonitor<Stored>,
     /// The number of the controller's latest configuration.
     published: u32,
+    /// The group that is furthest behind, and since when. Progress restarts the wait, so that a long backlog of
+    /// configurations doesn't miss the deadline.
+    straggler: Option<(Straggler, Micros)>,
     /// When each waiting client began its request.
     waiting: SortedMap<NodeId, Micros>,
     /// The client that last got an impossible reply, and the serial number of its request.
@@ -70,6 +106,10 @@ impl Properties for Node {
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
+        let straggler = Straggler::find(seen);
+        if straggler != monitors.straggler.map(|(known, _)| known) {
+            monitors.straggler = straggler.map(|new| (new, seen.when.at));
+        }
         let node = &seen.nodes[seen.node.index()];
         match &node.disk {
             Disk::Controller(_) => {
@@ -115,7 +155,10 @@ impl Properties for Node {
         network.loss <= 500 && 4 * network.delay_max + config.timeout <= 400 * MS
     }
 
-    fn waiting_since(_: usize, monitors: &Monitors) -> Option<Micros> {
+    fn waiting_since(property: usize, monitors: &Monitors) -> Option<Micros> {
+        if property == HANDED_OVER {
+            return monitors.straggler.map(|(_, since)| since);
+        }
         monitors.waiting.iter().map(|(_, since)| *since).min()
     }
 
@@ -124,6 +167,9 @@ impl Properties for Node {
     }
 
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        if property == HANDED_OVER {
+            return monitors.straggler.map(|(straggler, _)| straggler.describe());
+        }
         let (client, since) =
             monitors.waiting.iter().min_by_key(|(_, since)| *since).filter(|_| property == ANSWERED)?;
         Some(liveness::UNANSWERED.fill_placeholders([(*client).into(), Value::Time(*since)]))

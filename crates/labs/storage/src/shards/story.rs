@@ -41,5 +41,7 @@ netsplit_sim::story! {
     TWICE "shards.twice" "{0} executes {1}'s request, although {2} has already executed it.";
     AGAIN "shards.again" "{0} executes {1}'s request a second time, because it has lost its duplicate table.";
     LOST "shards.lost" "A group stored {1} for {0} and sent an acknowledgement, but now no group has that value.";
+    STRANDED "shards.stranded" "{0} is still waiting for shard {1}.";
+    BEHIND "shards.behind" "{0} hasn't finished switching to configuration {1}.";
     MAP_LOST "shards.map-lost" "The controller has lost configuration {0}, so it no longer knows which group owns which shard.";
 }

@@ -2,11 +2,12 @@
 
 mod judge;
 
+use crate::consensus::verdict;
 use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
-use crate::replay::{replay, scripted, violated_at};
+use crate::replay::{causes, replay, scripted, violated_at};
 use netsplit_kit::script::run_command;
-use netsplit_sim::NodeId;
+use netsplit_sim::{MS, NodeId, PropertyStatus};
 use netsplit_storage::shards::Config;
 use netsplit_storage::shards::map::{Configuration, Key};
 use netsplit_test_support::runs::{Played, lab, measured, played, world};
@@ -14,6 +15,8 @@ use netsplit_test_support::runs::{Played, lab, measured, played, world};
 pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
 
 const QUIET: &str = "rate=0 delay_min=30 delay_max=30";
+const ANSWERED: &str = "Every Request Is Answered";
+const HANDED_OVER: &str = "Every Hand-over Finishes";
 const ANN: u16 = 4;
 
 fn scene(id: &str) -> Played {
@@ -151,4 +154,41 @@ fn a_published_configuration_is_lost_with_the_controllers_disk() {
     let inputs = "10 wipe ctl; 20 restart ctl; 100 ctl move key=K group=g3; 500 wipe ctl";
     let played = replay("shards", "rate=0", inputs, 600);
     assert_eq!(violated_at(&played, "Durability"), Some(500));
+}
+
+#[test]
+fn a_stuck_hand_over_is_reported_although_no_client_is_waiting() {
+    let lost_shard = "100 c1 write key=A value=1; 400 kill g3; 500 ctl move key=A group=g3; 1500 restart g3";
+    let lost_acknowledgement = "100 ctl move key=A group=g3; 125 drop g3>g1#1; 500 ctl move key=D group=g3";
+    for (inputs, reason) in [(lost_shard, "shards.stranded"), (lost_acknowledgement, "shards.behind")] {
+        let stuck = replay("shards", "rate=0 resend=off", inputs, 60_000);
+        assert_eq!((stuck.violated(), causes(&stuck, HANDED_OVER)), (vec![HANDED_OVER], vec!["rule"]));
+        assert_eq!(verdict(&*stuck.world, HANDED_OVER).awaited.map(|line| line.id), Some(reason));
+        let resent = replay("shards", "rate=0", inputs, 60_000);
+        assert_eq!(verdict(&*resent.world, HANDED_OVER).standing, PropertyStatus::Holds);
+    }
+}
+
+#[test]
+fn a_long_backlog_of_hand_overs_misses_no_deadline() {
+    let inputs = "100 ctl move key=A group=g3; 100 ctl move key=A group=g1;".repeat(100);
+    let busy = verdict(&*replay("shards", "rate=0", &inputs, 5_200).world, HANDED_OVER);
+    assert_eq!((busy.standing, busy.awaited.is_some()), (PropertyStatus::Holds, true));
+}
+
+#[test]
+fn no_deadline_passes_while_a_shard_is_postponed() {
+    let inputs = "100 ctl move key=A group=g3; 115 delay g1>g3#1 10000; 120 c1 read key=A";
+    for property in [ANSWERED, HANDED_OVER] {
+        let at = |ms| verdict(&*replay("shards", "rate=0 resend=off", inputs, ms).world, property).standing;
+        assert_eq!([9_000, 14_000].map(at), [PropertyStatus::Pending, PropertyStatus::Holds], "{property}");
+    }
+}
+
+#[test]
+fn a_deadline_counts_from_the_arrival_of_a_postponed_message() {
+    let inputs = "100 ctl move key=A group=g3; 115 drop g1>g3#1; 120 c1 read key=A; 125 delay c1>g1#1 10000";
+    let at =
+        |ms| verdict(&*replay("shards", "rate=0 resend=off", inputs, ms).world, ANSWERED).missed_deadline;
+    assert_eq!([14_000, 16_000].map(at), [None, Some(15_130 * MS)]);
 }
