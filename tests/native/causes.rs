@@ -42,6 +42,16 @@ fn the_command_line_tells_assumptions_rules_and_settings_apart() {
 }
 
 #[test]
+fn the_command_line_names_a_setting_that_gives_a_property_up_before_any_violation() {
+    let arguments = ["rpc", "--set", "semantics=at-least-once", "--until", "1ms"];
+    let sentence = "With “Call semantics” set to at least once, this property isn't guaranteed.";
+    assert_eq!(report(&arguments)["verdicts"][0]["given_up_by"], json!([sentence]));
+    for command in [&["run"][..], &["run", "--transcript"]] {
+        assert_says(&stdout(&[command, &arguments].concat()), &["not violated so far", sentence]);
+    }
+}
+
+#[test]
 fn a_missed_deadline_has_a_time_and_a_reason() {
     let found = netsplit_test_support::golden_files::text(
         "crates/labs/transactions/src/spanner/lab/counterexamples.txt",

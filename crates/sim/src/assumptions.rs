@@ -64,6 +64,14 @@ pub(crate) struct Risk {
     pub is_lasting: bool,
 }
 
+impl Risk {
+    /// Whether this risk comes from settings that give up the property at this index.
+    pub fn gives_up(&self, property: usize) -> bool {
+        matches!(self.cause, Cause::Settings(_))
+            && self.properties.is_some_and(|those| those.contains(&property))
+    }
+}
+
 /// Compares a protocol's assumptions with what has happened in a run.
 pub struct Assumptions<'a> {
     pub faults: &'a FaultHistory,

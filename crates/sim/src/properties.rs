@@ -87,6 +87,9 @@ pub struct Verdict {
     /// nothing, the protocol itself is wrong.
     #[serde(skip)]
     pub causes: Vec<Cause>,
+    /// The current settings that give the property up. After a violation this is empty, and `causes` applies.
+    #[serde(skip)]
+    pub given_up_by: Vec<Cause>,
 }
 
 /// Collects the monitors' findings after one event.

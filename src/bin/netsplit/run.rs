@@ -8,10 +8,10 @@ use netsplit_catalogue::route;
 use netsplit_checkers::events;
 use netsplit_draw::text_export;
 use netsplit_engine::lab::Lab;
-use netsplit_engine::scenario::verdict::{describe_causes, describe_missed_deadline};
+use netsplit_engine::scenario::verdict::{describe_missed_deadline, describe_status, explanations};
 use netsplit_engine::scenario::{EVENTS_MAX, Scenario, transcript};
 use netsplit_sim::{FormattedMs, MS, Micros, Panel, Sim, StoryRecord, Trace, Value, Verdict, When};
-use netsplit_text::{t, tr};
+use netsplit_text::t;
 use serde_json::json;
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
@@ -181,16 +181,14 @@ fn to_text(ran: &Ran) -> String {
     let width =
         verdicts.iter().map(|verdict| verdict.property.label.text().chars().count()).max().unwrap_or(0);
     for verdict in verdicts {
-        let _ =
-            writeln!(out, "  {:<width$}  {}", verdict.property.label.text(), tr(verdict.standing.as_str()));
+        let _ = writeln!(out, "  {:<width$}  {}", verdict.property.label.text(), describe_status(&verdict));
         if let Some(violation) = &verdict.violation {
             let (time, number) = (FormattedMs(violation.when.at), violation.when.events);
             let line = violation.line.plain_text(names);
             let _ =
                 writeln!(out, "    {}", t!("at {time} (after event {number}): {line}", time, number, line));
         }
-        let causes = describe_causes(ran.lab, &verdict.causes, names);
-        for text in describe_missed_deadline(&verdict, names).into_iter().chain(causes) {
+        for text in explanations(ran.lab, &verdict, names) {
             let _ = writeln!(out, "    {text}");
         }
     }
@@ -252,6 +250,7 @@ fn verdict_json(verdict: &Verdict, names: &[String]) -> serde_json::Value {
     json!({
         "property": verdict.property.label.id(), "verdict": verdict.standing.as_str(),
         "violation": by_event.or(by_deadline), "causes": causes.collect::<Vec<_>>(),
+        "given_up_by": verdict.given_up_by.iter().map(|cause| cause.plain_text(names)).collect::<Vec<_>>(),
     })
 }
 

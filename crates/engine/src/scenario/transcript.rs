@@ -1,7 +1,7 @@
 //! Formats a run as a readable transcript: each input, then a horizontal rule, then the events that followed.
 
 use super::text::InputFormat;
-use super::verdict::{describe_causes, describe_missed_deadline};
+use super::verdict::{describe_status, explanations};
 use crate::lab::Lab;
 use netsplit_sim::{
     DeliveryStatus, EventKind, EventRecord, FormattedMs, LossReason, MessageRecord, Micros, PropertyStatus,
@@ -161,10 +161,9 @@ impl Writer<'_> {
                     );
                     self.say(&format!("{name}: {said}"));
                 }
-                (_, standing) => self.say(&format!("{name}: {}", tr(standing.as_str()))),
+                _ => self.say(&format!("{name}: {}", describe_status(verdict))),
             }
-            let causes = describe_causes(self.inputs.lab, &verdict.causes, self.names);
-            for text in describe_missed_deadline(verdict, self.names).into_iter().chain(causes) {
+            for text in explanations(self.inputs.lab, verdict, self.names) {
                 self.say(&format!("  {text}"));
             }
         }

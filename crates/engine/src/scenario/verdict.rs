@@ -1,8 +1,23 @@
-//! The sentences that explain a violated property, on the page and on the command line.
+//! The sentences that explain a verdict, on the page and on the command line.
 
 use crate::lab::Lab;
-use netsplit_sim::{Cause, FormattedMs, Verdict};
+use netsplit_sim::{Cause, FormattedMs, PropertyStatus, Verdict};
 use netsplit_text::{t, tr};
+
+/// Whether a property has held so far, although the settings give it up.
+pub fn holds_without_guarantee(verdict: &Verdict) -> bool {
+    verdict.standing == PropertyStatus::Holds && !verdict.given_up_by.is_empty()
+}
+
+/// Returns a property's status in a word or two.
+pub fn describe_status(verdict: &Verdict) -> &'static str {
+    if holds_without_guarantee(verdict) { t!("not violated so far") } else { tr(verdict.standing.as_str()) }
+}
+
+/// Names the settings that give up a property that hasn't been violated, if there are any.
+pub fn describe_given_up(verdict: &Verdict) -> Option<String> {
+    verdict.given_up_by.iter().map(|cause| cause.plain_text(&[])).reduce(|text, next| text + " " + &next)
+}
 
 /// Says when a liveness property should have been fulfilled and what is missing, if it has missed its deadline.
 pub fn describe_missed_deadline(verdict: &Verdict, names: &[String]) -> Option<String> {
@@ -32,4 +47,13 @@ pub fn causes_heading(lab: &Lab, causes: &[Cause]) -> Option<&'static str> {
 pub fn describe_causes(lab: &Lab, causes: &[Cause], names: &[String]) -> Option<String> {
     let heading = causes_heading(lab, causes)?.to_owned();
     Some(causes.iter().fold(heading, |text, cause| text + " " + &cause.plain_text(names)))
+}
+
+/// Returns the paragraphs that follow a property's status in a text report.
+pub fn explanations(lab: &Lab, verdict: &Verdict, names: &[String]) -> Vec<String> {
+    let causes = describe_causes(lab, &verdict.causes, names);
+    [describe_given_up(verdict), describe_missed_deadline(verdict, names), causes]
+        .into_iter()
+        .flatten()
+        .collect()
 }

@@ -56,7 +56,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         risks
     }
 
-    fn current_risks(&self) -> Vec<Risk> {
+    pub(super) fn current_risks(&self) -> Vec<Risk> {
         let params = || self.protocol.params().iter().chain(NetworkConfig::params());
         let under_way = self.flights.iter().flatten().map(|flight| self.now - flight.sent_at);
         let mut run = Assumptions {

@@ -2,6 +2,7 @@
 
 use super::erased::ErasedProtocol;
 use super::{Engine, World};
+use crate::assumptions::Risk;
 use crate::byzantine::ByzantineFault;
 use crate::clock::LogicalClockDisplay;
 use crate::command::CommandSpec;
@@ -132,11 +133,11 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
 
     /// See [`Sim::verdicts`].
     fn verdicts(&self) -> Vec<Verdict> {
-        let all = 0..self.protocol.properties().len();
-        all.filter(|i| self.protocol.is_property_enabled(*i)).map(|i| self.verdict(i)).collect()
+        let (all, risks) = (0..self.protocol.properties().len(), self.current_risks());
+        all.filter(|i| self.protocol.is_property_enabled(*i)).map(|i| self.verdict(i, &risks)).collect()
     }
 
-    fn verdict(&self, index: usize) -> Verdict {
+    fn verdict(&self, index: usize, risks: &[Risk]) -> Verdict {
         let property = self.protocol.properties()[index];
         let standing = self.standing(index, property.kind);
         let recorded = self.violations.iter().find(|(violation, _)| violation.property == index);
@@ -150,7 +151,10 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             (None, _) => (None, None, Vec::new()),
         };
         let awaited = self.protocol.describe_wait(index);
-        Verdict { property, standing, violation, awaited, missed_deadline, causes }
+        let settings =
+            risks.iter().filter(|risk| standing != PropertyStatus::Violated && risk.gives_up(index));
+        let given_up_by = settings.map(|risk| risk.cause.clone()).collect();
+        Verdict { property, standing, violation, awaited, missed_deadline, causes, given_up_by }
     }
 
     /// See [`Sim::setting`].

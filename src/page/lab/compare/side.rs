@@ -2,7 +2,7 @@
 //! side are highlighted.
 
 use super::{ComparePage, Event};
-use crate::page::run::panels::status_symbol_and_css_class;
+use crate::page::run::panels::verdict_symbol_and_css_class;
 use crate::page::run::stage::{StageProps, stage_view};
 use crate::page::widgets::memo::memo_view_by_version;
 use crate::page::widgets::prose::sentence_view;
@@ -12,6 +12,7 @@ use netsplit_draw::numbers::{capital, seconds, shown, thousands};
 use netsplit_draw::stage::look::Highlights;
 use netsplit_engine::controls::{Msg, PlayerHandle};
 use netsplit_engine::player::{Player, RunStats, Side};
+use netsplit_engine::scenario::verdict::{describe_given_up, describe_status};
 use netsplit_sim::{Micros, format_decimal};
 use netsplit_text::{t, tn, tr};
 use std::rc::Rc;
@@ -188,13 +189,13 @@ fn verdicts(own: &Player, other: &Player) -> Html {
     let mine = own.world().verdicts();
     let law = |verdict: &netsplit_sim::Verdict| {
         let name = verdict.property.label.id();
-        let (mark, class) = status_symbol_and_css_class(verdict.standing);
+        let (mark, class) = verdict_symbol_and_css_class(verdict);
         let same = theirs
             .iter()
             .any(|other| other.property.label.id() == name && other.standing == verdict.standing);
         html! {
-            <li key={name} class={class!("inv", (!same).then_some("differs"))} data-check={name} data-verdict={verdict.standing.as_str()}>
-                <span class={class} aria-hidden="true">{ mark }</span>{ tr(name) }<span class="unseen">{ format!(": {}", tr(verdict.standing.as_str())) }</span>
+            <li key={name} class={class!("inv", (!same).then_some("differs"))} title={describe_given_up(verdict)} data-check={name} data-verdict={verdict.standing.as_str()}>
+                <span class={class} aria-hidden="true">{ mark }</span>{ tr(name) }<span class="unseen">{ format!(": {}", describe_status(verdict)) }</span>
             </li>
         }
     };

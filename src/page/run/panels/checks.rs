@@ -8,7 +8,9 @@ use netsplit_draw::describe::name;
 use netsplit_draw::numbers::{seconds, thousands};
 use netsplit_engine::controls::{Msg, PlayerHandle};
 use netsplit_engine::player::Player;
-use netsplit_engine::scenario::verdict::{causes_heading, describe_missed_deadline};
+use netsplit_engine::scenario::verdict::{
+    causes_heading, describe_given_up, describe_missed_deadline, describe_status, holds_without_guarantee,
+};
 use netsplit_sim::{Cause, PropertyKind, PropertyStatus, Verdict};
 use netsplit_text::{t, tn, tr};
 use yew::prelude::*;
@@ -19,6 +21,15 @@ pub fn status_symbol_and_css_class(standing: PropertyStatus) -> (&'static str, &
         PropertyStatus::Violated => ("✖", "bad"),
         PropertyStatus::Pending => ("…", "pending"),
         PropertyStatus::Unknown => ("?", "pending"),
+    }
+}
+
+/// A property that the settings give up gets no tick, because a tick reads as a guarantee.
+pub fn verdict_symbol_and_css_class(verdict: &Verdict) -> (&'static str, &'static str) {
+    if holds_without_guarantee(verdict) {
+        ("○", "pending")
+    } else {
+        status_symbol_and_css_class(verdict.standing)
     }
 }
 
@@ -89,7 +100,7 @@ fn check(verdict: &Verdict, detailed: bool, player: &Player, dispatch: &Callback
         PropertyStatus::Unknown => true,
         PropertyStatus::Violated => false,
     };
-    let (mark, class) = status_symbol_and_css_class(verdict.standing);
+    let (mark, class) = verdict_symbol_and_css_class(verdict);
     let property = verdict.property;
     let (statement, source) = statement_and_source(tr(property.about));
     let (first, rest) = statement.split_at(statement.find(". ").map_or(statement.len(), |end| end + 1));
@@ -104,8 +115,9 @@ fn check(verdict: &Verdict, detailed: bool, player: &Player, dispatch: &Callback
             <p class="hint">
                 <span>{ property.label.text() }</span>
                 if let Some(source) = source { { " · " }{ source } }
-                <span class={if verdict.standing == PropertyStatus::Holds { "unseen" } else { class }}>{ " · " }{ tr(verdict.standing.as_str()) }</span>
+                <span class={if verdict.standing == PropertyStatus::Holds { "unseen" } else { class }}>{ " · " }{ describe_status(verdict) }</span>
             </p>
+            if let Some(text) = describe_given_up(verdict) { <p class="hint">{ text }</p> }
             { deadline(property.kind) }
             if let Some(awaited) = verdict.awaited.as_ref().filter(|_| is_wait_shown) {
                 <p class="hint">{ awaited.plain_text(names) }</p>

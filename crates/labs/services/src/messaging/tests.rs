@@ -3,6 +3,7 @@
 mod durability;
 mod judge;
 
+use crate::consensus::verdict;
 use crate::every::TestPlan;
 use crate::replay::{broken, causes, typed};
 use netsplit_sim::PropertyStatus;
@@ -231,4 +232,13 @@ fn a_late_loss_does_not_restart_an_orders_deadline() {
 #[test]
 fn a_second_shipment_is_blamed_on_the_deduplication_setting() {
     assert_eq!(causes(&scene("packed-twice"), "Shipped Only Once"), ["setting"]);
+}
+
+#[test]
+fn orders_are_not_guaranteed_while_packers_acknowledge_them_early() {
+    let is_given_up = |ms| {
+        let played = typed("messaging", "10 set before on; 20 set before off", ms);
+        !verdict(&*played.world, "No Order Is Lost").given_up_by.is_empty()
+    };
+    assert_eq!([5, 15, 25].map(is_given_up), [false, true, false]);
 }

@@ -158,3 +158,13 @@ fn maybe_semantics_are_blamed_when_a_duplicate_charges_twice() {
     let played = typed("rpc rate=0 duplicate=100 semantics=maybe", inputs, 500);
     assert!(causes(&played, "At Most Once").contains(&"setting"));
 }
+
+#[test]
+fn at_least_once_semantics_give_up_at_most_once_before_any_call() {
+    let given_up = |setup| -> Vec<_> {
+        let verdicts = typed(setup, "", 0).world.verdicts();
+        verdicts.iter().filter(|it| !it.given_up_by.is_empty()).map(|it| it.property.label.id()).collect()
+    };
+    assert_eq!(given_up("rpc rate=0 semantics=at-least-once"), ["At Most Once"]);
+    assert_eq!(given_up("rpc rate=0 semantics=at-most-once"), [""; 0]);
+}

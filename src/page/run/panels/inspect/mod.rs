@@ -8,11 +8,12 @@ mod node;
 mod tables;
 
 use super::PanelProps;
-use super::checks::{broken_assumptions_view, status_symbol_and_css_class};
+use super::checks::{broken_assumptions_view, verdict_symbol_and_css_class};
 use super::story::story_line_views;
 use netsplit_draw::numbers::thousands;
 use netsplit_engine::controls::{Msg, Selection};
 use netsplit_engine::player::Player;
+use netsplit_engine::scenario::verdict::{describe_given_up, describe_status};
 use netsplit_sim::{CutId, Input, InspectorField, NodeId, Value};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
@@ -86,10 +87,10 @@ fn summary(player: &Player) -> Html {
             <h3>{ head }</h3>
             { broken_assumptions_view(player) }
             <ul class="sum">{ for verdicts.iter().map(|verdict| {
-                let (mark, class) = status_symbol_and_css_class(verdict.standing);
+                let (mark, class) = verdict_symbol_and_css_class(verdict);
                 html! {
-                    <li key={verdict.property.label.id()} class="inv"><span class={class} aria-hidden="true">{ mark }</span>
-                        { verdict.property.label.text() }<span class="unseen">{ format!(": {}", tr(verdict.standing.as_str())) }</span></li>
+                    <li key={verdict.property.label.id()} class="inv" title={describe_given_up(verdict)}><span class={class} aria-hidden="true">{ mark }</span>
+                        { verdict.property.label.text() }<span class="unseen">{ format!(": {}", describe_status(verdict)) }</span></li>
                 }
             }) }</ul>
         </section>
