@@ -33,7 +33,8 @@ fn the_command_line_tells_assumptions_rules_and_settings_apart() {
         let causes = first_violated(&report)["causes"].as_array().expect("it is a list");
         assert!(matches!(&causes[..], [cause] if cause["kind"] == kind), "{causes:?}");
         assert_eq!(report["broken_assumptions"].as_array().map(Vec::len), Some(assumptions));
-        let cause = format!("Cause: {}", causes[0]["text"].as_str().expect("it is a sentence"));
+        let heading = if kind == "rule" { "Possible cause" } else { "Cause" };
+        let cause = format!("{heading}: {}", causes[0]["text"].as_str().expect("it is a sentence"));
         for command in [&["run"][..], &["run", "--transcript"]] {
             assert_says(&stdout(&[command, arguments].concat()), &[&cause]);
         }

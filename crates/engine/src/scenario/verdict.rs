@@ -32,12 +32,12 @@ pub fn describe_missed_deadline(verdict: &Verdict, names: &[String]) -> Option<S
     })
 }
 
-/// Returns the words that introduce `causes`. A lab's protocol is correct, so its only cause is the real one. A
-/// program might also have a bug.
+/// Returns the words that introduce `causes`. A lab ties its assumptions and settings to its properties, so a
+/// single one is the real cause. But every rule that is off is listed, relevant or not, and a program might have a bug.
 pub fn causes_heading(lab: &Lab, causes: &[Cause]) -> Option<&'static str> {
     match causes {
         [] => None,
-        [_] if lab.program().is_none() => Some(t!("Cause:")),
+        [Cause::BrokenAssumption(_) | Cause::Settings(_)] if lab.program().is_none() => Some(t!("Cause:")),
         [_] => Some(t!("Possible cause:")),
         _ => Some(t!("Possible causes:")),
     }
