@@ -345,3 +345,21 @@ fn a_confirmed_block_without_payments_must_survive() {
         |nodes| violated_at(&typed("proof-of-work", &each(15_000, "wipe", nodes), 15_001), "Durability");
     assert_eq!(["m1 m2 m3 m4 shop", "m1 m2 m3 m4 m5 shop"].map(lost_at), [None, Some(15_000)]);
 }
+
+/// The shop delivers at 8.3 s, when the other side's chain is already longer.
+const SHOP_CUT_OFF: &str = "50 cut m1 shop | m2 m3 m4 m5; 100 m1 pay to=shop";
+
+#[test]
+fn a_partitioned_shop_loses_its_payment_only_if_its_branch_loses() {
+    let after = |then: &str, ms| typed("proof-of-work", &format!("{SHOP_CUT_OFF}; {then}"), ms);
+    assert_eq!(violated_at(&after("20000 heal", 25_000), "Persistence"), Some(24_003));
+    let overtakes = format!("{}; 20000 heal; 30000 restart m2", each(9_000, "kill", "m2 m3 m4 m5"));
+    assert_eq!(after(&overtakes, 45_000).violated(), [""; 0]);
+}
+
+#[test]
+fn the_common_prefix_fails_before_a_careful_shop_delivers_on_the_shorter_branch() {
+    let played = typed("proof-of-work confirmations=7", SHOP_CUT_OFF, 30_000);
+    let delivered_at = played.told("proof-of-work.delivers")[0].0;
+    assert!(violated_at(&played, "Common Prefix").is_some_and(|at| at < delivered_at));
+}

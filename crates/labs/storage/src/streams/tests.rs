@@ -120,3 +120,16 @@ fn a_wiped_sink_is_caught_publishing_its_results_again() {
     let run = play_script("streams", "", "1000 wipe out; 1010 restart out; 6000");
     assert_outcome(&run, &["No Output Twice", "Durability"], &["assumption.disk"]);
 }
+
+#[test]
+fn a_lost_checkpoint_stops_a_job_that_had_published_everything() {
+    let after = |fault| {
+        play_script(
+            "streams",
+            "",
+            &format!("5000 {fault} s1; 5001 restart s1; 6000 s2 add value=6 time=12:01; 9000"),
+        )
+    };
+    assert_outcome(&after("wipe"), &["Every Event Counts", "Durability"], &["assumption.disk"]);
+    assert_outcome(&after("kill"), &[], &[]);
+}

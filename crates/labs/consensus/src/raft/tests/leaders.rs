@@ -1,8 +1,8 @@
 //! Regression tests for changes of leader and of membership.
 
 use crate::leaders::{case, liveness, with};
-use crate::replay::{replay_until, scripted};
-use netsplit_sim::PropertyStatus;
+use crate::replay::{causes, replay, replay_until, scripted};
+use netsplit_sim::{Outcome, PropertyStatus};
 
 /// Raft settings with timeouts so long that only the script starts elections.
 const BY_HAND: &str = "servers=3 timeout_min=30000 timeout_max=60000 delay_min=10 delay_max=10";
@@ -103,4 +103,19 @@ fn a_removed_raft_server_makes_liveness_unknown_without_stickiness() {
         |settings| liveness(&scripted("raft", settings, 14, &[(600, "n1 remove-server server=n4")], 7_000));
     assert_eq!(after_removal(""), Some(PropertyStatus::Unknown));
     assert_eq!(after_removal("heed_leader=on"), Some(PropertyStatus::Holds));
+}
+
+/// Figure 2: `matchIndex` never decreases, and only an election resets it.
+#[test]
+fn only_a_new_leader_repairs_a_wiped_follower() {
+    let after = |then| {
+        let inputs = format!("1000 c1 write to=n1 key=x value=1; 2000 wipe n1; {then}");
+        replay("raft", "servers=3 rate=0", &inputs, 10_000)
+    };
+    let same_leader =
+        after("2000 restart n1; 2000 wipe n3; 2000 restart n3; 3000 c1 write to=n2 key=x value=2");
+    assert_eq!(causes(&same_leader, "Liveness"), ["assumption"]);
+    let new_leader = after("2001 restart n1; 3000 kill n2; 3100 c1 write to=n3 key=x value=2");
+    let write = new_leader.world.client_operations().last().and_then(|write| write.ended.clone());
+    assert!(matches!(write, Some((_, Outcome::Ok(_)))), "{write:?}");
 }
