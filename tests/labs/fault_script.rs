@@ -1,15 +1,12 @@
 //! Plays short scripts of faults, and compares the verdicts and the broken assumptions with the expected ones.
 
-use crate::replay::scripted;
+use crate::replay::typed;
 use netsplit_test_support::runs::Played;
 
 /// Plays a script such as `10 wipe n1; 20 restart n1; 500`. Its last entry is the end time, in ms.
 pub fn play_script(lab: &str, settings: &str, script: &str) -> Played {
-    let ms = |time: &str| time.parse().expect("an entry begins with its time");
     let (inputs, until) = script.rsplit_once("; ").unwrap_or(("", script));
-    let entries = inputs.split("; ").filter_map(|entry| entry.split_once(' '));
-    let inputs: Vec<_> = entries.map(|(at, input)| (ms(at), input)).collect();
-    scripted(lab, settings, 1, &inputs, ms(until))
+    typed(&format!("{lab} {settings}"), inputs, until.parse().expect("a script ends with a time"))
 }
 
 #[track_caller]

@@ -9,14 +9,11 @@ use serde_json::{Map, Value, json};
 
 /// Plays a run such as `typed("rpc rate=0", "100 ann pay; 300 wipe payment", 400)`. Times are in ms.
 pub fn typed(setup: &str, inputs: &str, until_ms: u64) -> Played {
-    let settings = setup.split(' ').filter_map(|word| word.split_once('='));
-    let config: Map<_, _> = settings.map(|(key, value)| (key.to_owned(), json!(value))).collect();
-    let input = |(at, what): (&str, &str)| json!({"at_ms": at.parse::<u64>().expect("a time"), "do": what});
+    let (lab, settings) = setup.split_once(' ').unwrap_or((setup, ""));
+    let entries = inputs.split(';').filter_map(|entry| entry.trim().split_once(' '));
     let inputs: Vec<_> =
-        inputs.split(';').filter_map(|text| text.trim().split_once(' ')).map(input).collect();
-    let (lab, show) = (setup.split(' ').next(), json!({"at_ms": until_ms}));
-    let file = json!({"version": 1, "lab": lab, "seed": 1, "config": config, "inputs": inputs, "show": show});
-    replay_file(&file.to_string())
+        entries.map(|(at, input)| (at.parse().expect("an entry begins with its time"), input)).collect();
+    scripted(lab, settings, 1, &inputs, until_ms)
 }
 
 /// Plays a scenario file up to the moment that it shows.
@@ -59,8 +56,7 @@ pub fn replay_until(scenario: Scenario, until: u64) -> Played {
     replay_scenario(&Scenario { shown: When::after_all_events_at(until * MS), ..scenario })
 }
 
-/// Builds and plays a scenario from command-line settings (`servers=3 rate=0`) and timed inputs. Times are in
-/// ms.
+/// Like [`typed`], for a run that needs another seed or computes its inputs.
 pub fn scripted(lab: &str, settings: &str, seed: u64, inputs: &[(u64, &str)], until: u64) -> Played {
     let pairs = settings.split_whitespace().filter_map(|setting| setting.split_once('='));
     let config: Map<String, Value> = pairs.map(|(key, value)| (key.to_owned(), value.into())).collect();
