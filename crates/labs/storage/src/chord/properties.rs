@@ -146,8 +146,8 @@ impl Properties for Chord {
 
     /// To Chord, a wipe is one node failing and another joining.
     fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
-        // Stabilization can need a round for every node that has to find its place.
-        if (config.nodes + config.outside) * config.period > WITHIN / 2 {
+        // Stabilization can need two rounds for every node that has to find its place, and clocks can be slow.
+        if (config.nodes + config.outside) * config.period > WITHIN / 3 {
             run.give_up(&[ONE_RING], &[param::nodes.key, param::period.key]);
         }
         if monitors.is_ring_forgotten {

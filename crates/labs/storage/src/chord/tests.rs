@@ -1,5 +1,6 @@
 //! Tests for the Chord lab: its scenes and the published hop count.
 
+mod deadline;
 mod judge;
 
 use crate::every::TestPlan;
