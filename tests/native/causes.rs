@@ -33,12 +33,23 @@ fn the_command_line_tells_assumptions_rules_and_settings_apart() {
         let causes = first_violated(&report)["causes"].as_array().expect("it is a list");
         assert!(matches!(&causes[..], [cause] if cause["kind"] == kind), "{causes:?}");
         assert_eq!(report["broken_assumptions"].as_array().map(Vec::len), Some(assumptions));
-        let cause = format!("Cause: {}", causes[0]["text"].as_str().expect("it is a sentence"));
+        let heading = if kind == "rule" { "Possible cause" } else { "Cause" };
+        let cause = format!("{heading}: {}", causes[0]["text"].as_str().expect("it is a sentence"));
         for command in [&["run"][..], &["run", "--transcript"]] {
             assert_says(&stdout(&[command, arguments].concat()), &[&cause]);
         }
     }
     assert_eq!(report(&["raft", "--scenario", "leader-dies"])["broken_assumptions"], json!([]));
+}
+
+#[test]
+fn the_command_line_names_a_setting_that_gives_a_property_up_before_any_violation() {
+    let arguments = ["rpc", "--set", "semantics=at-least-once", "--until", "1ms"];
+    let sentence = "With “Call semantics” set to at least once, this property isn't guaranteed.";
+    assert_eq!(report(&arguments)["verdicts"][0]["given_up_by"], json!([sentence]));
+    for command in [&["run"][..], &["run", "--transcript"]] {
+        assert_says(&stdout(&[command, &arguments].concat()), &["not violated so far", sentence]);
+    }
 }
 
 #[test]
