@@ -183,6 +183,27 @@ hostTest(
   },
 );
 
+// With this clock, Yew always finds that its 16 ms are up, as it does on a very slow device.
+function racingClock() {
+  let now = Date.now();
+  Date.now = () => (now += 20);
+}
+
+hostTest("a command resolves only once the stage shows its result", one('lab="raft" seed="7" autoplay="off"'), {}, async ({ page }) => {
+  const lab = await ready(page);
+  await lab.getByRole("button", { name: "Play", exact: true }).waitFor();
+  await page.evaluate(racingClock);
+  const leaders = await lab.evaluate(async (lab) => {
+    const counts = [];
+    for (const line of ["seek 1000", "kill leader"]) {
+      await lab.input(line);
+      counts.push(lab.shadowRoot.querySelectorAll("[data-role=leader][data-status=up]").length);
+    }
+    return counts;
+  });
+  assert.deepEqual(leaders, [1, 0]);
+});
+
 hostTest(
   "action links in the host page control the embed by click or key and scroll it into view",
   one(

@@ -1,5 +1,4 @@
-//! Commands from a host page. They run in order, and each is answered once the simulation has caught up with
-//! it.
+//! Commands from a host page. They run in order, and each is answered once the page shows its result.
 
 use super::{Event, LabPage};
 use gloo_timers::future::TimeoutFuture;
@@ -29,6 +28,9 @@ pub struct HostQueue {
     commands: VecDeque<HostCommand>,
     /// The reply callback for the command that is waiting for the run to catch up.
     unanswered: Option<Answer>,
+    /// The replies to finished commands. Yew can pause between rendering the page and rendering its stage, so
+    /// an immediate reply could reach the host while the stage is out of date.
+    replies: Vec<(Answer, Option<String>)>,
 }
 
 impl HostQueue {
@@ -36,8 +38,15 @@ impl HostQueue {
         self.commands.is_empty() && self.unanswered.is_none()
     }
 
+    pub fn send_replies(&mut self) {
+        for (answer, error) in self.replies.drain(..) {
+            answer.emit(error);
+        }
+    }
+
     /// Rejects all outstanding commands so that the host doesn't wait forever.
     pub fn cancel(&mut self) {
+        self.send_replies();
         for answer in
             self.unanswered.take().into_iter().chain(self.commands.drain(..).map(|command| command.answer))
         {
@@ -62,7 +71,8 @@ impl LabPage {
         }
         while !self.playback.is_catching_up() {
             if let Some(answer) = self.host_queue.unanswered.take() {
-                self.answer_host(&answer);
+                let error = self.command_error();
+                self.host_queue.replies.push((answer, error));
             }
             let Some(command) = self.host_queue.commands.pop_front() else { return };
             let action = (command.read)(&command.line, &self.player());
@@ -115,10 +125,11 @@ impl LabPage {
         self.refresh_after_change();
     }
 
-    pub(super) fn answer_host(&self, answer: &Answer) {
-        answer.emit(match &self.playback.notice {
+    /// Returns the reason why the latest command failed, if it did.
+    pub(super) fn command_error(&self) -> Option<String> {
+        match &self.playback.notice {
             Some(Notice::Error(why)) => Some(why.clone()),
             _ => None,
-        });
+        }
     }
 }

@@ -169,6 +169,7 @@ impl Component for LabPage {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
+        self.host_queue.send_replies();
         if let Some(panels) = &mut self.panels {
             panels.after_render();
         }
@@ -184,6 +185,10 @@ impl Component for LabPage {
     }
 
     fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
+        // On a slow device, a moving run can keep Yew too busy to call `rendered`.
+        if self.player().is_playing() || self.playback.is_catching_up() {
+            self.host_queue.send_replies();
+        }
         start_slice(platform::now);
         self.handle_event(ctx, event)
     }

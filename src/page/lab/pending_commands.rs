@@ -73,6 +73,6 @@ impl LabPage {
         }
         let first = self.pending_commands.remove(0);
         self.perform_host_action(action);
-        self.answer_host(&first.command.answer);
+        first.command.answer.emit(self.command_error());
     }
 }
