@@ -1,5 +1,5 @@
-import { assert, axe, open, pageTest, ready, sample } from "./support/lib.mjs";
-import { button, dialog, eventually, fromMenu, leaders, node, noDialog, oneLeader, seek, select, split, state, tab, tool, write } from "./support/lab.mjs";
+import { assert, axe, pageTest, ready, sample } from "./support/lib.mjs";
+import { button, dialog, eventually, fromMenu, go, leaders, node, noDialog, oneLeader, seek, select, split, state, tab, tool, write } from "./support/lab.mjs";
 
 const clean = async (page, where, within) => assert.deepEqual(await axe(page, { within, bothThemes: !within }), [], where);
 // Scan only the tab's panel; the rest of the page is scanned once.
@@ -68,10 +68,9 @@ for (const [lab, scenario, ms, tabs] of sample(
   });
 }
 
-pageTest("axe finds no violations on the benchmark page, an error page and a buggy scenario", {}, async ({ page, url }) => {
+pageTest("axe finds no violations on the benchmark page, an error page and a buggy scenario", { route: "#/bench" }, async ({ page, url }) => {
   for (const route of ["#/bench", "#/m/nothing", "#/raft?scenario=figure-8-bug"]) {
-    await page.goto("about:blank");
-    await open(page, url(route));
+    await go(page, url(route));
     await clean(page, route);
   }
 });

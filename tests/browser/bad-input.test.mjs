@@ -21,7 +21,7 @@ const REFUSED = [
   ["#/raft?servers=<b>bold</b>", /`servers` is `<b>bold<\/b>`|%3Cb%3E/],
 ];
 
-pageTest("an invalid address shows the reason and links to the labs", {}, async ({ page, url }) => {
+pageTest("an invalid address shows the reason and links to the labs", { route: null }, async ({ page, url }) => {
   for (const [route, why] of REFUSED) {
     await page.goto(url(route));
     await page.getByRole("heading", { name: "This link can't be opened" }).waitFor();

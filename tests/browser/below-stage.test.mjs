@@ -4,8 +4,12 @@ import { alert, boxOf, seek, stage, tab } from "./support/lab.mjs";
 
 async function assertBelowStage(page, element) {
   await element.waitFor();
-  const [nodes, box] = [await boxOf(stage(page)), await boxOf(element)];
-  assert.ok(box.y >= nodes.y + nodes.height - 1, `it begins at ${box.y}, but the stage ends at ${nodes.y + nodes.height}`);
+  // Measure both at once, because the stage shrinks when a banner appears.
+  const [top, bottom] = await element.evaluate(
+    (one, stage) => [one.getBoundingClientRect().top, stage.getBoundingClientRect().bottom],
+    await stage(page).elementHandle(),
+  );
+  assert.ok(top >= bottom - 1, `it begins at ${top}, but the stage ends at ${bottom}`);
 }
 
 pageTest(

@@ -9,11 +9,15 @@ for (const base of ["/", SUB_PATH]) {
   });
 }
 
-pageTest("the page shows an error if its WebAssembly fails to load", { problems: /wasm|Failed to (fetch|load)|ERR_FAILED|NetworkError/i }, async ({ page }) => {
-  await page.route(/\.wasm$/, (route) => route.abort());
-  await page.goto(`${page.url().replace(/#.*/, "")}?again`);
-  await page.getByRole("alert").getByText("Netsplit could not start").waitFor();
-});
+pageTest(
+  "the page shows an error if its WebAssembly fails to load",
+  { route: null, problems: /wasm|Failed to (fetch|load)|ERR_FAILED|NetworkError/i },
+  async ({ page, url }) => {
+    await page.route(/\.wasm$/, (route) => route.abort());
+    await page.goto(url(""));
+    await page.getByRole("alert").getByText("Netsplit could not start").waitFor();
+  },
+);
 
 pageTest("axe finds no violations on the home page", { quick: true }, async ({ page }) => {
   assert.deepEqual(await axe(page), []);

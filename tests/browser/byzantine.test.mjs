@@ -25,6 +25,7 @@ pageTest("a client is offered equivocation but not the wrong-result fault of rep
 
 pageTest("two Byzantine replicas out of four violate Safety", { route: "#/pbft?scenario=two-liars" }, async ({ page }) => {
   const verdict = async () => (await tab(page, "Break it")).locator('[data-check="Safety"]').getAttribute("data-verdict");
+  await seek(page, 0);
   assert.equal(await verdict(), "holds");
   await seekUntil(page, "Safety is violated", async () => (await verdict()) === "violated", { step: 200 });
 });

@@ -1,9 +1,12 @@
 import { assert, axe, pageTest } from "./support/lib.mjs";
 
+// Reduced motion pauses the demo, which these tests don't need.
+const HOME = { route: "#/", reducedMotion: true };
+
 const find = (page) => page.getByRole("searchbox", { name: "Find" });
 const options = (page) => page.getByRole("option");
 
-pageTest("every topic is a card with its lesson and its lab", {}, async ({ page }) => {
+pageTest("every topic is a card with its lesson and its lab", HOME, async ({ page }) => {
   const topics = page.locator("[data-topic]");
   const ids = await topics.evaluateAll((all) => all.map((one) => one.dataset.topic));
   for (const id of ["distributed-systems", "clocks", "raft", "quorum", "gossip"]) assert.ok(ids.includes(id), `${id}: ${ids}`);
@@ -17,7 +20,7 @@ pageTest("every topic is a card with its lesson and its lab", {}, async ({ page 
   await page.waitForSelector('[data-lab="raft"]');
 });
 
-pageTest("search finds labs and scenarios by related terms, and Enter opens a result", {}, async ({ page }) => {
+pageTest("search finds labs and scenarios by related terms, and Enter opens a result", HOME, async ({ page }) => {
   await page.keyboard.press("/");
   await page.keyboard.type("cassandra");
   await options(page).filter({ hasText: "Quorum" }).waitFor();
@@ -55,7 +58,7 @@ pageTest("the Quick exam revision filter shortens the lesson list to at most 90 
   assert.ok(Number(/(\d+) minutes/.exec(minutes)[1]) <= 90, minutes);
 });
 
-pageTest("axe finds no violations in the search results or the lesson list", {}, async ({ page, url }) => {
+pageTest("axe finds no violations in the search results or the lesson list", HOME, async ({ page, url }) => {
   await find(page).fill("raft");
   await options(page).first().waitFor();
   assert.deepEqual(await axe(page), []);

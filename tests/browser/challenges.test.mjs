@@ -202,14 +202,13 @@ pageTest("a caption is stored in the link and shown as text, not as HTML", { rou
   void url;
 });
 
-pageTest("links of version 1 still open", {}, async ({ page, url }) => {
+pageTest("links of version 1 still open", { route: "#/raft" }, async ({ page, url }) => {
   const links = readFileSync(new URL("../golden/links.txt", import.meta.url), "utf8")
     .trim()
     .split("\n");
   assert.equal(links.filter((line) => line.startsWith("AQ")).length, 3);
   for (const line of links) {
     const [payload, digest] = line.split(" ");
-    await page.goto("about:blank");
     await go(page, url(`#/m/${payload}`));
     await pause(page);
     await lab(page).waitFor();

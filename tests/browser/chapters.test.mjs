@@ -2,7 +2,7 @@
 import { assert, axe, pageTest } from "./support/lib.mjs";
 
 // The harness waits for the program, which a chapter doesn't start.
-const FROM = { route: "#/lessons", fresh: true };
+const FROM = { route: null };
 const figure = (page) => page.locator("#figure-1");
 
 pageTest("a chapter opens from the home page, plays its figure, and prints the still instead", { route: "#/", fresh: true, quick: true }, async ({ page }) => {

@@ -134,6 +134,7 @@ pageTest("events are compared by Shift+click and from the list, and a button fin
 pageTest("dragging between lanes of the diagram sends a message", { route: QUIET }, async ({ page }) => {
   await seek(page, 50);
   const handles = page.locator(".st-send circle");
+  await handles.first().waitFor({ state: "attached" });
   assert.equal(await handles.count(), 3);
   await drag(page, handles.nth(0), handles.nth(2));
   await eventually("a message from A to C", async () => (await messages(page).getAttribute("data-to")) === "C");

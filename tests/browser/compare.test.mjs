@@ -1,5 +1,5 @@
 import { assert, axe, pageTest } from "./support/lib.mjs";
-import { alert, boxOf, breakIt, button, dialog, eventually, fromMenu, go, noDialog, seek, select, slider, status, tool } from "./support/lab.mjs";
+import { alert, boxOf, breakIt, button, dialog, eventually, fromMenu, go, noDialog, pause, seek, select, slider, status, tool } from "./support/lab.mjs";
 
 const side = (page, name) => page.locator(`[data-side="${name}"]`);
 const sides = (page) => ["left", "right"].map((name) => side(page, name));
@@ -24,7 +24,7 @@ const count = async (page, name, what) => {
 };
 
 async function stand(page) {
-  if ((await told(side(page, "left"))).running) await button(page, "Pause").click();
+  await pause(page);
   return eventually("both stand still", async () => {
     const now = await both(page);
     return now.every(({ running }) => !running) && now;

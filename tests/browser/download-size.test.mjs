@@ -1,5 +1,6 @@
 // Tests how much a visitor downloads before the first frame with a live node.
 import { assert, hostTest, pageTest } from "./support/lib.mjs";
+import { eventually } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 
 // In KiB, compressed with gzip. Each limit is about a tenth above the size in docs/benchmarks.md, so that it catches a mistake but not ordinary
@@ -9,7 +10,11 @@ const LIMITS = { firstPage: 520, raft: 520, otherLabs: 572, embed: 517 };
 // Runs in the page, and notes when the first node appears, even inside an embed's shadow tree.
 function watchForFirstNode() {
   const look = (root) => {
-    if (root.querySelector("[data-node]")) globalThis.firstNodeAt ??= performance.now();
+    if (!root.querySelector("[data-node]")) return;
+    globalThis.firstNodeAt ??= performance.now();
+    // Nothing after this counts, so don't spend time on loading the panels or playing.
+    globalThis.fetch = () => new Promise(() => {});
+    globalThis.screenIsOff = true;
   };
   const watch = (root) => new MutationObserver(() => look(root)).observe(root, { childList: true, subtree: true });
   watch(document);
@@ -23,7 +28,7 @@ function watchForFirstNode() {
 
 // Counts every request that began before the first node appeared, so that the machine's speed doesn't affect the result.
 async function assertWithin(limit, page) {
-  await page.waitForFunction(() => globalThis.firstNodeAt);
+  await eventually("a node appears", () => page.evaluate(() => globalThis.firstNodeAt));
   await page.waitForLoadState("networkidle");
   const files = await page.evaluate(() =>
     [...performance.getEntriesByType("navigation"), ...performance.getEntriesByType("resource")]
@@ -43,12 +48,16 @@ async function assertWithin(limit, page) {
 
 const OPTIONS = { chromium: "the sizes are the same in every browser", before: (page) => page.addInitScript(watchForFirstNode) };
 
-pageTest(`the first page downloads at most ${LIMITS.firstPage} KiB before its first frame`, OPTIONS, ({ page }) => assertWithin(LIMITS.firstPage, page));
-
-for (const { id } of native("list")) {
-  const limit = LIMITS[id] ?? LIMITS.otherLabs;
-  pageTest(`the lab ${id} downloads at most ${limit} KiB before its first frame`, { ...OPTIONS, route: `#/${id}` }, ({ page }) => assertWithin(limit, page));
+function sizeTest(name, route, limit) {
+  pageTest(`${name} downloads at most ${limit} KiB before its first frame`, { ...OPTIONS, route: null }, async ({ page, url }) => {
+    await page.goto(url(route));
+    await assertWithin(limit, page);
+  });
 }
+
+sizeTest("the first page", "", LIMITS.firstPage);
+
+for (const { id } of native("list")) sizeTest(`the lab ${id}`, `#/${id}`, LIMITS[id] ?? LIMITS.otherLabs);
 
 const HOST = `<!doctype html><title>Host</title><link rel="icon" href="data:,"><script type="module" src="/netsplit.js"></script><netsplit-lab lab="raft"></netsplit-lab>`;
 hostTest(`an embed downloads at most ${LIMITS.embed} KiB before its first frame`, HOST, OPTIONS, ({ page }) => assertWithin(LIMITS.embed, page));

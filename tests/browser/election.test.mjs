@@ -2,6 +2,7 @@ import { assert, pageTest } from "./support/lib.mjs";
 import {
   another,
   boxOf,
+  button,
   eventually,
   frames,
   fromMenu,
@@ -9,7 +10,6 @@ import {
   node,
   nodes,
   oneLeader,
-  pause,
   play,
   seek,
   select,
@@ -56,7 +56,9 @@ pageTest("five servers elect a leader within two simulated seconds", { route: "#
 });
 
 pageTest("Pause stops the run, Play resumes it, and New run takes the next seed", { route: "#/raft?seed=7", quick: true }, async ({ page }) => {
-  const first = await pause(page);
+  await button(page, "Pause").click();
+  const first = await state(page);
+  assert.equal(first.running, false);
   assert.equal(first.seed, "7");
   await frames(page);
   assert.deepEqual(await state(page), first, "nothing changes while it stands still");

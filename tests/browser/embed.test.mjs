@@ -178,7 +178,7 @@ hostTest(
     const link = await page.evaluate(() => document.getElementById("one").link());
     assert.ok(link.startsWith(`${url("/")}#/m/`), link);
     await page.goto(link);
-    const opened = await eventually("the moment opens", async () => (await page.locator("[data-lab]").count()) > 0 && state(page));
+    const opened = await eventually("the moment opens", async () => (await page.locator("[data-lab]:not([aria-busy])").count()) > 0 && state(page));
     assert.deepEqual([opened.time, opened.digest], [shown, digest], "the link is this very moment");
   },
 );
@@ -369,7 +369,7 @@ hostTest(
     const opening = context.waitForEvent("page");
     await lab.getByRole("link", { name: "Full page" }).click();
     const full = await opening;
-    await full.waitForFunction(() => document.querySelector("[data-lab]"));
+    await full.locator("[data-lab]:not([aria-busy])").waitFor();
     assert.ok(full.url().startsWith(`${url("/")}#/m/`), full.url());
     assert.equal(Number(await full.locator("[data-lab]").getAttribute("data-time")), 2_000);
   },
@@ -411,15 +411,21 @@ hostTest(
   },
 );
 
+// Finds and measures an element in the page, because a message can arrive and vanish at any time.
+const centreOf = (element) =>
+  eventually(`${element} is shown`, () =>
+    element.evaluateAll(([one]) => {
+      if (!one?.isConnected) return undefined;
+      const { x, y, width, height } = one.getBoundingClientRect();
+      return { x: x + width / 2, y: y + height / 2 };
+    }),
+  );
+
 // Swipes upwards from the centre of an element, as a reader does to scroll.
 async function swipe(page, element) {
   const client = await page.context().newCDPSession(page);
   const touch = (type, ...touchPoints) => client.send("Input.dispatchTouchEvent", { type, touchPoints });
-  // Measure in a single call, because messages move.
-  const { x, y } = await element.evaluate((one) => {
-    const { x, y, width, height } = one.getBoundingClientRect();
-    return { x: x + width / 2, y: y + height / 2 };
-  });
+  const { x, y } = await centreOf(element);
   await touch("touchStart", { x, y });
   for (let way = 15; way <= 150; way += 15) {
     await touch("touchMove", { x, y: y - way });
@@ -452,14 +458,8 @@ for (const [lab, places] of [
       // Tapping still works: a tap on a message pauses the run.
       await page.evaluate(() => scrollTo(0, 0));
       await eventually("a message is picked", async () => {
-        const spot = await lab
-          .locator("[data-message]")
-          .first()
-          .evaluate((one) => {
-            const { x, y, width, height } = one.getBoundingClientRect();
-            return [x + width / 2, y + height / 2];
-          });
-        await page.touchscreen.tap(...spot);
+        const { x, y } = await centreOf(lab.locator("[data-message]"));
+        await page.touchscreen.tap(x, y);
         return page.evaluate(() => !document.getElementById("one").running);
       });
     },
@@ -740,7 +740,7 @@ pageTest("snippets from the Embed dialog show the same moment on another site", 
   await form.getByRole("combobox", { name: "Theme", exact: true }).selectOption("Dark");
   assert.match(await snippet.inputValue(), /\?embed&amp;theme=dark#\/raft\?seed=7"/);
   await form.getByRole("button", { name: "Copy", exact: true }).click();
-  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), await snippet.inputValue());
+  await eventually("the snippet is copied", async () => (await page.evaluate(() => navigator.clipboard.readText())) === (await snippet.inputValue()));
   // Paste the snippets into a page on another server, as an author would, and point their URLs at that server.
   const own = new URL(page.url()).origin;
   const browser = await launch();

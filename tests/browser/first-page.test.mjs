@@ -34,7 +34,7 @@ function recordPage(stills) {
   return `${page.outerHTML.replaceAll(/(?<=>)<(div|section|nav|li|footer|g)\b/g, "\n$&")}\n`;
 }
 
-pageTest("the copy of the home page is up to date", { still: true, chromium: "one browser records the copy" }, async ({ page, url }) => {
+pageTest("the copy of the home page is up to date", { route: null, still: true, chromium: "one browser records the copy" }, async ({ page, url }) => {
   const stills = [];
   for (const size of ["phone", "laptop"]) {
     await page.setViewportSize(SIZES[size]);
@@ -89,7 +89,7 @@ for (const theme of THEMES) {
 for (const size of ["laptop", "phone"]) {
   // Our font arrives later, and changes the copy and the live page alike.
   const before = (page) => page.route(/inter\.woff2$/, (route) => route.fulfill({ body: "" }));
-  pageTest(`nothing jumps when the live page takes over, on a ${size}`, { size, still: true, before }, async ({ page, url }) => {
+  pageTest(`nothing jumps when the live page takes over, on a ${size}`, { route: null, size, still: true, before }, async ({ page, url }) => {
     const boxes = (all) => all.map((one) => one.getBoundingClientRect()).flatMap(({ x, y, width }) => [x, y, width]);
     const places = (selector) => page.locator(`:is(${selector}):visible`).evaluateAll(boxes);
     const link = page.getByRole("link", { name: "Start the first lesson" });
@@ -108,7 +108,7 @@ for (const size of ["laptop", "phone"]) {
   });
 }
 
-pageTest("a link on the first page works before any WebAssembly has arrived", {}, async ({ page, url }) => {
+pageTest("a link on the first page works before any WebAssembly has arrived", { route: null }, async ({ page, url }) => {
   const release = await openWithout(page, /\.wasm$/, url(""));
   await page.getByRole("link", { name: "Start the first lesson" }).click();
   await copy(page).waitFor({ state: "detached" });
@@ -117,7 +117,7 @@ pageTest("a link on the first page works before any WebAssembly has arrived", {}
 });
 
 for (const route of ["#/raft", "?embed#/raft", "?lang=de"]) {
-  pageTest(`the copy of the home page never shows at ${route}`, {}, async ({ page, url }) => {
+  pageTest(`the copy of the home page never shows at ${route}`, { route: null }, async ({ page, url }) => {
     await page.route(/\.wasm$/, () => {});
     const release = await openWithout(page, /boot-\w+\.js$/, url(route));
     await page.locator("#boot").waitFor();
@@ -127,7 +127,7 @@ for (const route of ["#/raft", "?embed#/raft", "?lang=de"]) {
   });
 }
 
-pageTest("the demo runs before the rest of the home page has loaded, and carries on afterwards", {}, async ({ page, url }) => {
+pageTest("the demo runs before the rest of the home page has loaded, and carries on afterwards", { route: null }, async ({ page, url }) => {
   const release = await openWithout(page, /-catalogue\.wasm$/, url(""));
   await node(page, "n1").click();
   const { time } = await state(page);
@@ -146,7 +146,7 @@ pageTest("if the rest of the home page fails to load, Try again loads it", WITHO
 });
 
 for (const route of ["#/", "#/chain"]) {
-  pageTest(`the first frame of ${route} needs no file that is requested after the main module has arrived`, {}, async ({ page, url }) => {
+  pageTest(`the first frame of ${route} needs no file that is requested after the main module has arrived`, { route: null }, async ({ page, url }) => {
     const release = await openWithout(page, /_bg\.wasm$/, url(route));
     await page.waitForFunction(() => performance.getEntriesByType("resource").some(({ name }) => name.endsWith(".wasm")));
     await page.evaluate(() => {

@@ -1,6 +1,6 @@
 // Tests the page around the stage: the room that it leaves, its controls and the common header.
 import { SIZES, assert, axe, pageTest } from "./support/lib.mjs";
-import { boxOf, button, eventually, go, lab, menu, node, pause, scenarioMenu, seek, select, slider, stage, status, tab, tool } from "./support/lab.mjs";
+import { boxOf, button, eventually, frames, go, lab, menu, node, pause, scenarioMenu, seek, select, slider, stage, status, tab, tool } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 
 // Runs in the page. Returns the stage's share of the window, the visible controls, and the text that is smaller than 12 px.
@@ -26,11 +26,12 @@ function measure() {
 }
 
 for (const { id } of native("list")) {
-  pageTest(`${id}: the stage has half of the window, among at most 35 controls`, { route: `#/${id}` }, async ({ page }) => {
+  pageTest(`${id}: the stage has half of the window, among at most 35 controls`, { route: `#/${id}`, size: "projector", still: true }, async ({ page }) => {
     await pause(page);
     await scenarioMenu(page).waitFor();
     for (const size of [SIZES.projector, SIZES.laptop]) {
       await page.setViewportSize(size);
+      await frames(page, 2);
       const { share, controls, small, tabsFit } = await page.evaluate(measure);
       assert.ok(share >= 0.5, `the stage has ${share} of ${size.width} × ${size.height}`);
       assert.ok(controls.length <= 35, `${controls.length} controls: ${controls.join(" | ")}`);
@@ -44,7 +45,7 @@ for (const { id } of native("list")) {
 for (const size of ["projector", "phone"]) {
   pageTest(
     `on a ${size} the stage keeps its size and the transport its place, whatever the sentence`,
-    { size, route: "#/raft?scenario=leader-dies" },
+    { size, route: "#/raft?scenario=leader-dies", still: true },
     async ({ page }) => {
       const boxes = async () => [await boxOf(stage(page)), await boxOf(slider(page, "Time"))];
       await pause(page);
@@ -137,21 +138,17 @@ pageTest("the diagram can be pulled up, and its last lane can't be hidden", { ro
   await button(page, "Zoom in").waitFor({ state: "detached" });
 });
 
-pageTest(
-  "presenter mode keeps the diagram, the panels and the scenarios within reach",
-  { size: "projector", route: "#/clocks", fresh: true },
-  async ({ page }) => {
-    await button(page, "Present").click();
-    await page.getByRole("tab", { name: "Story" }).waitFor({ state: "hidden" });
-    await button(page, "Diagram").click();
-    await page.getByRole("group", { name: /^Space-time diagram/ }).waitFor();
-    await button(page, "Panels").click();
-    await tab(page, "Story");
-    for (const control of [scenarioMenu(page), button(page, "Vector clocks"), lab(page)]) assert.ok(await control.isVisible());
-  },
-);
+pageTest("presenter mode keeps the diagram, the panels and the scenarios within reach", { size: "projector", route: "#/clocks" }, async ({ page }) => {
+  await button(page, "Present").click();
+  await page.getByRole("tab", { name: "Story" }).waitFor({ state: "hidden" });
+  await button(page, "Diagram").click();
+  await page.getByRole("group", { name: /^Space-time diagram/ }).waitFor();
+  await button(page, "Panels").click();
+  await tab(page, "Story");
+  for (const control of [scenarioMenu(page), button(page, "Vector clocks"), lab(page)]) assert.ok(await control.isVisible());
+});
 
-pageTest("every page has the same header, and Find works in a lab", {}, async ({ page, url }) => {
+pageTest("every page has the same header, and Find works in a lab", { route: null }, async ({ page, url }) => {
   const routes = [
     "",
     "lessons",

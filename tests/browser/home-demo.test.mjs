@@ -21,7 +21,7 @@ pageTest("the home page demo runs with two leaders, and a click kills or restart
   await eventually("it begins again", async () => (await times()).some((now) => now < time + 100));
 });
 
-pageTest("a line dragged across the home page demo splits its network", { route: "#/", reducedMotion: true, fresh: true }, async ({ page }) => {
+pageTest("a line dragged across the home page demo splits its network", { route: "#/", reducedMotion: true }, async ({ page }) => {
   await hero(page).getByRole("button", { name: /^Heal/ }).click();
   await page.locator("[data-cut]").first().waitFor({ state: "detached" });
   const [area, top] = [await boxOf(stage(page)), await boxOf(node(page, "n1"))];
@@ -95,7 +95,7 @@ pageTest("the keyboard alone kills a node and opens the lab", { route: "#/", red
 });
 
 for (const size of ["laptop", "phone"]) {
-  pageTest(`the home page demo keeps its height while it loads, on a ${size}`, { size, touch: size === "phone" }, async ({ page, url }) => {
+  pageTest(`the home page demo keeps its height while it loads, on a ${size}`, { route: null, size, touch: size === "phone" }, async ({ page, url }) => {
     const place = () =>
       page
         .locator(".hero-place")
@@ -120,7 +120,7 @@ for (const size of ["laptop", "phone"]) {
   });
 }
 
-pageTest("axe finds no violations on the home page while its demo runs", {}, async ({ page }) => {
+pageTest("axe finds no violations on the home page while its demo runs", { route: "#/" }, async ({ page }) => {
   await hero(page).waitFor();
   await node(page, "n1").click();
   assert.deepEqual(await axe(page), []);

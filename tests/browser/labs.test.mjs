@@ -3,7 +3,7 @@ import { assert, pageTest } from "./support/lib.mjs";
 import { eventually, go, state } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 
-pageTest("every lab reaches the same digest in the browser as on the command line", { quick: true }, async ({ page, url }) => {
+pageTest("every lab reaches the same digest in the browser as on the command line", { route: "#/raft", quick: true }, async ({ page, url }) => {
   for (const { id, scenarios } of native("list")) {
     const run = native("run", id, "--scenario", scenarios[0].id, "--until", "2s");
     await go(page, url(run.link));

@@ -1,7 +1,7 @@
 // Tests translation: the whole page is translated, runs are unaffected, and the reader chooses the language.
 import { readFileSync } from "node:fs";
 import { assert, axe, hostTest, pageTest, sample } from "./support/lib.mjs";
-import { button, enter, eventually, frames, menu, noDialog, seek, state } from "./support/lab.mjs";
+import { button, enter, eventually, frames, menu, noDialog, pause, seek, state } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 
 const GERMAN = { locale: "de-AT" };
@@ -121,8 +121,7 @@ for (const [lab, scenario, ms] of sample(
 
 // Like `seek`, which can't be used here because it finds controls by their English names.
 async function germanSeek(page, ms) {
-  const pause = page.getByRole("button", { name: "Pause", exact: true });
-  if (await pause.isVisible()) await pause.click();
+  await pause(page);
   await page.getByRole("slider", { name: "Zeit", exact: true }).evaluate((slider, value) => {
     slider.value = value;
     slider.dispatchEvent(new Event("input", { bubbles: true }));

@@ -61,7 +61,7 @@ const places = (nodes) =>
   nodes.evaluateAll((all) => all.map((node) => node.querySelector(".body, .hit").getBoundingClientRect()).map(({ x, y, width }) => [x, y, width]));
 
 for (const size of ["laptop", "phone"]) {
-  pageTest(`the placeholder shows nodes within 4 px of their final positions, on a ${size}`, { size }, async ({ page, url }) => {
+  pageTest(`the placeholder shows nodes within 4 px of their final positions, on a ${size}`, { route: null, size }, async ({ page, url }) => {
     let arrive;
     const held = new Promise((resolve) => {
       arrive = resolve;
@@ -70,7 +70,7 @@ for (const size of ["laptop", "phone"]) {
       await held;
       return route.continue();
     });
-    await page.goto("about:blank");
+
     await page.goto(url("#/raft"), { waitUntil: "commit" });
     const still = page.locator(".still .seat");
     await still.first().waitFor();

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { SIZES, THOROUGH, assert, axe, pageTest, sample } from "./support/lib.mjs";
-import { boxOf, button, eventually, hurry, node, state } from "./support/lab.mjs";
+import { boxOf, button, eventually, go, hurry, node, state } from "./support/lab.mjs";
 import { nativeText, onThePage } from "./support/native.mjs";
 
 const contents = readFileSync(new URL("../../crates/labs/lessons.txt", import.meta.url), "utf8");
@@ -85,7 +85,7 @@ for (const id of sample(lessons, 3)) {
     // A laptop has the most room, so only a thorough run checks it.
     for (const size of THOROUGH ? ["phone", "laptop", "projector"] : ["phone", "projector"]) {
       await page.setViewportSize(SIZES[size]);
-      await page.goto(url(`#/lesson/${id}?step=1`));
+      if (size !== "phone") await go(page, url(`#/lesson/${id}?step=1`));
       await page.waitForSelector('[data-lesson][data-step="1"]');
       if (size === "projector") await press(page, "f");
       const found = await page.evaluate(clickThrough);
@@ -162,7 +162,7 @@ about: Mine.
 {follower} waits.
 `;
 
-pageTest("a custom lesson loads from the same site and reloads when its file changes", { route: "#/" }, async ({ page, url }) => {
+pageTest("a custom lesson loads from the same site and reloads when its file changes", { route: null }, async ({ page, url }) => {
   let text = own;
   await page.route("**/mine.md", (route) => route.fulfill({ body: text, contentType: "text/markdown" }));
   await page.goto(url("#/lesson?from=mine.md&watch=on"));
@@ -183,7 +183,7 @@ pageTest("a custom lesson loads from the same site and reloads when its file cha
     .waitFor();
 });
 
-pageTest("skipping a wait that takes long to compute can be stopped", {}, async ({ page, url }) => {
+pageTest("skipping a wait that takes long to compute can be stopped", { route: null }, async ({ page, url }) => {
   const text = "---\nlab: raft\ntopic: T\nabout: A.\n---\n# T\n```netsplit\nbegin servers=31\nwait 3600 s\n```\nLate.\n\n---\nEnd.\n";
   await page.route("**/long.md", (route) => route.fulfill({ body: text, contentType: "text/markdown" }));
   await page.goto(url("#/lesson?from=long.md&step=2"));

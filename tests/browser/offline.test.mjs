@@ -22,7 +22,8 @@ function offlineTest(name, options, body) {
     const server = await serve({ dist: () => folder });
     browser ??= launch();
     const base = server.url + (options.base ?? "/");
-    const { context, page, problems } = await newPage(await browser, { offline: true, ...options });
+    // Reduced motion pauses the home page's demo, which would otherwise play throughout the long waits.
+    const { context, page, problems } = await newPage(await browser, { offline: true, reducedMotion: true, ...options });
     try {
       const swap = (to) => {
         folder = to;

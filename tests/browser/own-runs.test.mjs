@@ -202,7 +202,7 @@ pageTest("reading a long log shows progress, and stopping it keeps the open log"
 
 pageTest("a log of 200,000 lines scrolls to its end with fewer than 3,000 elements", { route: "#/open", fresh: true }, async ({ page }) => {
   await choose(page, "long.log", LONG.course(200_000));
-  await findings(page).getByText("No findings").waitFor({ timeout: 60_000 });
+  await findings(page).getByText("No findings").waitFor();
   await button(page, "Whole run").click();
   await lines(page).press("End");
   await selected(page, 200_000);

@@ -59,7 +59,7 @@ function scenario(number) {
   return { version: 1, lab: "raft", config, seed: 1_000 + number, inputs, show: { at_ms: UNTIL } };
 }
 
-pageTest(`${RUNS} runs with faults have the same digest natively and in the browser`, { quick: true }, async ({ page, url }) => {
+pageTest(`${RUNS} runs with faults have the same digest natively and in the browser`, { route: "#/raft", quick: true }, async ({ page, url }) => {
   const folder = mkdtempSync(join(tmpdir(), "netsplit-parity-"));
   const digests = new Set();
   try {

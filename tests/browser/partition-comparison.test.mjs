@@ -25,7 +25,7 @@ pageTest("the partition table matches the command line, and the Raft row opens i
     assert.equal(rows[place].counterexample, counterexample);
   }
   await page.getByRole("link", { name: "Leader and majority" }).click();
-  await page.locator("[data-lab=raft]").waitFor();
+  await page.locator("[data-lab=raft]:not([aria-busy])").waitFor();
   assert.ok((await state(page)).time >= 2_000, "as the split begins");
   await cuts(page).first().waitFor();
 });

@@ -27,7 +27,7 @@ const sideways = (page) =>
 
 for (const size of PHONES) {
   const name = `${size.width} × ${size.height}`;
-  pageTest(`on a phone of ${name} four main pages do not scroll sideways`, { size, touch: true }, async ({ page, url }) => {
+  pageTest(`on a phone of ${name} four main pages do not scroll sideways`, { route: null, size, touch: true }, async ({ page, url }) => {
     for (const route of ["", "#/raft?seed=42", "#/bench", "#/m/nothing"]) {
       await go(page, url(route));
       assert.deepEqual(await sideways(page), [], route);
@@ -115,14 +115,15 @@ pageTest("a new page opens at its top, and Back restores the scroll position", {
   assert.equal(await page.evaluate(() => scrollY), 0);
   await page.goBack();
   await page.getByRole("searchbox", { name: "Find" }).waitFor();
-  assert.equal(await page.evaluate(() => scrollY), 1500);
+  await page.getByRole("heading", { name: "Foundations" }).waitFor();
+  await page.waitForFunction(() => scrollY === 1500);
 });
 
 for (const [id, label] of [
   ["elections", "Start an election"],
   ["mutual-exclusion", "Ask to print"],
 ]) {
-  pageTest(`${id} has a toolbar button for its own action`, { route: `#/${id}`, size: "phone", fresh: true }, async ({ page }) => {
+  pageTest(`${id} has a toolbar button for its own action`, { route: `#/${id}`, size: "phone" }, async ({ page }) => {
     await button(page, label).click();
     await page.getByRole("dialog").getByRole("combobox", { name: "Node" }).waitFor();
   });

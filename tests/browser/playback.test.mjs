@@ -155,7 +155,7 @@ pageTest("keyboard shortcuts step, seek, play and pause", { route: "#/raft?seed=
   await press("Space", (now) => !now.running);
 });
 
-pageTest("a link to a late instant can be stopped while it is being computed", { route: "#/" }, async ({ page, url }) => {
+pageTest("a link to a late instant can be stopped while it is being computed", { route: "#/raft" }, async ({ page, url }) => {
   await page.goto(url("#/raft?servers=31&loss=30&at=3600000"));
   await page.getByRole("button", { name: "Stop here" }).click();
   await page.getByText("Computing the run…").waitFor({ state: "detached" });

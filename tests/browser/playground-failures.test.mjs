@@ -7,7 +7,7 @@ import { native } from "./support/native.mjs";
 const PAXOS = fileURLToPath(new URL("../native/playground/programs/paxos--counts-duplicates.js", import.meta.url));
 
 for (const size of ["projector", "phone"]) {
-  pageTest(`a link to a failure opens on its violation, on a ${size}`, { size, fresh: true }, async ({ page, url }) => {
+  pageTest(`a link to a failure opens on its violation, on a ${size}`, { size, route: null }, async ({ page, url }) => {
     const { link } = native("run", PAXOS, "--seed", "50", "--set", "duplicate=30", "--until", "149.321ms");
     await go(page, url(link));
     const banner = alert(page).filter({ hasText: "“Agreement” is violated" });

@@ -7,7 +7,7 @@ import { addressOf } from "./support/playground.mjs";
 const BROADCAST = readFileSync(new URL("../native/playground/programs/broadcast25.js", import.meta.url), "utf8");
 const MEASURED = `${BROADCAST}export const measurements = { "<b>Nodes</b>": (all) => all.length };`;
 
-pageTest("a program with 25 nodes runs and shows its measurements", { route: addressOf(MEASURED), fresh: true }, async ({ page }) => {
+pageTest("a program with 25 nodes runs and shows its measurements", { route: addressOf(MEASURED) }, async ({ page }) => {
   await node(page, "n25").waitFor();
   await seek(page, 100);
   await tab(page, "Inspect");
@@ -17,7 +17,7 @@ pageTest("a program with 25 nodes runs and shows its measurements", { route: add
   await table.getByRole("row", { name: "Messages per operation" }).waitFor();
 });
 
-pageTest("a program that doesn't load can't be searched", { route: addressOf("export const nodes = 99;"), fresh: true }, async ({ page }) => {
+pageTest("a program that doesn't load can't be searched", { route: addressOf("export const nodes = 99;") }, async ({ page }) => {
   await page.getByText("must be a number from 1 to 32").first().waitFor();
   await tab(page, "Break it");
   const buttons = await page.getByRole("button", { name: "Try to break it" }).all();
@@ -25,6 +25,6 @@ pageTest("a program that doesn't load can't be searched", { route: addressOf("ex
   for (const button of buttons) assert.ok(await button.isDisabled());
 });
 
-pageTest("25 nodes show their names on a phone", { route: addressOf(BROADCAST), size: "phone", fresh: true }, async ({ page }) => {
+pageTest("25 nodes show their names on a phone", { route: addressOf(BROADCAST), size: "phone" }, async ({ page }) => {
   await page.getByRole("group", { name: "Stage", exact: true }).getByText("n25", { exact: true }).waitFor();
 });

@@ -10,7 +10,7 @@ const shows = (page, words) => eventually(`the stage shows ${words}`, async () =
 
 pageTest(
   "a program can fill its cards, and a crash neither moves its cards nor hides its disk",
-  { route: addressOf(EVERY_PART), size: { width: 1920, height: 1200 }, fresh: true },
+  { route: addressOf(EVERY_PART), size: { width: 1920, height: 1200 } },
   async ({ page }) => {
     await seek(page, 350);
     for (const words of ["Rack 1", "Rack 2", "in sync", "x=3", "votes", "42", "catching up", "copied", "120", "spare", "3 written", "stored", "<b>stale</b>"]) {
@@ -28,7 +28,7 @@ pageTest(
 
 pageTest(
   "a program can draw a hash ring with a finger table",
-  { route: addressOf(GALLERY.replace('SHOWN = "parts"', 'SHOWN = "chord"')), fresh: true },
+  { route: addressOf(GALLERY.replace('SHOWN = "parts"', 'SHOWN = "chord"')) },
   async ({ page }) => {
     await seek(page, 350);
     for (const words of ["key 54", "hop 1", "Fingers of a"]) await shows(page, words);
@@ -36,11 +36,7 @@ pageTest(
   },
 );
 
-pageTest(
-  "a part that can't be drawn gets a hint with its line",
-  { route: addressOf(EVERY_PART.replace("[true, false, true]", "3")), fresh: true },
-  async ({ page }) => {
-    await seek(page, 350);
-    await page.locator(".code-hint", { hasText: /36.*can't draw 3 as look\.pieces/ }).waitFor();
-  },
-);
+pageTest("a part that can't be drawn gets a hint with its line", { route: addressOf(EVERY_PART.replace("[true, false, true]", "3")) }, async ({ page }) => {
+  await seek(page, 350);
+  await page.locator(".code-hint", { hasText: /36.*can't draw 3 as look\.pieces/ }).waitFor();
+});

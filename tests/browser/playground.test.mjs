@@ -11,12 +11,12 @@ const setText = (page, text) => code(page).evaluate((code, text) => void (code.g
 const edit = async (page, from, to) => setText(page, (await text(page)).replace(from, to));
 const mistake = (page) => page.locator(".code-mistake");
 const tryIt = (page) => page.getByRole("region", { name: "Playground" }).getByRole("button", { name: "Try to break it" }).click();
-const found = (page) => page.locator('[data-search="found"]').waitFor({ timeout: 60_000 });
+const found = (page) => page.locator('[data-search="found"]').waitFor();
 const badge = (page, words) => page.locator(".stage-view").getByText(words, { exact: true }).waitFor();
 const solution = (id) => readFileSync(new URL(`../native/playground/solutions/${id}.js`, import.meta.url), "utf8");
 const PING = "#/playground?example=ping";
 
-pageTest("an edit replays the same faults to the same moment, and the link includes the code", { route: PING, fresh: true }, async ({ page, context }) => {
+pageTest("an edit replays the same faults to the same moment, and the link includes the code", { route: PING }, async ({ page, context }) => {
   await seek(page, 100);
   await (await select(page, "n3")).getByRole("button", { name: "Kill", exact: true }).click();
   await seek(page, 600);
@@ -37,7 +37,7 @@ pageTest("an edit replays the same faults to the same moment, and the link inclu
   assert.match(await text(other), /\+= 10/);
 });
 
-pageTest("runtime and syntax errors are shown without losing the code or the run", { route: PING, fresh: true, quick: true }, async ({ page, url }) => {
+pageTest("runtime and syntax errors are shown without losing the code or the run", { route: PING, quick: true }, async ({ page, url }) => {
   await seek(page, 600);
   const { digest } = await state(page);
   await edit(page, "send(from", 'send("n9"');
@@ -63,33 +63,29 @@ pageTest("runtime and syntax errors are shown without losing the code or the run
   assert.match(await text(page), /\{\{\{/);
 });
 
-pageTest(
-  "the editor supports typing, completion and leaving by keyboard, and highlights the handler that ran",
-  { route: PING, fresh: true },
-  async ({ page }) => {
-    await seek(page, 80);
-    const ran = page.getByRole("region", { name: "The code that ran" });
-    await ran.getByRole("row", { name: "pongs 1 2" }).waitFor();
-    assert.match((await page.locator(".cm-line.ran").allTextContents()).join("\n"), /^ {2}Pong\(node\) \{\n.*\n {2}\},$/);
-    await code(page).click();
-    await page.keyboard.press("Control+End");
-    await page.keyboard.type("const spare = (node) => node.broa");
-    await page.getByRole("option", { name: /broadcast/ }).click();
-    assert.match(await text(page), /const spare = \(node\) => node\.broadcast$/);
-    assert.equal(await page.locator("dialog").count(), 0, "typing isn't taken for shortcuts");
-    await page.keyboard.press("Escape");
-    await page.keyboard.press("Tab");
-    assert.notEqual(await page.evaluate(() => document.activeElement.localName), "netsplit-editor");
-    await button(page, "Reference").click();
-    assert.deepEqual(await axe(page, { bothThemes: true }), []);
-  },
-);
+pageTest("the editor supports typing, completion and leaving by keyboard, and highlights the handler that ran", { route: PING }, async ({ page }) => {
+  await seek(page, 80);
+  const ran = page.getByRole("region", { name: "The code that ran" });
+  await ran.getByRole("row", { name: "pongs 1 2" }).waitFor();
+  assert.match((await page.locator(".cm-line.ran").allTextContents()).join("\n"), /^ {2}Pong\(node\) \{\n.*\n {2}\},$/);
+  await code(page).click();
+  await page.keyboard.press("Control+End");
+  await page.keyboard.type("const spare = (node) => node.broa");
+  await page.getByRole("option", { name: /broadcast/ }).click();
+  assert.match(await text(page), /const spare = \(node\) => node\.broadcast$/);
+  assert.equal(await page.locator("dialog").count(), 0, "typing isn't taken for shortcuts");
+  await page.keyboard.press("Escape");
+  await page.keyboard.press("Tab");
+  assert.notEqual(await page.evaluate(() => document.activeElement.localName), "netsplit-editor");
+  await button(page, "Reference").click();
+  assert.deepEqual(await axe(page, { bothThemes: true }), []);
+});
 
 for (const [index, id] of sample(samples("exercise"), 3).entries()) {
   const screen = index % 2 ? { size: { width: 390, height: 844 }, touch: true } : {};
   pageTest(
     `exercise ${id}: the search finds the same violation as the command line, and the solution fixes that run`,
-    { route: `#/playground?exercise=${id}`, fresh: true, ...screen },
+    { route: `#/playground?exercise=${id}`, ...screen },
     async ({ page }) => {
       await tryIt(page);
       await found(page);
@@ -117,7 +113,7 @@ for (const [index, id] of sample(samples("exercise"), 3).entries()) {
   );
 }
 
-pageTest("hostile code is stopped with the expected errors, and its text is not rendered as HTML", { route: PING, fresh: true }, async ({ page }) => {
+pageTest("hostile code is stopped with the expected errors, and its text is not rendered as HTML", { route: PING }, async ({ page }) => {
   await code(page).waitFor();
   assert.deepEqual(
     wrongExplanations(
@@ -143,7 +139,7 @@ pageTest("a link whose code can't be loaded still opens in the editor", { route:
 const SLOW = `export const nodes = 1, start = (node) => node.timer("tick", 1);
 export const on = { tick(node) { node.at = node.now; for (let i = 0; i < 1e5; i++); node.timer("tick", 1); } };`;
 
-pageTest("the page keeps responding while it computes a slow run", { route: addressOf(SLOW), fresh: true }, async ({ page }) => {
+pageTest("the page keeps responding while it computes a slow run", { route: addressOf(SLOW) }, async ({ page }) => {
   await pause(page);
   await slider(page, "Time").fill("1500");
   const times = await record(page, "time");
@@ -154,7 +150,7 @@ pageTest("the page keeps responding while it computes a slow run", { route: addr
   assert.ok(new Set(await times()).size > 5, "the run was drawn on the way");
 });
 
-pageTest("a property that reads a missing field gets a hint", { route: "#/playground?example=raft-election", fresh: true }, async ({ page }) => {
+pageTest("a property that reads a missing field gets a hint", { route: "#/playground?example=raft-election" }, async ({ page }) => {
   await edit(page, "({ role }) => role ===", "({ term }) => term ===");
   await page.getByRole("status").getByText("Did you mean disk.term?").waitFor();
   assert.deepEqual(await axe(page, { bothThemes: true }), []);
@@ -162,7 +158,7 @@ pageTest("a property that reads a missing field gets a hint", { route: "#/playgr
 
 pageTest(
   "a solved exercise is marked as solved and links to the next exercise",
-  { route: `${addressOf(solution("vote-once"))}&exercise=vote-once`, fresh: true },
+  { route: `${addressOf(solution("vote-once"))}&exercise=vote-once` },
   async ({ page }) => {
     await tryIt(page);
     await button(page, "Cancel").click();
@@ -176,12 +172,12 @@ pageTest(
   },
 );
 
-pageTest("the German toolbar fits in one row", { route: PING, locale: "de-DE", size: { width: 1280, height: 720 }, fresh: true }, async ({ page }) => {
+pageTest("the German toolbar fits in one row", { route: PING, locale: "de-DE", size: { width: 1280, height: 720 } }, async ({ page }) => {
   await button(page, "Aufgaben").waitFor();
   assert.ok((await boxOf(page.locator(".code-tools"))).height < 60);
 });
 
-pageTest("two tabs don't overwrite each other's code", { route: PING, fresh: true }, async ({ page, context, url }) => {
+pageTest("two tabs don't overwrite each other's code", { route: PING }, async ({ page, context, url }) => {
   await edit(page, "nodes = 3", "nodes = 4");
   await node(page, "n4").waitFor();
   const other = await context.newPage();
@@ -203,7 +199,7 @@ pageTest("two tabs don't overwrite each other's code", { route: PING, fresh: tru
   await eventually("the first tab's version", async () => (await text(other).catch(() => "")).includes("nodes = 5"));
 });
 
-pageTest("code is saved as a file and opened again", { route: PING, fresh: true, chromium: DOWNLOADS }, async ({ page }) => {
+pageTest("code is saved as a file and opened again", { route: PING, chromium: DOWNLOADS }, async ({ page }) => {
   await edit(page, "nodes = 3", "nodes = 4");
   await button(page, "My code").click();
   const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save as a file").click()]);
@@ -353,7 +349,7 @@ hostTest(
 
 pageTest(
   "the causes of a violation include the fault, and the list follows the replay",
-  { route: addressOf(TAKEOVER), size: { width: 1280, height: 600 }, fresh: true },
+  { route: addressOf(TAKEOVER), size: { width: 1280, height: 600 } },
   async ({ page }) => {
     await tryIt(page);
     await found(page);

@@ -81,7 +81,7 @@ pageTest(
     await page.waitForSelector("[data-cut]", { state: "detached" });
     await notes.getByRole("button", { name: "Black screen", exact: true }).click();
     await page.waitForSelector(".blackout:not([hidden])");
-    assert.equal(await notes.getByRole("button", { name: "Black screen" }).getAttribute("aria-pressed"), "true");
+    await notes.getByRole("button", { name: "Black screen", pressed: true }).waitFor();
     await notes.keyboard.press("b");
     await page.waitForSelector(".blackout[hidden]", { state: "attached" });
     await notes.getByRole("button", { name: "Play", exact: true }).click();
@@ -156,7 +156,7 @@ pageTest("a spotlight dims everything but a node and its links", { route: "#/raf
   await eventually("nothing is dim", async () => (await dimmed()).length === 0);
   await notes.getByRole("button", { name: "Spotlight on n2", exact: true }).click();
   await eventually("the others are dim", async () => (await dimmed()).length === 6 && !(await dimmed()).includes("n2"));
-  assert.equal(await notes.getByRole("button", { name: "Spotlight on n2" }).getAttribute("aria-pressed"), "true");
+  await notes.getByRole("button", { name: "Spotlight on n2", pressed: true }).waitFor();
   await notes.keyboard.press("Escape");
   await eventually("nothing is dim", async () => (await dimmed()).length === 0);
 });
@@ -212,6 +212,7 @@ pageTest(
         .map((element) => element.innerText);
     assert.deepEqual(await page.evaluate(small), []);
     const time = () => page.locator("[data-side=left]").getAttribute("data-time").then(Number);
+    await eventually("the runs have begun", time);
     await notes.getByRole("button", { name: "Pause", exact: true }).click();
     await page.waitForSelector('[data-side=left][data-running="false"]');
     const before = await time();

@@ -77,7 +77,7 @@ for (const [format, sides] of [
   ["Letter", "&sides=2"],
 ]) {
   const route = `#/exam?kinds=serializability:2,vector-clocks:3,isolation:2,pbft:3,safety-raft:2,ring:1&variants=3&seed=881726354019283${sides}`;
-  pageTest(`each variant of an exam numbers its own pages on ${format}`, { route, fresh: true }, async ({ page }) => {
+  pageTest(`each variant of an exam numbers its own pages on ${format}`, { route }, async ({ page }) => {
     await page.locator("[data-exam=true]").waitFor();
     const pages = (await printed(page, format)).map(({ text }) => text);
     let first = 0;
@@ -168,7 +168,7 @@ pageTest(
   },
 );
 
-pageTest("a handout that takes long to compute shows its first steps, and can be stopped and continued", {}, async ({ page, url }) => {
+pageTest("a handout that takes long to compute shows its first steps, and can be stopped and continued", { route: null }, async ({ page, url }) => {
   const text = "---\nlab: raft\ntopic: T\nabout: A.\n---\n# T\nEarly.\n\n---\n```netsplit\nbegin servers=31\nwait 3600 s\n```\nLate.\n";
   await page.route("**/long.md", (route) => route.fulfill({ body: text, contentType: "text/markdown" }));
   await page.goto(url("#/print?from=long.md"));

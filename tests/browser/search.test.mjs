@@ -85,14 +85,15 @@ pageTest(
   "with a rule off the search finds a violation, which plays and can be saved and shared",
   { route: "#/raft?seed=42", chromium: DOWNLOADS, quick: true },
   async ({ page }) => {
-    await (await breakIt(page)).getByRole("switch", { name: "Keep term and vote on disk", exact: true }).uncheck();
+    await (await breakIt(page)).getByRole("switch", { name: "Vote only for up-to-date logs", exact: true }).uncheck();
     const before = await state(page);
     await button(page, "Try to break it").click();
     await page.getByRole("tabpanel", { name: "Break it", exact: true }).waitFor();
     await phase(page, "found");
     // The found run immediately replaces the current one and starts playing.
     await eventually("what was found is played", async () => BROKEN.test(await branch(page).innerText()));
-    assert.match(await region(page).innerText(), /Raft without “Keep term and vote on disk”, from the start/);
+    await leadsIn(page);
+    assert.match(await region(page).innerText(), /Raft without “Vote only for up-to-date logs”, from the start/);
     const found = await result(page);
     assert.equal(found.steps.length, Number(/after (\d+) actions?/.exec(found.sentence)[1]));
     assert.ok(found.steps.length <= 12, found.sentence);
@@ -101,7 +102,6 @@ pageTest(
       .getByText(/^Found: /)
       .waitFor({ state: "attached" });
 
-    await leadsIn(page);
     assert.equal(await lab(page).locator(".marks .violation").count(), 1, "the violation stands on the scrubber");
     await slider(page, "Speed").fill("0");
     const broken = await eventually("paused at the violation", async () => {
@@ -219,19 +219,23 @@ if (THOROUGH)
     assert.ok(results[0].steps.length > 0);
   });
 
-pageTest("the search falls back to the main thread if the worker fails to load", { route: "#/", problems: /worker\.js|ERR_FAILED/ }, async ({ page, url }) => {
+pageTest("the search falls back to the main thread if the worker fails to load", { route: null, problems: /worker\.js|ERR_FAILED/ }, async ({ page, url }) => {
   await page.route(/worker\.js$/, (route) => route.abort());
   await go(page, url("#/raft?seed=42&vote_once=off"));
   await tryIt(page);
   await phase(page, "found");
 });
 
-pageTest("the search finds a violation in a sandboxed iframe", { route: "#/", problems: /sandbox|Worker|SecurityError|origin/i }, async ({ page, url }) => {
-  await page.setContent(`<iframe sandbox="allow-scripts" width="1400" height="800" src="${url("#/raft?seed=42&vote_once=off")}"></iframe>`);
-  const frame = page.frameLocator("iframe");
-  await frame.getByRole("button", { name: "Try to break it", exact: true }).click();
-  await frame.locator('[data-search="found"]').waitFor();
-});
+pageTest(
+  "the search finds a violation in a sandboxed iframe",
+  { route: "#/m/nothing", problems: /sandbox|Worker|SecurityError|origin/i },
+  async ({ page, url }) => {
+    await page.setContent(`<iframe sandbox="allow-scripts" width="1400" height="800" src="${url("#/raft?seed=42&vote_once=off")}"></iframe>`);
+    const frame = page.frameLocator("iframe");
+    await frame.getByRole("button", { name: "Try to break it", exact: true }).click();
+    await frame.locator('[data-search="found"]').waitFor();
+  },
+);
 
 pageTest(
   "a search from the current moment finds a later violation and plays from that moment",
@@ -282,9 +286,15 @@ for (const [, lab, rule, property, , inputs] of sample([...soonest.values()], 12
 
 pageTest("the search works with the keyboard, and an invalid number is rejected", { route: "#/raft?seed=42&vote_once=off" }, async ({ page }) => {
   await button(page, "Try to break it").focus();
+  // Record the focus, because it moves on as soon as the search finds something.
+  const focused = await lab(page).evaluateHandle((lab) => {
+    const ids = [document.activeElement.id];
+    lab.addEventListener("focusin", ({ target }) => ids.push(target.id));
+    return ids;
+  });
   await page.keyboard.press("Enter");
   // The focus moves to the card's Cancel button.
-  await eventually("the focus is in the card", () => page.evaluate(() => document.activeElement?.id === "hunt-go"));
+  await eventually("the focus is in the card", async () => (await focused.jsonValue()).includes("hunt-go"));
   await phase(page, "found");
   await page.keyboard.press("Enter");
   await phase(page, "searching", "shrinking", "found");

@@ -11,7 +11,7 @@ for (const [ms, verdict, size] of [
 ]) {
   pageTest(
     `a cut that is finished at ${ms} ms is drawn as a curve and judged, on a ${size}`,
-    { route: "#/snapshots?scenario=your-cut", size, fresh: true },
+    { route: "#/snapshots?scenario=your-cut", size },
     async ({ page }) => {
       await seek(page, ms);
       await record(page, "b2");

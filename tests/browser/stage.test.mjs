@@ -1,11 +1,12 @@
 // The stage: legible text in every lab, cuts that are drawn without a tool, and vector clocks.
 import { assert, pageTest } from "./support/lib.mjs";
 import { SIZES } from "./support/browser.mjs";
-import { boxOf, button, cuts, eventually, frames, go, node, oneLeader, seek, stage, state, stroke } from "./support/lab.mjs";
+import { boxOf, button, cuts, eventually, frames, go, node, oneLeader, pause, seek, stage, stroke, TIME_SLIDER } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 
 // Runs in the page. Returns a complaint for each text on the stage that is too small, cut off by an edge, or on top of other text.
 function illegibleTexts(svg) {
+  for (const one of svg.getAnimations({ subtree: true })) one.finish();
   const edges = svg.getBoundingClientRect();
   const texts = [...svg.querySelectorAll("text")]
     .filter((text) => text.textContent.trim())
@@ -27,22 +28,27 @@ function illegibleTexts(svg) {
 }
 
 for (const size of Object.keys(SIZES)) {
-  pageTest(`no text on any lab's stage overlaps, is clipped or is smaller than 12 px on a ${size}`, { size, reducedMotion: false }, async ({ page, url }) => {
-    const complaints = [];
-    for (const { id } of native("list")) {
-      await go(page, url(`#/${id}`));
-      await page.locator(`[data-lab="${id}"] [data-node]`).first().waitFor();
-      const slider = page.getByRole("slider", { name: "Time", exact: true });
-      const [start, end] = [(await state(page)).time, Number(await slider.getAttribute("max"))];
-      for (const share of [0.13, 0.37, 0.71]) {
-        const time = Math.round(start + (end - start) * share);
-        await slider.fill(String(time));
-        await frames(page, 2);
-        complaints.push(...(await stage(page).evaluate(illegibleTexts)).map((complaint) => `${id} at ${time} ms: ${complaint}`));
+  pageTest(
+    `no text on any lab's stage overlaps, is clipped or is smaller than 12 px on a ${size}`,
+    { size, route: "#/raft?seed=42", still: true },
+    async ({ page, url }) => {
+      const complaints = [];
+      for (const { id } of native("list")) {
+        await go(page, url(`#/${id}`));
+        await page.locator(`[data-lab="${id}"] [data-node]`).first().waitFor();
+        const slider = page.locator(TIME_SLIDER);
+        const [start, end] = [(await pause(page)).time, Number(await slider.getAttribute("max"))];
+        const drawing = await stage(page).elementHandle();
+        for (const share of [0.13, 0.37, 0.71]) {
+          const time = Math.round(start + (end - start) * share);
+          await slider.fill(String(time));
+          await frames(page, 2);
+          complaints.push(...(await drawing.evaluate(illegibleTexts)).map((complaint) => `${id} at ${time} ms: ${complaint}`));
+        }
       }
-    }
-    assert.deepEqual(complaints, []);
-  });
+      assert.deepEqual(complaints, []);
+    },
+  );
 }
 
 pageTest(

@@ -107,5 +107,9 @@ export async function unreached(page, most = 1_500) {
           `${control.tagName.toLowerCase()} ${control.getAttribute("aria-label") ?? control.textContent.trim().slice(0, 40)} is never reached by Tab`,
       ),
   );
+  // Without these globals, the next test can reuse the page.
+  await page.evaluate(() => {
+    for (const name of ["stops", "wanted", "early"]) delete globalThis[name];
+  });
   return [...complaints, ...missed];
 }

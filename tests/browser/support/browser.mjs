@@ -62,19 +62,22 @@ export async function newPage(browser, options = {}) {
   });
   // Set on the context, to cover pages that the test or the app opens later.
   context.setDefaultTimeout(PATIENCE);
-  if (!smooth) await context.addInitScript(still ? stillScreen : slowScreen);
+  if (!smooth) {
+    await context.addInitScript(slowScreen, still);
+    await context.addInitScript(renderInOneGo);
+  }
   const page = await context.newPage();
   const problems = watch(page);
   return { context, page, problems };
 }
 
 // Limits the page to ten frames a second, each counted as 100 ms. Without a GPU a frame takes 20 ms of CPU time, and tests run in parallel.
-// No frames run while `screenIsOff` is set.
-function slowScreen() {
+// If `still`, frames count as no time, which makes them cheap enough to come sooner. No frames run while `screenIsOff` is set.
+function slowScreen(still) {
   const ask = requestAnimationFrame;
   const waiting = new Map();
   let [last, frames, asked] = [0, 0, false];
-  const askLater = () => setTimeout(() => ask(frame), 80);
+  const askLater = () => setTimeout(() => ask(frame), still ? 25 : 80);
   const frame = () => {
     if (globalThis.screenIsOff) return askLater();
     frames += 1;
@@ -83,7 +86,7 @@ function slowScreen() {
     for (const [id, callback] of waiting) {
       if (id > newest) break;
       waiting.delete(id);
-      callback(frames * 100);
+      callback(still ? 0 : frames * 100);
     }
   };
   globalThis.screenIsOff = false;
@@ -96,13 +99,18 @@ function slowScreen() {
   globalThis.cancelAnimationFrame = (id) => waiting.delete(id);
 }
 
-// Gives every frame the same timestamp. Also freezes the clock, because Yew defers its remaining work after 16 ms, and could then handle a
-// key only after the test has checked the result.
-function stillScreen() {
-  const now = Date.now();
-  Date.now = () => now;
-  const ask = requestAnimationFrame;
-  globalThis.requestAnimationFrame = (callback) => ask(() => callback(0));
+// Stops `Date.now` while a script runs. Yew defers its remaining work after 16 ms by that clock, so on a busy machine a test could see the
+// new time beside the old stage, or check the result of a click before the click is handled.
+function renderInOneGo() {
+  const read = Date.now;
+  let now;
+  Date.now = () => {
+    if (now === undefined) {
+      now = read();
+      queueMicrotask(() => (now = undefined));
+    }
+    return now;
+  };
 }
 
 function watch(page) {
@@ -130,6 +138,27 @@ function watch(page) {
 export async function open(page, url) {
   await page.goto(url);
   await ready(page);
+}
+
+// Navigates to a URL as clicking a link would, and waits until the new page is ready. Within the app, the old page stays while the new one
+// loads, and looks just as ready.
+export async function go(page, url) {
+  const isWithinApp = await page.evaluate(followLink, [url, PATIENCE]);
+  await (isWithinApp ? ready(page) : open(page, url));
+}
+
+// Runs in the page. If only the fragment differs, goes to `url`, waits until the old page is gone, and returns true.
+async function followLink([url, patience]) {
+  const old = document.querySelector("#app > *");
+  if (!old || new URL(url).href === location.href || !url.startsWith(`${location.href.split("#")[0]}#`)) return false;
+  const text = old.textContent;
+  // One error page is rendered in place of another.
+  const isGone = () => !old.isConnected || (old.matches(".refusal") && old.textContent !== text);
+  location.href = url;
+  for (const end = performance.now() + patience; !isGone(); await new Promise((done) => setTimeout(done, 20))) {
+    if (performance.now() > end) throw new Error(`the page for ${url} never opened`);
+  }
+  return true;
 }
 
 // Waits until the page has rendered, including the parts that load after its first frame.

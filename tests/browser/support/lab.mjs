@@ -1,6 +1,8 @@
 // Helpers that operate and inspect a lab through its accessible names and data attributes.
 import assert from "node:assert/strict";
-import { PATIENCE, ready } from "./browser.mjs";
+import { PATIENCE } from "./browser.mjs";
+
+export { go } from "./browser.mjs";
 
 export const lab = (page) => page.locator("[data-lab]");
 export const node = (page, name) => page.locator(`[data-node="${name}"]`);
@@ -13,8 +15,13 @@ export const stage = (page) => page.getByRole("group", { name: "Stage", exact: t
 export const cuts = (page) => page.locator("[data-cut]");
 
 // Returns the lab's state: {lab, seed, time, end, events, running, digest}. Times are in ms.
-export async function state(page) {
-  return lab(page).evaluate(({ dataset }) => ({
+export const state = (page) => eventually("a lab is shown", () => page.evaluate(readState));
+
+// Runs in the page. Tests read the state very often, and a locator would take several round trips each time.
+function readState() {
+  const { dataset } = (document.querySelector("netsplit-lab")?.shadowRoot ?? document).querySelector("[data-lab]") ?? {};
+  if (!dataset) return undefined;
+  return {
     lab: dataset.lab,
     seed: dataset.seed,
     time: Number(dataset.time),
@@ -22,7 +29,7 @@ export async function state(page) {
     events: Number(dataset.events),
     running: dataset.running === "true",
     digest: dataset.digest,
-  }));
+  };
 }
 
 // Returns the nodes on the stage, ordered by id: [{name, role, epoch, status, spoken}].
@@ -72,17 +79,14 @@ export async function record(page, name) {
   return () => values.jsonValue();
 }
 
-// Pauses the run. Retries, because a scenario or a challenge can pause itself just before the click, which removes the button.
-export async function pause(page) {
-  const press = () =>
-    button(page, "Pause")
-      .click({ timeout: 5_000 })
-      .then(
-        () => true,
-        () => false,
-      );
-  await eventually("Pause is pressed", async () => !(await state(page)).running || press());
-  return settled(page);
+// Pauses the run and returns its state. The click happens inside the page: during a real one the run would play on, further on a busy
+// machine, and might pause itself and remove the button.
+export function pause(page) {
+  return eventually("the run stands still", async () => {
+    await page.evaluate(() => (document.querySelector("netsplit-lab")?.shadowRoot ?? document).querySelector('button[aria-label="Pause"]')?.click());
+    const now = await state(page);
+    return !now.running && now;
+  });
 }
 
 // Clicks Play and waits for progress. The run might already have paused again by then.
@@ -95,18 +99,13 @@ export async function play(page) {
   });
 }
 
-// Waits until the run is paused and returns its state.
-async function settled(page) {
-  return eventually("the run stands still", async () => {
-    const now = await state(page);
-    return !now.running && now;
-  });
-}
+// Finding the slider by its role would examine every element of the page, on every seek.
+export const TIME_SLIDER = 'input[type=range][aria-label="Time"]';
 
 // Drags the Time slider to the simulated time `ms`. If that is out of range, drags to the end repeatedly until it is in range.
 export async function seek(page, ms) {
   await pause(page);
-  const time = slider(page, "Time");
+  const time = page.locator(TIME_SLIDER);
   for (let max = 0; ; ) {
     const now = Number(await time.getAttribute("max"));
     if (now >= ms) break;
@@ -122,11 +121,12 @@ export async function seek(page, ms) {
   });
 }
 
-// Seeks forward in steps until `ask` returns a truthy value, and returns that value.
+// Seeks forward in steps until `ask` returns a truthy value, and returns that value. It stops at multiples of `step`, so the instants don't
+// depend on how far the run had played.
 export async function seekUntil(page, what, ask, { step = 100, most = 20_000 } = {}) {
   const start = (await pause(page)).time;
-  for (let ms = start; ms <= start + most; ms += step) {
-    if (ms > start) await seek(page, Math.round(ms));
+  for (let ms = Math.floor(start / step) * step; ms <= start + most; ms += step) {
+    if (ms > start) await seek(page, ms);
     const answer = await ask();
     if (answer) return answer;
   }
@@ -290,12 +290,6 @@ export async function cells(page, name) {
 
 // The banner over the stage that announces an error, a violation or a new branch.
 export const alert = (page) => page.getByRole("alert");
-
-// Navigates the existing page to a URL, as clicking a link would.
-export async function go(page, url) {
-  await page.goto(url);
-  await ready(page);
-}
 
 // Skips the lesson's current animation, and returns whether there was one. A key pressed just after the animation ends would advance to the
 // next step, so this stops frames first and gives Yew time to handle the last one.

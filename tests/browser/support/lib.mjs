@@ -30,7 +30,7 @@ after(async () => {
 });
 
 // Defines a test on one page. Takes the options of `newPage`, plus:
-//   route     the suffix of the page's URL, such as "#/raft?seed=7"
+//   route     the suffix of the page's URL, such as "#/raft?seed=7", or null to start on a blank page
 //   base      "/" or SUB_PATH
 //   problems  a regular expression for errors that the test provokes on purpose
 //   chromium  the reason why the test runs only in Chromium
@@ -46,7 +46,7 @@ export function pageTest(name, options, body) {
     const url = (to) => `${server.url}${base}${to}`;
     await onPage(name, browser, options, async (opened) => {
       await options.before?.(opened.page);
-      await pool.begin(opened, url(route));
+      if (route !== null) await pool.begin(opened, url(route));
       await body({ ...opened, url });
     });
   });
@@ -64,7 +64,7 @@ export const cannot = ({ chromium }) => ENGINE !== "chromium" && chromium;
 
 // Runs `visit` on a pooled or new page, and fails if the page reports unexpected errors.
 async function onPage(name, browser, options, visit) {
-  const opened = pool.take(options) ?? (await newPage(browser, options));
+  const opened = (await pool.take(options)) ?? (await newPage(browser, options));
   const { context, page, problems } = opened;
   let whole = false;
   try {
@@ -154,15 +154,19 @@ export async function axe(page, { within = ["html"], exclude = [], bothThemes = 
 async function violations(page, where, options = {}) {
   const found = await page.evaluate(
     async ([where, options]) => {
-      // Wait for colour transitions to finish.
       await new Promise(requestAnimationFrame);
+      // A playing run would change the page under axe.
+      globalThis.screenIsOff = true;
+      // Wait for colour transitions to finish.
       await Promise.all(
         document
           .getAnimations()
           .filter((one) => one instanceof CSSTransition)
           .map((one) => one.finished.catch(() => {})),
       );
-      return (await globalThis.axe.run(where, { resultTypes: ["violations"], ...options })).violations;
+      const { violations } = await globalThis.axe.run(where, { resultTypes: ["violations"], ...options });
+      globalThis.screenIsOff = false;
+      return violations;
     },
     [where, options],
   );
