@@ -173,6 +173,11 @@ export const isSparing = () => FINGER.matches || navigator.connection?.saveData 
 const isInWindow = (element) =>
   [...element.getClientRects()].some(({ top, right, bottom, left }) => bottom >= 0 && right > 0 && top < innerHeight && left < innerWidth);
 
+// If the module arrives within this many ms, a placeholder image would only flash, and drawing it would delay the lab.
+const QUICK_LOAD = 1_000;
+
+const succeedsWithin = (ms, promise) => Promise.race([promise.then(() => true), new Promise((resolve) => setTimeout(resolve, ms, false))]).catch(() => false);
+
 // A queue that makes labs start one at a time when they start automatically.
 let before = Promise.resolve();
 const DARK = matchMedia("(prefers-color-scheme: dark)");
@@ -188,6 +193,7 @@ class NetsplitLab extends HTMLElement {
   #size = sheet("");
   #engine; // what runs, once it does
   #opening; // the promise of it
+  #loadsQuickly; // the promise of whether a download that began immediately was quick
   #scheme; // the page's `color-scheme`, when it was last looked at
   #code = ""; // the text of the file that `protocol` names, once it has arrived
   #taught; // the lab of the lesson, once it is known
@@ -211,7 +217,6 @@ class NetsplitLab extends HTMLElement {
     this.#still.append(this.#picture, this.#title, this.#button, this.#words);
     this.#still.addEventListener("click", () => this.#press());
     this.#frame.append(this.#still);
-    shadow.append(this.#frame);
     // Open links to other Netsplit pages in a new tab instead of navigating the host page.
     this.#frame.addEventListener("click", (event) => {
       const link = event.target.closest?.('a[href^="#/"]');
@@ -226,7 +231,9 @@ class NetsplitLab extends HTMLElement {
     if (this.#watchers.length > 0) return; // moved within the page
     labs.add(this);
     // The observer below reports only after the host page's next frame, which is a long wait on a slow phone.
-    if (this.#isEager() && isInWindow(this)) this.#load();
+    if (this.#isEager() && isInWindow(this)) this.#loadsQuickly = succeedsWithin(QUICK_LOAD, this.#load());
+    // Adding the frame only now keeps its layout from delaying the download.
+    this.shadowRoot.append(this.#frame);
     this.#dress();
     this.#learn();
     const seen = new IntersectionObserver((entries) => this.#see(entries.at(-1).isIntersecting));
@@ -335,6 +342,7 @@ class NetsplitLab extends HTMLElement {
     // Drawing the image keeps a slow phone too busy to send requests.
     if (partsRequested) await partsRequested;
     const given = this.querySelector("img");
+    if (!given && (await this.#loadsQuickly)) return;
     const [, ours] = given?.src.startsWith(here("figures/").href) ? (given.src.match(/([^/]+)-(?:light|dark)\.svg$/) ?? []) : [];
     const lab = ours ?? this.getAttribute("lab") ?? this.#taught;
     const picture = given && !ours ? given.src : pictureOf(lab, this.#frame.dataset.theme, this.clientWidth);
