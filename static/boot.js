@@ -3,6 +3,9 @@
 
 import { say, wanted } from "./words.js";
 
+// Only the published build has parts. It replaces this line with an import from static/modules.js (xtask/src/modules.rs).
+const preload = null;
+
 restrict();
 
 const embedded = new URLSearchParams(location.search).has("embed");
@@ -28,9 +31,7 @@ const names = document.querySelector('meta[name="netsplit"]').dataset;
 const [page] = location.hash.replace(/^#?\/?/, "").split(/[/?]/);
 // An embed on a touch device waits for a tap, so frame.js starts its downloads.
 const compiled = embedded || compile();
-// Only the published build has parts. The module retries and reports any that fail to load.
-// Placeholders wait for this promise, because drawing one keeps a slow phone too busy to send requests.
-const partsRequested = names.loader && !embedded ? preloadParts().catch(() => {}) : Promise.resolve();
+if (preload && !embedded) preloadParts();
 showFirstPage();
 const keeper = offlineKeeper();
 afterFirstFrame(() => {
@@ -59,9 +60,8 @@ function restrict() {
 }
 
 // Preloads the parts that the current address needs, since the module would request them only once it runs. The home page shows the first
-// lab and the names of the others. Most other pages have a part of their own name.
-async function preloadParts() {
-  const { preload } = await import(new URL(names.loader, document.baseURI));
+// lab and the names of the others. Most other pages have a part of their own name. The module retries and reports any that fail to load.
+function preloadParts() {
   const parts = new Map([
     ["", [names.labs.split(" ")[0], `${language}_catalogue`]],
     ["lesson", ["lessons", "words"]],
@@ -75,9 +75,7 @@ function showFirstPage() {
   const copy = document.getElementById("first-page");
   if (page !== "" || embedded || language !== "en") return copy.remove();
   copy.querySelector(".hero-line").textContent = say("Loading…", language);
-  partsRequested.then(() => {
-    copy.hidden = false;
-  });
+  copy.hidden = false;
   addEventListener("scroll", () => copy.classList.add("scrolled"), { once: true });
   // Mark the page as visited, so that the live page doesn't scroll the reader back to the top (`start_at_top` in src/platform).
   history.replaceState(true, "");
@@ -113,7 +111,6 @@ async function picture() {
   addEventListener("hashchange", () => still.remove(), { once: true });
   whenAppShows("[data-node], canvas, [role=alert]", () => still.remove());
   if (query !== "") return;
-  await partsRequested;
   const shape = innerWidth < innerHeight ? "tall" : "wide";
   const answer = await fetch(new URL(`stills/${lab}-${shape}.svg`, document.baseURI));
   if (!answer.ok) return;

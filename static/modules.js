@@ -1,6 +1,5 @@
 // Loads the page's lazy parts when the main module asks for them (crates/catalogue/src/lazy.rs). The build appends the list of files for each
 // part (xtask/src/modules.rs).
-import { initSync } from "./{module}.js";
 
 // The files of each part.
 const parts = new Map();
@@ -18,6 +17,9 @@ function oncePerFile(act) {
   };
 }
 
+// The main module's script is imported on demand, so that preloading doesn't have to wait for it.
+const mainScript = oncePerFile(() => import("./{module}.js"));
+
 const compile = oncePerFile(async (file) => {
   const answer = await fetch(new URL(`./{module}-${file}.wasm`, import.meta.url));
   // Streaming needs the right MIME type, which some servers don't send.
@@ -27,7 +29,7 @@ const compile = oncePerFile(async (file) => {
 
 // Links a file into the running module, after its dependencies.
 const link = oncePerFile(async (file, needed = []) => {
-  const [module] = await Promise.all([compile(file), ...needed.map((one) => link(one))]);
+  const [{ initSync }, module] = await Promise.all([mainScript(), compile(file), ...needed.map((one) => link(one))]);
   const main = initSync();
   await WebAssembly.instantiate(module, { main, __wasm_split: main });
 });
@@ -37,6 +39,7 @@ const link = oncePerFile(async (file, needed = []) => {
 export function preload(names, language) {
   const wanted = ["page", ...names].flatMap((name) => [name, `${language}_${name}`]);
   for (const file of wanted.flatMap((name) => parts.get(name.replaceAll("-", "_")) ?? [])) compile(file);
+  mainScript();
 }
 
 // Creates the loader for a part. The loader reports success or failure by calling `callback`, an index into the module's function table,
@@ -52,6 +55,7 @@ function part(own, ...needed) {
         return false;
       },
     );
+    const { initSync } = await mainScript();
     initSync().__indirect_function_table.get(callback)(argument, came);
   };
 }

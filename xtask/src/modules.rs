@@ -323,6 +323,19 @@ fn loads(parts: &[String], shared: &[Shared]) -> String {
     parts.iter().map(load).collect()
 }
 
+/// Makes the boot script import the loader, if there is one. With a dynamic import, a slow phone would draw the
+/// placeholder before it requests the parts.
+pub fn with_loader(script: &str, modules: &Modules) -> Outcome<String> {
+    const STAND_IN: &str = "const preload = null;";
+    match script.split_once(STAND_IN) {
+        Some((before, after)) if modules.is_split => {
+            Ok(format!("{before}import {{ preload }} from \"{}\";{after}", modules.loader()))
+        }
+        Some(_) => Ok(script.to_owned()),
+        None => failed(format!("static/boot.js does not contain `{STAND_IN}`")),
+    }
+}
+
 /// Finishes the embed script by inlining its user-facing strings and filling in the names of the files that
 /// it loads.
 pub fn tell_embed(page: &Path, modules: &Modules, styles: &str) -> Outcome {

@@ -101,7 +101,11 @@ fn put_files(page: &str, folder: &Path, modules: &Modules) -> Outcome<(String, S
         let path = attribute(after, "href").or(attribute(after, "src"));
         match (attribute(after, "rel"), path) {
             (Some("icon") | None, Some(path)) => {
-                let name = hashed(Path::new(path), &read(&root().join(path))?, folder)?;
+                let mut content = read(&root().join(path))?;
+                if path == "static/boot.js" {
+                    content = modules::with_loader(&String::from_utf8_lossy(&content), modules)?.into_bytes();
+                }
+                let name = hashed(Path::new(path), &content, folder)?;
                 text += &format!("{before}{}\n", after.replace(path, &format!("./{name}")));
             }
             (Some("css"), Some(path)) => {
@@ -135,22 +139,20 @@ fn put_files(page: &str, folder: &Path, modules: &Modules) -> Outcome<(String, S
 const PRELOAD_MEDIA: &str = "(pointer: fine), (max-aspect-ratio: 2/3) and (min-width: 1px)";
 
 /// Returns the tags that pass the module names to static/boot.js and preload the first files. An embedded
-/// frame on a phone preloads nothing, because it shows a still image until it is tapped.
+/// frame on a phone preloads only what boot.js imports, because it shows a still image until it is tapped.
 fn names(modules: &Modules) -> String {
     let (name, loader, labs) = (&modules.name, modules.loader(), modules.labs.join(" "));
-    let split = if modules.is_split { preloaded(&loader) } else { String::new() };
-    let script = preloaded(&format!("./{name}.js"));
+    let split = if modules.is_split { preloaded(&loader, "all") } else { String::new() };
+    let script = preloaded(&format!("./{name}.js"), PRELOAD_MEDIA);
     format!(
-        "  <meta name=\"netsplit\" data-module=\"./{name}.js\" data-wasm=\"./{name}_bg.wasm\" data-loader=\"{loader}\" data-labs=\"{labs}\">\n  \
+        "  <meta name=\"netsplit\" data-module=\"./{name}.js\" data-wasm=\"./{name}_bg.wasm\" data-labs=\"{labs}\">\n  \
            <link rel=\"preload\" media=\"{PRELOAD_MEDIA}\" href=\"./{name}_bg.wasm\" crossorigin=\"anonymous\" as=\"fetch\" type=\"application/wasm\">\n\
          {script}{split}"
     )
 }
 
-fn preloaded(script: &str) -> String {
-    format!(
-        "  <link rel=\"modulepreload\" media=\"{PRELOAD_MEDIA}\" href=\"{script}\" crossorigin=\"anonymous\">\n"
-    )
+fn preloaded(script: &str, media: &str) -> String {
+    format!("  <link rel=\"modulepreload\" media=\"{media}\" href=\"{script}\" crossorigin=\"anonymous\">\n")
 }
 
 fn attribute<'a>(tag: &'a str, key: &str) -> Option<&'a str> {
