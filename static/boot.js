@@ -80,7 +80,11 @@ function showFirstPage() {
   // Mark the page as visited, so that the live page doesn't scroll the reader back to the top (`start_at_top` in src/platform).
   history.replaceState(true, "");
   addEventListener("hashchange", () => copy.remove(), { once: true });
-  whenAppShows(":scope > :not([aria-busy]) [data-node], [role=alert]", () => {
+  // The code that draws cuts loads after the first frame. Until then, the still's cut shows through the live stage (map.css).
+  whenAppShows("[data-node]", () => {
+    for (const part of copy.querySelectorAll(".picture > :not(.still-cut)")) part.remove();
+  });
+  whenAppShows(":scope > :not([aria-busy]) .stage-view:not([aria-busy]), [role=alert]", () => {
     const focused = [...copy.querySelectorAll("a")].indexOf(document.activeElement);
     copy.remove();
     document.querySelectorAll("#app a")[focused]?.focus({ preventScroll: true });
@@ -95,7 +99,7 @@ function whenAppShows(selector, act) {
     observer.disconnect();
     act();
   });
-  observer.observe(app, { childList: true, subtree: true });
+  observer.observe(app, { childList: true, subtree: true, attributeFilter: ["aria-busy"] });
 }
 
 // Shows a placeholder for a lab's page, with an image of its initial state, until the live page appears. The image is omitted if the

@@ -6,11 +6,12 @@ import { eventually, node, state, status } from "./support/lab.mjs";
 const FILE = new URL("../../static/generated/first-page.html", import.meta.url);
 const copy = (page) => page.locator("#first-page");
 
-// Runs in the page: returns the demo's stage as a still that scales. Like the stage's first frame, it has no cuts yet.
+// Runs in the page: returns the demo's stage as a still that scales.
 function recordStill(size) {
   const live = document.querySelector(".hero-stage .drawing");
   const picture = live.firstElementChild.cloneNode(true);
-  for (const part of picture.querySelectorAll("defs, title, .hit, .pills, .picture > :has([data-cut])")) part.remove();
+  for (const part of picture.querySelectorAll("defs, title, .hit, .pills")) part.remove();
+  picture.querySelector(":scope > :has([data-cut])").classList.add("still-cut");
   const [width, height] = ["width", "height"].map((name) => live.getAttribute(name));
   return `<svg class="drawing for-${size}" viewBox="0 0 ${width} ${height}">${picture.outerHTML}</svg>`;
 }
@@ -136,6 +137,16 @@ pageTest("the demo runs before the rest of the home page has loaded, and carries
   release();
   await ready(page);
   await status(page, "n1", "crashed");
+});
+
+pageTest("the still shows the cut until the live stage can draw it", {}, async ({ page, url }) => {
+  const release = await openWithout(page, /-stage_extras\.wasm$/, url(""));
+  await page.locator("#app footer").waitFor({ state: "attached" });
+  assert.equal(await copy(page).locator(".still-cut:visible").count(), 1);
+  assert.equal(await copy(page).locator(".seat").count(), 0, "only the live servers show");
+  release();
+  await ready(page);
+  assert.ok((await page.locator("#app [data-cut]").count()) > 0);
 });
 
 const WITHOUT_CATALOGUE = { before: (page) => page.route(/-catalogue\.wasm$/, (route) => route.abort()), problems: /wasm|fetch|ERR_FAILED/i };
