@@ -11,8 +11,8 @@ use crate::stage::route::Route;
 use crate::stage::text::Font;
 use netsplit_engine::player::Player;
 use netsplit_sim::{
-    DeliveryStatus, EventKind, EventRecord, Figure, LogicalClock, LogicalClockDisplay, MessageRecord, Micros,
-    NodeId, Picture,
+    DeliveryStatus, EventKind, EventRecord, Figure, LogicalClock, LogicalClockDisplay, MessageRecord, NodeId,
+    Picture,
 };
 
 /// How many events are placed. It is more than fit, so that dropping the oldest doesn't move the visible ones.
@@ -44,13 +44,14 @@ pub struct Plan<'a> {
 impl<'a> Plan<'a> {
     /// Plans the picture's diagram, if it has one on the stage. `vector_clocks` is the reader's switch.
     pub fn new(player: &'a Player, picture: &Picture, layout: &Layout, vector_clocks: bool) -> Option<Self> {
-        let figure = picture.figures.iter().position(|figure| matches!(figure, Figure::SpaceTime { .. }))?;
+        let figure =
+            picture.figures.iter().position(|figure| matches!(figure, Figure::CausalOrder { .. }))?;
         let rect = layout.figures.get(figure).copied().flatten()?;
         let chosen = if vector_clocks { LogicalClockDisplay::Vector } else { LogicalClockDisplay::Hidden };
         let mut plan = Plan {
             player,
             display: player.world().clock_display().unwrap_or(chosen),
-            has_names: picture.figures[figure] == Figure::SpaceTime { has_names: true },
+            has_names: picture.figures[figure] == Figure::CausalOrder { has_names: true },
             lanes: Lifelines::from_cards(layout, rect, player.node_names().len(), &|_| true),
             events: Vec::new(),
         };
@@ -181,11 +182,10 @@ impl<'a> Plan<'a> {
 
     /// Returns how much further a held message's arrow reaches, so that the arrows of held messages fan out.
     fn fanned(&self, message: &MessageRecord) -> f64 {
-        let is_held = |message: &MessageRecord| message.due == Micros::MAX;
         let earlier =
-            self.events.iter().filter(|placed| is_held(message) && placed.number <= message.sent_by);
+            self.events.iter().filter(|placed| message.is_held() && placed.number <= message.sent_by);
         let sent = earlier.flat_map(|placed| self.player.trace().messages_sent_by(placed.number));
-        sent.filter(|(_, other)| is_held(other)).take(6).count() as f64 * self.steps().1
+        sent.filter(|(_, other)| other.is_held()).take(6).count() as f64 * self.steps().1
     }
 
     /// Returns whether a message has been lost by now.
