@@ -139,7 +139,7 @@ pageTest("the demo runs before the rest of the home page has loaded, and carries
   await status(page, "n1", "crashed");
 });
 
-pageTest("the still shows the cut until the live stage can draw it", {}, async ({ page, url }) => {
+pageTest("the still shows the cut until the live stage can draw it", { route: null }, async ({ page, url }) => {
   const release = await openWithout(page, /-stage_extras\.wasm$/, url(""));
   await page.locator("#app footer").waitFor({ state: "attached" });
   assert.equal(await copy(page).locator(".still-cut:visible").count(), 1);
