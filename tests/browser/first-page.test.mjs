@@ -6,11 +6,12 @@ import { eventually, node, state, status } from "./support/lab.mjs";
 const FILE = new URL("../../static/generated/first-page.html", import.meta.url);
 const copy = (page) => page.locator("#first-page");
 
-// Runs in the page: returns the demo's stage as a still that scales. Like the stage's first frame, it has no cuts yet.
+// Runs in the page: returns the demo's stage as a still that scales.
 function recordStill(size) {
   const live = document.querySelector(".hero-stage .drawing");
   const picture = live.firstElementChild.cloneNode(true);
-  for (const part of picture.querySelectorAll("defs, title, .hit, .pills, .picture > :has([data-cut])")) part.remove();
+  for (const part of picture.querySelectorAll("defs, title, .hit, .pills")) part.remove();
+  picture.querySelector(":scope > :has([data-cut])").classList.add("still-cut");
   const [width, height] = ["width", "height"].map((name) => live.getAttribute(name));
   return `<svg class="drawing for-${size}" viewBox="0 0 ${width} ${height}">${picture.outerHTML}</svg>`;
 }
@@ -34,7 +35,7 @@ function recordPage(stills) {
   return `${page.outerHTML.replaceAll(/(?<=>)<(div|section|nav|li|footer|g)\b/g, "\n$&")}\n`;
 }
 
-pageTest("the copy of the home page is up to date", { still: true, chromium: "one browser records the copy" }, async ({ page, url }) => {
+pageTest("the copy of the home page is up to date", { route: null, still: true, chromium: "one browser records the copy" }, async ({ page, url }) => {
   const stills = [];
   for (const size of ["phone", "laptop"]) {
     await page.setViewportSize(SIZES[size]);
@@ -89,7 +90,7 @@ for (const theme of THEMES) {
 for (const size of ["laptop", "phone"]) {
   // Our font arrives later, and changes the copy and the live page alike.
   const before = (page) => page.route(/inter\.woff2$/, (route) => route.fulfill({ body: "" }));
-  pageTest(`nothing jumps when the live page takes over, on a ${size}`, { size, still: true, before }, async ({ page, url }) => {
+  pageTest(`nothing jumps when the live page takes over, on a ${size}`, { route: null, size, still: true, before }, async ({ page, url }) => {
     const boxes = (all) => all.map((one) => one.getBoundingClientRect()).flatMap(({ x, y, width }) => [x, y, width]);
     const places = (selector) => page.locator(`:is(${selector}):visible`).evaluateAll(boxes);
     const link = page.getByRole("link", { name: "Start the first lesson" });
@@ -108,7 +109,7 @@ for (const size of ["laptop", "phone"]) {
   });
 }
 
-pageTest("a link on the first page works before any WebAssembly has arrived", {}, async ({ page, url }) => {
+pageTest("a link on the first page works before any WebAssembly has arrived", { route: null }, async ({ page, url }) => {
   const release = await openWithout(page, /\.wasm$/, url(""));
   await page.getByRole("link", { name: "Start the first lesson" }).click();
   await copy(page).waitFor({ state: "detached" });
@@ -117,7 +118,7 @@ pageTest("a link on the first page works before any WebAssembly has arrived", {}
 });
 
 for (const route of ["#/raft", "?embed#/raft", "?lang=de"]) {
-  pageTest(`the copy of the home page never shows at ${route}`, {}, async ({ page, url }) => {
+  pageTest(`the copy of the home page never shows at ${route}`, { route: null }, async ({ page, url }) => {
     await page.route(/\.wasm$/, () => {});
     const release = await openWithout(page, /boot-\w+\.js$/, url(route));
     await page.locator("#boot").waitFor();
@@ -127,7 +128,7 @@ for (const route of ["#/raft", "?embed#/raft", "?lang=de"]) {
   });
 }
 
-pageTest("the demo runs before the rest of the home page has loaded, and carries on afterwards", {}, async ({ page, url }) => {
+pageTest("the demo runs before the rest of the home page has loaded, and carries on afterwards", { route: null }, async ({ page, url }) => {
   const release = await openWithout(page, /-catalogue\.wasm$/, url(""));
   await node(page, "n1").click();
   const { time } = await state(page);
@@ -138,6 +139,16 @@ pageTest("the demo runs before the rest of the home page has loaded, and carries
   await status(page, "n1", "crashed");
 });
 
+pageTest("the still shows the cut until the live stage can draw it", { route: null }, async ({ page, url }) => {
+  const release = await openWithout(page, /-stage_extras\.wasm$/, url(""));
+  await page.locator("#app footer").waitFor({ state: "attached" });
+  assert.equal(await copy(page).locator(".still-cut:visible").count(), 1);
+  assert.equal(await copy(page).locator(".seat").count(), 0, "only the live servers show");
+  release();
+  await ready(page);
+  assert.ok((await page.locator("#app [data-cut]").count()) > 0);
+});
+
 const WITHOUT_CATALOGUE = { before: (page) => page.route(/-catalogue\.wasm$/, (route) => route.abort()), problems: /wasm|fetch|ERR_FAILED/i };
 pageTest("if the rest of the home page fails to load, Try again loads it", WITHOUT_CATALOGUE, async ({ page }) => {
   await page.unroute(/-catalogue\.wasm$/);
@@ -146,7 +157,7 @@ pageTest("if the rest of the home page fails to load, Try again loads it", WITHO
 });
 
 for (const route of ["#/", "#/chain"]) {
-  pageTest(`the first frame of ${route} needs no file that is requested after the main module has arrived`, {}, async ({ page, url }) => {
+  pageTest(`the first frame of ${route} needs no file that is requested after the main module has arrived`, { route: null }, async ({ page, url }) => {
     const release = await openWithout(page, /_bg\.wasm$/, url(route));
     await page.waitForFunction(() => performance.getEntriesByType("resource").some(({ name }) => name.endsWith(".wasm")));
     await page.evaluate(() => {
