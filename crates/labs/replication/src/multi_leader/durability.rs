@@ -1,7 +1,7 @@
 //! Detects acknowledged writes that no running leader has, a risk inherent in asynchronous replication.
 //!
 //! The story reports such a write immediately. The property is violated as soon as no crashed leader or message
-//! can bring it back. Until then, a read that misses the write is only stale.
+//! can bring it back, or once a client's read has missed it.
 
 use super::message::Message;
 use super::{MultiLeader, Write, story};
@@ -29,6 +29,8 @@ pub struct Durability {
     read: DurabilityMonitor<ReadBy>,
     /// The writes of which the story has said that no running leader has them.
     narrated: SortedSet<Dot>,
+    /// The latest acknowledged write that no running leader had.
+    pub stranded: Option<Rc<Write>>,
     /// The write that the first violation is about.
     pub lost: Option<Rc<Write>>,
 }
@@ -36,6 +38,8 @@ pub struct Durability {
 #[derive(Clone, Debug)]
 struct Acknowledged {
     write: Rc<Write>,
+    /// The event in which the client got the acknowledgement.
+    event: u64,
 }
 
 impl Durable for Acknowledged {
@@ -73,6 +77,7 @@ impl Durability {
         &mut self,
         leader: NodeId,
         seen: &MonitorContext<MultiLeader>,
+        property: usize,
         report: &mut PropertyReport,
     ) {
         let ended = seen.operations.ended.iter();
@@ -83,6 +88,10 @@ impl Durability {
             if operation.value.is_some() {
                 self.on_acknowledged(leader, operation, seen.config.conflicts);
                 self.find_stranded(seen.nodes, report);
+            } else if let Some(write) = self.missed_by(operation, leader, seen.nodes).cloned() {
+                let args = [seen.node.into(), leader.into(), write.to_string().into()];
+                report.add_violation(property, &[seen.node, leader], story::MISSING.fill_placeholders(args));
+                self.lost.get_or_insert(write);
             } else {
                 self.on_read(operation, &seen.nodes[leader.index()]);
             }
@@ -94,7 +103,8 @@ impl Durability {
     pub fn find_stranded(&mut self, nodes: &[NodeState<MultiLeader>], report: &mut PropertyReport) {
         self.acknowledged.unsettle();
         self.read.unsettle();
-        for Acknowledged { write } in self.acknowledged.items().filter(|it| !survives(&it.write, nodes)) {
+        for Acknowledged { write, .. } in self.acknowledged.items().filter(|it| !survives(&it.write, nodes)) {
+            self.stranded = Some(write.clone());
             if !self.narrated.contains(&write.version.dot) {
                 self.narrated.insert(write.version.dot, ());
                 let args = [write.origin.client.into(), write.to_string().into()];
@@ -166,7 +176,7 @@ impl Durability {
         let supersedes =
             |other: &Write| other.key == write.key && other.version.past.contains(write.version.dot);
         if !self.acknowledged.items().any(|other| supersedes(&other.write)) {
-            let entry = Acknowledged { write: write.clone() };
+            let entry = Acknowledged { write: write.clone(), event: operation.events.1 };
             // A write normally supersedes only the writes that its leader had seen. Under last write wins, it
             // supersedes concurrent writes too.
             let replaces = |old: &Write| {
@@ -176,6 +186,24 @@ impl Durability {
             self.read.release(|old| old.1.key == write.key && replaces(&old.1));
             self.acknowledged.watch(entry);
         }
+    }
+
+    /// Returns a write to the same key that was acknowledged before `read` began but that no running leader
+    /// has.
+    fn missed_by(
+        &self,
+        read: &Operation,
+        leader: NodeId,
+        nodes: &[NodeState<MultiLeader>],
+    ) -> Option<&Rc<Write>> {
+        // If the leader has failed since it replied, its reply might have included the write.
+        if !is_running(&nodes[leader.index()]) {
+            return None;
+        }
+        self.acknowledged.items().find_map(|Acknowledged { write, event }| {
+            let is_missed = *write.key == read.key && *event <= read.events.0 && !survives(write, nodes);
+            is_missed.then_some(write)
+        })
     }
 }
 

@@ -31,12 +31,13 @@ netsplit_sim::properties! {
         "Every write eventually reaches every leader. This holds once all faults have healed. Data centres \
          that have burnt down don't count, and neither do the writes that they accepted.", eventually EVERYWHERE_WITHIN;
     DURABILITY "Acknowledged Writes Survive":
-        "Acknowledged writes survive a crash. They might be unreadable until the leader restarts, and they \
-         are lost if its disk is destroyed before they have been replicated. The property is violated as \
-         soon as a write that was acknowledged or read is neither on a leader nor in flight. Writes that \
-         lose a conflict don't count, even if clock skew lets an older write win. Under last write wins, a \
-         write also stops counting once a later write to the same key has been acknowledged, whatever their \
-         timestamps.";
+        "Acknowledged writes stay readable while a data centre is down. Asynchronous replication doesn't \
+         guarantee this, even with all rules on. It's violated as soon as a write that was acknowledged or \
+         read is neither on a leader nor in flight. One read that misses an acknowledged write because no \
+         running leader has it is also a violation, even if a restart brings the write back later. Writes \
+         that lose a conflict don't count, even if clock skew lets an older write win. Under last write \
+         wins, a write also stops counting once a later write to the same key has been acknowledged, \
+         whatever their timestamps.";
     LATER_SURVIVES "Later Write Survives": write_order::ABOUT;
 }
 
@@ -61,7 +62,7 @@ impl Properties for MultiLeader {
         if let Some(MultiLeader::Client(client)) = &slot.state
             && let Some(leader) = client.memory.0
         {
-            monitors.durability.on_replies(leader, seen, report);
+            monitors.durability.on_replies(leader, seen, DURABILITY, report);
         }
         if node.index() < servers && !is_running(slot) {
             monitors.durability.find_stranded(seen.nodes, report);
@@ -149,8 +150,8 @@ impl Properties for MultiLeader {
             run.give_up(&[LATER_SURVIVES], &[param::conflicts.key]);
         }
         run.only_for(&[EVERY_WRITE_EVERYWHERE, DURABILITY], |run| run.assume_disks_survive(&["server"]));
-        if let Some(write) = &monitors.durability.lost {
-            let line = story::ALL_COPIES_LOST.fill_placeholders([write.to_string().into()]);
+        if let Some(write) = monitors.durability.lost.as_ref().or(monitors.durability.stranded.as_ref()) {
+            let line = story::ALL_COPIES_DOWN.fill_placeholders([write.to_string().into()]);
             run.only_for(&[DURABILITY], |run| run.add_broken(line));
         }
     }

@@ -18,8 +18,9 @@ netsplit_sim::story! {
 netsplit_sim::story! {
     DIFFER "multi-leader.differ" "{0} and {1} have received the same writes, but {2} is {3} at {0} and {4} at {1}.";
     EFFECT_FIRST "multi-leader.effect-first" "{0} has applied {1}, although it's still missing a write that happened before that one.";
+    MISSING "multi-leader.missing" "{0}'s read at {1} misses the acknowledged write {2}: every data centre that stored it has failed.";
     BEATEN "multi-leader.beaten" "{0} has accepted {1} but keeps its old value, which has a later timestamp.";
-    ALL_COPIES_LOST "multi-leader.all-copies-lost"
+    ALL_COPIES_DOWN "multi-leader.all-copies-down"
         "Every data centre that stored {0} has failed, but asynchronous replication assumes that at least one of \
-         them keeps its disk.";
+         them keeps running.";
 }

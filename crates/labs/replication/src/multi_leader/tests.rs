@@ -4,6 +4,7 @@ mod judge;
 
 use crate::every::TestPlan;
 use crate::replay::{broken, causes, replay, violated_at};
+use netsplit_kit::lab::Faults;
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::{Input, MS, NodeId, PropertyStatus, Sim, Trace};
 use netsplit_test_support::runs::{Played, lab, plan, play_on, played, run, schedule, told_in_file, world};
@@ -55,26 +56,11 @@ fn not_holding(world: &dyn Sim) -> Vec<(&'static str, PropertyStatus)> {
 }
 
 #[test]
-fn a_crash_that_hides_an_acknowledged_write_is_narrated_but_violates_nothing() {
+fn a_crash_that_loses_an_acknowledged_write_is_reported() {
     let file = include_str!("cases/multi-leader-lost.json");
     let (world, losses) = told_in_file(file, 3_000, "multi-leader.unreplicated");
     assert_eq!(losses, [(60, vec!["c1".to_owned(), "x←1".to_owned()])]);
-    assert_eq!(not_holding(&*world), [("Every Write Everywhere", PropertyStatus::Pending)]);
-}
-
-#[test]
-fn a_write_on_a_crashed_leader_is_lost_only_with_the_disk() {
-    let after = |then| {
-        let inputs = format!(
-            "50 cut n1 | n2 n3; 100 c1 write to=n1 key=x value=1; 200 kill n1; 500 c2 read to=n2 key=x; \
-             1000 {then} n1; 1000 heal; 3000 c2 read to=n2 key=x"
-        );
-        replay("multi-leader", "rate=0", &inputs, 8_100)
-    };
-    let restarted = after("restart");
-    assert_eq!(restarted.reads(4), [(520, None), (3_020, Some("1".to_owned()))]);
-    assert_eq!(not_holding(&*restarted.world), []);
-    assert_eq!(violated_at(&after("wipe"), DURABILITY), Some(1_000));
+    assert!(not_holding(&*world).contains(&(DURABILITY, PropertyStatus::Violated)));
 }
 
 /// The later write to the list doesn't replace the lost one, because the two should have been merged.
@@ -122,15 +108,18 @@ fn a_write_that_is_already_in_flight_survives_a_fire() {
     assert_eq!(not_holding(&*world), []);
 }
 
+/// The search leaves out crashes, because they are expected to violate durability.
 #[test]
-fn crashes_violate_nothing() {
+fn crashes_violate_nothing_but_durability() {
     let lab = lab("multi-leader");
     for seed in 0..24 {
         let mut world = world(lab, &[("links", seed % 2), ("conflicts", seed % 3)], seed as u64);
-        let plan = plan(lab, &*world, 3_000 * MS, 100 * MS);
+        let mut plan = plan(lab, &*world, 3_000 * MS, 100 * MS);
+        plan.faults = Faults::ALL;
         play_on(&mut *world, &schedule(&plan, seed as u64));
         run(&mut *world, 8_100 * MS, &mut Trace::milestones_only());
-        assert_eq!(not_holding(&*world), [], "seed {seed}");
+        let wrong = not_holding(&*world);
+        assert!(wrong.iter().all(|(property, _)| *property == DURABILITY), "seed {seed}: {wrong:?}");
     }
 }
 
@@ -153,11 +142,13 @@ fn the_writes_of_a_wiped_server_are_not_taken_for_duplicates() {
 }
 
 #[test]
-fn a_fire_breaks_an_assumption_but_crashes_do_not() {
-    assert_eq!(broken(&scene("fire")), ["multi-leader.all-copies-lost"]);
-    let inputs = "100 c1 write to=n1 key=x value=1; 500 kill n1; 510 kill n2; 520 kill n3";
+fn crashes_are_named_only_once_they_take_down_every_copy() {
+    let inputs = "100 c1 write to=n1 key=x value=1; 500 kill n1; 500 kill n2";
     let played = replay("multi-leader", "rate=0", inputs, 530);
     assert_eq!(broken(&played), [""; 0]);
+    let inputs = "100 c1 write to=n1 key=x value=1; 500 kill n1; 510 kill n2; 520 kill n3";
+    let played = replay("multi-leader", "rate=0", inputs, 530);
+    assert_eq!(broken(&played), ["multi-leader.all-copies-down"]);
     assert_eq!(played.violated(), [""; 0]);
 }
 

@@ -5,9 +5,11 @@ use netsplit_kit::conflicts::Conflicts;
 use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::MS;
 
+/// Crashes are excluded because, with asynchronous replication, a crash can make acknowledged writes
+/// unavailable. All other properties hold despite crashes, as the lab's `tests.rs` checks.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["server"],
-    tolerated: |_| Faults::ALL,
+    tolerated: |_| Faults { crash: false, ..Faults::ALL },
     required_settings: &[],
     prologues: &[],
     clusters: &[
