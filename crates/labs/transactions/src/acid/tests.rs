@@ -133,7 +133,7 @@ fn schedules_of_faults_violate_nothing() {
 fn a_one_way_cut_breaks_the_connection_in_both_directions() {
     let inputs = [(100, "c1 write row=alice value=7"), (300, "cut-one-way db | c1"), (400, "c1 commit")];
     let played = scripted("acid", "rate=0", 1, &inputs, 1_000);
-    assert_eq!((played.milestones("committed"), played.told("acid.cut-off").len()), (0, 1));
+    assert_eq!((played.milestones("committed"), played.told("acid.interrupted").len()), (0, 1));
 }
 
 /// Table 4, A5B: the constraint check must not prevent an anomaly that the isolation level allows.
