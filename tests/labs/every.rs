@@ -36,7 +36,7 @@ macro_rules! common_tests {
             quick every_scene_starts_before_its_fault_runs_long_enough_and_pauses,
             quick every_challenge_pauses_for_the_reader_and_can_be_won_from_there,
             quick undo_restores_the_previous_frame,
-            quick trials_depend_on_nothing_but_their_number,
+            slow trials_depend_on_nothing_but_their_number,
             quick fault_models_target_only_roles_that_exist,
         }
         tests_from! { stage, $id:

@@ -147,11 +147,13 @@ fn mutate(data: &mut Vec<u8>, corpus: &[Vec<u8>], rng: &mut RandomStream) {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn mutated_links_cause_no_panic() {
     fuzz("link", bodies::link);
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn mutated_scenario_files_cause_no_panic() {
     fuzz("scenario", bodies::scenario);
 }

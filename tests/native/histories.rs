@@ -295,6 +295,7 @@ fn checkers_match_brute_force_on_all_small_queue_histories() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn checkers_match_brute_force_on_all_small_counter_and_mutex_histories() {
     assert!(exhaust(Model::Counter, 3, 2).1 > 1_000);
     assert!(exhaust(Model::Mutex, 4, 3).1 > 1_000);

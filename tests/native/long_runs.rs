@@ -136,6 +136,7 @@ fn actions_undo_and_links_work_in_discarded_history() {
 
 /// Inactive branches are compacted to save memory, and restored in full when the user switches back.
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn inactive_branches_are_compacted_and_restored_on_switching() {
     let mut player = long_run(KEPT);
     player.seek_time(100 * SECOND);
@@ -248,6 +249,7 @@ fn a_seek_that_goes_too_far_stops_early_with_an_error() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn a_link_to_a_very_long_run_opens_at_the_event_limit_with_an_error() {
     let shown = When { at: 100_000 * SECOND, events: 2 * EVENTS_MAX };
     let playback =

@@ -321,6 +321,7 @@ fn old_links_stay_readable() {
 
 /// A hand-crafted link can ask for a time that lies beyond the event limit.
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn a_link_to_a_very_late_time_stops_at_the_event_limit() {
     let shown = When::after_all_events_at(u64::MAX / 2);
     let scenario = Scenario { lab: "raft".to_owned(), seed: 1, shown, ..Scenario::default() };

@@ -79,6 +79,7 @@ fn randomly_damaged_files_cause_no_panic() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn hostile_files_are_refused_or_drawn_without_crashing() {
     let invoke = "{:process 0 :type :invoke :f :write :value ";
     let circle = r#"{"spanId":"1","parentSpanId":"1","name":"</text><script>","startTimeUnixNano":0,"endTimeUnixNano":18446744073709551615}"#;

@@ -247,6 +247,7 @@ impl Tally {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn exercises_accept_the_same_answers_in_every_language() {
     let keys = || {
         let key = |(kind, level), seed| {

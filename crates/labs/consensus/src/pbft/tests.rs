@@ -207,6 +207,7 @@ fn lies_and_faults(world: &dyn Sim, f: i64, seed: u64) -> Vec<(Micros, Input)> {
 
 /// Every client gets a reply even if the faulty replicas stay Byzantine for ever.
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn f_byzantine_replicas_are_tolerated_under_random_faults() {
     let lab = lab("pbft");
     let setup = |seed: u64| {

@@ -77,6 +77,7 @@ fn random_schedules_violate_nothing() {
 
 /// A client that crashes leaves a request open, which may take effect at any time or never.
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn random_schedules_with_client_faults_violate_nothing() {
     on_all_cores(300, |seed| {
         let mut world = world(&settings(seed), seed);

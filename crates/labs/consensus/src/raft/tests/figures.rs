@@ -29,6 +29,7 @@ fn split_votes_are_as_rare_as_published() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn split_votes_follow_the_formula() {
     for servers in [("5", "4"), ("5", "5"), ("7", "5")] {
         for (label, formula, tally) in measured("split-vote", &[("servers", servers.0), ("up", servers.1)]) {

@@ -114,6 +114,7 @@ mod experiment_trials {
     /// The time `t` that the trials compute predicts how often a read that is actually delayed returns fresh
     /// data.
     #[test]
+    #[ignore = "slow: `cargo xtask test --full` runs it"]
     fn trials_predict_how_often_a_delayed_read_is_fresh() {
         const TRIALS: u64 = 2_000;
         for (distribution, r, w, waits) in [
