@@ -11,7 +11,7 @@ netsplit_sim::story! {
     all STORY;
     LOST "committed.lost" "{0} was committed as entry {1} of the log, but that entry has been lost from every disk.";
     CONTRADICTS_ITSELF "committed.contradicts-itself" "{0} contradicts itself: it treats {2} as committed entry {1}, but earlier that entry was {3}.";
-    OTHER_REQUEST "committed.other-request" "{0} contradicts itself: it treats {2} as committed entry {1}, but earlier that entry came from a different request for the same operation.";
+    OTHER_REQUEST "committed.other-request" "{0} contradicts itself: it now treats {2} as committed entry {1}, but that entry used to hold a different request for the same operation.";
 }
 
 /// The description of durability in a lab's table of properties.

@@ -10,8 +10,8 @@ netsplit_sim::story! {
 
 /// The description of durability in a store that resolves conflicts.
 pub const ABOUT: &str = msg!(
-    "A write that has been acknowledged or read is never lost. It's on a server or on its way to one until \
-     another write replaces it or wins a conflict with it."
+    "A write that has been acknowledged or read is never lost. It stays on a server or in flight to one \
+     until it's overwritten or loses a conflict."
 );
 
 pub fn on_no_server(client: NodeId, what: impl Into<Value>) -> Loss {

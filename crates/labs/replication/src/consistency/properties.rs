@@ -26,8 +26,8 @@ const IN_TRANSIT: Micros = 2_000_000;
 
 netsplit_sim::properties! {
     LINEARIZABLE "Linearizability": linearizability_monitor::ABOUT;
-    ONE_ORDER "One Order": "All servers apply the updates in the same order. That order includes every \
-        acknowledged write, and what each client reads fits it.";
+    ONE_ORDER "One Order": "All servers apply updates in the same order. That order includes every \
+        acknowledged write and is consistent with each client's reads.";
     CAUSE_FIRST "Cause Before Effect": "No client sees an effect without its cause. No server applies a \
         write before the writes that might have caused it.";
     OWN_WRITES "Read Your Writes":
@@ -89,8 +89,9 @@ impl Properties for SharedMemory {
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let (node, config) = (seen.node, seen.config);
         let is_down = seen.nodes[node.index()].state.is_none();
-        if is_down {
-            monitors.servers_used.remove(&node);
+        if is_down && monitors.servers_used.remove(&node).is_some() && config.promise != Promise::Linearizable
+        {
+            report.add_story_line(story::SESSION_ENDS.fill_placeholders([node.into()]));
         }
         if Self::is_property_enabled(LINEARIZABLE, config) {
             if is_down {

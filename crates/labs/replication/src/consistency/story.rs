@@ -15,6 +15,7 @@ netsplit_sim::story! {
     BEHIND_TOKEN "consistency.behind-token" "{0} hasn't applied all the updates in {1}'s token yet, so {2} has to wait." => "server behind token";
     CAUGHT_UP "consistency.caught-up" "{0} has caught up with {1}'s token and can now execute {2}.";
     STALE "consistency.stale" "{0}'s read of {1} is stale: {2} was acknowledged before the read began." => "stale read";
+    SESSION_ENDS "consistency.session-ends" "{0}'s session ends with the crash. After a restart it counts as a new client, so it might not see its earlier writes.";
 }
 
 // Sentences for violated properties.

@@ -225,3 +225,10 @@ fn a_held_back_write_is_lost_with_the_last_copy_of_its_predecessor() {
         assert_eq!(["240 kill n1", "240 wipe n1"].map(lost_at), [None, Some(240)], "{promise}");
     }
 }
+
+#[test]
+fn the_story_says_that_a_crash_ends_a_session() {
+    let inputs = "100 c2 write to=n2 key=x value=1; 500 kill c2; 500 kill c1; 500 kill n3";
+    let played = replay("consistency", "rate=0 promise=causal tokens=on", inputs, 600);
+    assert_eq!(played.told("consistency.session-ends").len(), 1);
+}

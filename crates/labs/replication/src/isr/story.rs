@@ -30,7 +30,7 @@ netsplit_sim::story! {
     FENCES_FETCH "isr.fences-fetch" "{0} fences {1}'s fetch request: it's from epoch {2}, but epoch {3} has begun." => "fenced";
     FENCES_LEADER "isr.fences-leader" "{0} fences {1}, which still acts as the leader of epoch {2}: epoch {3} has begun." => "fenced";
     LOST_UNFLUSHED "isr.lost-unflushed" "{0} has lost its records from offset {1} onwards: they hadn't been flushed to disk." => "records lost in a crash" => "unflushed records lost";
-    READ_IS_GONE "isr.read-is-gone" "{0} goes back to offset {1}: the leader doesn't confirm the records that it had read from there onwards." => "read record gone" => "read, then lost";
+    READ_IS_GONE "isr.read-is-gone" "{0} goes back to offset {1}: it had already read records from that offset onwards, but the leader doesn't confirm them." => "read record gone" => "read, then lost";
     SEEKS "isr.seeks" "{0} seeks back to offset {1}.";
     ACKNOWLEDGED_LOST "isr.acknowledged-lost"
         "{0} is the leader in epoch {1}, but these acknowledged records aren't in its log: \

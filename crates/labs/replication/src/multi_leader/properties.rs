@@ -31,13 +31,12 @@ netsplit_sim::properties! {
         "Every write eventually reaches every leader. This holds once all faults have healed. Data centres \
          that have burnt down don't count, and neither do the writes that they accepted.", eventually EVERYWHERE_WITHIN;
     DURABILITY "Acknowledged Writes Survive":
-        "Acknowledged writes stay readable while a data centre is down. Asynchronous replication doesn't \
-         guarantee this, even with all rules on. It's violated as soon as a write that was acknowledged or \
-         read is neither on a leader nor in flight. One read that misses an acknowledged write because no \
-         running leader has it is also a violation, even if a restart brings the write back later. Writes \
-         that lose a conflict don't count, even if clock skew lets an older write win. Under last write \
-         wins, a write also stops counting once a later write to the same key has been acknowledged, \
-         whatever their timestamps.";
+        "Acknowledged writes stay readable while a data centre is down. Asynchronous replication can violate \
+         this, even with all rules on. Once acknowledged or read, a write must be on a leader or in flight. \
+         A read must never miss an acknowledged write because no running leader has it, even if a restart \
+         restores it later. A write is exempt if it loses a conflict, even to an older write through clock \
+         skew. Under last write wins, it's also exempt once a later write to its key is acknowledged, \
+         whatever the timestamps.";
     LATER_SURVIVES "Later Write Survives": write_order::ABOUT;
 }
 

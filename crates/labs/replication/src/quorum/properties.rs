@@ -36,8 +36,8 @@ netsplit_sim::properties! {
          acknowledged writes, or versions that have replaced them. Its session ends if it crashes. With last \
          write wins, clock skew can break this guarantee.";
     NO_LOST_WRITE "No Lost Write":
-        "No acknowledged write is lost. It stays on at least one node until it's replaced or deleted by a \
-         client that had seen it. If a disk is wiped, values that a client has read count too.";
+        "No acknowledged write is lost. At least one node keeps it until a client that has seen it replaces \
+         or deletes it. Values that a client has read must also survive a disk wipe.";
     CONVERGENCE "Convergence":
         "All replicas eventually agree. The store is eventually consistent: once faults and requests have \
          stopped, all replicas of a key end up with the same versions, and no hints are \

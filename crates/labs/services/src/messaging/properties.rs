@@ -28,8 +28,8 @@ netsplit_sim::properties! {
     ENDS "Every Order Ends": "Every order is eventually packed or dead-lettered.", eventually WITHIN;
     ONE_SHIPMENT "Shipped Only Once": "No order is shipped twice, however often it is delivered to a packer.";
     DURABILITY "Durability":
-        "The shop keeps every order until the queue has stored it. From then on, No Order Is Lost covers \
-         the order instead. A shared database keeps every shipment that it has confirmed.";
+        "The shop keeps every order until the queue has stored it. After that, “No Order Is Lost” applies \
+         instead. A shared database never loses a shipment it has confirmed.";
 }
 
 #[derive(Clone, Copy, Debug)]

@@ -54,8 +54,8 @@ netsplit_sim::properties! {
         "Every transaction is eventually decided. Once all failures are repaired and no new ones occur, \
          every process that knows of the transaction eventually decides.", eventually DECIDED_WITHIN;
     DURABILITY "Durability":
-        "A committed transfer is never forgotten. Once the client or a bank knows of the commit, a record \
-         of the decision survives, and no bank loses the disk with its part of the transfer.";
+        "A committed transfer is never forgotten. Once the client or a bank learns of the commit, the \
+         decision stays on record, and each bank's part of the transfer survives on its disk.";
 }
 
 /// The properties at risk if a timeout expires early, but only ever leads to a safe decision.

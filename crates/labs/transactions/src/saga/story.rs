@@ -51,7 +51,7 @@ netsplit_sim::story! {
     NOT_CANCELLED "saga.not-cancelled" "{0} was told that the order is cancelled, but saga {1} has completed it.";
     OPENING_LOST "saga.opening-lost" "The {0} service has lost the only copy of its books, and with it the money or stock that it started with.";
     LOST "saga.lost" "The {0} service had committed its step for {1}, but the only copy of its books has been lost.";
-    LOG_LOST "saga.log-lost" "The order service hadn't finished with {0}, but the only copy of its log has been lost.";
+    LOG_LOST "saga.log-lost" "The only copy of the log for {0} was lost while the order service was still working on that saga.";
     UNFINISHED "saga.unfinished" "Saga {0} still hasn't ended.";
     NOT_UNDONE "saga.not-undone" "The {0} service can't undo its step in saga {1}.";
 }
