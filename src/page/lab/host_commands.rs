@@ -71,8 +71,7 @@ impl LabPage {
         }
         while !self.playback.is_catching_up() {
             if let Some(answer) = self.host_queue.unanswered.take() {
-                let error = self.command_error();
-                self.host_queue.replies.push((answer, error));
+                self.answer_host(answer);
             }
             let Some(command) = self.host_queue.commands.pop_front() else { return };
             let action = (command.read)(&command.line, &self.player());
@@ -125,11 +124,12 @@ impl LabPage {
         self.refresh_after_change();
     }
 
-    /// Returns the reason why the latest command failed, if it did.
-    pub(super) fn command_error(&self) -> Option<String> {
-        match &self.playback.notice {
+    /// Queues the reply to the latest command, with the reason why it failed, if it did.
+    pub(super) fn answer_host(&mut self, answer: Answer) {
+        let error = match &self.playback.notice {
             Some(Notice::Error(why)) => Some(why.clone()),
             _ => None,
-        }
+        };
+        self.host_queue.replies.push((answer, error));
     }
 }

@@ -100,8 +100,7 @@ impl LabPage {
         if self.playback.take_url_update_due() {
             self.write_address();
         }
-        self.run_next_pending_command();
-        around || passed != AdvanceOutcome::Unchanged
+        self.run_next_pending_command() || around || passed != AdvanceOutcome::Unchanged
     }
 
     /// Continues a seek that didn't fit into its time slice, once the code for that has loaded.

@@ -190,9 +190,9 @@ fn verdicts(own: &Player, other: &Player) -> Html {
     let law = |verdict: &netsplit_sim::Verdict| {
         let name = verdict.property.label.id();
         let (mark, class) = verdict_symbol_and_css_class(verdict);
-        let same = theirs
-            .iter()
-            .any(|other| other.property.label.id() == name && other.standing == verdict.standing);
+        let same = theirs.iter().any(|other| {
+            other.property.label.id() == name && verdict_symbol_and_css_class(other) == (mark, class)
+        });
         html! {
             <li key={name} class={class!("inv", (!same).then_some("differs"))} title={describe_given_up(verdict)} data-check={name} data-verdict={verdict.standing.as_str()}>
                 <span class={class} aria-hidden="true">{ mark }</span>{ tr(name) }<span class="unseen">{ format!(": {}", describe_status(verdict)) }</span>
