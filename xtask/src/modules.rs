@@ -92,10 +92,10 @@ pub fn place(linked: &Path, work: &Path, page: &Path) -> Outcome<Modules> {
     run(shrink)?;
     let parts: Vec<String> =
         files.iter().filter_map(|file| stem(file).strip_prefix("split_")).map(str::to_owned).collect();
-    let loads = loads(&parts, &shared);
+    let loader = read_text(&root().join("static/modules.js"))? + &loads(&parts, &shared);
     // All file names share one hash of the whole build, so that no cache ever mixes two builds.
     let mut hash = std::hash::DefaultHasher::new();
-    hash.write(loads.as_bytes());
+    hash.write(loader.as_bytes());
     for file in files.iter().chain([&main, &script]) {
         hash.write(&read(file)?);
     }
@@ -112,8 +112,7 @@ pub fn place(linked: &Path, work: &Path, page: &Path) -> Outcome<Modules> {
         script.replace(&format!("{from}{}", import[0]), &format!("{from}{}", import[1]))
     });
     write(&page.join(format!("{name}.js")), script.replace(MAIN_MODULE, &format!("{name}_bg.wasm")))?;
-    let script = read_text(&root().join("static/modules.js"))?.replace("{module}", &name);
-    write(&page.join(format!("{name}-modules.js")), script + &loads)?;
+    write(&page.join(format!("{name}-modules.js")), loader.replace("{module}", &name))?;
     Ok(Modules { name, is_split: true, labs: labs() })
 }
 
