@@ -155,8 +155,10 @@ impl Master {
             note_lease(from, cx);
             cx.send(from, Message::Lease { until: status.at + cx.config.lease });
         }
-        let after = cx.disk.chain.members.get(place + 1).map_or(cx.disk.chain.end, |next| next.link);
-        if status.after < after {
+        let next = cx.disk.chain.members.get(place + 1);
+        // Until the successor has reported, there is nothing to send, and the successor needs the reminder itself.
+        let has_reported = next.is_none_or(|next| next.has.is_some());
+        if has_reported && status.after < next.map_or(cx.disk.chain.end, |next| next.link) {
             self.remind(send_successor, place, cx);
         }
     }

@@ -183,3 +183,8 @@ fn drift_is_named_only_beyond_the_margin_of_the_lease() {
     assert_eq!(with(-250_000), [""; 0]);
     assert_eq!(with(-251_000), ["replication.drift-apart"]);
 }
+
+#[test]
+fn a_waiting_predecessor_does_not_use_up_the_masters_reminders() {
+    assert_eq!(replay_file(include_str!("cases/chain-starved-reminder.json")).violated(), [""; 0]);
+}
