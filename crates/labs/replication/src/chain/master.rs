@@ -153,7 +153,10 @@ impl Master {
         }
         if cx.disk.chain.members[place].current {
             note_lease(from, cx);
-            cx.send(from, Message::Lease { until: status.at + cx.config.lease });
+            cx.send(
+                from,
+                Message::Lease { until: status.at + cx.config.lease, incarnation: status.incarnation },
+            );
         }
         let next = cx.disk.chain.members.get(place + 1);
         // Until the successor has reported, there is nothing to send, and the successor needs the reminder itself.

@@ -102,7 +102,11 @@ impl Server {
                     self.on_ack(index, has, cx);
                 }
             }
-            Message::Lease { until } => self.lease_end = self.lease_end.max(until),
+            Message::Lease { until, incarnation } => {
+                if incarnation == cx.disk.incarnation {
+                    self.lease_end = self.lease_end.max(until);
+                }
+            }
             Message::Predecessor { incarnation, link, node, anew } => {
                 if incarnation == cx.disk.incarnation && link > self.link {
                     self.on_predecessor(link, node, anew, cx);

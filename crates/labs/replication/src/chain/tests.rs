@@ -188,3 +188,8 @@ fn drift_is_named_only_beyond_the_margin_of_the_lease() {
 fn a_waiting_predecessor_does_not_use_up_the_masters_reminders() {
     assert_eq!(replay_file(include_str!("cases/chain-starved-reminder.json")).violated(), [""; 0]);
 }
+
+#[test]
+fn a_restarted_server_ignores_a_lease_from_before_its_crash() {
+    assert_eq!(replay_file(include_str!("cases/chain-inherited-lease.json")).violated(), [""; 0]);
+}

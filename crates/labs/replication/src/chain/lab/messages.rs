@@ -70,7 +70,7 @@ impl netsplit_sim::Message for Message {
                 (msg!("inbound link"), status.before.into()),
                 (msg!("outbound link"), status.after.into()),
             ],
-            Message::Lease { until } => vec![(msg!("until"), Value::Time(*until))],
+            Message::Lease { until, .. } => vec![(msg!("until"), Value::Time(*until))],
             Message::Predecessor { link: of, node, .. } => {
                 vec![link(*of), (msg!("predecessor"), (*node).into())]
             }
