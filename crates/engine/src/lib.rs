@@ -8,3 +8,4 @@ pub mod lab;
 pub mod player;
 pub mod scenario;
 pub mod search;
+pub mod status;

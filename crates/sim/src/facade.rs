@@ -7,6 +7,7 @@ use super::command::CommandSpec;
 use super::history::{Operation, PrunedOperations};
 use super::ids::{FormattedMs, Micros, NodeId, When};
 use super::input::{Input, InputError, MessageId};
+use super::live::{Resizing, Split, Status, Work};
 use super::network::{Cut, NetworkConfig};
 use super::panel::Panel;
 use super::picture::Picture;
@@ -193,4 +194,21 @@ pub trait Sim {
     fn network_config(&self) -> &NetworkConfig;
     /// Returns warnings about questionable settings.
     fn setting_warnings(&self) -> Vec<String>;
+
+    /// Returns the messages that wait to be delivered by hand, oldest first.
+    fn held_messages(&self) -> Vec<MessageId>;
+    /// Like [`Sim::fork`], but the copy delivers its held messages and holds no new ones.
+    fn future(&self) -> Box<dyn Sim>;
+    /// See [`Live::status`](crate::Live::status).
+    fn status(&self) -> Option<Status>;
+    /// See [`Live::work`](crate::Live::work).
+    fn work(&self) -> Option<Work>;
+    /// See [`Live::work_interval`](crate::Live::work_interval). It is never less than a millisecond.
+    fn work_interval(&self) -> Option<Micros>;
+    /// Returns the work that is due, as [`Input::Work`].
+    fn ongoing_work(&self) -> Vec<Input>;
+    /// See [`Live::splits`](crate::Live::splits).
+    fn splits(&self) -> Vec<Split>;
+    /// See [`Live::resizing`](crate::Live::resizing).
+    fn resizing(&self) -> Option<Resizing>;
 }

@@ -1,7 +1,7 @@
 //! Identifiers for nodes, sets of nodes and instants.
 
 use super::sorted::SortedSet;
-use netsplit_text::{marked, tn};
+use netsplit_text::{marked, t, tn};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -70,6 +70,18 @@ impl NodeSet {
         }
         let names = self.iter().filter_map(|node| names.get(node.index()));
         join_names(&names.cloned().collect::<Vec<_>>())
+    }
+}
+
+/// Names nodes in a sentence (`n1, n2 and n3`), or counts them (`12 nodes`) if there are too many to read.
+pub fn names_in_words(names: &[String]) -> String {
+    const LISTED_MAX: usize = 7;
+    match names {
+        [] | [_] => names.concat(),
+        [most @ .., last] if names.len() <= LISTED_MAX => {
+            t!("{one} and {other}", one = most.join(", "), other = last)
+        }
+        _ => tn!(names.len() as u64, "{count} node", "{count} nodes", count = names.len()),
     }
 }
 

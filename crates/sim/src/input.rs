@@ -178,6 +178,23 @@ pub enum Input {
     Stall(NodeId),
     /// Ends the stall of a node's disk.
     Unstall(NodeId),
+    /// A command that is part of the lab's [ongoing work](crate::Live::ongoing_work), and so isn't anybody's action.
+    Work { node: NodeId, command: CommandCall },
+}
+
+impl Input {
+    /// If this input gives a command, returns the node that executes it, and the command.
+    pub fn command(&self) -> Option<(NodeId, &CommandCall)> {
+        match self {
+            Input::Command { node, command } | Input::Work { node, command } => Some((*node, command)),
+            _ => None,
+        }
+    }
+
+    /// Turns a command into ongoing work. Returns `None` for any other input.
+    pub fn to_work(&self) -> Option<Input> {
+        self.command().map(|(node, command)| Input::Work { node, command: command.clone() })
+    }
 }
 
 /// An input and the instant at which it is applied.

@@ -11,6 +11,7 @@ mod hash_ring;
 mod history;
 mod ids;
 mod input;
+mod live;
 mod network;
 mod panel;
 mod param;
@@ -39,8 +40,11 @@ pub use facade::{Frame, NodeFrame, RunOutcome, SWARM_THRESHOLD, Sim};
 pub use factory::{Factory, configure, configure_from};
 pub use hash_ring::HashRingView;
 pub use history::{Operation, OperationStats, OperationUpdates, Outcome, PrunedOperations};
-pub use ids::{FormattedClockOffset, FormattedMs, MS, Micros, NodeId, NodeSet, When, format_decimal};
+pub use ids::{
+    FormattedClockOffset, FormattedMs, MS, Micros, NodeId, NodeSet, When, format_decimal, names_in_words,
+};
 pub use input::{CommandCall, Input, InputError, MessageId, TimedInput, find_node_by_name};
+pub use live::{Live, LiveContext, Margin, Resizing, ServiceState, SideNote, Split, Status, Work};
 pub use netsplit_text::{Label, label};
 pub use network::{Cut, CutId, DelayRule, LinkKind, Network, NetworkConfig, network_param};
 pub use panel::{

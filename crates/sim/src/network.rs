@@ -123,6 +123,20 @@ impl Network {
         self.cuts.iter().any(|cut| cut.blocks(from, to))
     }
 
+    /// Groups the nodes that are on the same side of every cut. Returns nothing if there is no cut.
+    pub fn sides(&self, node_count: usize) -> Vec<NodeSet> {
+        let mut groups: Vec<(Vec<Option<usize>>, NodeSet)> = Vec::new();
+        for node in (0..node_count).map(NodeId::from).filter(|_| !self.cuts.is_empty()) {
+            let side_of = |cut: &Cut| cut.sides.iter().position(|side| side.contains(node));
+            let place: Vec<_> = self.cuts.iter().map(side_of).collect();
+            match groups.iter_mut().find(|(known, _)| *known == place) {
+                Some((_, group)) => group.insert(node),
+                None => groups.push((place, vec![node].into())),
+            }
+        }
+        groups.into_iter().map(|(_, group)| group).collect()
+    }
+
     /// Whether some nodes can't reach each other at all.
     pub(crate) fn is_partitioned(&self) -> bool {
         !self.cuts.is_empty() || self.config.loss == TOTAL_LOSS

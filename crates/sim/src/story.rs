@@ -1,5 +1,6 @@
 //! The story of a run: one sentence per significant event, stored as a template and its arguments.
 
+use super::ids::{NodeId, names_in_words};
 use super::value::Value;
 use netsplit_text::{Label, tr};
 use serde::Serialize;
@@ -150,7 +151,7 @@ impl StoryLine {
                 Some(Value::Time(time)) => {
                     spans.push(SentencePart::Value(super::ids::FormattedRoundedMs(*time).to_string()));
                 }
-                Some(value) => spans.push(SentencePart::Value(value.display_text(names))),
+                Some(value) => spans.push(SentencePart::Value(in_words(value, names))),
                 None => spans.push(SentencePart::Words("…")),
             }
             rest = after;
@@ -161,6 +162,14 @@ impl StoryLine {
         spans
     }
 
+    /// Returns the nodes that the sentence names on their own, rather than as members of a set.
+    pub fn named_nodes(&self) -> impl Iterator<Item = NodeId> {
+        self.args.iter().enumerate().filter_map(|(place, value)| match value {
+            Value::Node(node) if self.text.contains(&format!("{{{place}}}")) => Some(*node),
+            _ => None,
+        })
+    }
+
     /// The sentence as plain text.
     pub fn plain_text(&self, names: &[String]) -> String {
         let words = |span: SentencePart| match span {
@@ -168,5 +177,16 @@ impl StoryLine {
             SentencePart::Node(text) | SentencePart::Value(text) => text,
         };
         self.sentence_parts(names).into_iter().map(words).collect()
+    }
+}
+
+/// Writes sets of nodes as a sentence needs them, and any other value as the inspector does.
+fn in_words(value: &Value, names: &[String]) -> String {
+    let Value::List(items) = value else { return value.display_text(names) };
+    let texts = || items.iter().map(|item| in_words(item, names)).collect::<Vec<_>>();
+    match items.first() {
+        Some(Value::Node(_)) => names_in_words(&texts()),
+        Some(Value::List(_)) => texts().join("; "),
+        _ => value.display_text(names),
     }
 }

@@ -6,6 +6,7 @@ use super::command::{CommandError, CommandSpec};
 use super::facade::SWARM_THRESHOLD;
 use super::ids::NodeId;
 use super::input::CommandCall;
+use super::live::Live;
 use super::network::NetworkConfig;
 use super::panel::Panel;
 use super::picture::{Payload, Picture, PictureContext};
@@ -107,6 +108,8 @@ pub trait ProtocolView: Properties {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = &[];
     /// The commands that are bound to a gesture.
     const GESTURES: CommandGestures = CommandGestures { drag: None, key: None };
+    /// The lab's status and work.
+    const LIVE: Live<Self> = Live::NONE;
 
     /// Returns the commands for this configuration. These are [`ProtocolView::COMMANDS`], unless the protocol
     /// is defined at run time.

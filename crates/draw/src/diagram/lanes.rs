@@ -164,6 +164,7 @@ fn sign(input: &Input, lanes: &Lanes) -> Option<MarkSymbol> {
         }
         Input::Pause(node) => MarkSymbol::Pause(lanes.y(*node)?),
         Input::Command { node, .. }
+        | Input::Work { node, .. }
         | Input::Skew { node, .. }
         | Input::Byzantine(node, _)
         | Input::Stall(node) => MarkSymbol::Tell(lanes.y(*node)?),

@@ -174,6 +174,10 @@ impl Playback {
             player.mark_as_injected(&scenario.inputs);
         }
         player.set_cues(Cues::PaceAndPause);
+        // Until the reader acts, a link with only a seed and settings is the run that the command line computes.
+        if scenario.scene.is_some() || !scenario.inputs.is_empty() {
+            player.start_work();
+        }
         player.set_playing(scenario.digest.is_none() && fell_short.is_none());
         let violation = Notice::for_violation_here(&player);
         let mut playback = Playback::from_player(player);

@@ -2,9 +2,10 @@
 
 use super::retention::{DETAILED_EVENTS_MAX, RerecordedTraceSection};
 use super::slices::is_slice_over;
+use super::work::WorkSchedule;
 use crate::lab::{Lab, Settings};
-use crate::scenario::{DryRun, Goal, Scenario, has_reached};
-use netsplit_sim::{RunOutcome, SettingError, Sim, TimedInput, Trace, When};
+use crate::scenario::{DryRun, Goal, Scenario, has_reached, preset};
+use netsplit_sim::{Input, RunOutcome, SettingError, Sim, TimedInput, Trace, When};
 use netsplit_text::{t, tr};
 use std::rc::Rc;
 
@@ -91,6 +92,9 @@ pub struct Branch {
     /// All inputs, including those that a scene has yet to apply. An input that has not been reached yet is
     /// stamped with a time only, and its event count is filled in when it is applied.
     pub inputs: Vec<TimedInput>,
+    /// The inputs that came with the scene or challenge.
+    pub(super) script: Rc<[TimedInput]>,
+    pub(super) work: Option<WorkSchedule>,
     /// Violations found so far, in order.
     pub violations: Vec<When>,
     pub(super) recorded: Trace,
@@ -131,7 +135,13 @@ impl Branch {
             Some((_, title)) => tr(title).to_owned(),
             None => t!("Seed {seed}", seed = setup.seed),
         };
+        let script = match &setup.goal {
+            Some(goal) => inputs.iter().take(goal.given as usize).cloned().collect(),
+            None => preset::script(setup.lab, setup.scene, &setup.settings, setup.seed).into(),
+        };
         Ok(Branch {
+            script,
+            work: None,
             setup,
             name,
             titles: head.node_titles().into(),
@@ -158,7 +168,7 @@ impl Branch {
     pub(super) fn restart(&mut self) {
         if let Ok(fresh) = Branch::new(self.setup.clone(), self.inputs.clone()) {
             let old = std::mem::replace(self, fresh);
-            (self.name, self.parent) = (old.name, old.parent);
+            (self.name, self.parent, self.work) = (old.name, old.parent, old.work);
             (self.recording_end, self.cursor) = (old.recording_end, old.cursor);
         }
     }
@@ -178,6 +188,8 @@ impl Branch {
             titles: self.titles.clone(),
             parent: Some((number, when)),
             inputs: self.inputs[..inputs].to_vec(),
+            script: self.script.clone(),
+            work: self.work,
             violations: self.violations.clone(),
             recorded: self.trace_around_playhead().clone(),
             replayed: None,
@@ -216,7 +228,10 @@ impl Branch {
         self.head.truncate_trace(&mut self.recorded);
         let by_time =
             |stamped: TimedInput| TimedInput { when: When::after_all_events_at(stamped.when.at), ..stamped };
-        self.inputs.extend(later.into_iter().map(by_time));
+        // The lab chooses its work afresh for the new future.
+        let is_kept = |timed: &TimedInput| self.work.is_none() || !matches!(timed.input, Input::Work { .. });
+        self.inputs.extend(later.into_iter().filter(is_kept).map(by_time));
+        self.schedule_work();
     }
 
     /// Inserts an input at the head and drops any later inputs that become invalid as a result. For example,
@@ -251,7 +266,8 @@ impl Branch {
                 }
                 pause = pause.min(events + 1);
             }
-            let next = self.inputs.get(self.head_inputs).map(|stamped| stamped.when);
+            let next =
+                self.inputs.get(self.head_inputs).map(|stamped| stamped.when).or_else(|| self.next_work());
             let goal = next.map_or(until, |next| next.min(until));
             // An input stamped only with a time might never be reached, so cap the goal at the event count of
             // `until`.
@@ -274,7 +290,7 @@ impl Branch {
                 continue;
             }
             let Some(next) = next.filter(|next| has_reached(&mut *self.head, *next)) else { return };
-            self.apply_next(next);
+            if self.head_inputs < self.inputs.len() { self.apply_next(next) } else { self.add_work() }
         }
     }
 

@@ -74,7 +74,7 @@ impl Player {
     fn untouched_scene(&self) -> Option<&'static Scene> {
         let branch = self.current_branch();
         let scene = self.lab().scene(branch.setup.scene?)?;
-        (branch.parent.is_none() && branch.inputs.len() == (scene.script)().len()).then_some(scene)
+        (branch.parent.is_none() && !branch.is_readers_own()).then_some(scene)
     }
 
     /// Returns the time of the first move in the challenge's known solution, unless the reader has already

@@ -35,7 +35,7 @@ pub fn describe_input(input: &Input, names: &[String]) -> String {
         Input::Heal(_) => t!("partition healed").to_owned(),
         Input::HealAll => t!("network healed").to_owned(),
         Input::Skew { node, .. } => t!("{node}'s clock set", node = name(node)),
-        Input::Command { node, command } => match command.arg("to") {
+        Input::Command { node, command } | Input::Work { node, command } => match command.arg("to") {
             Some(to) => t!("{command} to {node}", command = command.name, node = to),
             None => t!("{command} ({node})", command = command.name, node = name(node)),
         },

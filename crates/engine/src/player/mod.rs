@@ -22,7 +22,9 @@ mod retention;
 mod share;
 mod slices;
 mod stats;
+mod status;
 mod wait;
+mod work;
 
 pub use branch::{Branch, Setup};
 pub use cues::{Cues, SCENE_SECONDS};
@@ -36,6 +38,7 @@ pub use pictures::CutStroke;
 pub use slices::{Arrival, in_slices, is_slice_over, start_slice, stop_slicing};
 pub use stats::RunStats;
 pub use wait::WaitCondition;
+pub use work::Origin;
 
 use crate::lab::{Lab, RejectedInput};
 use netsplit_sim::{
@@ -68,6 +71,7 @@ pub struct Checkpoint {
     branch: usize,
     world: Rc<dyn Sim>,
     inputs: Vec<TimedInput>,
+    work: Option<work::WorkSchedule>,
 }
 
 /// Plays the runs of one lab.
@@ -163,6 +167,7 @@ impl Player {
         let current = self.current_branch();
         let mut branch = current.fork_at(self.world(), self.inputs_at_playhead, current.name.clone(), 0);
         (branch.setup, branch.inputs, branch.parent) = (current.setup.clone(), current.inputs.clone(), None);
+        branch.work = current.work;
         let mut player = Player::with_branch(self.world().fork(), branch);
         player.inputs_at_playhead = self.inputs_at_playhead;
         player.rebuild_frame();
@@ -410,6 +415,7 @@ impl Player {
             self.truncate_branch();
         }
         if let Some(input) = input {
+            self.hand_over(input);
             self.branches[self.active].insert_input(place, TimedInput { when: cursor, input: input.clone() });
         }
         self.apply_due_inputs();
@@ -434,12 +440,17 @@ impl Player {
     /// Saves the state of the run at the playhead.
     pub fn checkpoint(&self) -> Checkpoint {
         let inputs = self.current_branch().inputs.clone();
-        Checkpoint { branch: self.active, world: Rc::from(self.world_at_playhead.fork()), inputs }
+        Checkpoint {
+            branch: self.active,
+            world: Rc::from(self.world_at_playhead.fork()),
+            inputs,
+            work: self.current_branch().work,
+        }
     }
 
     /// Restores a checkpoint and discards everything recorded since.
     pub fn restore_checkpoint(&mut self, moment: &Checkpoint) {
-        let Checkpoint { branch, world, inputs } = moment;
+        let Checkpoint { branch, world, inputs, work } = moment;
         let seen = inputs.partition_point(|stamped| stamped.when <= world.when());
         self.active = *branch;
         let branch = &mut self.branches[*branch];
@@ -449,6 +460,7 @@ impl Player {
             branch.cursor = world.when();
             branch.simulate_until(world.when());
         }
+        branch.work = *work;
         branch.truncate(world.fork(), seen, inputs[seen..].to_vec());
         branch.recording_end = world.when();
         self.replay_to(world.when());
@@ -470,6 +482,9 @@ impl Player {
         self.branches.push(branch);
         self.switch_branch(self.branches.len() - 1);
         self.move_playhead_to(begins);
+        if self.cues != Cues::None {
+            self.start_work();
+        }
         Ok(())
     }
 

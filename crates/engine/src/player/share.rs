@@ -17,7 +17,7 @@ impl Branch {
             settings: self.setup.settings.clone(),
             seed: self.setup.seed,
             scene: self.setup.scene.map(str::to_owned),
-            inputs: self.inputs.clone(),
+            inputs: self.inputs.iter().filter(|timed| !self.is_unseen_work(timed)).cloned().collect(),
             caption: self.setup.caption.clone(),
             goal: self.setup.goal.clone(),
             ..Scenario::default()
@@ -82,6 +82,7 @@ impl Player {
         scenario.check(lab)?;
         let setup = Setup { scene: None, ..Setup::from_scenario(lab, scenario) };
         self.add_run(setup, scenario.inputs.clone())?;
+        self.branches[self.active].start_work(scenario.shown.at);
         // A search that starts mid-run begins with a reseed. Earlier inputs belong to the original run.
         let first = scenario.inputs.iter().rposition(|timed| matches!(timed.input, Input::Reseed(_)));
         self.mark_as_injected(&scenario.inputs[first.unwrap_or(0)..]);

@@ -50,7 +50,7 @@ impl<'a> Translation<'a> {
     pub fn translate(&self, input: &Input) -> Result<Input, TextError> {
         let mut input = input.clone();
         let Some(nodes) = &self.nodes else { return Ok(input) };
-        if let Input::Command { command, .. } = &mut input {
+        if let Input::Command { command, .. } | Input::Work { command, .. } = &mut input {
             let whom = command.args.iter_mut().filter(|(key, _)| key == "to").map(|(_, whom)| whom);
             whom.for_each(|whom| {
                 if let Some(place) = self.from.nodes.iter().position(|name| name == whom) {

@@ -7,7 +7,8 @@
 //! `slow from=n1 to=n2,n3 kind=Ping min=10 max=20` (ms) · `usual-delays` · `drop n1>n2#5` ·
 //! `duplicate n1>n2#5` ·
 //! `delay n1>n2#5 10` (ms) · `deliver n1>n2#5` · `hold` · `release` ·
-//! `byzantine n1 silent` (one of the lab's Byzantine faults) · `honest n1` · `reseed 7`
+//! `byzantine n1 silent` (one of the lab's Byzantine faults) · `honest n1` · `reseed 7` ·
+//! `ongoing c1 write key=x value=5` (a command that the lab gave by itself)
 
 use super::nearest::nearest;
 use crate::lab::Lab;
@@ -73,6 +74,7 @@ pub const ACTIONS: &[&str] = &[
     "byzantine",
     "honest",
     "reseed",
+    "ongoing",
 ];
 
 /// Parses and formats inputs using the node names of a particular run.
@@ -146,6 +148,9 @@ impl InputFormat<'_> {
                 let args: Vec<String> =
                     command.args.iter().map(|(key, value)| format!(" {key}={}", spelled(value))).collect();
                 format!("{} {}{}", self.name(*node), command.name, args.concat())
+            }
+            Input::Work { node, command } => {
+                format!("ongoing {}", self.print(&Input::Command { node: *node, command: command.clone() }))
             }
             Input::Set { key, value } => {
                 let value = self
@@ -226,6 +231,10 @@ impl InputFormat<'_> {
                 sides: rest.split('|').map(|side| self.set(side)).collect::<Result<_, _>>()?,
                 one_way: word == "cut-one-way",
             },
+            "ongoing" => {
+                let (node, command) = rest.split_once(' ').unwrap_or((rest, ""));
+                Input::Work { node: self.node(node)?, command: Self::parse_command(line, command.trim())? }
+            }
             "set" => self.parse_set(line, rest)?,
             "skew" => self.parse_skew(line, rest)?,
             "slow" => Input::Rule(self.parse_rule(line, rest)?),
@@ -239,7 +248,7 @@ impl InputFormat<'_> {
             }
             name => {
                 let node = self.node(name).map_err(|why| self.meant(name).unwrap_or(why))?;
-                Self::parse_command(line, node, rest)?
+                Input::Command { node, command: Self::parse_command(line, rest)? }
             }
         })
     }
@@ -319,14 +328,14 @@ impl InputFormat<'_> {
         Ok(DelayRule { from: set("from")?, to: set("to")?, kind, delay })
     }
 
-    fn parse_command(line: &str, node: NodeId, rest: &str) -> Result<Input, TextError> {
+    fn parse_command(line: &str, rest: &str) -> Result<CommandCall, TextError> {
         let form = msg!("`c1 write to=n3 key=x value=5`, with a node, its command and the arguments");
         let (name, pairs) = rest.split_once(' ').unwrap_or((rest, ""));
         if name.is_empty() {
             return Err(TextError::Form(line.to_owned(), form));
         }
         let args = words(line, pairs.trim_start(), form)?;
-        Ok(Input::Command { node, command: CommandCall { name: name.to_owned(), args } })
+        Ok(CommandCall { name: name.to_owned(), args })
     }
 }
 

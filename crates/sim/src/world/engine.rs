@@ -1,6 +1,7 @@
 //! The protocol-independent event loop.
 
 use super::erased::{ErasedProtocol, HandlerCall, HandlerCallContext, Occasion};
+use super::live::InputTimes;
 use super::runtime::{NodeRuntime, TimerSlot};
 use crate::assumptions::{FaultHistory, Risk};
 use crate::cause::Cause;
@@ -101,6 +102,9 @@ pub(super) struct Engine<T: ?Sized> {
     /// The time of the last input that had an effect. Deadlines for `eventually` properties are measured from
     /// this time.
     pub last_input_at: Micros,
+    pub input_times: InputTimes,
+    /// See [`Live::times_each_request`](crate::Live::times_each_request).
+    pub times_each_request: bool,
     /// Whether any fault has occurred so far.
     pub faulty: bool,
     pub faults: FaultHistory,
@@ -153,6 +157,8 @@ impl<T> Engine<T> {
             unexpected_violations: 0,
             undecided: Vec::new(),
             last_input_at: 0,
+            input_times: InputTimes::default(),
+            times_each_request: false,
             faulty,
             faults: FaultHistory::default(),
             longest_delay: 0,

@@ -29,7 +29,8 @@ templates! {
     RESTARTED "world.restarted" "After the crash, {0} restarts with what is on its disk.";
     PAUSED "world.paused" "A process pause freezes {0}: messages and timers have to wait.";
     RESUMED "world.resumed" "After the pause, {0} handles the messages and timers that have been waiting.";
-    CUT "world.cut" "A partition separates {0}.";
+    CUT "world.cut" "A partition separates {0} from {1}.";
+    CUT_MANY "world.cut-many" "A partition separates these groups: {0}.";
     CUT_ONE_WAY "world.cut-one-way" "One-way partition: {0} can no longer send to {1}.";
     CUT_STREAM "world.cut-stream" "{0} can no longer send to {1}. A TCP connection needs both directions, so they are cut off from each other.";
     HEALED "world.healed" "A partition heals.";
@@ -71,7 +72,10 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         self.check_message_losses(&mut trace);
         self.reset_loop_guard(self.now);
         if applied {
-            self.last_input_at = self.now;
+            if !(self.times_each_request && matches!(input, Input::Work { .. })) {
+                self.last_input_at = self.now;
+            }
+            self.input_times.note(input, self.now);
             self.faulty |= self.is_fault(input);
         } else if let Some(mark) = trace.and_then(|trace| trace.inputs.get_mut(mark)) {
             mark.applied = false;
@@ -82,7 +86,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
     /// Whether an input counts as a fault. Commands, reseeding and changes to protocol settings don't.
     fn is_fault(&self, input: &Input) -> bool {
         match input {
-            Input::Command { .. } | Input::Reseed(_) => false,
+            Input::Command { .. } | Input::Work { .. } | Input::Reseed(_) => false,
             Input::Set { key, .. } => self.protocol.setting(key).is_none(),
             _ => true,
         }
@@ -140,7 +144,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             Input::Rule(rule) if !rule.delay.is_within_limits() => return Err(InputError::Delay),
             Input::Rule(rule) => rule.from.iter().chain(rule.to.iter()).try_for_each(known)?,
             Input::Set { key, value } => self.check_setting(key, *value)?,
-            Input::Command { node, command } => {
+            Input::Command { node, command } | Input::Work { node, command } => {
                 known(*node)?;
                 self.protocol.check_command(command, &self.names)?;
             }
@@ -204,7 +208,9 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
                 self.narrate_if_changed(any, &HEALED_ALL, Vec::new(), trace)
             }
             Input::Skew { node, offset, drift } => self.skew(*node, *offset, *drift, trace),
-            Input::Command { node, command } => self.give_command(*node, command, trace),
+            Input::Command { node, command } | Input::Work { node, command } => {
+                self.give_command(*node, command, trace)
+            }
             Input::Set { key, value } => self.set(key, *value, trace),
             Input::Rule(rule) => {
                 self.network.rules.push(rule.clone());
@@ -430,14 +436,15 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             }
         }
         self.network.cuts.push(cut);
-        let group = |side: &NodeSet| Value::Text(format!("{{{}}}", side.names_or_count(&self.names)));
-        if one_way {
-            let said = if is_stream { &CUT_STREAM } else { &CUT_ONE_WAY };
-            return self.narrate_if_changed(true, said, vec![group(&sides[0]), group(&rest)], trace);
-        }
-        let groups =
-            sides.iter().map(|side| group(side).display_text(&self.names)).collect::<Vec<_>>().join(" | ");
-        self.narrate_if_changed(true, &CUT, vec![Value::Text(groups)], trace)
+        let group = |side: &NodeSet| Value::List(side.iter().map(Value::Node).collect());
+        let (said, args) = match sides {
+            _ if one_way => {
+                (if is_stream { &CUT_STREAM } else { &CUT_ONE_WAY }, vec![group(&sides[0]), group(&rest)])
+            }
+            [one, other] => (&CUT, vec![group(one), group(other)]),
+            _ => (&CUT_MANY, vec![Value::List(sides.iter().map(group).collect())]),
+        };
+        self.narrate_if_changed(true, said, args, trace)
     }
 
     /// Sets a node's clock. Running timers keep their remaining duration as measured by that clock.

@@ -7,6 +7,7 @@ mod engine;
 mod erased;
 mod fifo;
 mod inputs;
+mod live;
 mod nodes;
 mod picture;
 mod risks;
@@ -68,6 +69,7 @@ impl<P: ProtocolView> World<P> {
         for (node, _) in engine.protocol.slots.iter().enumerate().filter(|(_, slot)| slot.fault != 0) {
             engine.faults.byzantine.insert(node.into());
         }
+        engine.times_each_request = P::LIVE.times_each_request;
         World(engine)
     }
 

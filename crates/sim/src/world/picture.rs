@@ -45,7 +45,7 @@ impl<T: ErasedProtocol> EngineFacts for Engine<T> {
 }
 
 impl<P: ProtocolView> World<P> {
-    fn picture_context(&self) -> PictureContext<'_, P> {
+    pub(super) fn picture_context(&self) -> PictureContext<'_, P> {
         let protocol = &self.0.protocol;
         PictureContext {
             nodes: &protocol.slots,

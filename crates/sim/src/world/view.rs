@@ -8,8 +8,9 @@ use crate::clock::LogicalClockDisplay;
 use crate::command::CommandSpec;
 use crate::facade::{Frame, NodeFrame, RunOutcome, SWARM_THRESHOLD, Sim};
 use crate::history::{Operation, PrunedOperations};
-use crate::ids::{Micros, NodeId, When};
+use crate::ids::{MS, Micros, NodeId, When};
 use crate::input::{Input, InputError, MessageId};
+use crate::live::{Resizing, Split, Status, Work};
 use crate::network::NetworkConfig;
 use crate::panel::Panel;
 use crate::param::Config;
@@ -309,5 +310,39 @@ impl<P: ProtocolView> Sim for World<P> {
 
     fn setting_warnings(&self) -> Vec<String> {
         self.0.protocol.setting_warnings(&self.0.network.config)
+    }
+
+    fn held_messages(&self) -> Vec<MessageId> {
+        self.engine().held_messages()
+    }
+
+    fn future(&self) -> Box<dyn Sim> {
+        Box::new(self.released())
+    }
+
+    fn status(&self) -> Option<Status> {
+        (P::LIVE.status)(&self.live_context())
+    }
+
+    fn work(&self) -> Option<Work> {
+        (P::LIVE.work)(&self.live_context())
+    }
+
+    fn work_interval(&self) -> Option<Micros> {
+        (P::LIVE.work_interval)(&self.live_context()).map(|interval| interval.max(MS))
+    }
+
+    fn ongoing_work(&self) -> Vec<Input> {
+        (P::LIVE.ongoing_work)(&self.live_context()).iter().filter_map(Input::to_work).collect()
+    }
+
+    fn splits(&self) -> Vec<Split> {
+        let mut splits = (P::LIVE.splits)(&self.live_context());
+        splits.retain(|split| (1..self.0.names.len()).contains(&split.side.len()));
+        splits
+    }
+
+    fn resizing(&self) -> Option<Resizing> {
+        (P::LIVE.resizing)(&self.live_context())
     }
 }

@@ -258,7 +258,7 @@ fn step(lab: &Lab, input: &Input, names: &[String]) -> String {
                 drift
             )
         }
-        Input::Command { command, node } => {
+        Input::Command { node, command } | Input::Work { node, command } => {
             let values: Vec<&str> =
                 command.args.iter().filter(|(key, _)| key != "to").map(|(_, value)| &value[..]).collect();
             let who = names.get(node.index()).map_or("?", String::as_str);

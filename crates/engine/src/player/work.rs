@@ -1,0 +1,121 @@
+//! Keeps a lab busy once its script has ended, and hands the run over to the reader when they act.
+//!
+//! The head asks the lab for work at fixed times and records it as inputs. A replay therefore needs only the
+//! inputs, and a link keeps its meaning if the lab later chooses its work differently.
+
+use super::{Branch, Cues, Player};
+use netsplit_sim::{Input, Micros, TimedInput, When};
+
+/// No more work is added to a run with this many inputs, so that it still fits into a link and into the undo
+/// history. At the automatic speed, that takes several hours.
+const INPUTS_MAX: usize = 5_000;
+
+/// Where an input came from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Origin {
+    /// The script of a scene or a challenge.
+    Script,
+    /// The lab's ongoing work.
+    Work,
+    /// The reader, or whoever made the link.
+    Reader,
+}
+
+/// When a branch asks its lab for work. Both times are in µs.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct WorkSchedule {
+    /// No work is added up to this time, which belongs to the script or to the link.
+    after: Micros,
+    next: Micros,
+}
+
+impl Branch {
+    pub fn origin_of(&self, timed: &TimedInput) -> Origin {
+        let is_same =
+            |scripted: &TimedInput| scripted.when.at == timed.when.at && scripted.input == timed.input;
+        match timed.input {
+            Input::Work { .. } => Origin::Work,
+            _ if self.script.iter().any(is_same) => Origin::Script,
+            _ => Origin::Reader,
+        }
+    }
+
+    /// Whether the reader has acted in this run.
+    pub fn is_readers_own(&self) -> bool {
+        self.inputs.iter().any(|timed| self.origin_of(timed) == Origin::Reader)
+    }
+
+    /// Starts the ongoing work, but not until after the time `after`. A challenge gets none, because work could
+    /// win or spoil it.
+    pub(super) fn start_work(&mut self, after: Micros) {
+        if self.setup.goal.is_none() {
+            self.work = Some(WorkSchedule { after, next: 0 });
+            self.schedule_work();
+        }
+    }
+
+    /// Finds the first time for work that lies beyond the head and all inputs.
+    pub(super) fn schedule_work(&mut self) {
+        let Some(work) = &mut self.work else { return };
+        let last_input = self.inputs.last().map_or(0, |timed| timed.when.at);
+        let after = work.after.max(self.head.when().at).max(last_input);
+        let interval = self.head.work_interval().filter(|_| self.inputs.len() < INPUTS_MAX);
+        work.next = interval.map_or(Micros::MAX, |every| (after / every + 1).saturating_mul(every));
+    }
+
+    pub(super) fn next_work(&self) -> Option<When> {
+        self.work.filter(|work| work.next < Micros::MAX).map(|work| When::after_all_events_at(work.next))
+    }
+
+    /// Adds the work that is due at the head. While messages wait to be delivered by hand, the reader gives the work.
+    pub(super) fn add_work(&mut self) {
+        if !self.head.holds_messages() {
+            let when = When::after_all_events_at(self.head.when().at);
+            self.inputs.extend(self.head.ongoing_work().into_iter().map(|input| TimedInput { when, input }));
+        }
+        self.schedule_work();
+    }
+
+    /// Whether the head has only added this input ahead of what the reader has seen.
+    pub(super) fn is_unseen_work(&self, timed: &TimedInput) -> bool {
+        matches!(timed.input, Input::Work { .. })
+            && timed.when > self.recording_end
+            && self.work.is_some_and(|work| timed.when.at > work.after)
+    }
+}
+
+impl Player {
+    /// Lets the lab's ongoing work follow the scene, or the moment that a link shows.
+    pub fn start_work(&mut self) {
+        let branch = self.current_branch();
+        let scene =
+            branch.setup.scene.and_then(|id| self.lab().scene(id)).filter(|_| !branch.is_readers_own());
+        let after = scene.map_or(0, |scene| scene.until).max(self.destination().at);
+        self.branches[self.active].start_work(after);
+    }
+
+    /// Ends the script's faults and repairs, because they would be mistaken for effects of the reader's `input`.
+    /// Somebody who changes a setting wants to see what that does to the scene, so the script then continues.
+    pub(super) fn hand_over(&mut self, input: &Input) {
+        let (place, now) = (self.inputs_at_playhead, self.current_instant().at);
+        let branch = &mut self.branches[self.active];
+        if self.cues == Cues::None || branch.setup.goal.is_some() || matches!(input, Input::Set { .. }) {
+            return;
+        }
+        let mut later = branch.inputs.split_off(place);
+        later.retain(|timed| branch.origin_of(timed) != Origin::Script || outlives_script(&timed.input));
+        branch.inputs.append(&mut later);
+        branch.start_work(now);
+    }
+}
+
+/// Requests, and whatever returns the settings and the delays to normal, still come after the reader has acted.
+fn outlives_script(input: &Input) -> bool {
+    match input {
+        Input::Set { key, value } => !matches!(key.as_str(), "loss" | "duplicate") || *value == 0,
+        _ => matches!(
+            input,
+            Input::Command { .. } | Input::ClearRules | Input::Hold(false) | Input::Deliver(_)
+        ),
+    }
+}

@@ -1,0 +1,74 @@
+//! What a lab can look at while it works out its status or its next piece of work.
+
+use crate::{Health, Input, Micros, Network, NodeId, NodeSet, PictureContext, ProtocolView, World};
+use std::ops::Deref;
+
+/// The whole world, read-only: everything that a picture can see, plus the time, the network and the future.
+pub struct LiveContext<'a, P: ProtocolView> {
+    /// True time, in µs.
+    pub now: Micros,
+    pub network: &'a Network,
+    /// How many commands have been given so far. It is a source of fresh values.
+    pub commands_given: u64,
+    /// When a node last received a command, in µs.
+    pub last_command_at: Option<Micros>,
+    /// When a fault last began or ended, or a setting changed, in µs.
+    pub last_change_at: Option<Micros>,
+    pub(crate) world: &'a World<P>,
+    pub(crate) picture: PictureContext<'a, P>,
+}
+
+impl<'a, P: ProtocolView> Deref for LiveContext<'a, P> {
+    type Target = PictureContext<'a, P>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.picture
+    }
+}
+
+impl<P: ProtocolView> LiveContext<'_, P> {
+    /// Returns a copy of the world in which no message is held. Run it to find out what is going to happen, and
+    /// look at the result through [`World::live_context`].
+    pub fn future(&self) -> World<P> {
+        self.world.released()
+    }
+
+    /// Returns the short name that commands use for a node.
+    pub fn name(&self, node: NodeId) -> &str {
+        self.picture.engine.name(node)
+    }
+
+    /// Names nodes in a sentence, as in `n1, n2 and n3`.
+    pub fn in_words(&self, nodes: impl IntoIterator<Item = NodeId>) -> String {
+        crate::names_in_words(&nodes.into_iter().map(|node| self.title(node)).collect::<Vec<_>>())
+    }
+
+    /// Whether a node is neither crashed nor paused.
+    pub fn is_up(&self, node: NodeId) -> bool {
+        self.nodes[node.index()].health == Health::Up
+    }
+
+    pub fn is_disk_stalled(&self, node: NodeId) -> bool {
+        self.world.is_disk_stalled(node)
+    }
+
+    /// Whether both nodes are up, and no partition separates them in either direction.
+    pub fn are_connected(&self, a: NodeId, b: NodeId) -> bool {
+        self.is_up(a) && self.is_up(b) && !self.network.blocks(a, b) && !self.network.blocks(b, a)
+    }
+
+    /// See [`Network::sides`].
+    pub fn sides(&self) -> Vec<NodeSet> {
+        self.network.sides(self.nodes.len())
+    }
+
+    /// Returns the inputs that end a node's disk stall, crash or pause.
+    pub fn inputs_that_revive(&self, node: NodeId) -> Vec<Input> {
+        let revival = match self.nodes[node.index()].health {
+            Health::Up => None,
+            Health::Crashed => Some(Input::Restart(node)),
+            Health::Paused => Some(Input::Resume(node)),
+        };
+        self.is_disk_stalled(node).then_some(Input::Unstall(node)).into_iter().chain(revival).collect()
+    }
+}

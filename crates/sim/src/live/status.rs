@@ -1,0 +1,101 @@
+//! The status: whether a system still works, why, and what would repair it.
+
+use crate::{Input, NodeSet};
+use serde::Serialize;
+
+/// What a system can do for its users if nothing else is done to it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum ServiceState {
+    /// Every running client is served, or the job is under way.
+    Working,
+    /// Service is interrupted, but will resume without help.
+    Recovering,
+    /// Only some clients are served, or the service is worse than usual.
+    Partial,
+    /// No client is served until a fault ends.
+    Blocked,
+    /// A safety property has been violated.
+    Violated,
+    /// The protocol has done its one job.
+    Finished,
+    /// There is a fault, and the general status can't tell what it does.
+    Unknown,
+}
+
+impl ServiceState {
+    /// The state's name in JSON and in `data-status-state`.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            ServiceState::Working => "working",
+            ServiceState::Recovering => "recovering",
+            ServiceState::Partial => "partial",
+            ServiceState::Blocked => "blocked",
+            ServiceState::Violated => "violated",
+            ServiceState::Finished => "finished",
+            ServiceState::Unknown => "unknown",
+        }
+    }
+}
+
+/// The state of a system, in words for the reader and in data that tests can check.
+///
+/// The words should change only when the answer does, because a screen reader announces every change.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Status {
+    pub state: ServiceState,
+    /// The answer in a few words, such as `Partly available.`
+    pub headline: String,
+    /// The reason and the remedy, in about 120 characters.
+    pub detail: String,
+    /// A sentence about the quorum that is reached or missed, for the last step of *Why?*. It can be empty.
+    pub evidence: String,
+    /// The running nodes that won't be served, or won't learn the result, until a fault ends.
+    pub unserved: NodeSet,
+    /// The inputs that carry out the remedy in `detail`.
+    pub remedy: Vec<Input>,
+    /// The margin that `detail` names, if any.
+    pub margin: Option<Margin>,
+    /// What each side of a partition can still do.
+    pub sides: Vec<SideNote>,
+}
+
+impl Status {
+    pub fn new(state: ServiceState, headline: impl Into<String>, detail: impl Into<String>) -> Self {
+        Status {
+            state,
+            headline: headline.into(),
+            detail: detail.into(),
+            evidence: String::new(),
+            unserved: NodeSet::default(),
+            remedy: Vec::new(),
+            margin: None,
+            sides: Vec::new(),
+        }
+    }
+
+    /// Returns the headline and the detail as one line.
+    pub fn text(&self) -> String {
+        if self.detail.is_empty() {
+            self.headline.clone()
+        } else {
+            format!("{} {}", self.headline, self.detail)
+        }
+    }
+}
+
+/// The system survives any `crashes` crashes among these nodes, and there is a way to stop it with one more.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Margin {
+    pub crashes: u64,
+    pub among: NodeSet,
+}
+
+/// The caption of one side of a partition.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SideNote {
+    pub nodes: NodeSet,
+    /// A few words, such as `2 of 5: can't commit`.
+    pub text: String,
+    pub is_working: bool,
+}
