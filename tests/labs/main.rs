@@ -23,6 +23,7 @@ mod scenes;
 mod sequences;
 mod settings;
 mod stage;
+mod status;
 mod verdicts;
 mod vocabulary;
 

@@ -12,8 +12,9 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ("lab", &[]),
     ("scenario", &["lab"]),
     ("search", &["lab", "scenario"]),
-    ("player", &["lab", "scenario"]),
-    ("controls", &["lab", "scenario", "search", "player"]),
+    ("status", &["lab"]),
+    ("player", &["lab", "scenario", "status"]),
+    ("controls", &["lab", "scenario", "search", "status", "player"]),
     // The catalogue.
     ("lazy", &[]),
     ("languages", &["lazy"]),
@@ -52,7 +53,7 @@ const DETERMINISTIC: &[&str] = &[
 
 /// Layers that must not depend on any particular protocol.
 const PROTOCOL_BLIND: &[&str] =
-    &["sim", "player", "lessons", "controls", "draw", "practice-draw", "own-runs-draw", "page"];
+    &["sim", "status", "player", "lessons", "controls", "draw", "practice-draw", "own-runs-draw", "page"];
 
 /// Layers so large that their own modules must also be free of dependency cycles.
 const LARGE: &[&str] = &["controls", "draw", "page"];

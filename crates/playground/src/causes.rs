@@ -100,6 +100,7 @@ fn overtakings(trace: &Trace, violation: &Violation) -> Vec<u64> {
         _ => matches!(
             input,
             Input::Command { .. }
+                | Input::Work { .. }
                 | Input::Postpone(..)
                 | Input::Rule(_)
                 | Input::ClearRules

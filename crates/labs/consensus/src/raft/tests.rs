@@ -6,6 +6,7 @@ mod figures;
 mod judge;
 mod leaders;
 mod scenes;
+mod status;
 mod verdicts;
 
 use crate::consensus::{assumptions, play};

@@ -123,6 +123,7 @@ impl Variant {
                 | Input::HealAll
                 | Input::ClearRules
                 | Input::Command { .. }
+                | Input::Work { .. }
                 | Input::Set { .. }
                 | Input::Reseed(_) => true,
             };

@@ -12,7 +12,7 @@ use crate::raft::reads::LeaderReadState;
 use crate::raft::server::{FollowerProgress, LeaderState, Role, Server};
 use crate::raft::{Config, NodeKind, PropertyMonitors, Raft, Timer};
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, LogCell, LogGridRow, LogIndexMarker, NetworkConfig,
+    CommandParser, CommandSpec, Glyph, GlyphShape, Live, LogCell, LogGridRow, LogIndexMarker, NetworkConfig,
     NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone,
     Value, label,
 };
@@ -26,6 +26,7 @@ const COLUMNS: u64 = 60;
 
 impl ProtocolView for Raft {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {

@@ -1,0 +1,86 @@
+//! The writes that keep Raft busy, and the changes that are worth trying on it.
+
+use super::status::{Cluster, status};
+use crate::raft::{NodeKind, Raft};
+use netsplit_kit::script::run_command;
+use netsplit_sim::{Input, Live, LiveContext, MS, NodeId, Resizing, Split, Work};
+use netsplit_text::t;
+
+pub type World<'a> = LiveContext<'a, Raft>;
+
+pub const LIVE: Live<Raft> = Live {
+    status: |world| Some(status(world)),
+    work: |world| Some(write(world, idle_client(world).or_else(|| clients(world).next())?)),
+    // A write takes four message delays, so each one is over well before the next begins.
+    work_interval: |world| Some((10 * world.network.config.delay_max).max(200 * MS)),
+    ongoing_work,
+    times_each_request: true,
+    splits,
+    resizing: |world| Some(resizing(world)),
+};
+
+/// Returns the clients that are running.
+pub fn clients(world: &World) -> impl Iterator<Item = NodeId> {
+    world.ids().filter(|node| world.node(*node).kind == NodeKind::Client && world.is_up(*node))
+}
+
+/// Returns the client that has been without a request for longest.
+fn idle_client(world: &World) -> Option<NodeId> {
+    let is_idle = |node: &NodeId| matches!(world.node(*node).state, Some(Raft::Client(it)) if it.requests.outstanding().is_none());
+    clients(world)
+        .filter(is_idle)
+        .min_by_key(|client| world.latest_operation(*client).map(|latest| latest.invoked))
+}
+
+pub fn write(world: &World, client: NodeId) -> Work {
+    let value = (world.commands_given + 1).to_string();
+    Work {
+        label: t!("Write x←{value}", value),
+        input: run_command(client, "write", &[("key", "x"), ("value", &value)]),
+    }
+}
+
+fn ongoing_work(world: &World) -> Vec<Input> {
+    let client = idle_client(world).filter(|_| world.config.rate == 0);
+    client.map(|client| write(world, client).input).into_iter().collect()
+}
+
+fn splits(world: &World) -> Vec<Split> {
+    let Cluster { members, leader, .. } = Cluster::of(world);
+    let members: Vec<NodeId> = members.all_members().iter().collect();
+    // Neighbours on the ring can be separated from the rest by one line.
+    let first = members.iter().position(|member| Some(*member) == leader).unwrap_or(0);
+    let minority =
+        |from: usize| members.iter().copied().cycle().skip(from).take(members.len().saturating_sub(1) / 2);
+    let with_client = |from: usize| {
+        // The first client stands to the left of the ring, and the second to its right.
+        let is_on_the_right = from % members.len() <= members.len() / 2;
+        minority(from).chain(clients(world).nth(usize::from(is_on_the_right))).collect()
+    };
+    let split = |label: &str, side| Split { label: label.to_owned(), side };
+    match leader {
+        _ if members.len() < 3 => Vec::new(),
+        None => vec![split(t!("Cut off a minority and a client"), with_client(0))],
+        Some(leader) => vec![
+            split(t!("Leave the leader in a minority"), with_client(first)),
+            split(t!("Isolate the leader"), vec![leader].into()),
+            split(t!("Cut off a minority of followers"), minority(first + 1).collect()),
+        ],
+    }
+}
+
+/// Only a spare can join a running cluster, because the number of nodes in a run is fixed.
+fn resizing(world: &World) -> Resizing {
+    let Cluster { members, leader, .. } = Cluster::of(world);
+    let change = |command, server: Option<NodeId>| {
+        Some(run_command(leader?, command, &[("server", world.name(server?))]))
+    };
+    let spare =
+        world.ids().find(|node| world.node(*node).kind == NodeKind::Server && !members.contains(*node));
+    let follower = members.all_members().iter().filter(|member| Some(*member) != leader).last();
+    Resizing {
+        setting: "servers",
+        join: change("add-server", spare),
+        leave: change("remove-server", follower),
+    }
+}
