@@ -168,12 +168,14 @@ pub fn work_for(world: &mut dyn Sim, time: Micros) {
     while let Some(every) = world.work_interval()
         && (world.when().at / every + 1) * every <= end
     {
-        run_for(world, every - world.when().at % every);
+        let wait = every - world.when().at % every;
+        run_for(world, wait);
         for work in world.ongoing_work() {
             apply(world, &work);
         }
     }
-    run_for(world, end - world.when().at);
+    let rest = end - world.when().at;
+    run_for(world, rest);
 }
 
 /// Gives each running client a request, and sees whose latest operation has succeeded after `horizon` µs.

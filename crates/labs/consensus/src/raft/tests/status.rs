@@ -8,7 +8,7 @@ use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 
 #[test]
 fn the_status_agrees_with_what_clients_experience() {
-    StatusTrial {
+    static TRIAL: StatusTrial = StatusTrial {
         factory: &FACTORY,
         settings: &[
             &[],
@@ -20,6 +20,6 @@ fn the_status_agrees_with_what_clients_experience() {
             ask_every_client(world, |client| run_command(client, "read", &[("key", "y")]), 40_000 * MS)
         },
         states: &[Working, Recovering, Partial, Blocked],
-    }
-    .check();
+    };
+    TRIAL.check();
 }
