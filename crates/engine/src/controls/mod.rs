@@ -24,7 +24,7 @@ pub mod text_editing;
 pub use comparison_target::ComparisonTarget;
 pub use disk_actions::disk_actions;
 pub use handle::PlayerHandle;
-pub use msg::{Dialog, LessonAction, Msg, Selection, Tool, primary_protocol_command};
+pub use msg::{Dialog, LessonAction, Msg, Question, Selection, Tool, primary_protocol_command};
 pub use notice::{Notice, caption_of_run, current_challenge};
 pub use requesting_client::requesting_client;
 pub use runs::{RunController, SingleRun};

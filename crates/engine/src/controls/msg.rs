@@ -92,6 +92,13 @@ pub enum LessonAction {
     ToggleControls,
 }
 
+/// What *Why?* is asked about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Question {
+    /// The status at the playhead.
+    Status,
+}
+
 /// A request from a part of the page.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Msg {
@@ -154,6 +161,8 @@ pub enum Msg {
     Lesson(LessonAction),
     /// Highlight an event's causal past and replay the causes one by one.
     ReplayCauses(u64),
+    /// Find the actions behind an outcome.
+    Why(Question),
     /// Toggle presenter mode.
     Present,
     /// Toggle the black screen in presenter mode.
