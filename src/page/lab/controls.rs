@@ -8,7 +8,9 @@ use super::sentence::Sentence;
 use super::status::run_status_view;
 use super::{Event, LabPage, goal};
 use crate::page::run::actions::{ActionsProps, actions_view, tool_hint_view};
+use crate::page::run::by_hand::by_hand_view;
 use crate::page::run::dialogs::{Props as Asked, active_dialog_view};
+use crate::page::run::main_button::MainButton;
 use crate::page::run::playback_bar::playback_controls_view;
 use crate::page::run::warnings::warnings_view;
 use crate::page::widgets::memo::{memo_view, memo_view_by_version};
@@ -16,7 +18,7 @@ use crate::platform;
 use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_catalogue::route;
 use netsplit_draw::icons::{self, icon};
-use netsplit_engine::controls::{AdvanceOutcome, Dialog, Msg, Notice, Playback};
+use netsplit_engine::controls::{AdvanceOutcome, Dialog, Msg, Notice, Playback, Tool};
 use netsplit_engine::player::Side;
 use netsplit_text::t;
 use wasm_bindgen::JsCast;
@@ -29,6 +31,8 @@ pub struct ControlSlots {
     pub actions: Html,
     pub goal: Html,
     pub warnings: Html,
+    pub by_hand: Option<Html>,
+    pub kill_hint: Option<Html>,
     /// The latest line of the story. In an embed, it comes with the buttons beside it.
     pub sentence: Html,
     pub notices: Html,
@@ -54,8 +58,12 @@ impl LabPage {
         let has_tools = !self.is_lesson_without_tools()
             && embedding.is_none_or(|embedding| embedding.controls == EmbedControls::Full);
         let with_tools = |view: &dyn Fn() -> Html| if has_tools { view() } else { Html::default() };
-        let actions =
-            || memo_view(ActionsProps::new(&self.playback, Side::Left, &self.dispatch), actions_view);
+        let actions = || {
+            let props = ActionsProps::new(&self.playback, Side::Left, &self.dispatch);
+            memo_view(props.with_resizing(self.active_lesson.is_none()), actions_view)
+        };
+        let has_buttons = !self.is_lesson_without_tools()
+            && embedding.is_none_or(|embedding| embedding.controls != EmbedControls::None);
         let player = self.playback.player_at_last_panel_refresh(Side::Left).clone();
         let close = ctx.link().callback(|()| Event::CloseNotice);
         // A result covers the goal that it answers. Any other notice covers the sentence.
@@ -69,6 +77,8 @@ impl LabPage {
         };
         ControlSlots {
             actions: with_tools(&actions),
+            by_hand: has_buttons.then(|| by_hand_view(&self.playback, &self.dispatch)),
+            kill_hint: embedding.filter(|_| has_buttons).and_then(|_| self.kill_hint()),
             goal: html! { <>{ self.goal_line(ctx) }{ notice_banner_view(result, &self.dispatch, &close) }</> },
             warnings: with_tools(
                 &|| html! { <>{ clock_key_view(&self.playback) }{ warnings_view(&self.playback) }</> },
@@ -82,6 +92,19 @@ impl LabPage {
             transport: playback_controls_view(&self.playback, &self.dispatch),
             dialog: memo_view(self.asked_dialog(), active_dialog_view),
         }
+    }
+
+    /// Says that the nodes of an embed can be killed, until the reader acts. It would pass for a video otherwise.
+    fn kill_hint(&self) -> Option<Html> {
+        let hint = match self.playback.tool {
+            Tool::Kill => t!("Click or tap any node to kill it."),
+            Tool::Select => t!("Click or tap any node, then choose Kill."),
+            Tool::Cut | Tool::Links => return None,
+        };
+        let player = self.player();
+        let has_room = self.playback.notice.is_none() && !player.world().holds_messages();
+        let is_due = self.active_lesson.is_none() && player.undo_description().is_none();
+        (has_room && is_due).then(|| html! { <p class="kill-hint">{ hint }</p> })
     }
 
     /// Returns the notice for a banner. A dialog shows its own errors, and a lesson explains its own
@@ -156,10 +179,11 @@ impl LabPage {
                 if self.active_lesson.is_none() { { sentence } }
                 if !self.is_lesson_without_tools() && embedding.controls == EmbedControls::Bar {
                     <button class="btn small danger" aria-label={t!("Split the network")} title={t!("Split the network")} onclick={ask(Msg::Dialog(Some(Dialog::Split)))}>{ icon(icons::CUT) }{ t!("Split") }</button>
+                    <MainButton player={self.playback.player_at_last_panel_refresh(Side::Left).clone()} is_small=true dispatch={self.dispatch.clone()} />
                 }
                 if !self.is_lesson_without_tools() {
-                    <button class="btn small" aria-label={t!("Undo")} disabled={!undoable} onclick={ask(Msg::Undo)}>{ icon(icons::UNDO) }<span class="label">{ t!("Undo") }</span></button>
-                    <button class="btn small" aria-label={t!("Start over")} onclick={ask(Msg::StartOver)}>{ icon(icons::RESTART) }<span class="label">{ t!("Start over") }</span></button>
+                    <button class="btn small" aria-label={t!("Undo")} title={t!("Undo")} disabled={!undoable} onclick={ask(Msg::Undo)}>{ icon(icons::UNDO) }</button>
+                    <button class="btn small" aria-label={t!("Start over")} title={t!("Start over")} onclick={ask(Msg::StartOver)}>{ icon(icons::RESTART) }</button>
                 }
                 <a class="btn ghost small" target="_blank" rel="noopener" href={platform::full_address(&embedding.address)}
                     onpointerdown={aim.reform(|event: PointerEvent| event.into())} onclick={aim}>{ t!("Full \

@@ -49,7 +49,8 @@ impl LabPage {
             <>
                 { controls.warnings }
                 if embedding.controls == EmbedControls::None { { status.clone() } }
-                <div class="stage-foot">{ controls.notices }</div>
+                <div class="stage-foot">{ controls.notices }{ controls.kill_hint }</div>
+                { controls.by_hand }
             </>
         };
         html! {

@@ -300,7 +300,7 @@ impl LabPage {
                 <main>
                     <div class="title-row">{ parts.title }</div>
                     <div class="actions">{ controls.actions }</div>
-                    { self.stage_place([parts.above, controls.goal, controls.warnings]) }
+                    { self.stage_place([parts.above, controls.goal, html! { <>{ controls.warnings }{ controls.by_hand }</> }]) }
                     <div class="narration">{ controls.sentence }{ controls.notices }</div>
                     <div class="run-status">{ controls.status }</div>
                     <div class="transport-place">{ controls.transport }</div>

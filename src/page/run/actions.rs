@@ -1,14 +1,16 @@
-//! The labelled buttons that act on a run (*Kill*, *Split*, *Heal* and the lab's main command), and the hint
+//! The labelled buttons that act on a run (*Kill*, *Split*, *Heal*, *Nodes* and the lab's main command), and the hint
 //! that explains an armed tool.
 
+use super::main_button::MainButton;
+use crate::page::widgets::memo::memo_view;
+use crate::page::widgets::menu::Menu;
 use crate::platform;
 use netsplit_draw::icons::{self, icon};
-use netsplit_engine::controls::{
-    Dialog, Msg, Playback, PlayerHandle, Selection, Tool, primary_protocol_command,
-};
+use netsplit_engine::controls::resizing::{SizeChange, resizing, size_changes};
+use netsplit_engine::controls::{Dialog, Msg, Playback, PlayerHandle, Selection, Tool};
 use netsplit_engine::player::Side;
 use netsplit_sim::{Health, Input};
-use netsplit_text::{t, tr};
+use netsplit_text::t;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq)]
@@ -18,6 +20,7 @@ pub struct ActionsProps {
     /// Whether the reader picked the tool up and has used it, so that its hint has made way for the story.
     is_tool_used: bool,
     selection: Option<Selection>,
+    offers_resizing: bool,
     dispatch: Callback<Msg>,
 }
 
@@ -28,8 +31,14 @@ impl ActionsProps {
             tool: playback.tool,
             is_tool_used: playback.tool != playback.default_tool && playback.tool_to_explain().is_none(),
             selection: playback.selection,
+            offers_resizing: false,
             dispatch: dispatch.clone(),
         }
+    }
+
+    /// Adding a node can start a new run, which a lesson or a comparison couldn't follow.
+    pub fn with_resizing(self, offers_resizing: bool) -> Self {
+        ActionsProps { offers_resizing, ..self }
     }
 }
 
@@ -71,11 +80,30 @@ pub fn actions_view(props: &ActionsProps) -> Html {
             <button class="btn danger" aria-label={t!("Split the network")} onclick={ask(Msg::Dialog(Some(Dialog::Split)))}
                 title={t!("You can also drag a line across the picture.")}>{ icon(icons::CUT) }{ t!("Split") }</button>
             <button class="btn" aria-label={t!("Heal the network")} aria-disabled={is_whole.to_string()} onclick={heal}>{ t!("Heal") }</button>
-            if let Some(command) = primary_protocol_command(player.world()) {
-                <button class="btn" title={tr(command.about)} onclick={ask(Msg::Dialog(Some(Dialog::Command(command.name, node))))}>{ tr(command.label) }</button>
-            }
+            if props.offers_resizing && resizing(&player).is_some() { { nodes_menu(props) } }
+            <MainButton player={props.player.clone()} {node} dispatch={props.dispatch.clone()} />
         </div>
     }
+}
+
+fn nodes_menu(props: &ActionsProps) -> Html {
+    let name = t!("Add or remove nodes");
+    let label = html! {
+        <>
+            <span aria-hidden="true" title={name}>{ "±" }<span class="if-roomy">{ " " }{ t!("Nodes") }</span></span>
+            <span class="unseen">{ name }</span>
+        </>
+    };
+    // As a view of their own, the entries are worked out only while the menu is open.
+    let entries = memo_view((props.player.clone(), props.dispatch.clone()), |(player, dispatch)| {
+        let entry = |SizeChange { label, note, msg }| {
+            let onclick = msg.map(|msg| dispatch.reform(move |_: MouseEvent| msg.clone()));
+            let disabled = onclick.is_none();
+            html! { <><button type="button" title={note.clone()} {disabled} {onclick}>{ label }</button><p class="hint">{ note }</p></> }
+        };
+        size_changes(&player.get()).into_iter().flatten().map(entry).collect()
+    });
+    html! { <Menu class="resizing" {name} {label}>{ entries }</Menu> }
 }
 
 /// If the reader has armed a tool, renders a hint on how to use it and a button that puts it away.

@@ -1,10 +1,12 @@
 //! The views of a run and its controls. Labs, lessons and comparisons are assembled from these.
 
 pub mod actions;
+pub mod by_hand;
 pub mod diagram;
 pub mod dialogs;
 pub mod experiments;
 pub mod keys;
+pub mod main_button;
 pub mod panels;
 pub mod playback_bar;
 pub mod presentation;

@@ -201,7 +201,7 @@ fn marks(player: &Player, scale: u64) -> Html {
     }
 }
 
-/// Renders the speed slider and, once the reader has moved it, the button that returns to automatic speed.
+/// Renders the speed slider, *By hand* and, once the reader has moved the slider, the button that returns to automatic speed.
 pub fn speed_control_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
     let (pace, shown) = (player.pace(), pace_words(player));
     let exponent = match pace {
@@ -215,6 +215,8 @@ pub fn speed_control_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
     let follow = dispatch.reform(|_: MouseEvent| Msg::Pace(SpeedMode::Automatic));
     let is_automatic = pace == SpeedMode::Automatic;
     let label = if is_automatic && !player.is_throttled() { t!("Speed: auto") } else { &shown };
+    let is_by_hand = player.world().holds_messages();
+    let label = if is_by_hand { t!("Speed") } else { label };
     html! {
         <div class="pace">
             <span class="factor num" title={shown.clone()}>{ label }</span>
@@ -224,6 +226,8 @@ pub fn speed_control_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
             }
             <input type="range" aria-label={t!("Speed")} min="-3" max="2" step="0.1" value={number(exponent, 3)}
                 aria-valuetext={shown.clone()} oninput={change} onclick={leave()} />
+            <button class="btn small" aria-pressed={is_by_hand.to_string()} onclick={dispatch.reform(move |_| Msg::ByHand(!is_by_hand))}
+                title={t!("Time stands still, and messages wait until you deliver or drop them.")}>{ t!("By hand") }</button>
         </div>
     }
 }

@@ -12,6 +12,8 @@ export const dialog = (page, name) => page.getByRole("dialog", { name, exact: tr
 // Waits until all dialogs are gone. A dialog that has just closed still captures keys for a moment.
 export const noDialog = (page) => page.locator("dialog").waitFor({ state: "detached" });
 export const stage = (page) => page.getByRole("group", { name: "Stage", exact: true });
+// The part of the main button that gives work in one click. The arrow beside it has the name of its dialog, such as "Write".
+export const mainButton = (page) => page.locator("[data-work]");
 export const cuts = (page) => page.locator("[data-cut]");
 
 // Returns the lab's state: {lab, seed, time, end, events, running, digest}. Times are in ms.

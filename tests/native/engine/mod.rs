@@ -1,6 +1,7 @@
 //! The tests of the engine that need a real lab.
 
 mod achievement;
+mod hands;
 mod input_text;
 mod playback;
 mod role_binding;

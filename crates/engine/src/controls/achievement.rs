@@ -4,6 +4,7 @@
 use crate::lab::Lab;
 use crate::player::Player;
 use netsplit_kit::lab::Aim;
+use netsplit_sim::Input;
 use netsplit_text::{t, tn, tr};
 
 /// Describes what the user has achieved as of the instant shown, and how many actions it took. The
@@ -14,11 +15,9 @@ pub fn describe_achievement(player: &Player) -> Option<String> {
         let violated =
             verdicts.iter().filter_map(|verdict| Some((verdict, verdict.violation.as_ref()?.when)));
         let (verdict, when) = violated.min_by_key(|(_, when)| *when)?;
-        return Some(describe_broken_property(
-            player,
-            verdict.property.label.text(),
-            player.input_count_before(when),
-        ));
+        let before = &player.current_branch().inputs[..player.input_count_before(when)];
+        let actions = before.iter().filter(|timed| !matches!(timed.input, Input::Work { .. })).count();
+        return Some(describe_broken_property(player, verdict.property.label.text(), actions));
     };
     let (_, actions) = player.goal_progress()?.reached?;
     Some(match &goal.aim {

@@ -1,7 +1,7 @@
 //! The keyboard shortcuts.
 
-use super::{Dialog, Msg, PlayerHandle, Selection, Tool, primary_protocol_command};
-use crate::player::{Player, StepSize};
+use super::{Dialog, Msg, PlayerHandle, Selection, Tool, next_by_hand, primary_protocol_command};
+use crate::player::StepSize;
 use netsplit_sim::{CommandCall, Health, Input, NodeId};
 use netsplit_text::t;
 
@@ -74,7 +74,9 @@ fn letter(key: &str, player: &PlayerHandle, selection: Option<Selection>) -> Opt
         "p" => Msg::Dialog(Some(Dialog::Split)),
         "h" => Msg::Act(Input::HealAll),
         "w" => Msg::Dialog(Some(Dialog::Command(primary_protocol_command(player.world())?.name, node))),
-        "d" => deliver(&player, selection)?,
+        "m" => Msg::ByHand(!frame.held),
+        "d" => Msg::Act(Input::Deliver(next_by_hand(&player, selection)?.0)),
+        "t" => Msg::Forward(StepSize::Timeout),
         "e" => {
             let command = player.world().command_gestures().key?;
             let Some(node) = node else {
@@ -89,19 +91,4 @@ fn letter(key: &str, player: &PlayerHandle, selection: Option<Selection>) -> Opt
         "o" => node.map_or(Msg::Select(None), Msg::Spotlight),
         _ => return None,
     })
-}
-
-/// Delivers the selected message, or else the one that has waited longest. Only applies to labs where
-/// messages are delivered by hand.
-fn deliver(player: &Player, selection: Option<Selection>) -> Option<Msg> {
-    let waiting = player
-        .messages_in_flight(0)
-        .into_iter()
-        .filter(|(_, message)| player.world().message_fields(message.name).is_some());
-    let mut waiting = waiting.filter(|_| player.world().holds_messages());
-    let chosen = match selection {
-        Some(Selection::Message(number)) => waiting.find(|(known, _)| *known == number),
-        _ => waiting.next(),
-    };
-    chosen.map(|(_, message)| Msg::Act(Input::Deliver(message.name)))
 }

@@ -4,6 +4,7 @@
 
 pub mod achievement;
 mod announcements;
+mod by_hand;
 mod catching_up;
 mod cause_replay;
 mod comparison_target;
@@ -15,18 +16,20 @@ mod msg;
 mod notice;
 mod pair_controller;
 pub mod presentation_messages;
-mod requesting_client;
+pub mod requests;
+pub mod resizing;
 mod runs;
 mod screen_reader;
 pub mod search;
+pub mod splits;
 pub mod text_editing;
 
+pub use by_hand::next_by_hand;
 pub use comparison_target::ComparisonTarget;
 pub use disk_actions::disk_actions;
 pub use handle::PlayerHandle;
 pub use msg::{Dialog, LessonAction, Msg, Question, Selection, Tool, primary_protocol_command};
 pub use notice::{Notice, caption_of_run, current_challenge};
-pub use requesting_client::requesting_client;
 pub use runs::{RunController, SingleRun};
 pub use screen_reader::{describe_current_moment, describe_events_since, describe_pruned_history};
 
@@ -94,6 +97,8 @@ pub struct Playback {
     pub default_tool: Tool,
     /// Whether the reader has yet to use the tool that they picked up.
     is_tool_unused: bool,
+    /// Whether the reader has picked the speed *By hand* in this run, even if they have left it since.
+    has_chosen_by_hand: bool,
     /// Whether nodes, messages and events show their vector clocks.
     pub shows_vector_clocks: bool,
     /// The notice in the banner, if any.
@@ -135,6 +140,7 @@ impl Playback {
             tool: Tool::Select,
             default_tool: Tool::Select,
             is_tool_unused: false,
+            has_chosen_by_hand: false,
             shows_vector_clocks: false,
             notice: Notice::for_stuck_run(&first)
                 .or_else(|| Notice::for_reached_goal(&first))
@@ -291,6 +297,10 @@ impl Playback {
         if !self.is_playing() {
             return if self.announce_news() { AdvanceOutcome::TimePassed } else { AdvanceOutcome::Unchanged };
         }
+        if self.is_time_stopped() {
+            self.set_playing(false);
+            return AdvanceOutcome::Jumped;
+        }
         let begun = clock();
         let met = self.runs.tick(seconds);
         let took = clock() - begun;
@@ -424,6 +434,9 @@ impl Playback {
             self.put_tool_away();
         }
         match asked {
+            Msg::SetRunning(true) | Msg::TogglePlay if self.is_time_stopped() => {
+                self.set_by_hand(side, false)
+            }
             Msg::SetRunning(running) => self.set_playing(running),
             Msg::TogglePlay => self.set_playing(!self.is_playing()),
             Msg::Seek(when) => {
@@ -454,7 +467,8 @@ impl Playback {
                 self.runs.step_to_previous(step);
                 self.announce_position();
             }
-            Msg::Pace(pace) => self.for_each_player(|player| player.set_pace(pace)),
+            Msg::Pace(pace) => self.choose_speed(side, pace),
+            Msg::ByHand(is_on) => self.set_by_hand(side, is_on),
             Msg::Act(input) => self.act(side, &[input]),
             Msg::ActAll(inputs) => self.act(side, &inputs),
             Msg::Undo => {
@@ -526,8 +540,12 @@ impl Playback {
         // The highlighted events might no longer happen.
         self.highlight = Rc::default();
         let before = self.violation_counts();
-        for input in inputs {
+        for (nth, input) in inputs.iter().enumerate() {
             match self.runs.act(side, input) {
+                Ok(notice) if nth > 0 => {
+                    self.for_each_player(Player::join_last_two_actions);
+                    self.notice = self.notice.take().or(notice);
+                }
                 Ok(notice) => {
                     self.notice = notice.or(self.notice.take_if(|said| *said == Notice::ReadersTurn));
                 }
@@ -536,6 +554,12 @@ impl Playback {
                     return;
                 }
             }
+            self.follow_own_setting(input);
+        }
+        if !self.is_playing() && matches!(inputs, [Input::Deliver(_)]) {
+            // A message delivered by hand should arrive immediately, even while playback is paused.
+            let at = self.player().current_instant().at;
+            self.runs.seek_time(at);
         }
         // Playback pauses only at violations that lie ahead, so it would miss one that the action itself causes.
         if let Some(side) = self.violation_counts().iter().zip(&before).position(|(now, before)| now > before)
@@ -545,11 +569,6 @@ impl Playback {
         }
         self.say_stuck();
         self.speech_age = f64::INFINITY;
-        if !self.is_playing() && matches!(inputs, [Input::Deliver(_)]) {
-            // A message delivered by hand should arrive immediately, even while playback is paused.
-            let at = self.player().current_instant().at;
-            self.runs.seek_time(at);
-        }
     }
 
     fn violation_counts(&self) -> Vec<usize> {
@@ -568,7 +587,7 @@ impl Playback {
     /// Resets the selection, highlight and notice when switching to another run.
     fn clear_selection(&mut self) {
         (self.selection, self.highlight, self.notice, self.cause_replay) = (None, Rc::default(), None, None);
-        self.is_caption_hidden = false;
+        (self.is_caption_hidden, self.has_chosen_by_hand) = (false, false);
     }
 
     /// Plays a recorded run as a new branch called `name`, starting shortly before its end but not before

@@ -118,9 +118,11 @@ pub enum Msg {
     Back(StepSize),
     /// Change the playback speed.
     Pace(SpeedMode),
+    /// Start or stop delivering messages by hand.
+    ByHand(bool),
     /// Apply an input to the run.
     Act(Input),
-    /// Apply several inputs in order.
+    /// Apply several inputs in order, as one action.
     ActAll(Vec<Input>),
     /// Undo the last action.
     Undo,
@@ -176,14 +178,12 @@ pub enum Msg {
 }
 
 /// Returns the lab's main command. This is the first command in the list that is issued by clients, or else
-/// the command bound to the drag gesture or to the E key, or else the first command if it takes arguments, as
-/// *Produce* does.
+/// the command bound to the drag gesture or to the E key, or else the first command.
 pub fn primary_protocol_command(world: &dyn Sim) -> Option<&'static CommandSpec> {
     let (commands, gestures) = (world.commands(), world.command_gestures());
     let bound = || commands.iter().find(|command| Some(command.name) == gestures.drag.or(gestures.key));
-    let first = || commands.first().filter(|command| !command.arguments.is_empty());
     let by_clients = commands.iter().find(|command| command.issuer != CommandIssuer::User);
-    by_clients.or_else(bound).or_else(first).copied()
+    by_clients.or_else(bound).or(commands.first()).copied()
 }
 
 impl Msg {

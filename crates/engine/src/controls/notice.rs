@@ -234,5 +234,7 @@ pub fn caption_of_run(player: &Player) -> String {
         return current_challenge(player).map_or(own, |challenge| tr(challenge.caption).to_owned());
     }
     let ours = player.lab().about.comparisons.iter().map(|ours| ours.about).find(|ours| *ours == own);
-    ours.map_or(own, |ours| tr(ours).to_owned())
+    // A comparison's caption tells how its script ends, which the reader's actions can change.
+    let has_acted = || player.undo_description().is_some() && player.current_branch().is_readers_own();
+    ours.map_or(own, |ours| if has_acted() { String::new() } else { tr(ours).to_owned() })
 }

@@ -130,7 +130,7 @@ fn requested_run(player: &Player, asked: &Msg) -> Option<(Setup, Vec<TimedInput>
 
 /// Returns the reader's settings. An opening scene can silence the clients for its duration, but the reader
 /// didn't ask for that. Any changes that the scene has yet to make to the settings are therefore applied too.
-fn settings_for_new_run(player: &Player) -> Settings {
+pub(super) fn settings_for_new_run(player: &Player) -> Settings {
     let branch = player.current_branch();
     let mut settings = player.scenario_without_injected_faults().settings_at(player.current_instant());
     let now = player.current_instant().at;

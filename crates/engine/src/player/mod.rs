@@ -7,6 +7,7 @@
 
 mod branch;
 mod causes;
+mod compound;
 mod cues;
 mod describe;
 mod edits;

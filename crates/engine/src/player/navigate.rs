@@ -2,7 +2,7 @@
 
 use super::slices::{CatchUp, EVENTS_BETWEEN_CHECKS, has_slices, is_slice_over, slices_all_labs};
 use super::{Player, SpeedMode, pace, retention};
-use netsplit_sim::{Micros, StoryRecord, Trace, When};
+use netsplit_sim::{EventKind, Micros, StoryRecord, Trace, When};
 
 /// How far ahead to search for a stopping point when stepping, in simulated µs and in events.
 const STEP_LOOKAHEAD_US_AND_EVENTS: (Micros, u64) = (120_000_000, 400_000);
@@ -53,6 +53,8 @@ pub enum StepSize {
     Milestone,
     /// The next or previous mark on the scrubber (a milestone or an input). Used by presentation clickers.
     Mark,
+    /// The next or previous event in which a timer fires.
+    Timeout,
 }
 
 impl Player {
@@ -240,6 +242,7 @@ impl Player {
     pub(super) fn previous_step_target(&self, step: StepSize) -> Option<When> {
         let here = self.current_instant();
         match step {
+            StepSize::Timeout => self.first_timeout((1..here.events).rev()),
             StepSize::Event => {
                 self.instant_after_event(here.events.saturating_sub(u64::from(!self.after_event(here))))
             }
@@ -248,6 +251,12 @@ impl Player {
                 earlier.find(|(_, line)| line.when < here && is_stop(step, line)).map(|(_, line)| line.when)
             }
         }
+    }
+
+    /// Returns the instant after the first of these events in which a timer fires, as far as they are recorded.
+    fn first_timeout(&self, events: impl Iterator<Item = u64>) -> Option<When> {
+        let mut recorded = events.map_while(|n| Some((n, self.trace().event(n)?)));
+        self.instant_after_event(recorded.find(|(_, event)| matches!(event.kind, EventKind::Timer(_)))?.0)
     }
 
     /// Whether time has passed since the last event.
@@ -263,6 +272,7 @@ impl Player {
     pub(super) fn next_step_target(&self, step: StepSize) -> Option<When> {
         let here = self.current_instant();
         match step {
+            StepSize::Timeout => self.first_timeout(here.events + 1..),
             StepSize::Event => self.instant_after_event(here.events + 1),
             StepSize::Story | StepSize::Milestone | StepSize::Mark => {
                 let stop = |trace: &Trace| {

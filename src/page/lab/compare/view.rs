@@ -2,6 +2,7 @@
 
 use super::{ComparePage, Event};
 use crate::page::run::actions::{ActionsProps, actions_view, tool_hint_view};
+use crate::page::run::by_hand::by_hand_view;
 use crate::page::run::dialogs::{Props as Asked, active_dialog_view};
 use crate::page::run::playback_bar::playback_controls_view;
 use crate::page::run::run_header::{RunHeader, RunPage, run_header_view};
@@ -39,6 +40,7 @@ impl ComparePage {
                 <main>
                     <div class="compare-tools">{ self.heading() }{ self.words(ctx) }{ self.tools() }</div>
                     <div class="sides">{ for Side::BOTH.into_iter().map(|side| self.side_view(ctx, side)) }</div>
+                    { by_hand_view(playback, &self.dispatch[playback.side as usize]) }
                     { playback_controls_view(playback, &self.dispatch[0]) }
                 </main>
                 { memo_view(asked, active_dialog_view) }
@@ -65,6 +67,7 @@ impl ComparePage {
     fn heading(&self) -> Html {
         let player = self.playback.player();
         let scene = player.current_branch().setup.scene.and_then(|id| player.lab().titled(id));
+        let scene = scene.filter(|_| !player.current_branch().is_readers_own());
         html! {
             <div class="compare-title">
                 <h1>{ self.title() }</h1>

@@ -16,7 +16,7 @@ use yew::prelude::*;
 pub struct TitleRow {
     player: PlayerHandle,
     /// Changes with the run, but not with time.
-    version: (u64, usize),
+    version: (u64, usize, bool),
     /// The active lesson's title, and whether the lesson shows all controls.
     lesson: Option<(String, bool)>,
     dispatch: Callback<Msg>,
@@ -27,7 +27,11 @@ impl TitleRow {
         let run = player.get();
         TitleRow {
             player: player.ignoring_revision(),
-            version: (std::ptr::from_ref(run.lab()) as u64, run.current_branch_index()),
+            version: (
+                std::ptr::from_ref(run.lab()) as u64,
+                run.current_branch_index(),
+                run.current_branch().is_readers_own(),
+            ),
             lesson: lesson.map(|lesson| (lesson.title().to_owned(), lesson.has_tools())),
             dispatch: dispatch.clone(),
         }
@@ -59,7 +63,10 @@ pub fn lesson_of(about: &About) -> Option<Heading> {
 }
 
 fn scenario_menu(player: &Player, dispatch: &Callback<Msg>) -> Html {
-    let Setup { lab, settings, seed, scene: current, .. } = &player.current_branch().setup;
+    let Setup { lab, settings, seed, scene, goal, .. } = &player.current_branch().setup;
+    // Acting is the point of a challenge, but it makes a scene's title and description untrue.
+    let is_own = goal.is_none() && player.current_branch().is_readers_own();
+    let current = scene.filter(|_| !is_own);
     let entry = |title: &'static str, about: String, is_current: bool, msg: Msg| {
         let onclick = dispatch.reform(move |_: MouseEvent| msg.clone());
         html! {
@@ -70,7 +77,7 @@ fn scenario_menu(player: &Player, dispatch: &Callback<Msg>) -> Html {
         }
     };
     let scene = |scene: &'static Scene| {
-        let is_current = *current == Some(scene.id);
+        let is_current = current == Some(scene.id);
         let about = if is_current {
             player.with_node_titles(&RoleBinding::new(lab, scene, settings, *seed).describe(tr(scene.about)))
         } else {
@@ -81,13 +88,14 @@ fn scenario_menu(player: &Player, dispatch: &Callback<Msg>) -> Html {
     let name = match current.and_then(|id| lab.titled(id)) {
         Some((id, title)) if lab.challenge(id).is_some() => t!("Challenge: {title}", title = tr(title)),
         Some((_, title)) => t!("Scenario: {title}", title = tr(title)),
+        None if is_own => t!("Scenario: your own").to_owned(),
         None => t!("Scenario: {title}", title = t!("Free play")),
     };
     html! {
         <Menu class="scenarios" name={t!("Scenarios")} label={html! { <><span>{ name }</span>{ icon(icons::DOWN) }</> }}>
             <ul>
                 if lab.about.opening.scene.is_none() {
-                    { entry(t!("Free play"), tr(lab.about.about).to_owned(), current.is_none(), Msg::Opening) }
+                    { entry(t!("Free play"), tr(lab.about.about).to_owned(), current.is_none() && !is_own, Msg::Opening) }
                 }
                 { for lab.about.scenes.iter().map(scene) }
             </ul>

@@ -1,12 +1,9 @@
 //! The form for entering a command's arguments.
 
 use netsplit_draw::numbers::capital;
-use netsplit_engine::controls::{Msg, PlayerHandle, requesting_client};
-use netsplit_engine::player::Player;
-use netsplit_sim::{
-    ArgumentKind, ArgumentSpec, CommandCall, CommandIssuer, CommandSpec, Frame, GlyphShape, Health, Input,
-    NodeId, SortedMap,
-};
+use netsplit_engine::controls::requests::{chosen, command_input, natural_target, node_options};
+use netsplit_engine::controls::{Msg, PlayerHandle};
+use netsplit_sim::{ArgumentKind, CommandIssuer, NodeId, SortedMap};
 use netsplit_text::{t, tr};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -21,76 +18,6 @@ pub struct Props {
     pub node: Option<NodeId>,
     /// Sends a message to the page.
     pub dispatch: Callback<Msg>,
-}
-
-/// Returns the default target when no node is selected: the crowned node with the highest epoch or, failing
-/// that, the first eligible node that is up.
-fn natural_target(frame: &Frame, command: &CommandSpec) -> Option<NodeId> {
-    let fits =
-        || frame.nodes.iter().filter(|node| command.at.contains(&node.kind) && node.health == Health::Up);
-    let crowned = fits().filter(|node| node.glyph.shape == GlyphShape::Crown);
-    let newest = crowned.max_by_key(|node| node.glyph.epoch.map(|epoch| epoch.number));
-    newest.or_else(|| fits().next()).map(|node| node.id)
-}
-
-/// Converts the completed form into an input for the run, or returns an error message.
-fn input(
-    player: &Player,
-    command: &CommandSpec,
-    target: Option<NodeId>,
-    values: &SortedMap<&'static str, String>,
-) -> Result<Input, String> {
-    let frame = player.frame();
-    let mut args: Vec<(String, String)> = Vec::new();
-    let node = if command.issuer == CommandIssuer::Client {
-        if let Some(target) = target {
-            args.push(("to".to_owned(), player.node_names()[target.index()].clone()));
-        }
-        requesting_client(&frame, command, target)
-            .ok_or_else(|| t!("This run has no client to send this request. Start a run with a client."))?
-    } else {
-        target.ok_or_else(|| t!("No suitable node is running. Restart one first."))?
-    };
-    for argument in command.arguments {
-        let value = values.get(argument.name).cloned().unwrap_or_else(|| argument.default.to_owned());
-        let value = match argument.kind {
-            ArgumentKind::Text(_) | ArgumentKind::RelabelledText(..) => value,
-            ArgumentKind::Node | ArgumentKind::NodeOfRole(_) => {
-                chosen(&node_options(player, command, argument, target), &value).to_owned()
-            }
-        };
-        args.push((argument.name.to_owned(), value));
-    }
-    Ok(Input::Command { node, command: CommandCall { name: command.name.to_owned(), args } })
-}
-
-/// Returns the node names that `argument` accepts. If the argument specifies a role, the list contains the
-/// nodes with that role; otherwise, it contains the nodes that offer the command. A drag command's own target
-/// is excluded. If the argument is optional, the list starts with an empty name.
-fn node_options(
-    player: &Player,
-    command: &CommandSpec,
-    argument: &ArgumentSpec,
-    target: Option<NodeId>,
-) -> Vec<String> {
-    let dragged = player.world().command_gestures().drag == Some(command.name);
-    let frame = player.frame();
-    let may = |kind: &str| match argument.kind {
-        ArgumentKind::NodeOfRole(role) => kind == role,
-        ArgumentKind::Node | ArgumentKind::Text(_) | ArgumentKind::RelabelledText(..) => {
-            command.at.contains(&kind)
-        }
-    };
-    let fits = frame.nodes.iter().filter(|node| may(node.kind));
-    let others = fits.filter(|node| !(dragged && target == Some(node.id)));
-    let none = argument.default.is_empty().then(String::new);
-    none.into_iter().chain(others.map(|node| player.node_names()[node.id.index()].clone())).collect()
-}
-
-/// Returns `given` if it is among `options`, and the first option otherwise.
-fn chosen<'o>(options: &'o [String], given: &str) -> &'o str {
-    let known = options.iter().find(|name| *name == given).or_else(|| options.first());
-    known.map_or("", String::as_str)
 }
 
 #[component]
@@ -161,7 +88,7 @@ pub fn CommandForm(props: &Props) -> Html {
             (props.player.clone(), props.dispatch.clone(), target.clone(), values.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            let msg = match input(&handle.get(), command, *target, &values) {
+            let msg = match command_input(&handle.get(), command, *target, &values) {
                 Ok(input) => Msg::Act(input),
                 Err(why) => Msg::ShowError(why),
             };

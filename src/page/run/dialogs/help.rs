@@ -25,6 +25,8 @@ const KEYS: &[(&str, &str)] = &[
     ("H", msg!("heal the network")),
     ("W", msg!("send a request")),
     ("E", msg!("in the logical clocks lab: a local event on the selected node")),
+    ("M", msg!("start or stop delivering messages by hand")),
+    ("T", msg!("let the next timeout fire")),
     ("D", msg!("if you deliver messages by hand: deliver the selected or oldest one")),
     ("S", msg!("share this moment")),
     ("F", msg!("presenter mode")),

@@ -1,6 +1,7 @@
-//! The dialog for partitioning the network by assigning each node to a group, as an alternative to dragging.
+//! The dialog for partitioning the network with one of the lab's suggestions, or by assigning each node to a group.
 
 use netsplit_draw::icons::{self, icon};
+use netsplit_engine::controls::splits::suggested_splits;
 use netsplit_engine::controls::{Msg, PlayerHandle, Tool};
 use netsplit_sim::{Frame, Input, NodeId, NodeSet, SWARM_THRESHOLD, StagePosition};
 use netsplit_text::t;
@@ -67,12 +68,22 @@ fn by_hand_view(is_swarm: bool, dispatch: &Callback<Msg>) -> Html {
             <p>{ t!("You can draw the cut in the picture yourself.") }{ " " }
                 <span class="with-mouse">{ t!("With a mouse, you can do that at any time.") }</span></p>
             <p class="buttons">
-                <button class="btn danger" onclick={arm(Tool::Cut)}>{ icon(icons::CUT) }{ t!("Draw a cut") }</button>
+                <button class="btn" onclick={arm(Tool::Cut)}>{ icon(icons::CUT) }{ t!("Draw a cut") }</button>
                 // A swarm has too many links to pick one with the pointer.
                 if !is_swarm { <button class="btn" onclick={arm(Tool::Links)}>{ icon(icons::LINKS) }{ t!("Cut links") }</button> }
             </p>
         </div>
     }
+}
+
+/// Renders a button for each partition that is worth trying.
+fn suggestions_view(props: &Props) -> Html {
+    let button = |(label, inputs): (String, Vec<Input>)| {
+        let onclick = props.dispatch.reform(move |_: MouseEvent| Msg::ActAll(inputs.clone()));
+        html! { <button class="btn danger" {onclick}>{ icon(icons::CUT) }{ label }</button> }
+    };
+    let splits = suggested_splits(&props.player.get());
+    html! { <div class="suggested-splits" role="group" aria-label={t!("Suggestions")}>{ for splits.into_iter().map(button) }</div> }
 }
 
 /// The form for assigning each node to a group.
@@ -116,6 +127,7 @@ pub fn PartitionForm(props: &Props) -> Html {
     };
     html! {
         <div class="split-form">
+            { suggestions_view(props) }
             { by_hand_view(player.frame().is_swarm(), &props.dispatch) }
             <h3>{ t!("Or choose the groups") }</h3>
             <p class="hint">{ t!("Nodes can only reach others in their own group.") }</p>

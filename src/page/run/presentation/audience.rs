@@ -102,6 +102,7 @@ impl Audience {
     fn about(&mut self, player: &Player) -> String {
         let (own, Setup { lab, settings, seed, scene, .. }) =
             (caption_of_run(player), &player.current_branch().setup);
+        let scene = scene.filter(|_| !player.current_branch().is_readers_own());
         let Some(scene) = scene.and_then(|id| lab.scene(id)).filter(|_| own.is_empty()) else { return own };
         let told = self.scene.take().filter(|(id, of, _)| (*id, *of) == (scene.id, *seed));
         let told = told.map(|(.., told)| told);

@@ -122,6 +122,8 @@ struct Gesture {
     /// Whether to ignore the next click, because the gesture has already dragged, drawn or selected
     /// something.
     spent: bool,
+    /// The offset that the dragged card had when it was picked up.
+    picked_up_at: Point,
 }
 
 /// How far the pointer must move before a press becomes a drag, in pixels.
@@ -248,6 +250,7 @@ impl PointerContext {
                 gesture.action = if self.sends() && !event.shift_key() {
                     PointerAction::Sending(MessageDrag { from: press.node, at, to: None })
                 } else {
+                    gesture.picked_up_at = *offsets.get_or_insert_default(press.node);
                     PointerAction::Dragging(press.node, press.at)
                 };
                 self.moved(gesture, offsets, event)
@@ -277,6 +280,17 @@ impl PointerContext {
     fn aim(&self, at: Point, reach: f64) -> Option<(NodeId, NodeId)> {
         let free = self.tool == Tool::Links && self.node_at(at, 0.0).is_none();
         free.then(|| nearest_link(&self.layout, self.frame.nodes.len(), at, reach)).flatten()
+    }
+
+    /// Sends a dragged card back to where it was picked up if it would cover another card.
+    fn drop_card(&self, gesture: &Gesture, offsets: &mut NodeDragOffsets) {
+        let PointerAction::Dragging(node, _) = gesture.action else { return };
+        let Some(dragged) = self.layout.spots.get(node) else { return };
+        let mut others =
+            self.layout.spots.iter().enumerate().filter(|(nth, spot)| *nth != node && spot.is_shown);
+        if others.any(|(_, other)| other.port.overlaps(&dragged.port)) {
+            *offsets.get_or_insert_default(node) = gesture.picked_up_at;
+        }
     }
 
     /// Handles a release by sending the dragged message or applying the drawn cut. Shows an error if the cut
@@ -397,12 +411,14 @@ pub fn use_pointer_handlers(
             false
         }),
         moved: pointer(PointerContext::moved),
-        up: pointer(|hit_test, gesture, _, event| {
+        up: pointer(|hit_test, gesture, offsets, event| {
+            hit_test.drop_card(gesture, offsets);
             hit_test.up(gesture, event);
             gesture.action = PointerAction::Nothing;
             true
         }),
-        cancel: pointer(|_, gesture, _, _| {
+        cancel: pointer(|hit_test, gesture, offsets, _| {
+            hit_test.drop_card(gesture, offsets);
             *gesture = Gesture::default();
             true
         }),

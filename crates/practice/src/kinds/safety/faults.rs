@@ -48,7 +48,9 @@ impl Variant {
                 lab = tr(self.lab.about.title)
             ));
         }
-        if run.inputs.len() > ACTIONS_MAX {
+        // The lab adds work for as long as the student watches.
+        if run.inputs.iter().filter(|timed| !matches!(timed.input, Input::Work { .. })).count() > ACTIONS_MAX
+        {
             return Err(t!("This run has too many actions to be marked. Build a shorter run.").to_owned());
         }
         for param in self.lab.params() {

@@ -1,0 +1,83 @@
+//! The speed *By hand*: time stands still, and messages wait until the reader delivers or drops them.
+
+use super::{Playback, Selection};
+use crate::player::{Player, Side, SpeedMode};
+use netsplit_sim::{Frame, Health, Input, MessageId};
+
+/// The setting with which some labs hold messages by themselves.
+const OWN_SETTING: &str = "by_hand";
+
+/// Whether a message waits for a partition to heal, as it does on a reliable channel.
+fn is_cut_off(frame: &Frame, message: MessageId) -> bool {
+    frame.cuts.iter().any(|cut| cut.blocks(message.from, message.to))
+}
+
+/// Returns the message that the reader can deliver next: the selected one, or else the oldest. The flag is set
+/// if it is the selected one.
+pub fn next_by_hand(player: &Player, selection: Option<Selection>) -> Option<(MessageId, bool)> {
+    let (world, frame) = (player.world(), player.frame());
+    let flights = world.holds_messages().then(|| player.messages_in_flight(0))?;
+    let can_arrive = |(name, _): &(MessageId, bool)| {
+        frame.nodes[name.to.index()].health != Health::Paused
+            && !is_cut_off(&frame, *name)
+            && world.message_fields(*name).is_some()
+    };
+    let all = flights.iter().map(|(number, it)| (it.name, selection == Some(Selection::Message(*number))));
+    all.clone().filter(|(_, is_selected)| *is_selected).chain(all).find(can_arrive)
+}
+
+/// Returns the input that starts or stops holding messages. It uses the lab's own setting if that can change
+/// now, so that the setting never contradicts the speed.
+fn switch_input(player: &Player, is_on: bool) -> Input {
+    let is_live = player.lab().params().any(|param| param.key == OWN_SETTING && param.live);
+    if is_live && player.world().setting(OWN_SETTING) != Some(is_on.into()) {
+        Input::Set { key: OWN_SETTING.to_owned(), value: is_on.into() }
+    } else {
+        Input::Hold(is_on)
+    }
+}
+
+impl Playback {
+    pub(super) fn set_by_hand(&mut self, side: Side, is_on: bool) {
+        let input = switch_input(&self.current_player(side).get(), is_on);
+        self.has_chosen_by_hand |= is_on;
+        self.set_playing(!is_on);
+        self.act(side, &[input]);
+        self.release_held_messages();
+    }
+
+    pub(super) fn choose_speed(&mut self, side: Side, pace: SpeedMode) {
+        if self.is_time_stopped() {
+            self.set_by_hand(side, false);
+        }
+        self.for_each_player(|player| player.set_pace(pace));
+    }
+
+    /// Whether the reader has stopped time. Scenes, lessons and replays can hold messages too, but they need time
+    /// to pass.
+    pub(super) fn is_time_stopped(&self) -> bool {
+        let player = self.player();
+        self.has_chosen_by_hand
+            && player.world().holds_messages()
+            && !player.is_rewound()
+            && !player.is_branch_read_only()
+    }
+
+    /// Lets the waiting messages go if `input` has just turned off a lab's own setting for holding them.
+    pub(super) fn follow_own_setting(&self, input: &Input) {
+        if matches!(input, Input::Set { key, .. } if key == OWN_SETTING) {
+            self.release_held_messages();
+        }
+    }
+
+    /// Delivers what still waits in each run that no longer holds messages, as part of the last action.
+    fn release_held_messages(&self) {
+        self.for_each_player(|player| {
+            if !player.world().holds_messages() {
+                let (mut held, frame) = (player.world().held_messages(), player.frame());
+                held.retain(|message| !is_cut_off(&frame, *message));
+                player.deliver_with_last_action(&held);
+            }
+        });
+    }
+}

@@ -1,0 +1,141 @@
+//! Turns a lab's commands into inputs, for the main button and for the dialog behind it.
+
+use super::primary_protocol_command;
+use crate::player::Player;
+use netsplit_sim::{
+    ArgumentKind, ArgumentSpec, CommandCall, CommandIssuer, CommandSpec, Frame, GlyphShape, Health, Input,
+    NodeFrame, NodeId, SortedMap, StagePosition, Work,
+};
+use netsplit_text::{t, tr};
+
+/// The argument that gets a fresh number. Others, such as an amount or a key, keep their defaults.
+const VALUE: &str = "value";
+
+/// Returns what the main button does, or `None` if the reader has to choose the details.
+pub fn main_work(player: &Player, selected: Option<NodeId>) -> Option<Work> {
+    player.world().work().or_else(|| general_work(player, selected))
+}
+
+/// Fills in the main command as its dialog would, for a lab that supplies no work of its own.
+fn general_work(player: &Player, selected: Option<NodeId>) -> Option<Work> {
+    let (command, frame) = (primary_protocol_command(player.world())?, player.frame());
+    // In a command that is about another node, the choice of that node is the point.
+    let is_node = |it: &ArgumentSpec| matches!(it.kind, ArgumentKind::Node | ArgumentKind::NodeOfRole(_));
+    if command.issuer == CommandIssuer::User && command.arguments.iter().any(is_node) {
+        return None;
+    }
+    let running = |node: NodeId| frame.nodes.get(node.index()).filter(|node| node.health == Health::Up);
+    let selected = selected.filter(|node| running(*node).is_some_and(|node| command.at.contains(&node.kind)));
+    let target = selected.or_else(|| natural_target(&frame, command));
+    let attempt = |values: &SortedMap<&'static str, String>| {
+        let input = command_input(player, command, target, values).ok()?;
+        running(input.command()?.0)?;
+        player.lab().check(player.world(), &input).is_ok().then_some(input)
+    };
+    let mut fresh = SortedMap::default();
+    // A default that is a word might be one of a few that the protocol understands.
+    let is_placeholder = |default: &str| default.len() == 1 || default.parse::<u64>().is_ok();
+    if command.arguments.iter().any(|it| it.name == VALUE && is_placeholder(it.default)) {
+        fresh.insert(VALUE, fresh_value(player).to_string());
+    }
+    let input = attempt(&fresh).or_else(|| attempt(&SortedMap::default()))?;
+    Some(Work { label: tr(command.label).to_owned(), input })
+}
+
+/// Returns a number above every value in the run's inputs, and above the number of requests that clients have made.
+fn fresh_value(player: &Player) -> u64 {
+    let inputs = player.current_branch().inputs.iter();
+    let given = inputs.filter_map(|timed| timed.input.command()?.1.arg(VALUE)?.parse::<u64>().ok());
+    given.fold(player.world().client_operations().len() as u64, u64::max).saturating_add(1)
+}
+
+/// Returns the crowned node with the highest epoch.
+pub(super) fn newest_leader<'a>(nodes: impl Iterator<Item = &'a NodeFrame>) -> Option<&'a NodeFrame> {
+    let crowned = nodes.filter(|node| node.glyph.shape == GlyphShape::Crown);
+    crowned.max_by_key(|node| node.glyph.epoch.map(|epoch| epoch.number))
+}
+
+/// Picks the client that sends a command to `target`. The client should be up and able to reach the target. A
+/// client at the target's site is preferred, because switching servers can cost a client its guarantees.
+fn requesting_client(frame: &Frame, command: &CommandSpec, target: Option<NodeId>) -> Option<NodeId> {
+    let clients = || frame.nodes.iter().filter(|node| !command.at.contains(&node.kind));
+    let can_send = |client: &&NodeFrame| {
+        let reaches = |target| frame.cuts.iter().all(|cut| !cut.blocks(client.id, target));
+        client.health == Health::Up && target.is_none_or(reaches)
+    };
+    let place = target.and_then(|target| frame.nodes.get(target.index())).map(|node| node.place);
+    let site = place.filter(|place| matches!(place, StagePosition::Site(_)));
+    let local = clients().filter(can_send).find(|client| Some(client.place) == site);
+    local.or_else(|| clients().find(can_send)).or_else(|| clients().next()).map(|client| client.id)
+}
+
+/// Returns the default target when no node is selected: the crowned node with the highest epoch or, failing
+/// that, the first eligible node that is up.
+pub fn natural_target(frame: &Frame, command: &CommandSpec) -> Option<NodeId> {
+    let fits =
+        || frame.nodes.iter().filter(|node| command.at.contains(&node.kind) && node.health == Health::Up);
+    newest_leader(fits()).or_else(|| fits().next()).map(|node| node.id)
+}
+
+/// Converts a command into an input. Arguments that aren't in `values` get their defaults.
+///
+/// # Errors
+/// Returns an explanation if no node can take the command.
+pub fn command_input(
+    player: &Player,
+    command: &CommandSpec,
+    target: Option<NodeId>,
+    values: &SortedMap<&'static str, String>,
+) -> Result<Input, String> {
+    let frame = player.frame();
+    let mut args: Vec<(String, String)> = Vec::new();
+    let node = if command.issuer == CommandIssuer::Client {
+        if let Some(target) = target {
+            args.push(("to".to_owned(), player.node_names()[target.index()].clone()));
+        }
+        requesting_client(&frame, command, target)
+            .ok_or_else(|| t!("This run has no client to send this request. Start a run with a client."))?
+    } else {
+        target.ok_or_else(|| t!("No suitable node is running. Restart one first."))?
+    };
+    for argument in command.arguments {
+        let value = values.get(argument.name).cloned().unwrap_or_else(|| argument.default.to_owned());
+        let value = match argument.kind {
+            ArgumentKind::Text(_) | ArgumentKind::RelabelledText(..) => value,
+            ArgumentKind::Node | ArgumentKind::NodeOfRole(_) => {
+                chosen(&node_options(player, command, argument, target), &value).to_owned()
+            }
+        };
+        args.push((argument.name.to_owned(), value));
+    }
+    Ok(Input::Command { node, command: CommandCall { name: command.name.to_owned(), args } })
+}
+
+/// Returns the node names that `argument` accepts. If the argument specifies a role, the list contains the
+/// nodes with that role; otherwise, it contains the nodes that offer the command. A drag command's own target
+/// is excluded. If the argument is optional, the list starts with an empty name.
+pub fn node_options(
+    player: &Player,
+    command: &CommandSpec,
+    argument: &ArgumentSpec,
+    target: Option<NodeId>,
+) -> Vec<String> {
+    let dragged = player.world().command_gestures().drag == Some(command.name);
+    let frame = player.frame();
+    let may = |kind: &str| match argument.kind {
+        ArgumentKind::NodeOfRole(role) => kind == role,
+        ArgumentKind::Node | ArgumentKind::Text(_) | ArgumentKind::RelabelledText(..) => {
+            command.at.contains(&kind)
+        }
+    };
+    let fits = frame.nodes.iter().filter(|node| may(node.kind));
+    let others = fits.filter(|node| !(dragged && target == Some(node.id)));
+    let none = argument.default.is_empty().then(String::new);
+    none.into_iter().chain(others.map(|node| player.node_names()[node.id.index()].clone())).collect()
+}
+
+/// Returns `given` if it is among `options`, and the first option otherwise.
+pub fn chosen<'o>(options: &'o [String], given: &str) -> &'o str {
+    let known = options.iter().find(|name| *name == given).or_else(|| options.first());
+    known.map_or("", String::as_str)
+}

@@ -1,0 +1,40 @@
+//! The cuts that *Split* suggests.
+
+use super::requests::newest_leader;
+use crate::player::Player;
+use netsplit_sim::{Health, Input, NodeSet, Split, StagePosition, names_in_words};
+use netsplit_text::t;
+
+/// Returns the label of each suggestion, and the inputs that put it in place of the present partition.
+pub fn suggested_splits(player: &Player) -> Vec<(String, Vec<Input>)> {
+    let (own, frame) = (player.world().splits(), player.frame());
+    let with_inputs = |Split { label, side }| {
+        let rest: NodeSet =
+            frame.nodes.iter().map(|node| node.id).filter(|node| !side.contains(*node)).collect();
+        let cut = Input::Cut { sides: vec![side, rest], one_way: false };
+        player.world().check_input(&cut).ok()?;
+        Some((label, if frame.cuts.is_empty() { vec![cut] } else { vec![Input::HealAll, cut] }))
+    };
+    let splits = if own.is_empty() { general_splits(player) } else { own };
+    splits.into_iter().filter_map(with_inputs).collect()
+}
+
+/// Suggests cutting off the most prominent node, and a whole site or else half of the peers. The labels only
+/// name nodes, because what a partition means depends on the protocol.
+fn general_splits(player: &Player) -> Vec<Split> {
+    let (frame, titles) = (player.frame(), player.node_titles());
+    let running = || frame.nodes.iter().filter(|node| node.health != Health::Crashed);
+    let peer = running().find(|node| node.place != StagePosition::Side);
+    let Some(key) = newest_leader(running()).or(peer).or_else(|| running().next()) else { return Vec::new() };
+    let label = t!("Isolate {node}", node = &titles[key.id.index()]);
+    let mut splits = vec![Split { label, side: vec![key.id].into() }];
+    let place = peer.map_or(key.place, |peer| peer.place);
+    let alike = || frame.nodes.iter().filter(|node| node.place == place).map(|node| node.id);
+    let count = if matches!(place, StagePosition::Site(_)) { usize::MAX } else { alike().count() / 2 };
+    let side: NodeSet = alike().take(count).collect();
+    if side.len() > 1 {
+        let names: Vec<String> = side.iter().map(|node| titles[node.index()].clone()).collect();
+        splits.push(Split { label: t!("Cut off {nodes}", nodes = names_in_words(&names)), side });
+    }
+    splits
+}
