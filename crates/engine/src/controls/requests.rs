@@ -57,7 +57,7 @@ pub(super) fn newest_leader<'a>(nodes: impl Iterator<Item = &'a NodeFrame>) -> O
 
 /// Picks the client that sends a command to `target`. The client should be up and able to reach the target. A
 /// client at the target's site is preferred, because switching servers can cost a client its guarantees.
-fn requesting_client(frame: &Frame, command: &CommandSpec, target: Option<NodeId>) -> Option<NodeId> {
+pub fn requesting_client(frame: &Frame, command: &CommandSpec, target: Option<NodeId>) -> Option<NodeId> {
     let clients = || frame.nodes.iter().filter(|node| !command.at.contains(&node.kind));
     let can_send = |client: &&NodeFrame| {
         let reaches = |target| frame.cuts.iter().all(|cut| !cut.blocks(client.id, target));

@@ -6,7 +6,7 @@ use crate::every::TestPlan;
 use crate::replay::{broken, causes, replay, violated_at};
 use netsplit_checkers::consistency_board::{self, Consistency};
 use netsplit_draw::stage::layout::Detail;
-use netsplit_engine::controls::requesting_client;
+use netsplit_engine::controls::requests::requesting_client;
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{cut, delay, heal, run_command};
 use netsplit_sim::{Input, MS, Micros, NodeId, PropertyStatus};
