@@ -14,6 +14,7 @@ mod judge;
 mod judge_command;
 mod lesson_guide;
 mod long_runs;
+mod ongoing_work;
 mod own_runs;
 mod partition_comparison;
 mod player;

@@ -1,0 +1,78 @@
+//! Tests the work that keeps coming after a scene, and how the reader takes a run over from its script.
+
+use netsplit_catalogue::{link, resolve};
+use netsplit_engine::controls::Playback;
+use netsplit_engine::player::{Origin, Player};
+use netsplit_engine::scenario::{Scenario, preset};
+use netsplit_sim::{Input, MS, NodeId};
+use netsplit_test_support::runs::{lab, set};
+
+fn open(scenario: &Scenario) -> Playback {
+    resolve::playback(scenario).expect("the scenario is valid")
+}
+
+fn scene(id: &str) -> Scenario {
+    preset::from_scene(lab("raft"), id).expect("Raft has this scene")
+}
+
+fn inputs_from(origin: Origin, player: &Player) -> Vec<Input> {
+    let inputs = player.to_scenario().inputs.into_iter();
+    inputs
+        .filter(|timed| player.current_branch().origin_of(timed) == origin)
+        .map(|timed| timed.input)
+        .collect()
+}
+
+#[test]
+fn work_follows_the_scene_and_a_link_replays_it() {
+    let playback = open(&scene("replication"));
+    let mut player = playback.player_mut();
+    player.seek_time(600 * MS);
+    assert_eq!(inputs_from(Origin::Work, &player), []);
+    player.seek_time(3_000 * MS);
+    let work = inputs_from(Origin::Work, &player);
+    assert!(work.len() > 5 && work.windows(2).all(|pair| pair[0] != pair[1]), "{work:?}");
+    assert!(!player.current_branch().is_readers_own());
+
+    let shared = open(&link::decode(&link::encode(&player.to_scenario())).expect("the link can be read"));
+    assert_eq!(shared.player().digest(), player.digest());
+    shared.player_mut().seek_time(5_000 * MS);
+    player.seek_time(5_000 * MS);
+    assert_eq!(shared.player().digest(), player.digest(), "both runs go on in the same way");
+}
+
+#[test]
+fn a_link_without_work_gets_none_before_its_moment() {
+    let (mut old, _) = resolve::player(&scene("replication")).expect("the scenario is valid");
+    old.seek_time(3_000 * MS);
+    let playback = open(&old.to_scenario());
+    let mut player = playback.player_mut();
+    player.seek_time(4_000 * MS);
+    assert_ne!(inputs_from(Origin::Work, &player), []);
+    player.seek_time(3_000 * MS);
+    assert_eq!(player.digest(), old.digest());
+}
+
+#[test]
+fn an_action_ends_the_scripts_faults_until_it_is_undone_but_a_setting_does_not() {
+    let playback = open(&scene("leader-dies"));
+    let mut player = playback.player_mut();
+    let script = inputs_from(Origin::Script, &player);
+    assert!(script.contains(&Input::Crash(NodeId(0))));
+    player.act(&Input::Crash(NodeId(3))).expect("there is such a node");
+    assert!(inputs_from(Origin::Script, &player).iter().all(|input| input.command().is_some()));
+    assert_eq!(inputs_from(Origin::Reader, &player), [Input::Crash(NodeId(3))]);
+    player.undo();
+    player.act(&set("vote_once", 0)).expect("there is such a rule");
+    assert_eq!(inputs_from(Origin::Script, &player), script);
+}
+
+#[test]
+fn a_challenge_gets_no_work() {
+    let raft = lab("raft");
+    let playback = open(&preset::from_challenge(raft, raft.about.challenges[0].id).expect("it is listed"));
+    let mut player = playback.player_mut();
+    player.act(&Input::Crash(NodeId(0))).expect("there is such a node");
+    player.seek_time(10_000 * MS);
+    assert_eq!(inputs_from(Origin::Work, &player), []);
+}
