@@ -18,7 +18,7 @@ async function killInThePast(page, name, at) {
   await status(page, name, "crashed");
 }
 
-pageTest("an action in the past creates a new branch and keeps the old one", { route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("an action in the past creates a new branch and keeps the old one", { route: "#/raft?seed=42", still: true }, async ({ page }) => {
   const first = await seek(page, 1_600);
   await killInThePast(page, "n2", 600);
   const banner = page.getByRole("status").filter({ hasText: "You've changed the past, so this is a new branch. The old one is kept." });
@@ -36,7 +36,7 @@ pageTest("an action in the past creates a new branch and keeps the old one", { r
   assert.deepEqual(await seek(page, 1_600), second);
 });
 
-pageTest("undo removes the new branch", { route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("undo removes the new branch", { route: "#/raft?seed=42", still: true }, async ({ page }) => {
   await seek(page, 1_600);
   const then = await seek(page, 600);
   await killInThePast(page, "n3", 600);
@@ -59,7 +59,7 @@ pageTest("the Compare button on the banner shows both branches side by side", { 
   );
 });
 
-pageTest("an action at the end of the recording creates no branch and can be undone", { route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("an action at the end of the recording creates no branch and can be undone", { route: "#/raft?seed=42", still: true }, async ({ page }) => {
   const before = await seek(page, 700);
   const bar = await select(page, "n4");
   await bar.getByRole("button", { name: "Kill", exact: true }).click();
@@ -82,7 +82,7 @@ pageTest("a rule that was switched off stays off in the next run", { route: "#/r
   assert.equal(await rule.isChecked(), false);
 });
 
-pageTest("New run keeps the old run as a branch, and Start over reproduces it", { route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("New run keeps the old run as a branch, and Start over reproduces it", { route: "#/raft?seed=42", still: true }, async ({ page }) => {
   const first = await seek(page, 900);
   await fromMenu(page, "New run");
   await eventually("the next seed", async () => (await state(page)).seed === "43");

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { assert, axe, newPage, pageTest, ready } from "./support/lib.mjs";
 import {
+  announced,
   boxOf,
   button,
   dialog,
@@ -61,10 +62,7 @@ pageTest(
       .getByText(/Done in 2 actions \(par:? 2\)/)
       .waitFor();
     assert.deepEqual(await about(page), { goal: "Election Safety", par: "2", deeds: "2", reached: "true" });
-    await page
-      .getByRole("status")
-      .filter({ hasText: /Goal reached\. Done in 2 actions \(par:? 2\)/ })
-      .waitFor({ state: "attached" });
+    await announced(page, /Goal reached\. Done in 2 actions \(par:? 2\)/);
     await tab(page, "Break it");
     assert.equal(await item(page, "same-term").getAttribute("data-solved"), "true");
 

@@ -73,7 +73,7 @@ pageTest("the pre-vote comparison opens with one click and shows a lower term wi
 
 pageTest(
   "an action and its undo apply to both sides, and the address restores both runs",
-  { route: "#/compare?left=raft&seed=42&right.prevote=on" },
+  { route: "#/compare?left=raft&seed=42&right.prevote=on", still: true },
   async ({ page, url }) => {
     const before = await seekBoth(page, 900);
     await killIn(page, "right", "n2");
@@ -99,6 +99,7 @@ pageTest(
     await go(page, url("#/"));
     await go(page, url(address));
     await side(page, "left").waitFor();
+    await eventually("both runs are computed", async () => (await both(page)).every(({ time }) => time === 1_300));
     const opened = await both(page);
     assert.deepEqual(
       opened.map(({ digest, time }) => [digest, time]),
@@ -109,7 +110,7 @@ pageTest(
 
 pageTest(
   "an action that is impossible on one side is skipped there with a notice",
-  { route: "#/compare?left=raft&seed=42&right.servers=3" },
+  { route: "#/compare?left=raft&seed=42&right.servers=3", still: true },
   async ({ page }) => {
     await seekBoth(page, 400);
     await killIn(page, "left", "n4");

@@ -1,7 +1,7 @@
 // Tests labs embedded in other sites against docs/embedding.md.
 import { test } from "node:test";
 import { LIMIT, QUICK, THOROUGH, assert, axe, hostTest, launch, newPage, pageTest, serve } from "./support/lib.mjs";
-import { boxOf, dialog, eventually, frames, fromMenu, seek, state } from "./support/lab.mjs";
+import { announced, boxOf, dialog, eventually, frames, freezeTime, fromMenu, seek, state, unfreezeTime } from "./support/lab.mjs";
 
 const page10 = `<!doctype html><html lang="en"><head><title>Ten</title><meta name="viewport" content="width=device-width">
 <link rel="icon" href="data:,"><script type="module" src="/netsplit.js"></script></head><body><h1>Ten labs</h1>
@@ -113,7 +113,8 @@ if (THOROUGH)
 
 hostTest("a removed embed rejects pending and later commands and has no state", one('lab="raft"'), {}, async ({ page }) => {
   const said = await page.evaluate(async () => {
-    const lab = document.getElementById("one");
+    // A command is pending only while its lab opens, and the page's own lab might be open by now.
+    const lab = document.body.appendChild(document.getElementById("one").cloneNode());
     const asked = lab.input("play").then(
       () => "done",
       (error) => error.message,
@@ -211,7 +212,7 @@ hostTest(
     `<p><a data-netsplit="one" data-do="seek 1000">Go on</a>, then <a data-netsplit="one" data-do="kill leader">kill it</a>,
    <button data-netsplit="one" data-do="start over">again</button></p><div id="gap"></div>`,
   ),
-  {},
+  { still: true },
   async ({ page }) => {
     await page.evaluate(() => (document.getElementById("gap").style.height = "3000px"));
     const go = page.getByRole("button", { name: "Go on" });
@@ -230,14 +231,13 @@ hostTest(
 hostTest(
   "an action link that kills the leader waits until a leader is elected",
   one('lab="raft" seed="7" autoplay="off"', `<p><a data-netsplit="one" data-do="kill leader">kill the leader</a></p>`),
-  {},
+  { still: true },
   async ({ page }) => {
     const lab = await ready(page);
     await record(page);
-    // Poll inside the page on every frame, because the text disappears as soon as a leader is elected.
-    const waits = page.waitForFunction(() => document.getElementById("one").shadowRoot.textContent.includes("kill leader: waiting"));
     await page.getByRole("button", { name: "kill the leader" }).click();
-    await waits;
+    await announced(page, /kill leader: waiting/);
+    await unfreezeTime(page);
     await lab.locator("[data-status=crashed]").waitFor();
     const elected = (await told(page, "milestone")).find(({ milestone }) => milestone === "leader elected");
     assert.equal(await lab.locator("[data-status=crashed]").getAttribute("data-node"), elected.node);
@@ -458,6 +458,11 @@ for (const [lab, places] of [
       // Tapping still works: a tap on a message pauses the run.
       await page.evaluate(() => scrollTo(0, 0));
       await eventually("a message is picked", async () => {
+        await unfreezeTime(page);
+        await frames(page, 1);
+        // The message must not fly on before the tap lands.
+        await freezeTime(page);
+        if ((await lab.locator("[data-message]").count()) === 0) return false;
         const { x, y } = await centreOf(lab.locator("[data-message]"));
         await page.touchscreen.tap(x, y);
         return page.evaluate(() => !document.getElementById("one").running);
@@ -541,6 +546,7 @@ hostTest(
       "/mine.md":
         "---\nlab: raft\nseed: 7\ntopic: Mine\nabout: A lesson of the author's own.\n---\n\n# Mine\n\n## First\n\nOne server leads.\n\n```netsplit\nwait 1 s\n```\n\n## Second\n\nIt is over.\n",
     },
+    still: true,
   },
   async ({ page }) => {
     const lab = await ready(page);

@@ -161,6 +161,19 @@ pageTest(
   },
 );
 
+// Keeps the page from decoding images, so that an export can't finish before the test cancels it. Returns a function that lets it go on.
+async function holdImages(page) {
+  const release = await page.evaluateHandle(() => {
+    const { decode } = HTMLImageElement.prototype;
+    const { promise, resolve } = Promise.withResolvers();
+    HTMLImageElement.prototype.decode = function () {
+      return promise.then(() => decode.call(this));
+    };
+    return resolve;
+  });
+  return () => release.evaluate((release) => release());
+}
+
 // Decodes a GIF in the browser and returns its frame count, repetition count, size and number of distinct frames.
 const frames = (page, bytes) =>
   page.evaluate(
@@ -201,8 +214,10 @@ pageTest(
     await form.getByRole("button", { name: "Save GIF" }).click();
     await form.getByText("`60` isn't a valid GIF length. Enter a number of seconds from 1 to 24.").waitFor();
     await form.getByRole("textbox", { name: "GIF length (s)" }).fill("24");
+    const release = await holdImages(page);
     await form.getByRole("button", { name: "Save GIF" }).click();
     await form.getByRole("button", { name: "Cancel" }).click();
+    await release();
     await form.getByRole("textbox", { name: "GIF length (s)" }).fill("2");
     const film = await saved(page, form, "Save GIF");
     assert.match(film.file, /^raft-leader-dies-1\.200s-film\.gif$/);

@@ -138,7 +138,7 @@ pageTest("the clock dialog sets an offset and rejects a value that is not a numb
   assert.equal((await state(page)).running, false);
 });
 
-pageTest("switching a rule off points to the search", { route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("switching a rule off points to the search", { route: "#/raft?seed=42", still: true }, async ({ page }) => {
   const hint = page.getByText("Nothing has broken yet.");
   const rule = page.getByRole("switch", { name: "One vote per term" });
   await rule.uncheck();

@@ -67,7 +67,7 @@ async function openWithout(page, pattern, address) {
 for (const theme of THEMES) {
   pageTest(
     `the first page can be read before any WebAssembly has arrived, in the ${theme} theme`,
-    { theme, quick: theme === "dark" },
+    { theme, quick: theme === "dark", still: true },
     async ({ page, url }) => {
       const colours = () =>
         page.locator("h1, .seat .body").evaluateAll((all) =>
@@ -139,7 +139,7 @@ pageTest("the demo runs before the rest of the home page has loaded, and carries
   await status(page, "n1", "crashed");
 });
 
-pageTest("the still shows the cut until the live stage can draw it", { route: null }, async ({ page, url }) => {
+pageTest("the still shows the cut until the live stage can draw it", { route: null, still: true }, async ({ page, url }) => {
   const release = await openWithout(page, /-stage_extras\.wasm$/, url(""));
   await page.locator("#app footer").waitFor({ state: "attached" });
   assert.equal(await copy(page).locator(".still-cut:visible").count(), 1);

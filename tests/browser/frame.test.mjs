@@ -88,7 +88,7 @@ pageTest("Kill acts on the selected node, or else shows a hint until Escape is p
   assert.equal(await node(page, "n1").getAttribute("data-status"), "up");
 });
 
-pageTest("the Time slider is as long as the scenario", { route: "#/crdt" }, async ({ page, url }) => {
+pageTest("the Time slider is as long as the scenario", { route: "#/crdt", still: true }, async ({ page, url }) => {
   const [{ id }] = native("list").find(({ id }) => id === "crdt").scenarios;
   await go(page, url(`#/crdt?scenario=${id}`));
   const ratio = Number(await slider(page, "Time").getAttribute("max")) / native("run", "crdt", "--scenario", id).time_ms;

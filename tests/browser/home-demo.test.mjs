@@ -1,16 +1,17 @@
 import { assert, axe, pageTest, ready } from "./support/lib.mjs";
-import { boxOf, button, eventually, frames, leaders, node, record, stage, state, status } from "./support/lab.mjs";
+import { boxOf, button, eventually, frames, leaders, node, record, stage, state, status, unfreezeTime } from "./support/lab.mjs";
 
 const hero = (page) => page.getByRole("region", { name: "Try it" });
 const link = (page, name) => hero(page).getByRole("link", { name, exact: true });
 
-pageTest("the home page demo runs with two leaders, and a click kills or restarts a node", { quick: true }, async ({ page }) => {
+pageTest("the home page demo runs with two leaders, and a click kills or restarts a node", { quick: true, still: true }, async ({ page }) => {
   await hero(page).waitFor();
   assert.equal((await leaders(page)).length, 2, "who is right?");
   await page.locator("[data-cut]").first().waitFor();
   const { time } = await state(page);
-  await eventually("time passes by itself", async () => (await state(page)).time > time);
   const [leader] = await leaders(page);
+  await unfreezeTime(page);
+  await eventually("time passes by itself", async () => (await state(page)).time > time);
   await node(page, leader.name).click();
   await status(page, leader.name, "crashed");
   await node(page, leader.name).click();
@@ -42,6 +43,7 @@ pageTest("Open the lab continues the home page demo at the same moment", { route
   const here = await state(page);
   await link(page, "Open the lab").click();
   await page.getByRole("slider", { name: "Time" }).waitFor();
+  await ready(page);
   const there = await state(page);
   assert.deepEqual([there.time, there.events, there.running], [here.time, here.events, false]);
   await status(page, "n1", "crashed");

@@ -193,9 +193,17 @@ pageTest("a log without nodes opens with the lines in which to click one", { rou
 pageTest("reading a long log shows progress, and stopping it keeps the open log", { route: "#/open", fresh: true }, async ({ page }) => {
   await choose(page, "short.log", LONG.course(20));
   await page.getByRole("heading", { name: "short.log" }).waitFor();
+  // Click inside the page as soon as the progress bar shows, because the file might be read before a real click lands.
+  await page.evaluate(() => {
+    new MutationObserver((_, observer) => {
+      if (!document.querySelector('progress[aria-label="Reading the file…"]')?.checkVisibility()) return;
+      observer.disconnect();
+      [...document.querySelectorAll("button")].find(({ textContent }) => textContent === "Stop reading").click();
+      globalThis.hasStopped = true;
+    }).observe(document, { childList: true, subtree: true });
+  });
   await choose(page, "long.log", LONG.course(400_000));
-  await page.getByRole("progressbar", { name: "Reading the file…" }).waitFor();
-  await button(page, "Stop reading").dispatchEvent("click");
+  await eventually("the progress bar shows, and Stop reading is pressed", () => page.evaluate(() => globalThis.hasStopped));
   await page.getByRole("progressbar").waitFor({ state: "detached" });
   await page.getByRole("heading", { name: "short.log" }).waitFor();
 });

@@ -3,7 +3,7 @@ import { assert, pageTest } from "./support/lib.mjs";
 import { cuts, state } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 
-pageTest("the partition table matches the command line, and the Raft row opens its run", { route: "#/split?seed=3" }, async ({ page }) => {
+pageTest("the partition table matches the command line, and the Raft row opens its run", { route: "#/split?seed=3", still: true }, async ({ page }) => {
   await page.locator("table[aria-busy=false]").waitFor();
   const rows = await page.getByRole("row").evaluateAll((rows) =>
     rows.slice(1).map((row) => ({

@@ -14,7 +14,7 @@ const changed = (page, before) =>
     return (now.events !== before.events || now.time !== before.time) && now;
   });
 
-pageTest("the step buttons move through the story, or by one event with Alt", { route: "#/raft?rate=20" }, async ({ page }) => {
+pageTest("the step buttons move through the story, or by one event with Alt", { route: "#/raft?rate=20", still: true }, async ({ page }) => {
   const start = await seek(page, 500);
   await button(page, "Step forward").click();
   const one = await changed(page, start);
@@ -49,7 +49,7 @@ pageTest("the milestone buttons move forward and back", { route: "#/raft?seed=42
   await eventually("a milestone of the past", async () => (await state(page)).time < 1_500);
 });
 
-pageTest("seeking to an earlier moment restores the stage and the panels", { route: "#/raft?rate=20", quick: true }, async ({ page }) => {
+pageTest("seeking to an earlier moment restores the stage and the panels", { route: "#/raft?rate=20", quick: true, still: true }, async ({ page }) => {
   await seek(page, 1_500);
   const later = await picture(page);
   assert.equal(await button(page, "Back to now").count(), 0);

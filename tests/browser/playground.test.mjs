@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { DOWNLOADS, assert, axe, hostTest, pageTest, sample } from "./support/lib.mjs";
 import { native, nativeText } from "./support/native.mjs";
-import { alert, boxOf, button, dialog, enter, eventually, go, node, pause, record, seek, select, slider, state, status } from "./support/lab.mjs";
+import { alert, announced, boxOf, button, dialog, enter, eventually, go, node, pause, record, seek, select, slider, state, status } from "./support/lab.mjs";
 import { MISTAKES, addressOf, explanations, inStart, samples, wrongExplanations } from "./support/playground.mjs";
 
 const code = (page) => page.getByRole("textbox", { name: "Code", exact: true });
@@ -26,7 +26,7 @@ pageTest("an edit replays the same faults to the same moment, and the link inclu
   await page.keyboard.insertText((await text(page)).replace("+= 1", "+= 10"));
   await badge(page, "40 pongs");
   await status(page, "n3", "crashed");
-  assert.equal((await state(page)).time, 600);
+  await eventually("the replay reaches the same moment", async () => (await state(page)).time === 600);
 
   await button(page, "Share this moment").click();
   const link = await dialog(page, "Share this moment").getByRole("textbox", { name: "Link to this moment" }).inputValue();
@@ -52,7 +52,8 @@ pageTest("runtime and syntax errors are shown without losing the code or the run
   assert.equal((await state(page)).digest, digest);
   await page.reload();
   await mistake(page).getByText("SyntaxError").waitFor();
-  assert.equal((await state(page)).digest, digest);
+  // The error shows while the run is still being computed.
+  await eventually("the same moment after the reload", async () => (await state(page)).digest === digest);
 
   await go(page, url("#/playground?example=ring-election"));
   await page.getByRole("heading", { name: "Ring election" }).waitFor();
@@ -85,7 +86,7 @@ for (const [index, id] of sample(samples("exercise"), 3).entries()) {
   const screen = index % 2 ? { size: { width: 390, height: 844 }, touch: true } : {};
   pageTest(
     `exercise ${id}: the search finds the same violation as the command line, and the solution fixes that run`,
-    { route: `#/playground?exercise=${id}`, ...screen },
+    { route: `#/playground?exercise=${id}`, ...screen, still: true },
     async ({ page }) => {
       await tryIt(page);
       await found(page);
@@ -139,15 +140,15 @@ pageTest("a link whose code can't be loaded still opens in the editor", { route:
 const SLOW = `export const nodes = 1, start = (node) => node.timer("tick", 1);
 export const on = { tick(node) { node.at = node.now; for (let i = 0; i < 1e5; i++); node.timer("tick", 1); } };`;
 
-pageTest("the page keeps responding while it computes a slow run", { route: addressOf(SLOW) }, async ({ page }) => {
+pageTest("the page keeps responding while it computes a slow run", { route: addressOf(SLOW), still: true }, async ({ page }) => {
   await pause(page);
-  await slider(page, "Time").fill("1500");
   const times = await record(page, "time");
-  await page.getByText("Computing the run…").waitFor();
+  await slider(page, "Time").fill("1500");
+  await announced(page, /^Computing the run…/);
   await button(page, "Examples").click();
   await page.getByRole("link", { name: "Ring election" }).waitFor();
   await mistake(page).getByText("all the computing time").waitFor();
-  assert.ok(new Set(await times()).size > 5, "the run was drawn on the way");
+  assert.ok(new Set((await times()).slice(1)).size > 5, "the run was drawn on the way");
 });
 
 pageTest("a property that reads a missing field gets a hint", { route: "#/playground?example=raft-election" }, async ({ page }) => {
@@ -161,7 +162,9 @@ pageTest(
   { route: `${addressOf(solution("vote-once"))}&exercise=vote-once` },
   async ({ page }) => {
     await tryIt(page);
-    await button(page, "Cancel").click();
+    await page.getByRole("textbox", { name: "Schedules" }).or(button(page, "Cancel")).first().waitFor();
+    // Check and click in a single call, because the search might finish in between.
+    await page.evaluate(() => document.querySelector('[data-search="searching"] [type=submit]')?.click());
     await enter(page.getByRole("textbox", { name: "Schedules" }), "1000");
     await enter(page.getByRole("textbox", { name: "Seconds" }), "200");
     await button(page, "Search").click();
@@ -246,6 +249,7 @@ hostTest(
   export const nodes = 2, start = (node) => node.timer("tick", 100);
   export const on = { tick(node) { node.at = node.now; for (let i = 0; i < 2e5; i++); if (node.now >= 6000) node.say("Late."); node.timer("tick", 100); } };`,
     },
+    still: true,
   },
   async ({ page }) => {
     await node(page, "n1").waitFor();

@@ -1,5 +1,5 @@
 import { SIZES, assert, axe, pageTest, ready } from "./support/lib.mjs";
-import { button, eventually, frames, hurry, node, seek, select, state, status } from "./support/lab.mjs";
+import { button, eventually, frames, freezeTime, hurry, node, seek, select, state, status, unfreezeTime } from "./support/lab.mjs";
 
 const card = (page) => page.getByRole("region", { name: "Lesson" });
 const stands = (page) => card(page).evaluate(({ dataset }) => ({ ...dataset }));
@@ -201,7 +201,7 @@ pageTest(
 
 pageTest(
   "a comparison in presenter mode has large text and responds to keys and the notes window",
-  { route: "#/compare?left=raft&comparison=prevote", size: "projector" },
+  { route: "#/compare?left=raft&comparison=prevote", size: "projector", still: true },
   async ({ page, context }) => {
     const notes = await present(page, context);
     await notesSay(notes, "n5 is cut off for a while.");
@@ -212,7 +212,10 @@ pageTest(
         .map((element) => element.innerText);
     assert.deepEqual(await page.evaluate(small), []);
     const time = () => page.locator("[data-side=left]").getAttribute("data-time").then(Number);
+    // Let the runs play only briefly, because there is nothing to pause once they have ended.
+    await unfreezeTime(page);
     await eventually("the runs have begun", time);
+    await freezeTime(page);
     await notes.getByRole("button", { name: "Pause", exact: true }).click();
     await page.waitForSelector('[data-side=left][data-running="false"]');
     const before = await time();
@@ -245,7 +248,7 @@ pageTest(
 
 pageTest(
   "in presenter mode PageDown returns to an interrupted lesson, and keys change steps and blank the screen",
-  { route: "#/lesson/leader-election", size: "projector" },
+  { route: "#/lesson/leader-election", size: "projector", still: true },
   async ({ page, context }) => {
     const notes = await present(page, context);
     await rest(page);

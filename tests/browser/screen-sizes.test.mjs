@@ -29,7 +29,7 @@ async function crowd(page) {
 for (const [width, height] of sample(SIZES, 2)) {
   pageTest(
     `at ${width} × ${height} the main controls are not cut off or covered`,
-    { size: { width, height }, touch: width < 900, route: "#/raft?seed=42" },
+    { size: { width, height }, touch: width < 900, route: "#/raft?seed=42", still: true },
     async ({ page }) => {
       await crowd(page);
       const controls = [

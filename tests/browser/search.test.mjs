@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { DOWNLOADS, THOROUGH, assert, axe, pageTest, sample } from "./support/lib.mjs";
 import { native } from "./support/native.mjs";
-import { breakIt, button, eventually, frames, fromMenu, go, lab, pause, seek, slider, state, tab } from "./support/lab.mjs";
+import { announced, breakIt, button, eventually, frames, fromMenu, go, lab, pause, seek, slider, state, tab, unfreezeTime } from "./support/lab.mjs";
 
 const region = (page) => page.getByRole("region", { name: "Search for a violation", exact: true });
 const field = (page, name) => region(page).getByRole("textbox", { name, exact: true });
@@ -21,14 +21,14 @@ async function tryIt(page) {
   await press(page, "Try to break it");
 }
 
-// Fills in the form and searches.
-async function searchFor(page, { schedules, seconds }) {
+// Fills in the form and searches. The time limit is the largest possible, so that slow workers don't change the result.
+async function searchFor(page, { schedules }) {
   // Check and click in a single call, because the search might finish in between.
   await region(page).evaluate((region) => {
     if (["searching", "shrinking"].includes(region.dataset.search)) region.querySelector("[type=submit]").click();
   });
   await field(page, "Schedules").fill(String(schedules));
-  if (seconds) await field(page, "Seconds").fill(String(seconds));
+  await field(page, "Seconds").fill("86400");
   // The typed values must survive while the run keeps playing.
   await frames(page);
   await press(page, "Search");
@@ -36,7 +36,7 @@ async function searchFor(page, { schedules, seconds }) {
 
 // Starts a search with the largest possible limits, so that it runs until cancelled on any machine.
 async function searchOn(page) {
-  await searchFor(page, { schedules: 1_000_000_000, seconds: 86_400 });
+  await searchFor(page, { schedules: 1_000_000_000 });
   await eventually("schedules are tried", async () => {
     const { phase, schedules } = await search(page);
     return phase === "searching" && schedules > 0;
@@ -62,7 +62,8 @@ const branch = (page) => page.getByRole("combobox", { name: "Branch" }).locator(
 // The name given to a branch that the search found.
 const BROKEN = /^.+ broken \(actions: \d+\)$/;
 
-// Waits until the found run is playing towards its violation, which is already marked on the scrubber.
+// Waits until the found run is playing towards its violation, which is already marked on the scrubber. Time must be frozen, or the run
+// might get there first.
 const leadsIn = (page) =>
   eventually("it plays from before the violation", async () => {
     const { running, time, end } = await state(page);
@@ -83,7 +84,7 @@ async function playOut(page) {
 
 pageTest(
   "with a rule off the search finds a violation, which plays and can be saved and shared",
-  { route: "#/raft?seed=42", chromium: DOWNLOADS, quick: true },
+  { route: "#/raft?seed=42", chromium: DOWNLOADS, quick: true, still: true },
   async ({ page }) => {
     await (await breakIt(page)).getByRole("switch", { name: "Vote only for up-to-date logs", exact: true }).uncheck();
     const before = await state(page);
@@ -97,12 +98,10 @@ pageTest(
     const found = await result(page);
     assert.equal(found.steps.length, Number(/after (\d+) actions?/.exec(found.sentence)[1]));
     assert.ok(found.steps.length <= 12, found.sentence);
-    await page
-      .getByRole("status")
-      .getByText(/^Found: /)
-      .waitFor({ state: "attached" });
+    await announced(page, /^Found: /);
 
     assert.equal(await lab(page).locator(".marks .violation").count(), 1, "the violation stands on the scrubber");
+    await unfreezeTime(page);
     await slider(page, "Speed").fill("0");
     const broken = await eventually("paused at the violation", async () => {
       const now = await state(page);
@@ -131,7 +130,7 @@ pageTest(
   },
 );
 
-pageTest("the keyboard's focus moves from the search button to the result", { route: "#/raft?seed=42&vote_once=0" }, async ({ page }) => {
+pageTest("the keyboard's focus moves from the search button to the result", { route: "#/raft?seed=42&vote_once=0", still: true }, async ({ page }) => {
   await page.keyboard.press("Tab");
   await region(page).getByRole("button", { name: "Try to break it" }).press("Enter");
   await phase(page, "found");
@@ -144,7 +143,7 @@ pageTest("with all rules on the search finds no violation and reports the number
   await phase(page, "nothing");
   const words = /No violation in 300 schedules \([\d,.]+( million)? events\) with faults that Raft should tolerate\./;
   assert.match(await region(page).innerText(), words);
-  await page.getByRole("status").getByText(words).first().waitFor({ state: "attached" });
+  await announced(page, words);
   await eventually("nobody is left at work", () => page.workers().length === 0);
   await press(page, "Continue with seed 2");
   await phase(page, "nothing");
@@ -219,12 +218,16 @@ if (THOROUGH)
     assert.ok(results[0].steps.length > 0);
   });
 
-pageTest("the search falls back to the main thread if the worker fails to load", { route: null, problems: /worker\.js|ERR_FAILED/ }, async ({ page, url }) => {
-  await page.route(/worker\.js$/, (route) => route.abort());
-  await go(page, url("#/raft?seed=42&vote_once=off"));
-  await tryIt(page);
-  await phase(page, "found");
-});
+pageTest(
+  "the search falls back to the main thread if the worker fails to load",
+  { route: null, problems: /worker\.js|ERR_FAILED/, still: true },
+  async ({ page, url }) => {
+    await page.route(/worker\.js$/, (route) => route.abort());
+    await go(page, url("#/raft?seed=42&vote_once=off"));
+    await tryIt(page);
+    await phase(page, "found");
+  },
+);
 
 pageTest(
   "the search finds a violation in a sandboxed iframe",
@@ -272,7 +275,7 @@ const soonest = new Map(found.sort((one, other) => other[4] - one[4]).map((one) 
 for (const [, lab, rule, property, , inputs] of sample([...soonest.values()], 12)) {
   pageTest(
     `${lab} without ${rule}: the search finds the same property and action count as the native search`,
-    { route: `#/${lab}?seed=1&${rule}=off` },
+    { route: `#/${lab}?seed=1&${rule}=off`, still: true },
     async ({ page }) => {
       const { label } = native("list", lab).params.find(({ key }) => key === rule);
       await tryIt(page);
@@ -334,7 +337,7 @@ pageTest("axe finds no violations in any phase of the search", { route: "#/raft?
   assert.equal((await search(page)).phase, "nothing");
 });
 
-pageTest("on a phone the search card fits its drawer", { size: "phone", touch: true, route: "#/raft?seed=42&vote_once=off" }, async ({ page }) => {
+pageTest("on a phone the search card fits its drawer", { size: "phone", touch: true, route: "#/raft?seed=42&vote_once=off", still: true }, async ({ page }) => {
   await button(page, "Try to break it").tap();
   await phase(page, "found");
   const wide = await region(page).evaluate((region) => {

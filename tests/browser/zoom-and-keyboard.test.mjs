@@ -123,11 +123,13 @@ pageTest(
   },
 );
 
-pageTest("with reduced motion messages step instead of gliding", { route: "#/raft?seed=42", reducedMotion: true }, async ({ page }) => {
+pageTest("with reduced motion messages step instead of gliding", { route: "#/raft?seed=42", reducedMotion: true, still: true }, async ({ page }) => {
   await seek(page, 100);
   await button(page, "Play").click();
   // Record each message's position in every frame.
   const places = await page.evaluate(async () => {
+    // Time starts here, so that the election is never over before the recording begins.
+    globalThis.timeIsStill = false;
     const places = {};
     for (let frame = 0; frame < 30; frame += 1) {
       for (const message of document.querySelectorAll("[data-message]")) {

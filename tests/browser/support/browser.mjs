@@ -1,5 +1,6 @@
 // Launches a browser and creates pages that record their errors. Used by the tests and by shots.mjs.
 import { existsSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
 import { chromium } from "playwright-core";
 import * as firefox from "./firefox.mjs";
 
@@ -22,6 +23,8 @@ export const THEMES = ["light", "dark"];
 export const PATIENCE = Number(process.env.NETSPLIT_PATIENCE ?? 90_000);
 // The timeout for a whole test, in ms.
 export const LIMIT = 300_000;
+// A delay after each action in Chromium and each `go`, in ms. It exposes tests that pass only if they keep up with the page.
+const SLOW_MO = Number(process.env.NETSPLIT_SLOW_MO ?? 0);
 
 const CHROMIUM_ARGS = [
   "--no-sandbox",
@@ -37,7 +40,7 @@ const CHROMIUM_ARGS = [
 export async function launch() {
   if (ENGINE === "firefox") return firefox.launch();
   const path = process.env.CHROMIUM ?? ["/usr/bin/chromium-headless-shell", "/usr/bin/chromium", "/usr/bin/google-chrome"].find(existsSync);
-  return chromium.launch({ executablePath: path, args: CHROMIUM_ARGS });
+  return chromium.launch({ executablePath: path, args: CHROMIUM_ARGS, slowMo: SLOW_MO });
 }
 
 // Creates a page that records its errors in `problems`. Options:
@@ -46,7 +49,7 @@ export async function launch() {
 //   locale         the browser's preferred language, such as "de-AT"
 //   touch          true for a touch screen
 //   reducedMotion  true for prefers-reduced-motion
-//   still          true to freeze time, so that only the test's actions change the page
+//   still          true to freeze time, so that only the test's actions change the page (until `unfreezeTime`)
 //   smooth         true for the browser's own frame rate, which benchmarks need
 //   offline        true to allow the service worker, which is otherwise blocked because it fetches in the background
 export async function newPage(browser, options = {}) {
@@ -65,6 +68,7 @@ export async function newPage(browser, options = {}) {
   if (!smooth) {
     await context.addInitScript(slowScreen, still);
     await context.addInitScript(renderInOneGo);
+    await context.addInitScript(recordAnnouncements);
   }
   const page = await context.newPage();
   const problems = watch(page);
@@ -72,24 +76,25 @@ export async function newPage(browser, options = {}) {
 }
 
 // Limits the page to ten frames a second, each counted as 100 ms. Without a GPU a frame takes 20 ms of CPU time, and tests run in parallel.
-// If `still`, frames count as no time, which makes them cheap enough to come sooner. No frames run while `screenIsOff` is set.
+// While `timeIsStill` is set, frames count as no time, which makes them cheap enough to come sooner. No frames run while `screenIsOff` is set.
 function slowScreen(still) {
   const ask = requestAnimationFrame;
   const waiting = new Map();
-  let [last, frames, asked] = [0, 0, false];
-  const askLater = () => setTimeout(() => ask(frame), still ? 25 : 80);
+  let [last, now, asked] = [0, 0, false];
+  const askLater = () => setTimeout(() => ask(frame), globalThis.timeIsStill ? 25 : 80);
   const frame = () => {
     if (globalThis.screenIsOff) return askLater();
-    frames += 1;
+    if (!globalThis.timeIsStill) now += 100;
     asked = false;
     const newest = last;
     for (const [id, callback] of waiting) {
       if (id > newest) break;
       waiting.delete(id);
-      callback(still ? 0 : frames * 100);
+      callback(now);
     }
   };
   globalThis.screenIsOff = false;
+  globalThis.timeIsStill = still;
   globalThis.requestAnimationFrame = (callback) => {
     if (!asked) askLater();
     asked = true;
@@ -110,6 +115,23 @@ function renderInOneGo() {
       queueMicrotask(() => (now = undefined));
     }
     return now;
+  };
+}
+
+// Keeps every text that a live region has had in `announcements`, because a playing run can replace the text before a test reads it.
+function recordAnnouncements() {
+  globalThis.announcements = new Set();
+  const observe = (root) => {
+    const read = () => {
+      for (const region of root.querySelectorAll("[aria-live], [role=status], [role=alert]")) globalThis.announcements.add(region.textContent);
+    };
+    new MutationObserver(read).observe(root, { childList: true, characterData: true, subtree: true });
+    return root;
+  };
+  observe(document);
+  const { attachShadow } = Element.prototype;
+  Element.prototype.attachShadow = function (options) {
+    return observe(attachShadow.call(this, options));
   };
 }
 
@@ -145,6 +167,8 @@ export async function open(page, url) {
 export async function go(page, url) {
   const isWithinApp = await page.evaluate(followLink, [url, PATIENCE]);
   await (isWithinApp ? ready(page) : open(page, url));
+  // Playwright's own delay doesn't cover links within the app.
+  if (SLOW_MO) await sleep(SLOW_MO);
 }
 
 // Runs in the page. If only the fragment differs, goes to `url`, waits until the old page is gone, and returns true.

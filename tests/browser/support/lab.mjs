@@ -79,6 +79,14 @@ export async function record(page, name) {
   return () => values.jsonValue();
 }
 
+// Waits until a live region has said something that matches `pattern` during this test, even if it says something else by now.
+export const announced = (page, pattern) =>
+  eventually(`${pattern} is announced`, async () => (await page.evaluate(() => [...globalThis.announcements])).some((text) => pattern.test(text)));
+
+// These switch the `still` option during a test. Unlike a paused run, a frozen run still counts as playing.
+export const freezeTime = (page) => page.evaluate(() => void (globalThis.timeIsStill = true));
+export const unfreezeTime = (page) => page.evaluate(() => void (globalThis.timeIsStill = false));
+
 // Pauses the run and returns its state. The click happens inside the page: during a real one the run would play on, further on a busy
 // machine, and might pause itself and remove the button.
 export function pause(page) {

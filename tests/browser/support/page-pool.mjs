@@ -49,10 +49,12 @@ function isClean(names) {
 }
 
 // Runs in the page.
-async function reset() {
+async function reset(still) {
   if (document.fullscreenElement) await document.exitFullscreen();
   localStorage.clear();
   sessionStorage.clear();
+  globalThis.announcements?.clear();
+  globalThis.timeIsStill = still;
 }
 
 // Puts a page back in the pool if it can be reused, and returns whether it did.
@@ -63,7 +65,7 @@ export async function keep(opened, options) {
   if (!(await page.evaluate(isClean, names).catch(() => false))) return false;
   for (const other of context.pages()) if (other !== page) await other.close();
   await go(page, new URL(IDLE, page.url()).href);
-  await page.evaluate(reset);
+  await page.evaluate(reset, options.still ?? false);
   await page.mouse.move(0, 0);
   problems.length = 0;
   left.set(key, opened);
