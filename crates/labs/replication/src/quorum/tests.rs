@@ -6,6 +6,7 @@ mod scenes;
 mod schedules;
 mod sloppy;
 mod staleness;
+mod status;
 mod verdicts;
 
 use crate::every::TestPlan;

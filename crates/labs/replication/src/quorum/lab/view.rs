@@ -16,14 +16,15 @@ use netsplit_kit::dotted_versions::Siblings;
 use netsplit_kit::merkle::{ROOT, TreeIndex, children, is_leaf, level};
 use netsplit_kit::quorum::vote_dots;
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId, NodeState, NodeView,
-    Panel, Payload, Picture, PictureContext, ProtocolView, SortedSet, Tone, Value, label,
+    CommandParser, CommandSpec, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId, NodeState,
+    NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, SortedSet, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 use std::rc::Rc;
 
 impl ProtocolView for Quorum {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
@@ -180,7 +181,7 @@ fn keys(slots: &[NodeState<Quorum>], config: &Config) -> Panel {
         }
         for (place, slot) in ring.iter().enumerate() {
             for ((target, _), kept) in slot.disk.hints.iter().filter(|((_, other), _)| other == key) {
-                let what = t!("hint for {node}", node = format_args!("n{}", target.0 + 1));
+                let what = t!("hint for {node}", node = picture::title(*target, config).unwrap_or_default());
                 row(NodeId::from(place), kept, Value::Text(what));
             }
         }

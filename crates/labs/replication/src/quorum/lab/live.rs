@@ -1,0 +1,81 @@
+//! The reads and writes that keep the store busy, and the partitions that are worth trying on it.
+
+use super::reach::{Reach, Success};
+use super::scenes;
+use super::status::status;
+use crate::quorum::{Kind, Quorum, param};
+use netsplit_kit::script::run_command;
+use netsplit_sim::{Input, Live, LiveContext, MS, NodeId, Resizing, Split, Work};
+use netsplit_text::t;
+
+pub type World<'a> = LiveContext<'a, Quorum>;
+
+/// Each failed write can leave a sibling behind, so a client that has no success stops writing at this many.
+const SIBLINGS_MAX: usize = 3;
+
+pub const LIVE: Live<Quorum> = Live {
+    status: |world| Some(status(world)),
+    work: |world| Some(write(world, idle_client(world).or_else(|| clients(world).next())?)),
+    // A write and the read before it take eight message delays.
+    work_interval: |world| Some((10 * world.network.config.delay_max).max(200 * MS)),
+    ongoing_work: |world| next_request(world).into_iter().collect(),
+    splits,
+    resizing: |_| Some(Resizing::by_new_run(param::nodes.key)),
+    ..Live::NONE
+};
+
+/// Returns the clients that are running.
+pub fn clients(world: &World) -> impl Iterator<Item = NodeId> {
+    world.ids().filter(|node| world.node(*node).kind == Kind::Client && world.is_up(*node))
+}
+
+/// Looks at the key that the picture shows, or at the first key of the random workload.
+pub fn main_key<'a>(world: &'a World) -> Reach<'a> {
+    Reach { world, key: if world.config.rate > 0 { "x" } else { &world.monitors.activity.keys[0] } }
+}
+
+/// Returns the client that has been without a request for longest.
+fn idle_client(world: &World) -> Option<NodeId> {
+    let is_idle = |node: &NodeId| matches!(world.node(*node).state, Some(Quorum::Client(it)) if it.requests.outstanding().is_none());
+    clients(world)
+        .filter(is_idle)
+        .min_by_key(|client| world.latest_operation(*client).map(|latest| latest.invoked))
+}
+
+fn write(world: &World, client: NodeId) -> Work {
+    let (reach, value) = (main_key(world), (world.commands_given + 1).to_string());
+    Work {
+        label: t!("Write {key} = {value}", key = reach.key, value),
+        input: scenes::write(client, world.name(reach.access(client).coordinator), reach.key, &value),
+    }
+}
+
+/// The clients take turns, and each of them alternates between reading and writing.
+fn next_request(world: &World) -> Option<Input> {
+    let (client, reach) = (idle_client(world).filter(|_| world.config.rate == 0)?, main_key(world));
+    let (access, latest) = (reach.access(client), world.latest_operation(client));
+    let mut copies = world.nodes.iter().flat_map(|slot| slot.disk.copies(reach.key));
+    let is_piling_up = access.write == Success::Never && copies.any(|copy| copy.len() >= SIBLINGS_MAX);
+    if latest.map_or(world.commands_given == 0, |latest| latest.f == "read") && !is_piling_up {
+        return Some(write(world, client).input);
+    }
+    Some(run_command(client, "read", &[("to", world.name(access.coordinator)), ("key", reach.key)]))
+}
+
+fn splits(world: &World) -> Vec<Split> {
+    let servers: Vec<NodeId> = main_key(world).servers().collect();
+    let (replicas, others) = servers.split_at(world.config.n as usize);
+    let first_client = NodeId::from(servers.len());
+    let with = |replicas: &[NodeId]| [replicas, others, &[first_client]].concat().into();
+    let client = world.title(first_client);
+    let without_replicas =
+        Split { label: t!("Cut {client} off from every replica", client), side: with(&[]) };
+    if replicas.len() == 1 {
+        return vec![without_replicas];
+    }
+    vec![
+        Split { label: t!("Leave {client} with one replica", client), side: with(&replicas[..1]) },
+        without_replicas,
+        Split { label: t!("Isolate one replica").to_owned(), side: vec![replicas[0]].into() },
+    ]
+}

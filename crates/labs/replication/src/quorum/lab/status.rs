@@ -1,0 +1,206 @@
+//! The store's status: which clients can read and write the keys in use, and whether reads can be stale.
+
+use super::live::{World, clients, main_key};
+use super::reach::Success::{Always, Never, Sometimes};
+use super::reach::{Access, Reach};
+use netsplit_kit::remedy::find_remedy;
+use netsplit_sim::ServiceState::{Blocked, Partial, Working};
+use netsplit_sim::{Input, Margin, NodeSet, SideNote, Status};
+use netsplit_text::{t, tn};
+
+pub fn status(world: &World) -> Status {
+    let x = key_status(&main_key(world));
+    if world.config.rate == 0 {
+        return x;
+    }
+    // The random workload uses a second key, which has other replicas. The key that fares worse is described.
+    let y = key_status(&Reach { world, key: "y" });
+    let health =
+        |it: &Status| (it.state == Working, it.state == Partial, it.margin.as_ref().map(|it| it.crashes));
+    let (mut worse, better) = if health(&y) < health(&x) { (y, x) } else { (x, y) };
+    if worse.state != Working && worse.state != better.state {
+        (worse.state, worse.headline) = (Partial, t!("Partly available.").to_owned());
+    }
+    Status { unserved: worse.unserved.iter().chain(better.unserved.iter()).collect(), ..worse }
+}
+
+fn key_status(reach: &Reach) -> Status {
+    let world = reach.world;
+    let all: Vec<Access> = clients(world).map(|client| reach.access(client)).collect();
+    let sides = world.sides().into_iter().map(|side| side_note(reach, &all, side)).collect();
+    let Some(worst) = all.iter().min_by_key(|it| (it.worst(), it.best(), it.reached)) else {
+        let remedy = find_remedy(world, world.ids(), &|after| clients(after).next().is_some());
+        return Status {
+            sides,
+            remedy: remedy.inputs,
+            ..Status::new(Blocked, t!("No client is running."), remedy.text)
+        };
+    };
+    let unreliable = |why: &str| Status::new(Partial, t!("Unreliable."), why);
+    let status = match worst.worst() {
+        Never => impaired(reach, &all, worst),
+        _ if world.network.config.loss > 0 => unreliable(t!(
+            "Clients don't retry, so a lost message can make a request fail. Set the loss to 0%."
+        )),
+        Always => available(reach, &all),
+        Sometimes => {
+            unreliable(t!("A quorum can take so long to reply that a request times out. Raise the timeouts."))
+        }
+    };
+    Status { evidence: evidence(reach, worst), sides, ..status }
+}
+
+fn available(reach: &Reach, all: &[Access]) -> Status {
+    let (world, config, key) = (reach.world, reach.world.config, reach.key);
+    let reached_by = |it: &Access| {
+        reach.voters().filter(|voter| reach.answers(it.coordinator, *voter)).collect::<NodeSet>()
+    };
+    let among = reached_by(&all[0]);
+    if all.iter().any(|it| reached_by(it).iter().all(|voter| !among.contains(voter))) {
+        let detail = t!(
+            "Each side reaches its own quorum for {key}, so reads can be stale and writes can conflict. Heal the network.",
+            key
+        );
+        return Status {
+            remedy: vec![Input::HealAll],
+            ..Status::new(Working, t!("Available, but diverging."), detail)
+        };
+    }
+    // With stand-ins or a partial partition, it matters which servers crash.
+    let is_even = |node| reach.voters().all(|voter| reach.answers(node, voter) == among.contains(voter));
+    let is_clear = !config.sloppy && !config.session && among.iter().chain(clients(world)).all(is_even);
+    let (count, n) = (among.len() as u64, config.n);
+    let margin = is_clear.then(|| Margin { crashes: count - config.r.max(config.w), among });
+    let strength = match margin.as_ref().map(|margin| margin.crashes) {
+        None => t!("Every running client can read and write {key}.", key),
+        Some(0) => {
+            t!("Key {key} has {count} of {n} replicas within reach, and none to spare.", key, count, n)
+        }
+        Some(crashes) => tn!(
+            crashes,
+            "Key {key} has {count} of {all} replicas within reach and can survive {n} crash.",
+            "Key {key} has {count} of {all} replicas within reach and can survive {n} crashes.",
+            key,
+            count,
+            all = config.n
+        ),
+    };
+    let can_miss =
+        || clients(world).any(|client| reach.servers().any(|server| !reach.answers(client, server)));
+    let caveat = match () {
+        () if config.rate > 0 && can_miss() => t!("A request fails if it's sent to an unreachable server."),
+        () if config.r + config.w <= n => t!("Reads can be stale, because R + W ≤ N."),
+        () if config.sloppy => t!("Reads can be stale, because stand-ins count towards a quorum."),
+        () => t!("Quorums overlap, because R + W > N."),
+    };
+    Status { margin, ..Status::new(Working, t!("Available."), format!("{strength} {caveat}")) }
+}
+
+/// At least one client can't read or can't write.
+fn impaired(reach: &Reach, all: &[Access], worst: &Access) -> Status {
+    let (world, key) = (reach.world, reach.key);
+    let those = |is_served: bool| {
+        all.iter().filter(|it| (it.worst() != Never) == is_served).map(|it| it.client).collect::<NodeSet>()
+    };
+    let (served, unserved) = (those(true), those(false));
+    let (state, headline) = match () {
+        () if all.iter().all(|it| it.best() == Never) => (Blocked, t!("Unavailable.")),
+        () if all.iter().all(|it| it.write == Never && it.read != Never) => (Partial, t!("Read-only.")),
+        () if all.iter().all(|it| it.read == Never && it.write != Never) => (Partial, t!("Write-only.")),
+        () => (Partial, t!("Partly available.")),
+    };
+    let remedy = find_remedy(world, reach.voters(), &|world| {
+        unserved.iter().any(|client| Reach { world, key }.access(client).worst() == Always)
+    });
+    let lucky = if served.is_empty() {
+        String::new()
+    } else {
+        t!("{clients} can read and write.", clients = world.in_words(served.iter()))
+    };
+    let detail = format!("{lucky} {} {}", obstacle(reach, all, worst), remedy.text);
+    Status { unserved, remedy: remedy.inputs, ..Status::new(state, headline, detail.trim()) }
+}
+
+/// Says why the client that is worst off, and any others like it, aren't served.
+fn obstacle(reach: &Reach, all: &[Access], worst: &Access) -> String {
+    let (config, key, count) = (reach.world.config, reach.key, worst.reached);
+    let alike = all.iter().filter(|it| (it.read, it.write, it.reached) == (worst.read, worst.write, count));
+    let (clients, r, w, all) =
+        (reach.world.in_words(alike.map(|it| it.client)), config.r, config.w, reach.voters().count());
+    match (count < r, count < w) {
+        _ if reach.is_all_lost() => t!("The network loses every message.").to_owned(),
+        _ if count == 0 => t!("{clients} can't reach any replica of {key}.", clients, key),
+        (true, true) => t!(
+            "{clients} can reach only {count} of the {all} servers for {key}, but R = {r} and W = {w}.",
+            clients,
+            count,
+            all,
+            key,
+            r,
+            w
+        ),
+        (false, true) => t!(
+            "{clients} can reach only {count} of the {all} servers for {key}, but a write needs W = {w}.",
+            clients,
+            count,
+            all,
+            key,
+            w
+        ),
+        (true, false) if config.read_first => t!(
+            "{clients} can reach only {count} of the {all} servers for {key}, but R = {r}, and every write begins with a read.",
+            clients,
+            count,
+            all,
+            key,
+            r
+        ),
+        (true, false) => t!(
+            "{clients} can reach only {count} of the {all} servers for {key}, but a read needs R = {r}.",
+            clients,
+            count,
+            all,
+            key,
+            r
+        ),
+        _ if !reach.finds_own_writes(worst.client, worst.coordinator) => t!(
+            "Reads must include {client}'s own writes, but no replica within reach has them.",
+            client = reach.world.title(worst.client)
+        ),
+        _ => t!(
+            "{clients} can reach a quorum for {key}, but its replies come too late. Raise the timeouts.",
+            clients,
+            key
+        ),
+    }
+}
+
+fn evidence(reach: &Reach, access: &Access) -> String {
+    let (config, client, count) = (reach.world.config, reach.world.title(access.client), access.reached);
+    t!(
+        "{client} can reach {count} of the servers for {key}. A read needs {r}, and a write needs {w}.",
+        client,
+        count,
+        key = reach.key,
+        r = config.r,
+        w = config.w
+    )
+}
+
+fn side_note(reach: &Reach, all: &[Access], nodes: NodeSet) -> SideNote {
+    let (access, key) = (all.iter().find(|it| nodes.contains(it.client)), reach.key);
+    let text = match access.map(|it| (it.read != Never, it.write != Never)) {
+        None => t!("no running client").to_owned(),
+        Some((true, true)) => t!("can read and write {key}", key),
+        Some((true, false)) => t!("can only read {key}", key),
+        Some((false, true)) => t!("can only write {key}", key),
+        Some((false, false)) => t!("can't read or write {key}", key),
+    };
+    // A side without clients can still be serving them across a partial partition.
+    let serves = |it: &Access| {
+        it.worst() != Never
+            && reach.voters().any(|voter| nodes.contains(voter) && reach.answers(it.coordinator, voter))
+    };
+    let is_working = access.map_or_else(|| all.iter().any(serves), |it| it.worst() != Never);
+    SideNote { nodes, text, is_working }
+}

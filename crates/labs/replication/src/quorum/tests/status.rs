@@ -1,0 +1,82 @@
+//! Tests the store's status and its ongoing work.
+
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
+use netsplit_kit::script::{cut, heal, kill, run_command, set};
+use netsplit_replication::quorum::lab::{ABOUT, FACTORY};
+use netsplit_replication::quorum::param;
+use netsplit_sim::ServiceState::{Blocked, Partial, Working};
+use netsplit_sim::{Health, MS, NodeId, Outcome, Setting, Sim};
+
+const QUIET: Setting = param::rate.per_second(0);
+
+/// Each client tries to read and to delete x through one server after another.
+fn judge(world: &mut dyn Sim) -> Experience {
+    run_for(world, 1_100 * MS);
+    let (clients, servers): (Vec<_>, Vec<_>) =
+        world.frame().nodes.into_iter().partition(|node| node.kind == "client");
+    let mut experience = Experience::default();
+    for client in clients.iter().filter(|client| client.health == Health::Up) {
+        for command in ["read", "delete"] {
+            let succeeds = servers.iter().any(|server| {
+                let (mut copy, to) = (world.fork(), &world.node_names()[server.id.index()]);
+                apply(&mut *copy, &run_command(client.id, command, &[("to", to), ("key", "x")]));
+                run_for(&mut *copy, 600 * MS);
+                let request = copy.client_operations().get(world.client_operations().len());
+                request.is_some_and(|it| matches!(it.ended, Some((_, Outcome::Ok(_)))))
+            });
+            if succeeds { &mut experience.served } else { &mut experience.unserved }.insert(client.id);
+        }
+    }
+    experience
+}
+
+#[test]
+fn the_status_agrees_with_what_clients_experience() {
+    static TRIAL: StatusTrial = StatusTrial {
+        factory: &FACTORY,
+        settings: &[
+            &[QUIET],
+            &[QUIET, param::r.is(1), param::w.is(1)],
+            &[QUIET, param::r.is(1), param::w.is(3), param::clients.is(3)],
+            &[QUIET, param::r.is(3), param::w.is(1), param::read_first.off()],
+            &[QUIET, param::sloppy.on()],
+            &[QUIET, param::nodes.is(3), param::session.on()],
+        ],
+        gap: 600 * MS,
+        judge,
+        states: &[Working, Partial, Blocked],
+    };
+    TRIAL.check();
+}
+
+#[test]
+fn reads_can_outlast_writes() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "stale-read");
+    assert_status(world, Working, "survive 2 crashes. Reads can be stale");
+    apply(world, &set(param::w.is(3)));
+    apply(world, &kill(NodeId(0)));
+    assert_status(world, Partial, "a write needs W = 3. Restart Server 1.");
+    apply(world, &set(param::r.is(3)));
+    assert_status(world, Blocked, "only 2 of the 3");
+}
+
+#[test]
+fn small_quorums_serve_both_sides_of_a_partition() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "stale-read");
+    apply(world, &cut(&[&[0, 3, 4, 5].map(NodeId), &[1, 2, 6].map(NodeId)]));
+    work_for(world, 5_000 * MS);
+    assert_status(world, Working, "diverging");
+    apply(world, &heal());
+    work_for(world, 20_000 * MS);
+    let outcomes: Vec<_> = world.client_operations().iter().filter_map(|it| it.ended.as_ref()).collect();
+    assert!(outcomes.len() > 100 && outcomes.iter().all(|(_, outcome)| matches!(outcome, Outcome::Ok(_))));
+    assert_eq!(world.violation_count(), 0);
+}
+
+#[test]
+fn a_quorum_that_replies_too_late_is_unavailable() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "siblings");
+    apply(world, &set(param::patience.ms(5)));
+    assert_status(world, Blocked, "too late");
+    assert!(judge(world).served.is_empty());
+}
