@@ -4,6 +4,7 @@ mod faults;
 mod figures;
 mod judge;
 mod scenes;
+mod status;
 
 use crate::every::TestPlan;
 use crate::replay::{broken, typed};

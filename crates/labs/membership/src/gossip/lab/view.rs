@@ -5,7 +5,7 @@ use super::picture;
 use crate::gossip::epidemic::{Counts, Epidemic, pittel};
 use crate::gossip::{Config, FIRST, Gossip, Message, Monitors, Phase, Timer, Update};
 use netsplit_sim::{
-    CommandParser, CommandSpec, Curve, Epoch, FormattedMs, Glyph, GlyphShape, LineChart, NetworkConfig,
+    CommandParser, CommandSpec, Curve, Epoch, FormattedMs, Glyph, GlyphShape, LineChart, Live, NetworkConfig,
     NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView,
     SWARM_THRESHOLD, Tone, Value, format_decimal, label,
 };
@@ -13,6 +13,7 @@ use netsplit_text::{marked, msg, t, tn};
 
 impl ProtocolView for Gossip {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {

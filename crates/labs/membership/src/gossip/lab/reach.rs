@@ -1,0 +1,104 @@
+//! Works out which nodes the newest update can still reach. It looks at the sides of the partitions instead of at
+//! pairs of nodes, so that it is fast enough for a swarm.
+
+use super::live::World;
+use crate::gossip::Phase;
+use netsplit_kit::forecast::eventually;
+use netsplit_sim::{NodeId, NodeSet, SWARM_THRESHOLD, network_param};
+
+/// How many cycles a forecast waits for the messages that are in flight.
+const FORECAST_CYCLES_MAX: u64 = 5;
+
+/// The running nodes, divided into three groups.
+#[derive(Default)]
+pub struct Reach {
+    /// The nodes that have the newest update.
+    pub informed: Vec<NodeId>,
+    /// The nodes that can still get it.
+    pub waiting: Vec<NodeId>,
+    /// The nodes that won't get it without help.
+    pub missed: Vec<NodeId>,
+    /// See [`netsplit_sim::Network::sides`].
+    pub sides: Vec<NodeSet>,
+}
+
+pub fn has_update(world: &World, node: NodeId) -> bool {
+    world.nodes[node.index()].disk.update().is_some_and(|held| Some(held) == world.monitors.epidemic.update)
+}
+
+/// Whether a node passes the newest update on while it is running.
+pub fn is_spreader(world: &World, node: NodeId) -> bool {
+    let is_infective = || world.node(node).state.is_some_and(|state| state.phase == Phase::Infective);
+    has_update(world, node) && (world.config.anti_entropy() || is_infective())
+}
+
+pub fn is_all_lost(world: &World) -> bool {
+    world.network.config.loss as i64 == network_param::loss.percent(100).value
+}
+
+/// A node with a stalled disk can pass on the update that it has, but can't store a new one.
+fn is_running(world: &World, node: NodeId) -> bool {
+    world.is_up(node) && (!world.is_disk_stalled(node) || has_update(world, node))
+}
+
+/// Whether the newest update is a death certificate that the nodes no longer keep.
+pub fn has_expired(world: &World) -> bool {
+    let (update, retention) = (world.monitors.epidemic.update, world.config.retention);
+    update.is_some_and(|it| it.is_certificate && retention > 0 && it.stamp + retention <= world.now)
+}
+
+impl Reach {
+    pub fn of(world: &World) -> Self {
+        let reach = Reach::from_sources(world, &|node| is_spreader(world, node));
+        if reach.missed.is_empty() || world.nodes.len() > SWARM_THRESHOLD {
+            return reach;
+        }
+        // A message in flight can outlive its sender, or its sender's interest.
+        let mut future = world.future();
+        eventually(
+            &mut future,
+            world.network.config.delay_max.min(FORECAST_CYCLES_MAX * world.config.period),
+            |_| false,
+        );
+        let soon = future.live_context();
+        Reach::from_sources(world, &|node| {
+            is_spreader(world, node) || has_update(&soon, node) && !has_update(world, node)
+        })
+    }
+
+    fn from_sources(world: &World, is_source: &dyn Fn(NodeId) -> bool) -> Self {
+        let (config, mut reach) = (world.config, Reach { sides: world.sides(), ..Reach::default() });
+        let is_picked = |node: NodeId| config.choose_all || u64::from(node.0) + 1 < config.nodes;
+        // Only a pushed rumour needs no message in the other direction.
+        let needs_reply = !(config.rumours() && config.pushes());
+        let is_blocked =
+            |from, to| world.network.blocks(from, to) || needs_reply && world.network.blocks(to, from);
+        let member = |side: &NodeSet, is_wanted: &dyn Fn(NodeId) -> bool| {
+            side.iter().find(|node| is_running(world, *node) && is_wanted(*node))
+        };
+        let sides = if reach.sides.is_empty() { &vec![world.ids().collect()] } else { &reach.sides };
+        // One node stands for all the sources on its side, and one for all the nodes that could become sources.
+        let gives = |node| is_source(node) && (config.pushes() || is_picked(node)) && !is_all_lost(world);
+        let mut sources: Vec<NodeId> = sides.iter().filter_map(|side| member(side, &gives)).collect();
+        let mut relays: Vec<NodeId> =
+            sides.iter().filter_map(|side| member(side, &|node| !has_update(world, node))).collect();
+        let is_exposed = |node, sources: &[NodeId]| sources.iter().any(|source| !is_blocked(*source, node));
+        while let Some(place) = relays.iter().position(|relay| is_exposed(*relay, &sources)) {
+            sources.push(relays.swap_remove(place));
+        }
+        for node in world.ids().filter(|node| is_running(world, *node)) {
+            if has_update(world, node) {
+                reach.informed.push(node);
+            } else if is_exposed(node, &sources) && (config.pulls() || is_picked(node)) {
+                reach.waiting.push(node);
+            } else {
+                reach.missed.push(node);
+            }
+        }
+        reach
+    }
+
+    pub fn running(&self) -> usize {
+        self.informed.len() + self.waiting.len() + self.missed.len()
+    }
+}

@@ -1,0 +1,190 @@
+//! Gossip's status: how far the newest update can get. Counts appear only once they have stopped changing.
+
+use super::live::{World, new_update};
+use super::reach::{Reach, has_expired, has_update, is_all_lost, is_spreader};
+use crate::gossip::{FIRST, param};
+use netsplit_kit::script::set;
+use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering, Working};
+use netsplit_sim::{Health, Input, NodeId, NodeSet, SideNote, Status, network_param};
+use netsplit_text::{t, tn};
+
+pub fn status(world: &World) -> Status {
+    let reach = Reach::of(world);
+    let status = match () {
+        () if reach.running() == 0 => {
+            revive(world, FIRST, Status::new(Blocked, t!("No node is running."), ""))
+        }
+        () if world.monitors.epidemic.update.is_none() => {
+            return Status::new(
+                Working,
+                t!("No news yet."),
+                t!("The nodes are waiting for the first update."),
+            );
+        }
+        () if has_expired(world) => return expired(world),
+        () if reach.missed.is_empty() && reach.waiting.is_empty() => complete(world, &reach),
+        () if reach.missed.is_empty() => spreading(world),
+        () if !reach.waiting.is_empty() || reach.informed.iter().any(|node| is_spreader(world, *node)) => {
+            confined(world, &reach)
+        }
+        () => stopped(world, &reach),
+    };
+    let (count, all) = (reach.informed.len(), reach.running());
+    Status {
+        evidence: t!("The update has reached {count} of the {all} running nodes.", count, all),
+        sides: reach.sides.iter().map(|side| side_note(&reach, side)).collect(),
+        unserved: reach.missed.into(),
+        ..status
+    }
+}
+
+fn advise(mut status: Status, advice: &str, inputs: impl IntoIterator<Item = Input>) -> Status {
+    status.detail = format!("{} {advice}", status.detail).trim_start().to_owned();
+    status.remedy.extend(inputs);
+    status
+}
+
+fn revive(world: &World, node: NodeId, status: Status) -> Status {
+    let nodes = world.title(node);
+    let advice = match world.nodes[node.index()].health {
+        Health::Crashed => t!("Restart {nodes}.", nodes),
+        _ if world.is_disk_stalled(node) => t!("End the disk stall on {nodes}.", nodes),
+        _ => t!("Resume {nodes}.", nodes),
+    };
+    advise(status, &advice, world.inputs_that_revive(node))
+}
+
+fn repair_network(world: &World, mut status: Status) -> Status {
+    if is_all_lost(world) {
+        status = advise(status, t!("Set the loss to 0%."), [set(network_param::loss.percent(0))]);
+    }
+    if world.network.cuts.is_empty() {
+        status
+    } else {
+        advise(status, t!("Heal the network."), [Input::HealAll])
+    }
+}
+
+fn expired(world: &World) -> Status {
+    let has_copy = world.nodes.iter().any(|slot| slot.disk.update().is_some_and(|it| !it.is_certificate));
+    let detail = if has_copy {
+        t!("An old copy of the item has survived, and nothing is left to cancel it.")
+    } else {
+        t!("No copy of the item is left.")
+    };
+    Status::new(Finished, t!("The death certificate has expired."), detail)
+}
+
+fn complete(world: &World, reach: &Reach) -> Status {
+    let is_missing = world.ids().any(|node| !has_update(world, node));
+    let detail = match () {
+        () if !world.network.cuts.is_empty() => {
+            t!("The partition can't undo that, but it can hold up the next update.")
+        }
+        () if is_missing && world.config.anti_entropy() => {
+            t!("A node that has missed it can catch up through anti-entropy when it returns.")
+        }
+        () if is_missing => {
+            t!("A crashed node misses it for good unless it restarts before the rumour dies out.")
+        }
+        () if reach.running() < world.nodes.len() => {
+            t!("A node that is down keeps it on disk, and gossip needs no particular node.")
+        }
+        () => t!("It's on every disk, so no crash can lose it."),
+    };
+    let is_deletion = world.monitors.epidemic.update.is_some_and(|update| update.is_certificate);
+    let headline = if is_deletion {
+        t!("Every running node has the death certificate.")
+    } else {
+        t!("Every running node has the update.")
+    };
+    Status::new(Finished, headline, detail)
+}
+
+fn spreading(world: &World) -> Status {
+    let (config, counts) = (world.config, world.monitors.epidemic.counts);
+    let detail = match () {
+        () if !config.newest_wins => {
+            t!("The update can reach every running node, but an older one can overwrite it.")
+        }
+        () if config.rumours() && config.anti_entropy() && counts.infective == 0 => {
+            return Status::new(
+                Recovering,
+                t!("The rumour has died out."),
+                t!("Anti-entropy will take the update to the running nodes that it missed."),
+            );
+        }
+        () if config.anti_entropy() => {
+            t!("Anti-entropy will eventually take the update to every running node.")
+        }
+        () if u64::from(counts.total()) < config.nodes => t!(
+            "Calls to crashed nodes are wasted, but the rumour can reach all the others unless it dies out first."
+        ),
+        () => t!("The rumour can reach every running node, but it might die out first."),
+    };
+    Status::new(Working, t!("Spreading."), detail)
+}
+
+/// The update is being passed on, but can't reach every node.
+fn confined(world: &World, reach: &Reach) -> Status {
+    let (count, all) = (reach.missed.len(), reach.running());
+    let status = |why: &str| Status::new(Partial, t!("The update can't reach every node."), why);
+    if is_all_lost(world) {
+        repair_network(world, status(t!("The network loses every message.")))
+    } else if world.network.cuts.is_empty() {
+        let why = t!(
+            "No node ever picks {node} as its partner.",
+            node = world.title(NodeId::from(world.nodes.len() - 1))
+        );
+        advise(status(&why), t!("Turn on “Pick any partner”."), [set(param::choose_all.on())])
+    } else {
+        let why = t!("The partition keeps it from {count} of the {all} running nodes.", count, all);
+        let advice = if world.config.anti_entropy() {
+            t!("Heal the network.")
+        } else {
+            t!("Heal the network before the rumour dies out.")
+        };
+        advise(status(&why), advice, [Input::HealAll])
+    }
+}
+
+/// Some nodes lack the update, and no running node passes it on.
+fn stopped(world: &World, reach: &Reach) -> Status {
+    let state = if reach.informed.is_empty() { Blocked } else { Partial };
+    if let Some(node) = world.ids().find(|node| is_spreader(world, *node)) {
+        let status = Status::new(
+            state,
+            t!("The update is stuck."),
+            t!("None of the nodes that would pass it on is running."),
+        );
+        return revive(world, node, repair_network(world, status));
+    }
+    let residue = tn!(
+        reach.missed.len() as u64,
+        "It missed {n} of the {all} running nodes, and without anti-entropy, that node never catches up.",
+        "It missed {n} of the {all} running nodes, and without anti-entropy, they never catch up.",
+        all = reach.running()
+    );
+    let status = match state {
+        Blocked => Status::new(state, t!("The update has stopped spreading."), t!("No running node has it.")),
+        // Even without faults, a rumour usually leaves a residue.
+        _ => Status::new(
+            if world.network.cuts.is_empty() { Finished } else { state },
+            t!("The rumour has died out."),
+            residue,
+        ),
+    };
+    advise(repair_network(world, status), t!("Make a new update."), new_update(world))
+}
+
+fn side_note(reach: &Reach, side: &NodeSet) -> SideNote {
+    let has = |group: &[NodeId]| group.iter().any(|node| side.contains(*node));
+    let (text, is_working) = match (has(&reach.informed), has(&reach.missed)) {
+        _ if has(&reach.waiting) => (t!("the update is spreading"), true),
+        (true, false) => (t!("has the update"), true),
+        (true, true) => (t!("only some have the update"), false),
+        (false, true) => (t!("can't get the update"), false),
+        (false, false) => (t!("no running node"), false),
+    };
+    SideNote { nodes: side.clone(), text: text.to_owned(), is_working }
+}

@@ -1,0 +1,78 @@
+//! Tests gossip's status, and the update that follows a fault.
+
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
+use netsplit_kit::script::{cut, heal, kill, set};
+use netsplit_membership::gossip::lab::{ABOUT, FACTORY};
+use netsplit_membership::gossip::param;
+use netsplit_membership::gossip::parameters::{Mode, Spread};
+use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Working};
+use netsplit_sim::{Health, MS, NodeId, NodeSet, Setting, Sim, Value};
+
+const TEN: Setting = param::nodes.is(10);
+
+/// Returns the running nodes whose inspector shows the newest timestamp, and the other running nodes.
+fn census(world: &dyn Sim) -> (NodeSet, NodeSet) {
+    let stamp = |node: NodeId| {
+        world.inspect_node(node).fields.iter().find_map(|field| match field.value {
+            Value::Time(time) if field.name == "timestamp" => Some(time),
+            _ => None,
+        })
+    };
+    let nodes = world.frame().nodes;
+    let newest = nodes.iter().filter_map(|node| stamp(node.id)).max();
+    let running = nodes.iter().filter(|node| node.health == Health::Up).map(|node| node.id);
+    let (with, without): (Vec<_>, Vec<_>) = running.partition(|node| stamp(*node) == newest);
+    (with.into(), without.into())
+}
+
+/// The status says how far a rumour can get with luck. Eager nodes need no luck, and they revive no dead rumour.
+fn judge(world: &mut dyn Sim) -> Experience {
+    let (before, _) = census(world);
+    apply(world, &set(param::k.is(8)));
+    apply(world, &set(param::fanout.is(8)));
+    apply(world, &set(param::compare_every.is(1)));
+    run_for(world, 1_200 * MS);
+    let (served, unserved) = census(world);
+    Experience { was_finished: served == before, served, unserved }
+}
+
+#[test]
+fn the_status_agrees_with_how_far_the_update_gets() {
+    static TRIAL: StatusTrial = StatusTrial {
+        factory: &FACTORY,
+        settings: &[
+            &[param::nodes.is(12), param::k.is(2)],
+            &[TEN, param::mode.is(Mode::Pull)],
+            &[TEN, param::spread.is(Spread::Both)],
+            &[TEN, param::spread.is(Spread::AntiEntropy), param::mode.is(Mode::PushPull)],
+        ],
+        gap: 500 * MS,
+        judge,
+        states: &[Working, Partial, Finished],
+    };
+    TRIAL.check();
+}
+
+#[test]
+fn a_fault_leaves_the_old_update_alone_and_is_followed_by_one_new_update() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "push-pull");
+    assert!(world.ongoing_work().is_empty());
+    let nodes: Vec<_> = (0..16).map(NodeId).collect();
+    apply(world, &cut(&[&nodes[..8], &nodes[8..]]));
+    assert_status(world, Finished, "can't undo");
+    work_for(world, 3_000 * MS);
+    assert_status(world, Partial, "8 of the 16");
+    assert!(world.ongoing_work().is_empty());
+    apply(world, &heal());
+    assert_status(world, Working, "Spreading");
+}
+
+#[test]
+fn a_rumour_can_die_out_or_die_with_its_origin() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "residue");
+    assert_status(world, Finished, "died out");
+    let update = world.work().expect("a node is running").input;
+    apply(world, &update);
+    apply(world, &kill(NodeId(0)));
+    assert_status(world, Blocked, "No running node has it. Make a new update.");
+}
