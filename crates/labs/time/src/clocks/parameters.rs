@@ -22,7 +22,7 @@ netsplit_sim::config! {
             "Messages wait until you deliver them, in any order you like.";
         rate: u64 = 1_500, 0..=10_000, Unit::PerSecond, restart, "Random events per process",
             "How many random events occur in each process per second. On average, one in three is an \
-             internal event, and the others are sends. At 0, events only happen when you trigger them.";
+             internal event, and the others are sends. At 0, there are no random events.";
         tick: bool = true, rule, "Tick at every event (IR1)",
             "A process's Lamport and vector clocks advance at each of its events. With this rule off, two of \
              its events can have the same timestamp.";

@@ -2,6 +2,7 @@
 //! rule.
 
 mod judge;
+mod status;
 
 use crate::challenges::play;
 use crate::every::TestPlan;

@@ -6,7 +6,7 @@ use crate::clocks::{
     Cart, Config, Disk, Event, EventKind, Message, Monitors, Process, ShownClock, Timer, Version, name,
 };
 use netsplit_sim::{
-    Causality, CommandGestures, CommandParser, CommandSpec, Glyph, GlyphShape, LogicalClock,
+    Causality, CommandGestures, CommandParser, CommandSpec, Glyph, GlyphShape, Live, LogicalClock,
     LogicalClockDisplay, MS, NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture,
     PictureContext, ProtocolView, Tone, Value, label,
 };
@@ -17,6 +17,7 @@ const ROWS: usize = 40;
 
 impl ProtocolView for Process {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const LIVE: Live<Self> = super::live::LIVE;
     const GESTURES: CommandGestures = CommandGestures { drag: Some("send"), key: Some("local") };
 
     fn timer_name(_: Timer) -> &'static str {

@@ -1,0 +1,59 @@
+//! The messages that keep the clocks ticking, and the partitions that are worth trying.
+
+use super::status::status;
+use crate::clocks::{Process, param};
+use netsplit_kit::script::run_command;
+use netsplit_sim::{Health, Input, Live, LiveContext, MS, NodeId, Resizing, Split, Work};
+use netsplit_text::t;
+
+pub type World<'a> = LiveContext<'a, Process>;
+
+/// A diagram with up to this many events is a worked example, which more messages would push off the stage.
+const EXAMPLE_EVENTS_MAX: u32 = 9;
+
+pub const LIVE: Live<Process> = Live {
+    status: |world| Some(status(world)),
+    work: |world| Some(Work { label: t!("Send a message").to_owned(), input: next_message(world)? }),
+    work_interval: |world| {
+        (world.config.rate == 0).then(|| (6 * world.network.config.delay_max).max(120 * MS))
+    },
+    ongoing_work,
+    splits,
+    resizing: |_| Some(Resizing::by_new_run(param::processes.key)),
+    ..Live::NONE
+};
+
+/// Returns the processes that can have events. Every event writes to the disk.
+pub fn running(world: &World) -> Vec<NodeId> {
+    world.ids().filter(|process| world.is_up(*process) && !world.is_disk_stalled(*process)).collect()
+}
+
+/// Goes through all pairs of a sender and a receiver, which gives both causal chains and concurrent events.
+fn next_message(world: &World) -> Option<Input> {
+    let (senders, turn, all) = (running(world), world.commands_given as usize, world.nodes.len());
+    let from = senders[turn.checked_rem(senders.len())?];
+    let others = (1..all).map(|step| NodeId::from((from.index() + step) % all));
+    // Messages would pile up at a paused process.
+    let receivers: Vec<_> = others.filter(|to| world.nodes[to.index()].health != Health::Paused).collect();
+    let to = receivers[(turn / senders.len()).checked_rem(receivers.len())?];
+    Some(run_command(from, "send", &[("to", world.name(to))]))
+}
+
+fn ongoing_work(world: &World) -> Vec<Input> {
+    let events: u32 = world.nodes.iter().map(|slot| slot.disk.events).sum();
+    let is_example = events <= EXAMPLE_EVENTS_MAX && world.last_change_at.is_none();
+    next_message(world).filter(|_| !is_example).into_iter().collect()
+}
+
+fn splits(world: &World) -> Vec<Split> {
+    let all = world.nodes.len();
+    let isolate = |process: NodeId| Split {
+        label: t!("Isolate {node}", node = world.title(process)),
+        side: vec![process].into(),
+    };
+    let halves = Split {
+        label: t!("Split the processes in half").to_owned(),
+        side: world.ids().take(all / 2).collect(),
+    };
+    [isolate(NodeId(0)), isolate(NodeId::from(all - 1)), halves].into_iter().take(all - 1).collect()
+}

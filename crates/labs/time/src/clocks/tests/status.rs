@@ -1,0 +1,70 @@
+//! Tests the status of the clocks and their ongoing work.
+
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
+use netsplit_kit::script::{cut, kill, run_command};
+use netsplit_sim::ServiceState::{Blocked, Partial, Working};
+use netsplit_sim::{Health, Input, MS, NodeId, Sim};
+use netsplit_time::clocks::lab::{ABOUT, FACTORY};
+use netsplit_time::clocks::param;
+
+/// Every process keeps sending to every other. The simulator's own clocks then show who has heard of whom.
+fn judge(world: &mut dyn Sim) -> Experience {
+    let running: Vec<_> =
+        world.frame().nodes.iter().filter(|it| it.health == Health::Up).map(|it| it.id).collect();
+    let before = world.fork();
+    for from in running.repeat(running.len()) {
+        for to in before.node_names() {
+            apply(world, &run_command(from, "send", &[("to", to)]));
+        }
+        run_for(world, 30 * MS);
+    }
+    let heard = |process: NodeId| {
+        let is_heard =
+            |it: &&NodeId| world.vector_clock(process)[it.index()] > before.vector_clock(**it)[it.index()];
+        running.iter().filter(is_heard).count()
+    };
+    Experience {
+        served: running.iter().copied().filter(|it| heard(*it) > 1).collect(),
+        unserved: running
+            .iter()
+            .copied()
+            .filter(|it| heard(*it) == 1 || heard(*it) < running.len())
+            .collect(),
+        was_finished: false,
+    }
+}
+
+#[test]
+fn the_status_agrees_with_what_processes_learn() {
+    static TRIAL: StatusTrial = StatusTrial {
+        factory: &FACTORY,
+        settings: &[&[], &[param::processes.is(2)], &[param::processes.is(5), param::rate.per_second(0)]],
+        gap: 300 * MS,
+        judge,
+        states: &[Working, Partial, Blocked],
+    };
+    TRIAL.check();
+}
+
+#[test]
+fn events_must_be_concurrent_only_if_no_chain_of_messages_is_left() {
+    let (world, [a, b, c]) = (&mut *after_scene(&FACTORY, &ABOUT, "who-knows-what"), [0, 1, 2].map(NodeId));
+    apply(world, &cut(&[&[a], &[c]]));
+    assert_status(world, Working, "through the others");
+    apply(world, &Input::Cut { sides: vec![vec![b].into(), vec![a].into()], one_way: true });
+    assert_status(world, Partial, "A can still send");
+    apply(world, &cut(&[&[a], &[b]]));
+    assert_status(world, Partial, "at A is concurrent with every new event at B and C. Heal");
+    apply(world, &kill(b));
+    assert_status(world, Blocked, "all concurrent");
+}
+
+#[test]
+fn messages_follow_the_opening_but_leave_a_small_example_alone() {
+    for (scene, goes_on) in [("who-knows-what", true), ("worked-example", false)] {
+        let world = &mut *after_scene(&FACTORY, &ABOUT, scene);
+        let before = world.message_count();
+        work_for(world, 5_000 * MS);
+        assert_eq!((world.message_count() > before, world.violation_count()), (goes_on, 0), "{scene}");
+    }
+}
