@@ -10,7 +10,7 @@ use netsplit_sim::{MS, NodeId, Outcome};
 use netsplit_text::msg;
 
 /// The time at which the first random transfer begins, in µs.
-const FIRST_TRANSFER: u64 = 300 * MS;
+pub const FIRST_TRANSFER: u64 = 300 * MS;
 
 /// Records a client's request for a transfer.
 pub fn ask(tx: Tx, transfer: Transfer, cx: &mut Context) {

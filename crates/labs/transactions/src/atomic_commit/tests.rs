@@ -2,6 +2,7 @@
 
 mod judge;
 mod settings;
+mod status;
 
 use crate::every::TestPlan;
 use crate::replay::{all_causes, broken, replay, scripted, typed, violated_at};

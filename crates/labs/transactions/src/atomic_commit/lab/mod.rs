@@ -1,10 +1,13 @@
 mod challenges;
 mod commands;
 mod fault_model;
+mod forecast;
 mod glossary;
+mod live;
 mod messages;
 mod picture;
 mod scenes;
+mod status;
 mod variants;
 mod view;
 

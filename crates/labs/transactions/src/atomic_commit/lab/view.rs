@@ -6,9 +6,9 @@ use crate::atomic_commit::{
 };
 use netsplit_kit::quorum::{Tally, vote_dots};
 use netsplit_sim::{
-    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, Label, LogCell, LogGridRow, NetworkConfig,
-    NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone,
-    Value, label,
+    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, Label, Live, LogCell, LogGridRow,
+    NetworkConfig, NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext,
+    ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
@@ -19,6 +19,7 @@ const COLUMNS: u64 = 60;
 
 impl ProtocolView for Commit {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {

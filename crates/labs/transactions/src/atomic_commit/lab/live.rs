@@ -1,0 +1,74 @@
+//! The transfers that keep the banks busy, and the changes that are worth trying on them.
+
+use super::forecast::{
+    World, banks, coordinators, has_majority, reached_banks, round_trip, transfer, undecided,
+};
+use super::status::status;
+use crate::atomic_commit::Commit;
+use crate::atomic_commit::client::FIRST_TRANSFER;
+use netsplit_sim::{Health, Input, Live, MS, NodeId, Resizing, Split, Work};
+use netsplit_text::t;
+use std::cmp::Reverse;
+
+/// Up to this rate (per 100 s), random transfers are so rare that a crash would hardly ever interrupt one.
+const SPARSE_RATE: u64 = 50;
+
+pub const LIVE: Live<Commit> = Live {
+    status: |world| (!world.config.is_three_phase()).then(|| status(world)),
+    work: |world| Some(next_transfer(world, best_coordinator(world)?)),
+    // A transfer takes half of this time.
+    work_interval: |world| (!world.config.is_three_phase()).then(|| (3 * round_trip(world)).max(120 * MS)),
+    ongoing_work,
+    times_each_request: true,
+    splits,
+    resizing: |_| Some(Resizing::by_new_run("participants")),
+};
+
+fn best_coordinator(world: &World) -> Option<NodeId> {
+    let running = coordinators(world).filter(|node| world.is_up(*node));
+    running.min_by_key(|node| Reverse((has_majority(world, *node), reached_banks(world, *node).count())))
+}
+
+/// Returns the payer and the payee. Every pair of banks has its turn, and the richer bank pays so that no account
+/// runs dry.
+fn next_pair(world: &World) -> [NodeId; 2] {
+    let (turn, count) = (world.commands_given, world.config.participants);
+    let places = [turn, turn + 1 + turn / count % (count - 1)];
+    let mut pair = places.map(|place| NodeId((world.config.coordinators + place % count) as u16));
+    if world.node(pair[0]).disk.balance < world.node(pair[1]).disk.balance {
+        pair.reverse();
+    }
+    pair
+}
+
+fn next_transfer(world: &World, coordinator: NodeId) -> Work {
+    let [from, to] = next_pair(world);
+    let wanted = 10 + 5 * (world.commands_given % 7);
+    let amount = wanted.min(world.node(from).disk.balance.max(2) as u64 / 2);
+    Work {
+        label: t!("Transfer €{amount}", amount), input: transfer(world, coordinator, from, &[to], amount)
+    }
+}
+
+fn ongoing_work(world: &World) -> Vec<Input> {
+    // Requests pile up at a paused bank, so they stop once the first few have shown what happens.
+    let is_paused = banks(world).any(|bank| world.nodes[bank.index()].health == Health::Paused);
+    let is_shown = world.now > world.last_change_at.unwrap_or(0) + 8 * world.config.vote_timeout;
+    if world.now <= FIRST_TRANSFER || world.config.rate > SPARSE_RATE || is_paused && is_shown {
+        return Vec::new();
+    }
+    let idle = best_coordinator(world).filter(|node| undecided(world, *node).next().is_none());
+    idle.map(|node| next_transfer(world, node).input).into_iter().collect()
+}
+
+fn splits(world: &World) -> Vec<Split> {
+    let isolate =
+        |node| Split { label: t!("Isolate {node}", node = world.title(node)), side: vec![node].into() };
+    let mut splits: Vec<_> =
+        best_coordinator(world).into_iter().chain(banks(world).last()).map(isolate).collect();
+    if world.config.coordinators > 1 {
+        let label = t!("Cut off all the coordinators").to_owned();
+        splits.push(Split { label, side: coordinators(world).collect() });
+    }
+    splits
+}

@@ -1,0 +1,210 @@
+//! The status of two-phase commit. It tells blocking, which keeps accounts locked, from faults that only abort
+//! transfers.
+
+use super::forecast::{
+    Forecast, World, banks, coordinators, doubt, has_majority, is_working, reached_banks, reaches,
+};
+use netsplit_kit::quorum::majority;
+use netsplit_kit::remedy::find_remedy;
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
+use netsplit_sim::{Margin, NodeId, NodeSet, SideNote, Status};
+use netsplit_text::{t, tn};
+
+pub fn status(world: &World) -> Status {
+    let forecast = Forecast::of(world);
+    let mut status = match (forecast.coordinator_of_all(world), unreliability(world)) {
+        (None, _) if !forecast.stuck.is_empty() => in_doubt(world, &forecast),
+        (None, _) => out_of_service(world, &forecast),
+        (Some(_), Some(reason)) => Status::new(Partial, t!("Some transfers might abort."), reason),
+        (Some(_), None) if !forecast.late.is_empty() => {
+            Status::new(Recovering, t!("In doubt."), late(world, &forecast))
+        }
+        (Some(coordinator), None) => available(world, coordinator),
+    };
+    if matches!(status.state, Blocked | Partial) {
+        let remedy = find_remedy(world, banks(world).chain(coordinators(world)), &|after| {
+            banks(after).all(|bank| is_working(after, bank))
+                && unreliability(after).is_none()
+                && Forecast::of(after).coordinator_of_all(after).is_some()
+        });
+        status.detail = format!("{} {}", status.detail, remedy.text).trim_end().to_owned();
+        status.remedy = remedy.inputs;
+    }
+    Status {
+        evidence: evidence(world, &forecast),
+        unserved: banks(world).filter(|bank| world.is_up(*bank) && !forecast.serves(*bank)).collect(),
+        sides: world.sides().into_iter().map(|side| side_note(world, &forecast, side)).collect(),
+        ..status
+    }
+}
+
+fn working_coordinators(world: &World) -> impl Iterator<Item = NodeId> {
+    coordinators(world).filter(|node| is_working(world, *node))
+}
+
+/// Returns the coordinator that can decide and reaches the most banks.
+fn best_placed(world: &World) -> Option<NodeId> {
+    let able = working_coordinators(world).filter(|node| has_majority(world, *node));
+    able.min_by_key(|node| std::cmp::Reverse(reached_banks(world, *node).count()))
+}
+
+/// Says why a transfer can fail even though its processes are running and connected.
+fn unreliability(world: &World) -> Option<&'static str> {
+    if world.config.vote_timeout < 2 * world.network.config.delay_max {
+        Some(t!("A vote can take longer than the coordinator waits. Raise the vote timeout."))
+    } else {
+        (world.network.config.loss > 0).then(|| t!("The network loses messages, so votes go missing."))
+    }
+}
+
+fn available(world: &World, coordinator: NodeId) -> Status {
+    let (config, among): (_, NodeSet) = (world.config, working_coordinators(world).collect());
+    let reached = among.iter().filter(|other| reaches(world, coordinator, *other)).count() as u64;
+    let spare = reached.saturating_sub(majority(config.coordinators));
+    let (crashes, risk) = if config.replicated && !world.network.cuts.is_empty() {
+        (None, t!("It also reaches a majority of the coordinators.").to_owned())
+    } else if config.replicated && spare > 0 {
+        (
+            Some(spare),
+            tn!(
+                spare,
+                "The coordinators can survive {n} crash.",
+                "The coordinators can survive {n} crashes."
+            ),
+        )
+    } else if config.replicated || !config.wait_in_doubt && among.len() == 1 {
+        (Some(0), t!("If it crashes, no more transfers can commit.").to_owned())
+    } else if config.wait_in_doubt {
+        (
+            (among.len() == 1).then_some(0),
+            t!("If it crashes between the Yes votes and its decision, the banks are blocked.").to_owned(),
+        )
+    } else {
+        (None, t!("A bank that misses the decision aborts on its own.").to_owned())
+    };
+    let reach = t!("{coordinator} reaches every bank.", coordinator = world.title(coordinator));
+    Status {
+        margin: crashes.map(|crashes| Margin { crashes, among }),
+        ..Status::new(Working, t!("Transfers can commit."), format!("{reach} {risk}"))
+    }
+}
+
+fn in_doubt(world: &World, forecast: &Forecast) -> Status {
+    let (count, banks) = (forecast.stuck.len() as u64, world.in_words(forecast.stuck.iter()));
+    let parts: Option<Vec<_>> = forecast.stuck.iter().map(|bank| doubt(world, bank)).collect();
+    let detail = if parts.is_some_and(|parts| parts.iter().all(|part| part.locked)) {
+        tn!(
+            count,
+            "{banks} voted Yes and can't decide alone, so its account stays locked.",
+            "{banks} voted Yes and can't decide alone, so their accounts stay locked.",
+            banks
+        )
+    } else {
+        t!("{banks} will be left in doubt after voting Yes, because no decision will arrive.", banks)
+    };
+    if forecast.groups.is_empty() {
+        Status::new(Blocked, t!("Blocked."), detail)
+    } else {
+        Status::new(Partial, t!("Partly blocked."), detail)
+    }
+}
+
+fn late(world: &World, forecast: &Forecast) -> String {
+    let banks = world.in_words(forecast.late.iter());
+    if world.config.wait_in_doubt {
+        t!("{banks} voted Yes, and will eventually learn the decision.", banks)
+    } else {
+        t!("{banks} voted Yes, but won't wait for the decision beyond the timeout.", banks)
+    }
+}
+
+/// Explains why transfers fail although no bank is blocked.
+fn out_of_service(world: &World, forecast: &Forecast) -> Status {
+    let Some(coordinator) = best_placed(world) else { return without_coordinator(world, forecast) };
+    let missing: NodeSet = banks(world).filter(|bank| !reaches(world, coordinator, *bank)).collect();
+    let is_broke = banks(world).all(|bank| world.node(bank).disk.balance <= 0);
+    let (coordinator, banks) = (world.title(coordinator), world.in_words(missing.iter()));
+    let state = if forecast.groups.is_empty() { Blocked } else { Partial };
+    let detail = if is_broke {
+        t!("The accounts are empty, so the paying bank votes No.").to_owned()
+    } else if missing.is_empty() {
+        unreliability(world).unwrap_or(t!("The votes don't reach the coordinator in time.")).to_owned()
+    } else if !world.config.all_yes && !world.config.replicated {
+        let detail = t!(
+            "{coordinator} gets no vote from {banks}, but counts a missing vote as Yes.",
+            coordinator,
+            banks
+        );
+        return Status::new(state, t!("Atomicity is at risk."), detail);
+    } else if missing.iter().any(|bank| is_working(world, bank)) {
+        t!(
+            "{coordinator} can't reach {banks}, and a commit needs a Yes from every bank involved.",
+            coordinator,
+            banks
+        )
+    } else {
+        t!("{banks} can't vote, and a commit needs a Yes from every bank involved.", banks)
+    };
+    Status::new(
+        state,
+        if state == Blocked { t!("New transfers abort.") } else { t!("Some transfers abort.") },
+        detail,
+    )
+}
+
+fn without_coordinator(world: &World, forecast: &Forecast) -> Status {
+    if working_coordinators(world).next().is_some() {
+        let (all, needed) = (world.config.coordinators, majority(world.config.coordinators));
+        let detail =
+            t!("A commit needs {needed} of the {all} coordinators to be working and connected.", needed, all);
+        return Status::new(Blocked, t!("No transfer can commit."), detail);
+    }
+    let banks = if !forecast.late.is_empty() {
+        late(world, forecast)
+    } else if banks(world).any(|bank| world.is_up(bank)) {
+        t!("No running bank will be left in doubt.").to_owned()
+    } else {
+        t!("No bank is running either.").to_owned()
+    };
+    Status::new(
+        Blocked,
+        t!("No transfer can start."),
+        format!("{} {banks}", t!("No coordinator is working.")),
+    )
+}
+
+fn side_note(world: &World, forecast: &Forecast, nodes: NodeSet) -> SideNote {
+    let is_working = nodes.iter().any(|node| forecast.serves(node));
+    let is_near = |coordinator| nodes.iter().any(|node| reaches(world, coordinator, node));
+    let text = if is_working {
+        t!("can commit transfers")
+    } else if nodes.iter().any(|node| forecast.stuck.contains(node) && doubt(world, node).is_some()) {
+        t!("in doubt: must wait")
+    } else if !coordinators(world).any(is_near) {
+        t!("no working coordinator")
+    } else if world.config.replicated || !world.config.all_yes {
+        t!("can't complete a transfer")
+    } else {
+        t!("new transfers abort")
+    };
+    SideNote { nodes, text: text.to_owned(), is_working }
+}
+
+fn evidence(world: &World, forecast: &Forecast) -> String {
+    if let Some((bank, part)) = forecast.stuck.iter().find_map(|bank| Some((bank, doubt(world, bank)?))) {
+        let (bank, tx) = (world.title(bank), part.tx);
+        return t!(
+            "{bank} has voted Yes on {tx}, and no process that it asks can tell it the decision.",
+            bank,
+            tx
+        );
+    }
+    best_placed(world).map_or_else(String::new, |node| {
+        t!(
+            "{coordinator} can get a vote from {count} of the {all} banks.",
+            coordinator = world.title(node),
+            count = reached_banks(world, node).count(),
+            all = world.config.participants
+        )
+    })
+}

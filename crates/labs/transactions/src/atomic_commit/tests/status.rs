@@ -1,0 +1,125 @@
+//! Tests the status and the ongoing work of two-phase commit.
+
+use crate::status::{Experience, StatusTrial, apply, run_for, work_for};
+use netsplit_kit::lab::Settings;
+use netsplit_kit::script::{cut, heal, kill, restart, run_command, set};
+use netsplit_sim::ServiceState::{self, Blocked, Partial, Recovering, Working};
+use netsplit_sim::{Health, MS, Micros, NodeId, NodeSet, Outcome, Setting, Sim};
+use netsplit_transactions::atomic_commit::{lab::FACTORY, param};
+
+const OPENING: Settings = &[param::rate.per_second(0), param::delay_min.ms(20), param::delay_max.ms(20)];
+const COORDINATOR: NodeId = NodeId(0);
+const BANK_A: NodeId = NodeId(1);
+const BANK_B: NodeId = NodeId(2);
+/// A moment at which both votes on the first transfer are in flight.
+const MID_VOTE: Micros = 424 * MS;
+
+/// Asks every coordinator for a transfer between every two banks, and goes by what the clients are told.
+fn try_every_transfer(world: &mut dyn Sim) -> Experience {
+    apply(world, &set(param::rate.per_second(0)));
+    run_for(world, 20_000 * MS);
+    let nodes = world.frame().nodes;
+    let running =
+        |kind| nodes.iter().filter(move |it| it.kind == kind && it.health == Health::Up).map(|it| it.id);
+    let pairs = running("participant").flat_map(|from| running("participant").map(move |to| (from, to)));
+    let commits = |coordinator, (from, to): (NodeId, NodeId)| {
+        let (mut copy, names) = (world.fork(), world.node_names());
+        let args = [("from", &*names[from.index()]), ("to", &*names[to.index()]), ("amount", "3")];
+        apply(&mut *copy, &run_command(coordinator, "transfer", &args));
+        run_for(&mut *copy, 10_000 * MS);
+        let mut new = copy.client_operations().iter_from(world.client_operations().len());
+        new.any(|operation| matches!(operation.ended, Some((_, Outcome::Ok(_)))))
+    };
+    let served: NodeSet = pairs
+        .filter(|pair| pair.0 != pair.1 && running("coordinator").any(|node| commits(node, *pair)))
+        .flat_map(<[NodeId; 2]>::from)
+        .collect();
+    let unserved = running("participant").filter(|bank| !served.contains(*bank)).collect();
+    Experience { served, unserved, was_finished: false }
+}
+
+#[test]
+fn the_status_agrees_with_what_clients_experience() {
+    static TRIAL: StatusTrial = StatusTrial {
+        factory: &FACTORY,
+        settings: &[
+            &[],
+            OPENING,
+            &[param::participants.is(4), param::coordinators.is(2)],
+            &[param::participants.is(3), param::presumed_abort.on(), param::cooperative.off()],
+            &[param::coordinators.is(3), param::replicated.on()],
+        ],
+        gap: 820 * MS,
+        judge: try_every_transfer,
+        states: &[Working, Partial, Blocked],
+    };
+    TRIAL.check();
+}
+
+/// Returns a world that has been kept busy for `time` µs.
+fn busy(time: Micros) -> Box<dyn Sim> {
+    let settings: Vec<_> = OPENING.iter().map(Setting::to_pair).collect();
+    let mut world = (FACTORY.build)(&settings, 1).unwrap();
+    work_for(&mut *world, time);
+    world
+}
+
+#[track_caller]
+fn assert_status(world: &dyn Sim, state: ServiceState, words: &str) {
+    let status = world.status().unwrap();
+    assert!(status.state == state && status.text().contains(words), "{status:?}");
+}
+
+#[test]
+fn the_status_never_changes_in_an_undisturbed_run() {
+    let mut world = busy(0);
+    let first = world.status().unwrap().text();
+    for _ in 0..100 {
+        work_for(&mut *world, 37 * MS);
+        assert_status(&*world, Working, &first);
+    }
+    assert_eq!(world.violation_count(), 0);
+}
+
+#[test]
+fn ongoing_transfers_never_run_an_account_dry() {
+    let world = busy(60_000 * MS);
+    let operations = world.client_operations();
+    assert!(operations.len() > 400);
+    assert!(operations.iter().all(|operation| matches!(operation.ended, None | Some((_, Outcome::Ok(_))))));
+}
+
+#[test]
+fn a_coordinator_crash_blocks_the_banks_only_if_they_are_in_doubt() {
+    for (time, words) in
+        [(MID_VOTE, "accounts stay locked. Restart Coordinator."), (514 * MS, "No transfer can start.")]
+    {
+        let mut world = busy(time);
+        apply(&mut *world, &kill(COORDINATOR));
+        assert_status(&*world, Blocked, words);
+        apply(&mut *world, &restart(COORDINATOR));
+        assert_status(&*world, Working, "Transfers can commit.");
+    }
+}
+
+#[test]
+fn a_bank_crash_aborts_new_transfers() {
+    let mut world = busy(MID_VOTE);
+    apply(&mut *world, &kill(BANK_B));
+    for _ in 0..20 {
+        assert_status(&*world, Blocked, "New transfers abort. Bank B can't vote");
+        work_for(&mut *world, 70 * MS);
+    }
+}
+
+#[test]
+fn a_bank_that_was_cut_off_in_doubt_recovers_after_the_heal() {
+    let mut world = busy(MID_VOTE);
+    apply(&mut *world, &cut(&[&[COORDINATOR, BANK_A], &[BANK_B]]));
+    work_for(&mut *world, 700 * MS);
+    assert_status(&*world, Blocked, "its account stays locked. Heal the network.");
+    apply(&mut *world, &heal());
+    assert_status(&*world, Recovering, "Bank B voted Yes");
+    work_for(&mut *world, 700 * MS);
+    assert_status(&*world, Working, "Transfers can commit.");
+}
