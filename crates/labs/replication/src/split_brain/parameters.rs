@@ -11,8 +11,8 @@ netsplit_sim::config! {
         workers: u64 = 2, 2..=4, Unit::Count, restart, "Workers",
             "Number of workers that want the lease.";
         asks: bool = true, restart, "Request leases automatically",
-            "A worker without the lease keeps asking for it. With this off, it asks only when you tell it \
-             to.";
+            "A worker without the lease keeps asking for it. With this off, it asks only when you or the \
+             lab tell it to.";
         lease: u64 = 1_000_000, 10_000..=60_000_000, Unit::Ms, live, "Lease",
             "How long a lease lasts before it expires.";
         epsilon: u64 = 100_000, 0..=10_000_000, Unit::Ms, live, "Clock uncertainty ε",

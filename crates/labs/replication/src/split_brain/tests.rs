@@ -1,6 +1,7 @@
 //! Tests for the split-brain lab: leases, fencing tokens and STONITH.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::replay;

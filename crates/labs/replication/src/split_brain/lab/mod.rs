@@ -1,12 +1,16 @@
 //! The split-brain lab: its description, scenarios and views.
 
+mod access;
 mod challenges;
 mod commands;
 mod fault_model;
+mod forecast;
 mod glossary;
+mod live;
 mod messages;
 mod picture;
 mod scenes;
+mod status;
 mod variants;
 mod view;
 

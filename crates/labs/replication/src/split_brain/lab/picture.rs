@@ -4,6 +4,8 @@
 mod bank;
 mod worker;
 
+pub use worker::{acts_as_leader, running};
+
 use crate::split_brain::{Answer, Disk, Kind, Message, Request, SplitBrain, StorageOperation, Timer};
 use netsplit_sim::{
     Block, Card, Countdown, Figure, Group, Icon, NodeContext, NodeId, Note, Part, PayloadContent, Picture,
@@ -55,7 +57,7 @@ pub fn picture(world: &World) -> Picture {
         picture.add_link(config.storage(), config.power());
     }
     let lock_service = picture.add_group(Group::new(t!("Lock service")));
-    let leaders = workers.iter().filter(|node| worker::acts_as_leader(world, **node)).count();
+    let leaders = workers.iter().filter(|node| acts_as_leader(world, **node)).count();
     let middle = picture.add_group(if leaders > 1 {
         Group { tone: Some(Tone::Bad), ..Group::new(t!("Split brain: {leaders} leaders", leaders)) }
     } else {

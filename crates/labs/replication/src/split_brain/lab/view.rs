@@ -11,13 +11,15 @@ use crate::split_brain::storage::{Account, Entry, Verdict};
 use crate::split_brain::worker::Worker;
 use crate::split_brain::{Config, Disk, Kind, Message, SplitBrain, Timer};
 use netsplit_sim::{
-    CommandParser, CommandSpec, Epoch, FormattedMs, Glyph, GlyphShape, Label, NetworkConfig, NodeContext,
-    NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, Epoch, FormattedMs, Glyph, GlyphShape, Label, Live, NetworkConfig,
+    NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone,
+    Value, label,
 };
 use netsplit_text::{msg, t};
 
 impl ProtocolView for SplitBrain {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {

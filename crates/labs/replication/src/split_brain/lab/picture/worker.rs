@@ -6,7 +6,7 @@ use netsplit_kit::quorum::majority;
 use netsplit_sim::{Card, Health, NodeId, Note, Part, ProtocolView as _, Row, STOPWATCH, Tone};
 use netsplit_text::t;
 
-fn running<'a>(world: &World<'a>, node: NodeId) -> Option<&'a Worker> {
+pub fn running<'a>(world: &World<'a>, node: NodeId) -> Option<&'a Worker> {
     match world.node(node).state {
         Some(SplitBrain::Worker(worker)) => Some(worker),
         _ => None,

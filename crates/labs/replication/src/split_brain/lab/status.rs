@@ -1,0 +1,229 @@
+//! The split-brain lab's status: who can get the lease and make deposits, and what stops a stale leader.
+
+use super::access::{
+    World, can_get_lease, current_grant, grants_needed, is_lease_free, is_working, lacks_stonith,
+    reached_replicas, reaches, reaches_bank, rivals, workers,
+};
+use super::forecast::served;
+use super::picture::{acts_as_leader, running};
+use netsplit_kit::remedy::find_remedy;
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
+use netsplit_sim::{Margin, NodeId, NodeSet, SideNote, Status};
+use netsplit_text::{t, tn};
+
+pub fn status(world: &World) -> Status {
+    let served = served(world);
+    let unserved: NodeSet = workers(world).filter(|node| !served.contains(*node)).collect();
+    let status = if let Some(status) = rival_leases(world, &served) {
+        status
+    } else if served.is_empty() {
+        with_remedy(world, &served, blocked(world))
+    } else if let Some(status) = abandoned_lease(world, &served) {
+        status
+    } else if let Some(worker) = unserved.iter().next() {
+        let able = t!("Only {workers} can keep making deposits.", workers = world.in_words(served.iter()));
+        let detail = format!("{able} {}", obstacle(world, worker));
+        with_remedy(world, &served, Status::new(Partial, t!("Partly available."), detail))
+    } else if world.network.config.loss > 0 {
+        let detail = t!("The network loses messages, so the workers have to retry. Set the loss to 0%.");
+        Status::new(Partial, t!("Deposits are delayed."), detail)
+    } else {
+        stale_leader(world).unwrap_or_else(|| available(world, &served))
+    };
+    // Without STONITH, the power switch isn't on the stage.
+    let is_shown =
+        |side: &NodeSet| world.config.stonith || side.iter().any(|node| node != world.config.power());
+    let sides =
+        world.sides().into_iter().filter(is_shown).map(|side| side_note(world, &served, side)).collect();
+    let evidence = unserved.iter().next().map(|worker| obstacle(world, worker));
+    let evidence =
+        evidence.or_else(|| served.iter().next().map(|worker| quorum(world, worker))).unwrap_or_default();
+    Status { evidence, unserved, sides, ..status }
+}
+
+fn with_remedy(world: &World, before: &NodeSet, status: Status) -> Status {
+    // The repairs grow in this order, so it starts with the nodes that deposits can't do without.
+    let config = world.config;
+    let lacking = grants_needed(world).saturating_sub(working_replicas(world).len());
+    let mut nodes = vec![config.storage()];
+    nodes.extend(config.replicas_ids().filter(|node| !is_working(world, *node)).take(lacking));
+    nodes.extend(workers(world).next().is_none().then_some(NodeId(config.replicas as u16)));
+    nodes.extend(config.stonith.then(|| config.power()));
+    let remedy = find_remedy(world, nodes, &|after| {
+        let served = served(after);
+        served.len() > before.len() && !served.iter().any(|worker| lacks_stonith(after, worker))
+    });
+    let detail = format!("{} {}", status.detail, remedy.text).trim_end().to_owned();
+    Status { detail, remedy: remedy.inputs, ..status }
+}
+
+fn working_replicas(world: &World) -> NodeSet {
+    world.config.replicas_ids().filter(|node| is_working(world, *node)).collect()
+}
+
+fn is_depositing(world: &World, worker: NodeId) -> bool {
+    reaches_bank(world, worker) && running(world, worker).is_some_and(|worker| worker.job.is_some())
+}
+
+fn available(world: &World, served: &NodeSet) -> Status {
+    let who = tn!(
+        served.len() as u64,
+        "{workers} can get the lease and make deposits.",
+        "{workers} can take turns holding the lease.",
+        workers = world.in_words(served.iter())
+    );
+    let among: NodeSet = served.iter().flat_map(|worker| reached_replicas(world, worker)).collect();
+    let crashes = (among.len() - grants_needed(world)) as u64;
+    let status = |risk: &str| Status::new(Working, t!("Available."), format!("{who} {risk}").trim_end());
+    if served.iter().any(|worker| lacks_stonith(world, worker)) {
+        return status(t!("Without the power switch, a crashed leader can't be replaced."));
+    }
+    // If the workers reach different replicas, it matters which one crashes.
+    if served.iter().any(|worker| reached_replicas(world, worker).count() < among.len()) {
+        return status("");
+    }
+    let risk = match crashes {
+        0 => t!("Losing one more replica would stop all deposits.").to_owned(),
+        _ => tn!(
+            crashes,
+            "The lock service can survive {n} crash.",
+            "The lock service can survive {n} crashes."
+        ),
+    };
+    Status { margin: Some(Margin { crashes, among }), ..status(&risk) }
+}
+
+fn blocked(world: &World) -> Status {
+    let (count, all, needed) = (working_replicas(world).len(), world.config.replicas, grants_needed(world));
+    let closest =
+        workers(world).min_by_key(|node| (!can_get_lease(world, *node), !reaches_bank(world, *node)));
+    let detail = match closest {
+        None => t!("No worker is running.").to_owned(),
+        _ if !is_working(world, world.config.storage()) => {
+            t!("The bank isn't working, and it has the only copy of the account.").to_owned()
+        }
+        _ if count < needed => tn!(
+            count as u64,
+            "{n} of {all} replicas is working, but a new lease needs {needed}.",
+            "{n} of {all} replicas are working, but a new lease needs {needed}.",
+            all,
+            needed
+        ),
+        Some(worker) if !can_get_lease(world, worker) => {
+            t!("No worker can reach enough replicas: a new lease needs {needed} of the {all}.", needed, all)
+        }
+        Some(worker) if !reaches_bank(world, worker) => {
+            t!("No worker can both get a new lease and reach the bank.").to_owned()
+        }
+        Some(worker) => obstacle(world, worker),
+    };
+    let is_ending = workers(world).any(|node| {
+        is_depositing(world, node) && (!can_get_lease(world, node) || lacks_stonith(world, node))
+    });
+    Status::new(
+        Blocked,
+        if is_ending { t!("Deposits are about to stop.") } else { t!("No deposits.") },
+        detail,
+    )
+}
+
+fn quorum(world: &World, worker: NodeId) -> String {
+    t!(
+        "{worker} reaches {count} of {all} replicas, and a new lease needs {needed}.",
+        worker = world.title(worker),
+        count = reached_replicas(world, worker).count(),
+        all = world.config.replicas,
+        needed = grants_needed(world)
+    )
+}
+
+/// Says what keeps a running worker from making deposits.
+fn obstacle(world: &World, node: NodeId) -> String {
+    let worker = world.title(node);
+    if !can_get_lease(world, node) {
+        quorum(world, node)
+    } else if !reaches_bank(world, node) {
+        t!("{worker} can get the lease, but can't reach the bank.", worker)
+    } else if lacks_stonith(world, node) {
+        t!("{worker} can't take over, because STONITH needs the power switch.", worker)
+    } else {
+        t!("{worker} can't get a lease and finish a deposit in time.", worker)
+    }
+}
+
+fn rival_leases(world: &World, served: &NodeSet) -> Option<Status> {
+    let pair = rivals(world)?;
+    let detail = t!(
+        "The majority rule is off, so {workers} can hold the lease at the same time. Turn the rule on.",
+        workers = world.in_words(pair)
+    );
+    Some(Status::new(if served.is_empty() { Blocked } else { Partial }, t!("Risk of split brain."), detail))
+}
+
+/// Returns the status if the other workers have to wait out a lease that its holder can neither use nor release.
+fn abandoned_lease(world: &World, served: &NodeSet) -> Option<Status> {
+    let latest = world.monitors.leases.last()?.right;
+    let (node, heirs) = (latest.holder, || served.iter().filter(|node| *node != latest.holder));
+    let mut grants =
+        reached_replicas(world, heirs().next()?).filter_map(|replica| current_grant(world, replica));
+    let grant = grants.find(|grant| (grant.holder.worker, grant.token) == (node, latest.token))?;
+    let remembers = running(world, node).is_some_and(|worker| worker.boot == grant.holder.boot);
+    let is_in_use = remembers && (can_get_lease(world, node) || is_depositing(world, node));
+    if is_in_use || heirs().any(|heir| is_lease_free(world, heir)) {
+        return None;
+    }
+    let worker = world.title(node);
+    let cause = match (remembers, world.is_up(node)) {
+        (false, _) => t!("{worker} crashed without releasing it.", worker),
+        (true, false) => t!("{worker} is paused and can't release it.", worker),
+        (true, true) => t!("{worker} is cut off and can't release it.", worker),
+    };
+    let detail = format!("{cause} {}", t!("Another worker can take over once it expires."));
+    Some(Status::new(Recovering, t!("Waiting for the lease."), detail))
+}
+
+/// Returns the status if a worker still acts as the leader, although its lease has expired or changed hands.
+fn stale_leader(world: &World) -> Option<Status> {
+    let (config, latest) = (world.config, world.monitors.leases.last()?.right.holder);
+    let is_stale = |node| node != latest || !world.is_up(node);
+    let stale = world.ids().find(|node| acts_as_leader(world, *node) && is_stale(*node))?;
+    let (state, guard) = if config.fencing {
+        (Working, t!("The bank rejects its fencing token after seeing a newer one."))
+    } else if config.stonith {
+        (Working, t!("STONITH shuts it out before a new leader starts work."))
+    } else if config.conditional {
+        (Working, t!("Its conditional write fails if the balance has changed."))
+    } else {
+        (Partial, t!("Its late write could erase a deposit. Turn on fencing tokens."))
+    };
+    let headline = if state == Working {
+        t!("Available, despite a stale leader.")
+    } else {
+        t!("The account is at risk.")
+    };
+    let who = t!("{worker} might still write.", worker = world.title(stale));
+    Some(Status::new(state, headline, format!("{who} {guard}")))
+}
+
+fn side_note(world: &World, served: &NodeSet, nodes: NodeSet) -> SideNote {
+    let best = workers(world)
+        .filter(|node| nodes.contains(*node))
+        .max_by_key(|node| (served.contains(*node), reached_replicas(world, *node).count()));
+    let Some(worker) = best else {
+        // The scenes' partitions leave the bank within reach of both sides.
+        let is_working = served.iter().any(|worker| nodes.iter().any(|node| reaches(world, worker, node)));
+        let text = if is_working { t!("still reachable") } else { t!("no running worker") };
+        return SideNote { nodes, text: text.to_owned(), is_working };
+    };
+    let (count, all) = (reached_replicas(world, worker).count(), world.config.replicas);
+    let text = if served.contains(worker) {
+        t!("{count} of {all} replicas: can lead", count, all)
+    } else if !can_get_lease(world, worker) {
+        t!("{count} of {all} replicas: no new lease", count, all)
+    } else if reaches_bank(world, worker) {
+        t!("can't complete a deposit").to_owned()
+    } else {
+        t!("can't reach the bank").to_owned()
+    };
+    SideNote { nodes, text, is_working: served.contains(worker) }
+}
