@@ -62,14 +62,33 @@ pageTest("presenter mode hides the panels and enlarges the node labels", { size:
   await page.getByRole("tab", { name: "Story" }).waitFor({ state: "hidden" });
   const smallest = () =>
     page.locator(".seat text").evaluateAll((all) => Math.min(...all.map((text) => Number.parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a)));
-  // Five whole logs leave no room for 20 px at this size.
-  await eventually("text of 16 px", async () => (await smallest()) >= 16);
+  await eventually("text of 20 px", async () => (await smallest()) >= 19.99);
   await lab(page).focus();
   await page.keyboard.press("PageUp");
   await eventually("the last milestone", async () => (await state(page)).time < 700);
   await page.keyboard.press("f");
   await page.getByRole("tab", { name: "Story" }).waitFor();
 });
+
+// Returns the visible texts that are smaller than 20 px on the screen. It runs in the page.
+function smallTexts() {
+  const hasText = (element) => [...element.childNodes].some((child) => child.nodeType === Node.TEXT_NODE && child.data.trim());
+  const isSeen = (element) => element.checkVisibility({ visibilityProperty: true }) && element.getBoundingClientRect().width > 1 && !element.closest(".unseen");
+  const size = (element) => Number.parseFloat(getComputedStyle(element).fontSize) * (element.getScreenCTM?.().a ?? 1);
+  const texts = [...document.querySelectorAll(".presenting *")].filter((element) => hasText(element) && isSeen(element));
+  return texts.filter((element) => size(element) < 19.99).map((element) => `${element.textContent}: ${size(element)} px`);
+}
+
+for (const id of sample(["raft", "paxos", "pbft", "two-phase-commit", "quorum", "split-brain", "gossip", "clocks"], 3)) {
+  pageTest(`presenter mode has no text under 20 px in ${id}`, { size: "projector", route: `#/${id}` }, async ({ page }) => {
+    await seek(page, 700);
+    await button(page, "Present").click();
+    await page.getByRole("tab", { name: "Story" }).waitFor({ state: "hidden" });
+    // The stage takes a moment to follow its new size. If it never does, the assertion names the texts.
+    await eventually("large text", async () => (await page.evaluate(smallTexts)).length === 0).catch(() => {});
+    assert.deepEqual(await page.evaluate(smallTexts), []);
+  });
+}
 
 for (const [lab, scenario, ms] of sample(
   [

@@ -43,7 +43,7 @@ macro_rules! common_tests {
             quick the_layout_does_not_shift_during_a_scene,
             quick no_text_overlaps_other_text_or_leaves_the_stage,
             quick the_lab_opens_in_full_detail_at_every_size,
-            quick a_small_lab_shows_vector_clocks_on_its_cards_even_on_a_phone,
+            quick vector_clocks_are_shown_in_addition_to_the_state_even_on_a_phone,
             quick the_lab_keeps_its_figures_and_the_contents_of_its_cards_in_a_phones_embed,
             quick the_lab_keeps_its_subject_in_a_low_embed,
             quick every_lesson_keeps_its_figures_and_the_contents_of_its_cards_on_a_phone,

@@ -3,9 +3,11 @@
 use crate::plan_of;
 use netsplit_catalogue::{labs, lessons, resolve};
 use netsplit_draw::stage::arrange::{LayoutRequest, Viewport};
+use netsplit_draw::stage::cut::Stroke;
 use netsplit_draw::stage::cuts::{Cuts, CutsRequest};
 use netsplit_draw::stage::drawing::{Attention, Drawing, Stage};
 use netsplit_draw::stage::geometry::{Point, Rect};
+use netsplit_draw::stage::lane_cuts;
 use netsplit_draw::stage::layout::{Detail, Layout};
 use netsplit_draw::stage::look::Highlights;
 use netsplit_draw::stage::picture::staged;
@@ -121,28 +123,109 @@ pub fn no_text_overlaps_other_text_or_leaves_the_stage(lab: &'static Lab) {
 }
 
 pub fn the_lab_opens_in_full_detail_at_every_size(lab: &'static Lab) {
-    let (player, _) = resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid");
+    let player = opening(lab);
     for size in SIZES {
         assert_eq!(layout(&player, size).detail, Detail::Full, "{} on {size:?}", lab.about.id);
     }
 }
 
-pub fn a_small_lab_shows_vector_clocks_on_its_cards_even_on_a_phone(lab: &'static Lab) {
-    let light = Highlights { vector_clocks: true, ..Highlights::default() };
-    let (player, _) = resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid");
+fn opening(lab: &'static Lab) -> Player {
+    resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid").0
+}
+
+fn count_clocks(drawing: &Drawing) -> usize {
+    drawing.cards.iter().flatten().filter(|card| card.spoken_clock.is_some()).count()
+}
+
+pub fn vector_clocks_are_shown_in_addition_to_the_state_even_on_a_phone(lab: &'static Lab) {
+    let (player, light) = (opening(lab), Highlights { vector_clocks: true, ..Highlights::default() });
+    if player.world().clock_display().is_some() || player.frame().is_swarm() {
+        return;
+    }
+    let state = |drawing: &Drawing| -> Vec<_> {
+        drawing.cards.iter().flatten().map(|card| card.texts().cloned().collect::<Vec<_>>()).collect()
+    };
     // The key to the colours and a warning take some of the stage's height.
-    let detail = request(&player, (390.0, 445.0), &light).arrange().detail;
-    assert!(player.node_names().len() > 7 || detail <= Detail::Clock, "{detail:?}");
+    for size in [SIZES[1], (390.0, 445.0)] {
+        let (picture, layout, cuts) = (staged(&player, &light), layout(&player, size), Cuts::default());
+        assert_eq!(request(&player, size, &light).arrange(), layout);
+        let [with, without] = [&light, &Highlights::default()].map(|light| draw(&player, &layout, light).0);
+        assert_eq!(state(&with), state(&without));
+        assert!(player.node_names().len() > 7 || count_clocks(&with) > 0, "{size:?}");
+        for node in
+            player.frame().nodes.iter().map(|node| node.id).filter(|node| layout.spot(*node).is_some())
+        {
+            let attention = Attention { node: Some(node), ..Attention::default() };
+            let stage = Stage {
+                player: &player,
+                picture: &picture,
+                layout: &layout,
+                cuts: &cuts,
+                light: &light,
+                attention,
+            };
+            assert!(
+                stage.draw().cards[node.index()].as_ref().is_some_and(|card| card.spoken_clock.is_some())
+            );
+        }
+    }
+}
+
+#[test]
+fn every_server_shows_its_clock_at_every_size() {
+    let (player, light) = (raft(&[]), Highlights { vector_clocks: true, ..Highlights::default() });
+    for size in SIZES {
+        assert!(count_clocks(&draw(&player, &layout(&player, size), &light).0) >= 5, "{size:?}");
+    }
+}
+
+#[test]
+fn lanes_are_divided_where_the_stroke_is() {
+    let player = opening(labs::find("pbft").expect("a lab"));
+    let (layout, nodes) = (layout(&player, SIZES[0]), player.node_names().len());
+    let [first, second] = [0, 1].map(|node| Point::new(layout.size.0 * 0.7, layout.spots[node].middle().y));
+    let sides = |points: &[Point]| {
+        lane_cuts::divide(&Stroke::through(points.to_vec()), &layout, nodes).expect("long enough").sides
+    };
+    let [a, b, c, d] = Rect::around(second, 120.0, 40.0).corners();
+    assert_eq!(sides(&[a, b, c, d, a])[0], NodeSet::from(vec![NodeId(1)]), "a loop on a lane");
+    assert_eq!(sides(&[a, d])[0], NodeSet::from(vec![NodeId(1)]), "a stroke across a lane");
+    let [side, _] = sides(&[first.towards(second, 0.2), first.towards(second, 0.8) + Point::new(120.0, 0.0)]);
+    assert_ne!(side.contains(NodeId(0)), side.contains(NodeId(1)), "a slanted stroke between two lanes");
+}
+
+#[test]
+fn each_of_three_sides_has_a_note_and_a_stale_leader_is_marked() {
+    let mut player = raft(&[]);
+    cut(&mut player, |node| node == 1);
+    cut(&mut player, |node| node == 3);
+    player.seek_time(2_000 * MS);
+    let drawn = draw(&player, &layout(&player, SIZES[0]), &Highlights::default());
+    assert_eq!(drawn.1.notes.len(), 3);
+    assert_eq!(count(&texts(&drawn), "stale leader · term 1"), 1);
+}
+
+#[test]
+fn a_client_that_waits_too_long_says_for_how_long() {
+    let mut player = raft(&[]);
+    cut(&mut player, |node| node == 5);
+    let write = netsplit_kit::script::run_command(NodeId(5), "write", &[("key", "x"), ("value", "2")]);
+    player.act(&write).expect("a write");
+    for (ms, ending) in [(510, "waiting…"), (900, "400\u{a0}ms")] {
+        player.seek_time(ms * MS);
+        let words = texts(&draw(&player, &layout(&player, SIZES[0]), &Highlights::default()));
+        assert!(words.iter().any(|(text, _)| text.ends_with(ending)), "{words:?}");
+    }
 }
 
 pub fn the_lab_keeps_its_figures_and_the_contents_of_its_cards_in_a_phones_embed(lab: &'static Lab) {
-    let (player, _) = resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid");
+    let player = opening(lab);
     let detail = layout(&player, PHONE_EMBED).detail;
     assert!(detail <= Detail::Compact, "{detail:?}");
 }
 
 pub fn the_lab_keeps_its_subject_in_a_low_embed(lab: &'static Lab) {
-    let (player, _) = resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid");
+    let player = opening(lab);
     let least = plan_of(lab).low_embed_detail;
     let details = LOW_EMBEDS.map(|size| layout(&player, size).detail);
     assert!(details.iter().all(|detail| *detail <= least), "{details:?}");
@@ -281,13 +364,14 @@ fn a_cuts_line_crosses_every_link_between_its_sides_however_the_nodes_are_divide
         for (a, b) in sides[0].iter().flat_map(|a| sides[1].iter().map(move |b| (a, b))) {
             assert!(cuts.lines[0].crossing(&Route::Straight(a.middle(), b.middle())).is_some(), "{mask:07b}");
         }
+        assert!(layout.shown().all(|(_, spot)| !spot.room.overlaps_any(&cuts.notes)), "{mask:07b}");
         assert!(layout.shown().all(|(_, spot)| !spot.body.overlaps(&cuts.buttons[0])), "{mask:07b}");
     }
 }
 
 pub fn the_button_that_heals_a_partition_covers_no_card_on_a_phone(lab: &'static Lab) {
     let mut wrong = Vec::new();
-    let (mut player, _) = resolve::player(&preset::from_opening(lab).expect("it has one")).expect("valid");
+    let mut player = opening(lab);
     let (nodes, layouts) =
         (player.node_names().len(), [PHONE_EMBED, PHONE_LESSON].map(|size| layout(&player, size)));
     for alone in (0..nodes).step_by(nodes.div_ceil(effort(3, 12))) {
@@ -325,10 +409,10 @@ fn the_line_that_was_drawn_is_shown_and_each_side_says_whether_it_has_a_majority
     let drawn = draw(&player, &layout, &Highlights::default());
     assert!(drawn.1.lines[0].lines.concat().iter().all(|point| (point.y - y).abs() < 1e-6));
     let words: Vec<String> = texts(&drawn).into_iter().map(|(text, _)| text).collect();
+    let words = words.join(" ");
     assert!(
-        ["1 of 5: no majority", "4 of 5: a majority"]
-            .iter()
-            .all(|side| words.iter().any(|text| text == side))
+        ["1 of 5: can't commit", "4 of 5: a majority"].iter().all(|side| words.contains(side)),
+        "{words}"
     );
 }
 

@@ -226,6 +226,7 @@ impl HomePageDemo {
             tool: Tool::Kill,
             size,
             big: false,
+            is_presenting: false,
             reduced: self.reduced,
             insets: Some((16.0, 8.0)),
             light: Rc::new(Highlights { hidden, ..Highlights::default() }),

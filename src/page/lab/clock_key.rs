@@ -1,11 +1,13 @@
-//! The key to the vector clocks. A small card tells the entries apart only by their colours and their order.
+//! The key to the vector clocks. A card tells the entries apart only by their colours and their order.
 
 use netsplit_draw::class::class;
-use netsplit_draw::stage::picture::NAMED_ENTRIES_MAX;
 use netsplit_draw::stage::shape::hue;
 use netsplit_engine::controls::Playback;
 use netsplit_text::t;
 use yew::prelude::*;
+
+/// With more nodes than this, the key would crowd out the stage.
+const NAMED_ENTRIES_MAX: usize = 9;
 
 /// Renders each node's name in the colour of its entry, while the reader has vector clocks switched on.
 pub fn clock_key_view(playback: &Playback) -> Html {

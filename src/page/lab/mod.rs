@@ -379,14 +379,15 @@ impl LabPage {
 
     fn drawing(&self) -> Html {
         let Some(size) = self.size else { return unmeasured_stage_view() };
+        let is_presenting = self.panels.as_ref().is_some_and(|panels| panels.is_presenting());
         stage_view(StageProps {
             player: self.playback.current_player(Side::Left).clone(),
             time: self.playback.playhead_time_us(),
             selection: self.playback.selection,
             tool: self.playback.tool,
             size,
-            big: self.panels.as_ref().is_some_and(|panels| panels.is_presenting())
-                || self.should_enlarge_lesson_stage(),
+            big: is_presenting || self.should_enlarge_lesson_stage(),
+            is_presenting,
             reduced: self.reduced,
             insets: Some(if self.is_lesson_without_tools() { LESSON_INSETS } else { INSETS }),
             light: self.highlights(),

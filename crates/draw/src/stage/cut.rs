@@ -28,9 +28,10 @@ pub struct DrawnCut {
 const STEP: f64 = 4.0;
 /// A stroke shorter than this counts as a click.
 const SHORTEST: f64 = 24.0;
-/// The lower and upper bounds on how far a stroke may end from its start and still count as a closed loop.
-/// Within these bounds, the tolerance is a tenth of the stroke's length.
-const CLOSING: (f64, f64) = (36.0, 90.0);
+/// A stroke is a closed loop if it ends within this distance of its start, or within a fifth of its length.
+const CLOSING: f64 = 36.0;
+/// A stroke is meant to be straight if it is at most this much longer than the distance between its ends.
+const STRAIGHT: f64 = 1.04;
 /// The distance over which the direction at each end of a stroke is measured. Using only the last few pixels
 /// would mostly measure jitter.
 const TAIL: f64 = 24.0;
@@ -65,7 +66,7 @@ impl Stroke {
         if drawn < SHORTEST {
             return None;
         }
-        let near = (drawn * 0.1).clamp(CLOSING.0, CLOSING.1);
+        let near = (drawn * 0.2).max(CLOSING);
         let closed = first.distance(last) < near && drawn > 4.0 * near;
         let (line, region) = if closed {
             (self.points.clone(), self.points.clone())
@@ -96,8 +97,9 @@ impl Stroke {
         let (start, after) = tail(Box::new(points.iter()));
         let (end, before) = tail(Box::new(points.iter().rev()));
         let way = (end - start).unit();
-        let out_start = after.map_or(way * -1.0, |after| (start - after).unit());
-        let out_end = before.map_or(way, |before| (end - before).unit());
+        let is_bent = length(points) > STRAIGHT * start.distance(end);
+        let out_start = after.filter(|_| is_bent).map_or(way * -1.0, |after| (start - after).unit());
+        let out_end = before.filter(|_| is_bent).map_or(way, |before| (end - before).unit());
         let mut line = vec![start + out_start * reach];
         line.extend(points);
         line.push(end + out_end * reach);
@@ -201,6 +203,13 @@ mod tests {
             let division = stroke(&line).divide(SIZE, &nodes()).unwrap();
             assert_eq!(sorted(&division), [vec![0, 3, 4], vec![1, 2]]);
         }
+    }
+
+    #[test]
+    fn a_slip_at_the_end_of_a_straight_stroke_does_not_turn_it() {
+        let division =
+            stroke(&[(20.0, 370.0), (360.0, 370.0), (380.0, 390.0)]).divide(SIZE, &nodes()).unwrap();
+        assert_eq!(sorted(&division), [vec![0, 1, 4], vec![2, 3]]);
     }
 
     #[test]

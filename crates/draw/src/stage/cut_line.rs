@@ -1,9 +1,11 @@
 //! Finds the line to show for a cut. It is the line that the reader drew, if that still separates the sides.
 //! Otherwise it is the straight line with the most room, or failing that a line through the gaps between cards.
+//! Between lanes, it is always straight.
 
 use super::contour::borders;
 use super::cut::{DrawnCut, Stroke};
 use super::geometry::{Point, Rect, crossing, length, point_at};
+use super::lane_cuts::Bands;
 use super::layout::{Layout, Spot};
 use super::route::Route;
 use netsplit_engine::player::CutStroke;
@@ -48,6 +50,9 @@ impl CutLine {
             let ends: Vec<_> = cut.sides.iter().flat_map(NodeSet::iter).collect();
             line.lines
                 .extend(Route::between(layout, ends[0].into(), ends[1].into()).map(|route| tick(&route)));
+        } else if let Some(bands) = Bands::of(layout, nodes) {
+            line.lines = bands.borders(&cut.sides);
+            line.region = (cut.sides.len() == 2).then(|| (bands.region(&cut.sides[0]), 0));
         } else if let Some((drawn, side)) = line.drawn(layout, strokes).or_else(straight) {
             let mut points = drawn.line;
             points.extend(points.first().copied().filter(|_| drawn.closed));
@@ -107,6 +112,17 @@ impl CutLine {
         let on_stage = Rect::around(nearest, 0.0, 0.0).pushed_into(&stage, 0.0).at;
         let ends = [1.0, -1.0].map(|sign| stage.exit(on_stage, across.turned() * sign));
         self.divide(&Stroke::through(torn(&ends, TOOTH.1.min(gap / 4.0))), layout)
+    }
+
+    /// Returns whether the cut lies between two points.
+    pub fn crosses(&self, a: Point, b: Point) -> bool {
+        let mut pieces = self.lines.iter().flat_map(|line| line.windows(2));
+        pieces.any(|piece| crossing(a, b, piece[0], piece[1]).is_some())
+    }
+
+    pub fn runs_through(&self, area: Rect) -> bool {
+        let corners = area.corners();
+        self.crosses(corners[0], corners[2]) || self.crosses(corners[1], corners[3])
     }
 
     /// Returns the fraction of its way at which a route first crosses the cut.

@@ -1,14 +1,14 @@
-//! Draws cuts: their lines, the tint of each side, whether each side has a majority, and the button that heals.
+//! Draws cuts: their lines, the tint of each side, what each side can still do, and the button that heals.
 
 use super::cut_line::CutLine;
-use super::geometry::{Point, Rect, crossing, length, nearest_place, path, point_at};
-use super::groups;
+use super::geometry::{Point, Rect, length, nearest_place, path, point_at};
 use super::layout::Layout;
 use super::shape::{Align, Shapes, Text, side_class};
 use super::text::Font;
+use super::{groups, side_notes};
 use crate::numbers::{px, translate};
 use netsplit_engine::player::CutStroke;
-use netsplit_sim::{Cut, CutId, Group, NodeSet};
+use netsplit_sim::{Cut, CutId, Group, SideNote};
 use netsplit_text::t;
 
 const BUTTON_HEIGHT: f64 = 26.0;
@@ -20,18 +20,19 @@ pub struct CutsRequest {
     pub nodes: usize,
     pub groups: Vec<Group>,
     pub strokes: Vec<CutStroke>,
-    /// The voters and those of them that are up, if majorities matter.
-    pub voters: Option<(NodeSet, NodeSet)>,
+    pub notes: Vec<SideNote>,
 }
 
 /// The cuts as they are drawn.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Cuts {
     pub lines: Vec<CutLine>,
-    /// The tints, the lines and the words about majorities. They lie beneath the cards.
+    /// The tints, the lines and the sides' notes. They lie beneath the cards.
     pub shapes: Shapes,
     /// The place of each cut's button, in the order of `lines`.
     pub buttons: Vec<Rect>,
+    /// The places of the sides' notes.
+    pub notes: Vec<Rect>,
 }
 
 impl Cuts {
@@ -51,8 +52,10 @@ impl Cuts {
         // Only the latest partition is tinted, because overlapping tints would be unreadable.
         let latest = out.lines.iter().rev().find(|line| !line.single);
         let mut tints = Shapes::default();
-        if let Some(line) = latest {
-            tint(&mut tints, line, layout);
+        match latest {
+            Some(line) if request.notes.is_empty() => tint(&mut tints, line, layout),
+            Some(_) => side_notes::tint(&mut tints, &request.notes, &out.lines, layout, request.nodes),
+            None => {}
         }
         out.shapes.group(Vec::new(), tints);
         let mut regions = Shapes::default();
@@ -64,18 +67,18 @@ impl Cuts {
             taken.push(button);
             out.buttons.push(button);
         }
-        match (&request.voters, &out.lines[..]) {
-            (_, [line]) if line.single || line.cut.one_way => {}
-            // A voter on neither side reaches both, so counting the sides would mislead.
-            (Some((voters, _)), [line])
-                if voters.iter().any(|voter| line.cut.sides.iter().all(|side| !side.contains(voter))) => {}
-            (Some((voters, up)), [line]) => {
-                for side in 0..line.sides.len() {
-                    majority(&mut out.shapes, (line, side), (voters, up), layout, &mut taken);
+        match &out.lines[..] {
+            [line] if line.single || line.cut.one_way => {}
+            [line] if request.notes.is_empty() => caption(&mut out.shapes, line, layout, &taken),
+            lines => {
+                // Lanes fill the stage, so a note has to lie on them.
+                taken.retain(|area| Some(*area) != layout.lanes());
+                for note in &request.notes {
+                    let place = side_notes::write(&mut out.shapes, note, lines, layout, &taken);
+                    taken.extend(place);
+                    out.notes.extend(place);
                 }
             }
-            (None, [line]) => caption(&mut out.shapes, line, layout, &taken),
-            _ => {}
         }
         out
     }
@@ -166,76 +169,13 @@ fn caption(out: &mut Shapes, line: &CutLine, layout: &Layout, taken: &[Rect]) {
     let Some(end) = points().min_by(|a, b| (a.x + a.y).total_cmp(&(b.x + b.y))) else { return };
     let is_free = |place: &Rect| {
         !place.overlaps_any(taken)
-            && !runs_through(line, place.inflated(3.0))
+            && !line.runs_through(place.inflated(3.0))
             && points().any(|point| place.distance_to(point) < 30.0)
     };
     let size = (Font::SmallBold.width(text), Font::SmallBold.height());
     if let Some(place) = nearest_place(size, end, &layout.bounds().inflated(-6.0), is_free) {
         out.text(text, (place.middle(), Align::Middle), Font::SmallBold, ("toned halo", "tone-bad"));
     }
-}
-
-fn crosses(line: &CutLine, a: Point, b: Point) -> bool {
-    line.lines
-        .iter()
-        .flat_map(|line| line.windows(2))
-        .any(|piece| crossing(a, b, piece[0], piece[1]).is_some())
-}
-
-fn runs_through(line: &CutLine, area: Rect) -> bool {
-    let corners = area.corners();
-    crosses(line, corners[0], corners[2]) || crosses(line, corners[1], corners[3])
-}
-
-/// Says, in a free place on one side, whether that side has a majority.
-fn majority(
-    out: &mut Shapes,
-    (line, side): (&CutLine, usize),
-    (voters, up): (&NodeSet, &NodeSet),
-    layout: &Layout,
-    taken: &mut Vec<Rect>,
-) {
-    let members = || line.cut.sides[side].iter().filter(|node| voters.contains(*node));
-    let Some(bounds) =
-        members().filter_map(|node| layout.spot(node)).map(|spot| spot.body).reduce(Rect::union)
-    else {
-        return;
-    };
-    let (count, all) = (members().filter(|node| up.contains(*node)).count(), voters.len());
-    let (text, tone) = if 2 * count > all {
-        (t!("{count} of {all}: a majority", count, all), "tone-good")
-    } else {
-        (t!("{count} of {all}: no majority", count, all), "tone-bad")
-    };
-    let distance =
-        |side: &Vec<Rect>, at: Point| side.iter().map(|card| card.distance_to(at)).fold(f64::MAX, f64::min);
-    let is_allowed = |place: &Rect| {
-        let at = place.middle();
-        let nearest = line.sides[side].iter().min_by(|a, b| a.distance_to(at).total_cmp(&b.distance_to(at)));
-        !place.inflated(3.0).overlaps_any(taken)
-            && line.sides.iter().all(|other| distance(other, at) >= distance(&line.sides[side], at))
-            && nearest.is_some_and(|card| !crosses(line, at, card.middle()))
-            && !runs_through(line, place.inflated(5.0))
-    };
-    // Messages travel through the middle of the stage, so prefer the far edge of the side.
-    let near = bounds.exit(bounds.middle(), (bounds.middle() - layout.bounds().middle()).unit());
-    let (one, two) = (vec![text.clone()], text.splitn(2, ": ").map(str::to_owned).collect());
-    for (lines, avoided) in
-        [(&one, layout.ellipse), (&two, layout.ellipse), (&one, Rect::default()), (&two, Rect::default())]
-    {
-        let width = lines.iter().map(|line| Font::Bold.width(line)).fold(0.0, f64::max);
-        let size = (width, Font::Bold.height() * lines.len() as f64);
-        let is_allowed = |place: &Rect| !is_inside_ellipse(place.middle(), &avoided) && is_allowed(place);
-        if let Some(place) = nearest_place(size, near, &layout.bounds().inflated(-8.0), is_allowed) {
-            out.lines(lines, place.middle(), Font::Bold, ("toned halo", tone));
-            return taken.push(place);
-        }
-    }
-}
-
-fn is_inside_ellipse(point: Point, bounds: &Rect) -> bool {
-    let way = point - bounds.middle();
-    Point::new(way.x / bounds.width.max(1.0), way.y / bounds.height.max(1.0)).length() < 0.5
 }
 
 /// Returns the visible text of a cut's button.

@@ -2,6 +2,7 @@
 //! [`Drawing`], and differ only in that the page's is interactive.
 
 use super::card::{CardContext, CardDrawing, CardSize, LogGrid, fitted, timeout_bar};
+use super::clock_rows::ClockRows;
 use super::cuts::{Cuts, CutsRequest};
 use super::figures::causal_order::{self, Plan};
 use super::figures::{self, FigureContext, sequence};
@@ -9,13 +10,15 @@ use super::geometry::{Point, Rect};
 use super::in_flight::{self, Flight};
 use super::layout::{Detail, Layout};
 use super::look::Highlights;
+use super::picture::shows_clocks;
 use super::route::Route;
 use super::shape::{Shapes, Text};
 use super::tokens::{self, Placer, Token, Wanted};
-use super::{groups, links};
+use super::waiting::with_waiting_time;
+use super::{groups, links, side_notes};
 use netsplit_engine::player::Player;
 use netsplit_sim::{
-    CardId, Frame, Health, MessageRecord, NodeId, NodeSet, Part, Payload, PayloadContent, Picture, Tone,
+    CardId, Frame, Health, MessageRecord, NodeId, Part, Payload, PayloadContent, Picture, Tone,
 };
 
 /// How far messages keep to the right of their line, so that a request and its reply pass each other, and how
@@ -57,7 +60,7 @@ pub struct Drawing {
     /// Indexed like the picture's cards. `None` for those that aren't on the stage.
     pub cards: Vec<Option<CardDrawing>>,
     pub timeouts: Shapes,
-    /// The messages that show words or cells.
+    /// The nodes' vector clocks, and the messages that show words or cells.
     pub messages: Shapes,
     /// The selected node's full card, if the layout shows less than that.
     pub close_up: Option<CardDrawing>,
@@ -73,15 +76,12 @@ impl CutsRequest {
         if frame.cuts.is_empty() {
             return CutsRequest::default();
         }
-        let up = |voters: &NodeSet| {
-            voters.iter().filter(|node| frame.nodes[node.index()].health == Health::Up).collect()
-        };
         CutsRequest {
             cuts: frame.cuts.clone(),
             nodes: frame.nodes.len(),
             groups: picture.groups.clone(),
             strokes: player.cut_strokes().to_vec(),
-            voters: picture.voters.as_ref().map(|voters| (voters.clone(), up(voters))),
+            notes: side_notes::of(player, picture),
         }
     }
 }
@@ -151,8 +151,38 @@ fn context<'a>(
 /// The type of [`draw_figures`], which the page loads after its first frame.
 pub type DrawFigures = fn(&Stage, &mut Drawing) -> Option<Vec<Flight>>;
 
-/// Draws the figures and a lesson's rings. If messages travel inside a figure, also returns them.
+/// Draws the figures, a lesson's rings and the vector clocks. If messages travel inside a figure, also returns them.
 pub fn draw_figures(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
+    let flights = draw_backdrop(stage, out);
+    out.backdrop.remove_text_under(&stage.cuts.notes);
+    if shows_clocks(stage.player, stage.light) {
+        draw_clocks(stage, out);
+    }
+    flights
+}
+
+fn draw_clocks(stage: &Stage, out: &mut Drawing) {
+    let (rows, selected) = (ClockRows::new(stage.player, stage.picture, stage.layout), stage.attention.node);
+    let loose = out.backdrop.texts().into_iter().chain(stage.cuts.shapes.texts()).map(Text::bounds);
+    let mut taken: Vec<Rect> =
+        out.cards.iter().flatten().flat_map(CardDrawing::text_bounds).chain(loose).collect();
+    taken.extend(out.close_up.as_ref().map(|card| card.body));
+    let others =
+        (0..stage.player.node_names().len()).map(NodeId::from).filter(|node| Some(*node) != selected);
+    for node in selected.into_iter().chain(others).filter(|node| !stage.light.dims(*node)) {
+        let Some(Some(card)) = out.cards.get_mut(node.index()) else { continue };
+        let place = if Some(node) == selected {
+            Some(rows.draw_in_full(&mut out.messages, node, out.close_up.as_ref().unwrap_or(card)))
+        } else {
+            rows.draw(&mut out.messages, node, &taken)
+        };
+        card.spoken_clock = place.map(|_| rows.spoken(node));
+        taken.extend(place);
+        out.solids.extend(place);
+    }
+}
+
+fn draw_backdrop(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
     let Stage { player, picture, layout, light, .. } = *stage;
     figures::draw(
         &mut out.backdrop,
@@ -207,6 +237,7 @@ impl Stage<'_> {
         let earlier = flashes.then(|| player.earlier_picture()).flatten();
         let cards = cards((picture, layout), (&frame, player.node_names()), earlier.as_deref(), time);
         let mut out = Drawing { cards, close_up: self.close_up(&frame), ..Drawing::default() };
+        self.show_waiting_times(&mut out.cards, &frame);
         groups::draw(&mut out.backdrop, &picture.groups, layout);
         for (nth, (card, drawn)) in picture.cards.iter().zip(&out.cards).enumerate() {
             let Some(drawn) = drawn.as_ref().filter(|_| !light.dims(nth.into())) else { continue };
@@ -230,10 +261,24 @@ impl Stage<'_> {
         out
     }
 
+    fn show_waiting_times(&self, cards: &mut [Option<CardDrawing>], frame: &Frame) {
+        let (Stage { player, picture, layout, .. }, grid) = (*self, LogGrid::default());
+        for (id, spot) in layout.shown() {
+            let nth = id.index();
+            if let Some(card) =
+                picture.cards.get(nth).and_then(|card| with_waiting_time(card, nth.into(), player))
+            {
+                let cx = context(nth, frame, player.node_names(), &grid, player.playhead_time_us());
+                cards[nth] = Some(CardDrawing::new(&card, spot, layout.detail, cx));
+            }
+        }
+    }
+
     /// Draws the selected node's full card over its smaller form.
     fn close_up(&self, frame: &Frame) -> Option<CardDrawing> {
         let node = self.attention.node.filter(|_| self.layout.detail > Detail::Full)?;
         let card = netsplit_sim::Card { queue: None, ..self.picture.cards.get(node.index())?.clone() };
+        let card = with_waiting_time(&card, node, self.player).unwrap_or(card);
         let (size, grid) = (CardSize::of(&card), LogGrid::of(self.picture));
         let room = size.spot(self.layout.spot(node)?.middle(), Detail::Full, 1.0).room;
         let spot = size.spot(room.pushed_inside(self.layout.size, 4.0).middle(), Detail::Full, 1.0);
@@ -292,22 +337,31 @@ impl Stage<'_> {
         })
     }
 
-    fn content(&self, flight: &Flight) -> PayloadContent {
-        let sent = self.player.trace().event(flight.sent_by).filter(|_| self.light.vector_clocks);
-        match sent.filter(|_| self.player.world().clock_display().is_none()) {
-            Some(event) => PayloadContent::VectorClock(event.clock.vector.to_vec()),
+    /// Returns what a message shows. While a node is selected, only its own messages show their clocks.
+    fn content(&self, flight: &Flight, clock_entries: Option<usize>) -> PayloadContent {
+        let is_followed =
+            self.attention.node.is_none_or(|node| [flight.name.from, flight.name.to].contains(&node));
+        match self.player.trace().event(flight.sent_by).zip(clock_entries).filter(|_| is_followed) {
+            Some((event, count)) => {
+                PayloadContent::VectorClock(event.clock.vector.iter().copied().take(count).collect())
+            }
             None => self.payload(flight.number).map(|payload| payload.content.clone()).unwrap_or_default(),
         }
     }
 
-    fn wanted<'a>(&self, flight: &'a Flight, cards: &[Option<CardDrawing>]) -> Wanted<'a> {
+    fn wanted<'a>(
+        &self,
+        flight: &'a Flight,
+        cards: &[Option<CardDrawing>],
+        clock_entries: Option<usize>,
+    ) -> Wanted<'a> {
         let Flight { number, name, .. } = *flight;
         let slot = self.slot(number, name.to, cards).or_else(|| self.slot(number, name.from, cards));
         let slot = slot.filter(|_| has_log(name.to, cards));
         let is_chosen = [self.attention.message, self.attention.hovered].contains(&Some(number));
         Wanted {
             flight,
-            content: self.content(flight),
+            content: self.content(flight, clock_entries),
             slot: slot.map(|slot| (slot.width, slot.height)),
             is_chosen,
         }
@@ -334,7 +388,10 @@ impl Stage<'_> {
 
     fn messages(&self, out: &mut Drawing, flights: Vec<Flight>) {
         let Stage { player, attention, .. } = *self;
-        let wanted: Vec<Wanted> = flights.iter().map(|flight| self.wanted(flight, &out.cards)).collect();
+        let entries = shows_clocks(player, self.light)
+            .then(|| ClockRows::new(player, self.picture, self.layout).entries);
+        let wanted: Vec<Wanted> =
+            flights.iter().map(|flight| self.wanted(flight, &out.cards, entries)).collect();
         let tokens: Vec<Token> =
             if wanted.is_empty() { Vec::new() } else { self.placer(out, &flights).tokens(&wanted) };
         for (flight, token) in flights.iter().zip(&tokens) {
@@ -351,6 +408,7 @@ impl Stage<'_> {
         let in_cards = out.cards.iter().flatten().flat_map(CardDrawing::text_bounds);
         let texts = loose
             .chain(in_cards)
+            .chain(out.messages.texts().into_iter().map(Text::bounds))
             .chain(self.attention.bar)
             .chain(self.cuts.buttons.iter().copied())
             .collect();

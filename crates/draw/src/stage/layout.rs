@@ -16,8 +16,6 @@ pub enum Detail {
     Full,
     /// The header and the first part.
     Compact,
-    /// Like `Compact`, but without queues and speech bubbles, to leave room for vector clocks.
-    Clock,
     Header,
     /// A circle with the node's short name.
     Dot,
@@ -80,6 +78,8 @@ pub struct Layout {
     pub groups: Vec<Option<Rect>>,
     /// Indexed like the picture's figures. `None` for those that the arrangement leaves out.
     pub figures: Vec<Option<Rect>>,
+    /// The index of the figure in which every node has a lane, if there is one.
+    pub lane_figure: Option<usize>,
     /// The bounds of the ellipse through the middles of a ring's cards, if there is a ring.
     pub ellipse: Rect,
     /// The cards on that ring, clockwise from the top.
@@ -96,6 +96,11 @@ impl Layout {
 
     pub fn shown(&self) -> impl Iterator<Item = (CardId, &Spot)> + Clone {
         (0..).map(CardId).zip(&self.spots).filter(|(_, spot)| spot.is_shown)
+    }
+
+    /// Returns the area of the nodes' lanes, if the stage shows any.
+    pub fn lanes(&self) -> Option<Rect> {
+        *self.figures.get(self.lane_figure?)?
     }
 
     pub fn bounds(&self) -> Rect {

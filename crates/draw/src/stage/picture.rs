@@ -2,14 +2,9 @@
 
 use super::look::Highlights;
 use netsplit_engine::player::Player;
-use netsplit_sim::{CardForm, Figure, NodeId, Part, Picture};
+use netsplit_sim::{CardForm, Figure, NodeId, Picture};
 use netsplit_text::capital;
 use std::rc::Rc;
-
-/// How many events are searched, backwards from the playhead, for the one before a node's latest.
-const EVENTS_SEARCHED: u64 = 400;
-/// With more nodes than this, naming the entries of a vector clock would crowd out the rest of a card.
-pub const NAMED_ENTRIES_MAX: usize = 9;
 
 /// Returns the picture to draw. It is empty for a swarm that has none.
 pub fn staged(player: &Player, light: &Highlights) -> Rc<Picture> {
@@ -30,9 +25,13 @@ pub fn staged(player: &Player, light: &Highlights) -> Rc<Picture> {
             };
         }
     }
-    // A lab whose nodes keep their own logical clocks shows those instead.
-    if light.vector_clocks && player.world().clock_display().is_none() {
-        add_vector_clocks(Rc::make_mut(&mut picture), player);
+    if shows_clocks(player, light) {
+        // Each node wears the colour of its entry.
+        for (card, hue) in
+            Rc::make_mut(&mut picture).cards.iter_mut().zip(1..=player.node_names().len() as u64)
+        {
+            card.hue = Some(hue);
+        }
     }
     picture
 }
@@ -58,34 +57,7 @@ fn rename(figures: &mut [Figure], node: NodeId, title: &str, label: &str) {
     }
 }
 
-/// Makes each node's vector clock the first part of its card, so that even a compact card shows it.
-fn add_vector_clocks(picture: &mut Picture, player: &Player) {
-    let (last, nodes) = (player.current_instant().events, player.node_names().len());
-    let recent =
-        (last.saturating_sub(EVENTS_SEARCHED) + 1..=last).rev().filter_map(|nth| player.trace().event(nth));
-    let recent: Vec<_> = recent.collect();
-    let names = if nodes <= NAMED_ENTRIES_MAX { short_names(player.node_titles()) } else { Vec::new() };
-    for (node, card) in player.frame().nodes.iter().zip(&mut picture.cards) {
-        let entries = player.world().vector_clock(node.id).to_vec();
-        let mut own = recent.iter().filter(|event| event.node == node.id).map(|event| &event.clock.vector);
-        let changed = match (own.next(), own.next()) {
-            (Some(now), Some(before)) => now.iter().zip(before).map(|(now, before)| now != before).collect(),
-            (now, _) => (0..nodes).map(|nth| now.is_some() && nth == node.id.index()).collect(),
-        };
-        card.parts.insert(0, Part::VectorClock { names: names.clone(), entries, changed });
-        card.hue = Some(u64::from(node.id.0) + 1);
-    }
-}
-
-/// Shortens titles so that they fit above the entries of a vector clock: *Bank A* becomes *A*, *Worker 2*
-/// becomes *W2*, and *Coordinator* becomes *Coo*.
-fn short_names(titles: &[String]) -> Vec<String> {
-    let shorten = |title: &String| match title.rsplit_once(' ') {
-        Some((kind, number)) if number.parse::<u8>().is_ok() => {
-            kind.chars().take(1).chain(number.chars()).collect()
-        }
-        Some((_, letter)) if letter.len() == 1 => letter.to_owned(),
-        _ => title.chars().take(3).collect(),
-    };
-    titles.iter().map(shorten).collect()
+/// Returns whether the stage adds vector clocks. A lab whose nodes keep their own clocks shows those instead.
+pub fn shows_clocks(player: &Player, light: &Highlights) -> bool {
+    light.vector_clocks && player.world().clock_display().is_none()
 }

@@ -145,6 +145,21 @@ impl Shapes {
         out
     }
 
+    /// Removes the text that any of `covers` would partly hide.
+    pub fn remove_text_under(&mut self, covers: &[Rect]) {
+        fn remove(shapes: &mut Vec<Shape>, cover: &Rect) {
+            shapes.retain(|shape| !matches!(shape, Shape::Text(text) if text.bounds().overlaps(cover)));
+            for shape in shapes {
+                if let Shape::Group(_, inner) = shape {
+                    remove(inner, cover);
+                }
+            }
+        }
+        for cover in covers {
+            remove(&mut self.0, cover);
+        }
+    }
+
     /// Renders the shapes as SVG elements.
     pub fn view(&self) -> Html {
         element("g", Vec::new(), self.0.iter().map(Shape::view)).into()

@@ -86,6 +86,23 @@ impl Font {
         rest
     }
 
+    /// Breaks `text` at spaces into lines of at most `room` px. If it needs several, a colon also ends a line.
+    pub fn wrapped(self, text: &str, room: f64) -> Vec<String> {
+        if self.width(text) <= room {
+            return vec![text.to_owned()];
+        }
+        let mut lines: Vec<String> = Vec::new();
+        for word in text.split(' ') {
+            match lines.last_mut() {
+                Some(line) if !line.ends_with(':') && self.width(&format!("{line} {word}")) <= room => {
+                    line.extend([" ", word])
+                }
+                _ => lines.push(word.to_owned()),
+            }
+        }
+        lines
+    }
+
     /// Breaks `text` into at most two lines of similar length, each at most `room` px wide.
     pub fn two_lines(self, text: &str, room: f64) -> Vec<String> {
         let wider_half = |at: &usize| self.width(&text[..*at]).max(self.width(&text[at + 1..]));

@@ -62,6 +62,7 @@ impl ComparePage {
             tool: self.playback.tool,
             size: self.sizes[side as usize],
             big: self.shown.is_presenting(),
+            is_presenting: self.shown.is_presenting(),
             reduced: self.reduced,
             insets: Some((8.0, 8.0)),
             light: Rc::new(Highlights { spot: self.shown.spot, ..Highlights::default() }),

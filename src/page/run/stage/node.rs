@@ -63,7 +63,8 @@ pub fn NodeCard(props: &NodeProps) -> Html {
     let NodeProps { facts, card, callbacks, .. } = props;
     let focused = use_state(|| false);
     let spoken = use_rate_limited_text(facts.spoken.clone(), *focused);
-    let words: Vec<&str> = card.texts().map(|text| text.text.as_str()).collect();
+    let words: Vec<&str> =
+        card.texts().map(|text| text.text.as_str()).chain(card.spoken_clock.as_deref()).collect();
     let description = use_rate_limited_text(words.join(", "), *focused);
     let node = facts.id;
     let on_focus = {

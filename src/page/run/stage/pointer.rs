@@ -7,7 +7,8 @@ use netsplit_draw::stage::cut::{DrawnCut, Stroke};
 use netsplit_draw::stage::drawing::Drawing;
 use netsplit_draw::stage::geometry::{Point, Rect};
 use netsplit_draw::stage::in_flight::Flight;
-use netsplit_draw::stage::layout::{Layout, Spot};
+use netsplit_draw::stage::lane_cuts;
+use netsplit_draw::stage::layout::Layout;
 use netsplit_draw::stage::links::nearest_link;
 use netsplit_engine::controls::{Msg, PlayerHandle, Selection, Tool};
 use netsplit_engine::player::network_links::command_for_drag;
@@ -171,9 +172,7 @@ impl PointerContext {
     }
 
     fn divide(&self, stroke: &Stroke) -> Option<DrawnCut> {
-        let nodes: Vec<Point> =
-            self.layout.spots.iter().take(self.frame.nodes.len()).map(Spot::middle).collect();
-        stroke.divide(self.layout.size, &nodes)
+        lane_cuts::divide(stroke, &self.layout, self.frame.nodes.len())
     }
 
     /// Returns whether dragging from one node to another sends a message.

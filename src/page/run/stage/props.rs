@@ -17,8 +17,10 @@ pub struct StageProps {
     pub tool: Tool,
     /// The size of the stage, in CSS pixels.
     pub size: (f64, f64),
-    /// Whether to draw everything larger, for presenter mode.
+    /// Whether to draw everything larger, for a lesson on a large screen or for presenter mode.
     pub big: bool,
+    /// Whether text has to be legible across a room, even if the cards then show less.
+    pub is_presenting: bool,
     /// Whether motion is reduced, so that messages move in steps instead of gliding.
     pub reduced: bool,
     /// The margins at the top and the bottom of the stage, in pixels. Defaults to small ones.

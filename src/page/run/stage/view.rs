@@ -18,7 +18,7 @@ use netsplit_draw::numbers::{number, px};
 use netsplit_draw::stage::arrange::LayoutRequest;
 use netsplit_draw::stage::card::CardDrawing;
 use netsplit_draw::stage::cut::DrawnCut;
-use netsplit_draw::stage::cuts::{Cuts, CutsRequest};
+use netsplit_draw::stage::cuts::Cuts;
 use netsplit_draw::stage::drawing::{Attention, Stage};
 use netsplit_draw::stage::figure::card;
 use netsplit_draw::stage::geometry::Rect;
@@ -56,8 +56,8 @@ static SWARM: Lazy<fn(&StageProps) -> Html> =
 /// Returns the layout to draw, which follows changes smoothly and includes the nodes that have been dragged.
 #[hook]
 fn use_layout(picture: &Picture, props: &StageProps, offsets: &Rc<RefCell<NodeDragOffsets>>) -> Rc<Layout> {
-    let wanted =
-        use_memo(LayoutRequest::new(picture, props.viewport(), &props.light.hidden), LayoutRequest::arrange);
+    let request = if props.is_presenting { LayoutRequest::for_presenter } else { LayoutRequest::new };
+    let wanted = use_memo(request(picture, props.viewport(), &props.light.hidden), LayoutRequest::arrange);
     let animated = use_animated_layout(&wanted, props.reduced);
     use_memo((animated, offsets.borrow().clone()), |(layout, offsets)| layout.moved(offsets))
 }
@@ -65,7 +65,7 @@ fn use_layout(picture: &Picture, props: &StageProps, offsets: &Rc<RefCell<NodeDr
 /// Lays out the cuts, once the code for that has loaded.
 #[hook]
 fn use_cuts(props: &StageProps, picture: &Picture, layout: &Rc<Layout>, extras: Option<Extras>) -> Rc<Cuts> {
-    let request = extras.map(|_| CutsRequest::new(&props.player.get(), picture));
+    let request = extras.map(|extras| (extras.cuts_request)(&props.player.get(), picture));
     use_memo((request, layout.clone(), selected_cut(props.selection)), |(request, layout, selected)| {
         match (extras, request) {
             (Some(extras), Some(request)) => (extras.cuts)(request, layout, *selected),

@@ -10,7 +10,7 @@ mod search;
 use super::card::CardSize;
 use super::figures;
 use super::layout::Extent;
-use netsplit_sim::{Block, Card, CardForm, CardId, Figure, NodeId, Part, Picture};
+use netsplit_sim::{Block, Figure, NodeId, Picture};
 
 /// The space in which a picture is drawn.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -34,8 +34,9 @@ pub struct LayoutRequest {
     has_curved_links: bool,
     /// The nodes that a lesson hides. They take no room.
     hidden: Vec<NodeId>,
-    /// The persons and the other cards, if they have vector clocks that can't be read anywhere else in the picture.
-    with_clocks: Option<[Vec<CardId>; 2]>,
+    lane_figure: Option<usize>,
+    /// Whether large text matters more than detail.
+    is_presenting: bool,
 }
 
 impl LayoutRequest {
@@ -48,17 +49,21 @@ impl LayoutRequest {
             groups: picture.groups.len(),
             has_curved_links: picture.has_curved_links,
             hidden: hidden.to_vec(),
-            with_clocks: cards_with_clocks(picture),
+            lane_figure: picture
+                .figures
+                .iter()
+                .position(|figure| matches!(figure, Figure::CausalOrder { .. } | Figure::Sequence(_))),
+            is_presenting: false,
         }
     }
-}
 
-fn cards_with_clocks(picture: &Picture) -> Option<[Vec<CardId>; 2]> {
-    let has_clock = |card: &Card| matches!(card.parts.first(), Some(Part::VectorClock { .. }));
-    let has_diagram = picture.figures.iter().any(|figure| matches!(figure, Figure::CausalOrder { .. }));
-    (picture.cards.iter().any(has_clock) && !has_diagram).then(|| {
-        let form = |id: &CardId| picture.cards[id.index()].form;
-        let cards = (0..).map(CardId).take(picture.cards.len()).filter(|id| form(id) != CardForm::Sheet);
-        cards.partition(|id| matches!(form(id), CardForm::Person | CardForm::Crowd)).into()
-    })
+    /// Like [`LayoutRequest::new`], but gives up detail so that no text is smaller than 20 px.
+    pub fn for_presenter(picture: &Picture, viewport: Viewport, hidden: &[NodeId]) -> Self {
+        let extent = |figure| figures::extent(figure, viewport.size.0 / search::PROJECTOR_SCALE);
+        LayoutRequest {
+            figures: picture.figures.iter().map(extent).collect(),
+            is_presenting: true,
+            ..Self::new(picture, viewport, hidden)
+        }
+    }
 }

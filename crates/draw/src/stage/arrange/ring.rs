@@ -15,6 +15,8 @@ const SMALL_CARD: f64 = 56.0;
 const CROWD: usize = 20;
 /// The width below which a card is narrow, in px.
 const NARROW_CARD: f64 = 120.0;
+/// The width of the last of three rows, as a share of the middle one.
+const BASE: f64 = 0.82;
 
 /// The outline along which a ring's cards are spread.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -25,17 +27,20 @@ pub enum RingShape {
     TwoColumns,
     /// Along the top and back along the bottom, for a low stage.
     TwoRows,
+    /// Five cards in evenly spaced rows, which lets wide cards be larger than a regular pentagon does.
+    ThreeRows,
 }
 
 impl RingShape {
-    /// The shapes to try, and how much each is liked.
-    pub const ALL: [(RingShape, f64); 6] = [
+    /// The shapes to try, and how much each is liked. The last is only for five cards.
+    pub const ALL: [(RingShape, f64); 7] = [
         (RingShape::Ellipse(1.5), 1.0),
         (RingShape::Ellipse(2.2), 0.99),
         (RingShape::Ellipse(1.0), 0.99),
         (RingShape::Ellipse(0.6), 0.98),
         (RingShape::TwoColumns, 0.75),
         (RingShape::TwoRows, 0.6),
+        (RingShape::ThreeRows, 0.88),
     ];
 
     /// Returns the places of `count` cards, each within -1 to 1 on both axes.
@@ -50,7 +55,12 @@ impl RingShape {
                 Some(circle) => circle.get_or_init(|| evenly_spaced(count, 1.0)).clone(),
                 None => evenly_spaced(count, aspect),
             },
-            RingShape::TwoColumns => {
+            RingShape::ThreeRows if count == 5 => {
+                [(0.0, -1.0), (1.0, 0.0), (BASE, 1.0), (-BASE, 1.0), (-1.0, 0.0)]
+                    .map(|(x, y)| Point::new(x, y))
+                    .to_vec()
+            }
+            RingShape::TwoColumns | RingShape::ThreeRows => {
                 let (rows, odd) = (count.div_ceil(2), count % 2);
                 let place = |nth: usize| match nth {
                     0 => Point::new(odd as f64 - 1.0, spread(0, rows)),
@@ -117,6 +127,7 @@ impl Ring {
             _ if is_circle => 1.0,
             RingShape::Ellipse(aspect) => aspect,
             RingShape::TwoColumns => need.x / need.y / (count.div_ceil(2).max(2) - 1) as f64,
+            RingShape::ThreeRows => need.x / need.y / (2.0 * BASE),
             RingShape::TwoRows => need.x / need.y * (count.div_ceil(2).max(2) - 1) as f64,
         };
         // A circle has something drawn inside it.

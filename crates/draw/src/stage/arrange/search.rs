@@ -16,7 +16,9 @@ const PHONE_ROOM: f64 = 374.0;
 /// The largest scale on a screen and on a projector.
 const SCALE_MAX: (f64, f64) = (1.4, 2.2);
 /// The scale at which the smallest text is 20 px high, as a projector needs.
-const PROJECTOR_SCALE: f64 = 20.0 / 12.0;
+pub const PROJECTOR_SCALE: f64 = 20.0 / 12.0;
+/// A presenter's stage that is narrower than this, in CSS pixels, shares the screen with a lesson or another run.
+const WHOLE_SCREEN: f64 = 1_200.0;
 /// How much larger than its minimum a picture should be, so that messages have room between the cards.
 const AIR: f64 = 1.16;
 /// The longest that a line of cards can be before it wraps, and how much each limit is liked.
@@ -25,8 +27,7 @@ const WRAPS: [(usize, f64); 7] =
 /// The factors by which cards can be narrowed or widened.
 const NARROW: [f64; 3] = [1.0, 0.85, 0.79];
 const WIDE: [f64; 3] = [1.3, 1.2, 1.1];
-const DETAILS: [Detail; 6] =
-    [Detail::Full, Detail::Compact, Detail::Clock, Detail::Header, Detail::Dot, Detail::Speck];
+const DETAILS: [Detail; 5] = [Detail::Full, Detail::Compact, Detail::Header, Detail::Dot, Detail::Speck];
 
 /// One way to lay out the picture.
 struct Candidate {
@@ -40,7 +41,7 @@ struct Candidate {
 
 impl LayoutRequest {
     pub fn arrange(&self) -> Layout {
-        let Some(best) = self.best() else {
+        let Some(best) = self.best(1.0).map(|usual| self.legible(usual)) else {
             let spots = vec![Spot::default(); self.cards.len()];
             return Layout { size: self.viewport.size, scale: 1.0, spots, ..Layout::default() };
         };
@@ -61,6 +62,7 @@ impl LayoutRequest {
             groups: vec![None; self.groups],
             figures: vec![None; self.figures.len()],
             flow,
+            lane_figure: self.lane_figure,
             ..Layout::default()
         };
         Flow { request: self, options }.place(&best.block, self.room().scaled(1.0 / scale), &mut layout);
@@ -83,25 +85,29 @@ impl LayoutRequest {
         (room.width / x.max(1.0)).min(room.height / y.max(1.0))
     }
 
-    /// Returns the best candidate at the first level of detail that fits, or else the one that comes closest.
-    fn best(&self) -> Option<Candidate> {
+    /// In presenter mode, trades detail for large text. It never gives up a figure, nor the contents of cards that
+    /// a lesson or a comparison is about.
+    fn legible(&self, usual: Candidate) -> Candidate {
+        if !self.is_presenting {
+            return usual;
+        }
+        let least = match () {
+            () if self.viewport.size.0 < WHOLE_SCREEN => Detail::Compact,
+            () if self.figures.is_empty() => Detail::Speck,
+            () => Detail::Header,
+        };
+        let keeps_subject = |large: &Candidate| large.options.detail <= least.max(usual.options.detail);
+        self.best(PROJECTOR_SCALE).filter(keeps_subject).unwrap_or(usual)
+    }
+
+    /// Returns the best candidate at the first level of detail that fits at `scale`, or else the one that comes
+    /// closest.
+    fn best(&self, scale: f64) -> Option<Candidate> {
         let score = |candidate: &Candidate| candidate.fit.min(self.scale_max() * AIR) * candidate.liking;
         let mut closest = None;
-        for detail in
-            DETAILS.into_iter().filter(|detail| *detail != Detail::Clock || self.with_clocks.is_some())
-        {
-            let fits = |candidate: &Candidate| candidate.fit >= 1.0;
-            let mut candidates = self.candidates(&self.arrangements, detail);
-            // A card with only a header has no vector clock, so give up the arrangement first.
-            if let Some(cards) = &self.with_clocks
-                && detail == Detail::Clock
-                && !candidates.iter().any(fits)
-            {
-                let rows = cards.clone().map(Block::row);
-                let tight = Block::column(rows.clone().map(Block::tight)).tight();
-                candidates = self.candidates(&[Block::column(rows), tight], detail);
-            }
-            let (fitting, others): (Vec<_>, Vec<_>) = candidates.into_iter().partition(fits);
+        for detail in DETAILS {
+            let (fitting, others): (Vec<_>, Vec<_>) =
+                self.candidates(detail).into_iter().partition(|candidate| candidate.fit >= scale);
             if !fitting.is_empty() {
                 return fitting.into_iter().rev().max_by(|a, b| score(a).total_cmp(&score(b)));
             }
@@ -110,17 +116,22 @@ impl LayoutRequest {
         closest
     }
 
-    fn candidates(&self, arrangements: &[Block], detail: Detail) -> Vec<Candidate> {
+    fn candidates(&self, detail: Detail) -> Vec<Candidate> {
         let mut all = Vec::new();
         let widths = if self.room().width < PHONE_ROOM { &NARROW[..] } else { &NARROW[..2] };
-        for (nth, arrangement) in arrangements.iter().enumerate() {
+        for (nth, arrangement) in self.arrangements.iter().enumerate() {
             let mut previous = None;
             for (wrap, liking) in WRAPS {
                 let Some(block) = self.shaped(arrangement, wrap, detail) else { continue };
                 if previous.replace(block.clone()).as_ref() == Some(&block) {
                     continue;
                 }
-                let shapes = if has_ring(&block) { &RingShape::ALL[..] } else { &RingShape::ALL[..1] };
+                let shapes = match free_ring(&block) {
+                    // A figure might follow the ellipse.
+                    Some(5) if self.figures.is_empty() => &RingShape::ALL[..],
+                    Some(_) => &RingShape::ALL[..RingShape::ALL.len() - 1],
+                    None => &RingShape::ALL[..1],
+                };
                 for (ring, ring_liking) in shapes.iter().copied() {
                     for &widen in widths {
                         let options = Options { detail, ring, widen };
@@ -177,11 +188,14 @@ fn wrapped(axis: Axis, spacing: Spacing, blocks: Vec<Block>, wrap: usize) -> Blo
     Block::Line(if axis == Axis::Row { Axis::Column } else { Axis::Row }, spacing, lines.collect())
 }
 
-fn has_ring(block: &Block) -> bool {
+/// Returns the number of cards on a ring that can take any shape, if the block has such a ring.
+fn free_ring(block: &Block) -> Option<usize> {
     match block {
-        Block::Ring { places, .. } => *places == netsplit_sim::RingPlaces::Free,
-        Block::Line(_, _, blocks) => blocks.iter().any(has_ring),
-        Block::Group(_, inner) => has_ring(inner),
-        Block::Card(_) | Block::Figure(_) => false,
+        Block::Ring { cards, places, .. } => {
+            (*places == netsplit_sim::RingPlaces::Free).then_some(cards.len())
+        }
+        Block::Line(_, _, blocks) => blocks.iter().find_map(free_ring),
+        Block::Group(_, inner) => free_ring(inner),
+        Block::Card(_) | Block::Figure(_) => None,
     }
 }

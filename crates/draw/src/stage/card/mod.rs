@@ -15,7 +15,7 @@ mod table;
 
 pub use cells::{CELL_HEIGHT, cell, cell_width, clock_cells, clock_width};
 pub use log::{LogGrid, LogWindow};
-pub use parts::note;
+pub use parts::{duration, note};
 pub use size::{CardSize, fitted};
 
 use super::geometry::{Point, Rect};
@@ -65,6 +65,8 @@ pub struct CardDrawing {
     pub log: Option<LogWindow>,
     /// Opaque areas outside the body, such as a speech bubble.
     pub attachments: Vec<Rect>,
+    /// The node's vector clock in words, if the reader has switched clocks on and it is shown.
+    pub spoken_clock: Option<String>,
 }
 
 impl CardDrawing {
@@ -172,9 +174,7 @@ impl CardDrawing {
         for (nth, part) in card.parts.iter().take(count).enumerate() {
             let part = &*size::at_detail(part, detail);
             rect.height = size::part_height(part, card);
-            // Count from the end, because the reader can put a vector clock in front.
-            let earlier =
-                cx.earlier.and_then(|earlier| earlier.parts.iter().nth_back(card.parts.len() - 1 - nth));
+            let earlier = cx.earlier.and_then(|earlier| earlier.parts.get(nth));
             if !part.is_blank() {
                 parts::draw(self, part, earlier, rect, cx);
             }

@@ -153,7 +153,7 @@ impl CardSize {
     pub fn spot(&self, middle: Point, detail: Detail, widen: f64) -> Spot {
         let (width, parts) = match detail {
             Detail::Full => (self.width * widen, self.parts[0]),
-            Detail::Compact | Detail::Clock => (self.width.min(COMPACT_WIDTH_MAX) * widen, self.parts[1]),
+            Detail::Compact => (self.width.min(COMPACT_WIDTH_MAX) * widen, self.parts[1]),
             Detail::Header => (self.name_width * widen.max(1.0), self.parts[2]),
             Detail::Dot | Detail::Speck => {
                 let side = if detail == Detail::Dot { 29.0 } else { 11.0 };

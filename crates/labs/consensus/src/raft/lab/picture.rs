@@ -2,7 +2,7 @@
 //! above its command, in a colour for that term.
 
 use super::view::server_of;
-use crate::raft::configuration::{Configuration, ConfigurationHistory};
+use crate::raft::configuration::Configuration;
 use crate::raft::disk::{Entry, LogCommand};
 use crate::raft::message::Message;
 use crate::raft::server::{LeaderState, Role, Server};
@@ -10,8 +10,8 @@ use crate::raft::{NodeKind, Raft, Timer};
 use netsplit_kit::client::bubble;
 use netsplit_kit::quorum::{Tally, majority};
 use netsplit_sim::{
-    Block, Card, CardId, Cell, CellState, Log, NodeId, Part, Payload, PayloadContent, Picture,
-    PictureContext, Row, Tone, Votes,
+    Block, Bubble, Card, CardId, Cell, CellState, Log, NodeId, Part, Payload, PayloadContent, Picture,
+    PictureContext, Row, STOPWATCH, Tone, Votes,
 };
 use netsplit_text::t;
 
@@ -25,6 +25,8 @@ pub fn picture(world: &World) -> Picture {
     let clients: Vec<CardId> = clients.into_iter().map(CardId::from).collect();
     let ring = Block::ring(servers.iter().copied());
     picture.arrangements = ring.clone().with_clients(&clients);
+    // The room for a speech bubble already keeps a client away from the servers.
+    picture.arrangements[0] = picture.arrangements[0].clone().tight();
     // On a phone, a few clients keep to their sides, so that a cut can pass between them and the top server.
     if (2..=4).contains(&clients.len()) {
         let side = |first: usize| Block::row(clients.iter().copied().skip(first).step_by(2)).tight();
@@ -44,19 +46,26 @@ pub fn picture(world: &World) -> Picture {
             picture.add_link(node, server);
         }
     }
-    // During a membership change, one count can't say whether a side has a majority.
-    let newest = servers
-        .iter()
-        .map(|node| &world.node(*node).disk.configurations)
-        .max_by_key(|all| all.latest_log_index());
-    let members = newest.map(ConfigurationHistory::latest).filter(|latest| latest.next.is_none());
-    picture.voters =
-        members.map(|members| servers.into_iter().filter(|node| members.contains(*node)).collect());
     picture
 }
 
 fn client_card(world: &World, node: NodeId) -> Card {
-    Card { width: 104, bubble: world.latest_operation(node).map(bubble), ..world.card(node) }
+    let words = world.latest_operation(node).map(|operation| {
+        let key = &operation.key;
+        let waiting = match &operation.value {
+            _ if operation.ended.is_some() || world.node(node).state.is_none() => return bubble(operation),
+            Some(value) => t!("{key}←{value}: waiting", key, value),
+            None => t!("Read {key}: waiting", key),
+        };
+        Bubble::new(format!("{waiting} {STOPWATCH}"))
+    });
+    Card { width: 104, bubble: words, ..world.card(node) }
+}
+
+/// Returns whether any server knows of a leader in a term after `term`.
+fn has_leader_after(world: &World, term: u64) -> bool {
+    let mut later = world.nodes.iter().filter(|node| node.disk.current_term > term);
+    later.any(|node| server_of(node).is_some_and(|server| server.leader_id.is_some()))
 }
 
 fn server_card(world: &World, node: NodeId) -> Card {
@@ -76,7 +85,10 @@ fn server_card(world: &World, node: NodeId) -> Card {
     let configuration = disk.configurations.latest();
     let newest = cells.last();
     let progress = server.map_or(Part::Row(Row::default()), |server| progress(server, configuration, newest));
-    let card = world.card(node);
+    let mut card = world.card(node);
+    if card.tone == Some(Tone::Lead) && has_leader_after(world, disk.current_term) {
+        card.status = t!("stale leader · term {term}", term = disk.current_term);
+    }
     Card {
         tone: card.tone.filter(|tone| *tone == Tone::Lead || configuration.contains(node)),
         width: 200,

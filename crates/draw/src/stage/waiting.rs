@@ -1,0 +1,21 @@
+//! A speech bubble that ends in a [`STOPWATCH`] turns red once the client's request is overdue, and counts up.
+
+use super::card::duration;
+use netsplit_engine::player::Player;
+use netsplit_sim::{Bubble, Card, NodeId, Operation, STOPWATCH};
+
+/// A request is overdue after this many message delays. That is enough for a redirect and two round trips.
+const DELAYS_MAX: u64 = 8;
+
+/// Returns a client's card with its stopwatch filled in, if it has one.
+pub fn with_waiting_time(card: &Card, client: NodeId, player: &Player) -> Option<Card> {
+    let words = card.bubble.as_ref()?.text.strip_suffix(STOPWATCH)?.trim_end();
+    let waited = player.playhead_time_us()
+        - Operation::latest_of(player.world().client_operations(), client)?.invoked as f64;
+    let bubble = if waited > (DELAYS_MAX * player.world().network_config().delay_max) as f64 {
+        Bubble::bad(format!("{words} {}", duration(waited).replace(' ', "\u{a0}")))
+    } else {
+        Bubble::new(format!("{words}…"))
+    };
+    Some(Card { bubble: Some(bubble), ..card.clone() })
+}
