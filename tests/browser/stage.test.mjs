@@ -65,7 +65,10 @@ pageTest(
     await page.getByRole("button", { name: /^Heal partition between (n1 and|.* and n1$)/ }).waitFor();
     const line = await boxOf(cuts(page));
     assert.ok(line.height < 16 && Math.abs(line.y + line.height / 2 - y) < 3 && line.width > 0.95 * all.width, JSON.stringify(line));
-    await stage(page).locator("[data-side-works=true]").filter({ hasText: /4 of 5: ?a majority/ }).waitFor();
+    await stage(page)
+      .locator("[data-side-works=true]")
+      .filter({ hasText: /4 of 5: ?a majority/ })
+      .waitFor();
   },
 );
 

@@ -202,7 +202,7 @@ fn each_of_three_sides_has_a_note_and_a_stale_leader_is_marked() {
     player.seek_time(2_000 * MS);
     let drawn = draw(&player, &layout(&player, SIZES[0]), &Highlights::default());
     assert_eq!(drawn.1.notes.len(), 3);
-    assert_eq!(count(&texts(&drawn), "stale leader · term 1"), 1);
+    assert_eq!(count(&texts(&drawn), "term 1 · stale leader"), 1);
 }
 
 #[test]
@@ -211,7 +211,7 @@ fn a_client_that_waits_too_long_says_for_how_long() {
     cut(&mut player, |node| node == 5);
     let write = netsplit_kit::script::run_command(NodeId(5), "write", &[("key", "x"), ("value", "2")]);
     player.act(&write).expect("a write");
-    for (ms, ending) in [(510, "waiting…"), (900, "400\u{a0}ms")] {
+    for (ms, ending) in [(510, "waiting…"), (900, "0.4\u{a0}s")] {
         player.seek_time(ms * MS);
         let words = texts(&draw(&player, &layout(&player, SIZES[0]), &Highlights::default()));
         assert!(words.iter().any(|(text, _)| text.ends_with(ending)), "{words:?}");

@@ -122,7 +122,7 @@ impl CutLine {
 
     pub fn runs_through(&self, area: Rect) -> bool {
         let corners = area.corners();
-        self.crosses(corners[0], corners[2]) || self.crosses(corners[1], corners[3])
+        (0..4).any(|nth| self.crosses(corners[nth], corners[(nth + 1) % 4]))
     }
 
     /// Returns the fraction of its way at which a route first crosses the cut.

@@ -252,7 +252,11 @@ impl Stage<'_> {
         let buttons = self.cuts.lines.iter().zip(&self.cuts.buttons).filter(|(line, _)| !line.single);
         out.solids.extend(buttons.map(|(_, button)| *button));
         let flights = figures.and_then(|figures| figures(self, &mut out)).unwrap_or_else(|| {
-            let flights = self.flights(&|number, message| self.route(number, message, &out.cards));
+            let mut flights = self.flights(&|number, message| self.route(number, message, &out.cards));
+            // A leader resends its entries for as long as a fault lasts, which would drown everything else.
+            for flight in flights.iter_mut().filter(|flight| has_log(flight.name.from, &out.cards)) {
+                flight.face.routine |= flight.is_lost_again(player);
+            }
             let traffic = in_flight::link_traffic(player);
             out.links = links::draw((picture, layout), &frame, (&flights, &traffic), light);
             flights
@@ -341,7 +345,8 @@ impl Stage<'_> {
     fn content(&self, flight: &Flight, clock_entries: Option<usize>) -> PayloadContent {
         let is_followed =
             self.attention.node.is_none_or(|node| [flight.name.from, flight.name.to].contains(&node));
-        match self.player.trace().event(flight.sent_by).zip(clock_entries).filter(|_| is_followed) {
+        let has_clock = is_followed && !(flight.face.routine && flight.is_lost());
+        match self.player.trace().event(flight.sent_by).zip(clock_entries).filter(|_| has_clock) {
             Some((event, count)) => {
                 PayloadContent::VectorClock(event.clock.vector.iter().copied().take(count).collect())
             }

@@ -37,6 +37,21 @@ impl Flight {
         matches!(self.fate, DeliveryStatus::Lost(_))
     }
 
+    /// Returns whether the message is lost, just like the previous one of its kind on its link.
+    pub fn is_lost_again(&self, player: &Player) -> bool {
+        let earlier = (self.number.saturating_sub(COMPARED)..self.number).rev();
+        let is_alike = |other: &&MessageRecord| {
+            (other.name.from, other.name.to) == (self.name.from, self.name.to)
+                && other.style.kind == self.face.kind
+                && !other.style.routine
+        };
+        self.is_lost()
+            && earlier
+                .filter_map(|nth| player.trace().message(nth))
+                .find(is_alike)
+                .is_some_and(|other| other.fate == self.fate)
+    }
+
     /// Returns the endpoints of the message's link, lower ID first.
     pub fn link(&self) -> (NodeId, NodeId) {
         let (from, to) = (self.name.from, self.name.to);
@@ -47,6 +62,8 @@ impl Flight {
 /// The traffic level of each link, from 1 to 4.
 pub type LinkTraffic = SortedMap<(NodeId, NodeId), u8>;
 
+/// How many earlier messages are searched for one that a lost message repeats.
+const COMPARED: u64 = 80;
 /// The maximum number of messages examined when measuring link traffic.
 const COUNTED: usize = 600;
 /// The maximum number of messages drawn individually. With more, a frame of a crowded run stalls the page,

@@ -10,7 +10,7 @@ use netsplit_engine::player::Player;
 use netsplit_sim::{CardForm, Cut, Health, NodeId, NodeSet, Picture, SideNote};
 use netsplit_text::t;
 
-/// The ways to set a note, best first: its font, its greatest width and its distance from the cards, in px.
+/// The ways to set a note, best first: its font, its greatest width and its distance from cards and edges, in px.
 const FORMS: [(Font, f64, f64); 5] = [
     (Font::Bold, 320.0, 12.0),
     (Font::Bold, 160.0, 12.0),
@@ -106,8 +106,12 @@ pub fn write(
                 && is_on_side(place.middle())
                 && !lines.iter().any(|line| line.runs_through(place.inflated(4.0)))
         };
-        let place =
-            nearest_place(size, corner + Point::new(0.0, 10.0), &layout.bounds().inflated(-8.0), is_allowed)?;
+        let place = nearest_place(
+            size,
+            corner + Point::new(0.0, 10.0),
+            &layout.bounds().inflated(-6.0 - air),
+            is_allowed,
+        )?;
         let (mut shapes, tone) = (Shapes::default(), if note.is_working { "tone-good" } else { "tone-bad" });
         if layout.lanes().is_some_and(|lanes| lanes.overlaps(&place)) {
             shapes.rect(place.inflated(2.0).widened(3.0), 6.0, ("soft", tone));

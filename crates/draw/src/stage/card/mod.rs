@@ -15,7 +15,7 @@ mod table;
 
 pub use cells::{CELL_HEIGHT, cell, cell_width, clock_cells, clock_width};
 pub use log::{LogGrid, LogWindow};
-pub use parts::{duration, note};
+pub use parts::note;
 pub use size::{CardSize, fitted};
 
 use super::geometry::{Point, Rect};

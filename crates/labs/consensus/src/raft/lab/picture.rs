@@ -87,7 +87,8 @@ fn server_card(world: &World, node: NodeId) -> Card {
     let progress = server.map_or(Part::Row(Row::default()), |server| progress(server, configuration, newest));
     let mut card = world.card(node);
     if card.tone == Some(Tone::Lead) && has_leader_after(world, disk.current_term) {
-        card.status = t!("stale leader · term {term}", term = disk.current_term);
+        // A narrow card keeps only the last piece.
+        card.status = t!("term {term} · stale leader", term = disk.current_term);
     }
     Card {
         tone: card.tone.filter(|tone| *tone == Tone::Lead || configuration.contains(node)),
