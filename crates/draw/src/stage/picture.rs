@@ -26,11 +26,13 @@ pub fn staged(player: &Player, light: &Highlights) -> Rc<Picture> {
         }
     }
     if shows_clocks(player, light) {
-        // Each node wears the colour of its entry.
+        // Each node wears the colour of its entry, unless its whole colour is part of the protocol's state.
         for (card, hue) in
             Rc::make_mut(&mut picture).cards.iter_mut().zip(1..=player.node_names().len() as u64)
         {
-            card.hue = Some(hue);
+            if card.form != CardForm::Disc && !card.is_tinted {
+                card.hue = Some(hue);
+            }
         }
     }
     picture

@@ -25,7 +25,10 @@ pub fn of(player: &Player, picture: &Picture) -> Vec<SideNote> {
     let has_side = |cut: &Cut, node| cut.sides.iter().any(|side| side.contains(node));
     let is_server = |node: &NodeId| match &picture.voters {
         Some(voters) => voters.contains(*node),
-        None => picture.cards.get(node.index()).is_some_and(|card| card.form == CardForm::Box),
+        None => picture
+            .cards
+            .get(node.index())
+            .is_some_and(|card| matches!(card.form, CardForm::Box | CardForm::Disc)),
     };
     let servers = || frame.nodes.iter().map(|node| node.id).filter(is_server);
     // A server on neither side reaches both, so it would mislead to speak of sides.
