@@ -2,7 +2,7 @@
 //!
 //! The lab's judge must share no code with the status, send other requests, and wait for longer.
 
-use netsplit_kit::lab::Settings;
+use netsplit_kit::lab::{About, Settings};
 use netsplit_sim::{
     Factory, Health, Input, Margin, Micros, NodeId, NodeSet, Outcome, RunOutcome, ServiceState, Setting, Sim,
     Status, When, scramble_bits,
@@ -160,6 +160,27 @@ pub fn apply(world: &mut dyn Sim, input: &Input) {
 pub fn run_for(world: &mut dyn Sim, time: Micros) {
     let until = When::after_all_events_at(world.when().at + time);
     while world.run(until, None) == RunOutcome::Violated {}
+}
+
+/// Returns the world at the end of a scene.
+pub fn after_scene(factory: &Factory, about: &About, id: &str) -> Box<dyn Sim> {
+    let scene = about.scenes.iter().find(|scene| scene.id == id).expect("the scene exists");
+    let settings: Vec<_> = scene.settings.iter().map(Setting::to_pair).collect();
+    let mut world = (factory.build)(&settings, scene.seed).expect("the settings are valid");
+    let mut now = 0;
+    for (at, input) in (scene.script)() {
+        run_for(&mut *world, at - now);
+        apply(&mut *world, &input);
+        now = at;
+    }
+    run_for(&mut *world, scene.until - now);
+    world
+}
+
+#[track_caller]
+pub fn assert_status(world: &dyn Sim, state: ServiceState, words: &str) {
+    let status = world.status().expect("the lab has its own status");
+    assert!(status.state == state && status.text().contains(words), "{status:?}");
 }
 
 /// Runs the world with the lab's ongoing work, as the player does.

@@ -1,6 +1,7 @@
 //! Tests for the scenes of the Paxos lab.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::verdicts::{NOTHING, case};

@@ -1,6 +1,7 @@
 //! Tests for Practical Byzantine Fault Tolerance: agreement despite Byzantine replicas.
 
 mod judge;
+mod status;
 
 use crate::consensus::{assumptions, each, liar, play, verdict, write};
 use crate::every::TestPlan;

@@ -3,7 +3,7 @@
 
 use super::replica::Replica;
 use super::signature::Digest;
-use super::{Context, Timer, story};
+use super::{Config, Context, Timer, story};
 use netsplit_sim::{Micros, Value, narrate};
 use serde::Serialize;
 
@@ -33,7 +33,7 @@ impl Replica {
             match awaits {
                 None => cx.cancel_timer(Timer::View),
                 Some(_) if runs => {}
-                Some(_) => cx.set_timer(Timer::View, self.patience(cx)),
+                Some(_) => cx.set_timer(Timer::View, self.patience(cx.config)),
             }
             self.awaits = awaits;
         }
@@ -66,13 +66,13 @@ impl Replica {
 
     /// Returns the current view-change timeout. It doubles with each further view change until a request is
     /// executed, so it eventually exceeds the network's delays.
-    fn patience(&self, cx: &Context) -> Micros {
-        cx.config.view_timeout << self.expired.saturating_sub(1).min(DOUBLINGS_MAX)
+    pub(super) fn patience(&self, config: &Config) -> Micros {
+        config.view_timeout << self.expired.saturating_sub(1).min(DOUBLINGS_MAX)
     }
 
     /// Starts a change to the next view when the view-change timer expires.
     pub(super) fn on_view_timeout(&mut self, cx: &mut Context) {
-        let (v, patience) = (cx.disk.view, Value::Time(self.patience(cx)));
+        let (v, patience) = (cx.disk.view, Value::Time(self.patience(cx.config)));
         match &self.awaits {
             Some(TimerReason::Request(d)) => narrate!(cx, story::IMPATIENT, patience, d.to_string(), v + 1),
             _ => narrate!(cx, story::NO_NEW_VIEW, patience, v, v + 1),

@@ -5,9 +5,12 @@ mod commands;
 mod experiments;
 mod fault_model;
 mod glossary;
+mod live;
 mod messages;
+mod outlook;
 mod picture;
 mod scenes;
+mod status;
 mod variants;
 mod view;
 

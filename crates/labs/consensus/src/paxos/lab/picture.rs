@@ -57,7 +57,7 @@ fn value_row(name: &str, cell: Cell) -> Part {
     Part::Row(Row { cells: vec![cell], ..Row::new(name, "") })
 }
 
-fn step<'a>(world: &World<'a>, proposer: NodeId) -> &'a Step {
+pub fn step<'a>(world: &World<'a>, proposer: NodeId) -> &'a Step {
     match world.node(proposer).state {
         Some(Paxos::Proposer(proposer)) => &proposer.step,
         _ => &Step::Waits,

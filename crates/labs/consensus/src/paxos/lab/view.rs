@@ -6,7 +6,7 @@ use crate::paxos::{Config, Disk, Kind, Message, Monitors, Paxos, Proposer, Step,
 use netsplit_kit::ballot::number;
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
-    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId,
+    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId,
     NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
@@ -17,6 +17,7 @@ const ROWS: usize = 20;
 
 impl ProtocolView for Paxos {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {

@@ -28,32 +28,26 @@ pub fn picture(world: &World) -> Picture {
         return picture;
     }
     let phases = phases(world, &replicas);
-    let point = point(world, &phases);
     let diagram = SequenceDiagram { phases, ..SequenceDiagram::default() };
     let diagram = Block::Figure(picture.add_figure(Figure::Sequence(diagram)));
+    // With clients above and below the replicas, a cut leaves one on each side.
+    let (upper, lower) = (clients.iter().step_by(2), clients.iter().skip(1).step_by(2));
     // A line of bare cards could wrap, and two cards would then share a lane.
-    let heads = clients.iter().chain(&replicas).map(|node| Block::row([*node]));
+    let heads = upper.chain(&replicas).chain(lower).map(|node| Block::row([*node]));
     let lanes = Block::row([Block::column(heads).tight(), diagram]).tight();
-    let point = Block::Figure(picture.add_figure(Figure::Note(Note { has_two_lines: true, ..point })));
-    picture.arrangements = vec![Block::column([lanes.clone(), point]).tight(), lanes];
+    let rule = Block::Figure(picture.add_figure(Figure::Note(Note { has_two_lines: true, ..rule(world) })));
+    picture.arrangements = vec![Block::column([lanes.clone(), rule]).tight(), lanes];
     picture
 }
 
-/// States the rule, and then what it has achieved.
-fn point(world: &World, phases: &[PhaseBand]) -> Note {
+/// Explains the numbers in the picture.
+fn rule(world: &World) -> Note {
     if world.config.checkpoint <= SHORT_INTERVAL {
         return Note::new(t!(
             "The last stable checkpoint is h. A replica accepts sequence numbers above h and up to H"
         ));
     }
     let votes = needed(world.config, world.config.commit_phase);
-    let commits = phases.iter().filter(|phase| phase.kind == Phase::Commit.name());
-    let mut honest =
-        commits.flat_map(|phase| &phase.inboxes).filter(|inbox| world.node(inbox.node).fault.is_none());
-    if honest.clone().any(|inbox| inbox.ignores_marked) && honest.all(|inbox| inbox.is_complete) {
-        let words = t!("{votes} matching votes outweigh the lie", votes);
-        return Note::toned(words, Tone::Good);
-    }
     Note::new(t!("Every replica needs {votes} matching votes, its own included", votes))
 }
 

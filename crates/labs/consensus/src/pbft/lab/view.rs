@@ -5,13 +5,14 @@ use super::messages::view_epoch;
 use super::{picture, votes};
 use crate::pbft::{Client, Config, Disk, Kind, Message, Monitors, Pbft, Replica, Timer};
 use netsplit_sim::{
-    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, LogCell, NetworkConfig, NodeContext, NodeId,
-    NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, Live, LogCell, NetworkConfig, NodeContext,
+    NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
 impl ProtocolView for Pbft {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {

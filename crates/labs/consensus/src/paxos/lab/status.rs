@@ -1,0 +1,168 @@
+//! Paxos's status. The headline is about the value, and the detail is about the proposals that are still possible.
+
+use super::live::World;
+use super::outlook::{Outlook, can_finish, has_quorum, proposers, reached_by, working_acceptors};
+use netsplit_kit::quorum::majority;
+use netsplit_kit::remedy::{Remedy, after, find_remedy};
+use netsplit_kit::script::run_command;
+use netsplit_sim::{Input, Margin, NodeId, NodeSet, ServiceState, SideNote, Sim, Status};
+use netsplit_text::{t, tn};
+
+pub fn status(world: &World) -> Status {
+    let outlook = Outlook::of(world);
+    let chosen = world.monitors.chosen.as_ref().map(|chosen| &*chosen.v);
+    let is_hindered = !outlook.unserved.is_empty() || proposers(world).next().is_none();
+    let state = match chosen {
+        Some(_) if !outlook.is_stuck && outlook.uninformed.is_empty() => ServiceState::Finished,
+        _ if outlook.served.is_empty() => ServiceState::Blocked,
+        _ if !outlook.unserved.is_empty() => ServiceState::Partial,
+        Some(_) => ServiceState::Recovering,
+        None => ServiceState::Working,
+    };
+    let headline = match chosen {
+        Some(value) if !is_safe(world, value) => t!("{value} is chosen, but might not stay chosen.", value),
+        Some(value) if is_hindered => t!("{value} stays chosen.", value),
+        Some(value) => t!("{value} is chosen for good.", value),
+        None if outlook.will_choose => t!("Choosing a value.").to_owned(),
+        None => t!("No value is getting chosen.").to_owned(),
+    };
+    let mut status = Status::new(state, headline, "");
+    if is_hindered {
+        let (reason, remedy) = match duel_remedy(world, &outlook) {
+            Some(remedy) => (t!("The proposers keep outbidding each other.").to_owned(), remedy),
+            None => (obstacle(world, &outlook), remedy(world, &outlook)),
+        };
+        status.detail = [reason, remedy.text].join(" ").trim_end().to_owned();
+        status.remedy = remedy.inputs;
+    } else if state == ServiceState::Recovering {
+        let learners = world.in_words(outlook.uninformed.iter());
+        status.detail =
+            t!("{learners} missed the choice, but will learn it from the next proposal.", learners);
+    } else {
+        (status.detail, status.margin) = reserve(world, &outlook);
+    }
+    let sides = world.sides().into_iter().map(|side| side_note(world, side)).collect();
+    Status { evidence: evidence(world, &outlook), unserved: outlook.unserved, sides, ..status }
+}
+
+/// Whether every later proposal has to adopt the chosen value.
+fn is_safe(world: &World, value: &str) -> bool {
+    let config = world.config;
+    let votes = config.acceptors().filter_map(|node| world.node(node).disk.accepted.as_ref());
+    votes.filter(|vote| *vote.v == *value).count() as u64 >= majority(config.acceptors)
+        && config.majority
+        && config.adopt
+        && config.promise
+        && config.own_numbers
+        && config.stable
+        && world.future().broken_assumptions().is_empty()
+}
+
+/// Says why proposals succeed, and how many acceptors they can do without.
+fn reserve(world: &World, outlook: &Outlook) -> (String, Option<Margin>) {
+    let mut reaches = outlook.served.iter().map(|node| reached_by(world, node));
+    let (among, proposers) = (reaches.next().unwrap_or_default(), world.in_words(proposers(world)));
+    // With a partial partition, it matters which acceptor crashes.
+    if reaches.any(|other| other != among) {
+        return (t!("{proposers} can reach enough acceptors.", proposers), None);
+    }
+    let (count, all) = (among.len() as u64, world.config.acceptors);
+    let reach = t!("{proposers} can reach {count} of {all} acceptors.", proposers, count, all);
+    let crashes = count - world.config.quorum_size();
+    let margin = if crashes == 0 {
+        t!("Losing one more would block new proposals.").to_owned()
+    } else {
+        tn!(
+            crashes,
+            "Proposals still succeed if {n} acceptor crashes.",
+            "Proposals still succeed if {n} acceptors crash."
+        )
+    };
+    (format!("{reach} {margin}"), Some(Margin { crashes, among }))
+}
+
+fn obstacle(world: &World, outlook: &Outlook) -> String {
+    let (all, needed) = (world.config.acceptors, world.config.quorum_size());
+    let count = working_acceptors(world).count() as u64;
+    let (able, unable): (Vec<_>, Vec<_>) = proposers(world).partition(|node| outlook.served.contains(*node));
+    let cut_off: Vec<_> = outlook.unserved.iter().filter(|node| !has_quorum(world, *node)).collect();
+    let reason = if count == 0 {
+        t!("No acceptor is working, so no new proposal can succeed.").to_owned()
+    } else if count < needed {
+        tn!(
+            count,
+            "New proposals fail: only {n} of {all} acceptors is working, and they need {needed}.",
+            "New proposals fail: only {n} of {all} acceptors are working, and they need {needed}.",
+            all,
+            needed
+        )
+    } else if able.is_empty() && unable.is_empty() {
+        t!("No proposer is left to make a proposal.").to_owned()
+    } else if able.is_empty() && unable.iter().all(|node| cut_off.contains(node)) {
+        t!("New proposals fail, because no proposer can reach a majority of the acceptors.").to_owned()
+    } else if !cut_off.is_empty() {
+        t!("{nodes} can't reach a majority of the acceptors.", nodes = world.in_words(cut_off))
+    } else if unable.is_empty() {
+        t!("{learners} won't learn the value.", learners = world.in_words(outlook.unserved.iter()))
+    } else {
+        t!("{proposers} can't collect enough replies in time.", proposers = world.in_words(unable))
+    };
+    if able.is_empty() {
+        return reason;
+    }
+    format!("{} {reason}", t!("Proposals from {proposers} still succeed.", proposers = world.in_words(able)))
+}
+
+fn is_improved(before: &Outlook, after: &World) -> bool {
+    let served = Outlook::of(after).served;
+    proposers(after).any(|node| served.contains(node))
+        && (before.unserved.is_empty() || before.unserved.iter().any(|node| served.contains(node)))
+}
+
+fn remedy(world: &World, outlook: &Outlook) -> Remedy {
+    // Nodes are revived in this order, and one proposer is enough.
+    let (config, missing) = (world.config, usize::from(proposers(world).next().is_none()));
+    let nodes =
+        config.proposers().take(missing).chain(config.acceptors()).chain(config.proposers().skip(missing));
+    find_remedy(world, nodes.chain(config.learners()), &|after| is_improved(outlook, after))
+}
+
+/// Recognises a livelock by its cure, which is to leave a single proposer (§2.4).
+fn duel_remedy(world: &World, outlook: &Outlook) -> Option<Remedy> {
+    let first = proposers(world).find(|node| can_finish(world, *node) && outlook.unserved.contains(*node))?;
+    let rivals: Vec<NodeId> = proposers(world).filter(|node| *node != first).collect();
+    let inputs: Vec<Input> = rivals.iter().map(|node| run_command(*node, "give-way", &[])).collect();
+    is_improved(outlook, &after(world, &inputs).live_context()).then(|| Remedy {
+        text: t!("Tell {proposers} to give way.", proposers = world.in_words(rivals)),
+        inputs,
+    })
+}
+
+fn side_note(world: &World, nodes: NodeSet) -> SideNote {
+    let here = || proposers(world).filter(|node| nodes.contains(*node));
+    let reach = here().map(|node| reached_by(world, node).len()).max();
+    let count =
+        reach.unwrap_or_else(|| working_acceptors(world).filter(|node| nodes.contains(*node)).count());
+    let (all, is_working) = (world.config.acceptors, here().any(|node| can_finish(world, node)));
+    let text = match reach {
+        None => t!("{count} of {all} acceptors, no proposer", count, all),
+        Some(_) if is_working => t!("{count} of {all} acceptors: can choose", count, all),
+        Some(_) => t!("{count} of {all} acceptors: can't choose", count, all),
+    };
+    SideNote { nodes, text, is_working }
+}
+
+fn evidence(world: &World, outlook: &Outlook) -> String {
+    let (all, needed) = (world.config.acceptors, world.config.quorum_size());
+    let Some(node) = outlook.unserved.iter().chain(outlook.served.iter()).next() else {
+        return String::new();
+    };
+    let (count, node) = (reached_by(world, node).len(), world.title(node));
+    t!(
+        "{node} is in touch with {count} of the {all} acceptors, and a proposal needs {needed}.",
+        node,
+        count,
+        all,
+        needed
+    )
+}

@@ -1,0 +1,105 @@
+//! Tests Paxos's status, and the proposals that follow a fault.
+
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
+use netsplit_consensus::paxos::lab::{ABOUT, FACTORY};
+use netsplit_consensus::paxos::param;
+use netsplit_kit::script::{cut, heal, kill, restart, run_command};
+use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Working};
+use netsplit_sim::{Health, Input, MS, NodeId, Panel, Part, Sim};
+
+/// Reads from a node's card whether it has finished its proposal or learned the value.
+fn knows(world: &dyn Sim, node: NodeId) -> bool {
+    let card = &world.picture().expect("Paxos has a picture").cards[node.index()];
+    card.status == "done"
+        || matches!(&card.parts[0], Part::Row(row) if row.name == "learned" && row.value != "not yet")
+}
+
+fn knows_eventually(mut world: Box<dyn Sim>, node: NodeId) -> bool {
+    // A learner's query can set a proposer going again, so the first looks are close together.
+    (0..80).any(|look| {
+        run_for(&mut *world, look * 10 * MS);
+        knows(&*world, node)
+    })
+}
+
+/// Each proposer has to finish a new proposal, and each learner has to learn the value without one.
+fn judge(world: &mut dyn Sim) -> Experience {
+    let Panel::Table { rows, .. } = &world.panels()[0] else { panic!("the proposals are a table") };
+    let was_finished = rows.iter().any(|row| row[3] == "chosen".into());
+    let mut experience = Experience { was_finished, ..Experience::default() };
+    for node in world.frame().nodes.iter().filter(|node| node.health == Health::Up) {
+        let mut future = world.fork();
+        match node.kind {
+            "proposer" => apply(&mut *future, &run_command(node.id, "propose", &[("value", "audit")])),
+            "learner" if !knows(world, node.id) => {}
+            _ => continue,
+        }
+        if knows_eventually(future, node.id) {
+            experience.served.insert(node.id);
+        } else {
+            experience.unserved.insert(node.id);
+            experience.was_finished &= knows_eventually(world.fork(), node.id);
+        }
+    }
+    experience
+}
+
+#[test]
+fn the_status_agrees_with_what_proposers_and_learners_experience() {
+    static TRIAL: StatusTrial = StatusTrial {
+        factory: &FACTORY,
+        settings: &[
+            &[],
+            &[param::acceptors.is(4), param::proposers.is(3), param::apart.ms(30)],
+            &[param::acceptors.is(1), param::proposers.is(1), param::learners.is(1)],
+            // The faults come before a value is chosen.
+            &[
+                param::acceptors.is(5),
+                param::delay_min.ms(90),
+                param::delay_max.ms(150),
+                param::timeout.ms(400),
+                param::backoff.ms(1_500),
+            ],
+        ],
+        gap: 300 * MS,
+        judge,
+        states: &[Working, Partial, Blocked, Finished],
+    };
+    TRIAL.check();
+}
+
+#[test]
+fn the_value_stays_chosen_while_a_cut_off_proposer_tries_in_vain() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "debit");
+    assert_status(world, Finished, "debit 500 is chosen for good.");
+    assert_eq!(world.ongoing_work(), []);
+    apply(world, &cut(&[&[0, 1].map(NodeId), &[2, 3, 4, 5, 6].map(NodeId)]));
+    assert_status(world, Finished, "debit 500 stays chosen.");
+    work_for(world, 100 * MS);
+    assert_status(world, Blocked, "no proposer can reach a majority of the acceptors. Heal the network.");
+    apply(world, &heal());
+    work_for(world, 20_000 * MS);
+    assert_status(world, Finished, "debit 500 is chosen for good.");
+    assert_eq!((world.next_event_time(), world.violation_count()), (None, 0));
+}
+
+#[test]
+fn proposals_need_a_majority_of_the_acceptors() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "debit");
+    for (input, state, words) in [
+        (kill(NodeId(2)), Finished, "Losing one more"),
+        (kill(NodeId(3)), Blocked, "Restart A1."),
+        (restart(NodeId(2)), Finished, "2 of 3 acceptors"),
+        (Input::Wipe(NodeId(3)), Finished, "might not stay chosen"),
+    ] {
+        apply(world, &input);
+        work_for(world, 500 * MS);
+        assert_status(world, state, words);
+    }
+}
+
+#[test]
+fn a_duel_is_blocked_until_a_proposer_gives_way() {
+    assert_status(&*after_scene(&FACTORY, &ABOUT, "duel"), Blocked, "Tell P2 to give way.");
+    assert_status(&*after_scene(&FACTORY, &ABOUT, "one-gives-way"), Finished, "for good");
+}

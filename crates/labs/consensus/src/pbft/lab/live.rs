@@ -1,0 +1,64 @@
+//! The writes that keep PBFT busy, and the partitions that are worth trying on it.
+
+use super::outlook::{Group, clients, is_honest};
+use super::status::status;
+use crate::pbft::Pbft;
+use netsplit_kit::script::run_command;
+use netsplit_sim::{Input, Live, LiveContext, MS, NodeId, Resizing, Split, Work};
+use netsplit_text::t;
+
+pub type World<'a> = LiveContext<'a, Pbft>;
+
+pub const LIVE: Live<Pbft> = Live {
+    status: |world| Some(status(world)),
+    work: |world| Some(write(world, idle_client(world).or_else(|| clients(world).next())?)),
+    // A request takes five message delays, so each one is over well before the next begins.
+    work_interval: |world| Some((10 * world.network.config.delay_max).max(150 * MS)),
+    ongoing_work,
+    times_each_request: true,
+    splits,
+    resizing: |_| Some(Resizing::by_new_run("f")),
+};
+
+/// Returns the client that has been without a request for longest.
+fn idle_client(world: &World) -> Option<NodeId> {
+    let is_idle = |node: &NodeId| match world.node(*node).state {
+        Some(Pbft::Client(client)) => client.requests.outstanding().is_none(),
+        _ => false,
+    };
+    clients(world)
+        .filter(is_idle)
+        .min_by_key(|client| world.latest_operation(*client).map(|latest| latest.invoked))
+}
+
+fn write(world: &World, client: NodeId) -> Work {
+    let value = (world.commands_given + 1).to_string();
+    Work {
+        label: t!("Write x←{value}", value),
+        input: run_command(client, "write", &[("key", "x"), ("value", &value)]),
+    }
+}
+
+fn ongoing_work(world: &World) -> Vec<Input> {
+    let client = idle_client(world).filter(|_| world.config.rate == 0);
+    client.map(|client| write(world, client).input).into_iter().collect()
+}
+
+fn splits(world: &World) -> Vec<Split> {
+    let (config, primary) = (world.config, world.config.primary(Group::largest(world).view(world)));
+    let replicas = || (0..config.replicas() as usize).map(NodeId::from);
+    let split = |label: &str, side| Split { label: label.to_owned(), side };
+    // Every second client has its lane below the replicas.
+    let lower_clients = world.ids().skip(config.replicas() as usize + 1).step_by(2);
+    let lower_half = replicas().skip(config.replicas() as usize / 2).chain(lower_clients);
+    let backups = || replicas().filter(|node| *node != primary && world.is_up(*node));
+    let backup = match backups().rfind(|node| !is_honest(world, *node)) {
+        Some(liar) => split(t!("Isolate a Byzantine replica"), vec![liar].into()),
+        None => split(t!("Isolate a backup"), backups().next_back().into_iter().collect()),
+    };
+    vec![
+        split(t!("Isolate the primary"), vec![primary].into()),
+        split(t!("Split the replicas down the middle"), lower_half.collect()),
+        backup,
+    ]
+}

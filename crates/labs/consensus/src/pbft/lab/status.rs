@@ -1,0 +1,197 @@
+//! PBFT's status: which replicas are faulty, and whether the others make a quorum.
+
+use super::live::World;
+use super::outlook::{
+    Group, clients, has_fault, is_honest, is_working, longest_timeout, replicas_where, served,
+};
+use crate::pbft::byzantine::SLOW;
+use netsplit_kit::quorum::Tally;
+use netsplit_kit::remedy::{Remedy, after, find_remedy};
+use netsplit_sim::{Input, Margin, NodeId, NodeSet, ServiceState, SideNote, Status};
+use netsplit_text::{t, tn};
+
+pub fn status(world: &World) -> Status {
+    let (group, served) = (Group::largest(world), served(world));
+    let unserved: NodeSet = clients(world).filter(|client| !served.contains(*client)).collect();
+    let is_blocked = served.is_empty() && (!unserved.is_empty() || !can_serve(world));
+    let mut status = match group.primary(world) {
+        _ if is_blocked => Status::new(ServiceState::Blocked, t!("Unavailable."), obstacle(world, group)),
+        None if group.has_quorum(world) => recovering(world, group),
+        _ if !unserved.is_empty() => partial(world, &served, &unserved),
+        Some(primary) if has_fault(world, primary, &SLOW) => slow(world, primary),
+        _ => available(world, group),
+    };
+    if is_blocked || status.state == ServiceState::Partial && !unserved.is_empty() {
+        let remedy = remedy(world, &|after| {
+            if unserved.is_empty() { can_serve(after) } else { self::served(after).len() > served.len() }
+        });
+        (status.detail, status.remedy) = (sentences([status.detail, remedy.text]), remedy.inputs);
+    }
+    let sides = world.sides().into_iter().map(|side| side_note(world, side)).collect();
+    Status { evidence: evidence(world, group, &unserved), unserved, sides, ..status }
+}
+
+/// Stands in for a request while no client is running.
+fn can_serve(world: &World) -> bool {
+    let group = Group::largest(world);
+    group.has_quorum(world) && (world.config.new_primary || group.primary(world).is_some())
+}
+
+fn sentences(all: impl IntoIterator<Item = String>) -> String {
+    all.into_iter().filter(|sentence| !sentence.is_empty()).collect::<Vec<_>>().join(" ")
+}
+
+/// Says what is wrong with the replicas in `among`. Each is named once, so a crashed liar is merely down.
+fn faults(world: &World, group: Group, among: Tally) -> String {
+    let tell = |nodes: Tally, sentence: fn(u64, String) -> String| {
+        let nodes = nodes.among(among);
+        (nodes.count() > 0).then(|| sentence(nodes.count(), world.in_words(nodes.iter())))
+    };
+    let working = replicas_where(world, |it| is_working(world, it));
+    let down = tell(among.except(working), |count, nodes| {
+        tn!(count, "{nodes} is out of action.", "{nodes} are out of action.", nodes)
+    });
+    let cut_off = tell(working.except(group.members), |count, nodes| {
+        tn!(count, "{nodes} is cut off.", "{nodes} are cut off.", nodes)
+    });
+    let lying = tell(group.members.except(group.honest), |count, nodes| {
+        tn!(count, "{nodes} is Byzantine.", "{nodes} are Byzantine.", nodes)
+    });
+    sentences([down, cut_off, lying].into_iter().flatten())
+}
+
+fn available(world: &World, group: Group) -> Status {
+    let (all, needed, count) = (world.config.replicas(), world.config.quorum(), group.honest.count());
+    let faults = faults(world, group, Tally::first(all));
+    if count < needed {
+        let luck = if group.has_quorum(world) {
+            t!("Requests reach a quorum only because Byzantine votes happen to help.")
+        } else {
+            t!("Enough votes still get through.")
+        };
+        let detail = sentences([faults, luck.to_owned()]);
+        return Status::new(ServiceState::Working, t!("Available, but not guaranteed."), detail);
+    }
+    let quorum = t!("{count} honest replicas are connected, and a quorum is {needed}.", count, needed);
+    let is_clear = group.is_sure_to_progress(world)
+        && clients(world).all(|client| Group::around(world, client) == group)
+        && world.network.cuts.iter().all(|cut| !cut.one_way);
+    // A liar that votes correctly might carry the service through one crash more than PBFT guarantees.
+    let (crashes, is_exact) = (count - needed, is_clear && group.voters == group.honest);
+    let reserve = match crashes {
+        _ if !is_clear => String::new(),
+        0 if is_exact => t!("If one of them crashes, requests stop.").to_owned(),
+        0 => t!("If one of them crashes, progress isn't guaranteed.").to_owned(),
+        _ => tn!(crashes, "They can survive {n} crash.", "They can survive {n} crashes."),
+    };
+    Status {
+        margin: is_exact.then(|| Margin { crashes, among: group.honest.iter().collect() }),
+        ..Status::new(ServiceState::Working, t!("Available."), sentences([faults, quorum, reserve]))
+    }
+}
+
+fn slow(world: &World, primary: NodeId) -> Status {
+    let (remedy, primary) = (vec![Input::Byzantine(primary, 0)], world.title(primary));
+    let detail =
+        t!("The primary, {primary}, is Byzantine and delays every request. Make it honest.", primary);
+    Status { remedy, ..Status::new(ServiceState::Partial, t!("Available, but slow."), detail) }
+}
+
+fn recovering(world: &World, group: Group) -> Status {
+    let primary = Tally::default().with(world.config.primary(group.view(world)));
+    let plan = if longest_timeout(world) > 2 * world.config.view_timeout {
+        t!("Requests will resume after a view change, but each failed view has doubled the timeout.")
+    } else {
+        t!("A quorum is connected, so requests will resume after a view change.")
+    };
+    let detail = sentences([faults(world, group, primary), plan.to_owned()]);
+    Status::new(ServiceState::Recovering, t!("A new primary is needed."), detail)
+}
+
+fn partial(world: &World, served: &NodeSet, unserved: &NodeSet) -> Status {
+    let is_cut_off = unserved.iter().all(|client| !Group::around(world, client).has_quorum(world));
+    let (served, unserved) = (world.in_words(served.iter()), world.in_words(unserved.iter()));
+    let detail = if is_cut_off {
+        t!("{served} can write. {unserved} can't reach a quorum of replicas.", served, unserved)
+    } else {
+        t!("{served} can write, but requests from {unserved} keep timing out.", served, unserved)
+    };
+    Status::new(ServiceState::Partial, t!("Partly available."), detail)
+}
+
+fn obstacle(world: &World, group: Group) -> String {
+    let (count, needed) = (group.voters.count(), world.config.quorum());
+    let all = Tally::first(world.config.replicas());
+    // A liar whose votes count doesn't explain why votes are missing.
+    let culprits = if count < needed { all.except(group.voters) } else { all };
+    let reason = if group.members.count() == 0 {
+        return t!("No replica is working.").to_owned();
+    } else if count < needed {
+        t!("That leaves {count} of the {needed} matching votes that a request needs.", count, needed)
+    } else if !can_serve(world) {
+        t!("A new primary is needed, but view changes are switched off.").to_owned()
+    } else if clients(world).all(|client| !Group::around(world, client).has_quorum(world)) {
+        return t!("The replicas have a quorum, but no client can reach it.").to_owned();
+    } else if world.network.config.loss > 0 && group.honest.count() >= needed {
+        return t!("A quorum is running, but too many messages get lost.").to_owned();
+    } else {
+        t!("Requests keep timing out without enough matching replies.").to_owned()
+    };
+    sentences([faults(world, group, culprits), reason])
+}
+
+/// Leaves the liars alone if anything else helps.
+fn remedy(world: &World, works: &dyn Fn(&World) -> bool) -> Remedy {
+    let honest = replicas_where(world, |it| is_honest(world, it));
+    let liars = Tally::first(world.config.replicas()).except(honest);
+    let repair = |world: &World| find_remedy(world, honest.iter().chain(liars.iter()), works);
+    let remedy = repair(world);
+    if !remedy.inputs.is_empty() || liars.count() == 0 {
+        return remedy;
+    }
+    let inputs: Vec<Input> = liars.iter().map(|liar| Input::Byzantine(liar, 0)).collect();
+    let text = t!("Make {nodes} honest.", nodes = world.in_words(liars.iter()));
+    let reformed = after(world, &inputs);
+    if works(&reformed.live_context()) {
+        return Remedy { text, inputs };
+    }
+    match repair(&reformed.live_context()) {
+        rest if rest.inputs.is_empty() => rest,
+        rest => Remedy { text: sentences([text, rest.text]), inputs: [inputs, rest.inputs].concat() },
+    }
+}
+
+fn side_note(world: &World, nodes: NodeSet) -> SideNote {
+    let group =
+        Group::largest_around(world, replicas_where(world, |it| nodes.contains(it) && is_working(world, it)));
+    let (count, needed, is_working) = (group.voters.count(), world.config.quorum(), group.has_quorum(world));
+    let text = if group.members.count() == 0 {
+        t!("no working replica").to_owned()
+    } else if is_working {
+        t!("{count} valid votes: a quorum", count)
+    } else {
+        tn!(count, "{n} valid vote, needs {needed}", "{n} valid votes, needs {needed}", needed)
+    };
+    SideNote { nodes, text, is_working }
+}
+
+fn evidence(world: &World, group: Group, unserved: &NodeSet) -> String {
+    let all = world.config.replicas();
+    if let Some(client) = unserved.iter().next().filter(|_| group.has_quorum(world)) {
+        let count = Group::around(world, client).members.among(group.members).count();
+        let (client, needed) = (world.title(client), world.config.replies());
+        return t!(
+            "{client} can reach {count} of the replicas in the quorum, and needs matching replies from {needed}.",
+            client,
+            count,
+            needed
+        );
+    }
+    let (count, needed) = (group.voters.count(), world.config.quorum());
+    t!(
+        "A request can collect matching votes from {count} of the {all} replicas, and it needs {needed}.",
+        count,
+        all,
+        needed
+    )
+}

@@ -1,0 +1,102 @@
+//! Tests PBFT's status, and the writes that keep it busy.
+
+use crate::status::{Experience, StatusTrial, after_scene, apply, ask_every_client, assert_status, work_for};
+use netsplit_consensus::pbft::byzantine::{BYZANTINE_FAULTS, FORGED_REPLY, SILENT};
+use netsplit_consensus::pbft::lab::{ABOUT, FACTORY};
+use netsplit_consensus::pbft::param;
+use netsplit_kit::script::{byzantine, kill, restart, run_command, set};
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
+use netsplit_sim::{Factory, Input, MS, NodeId, Sim};
+
+const R0: NodeId = NodeId(0);
+const R3: NodeId = NodeId(3);
+
+const TRIAL: StatusTrial = StatusTrial {
+    factory: &FACTORY,
+    settings: &[
+        &[],
+        &[param::rate.per_second(0)],
+        &[param::rate.per_second(0), param::clients.is(1)],
+        &[param::rate.per_second(0), param::clients.is(3)],
+        &[param::rate.per_second(0), param::f.is(2)],
+    ],
+    gap: 700 * MS,
+    judge,
+    states: &[Working, Recovering, Partial, Blocked],
+};
+
+fn judge(world: &mut dyn Sim) -> Experience {
+    // Otherwise a client's latest request might be one that it has only just made up.
+    apply(world, &set(param::rate.per_second(0)));
+    ask_every_client(
+        world,
+        |client| run_command(client, "write", &[("key", "y"), ("value", "7")]),
+        30_000 * MS,
+    )
+}
+
+fn opening() -> Box<dyn Sim> {
+    let mut world = after_scene(&FACTORY, &ABOUT, "three-against-one");
+    work_for(&mut *world, 1_000 * MS);
+    world
+}
+
+#[test]
+fn the_status_agrees_with_what_clients_experience() {
+    TRIAL.check();
+}
+
+#[test]
+fn the_status_is_true_with_every_kind_of_liar() {
+    static WITH_LIAR: Factory = Factory {
+        build: |settings, seed| {
+            let mut world = (FACTORY.build)(settings, seed)?;
+            apply(&mut *world, &Input::Byzantine(NodeId((seed / 6 % 4) as u16), (seed % 6) as u8 + 1));
+            Ok(world)
+        },
+        ..FACTORY
+    };
+    StatusTrial { factory: &WITH_LIAR, ..TRIAL }.check();
+}
+
+#[test]
+fn a_crash_and_a_liar_are_one_fault_too_many() {
+    let world = &mut *opening();
+    assert_status(world, Working, "If one of them crashes, requests stop.");
+    apply(world, &kill(R0));
+    let requests = world.client_operations().len();
+    for _ in 0..10 {
+        assert_status(world, Blocked, "2 of the 3 matching votes that a request needs. Restart Replica 0.");
+        work_for(world, 300 * MS);
+    }
+    assert!(world.client_operations().len() <= requests + 1);
+    apply(world, &restart(R0));
+    work_for(world, 20_000 * MS);
+    assert_status(world, Working, "Replica 3 is Byzantine.");
+    assert!(world.client_operations().len() > requests + 50);
+    assert_eq!(world.violation_count(), 0);
+}
+
+#[test]
+fn a_crashed_liar_counts_once() {
+    let world = &mut *opening();
+    apply(world, &kill(R3));
+    assert_status(world, Working, "Replica 3 is out of action. 3 honest replicas");
+}
+
+#[test]
+fn a_liar_that_votes_correctly_keeps_the_service_going() {
+    let world = &mut *opening();
+    apply(world, &byzantine(R3, &FORGED_REPLY, BYZANTINE_FAULTS));
+    apply(world, &kill(R0));
+    assert_status(world, Recovering, "view change");
+    work_for(world, 2_000 * MS);
+    assert_status(world, Working, "happen to help");
+}
+
+#[test]
+fn two_liars_have_to_be_made_honest() {
+    let world = &mut *opening();
+    apply(world, &byzantine(R0, &SILENT, BYZANTINE_FAULTS));
+    assert_status(world, Blocked, "Make Replica 0 and Replica 3 honest.");
+}
