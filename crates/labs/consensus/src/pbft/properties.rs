@@ -121,8 +121,19 @@ impl Properties for Pbft {
 
     /// Requires a lossless, timely network. If messages are lost, or the timeout has to double many times, a
     /// request can miss any deadline.
-    fn do_liveness_assumptions_hold(_: &[NodeState<Self>], config: &Config, network: &NetworkConfig) -> bool {
-        network.loss == 0 && network.delay_max < config.view_timeout
+    fn do_liveness_assumptions_hold(
+        nodes: &[NodeState<Self>],
+        config: &Config,
+        network: &NetworkConfig,
+    ) -> bool {
+        let replicas = || nodes.iter().take(config.replicas() as usize);
+        let has_backed_off = replicas()
+            .any(|node| matches!(&node.state, Some(Pbft::Replica(it)) if it.patience(config) > CALM));
+        // With too many liars, long timeouts are a result of the failure and don't excuse it.
+        let has_too_many_liars = replicas().filter(|node| node.fault > 0).count() as u64 > config.f;
+        network.loss == 0
+            && network.delay_max < config.view_timeout
+            && (!has_backed_off || has_too_many_liars)
     }
 
     /// Checks liveness: no client has been waiting for longer than `WAIT_MAX`.

@@ -90,6 +90,12 @@ impl Group {
             .then_some(primary)
     }
 
+    /// Whether the quorum depends on replicas that have seen several views fail, and have executed nothing since.
+    pub fn has_backed_off(self, world: &World) -> bool {
+        let prompt = replicas_where(world, |it| view_timeout(world, it) == world.config.view_timeout);
+        self.has_quorum(world) && self.voters.among(prompt).count() < world.config.quorum()
+    }
+
     /// Whether the paper's argument for liveness (§4.5.2) applies to the honest members.
     pub fn is_sure_to_progress(self, world: &World) -> bool {
         let (config, network) = (world.config, world.network);
@@ -105,13 +111,11 @@ impl Group {
     }
 }
 
-/// Returns the longest view-change timeout among the working replicas.
-pub fn longest_timeout(world: &World) -> Micros {
-    let timeout = |node| match world.node(node).state {
-        Some(Pbft::Replica(replica)) if is_working(world, node) => Some(replica.patience(world.config)),
-        _ => None,
-    };
-    world.ids().filter_map(timeout).max().unwrap_or(world.config.view_timeout)
+fn view_timeout(world: &World, replica: NodeId) -> Micros {
+    match world.node(replica).state {
+        Some(Pbft::Replica(replica)) => replica.patience(world.config),
+        _ => world.config.view_timeout,
+    }
 }
 
 /// Returns the clients whose next request will be executed.
@@ -128,7 +132,9 @@ pub fn served(world: &World) -> NodeSet {
     // Even a Byzantine client reads honestly.
     let reads: Vec<_> = hopeful.iter().map(|client| run_command(client, "read", &[("key", "x")])).collect();
     let retries = 8 * (config.client_timeout + config.resend + world.network.config.delay_max);
-    served_clients(&mut world.future(), &reads, retries + (longest_timeout(world) << (config.f + 3)))
+    let timeout =
+        group.members.iter().map(|it| view_timeout(world, it)).fold(config.view_timeout, Micros::max);
+    served_clients(&mut world.future(), &reads, retries + (timeout << (config.f + 3)))
 }
 
 /// Whether a client can hear enough replicas that can each hear a quorum.

@@ -1,9 +1,7 @@
 //! PBFT's status: which replicas are faulty, and whether the others make a quorum.
 
 use super::live::World;
-use super::outlook::{
-    Group, clients, has_fault, is_honest, is_working, longest_timeout, replicas_where, served,
-};
+use super::outlook::{Group, clients, has_fault, is_honest, is_working, replicas_where, served};
 use crate::pbft::byzantine::SLOW;
 use netsplit_kit::quorum::Tally;
 use netsplit_kit::remedy::{Remedy, after, find_remedy};
@@ -16,6 +14,7 @@ pub fn status(world: &World) -> Status {
     let is_blocked = served.is_empty() && (!unserved.is_empty() || !can_serve(world));
     let mut status = match group.primary(world) {
         _ if is_blocked => Status::new(ServiceState::Blocked, t!("Unavailable."), obstacle(world, group)),
+        _ if !served.is_empty() && group.has_backed_off(world) => backed_off(),
         None if group.has_quorum(world) => recovering(world, group),
         _ if !unserved.is_empty() => partial(world, &served, &unserved),
         Some(primary) if has_fault(world, primary, &SLOW) => slow(world, primary),
@@ -99,13 +98,16 @@ fn slow(world: &World, primary: NodeId) -> Status {
 
 fn recovering(world: &World, group: Group) -> Status {
     let primary = Tally::default().with(world.config.primary(group.view(world)));
-    let plan = if longest_timeout(world) > 2 * world.config.view_timeout {
-        t!("Requests will resume after a view change, but each failed view has doubled the timeout.")
-    } else {
-        t!("A quorum is connected, so requests will resume after a view change.")
-    };
+    let plan = t!("A quorum is connected, so requests will resume after a view change.");
     let detail = sentences([faults(world, group, primary), plan.to_owned()]);
     Status::new(ServiceState::Recovering, t!("A new primary is needed."), detail)
+}
+
+fn backed_off() -> Status {
+    let detail = t!(
+        "A quorum is connected, so requests will resume. That can take a while, because failed views double the timeout."
+    );
+    Status::new(ServiceState::Recovering, t!("Recovering."), detail)
 }
 
 fn partial(world: &World, served: &NodeSet, unserved: &NodeSet) -> Status {

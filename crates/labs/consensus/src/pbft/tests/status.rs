@@ -6,7 +6,7 @@ use netsplit_consensus::pbft::lab::{ABOUT, FACTORY};
 use netsplit_consensus::pbft::param;
 use netsplit_kit::script::{byzantine, kill, restart, run_command, set};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
-use netsplit_sim::{Factory, Input, MS, NodeId, Sim};
+use netsplit_sim::{Factory, Input, MS, NodeId, PropertyStatus, Sim};
 
 const R0: NodeId = NodeId(0);
 const R3: NodeId = NodeId(3);
@@ -75,6 +75,17 @@ fn a_crash_and_a_liar_are_one_fault_too_many() {
     assert_status(world, Working, "Replica 3 is Byzantine.");
     assert!(world.client_operations().len() > requests + 50);
     assert_eq!(world.violation_count(), 0);
+}
+
+#[test]
+fn a_slow_recovery_from_a_long_outage_is_no_violation() {
+    let world = &mut *opening();
+    apply(world, &kill(NodeId(1)));
+    work_for(world, 70_000 * MS);
+    apply(world, &restart(NodeId(1)));
+    assert_status(world, Recovering, "can take a while");
+    work_for(world, 17_000 * MS);
+    assert!(world.verdicts().iter().all(|verdict| verdict.standing != PropertyStatus::Violated));
 }
 
 #[test]
