@@ -400,3 +400,10 @@ export interface Figures {
 
 /** `figure`: takes the same arguments as a property, but its changes to `notes` aren't kept. */
 export type Figure<State = Fields, Disk = Fields, Notes = Fields> = (all: NodeView<State, Disk>[], notes: Notes, run: Run) => Figures | undefined;
+
+/** `status`: the line above the stage. The first sentence of `text` is its headline. If it returns nothing, the line lists the current faults. */
+export type Status<State = Fields, Disk = Fields, Notes = Fields> = (
+  all: NodeView<State, Disk>[],
+  notes: Notes,
+  run: Run,
+) => { state: "working" | "recovering" | "partial" | "blocked" | "finished"; text: string } | Blank;

@@ -30,6 +30,16 @@ export interface NetsplitStory {
   node?: string;
 }
 
+/** Whether the system still works. */
+export interface NetsplitStatus {
+  /** `unknown` means that the lab can't tell what a fault does. */
+  state: "working" | "recovering" | "partial" | "blocked" | "violated" | "finished" | "unknown";
+  /** The answer, its reason and any remedy, in plain text. */
+  text: string;
+  /** A sentence for each of the protocol's assumptions that the run has broken. */
+  brokenAssumptions: string[];
+}
+
 /** A property that does not hold. */
 export interface NetsplitViolation {
   /** Its published name: `Election Safety`. */
@@ -54,6 +64,8 @@ export interface NetsplitEventMap {
   story: CustomEvent<NetsplitStory>;
   /** A sentence that marks a milestone; it is told as `story` too. */
   milestone: CustomEvent<NetsplitStory & { milestone: string }>;
+  /** The status has changed. The first event comes as soon as the run plays or receives an action. */
+  status: CustomEvent<NetsplitStatus>;
   /** A safety property was violated. */
   violation: CustomEvent<NetsplitViolation>;
   /** Something could not be done, or the lab could not be opened. */

@@ -203,6 +203,15 @@ fn said(told: &EmbedHostEvent<'_>) -> (&'static str, Object) {
         EmbedHostEvent::Violation(property, how) => {
             ("violation", object([("property", (*property).into()), ("text", (*how).into())]))
         }
+        EmbedHostEvent::Status(report) => {
+            let assumptions: js_sys::Array = report.broken_assumptions.iter().map(JsValue::from).collect();
+            let fields = [
+                ("state", report.status.state.as_str().into()),
+                ("text", report.status.text().into()),
+                ("brokenAssumptions", assumptions.into()),
+            ];
+            ("status", object(fields))
+        }
         EmbedHostEvent::Error(why) => ("error", object([("message", (*why).into())])),
     }
 }

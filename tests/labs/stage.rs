@@ -20,7 +20,7 @@ use netsplit_test_support::effort::effort;
 use std::collections::BTreeSet;
 
 /// The stage's size in a laptop's window, on a projector and on a phone.
-pub const SIZES: [(f64, f64); 3] = [(1108.0, 592.0), (980.0, 476.0), (390.0, 500.0)];
+pub const SIZES: [(f64, f64); 3] = [(1108.0, 586.0), (992.0, 465.0), (390.0, 500.0)];
 /// The size of an embed's stage on a phone, in a page with margins of 16 px.
 pub const PHONE_EMBED: (f64, f64) = (356.0, 508.0);
 /// The size of the stage in an embed of the default height, in a narrow and in a usual column of text.

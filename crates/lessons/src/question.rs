@@ -3,7 +3,7 @@
 use super::guide::{Answer, Guide, State};
 use super::said::{self, Speech};
 use netsplit_engine::player::Player;
-use netsplit_lesson_format::{Answers, Inline, Question};
+use netsplit_lesson_format::{Action, Answers, Inline, Question};
 use netsplit_sim::{Frame, NodeId};
 use std::rc::Rc;
 
@@ -31,6 +31,18 @@ impl Guide {
         let frame =
             self.current.outcome.as_ref().map_or_else(|| player.frame(), |outcome| outcome.asked.clone());
         said::line_of(words, &frame, Some(player), &self.current.called)
+    }
+
+    /// Whether the status has to keep quiet. It tells the future, so it would spoil a question in this step or
+    /// the next. It could also name nodes that the lesson has yet to show.
+    pub fn hides_status(&self, player: &Player) -> bool {
+        let asks = |step: usize| {
+            let step = self.lesson().steps.get(step);
+            step.is_some_and(|step| step.moves.iter().any(|one| matches!(one.what, Action::Ask(_))))
+        };
+        let is_open = asks(self.step()) && self.answer().is_none();
+        let is_exploring = player.current_branch_index() != self.current.branch;
+        is_open || !is_exploring && (asks(self.step() + 1) || !self.hidden().is_empty())
     }
 
     /// Returns the reader's answer, if they have given one.

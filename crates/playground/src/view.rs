@@ -10,8 +10,8 @@ use crate::properties::Monitors;
 use crate::timers::Timer;
 use netsplit_sim::{
     CommandCall, CommandError, CommandParser, CommandSpec, Epoch, Glyph, GlyphShape, InspectorField, Label,
-    LinkKind, MessageRole, MessageStyle, NetworkConfig, NodeContext, NodeId, NodeState, NodeView, Panel,
-    Payload, Picture, PictureContext, ProtocolView, Tone, Value,
+    LinkKind, Live, MessageRole, MessageStyle, NetworkConfig, NodeContext, NodeId, NodeState, NodeView,
+    Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value,
 };
 use netsplit_text::{msg, t};
 use serde::Deserialize;
@@ -56,6 +56,7 @@ impl Look {
 
 impl ProtocolView for Node {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = &[];
+    const LIVE: Live<Self> = Live { status: |world| picture::status(world, world.now), ..Live::NONE };
 
     fn commands(config: &ProgramConfig) -> Vec<&'static CommandSpec> {
         config.program.commands.iter().collect()

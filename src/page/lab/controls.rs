@@ -6,6 +6,7 @@ use super::clock_key::clock_key_view;
 use super::host_mode::{EmbedControls, EmbedOptions, HostMode};
 use super::sentence::Sentence;
 use super::status::run_status_view;
+use super::status_line::status_line_view;
 use super::{Event, LabPage, goal};
 use crate::page::run::actions::{ActionsProps, actions_view, tool_hint_view};
 use crate::page::run::dialogs::{Props as Asked, active_dialog_view};
@@ -28,6 +29,7 @@ use yew::prelude::*;
 pub struct ControlSlots {
     pub actions: Html,
     pub goal: Html,
+    pub status_line: Html,
     pub warnings: Html,
     /// The latest line of the story. In an embed, it comes with the buttons beside it.
     pub sentence: Html,
@@ -41,9 +43,10 @@ pub struct ControlSlots {
 pub struct Controls {
     pub render: fn(&LabPage, &Context<LabPage>) -> ControlSlots,
     pub catch_up: fn(&mut Playback, f64) -> AdvanceOutcome,
+    pub extend_status_logs: fn(&mut Playback) -> bool,
 }
 
-pub static CONTROLS: Lazy<&'static Controls> = lazy!(controls: &'static Controls = const { &Controls { render: LabPage::control_slots, catch_up: Playback::catch_up } });
+pub static CONTROLS: Lazy<&'static Controls> = lazy!(controls: &'static Controls = const { &Controls { render: LabPage::control_slots, catch_up: Playback::catch_up, extend_status_logs: |playback| playback.extend_status_logs(platform::now) } });
 
 impl LabPage {
     fn control_slots(&self, ctx: &Context<Self>) -> ControlSlots {
@@ -67,6 +70,8 @@ impl LabPage {
             Some(hint) => html! { <div class="banner-place">{ hint }</div> },
             None => notice_banner_view(other, &self.dispatch, &close),
         };
+        // The answer to *Why?* appears in a panel.
+        let has_panels = has_tools && embedding.is_none();
         ControlSlots {
             actions: with_tools(&actions),
             goal: html! { <>{ self.goal_line(ctx) }{ notice_banner_view(result, &self.dispatch, &close) }</> },
@@ -78,6 +83,7 @@ impl LabPage {
                 None => self.sentence(),
             },
             notices,
+            status_line: status_line_view(&self.player(), self.voice, has_panels.then_some(&self.dispatch)),
             status: memo_view((player, self.dispatch.clone()), run_status_view),
             transport: playback_controls_view(&self.playback, &self.dispatch),
             dialog: memo_view(self.asked_dialog(), active_dialog_view),

@@ -55,7 +55,7 @@ impl LabPage {
         html! {
             <div class={class!("embedded", is_full.then_some("full"))} role="group" aria-label={t!("Netsplit: {title}", title)}>
                 <div class="embed-picture">
-                    { self.stage_place([self.load_error(ctx).unwrap_or_default(), controls.goal, below]) }
+                    { self.stage_place([self.load_error(ctx).unwrap_or_default(), controls.goal, controls.status_line, below]) }
                     { self.lesson_diagram() }
                 </div>
                 if embedding.controls != EmbedControls::None {

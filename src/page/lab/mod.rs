@@ -14,6 +14,7 @@ mod lesson;
 mod pending_commands;
 mod sentence;
 mod status;
+mod status_line;
 mod update;
 
 use super::lesson::{ActiveLesson, OPEN_LESSON};
@@ -300,7 +301,7 @@ impl LabPage {
                 <main>
                     <div class="title-row">{ parts.title }</div>
                     <div class="actions">{ controls.actions }</div>
-                    { self.stage_place([parts.above, controls.goal, controls.warnings]) }
+                    { self.stage_place([parts.above, controls.goal, controls.status_line, controls.warnings]) }
                     <div class="narration">{ controls.sentence }{ controls.notices }</div>
                     <div class="run-status">{ controls.status }</div>
                     <div class="transport-place">{ controls.transport }</div>
@@ -341,11 +342,12 @@ impl LabPage {
     }
 
     /// Renders the stage between the lines above it and the content below it.
-    fn stage_place(&self, [above, goal, below]: [Html; 3]) -> Html {
+    fn stage_place(&self, [above, goal, status, below]: [Html; 4]) -> Html {
         html! {
             <div class="stage-place">
                 <div class="stage-top">{ above }</div>
                 <div class="stage-head">{ goal }</div>
+                <div class="status-place">{ status }</div>
                 <div class="stage" ref={self.stage.clone()}>{ self.drawing() }</div>
                 { below }
             </div>

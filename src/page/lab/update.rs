@@ -71,7 +71,12 @@ impl LabPage {
     }
 
     pub(super) fn install_panels(&mut self, ctx: &Context<Self>, set_up: lab_panels::CreateLabPanels) {
-        self.panels = Some(set_up(self.dispatch.clone(), ctx.link().callback(Event::Panels)));
+        let panels = set_up(self.dispatch.clone(), ctx.link().callback(Event::Panels));
+        // A run with a goal is an exercise that the student has yet to solve. Other visits show a marked answer.
+        if panels.is_exercise_visit() && self.player().current_branch().setup.goal.is_some() {
+            self.playback.player_mut().set_status_hidden(true);
+        }
+        self.panels = Some(panels);
     }
 
     fn handle_panels_event(&mut self, event: lab_panels::Event) -> bool {
@@ -100,7 +105,9 @@ impl LabPage {
         if self.playback.take_url_update_due() {
             self.write_address();
         }
-        self.run_next_pending_command() || around || passed != AdvanceOutcome::Unchanged
+        let is_recoloured =
+            CONTROLS.get().is_some_and(|controls| (controls.extend_status_logs)(&mut self.playback));
+        self.run_next_pending_command() || around || is_recoloured || passed != AdvanceOutcome::Unchanged
     }
 
     /// Continues a seek that didn't fit into its time slice, once the code for that has loaded.

@@ -98,7 +98,7 @@ fn open(which: &LessonSource, step: usize) -> Result<(Box<dyn ActiveLesson>, Pla
         skip: (!has_arrived).then_some(Skip::ToStep(step)),
         version: 0,
     };
-    active_lesson.look();
+    active_lesson.look(&mut player);
     Ok((Box::new(active_lesson), player))
 }
 
@@ -140,8 +140,9 @@ impl GuidedLesson {
         }
     }
 
-    /// Refreshes the stage highlights from the guide and invalidates the card.
-    fn look(&mut self) {
+    /// Refreshes the status and the stage highlights from the guide, and invalidates the card.
+    fn look(&mut self, player: &mut Player) {
+        player.set_status_hidden(self.guide.hides_status(player));
         let light = stage_highlights_for_guide(&self.guide);
         if *self.light != light {
             self.light = Rc::new(light);
@@ -279,7 +280,7 @@ impl ActiveLesson for GuidedLesson {
         } else {
             self.guide().fit_pace(player);
         }
-        self.look();
+        self.look(player);
         let now = match self.guide.state() {
             State::Over => Progress::Done,
             _ => Progress::Begun(self.guide.step() + 1),

@@ -112,6 +112,13 @@ const EXPORTS: [(&str, &str); 17] = [
         ),
     ),
     (
+        "export const status = (all) =>\n  all.length < 2 && { state: \"blocked\", text: \"No majority.\" };",
+        msg!(
+            "This sets the line above the stage. `state` is `working`, `recovering`, `partial`, `blocked` or \
+                 `finished`. If you return nothing, the line lists the current faults."
+        ),
+    ),
+    (
         "export const figure = (all, notes) => ({ spaceTime: true });",
         msg!(
             "A figure belongs to no single node. Return any of these: a `note`, `spaceTime: true`, \

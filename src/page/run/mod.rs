@@ -12,4 +12,5 @@ pub mod run_header;
 pub mod search;
 pub mod solved_challenges;
 pub mod stage;
+mod timeline;
 pub mod warnings;

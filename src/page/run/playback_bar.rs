@@ -1,7 +1,8 @@
 //! The playback bar: the play, pause and step buttons, the scrubber, the speed control and the branch
 //! selector.
 
-use crate::page::widgets::memo::memo_view_by_version;
+use super::timeline::{marks_view, stretches_view};
+use crate::page::widgets::memo::{memo_view, memo_view_by_version};
 use netsplit_draw::class::class;
 use netsplit_draw::icons::{self, icon};
 use netsplit_draw::numbers::{clock, fixed, number, shown};
@@ -64,7 +65,7 @@ fn scale(player: &Player, edge: u64) -> u64 {
     scale
 }
 
-/// Renders the scrubber with its milestone marks.
+/// Renders the scrubber with its colours and marks.
 fn scrubber(runs: &[PlayerHandle], time: f64, dispatch: &Callback<Msg>) -> Html {
     let edge = runs.iter().map(|run| run.get().recording_end().at).max().unwrap_or_default();
     let scale = scale(&runs[0].get(), edge);
@@ -72,7 +73,8 @@ fn scrubber(runs: &[PlayerHandle], time: f64, dispatch: &Callback<Msg>) -> Html 
     let ms = time / 1_000.0;
     let version = runs.iter().fold(0, |sum: u64, run| sum.wrapping_add(run.revision()));
     let marked = runs.to_vec();
-    let marks_view = move || html! { { for marked.iter().map(|run| marks(&run.get(), scale)) } };
+    let marks = move || html! { { for marked.iter().enumerate().map(|(nth, run)| marks_view(&run.get(), scale, nth == 0)) } };
+    let stretches: Vec<_> = runs.iter().map(|run| run.get().stretches()).collect();
     let end = format_decimal((edge / 1_000) as i64, 0);
     // The track is drawn thinner over the part of a long run whose details have been pruned.
     let outline = runs
@@ -83,13 +85,16 @@ fn scrubber(runs: &[PlayerHandle], time: f64, dispatch: &Callback<Msg>) -> Html 
     let share = |time: f64| number(time / scale as f64 * 1000.0, 3);
     html! {
         <div class="scrub" title={runs.iter().find_map(|run| describe_pruned_history(&run.get()))}>
-            { memo_view_by_version((version, scale), marks_view) }
             <svg class="track" preserveAspectRatio="none" viewBox="0 0 1000 4" aria-hidden="true">
                 <rect class="whole" width="1000" height="4" />
                 <rect class="recorded" width={share(edge as f64)} height="4" />
                 <rect class="played" width={share(time)} height="4" />
-                <rect class="outline" width={share(outline as f64)} height="2" />
             </svg>
+            { memo_view((stretches, scale), stretches_view) }
+            <svg class="track" preserveAspectRatio="none" viewBox="0 0 1000 4" aria-hidden="true">
+                <rect class="outline" width={share(outline as f64)} height="1" />
+            </svg>
+            { memo_view_by_version((version, scale), marks) }
             <TimeSlider scale={scale / 1_000} {ms} spoken={t!("{time} ms of {end} ms", time = fixed(ms, 0), end)} {seek} />
         </div>
     }
@@ -169,35 +174,6 @@ fn TimeSlider(props: &RailProps) -> Html {
     html! {
         <input type="range" aria-label={t!("Time")} min="0" max={props.scale.to_string()} step="any" value={fixed(props.ms, 3)}
             aria-valuetext={props.spoken.clone()} onpointerdown={down} onpointermove={moved} onpointerup={up} onpointercancel={cancel} oninput={input} onclick={leave()} />
-    }
-}
-
-/// The maximum number of marks on the scrubber. The limit applies separately to milestones and faults. Any
-/// more marks would be unreadable.
-const MARKS_MAX: usize = 60;
-
-fn marks(player: &Player, scale: u64) -> Html {
-    let (trace, edge) = (player.current_branch().whole_run_trace(), player.recording_end());
-    let place = |at: u64| number(at as f64 / scale as f64 * 1000.0, 3);
-    // Iterate from newest to oldest, so that a long run costs no more than a short one.
-    let milestones = trace.story_lines(0..trace.story_index_after(edge)).rev();
-    let milestones = milestones.filter(|(_, line)| line.line.milestone.is_some());
-    let milestones = milestones.map(|(_, line)| (line.when.at, "milestone"));
-    let faults = trace.inputs.iter().rev().filter(|mark| mark.when <= edge && mark.applied);
-    let faults = faults.map(|mark| (mark.when.at, "fault"));
-    let violations = player
-        .current_branch()
-        .violations
-        .iter()
-        .filter(|when| **when <= edge)
-        .map(|when| (when.at, "violation"));
-    let all = milestones.take(MARKS_MAX).chain(faults.take(MARKS_MAX)).chain(violations);
-    html! {
-        <svg class="marks" preserveAspectRatio="none" viewBox="0 0 1000 12" aria-hidden="true">
-            { for all.enumerate().map(|(i, (at, class))| html! {
-                <line key={i} class={class} x1={place(at)} x2={place(at)} y1="0" y2="12" />
-            }) }
-        </svg>
     }
 }
 

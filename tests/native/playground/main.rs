@@ -16,6 +16,7 @@ mod help_examples;
 mod language;
 mod links;
 mod measurements;
+mod own_status;
 mod pictures;
 mod repeated_search;
 mod samples;

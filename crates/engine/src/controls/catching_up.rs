@@ -12,6 +12,7 @@ impl Playback {
     /// reached. `seconds` is the time since the last call.
     pub fn catch_up(&mut self, seconds: f64) -> AdvanceOutcome {
         self.speech_age += seconds;
+        self.for_each_player(|player| player.age_status(seconds));
         for run in self.runs.player_handles() {
             let Some(arrival) = run.get_mut().catch_up() else { continue };
             let fell_short = Notice::fell_short(&run.get(), arrival.asked);

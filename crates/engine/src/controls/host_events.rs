@@ -1,8 +1,8 @@
 //! Events that an embedded lab sends to its host page.
 
 use super::notice::describe_violation;
-use crate::player::Player;
-use netsplit_sim::{Label, StoryRecord, Violation, When};
+use crate::player::{Player, StatusReport};
+use netsplit_sim::{Label, ServiceState, StoryRecord, Violation, When};
 
 /// The maximum number of lines of the story to report in one batch. If there are more, the oldest are
 /// skipped.
@@ -16,6 +16,8 @@ pub enum EmbedHostEvent<'a> {
     Story(&'a StoryRecord, &'a Player),
     /// A property was violated. Holds the property's id and a description of the violation.
     Violation(&'a str, &'a str),
+    /// The status has changed, or is reported for the first time.
+    Status(&'a StatusReport),
     /// An operation failed. The text explains the problem and how to fix it.
     Error(&'a str),
 }
@@ -32,6 +34,8 @@ pub struct EmbedHostReporter {
     violated: Vec<&'static str>,
     /// Whether the run was playing at the last report.
     running: bool,
+    /// The state, the text and the broken assumptions of the last status reported.
+    status: Option<(ServiceState, String, Vec<String>)>,
     /// The last error reported.
     error: Option<String>,
 }
@@ -56,6 +60,16 @@ impl From<&Player> for EmbedHostReporter {
 }
 
 impl EmbedHostReporter {
+    /// Emits the status if it differs from the last one.
+    fn emit_new_status(&mut self, player: &Player, tell: &dyn Fn(EmbedHostEvent<'_>)) {
+        let Some(report) = player.status_report().filter(|_| !player.is_catching_up()) else { return };
+        let status = Some((report.status.state, report.status.text(), report.broken_assumptions.clone()));
+        if self.status != status {
+            self.status = status;
+            tell(EmbedHostEvent::Status(&report));
+        }
+    }
+
     /// Emits events for everything that has happened since the last call, including `error`, if any. Each
     /// line of the story is emitted when the playhead first passes it, and again if it is replayed after a
     /// rewind.
@@ -81,6 +95,7 @@ impl EmbedHostReporter {
                 tell(EmbedHostEvent::Violation(label.id(), &describe_violation(label.text(), &how, player)));
             }
         }
+        self.emit_new_status(player, tell);
         if (now, running) != (self.when, self.running) {
             (self.when, self.running) = (now, running);
             tell(EmbedHostEvent::Time(player));

@@ -19,6 +19,7 @@ mod requesting_client;
 mod runs;
 mod screen_reader;
 pub mod search;
+mod status_logs;
 pub mod text_editing;
 
 pub use comparison_target::ComparisonTarget;
@@ -84,6 +85,8 @@ pub struct Playback {
     throttled_at: Micros,
     throttled_age: f64,
     address_age: f64,
+    /// How far the status logs have overrun their share of the frames. The next frames make up for it.
+    status_log_debt_ms: f64,
     /// The side on which something was last selected.
     pub side: Side,
     /// The current selection on `side`.
@@ -130,6 +133,7 @@ impl Playback {
             throttled_at: first.current_instant().at,
             throttled_age: 0.0,
             address_age: 0.0,
+            status_log_debt_ms: 0.0,
             side: Side::Left,
             selection: None,
             tool: Tool::Select,
@@ -285,6 +289,7 @@ impl Playback {
     /// the code for catching up before its first frame.
     pub fn play_for(&mut self, seconds: f64, clock: fn() -> f64) -> AdvanceOutcome {
         self.speech_age += seconds;
+        self.for_each_player(|player| player.age_status(seconds));
         if self.cause_replay.is_some() {
             return self.advance_cause_replay(seconds);
         }

@@ -2,6 +2,7 @@
 
 use super::retention::{DETAILED_EVENTS_MAX, RerecordedTraceSection};
 use super::slices::is_slice_over;
+use super::status_log::StatusLog;
 use super::work::WorkSchedule;
 use crate::lab::{Lab, Settings};
 use crate::scenario::{DryRun, Goal, Scenario, has_reached, preset};
@@ -97,6 +98,9 @@ pub struct Branch {
     pub(super) work: Option<WorkSchedule>,
     /// Violations found so far, in order.
     pub violations: Vec<When>,
+    /// How many of the first inputs were found by a search.
+    pub(super) found_inputs: usize,
+    pub(super) status_log: StatusLog,
     pub(super) recorded: Trace,
     /// The re-recorded trace around the playhead, if that part of the run has been pruned.
     pub(super) replayed: Option<RerecordedTraceSection>,
@@ -148,6 +152,8 @@ impl Branch {
             parent: None,
             inputs,
             violations: Vec::new(),
+            found_inputs: 0,
+            status_log: StatusLog::default(),
             recorded: Trace::default(),
             replayed: None,
             detailed_events_max,
@@ -170,6 +176,7 @@ impl Branch {
             let old = std::mem::replace(self, fresh);
             (self.name, self.parent, self.work) = (old.name, old.parent, old.work);
             (self.recording_end, self.cursor) = (old.recording_end, old.cursor);
+            (self.found_inputs, self.status_log) = (old.found_inputs, old.status_log);
         }
     }
 
@@ -191,6 +198,8 @@ impl Branch {
             script: self.script.clone(),
             work: self.work,
             violations: self.violations.clone(),
+            found_inputs: self.found_inputs,
+            status_log: self.status_log.before(when.at),
             recorded: self.trace_around_playhead().clone(),
             replayed: None,
             detailed_events_max: self.detailed_events_max,
@@ -219,6 +228,8 @@ impl Branch {
         self.inputs.truncate(seen);
         self.snapshots.retain(|snapshot| snapshot.inputs <= seen && snapshot.world.when() <= when);
         self.violations.retain(|violation| *violation <= when);
+        self.status_log = self.status_log.before(when.at);
+        self.found_inputs = self.found_inputs.min(seen);
         (self.head, self.head_inputs, self.cursor) = (world, seen, when);
         self.latest_inputs.take_if(|(_, after)| *after != when);
         self.rerecord_pruned_details();

@@ -12,9 +12,11 @@ mod describe;
 mod edits;
 mod goal;
 mod injected;
+mod marks;
 mod memory;
 mod navigate;
 pub mod network_links;
+mod outage;
 mod pace;
 mod pair;
 mod pictures;
@@ -23,6 +25,7 @@ mod share;
 mod slices;
 mod stats;
 mod status;
+mod status_log;
 mod wait;
 mod work;
 
@@ -31,12 +34,16 @@ pub use cues::{Cues, SCENE_SECONDS};
 pub use describe::describe_input;
 pub use edits::{EditReplayer, ReplayOutcome};
 pub use goal::GoalProgress;
+pub use marks::TimelineMark;
 pub use navigate::{StepSize, StopReason};
+pub use outage::rough_duration;
 pub use pace::SpeedMode;
 pub use pair::{InputOutcome, PlayerPair, Side};
 pub use pictures::CutStroke;
 pub use slices::{Arrival, in_slices, is_slice_over, start_slice, stop_slicing};
 pub use stats::RunStats;
+pub use status::StatusReport;
+pub use status_log::Stretch;
 pub use wait::WaitCondition;
 pub use work::Origin;
 
@@ -105,6 +112,7 @@ pub struct Player {
     undo: Vec<Undo>,
     frame: Rc<Frame>,
     pictures: pictures::Pictures,
+    status: status::StatusCache,
     /// Friendly names that a lesson has given to nodes.
     labels: Vec<(NodeId, String)>,
     uses_short_names: bool,
@@ -154,6 +162,7 @@ impl Player {
             undo: Vec::new(),
             frame: Rc::default(),
             pictures: pictures::Pictures::default(),
+            status: status::StatusCache::default(),
             labels: Vec::new(),
             uses_short_names: false,
             revision: 0,
@@ -539,6 +548,7 @@ impl Player {
         // Reset the frame too: it belongs to the old world, even if no events need to be run from here.
         (self.inputs_at_playhead, self.frame) = (inputs, Rc::default());
         self.pictures.forget_past();
+        self.status.forget();
         std::mem::replace(&mut self.world_at_playhead, world)
     }
 

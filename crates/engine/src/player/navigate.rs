@@ -311,6 +311,7 @@ impl Player {
         let when = When { events: when.events.max(1), ..when };
         self.fraction = 0.0;
         self.speed = 0.0;
+        self.status.forget();
         let here = self.current_instant();
         self.return_to_snapshot(when, |snapshot| when < here || snapshot > here);
         let is_new = self.current_branch().head.when() < when;

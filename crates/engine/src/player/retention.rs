@@ -205,6 +205,7 @@ impl Branch {
     /// Frees the details of an inactive branch, unless they fit into `room` (measured in events). Freed
     /// details are restored when the user returns to the branch. Returns the remaining room.
     fn shrink(&mut self, room: u64) -> u64 {
+        self.status_log.free_replay();
         self.replayed = None;
         let events = (self.recorded.events.len() - self.recorded.events.first_kept_index()) as u64;
         if events > room {

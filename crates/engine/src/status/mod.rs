@@ -1,24 +1,63 @@
-//! The status of a run: a violation if there is one, or else the lab's own answer, or else a general one.
+//! The status of a run: a violation if there is one, followed by the lab's own answer or else a general one.
+
+mod faults;
+mod general;
+mod trial;
 
 use crate::lab::Lab;
-use netsplit_sim::{ServiceState, Sim, Status};
+use netsplit_sim::{ServiceState, Sim, Status, When};
 use netsplit_text::t;
+
+/// The latest violation of a safety property, in words.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ViolationSummary {
+    pub when: When,
+    pub headline: String,
+    pub detail: String,
+}
+
+impl ViolationSummary {
+    pub fn of(lab: &Lab, world: &dyn Sim) -> Option<Self> {
+        // An error in a user's program is recorded as a violation, but it says nothing about the protocol.
+        if world.halt_reason().is_some() {
+            return None;
+        }
+        let all =
+            world.verdicts().into_iter().filter_map(|verdict| Some((verdict.property, verdict.violation?)));
+        let (property, violation) = all.max_by_key(|(_, violation)| violation.when)?;
+        let property = lab.property_in_sentence(property.label.text());
+        Some(ViolationSummary {
+            when: violation.when,
+            headline: t!("{property} was violated.", property),
+            detail: violation.line.plain_text(&world.node_titles()),
+        })
+    }
+
+    /// A violation lasts for the rest of the run, so its status goes on to say what the service can do now.
+    pub fn followed_by(&self, service: &Status) -> Status {
+        let detail = sentences([&self.detail, t!("Now:"), &service.text()]);
+        Status { sides: service.sides.clone(), ..Status::new(ServiceState::Violated, &self.headline, detail) }
+    }
+}
 
 /// Returns the status of `world`. This can run a copy of the world, so don't call it for every event.
 pub fn status_of(lab: &Lab, world: &dyn Sim) -> Status {
     let service = service_status(lab, world);
-    let mut verdicts = world.verdicts().into_iter();
-    let Some((property, violation)) =
-        verdicts.find_map(|verdict| Some((verdict.property, verdict.violation?)))
-    else {
-        return service;
-    };
-    let headline = t!("{property} is violated.", property = lab.property_in_sentence(property.label.text()));
-    let detail = violation.line.plain_text(&world.node_titles());
-    Status { sides: service.sides, ..Status::new(ServiceState::Violated, headline, detail) }
+    match ViolationSummary::of(lab, world) {
+        Some(violation) => violation.followed_by(&service),
+        None => service,
+    }
 }
 
 /// Like [`status_of`], but ignores violations.
-pub fn service_status(_lab: &Lab, world: &dyn Sim) -> Status {
-    world.status().unwrap_or_else(|| Status::new(ServiceState::Unknown, "", ""))
+pub fn service_status(lab: &Lab, world: &dyn Sim) -> Status {
+    if world.is_stuck() {
+        return Status::new(ServiceState::Blocked, t!("Stopped."), t!("The run can't continue from here."));
+    }
+    world.status().unwrap_or_else(|| general::status(lab, world))
+}
+
+/// Joins the sentences that aren't empty.
+pub(crate) fn sentences<const N: usize>(all: [&str; N]) -> String {
+    all.into_iter().filter(|sentence| !sentence.is_empty()).collect::<Vec<_>>().join(" ")
 }

@@ -12,8 +12,10 @@ mod names;
 mod parts;
 mod payload;
 mod simple;
+mod status;
 
 pub use payload::payload;
+pub use status::status;
 
 use crate::manifest::declaration_line;
 use crate::mistake::Mistake;

@@ -170,7 +170,7 @@ impl ComparePage {
             self.report_status();
         }
         self.write_address();
-        passed != AdvanceOutcome::Unchanged
+        self.playback.extend_status_logs(platform::now) || passed != AdvanceOutcome::Unchanged
     }
 
     fn write_address(&mut self) {

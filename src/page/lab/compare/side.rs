@@ -2,6 +2,7 @@
 //! side are highlighted.
 
 use super::{ComparePage, Event};
+use crate::page::lab::status_line::status_line_view;
 use crate::page::run::panels::verdict_symbol_and_css_class;
 use crate::page::run::stage::{StageProps, stage_view};
 use crate::page::widgets::memo::memo_view_by_version;
@@ -41,6 +42,7 @@ impl ComparePage {
                     <h2>{ title }</h2>{ self.differing(side) }
                     <button class="btn ghost small" onclick={alone}>{ t!("Open this run") }</button>
                 </header>
+                <div class="status-place">{ status_line_view(&player, true, None) }</div>
                 <div class="stage" ref={self.stages[side as usize].clone()}>
                     { self.drawing(side) }
                 </div>

@@ -1,0 +1,77 @@
+//! The moments that the timeline marks.
+
+use super::status_log::is_disturbance;
+use super::{Cues, Origin, Player};
+use netsplit_sim::{Input, Micros, TimedInput};
+use netsplit_text::t;
+
+/// How many of the latest milestones, and of the latest inputs, are considered for a mark.
+const MARKS_MAX: usize = 60;
+/// A milestone that occurs more often than this is routine, and gets no marks.
+const REPEATS_MAX: usize = 4;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TimelineMark {
+    Milestone,
+    /// A fault or a repair that isn't the reader's.
+    Fault,
+    /// An action of the reader's. The important ones have a label, such as `you split`.
+    Action(Option<&'static str>),
+    Violation,
+}
+
+fn action_label(input: &Input) -> Option<&'static str> {
+    Some(match input {
+        Input::Crash(_) => t!("you killed"),
+        Input::Restart(_) => t!("you restarted"),
+        Input::Pause(_) => t!("you paused"),
+        Input::Resume(_) => t!("you resumed"),
+        Input::Wipe(_) => t!("you wiped"),
+        Input::Cut { .. } => t!("you split"),
+        Input::Heal(_) | Input::HealAll => t!("you healed"),
+        _ => return None,
+    })
+}
+
+impl Player {
+    /// Returns the marks of the recording with their times. Actions are listed newest first.
+    pub fn timeline_marks(&self) -> Vec<(Micros, TimelineMark)> {
+        let (branch, end) = (self.current_branch(), self.recording_end());
+        let trace = branch.whole_run_trace();
+        let lines = trace.story_lines(0..trace.story_index_after(end)).rev();
+        let milestones: Vec<_> = lines
+            .filter_map(|(_, line)| Some((line.when.at, line.line.milestone?.id())))
+            .take(MARKS_MAX)
+            .collect();
+        let is_rare = |id: &str| milestones.iter().filter(|(_, other)| *other == id).count() <= REPEATS_MAX;
+        let rare =
+            milestones.iter().filter(|(_, id)| is_rare(id)).map(|(at, _)| (*at, TimelineMark::Milestone));
+        let had_effect = |place: usize| trace.inputs.get(place).is_some_and(|record| record.applied);
+        let inputs = branch
+            .inputs
+            .iter()
+            .enumerate()
+            .rev()
+            .filter(|(place, timed)| timed.when <= end && had_effect(*place));
+        let inputs = inputs.filter_map(|(place, timed)| Some((timed.when.at, self.mark_for(place, timed)?)));
+        let violations = branch.violations.iter().filter(|when| **when <= end);
+        rare.chain(inputs.take(MARKS_MAX))
+            .chain(violations.map(|when| (when.at, TimelineMark::Violation)))
+            .collect()
+    }
+
+    fn mark_for(&self, place: usize, timed: &TimedInput) -> Option<TimelineMark> {
+        let branch = self.current_branch();
+        // Lessons and comparisons add inputs of their own, which can't be undone.
+        let is_guides = || {
+            self.cues == Cues::None
+                && (self.is_branch_read_only() || self.undo.iter().all(|undo| undo.cursor != timed.when))
+        };
+        if branch.origin_of(timed) == Origin::Reader && place >= branch.found_inputs && !is_guides() {
+            let is_routine = matches!(timed.input, Input::Deliver(_) | Input::Hold(_));
+            (!is_routine).then(|| TimelineMark::Action(action_label(&timed.input)))
+        } else {
+            is_disturbance(&timed.input).then_some(TimelineMark::Fault)
+        }
+    }
+}

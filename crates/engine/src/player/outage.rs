@@ -1,0 +1,79 @@
+//! What the latest faults cost, once they have been repaired.
+
+use super::status_log::is_disturbance;
+use super::{Player, Stretch};
+use crate::status::sentences;
+use netsplit_sim::{Input, MS, Micros, Outcome, ServiceState, TimedInput};
+use netsplit_text::{shown, t, tn};
+
+/// Formats a duration roughly, as in `40 ms` or `1.3 s`.
+pub fn rough_duration(time: Micros) -> String {
+    if time < 100 * MS {
+        format!("{} ms", time.div_ceil(MS))
+    } else {
+        format!("{} s", shown(time as f64 / 1e6, 1))
+    }
+}
+
+fn is_repair(timed: &&TimedInput) -> bool {
+    matches!(
+        timed.input,
+        Input::Restart(_) | Input::Resume(_) | Input::Unstall(_) | Input::Heal(_) | Input::HealAll
+    )
+}
+
+fn is_healthy(state: ServiceState) -> bool {
+    matches!(state, ServiceState::Working | ServiceState::Finished)
+}
+
+impl Player {
+    /// If the latest action was a repair and the system works again, says how long it didn't.
+    pub fn outage_cost(&self) -> Option<String> {
+        self.status_report().filter(|report| is_healthy(report.service.state))?;
+        let outage = self.repaired_outage()?;
+        let time_in = |states: &[ServiceState]| {
+            let those = outage.iter().filter(|stretch| states.contains(&stretch.state));
+            Some(those.map(|stretch| stretch.until - stretch.from).sum::<Micros>())
+                .filter(|time| *time > 0)
+                .map(rough_duration)
+        };
+        let stopped = time_in(&[ServiceState::Blocked, ServiceState::Recovering]);
+        let time = match (stopped, time_in(&[ServiceState::Partial])) {
+            (Some(time), Some(limited)) => {
+                t!("Service was interrupted for {time} and limited for {limited}.", time, limited)
+            }
+            (Some(time), None) => t!("Service was interrupted for {time}.", time),
+            (None, Some(time)) => t!("Service was limited for {time}.", time),
+            (None, None) => return None,
+        };
+        let failures = self.failures_between(outage.first()?.from, outage.last()?.until);
+        Some(sentences([&time, &failures.unwrap_or_default()]))
+    }
+
+    /// Returns the stretches from the latest faults until the system worked again, if all of them are known.
+    fn repaired_outage(&self) -> Option<Vec<Stretch>> {
+        let inputs = self.current_branch().inputs[..self.inputs_at_playhead].iter().rev();
+        let mut changes = inputs.filter(|timed| is_disturbance(&timed.input));
+        let repaired_at = changes.next().filter(is_repair)?.when.at;
+        let struck_at = changes.skip_while(is_repair).take_while(|timed| !is_repair(timed)).last()?.when.at;
+        let mut stretches = self.stretches();
+        stretches.retain(|stretch| stretch.from <= self.current_instant().at);
+        stretches.pop().filter(|last| is_healthy(last.state) && last.until >= repaired_at)?;
+        // The outage might have begun with an earlier fault.
+        let healthy =
+            stretches.iter().rposition(|stretch| is_healthy(stretch.state) && stretch.from <= struck_at)?;
+        let outage = stretches.split_off(healthy + 1);
+        let is_known = outage.iter().all(|stretch| stretch.state != ServiceState::Unknown);
+        (is_known && outage.last()?.until > struck_at).then_some(outage)
+    }
+
+    fn failures_between(&self, from: Micros, until: Micros) -> Option<String> {
+        let history = Some(self.world().client_operations()).filter(|all| all.first_kept_index() == 0)?;
+        let ends = history.iter().filter_map(|operation| operation.ended.as_ref());
+        let failures =
+            ends.filter(|(at, outcome)| (from..until).contains(at) && !matches!(outcome, Outcome::Ok(_)));
+        let count = failures.count() as u64;
+        (count > 0)
+            .then(|| tn!(count, "{n} request failed or timed out.", "{n} requests failed or timed out."))
+    }
+}

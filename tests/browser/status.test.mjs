@@ -1,0 +1,40 @@
+// Tests the status line and the coloured timeline.
+import { assert, axe, pageTest } from "./support/lib.mjs";
+import { boxOf, button, seek, select, stage } from "./support/lab.mjs";
+
+const line = (page, state) => page.locator(`[data-status-state="${state}"]`);
+
+async function toMajority(page, action) {
+  for (const name of ["n1", "n2", "n3"]) {
+    await button(await select(page, name), action).click();
+    await page.keyboard.press("Escape");
+  }
+}
+
+pageTest("the status follows an outage, and the stage stays in place", { route: "#/raft?seed=42", still: true, quick: true }, async ({ page }) => {
+  await seek(page, 500);
+  await line(page, "working").waitFor();
+  const before = await boxOf(stage(page));
+  await toMajority(page, "Kill");
+  await line(page, "blocked").waitFor();
+  assert.equal(await page.getByRole("status").filter({ hasText: "Unavailable." }).count(), 1, "one live region has the status");
+  assert.deepEqual(await axe(page, { within: [".status-place"] }), []);
+  await seek(page, 1_000);
+  await toMajority(page, "Restart");
+  await seek(page, 1_950);
+  await line(page, "working").getByText("Service was interrupted for").waitFor();
+  const playback = page.getByRole("group", { name: "Playback" });
+  await playback.locator('[data-service="blocked"]').waitFor();
+  await playback.getByText("you restarted").waitFor();
+  assert.deepEqual(await boxOf(stage(page)), before);
+});
+
+pageTest("the status keeps quiet while a lesson's question is open", { route: "#/lesson/leader-election" }, async ({ page }) => {
+  const lesson = page.locator("[data-lesson]");
+  while ((await lesson.getAttribute("data-state")) !== "asking") await page.keyboard.press("PageDown");
+  assert.equal(await page.locator("[data-status-state], [data-service]").count(), 0);
+});
+
+pageTest("each side of a comparison has its own status", { route: "#/compare?left=raft&comparison=prevote" }, async ({ page }) => {
+  for (const side of ["left", "right"]) await page.locator(`[data-side="${side}"] [data-status-state]`).waitFor();
+});

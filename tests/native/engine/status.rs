@@ -1,0 +1,123 @@
+//! Tests the general status, the player's cache of the status, and the timeline.
+
+use netsplit_catalogue::labs;
+use netsplit_engine::controls::host_events::{EmbedHostEvent, EmbedHostReporter};
+use netsplit_engine::player::{Player, Setup, TimelineMark};
+use netsplit_engine::status::status_of;
+use netsplit_sim::ServiceState::{self, Blocked, Recovering, Working};
+use netsplit_sim::{Input, MS, NodeId};
+use std::cell::Cell;
+use std::rc::Rc;
+
+/// Returns a run of five servers, paused at 1 s.
+fn player(lab: &str) -> Player {
+    let setup = Setup::new(labs::find(lab).expect("the lab exists"), vec![("servers".to_owned(), 5)], 42);
+    let mut player = Player::new(setup).expect("the settings are valid");
+    player.seek_time(1_000 * MS);
+    player
+}
+
+fn to_majority(player: &mut Player, action: fn(NodeId) -> Input) {
+    for node in 0..3 {
+        player.act(&action(NodeId(node))).expect("the node exists");
+    }
+}
+
+/// Returns each state of the timeline, with the time at which it begins in ms.
+fn timeline(player: &mut Player) -> Vec<(ServiceState, u64)> {
+    while player.extend_status_log() {}
+    player.stretches().iter().map(|stretch| (stretch.state, stretch.from / MS)).collect()
+}
+
+/// Returns a run that had no majority from 1 s to 2 s, paused at 4 s.
+fn outage() -> Player {
+    let mut player = player("raft");
+    to_majority(&mut player, Input::Crash);
+    player.seek_time(2_000 * MS);
+    to_majority(&mut player, Input::Restart);
+    player.seek_time(4_000 * MS);
+    player
+}
+
+#[test]
+fn the_general_status_names_the_faults_and_a_remedy_that_it_has_tried() {
+    let mut player = player("zab");
+    assert_eq!(player.status().state, Working);
+    to_majority(&mut player, Input::Crash);
+    let status = player.status();
+    assert_eq!((status.state, status.remedy.len()), (Blocked, 3));
+    assert!(status.detail.contains(" are down."), "{}", status.detail);
+    player.undo();
+    assert_ne!(player.status().state, Blocked);
+}
+
+#[test]
+fn the_status_is_cached_during_playback_and_exact_after_an_action() {
+    let mut player = player("raft");
+    let before = player.status();
+    player.set_playing(true);
+    player.advance_by_real_seconds(0.01);
+    assert!(Rc::ptr_eq(&before, &player.status()));
+    to_majority(&mut player, Input::Crash);
+    assert_eq!(*player.status(), status_of(player.lab(), player.world()));
+    player.seek_time(900 * MS);
+    assert_eq!(player.status().state, Working);
+}
+
+#[test]
+fn the_timeline_of_a_link_shows_the_outage_and_the_status_gives_its_cost() {
+    let mut played = outage();
+    let (mut opened, _) = Player::from_scenario(played.lab(), &played.to_scenario()).expect("it is valid");
+    let states = timeline(&mut opened);
+    assert_eq!(states, timeline(&mut played));
+    assert_eq!(
+        (states[0], states[1].0, states[2], states[3].1),
+        ((Recovering, 0), Working, (Blocked, 1_000), 2_000)
+    );
+    let cost = opened.outage_cost().expect("the outage is over");
+    assert!(cost.starts_with("Service was interrupted for 1."), "{cost}");
+    opened.seek_time(1_500 * MS);
+    assert_eq!(opened.outage_cost(), None);
+    assert!(played.timeline_marks().contains(&(1_000 * MS, TimelineMark::Action(Some("you killed")))));
+}
+
+#[test]
+fn the_timeline_follows_branching_and_undo() {
+    let mut player = outage();
+    let whole = timeline(&mut player);
+    player.seek_time(800 * MS);
+    player.act(&Input::HealAll).expect("healing is always possible");
+    player.seek_time(3_000 * MS);
+    assert_eq!(timeline(&mut player), whole[..2]);
+    player.undo();
+    assert_eq!(timeline(&mut player), whole);
+    (0..3).for_each(|_| assert!(player.undo()));
+    player.seek_time(3_000 * MS);
+    assert_eq!(timeline(&mut player), whole[..3]);
+}
+
+#[test]
+fn a_hidden_status_gives_nothing_away() {
+    let mut player = outage();
+    timeline(&mut player);
+    player.set_status_hidden(true);
+    assert!(
+        player.status().text().is_empty() && player.stretches().is_empty() && player.outage_cost().is_none()
+    );
+}
+
+#[test]
+fn the_host_page_gets_each_status_once() {
+    let mut player = player("raft");
+    let mut reporter = EmbedHostReporter::from(&player);
+    let mut heard = |player: &Player| {
+        let count = Cell::new(0);
+        reporter.emit_new_events(player, None, &|event| {
+            count.set(count.get() + u32::from(matches!(event, EmbedHostEvent::Status(_))));
+        });
+        count.get()
+    };
+    assert_eq!((heard(&player), heard(&player)), (1, 0));
+    to_majority(&mut player, Input::Crash);
+    assert_eq!((heard(&player), heard(&player)), (1, 0));
+}
