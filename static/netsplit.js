@@ -105,10 +105,10 @@ const FRAME = sheet(`
 `);
 
 // The default heights in pixels. A lesson is taller because its text goes below the stage.
-const HEIGHT = "420";
+const HEIGHT = "452";
 const LESSON_HEIGHT = "560";
 // On a phone, a picture is arranged from top to bottom and needs this much more. tests/labs/stage.rs checks that it fits.
-const PHONE_EXTRA = 220;
+const PHONE_EXTRA = 232;
 // Attributes that aren't lab parameters. `OURS` belong to this element, and `HTML` to HTML or a framework.
 const OURS = new Set(["lab", "protocol", "lesson", "step", "moment", "theme", "controls", "autoplay", "loop", "height"]);
 const HTML = new Set([

@@ -4,7 +4,7 @@ use crate::export::escaped;
 use netsplit_engine::scenario::query;
 
 /// The default height, in CSS pixels. An element that doesn't state its height grows taller on a phone.
-pub const HEIGHT: u32 = 420;
+pub const HEIGHT: u32 = 452;
 
 /// The way a lab is embedded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -124,7 +124,7 @@ mod tests {
 
     fn look() -> Look {
         Look {
-            height: 420,
+            height: 452,
             theme: "auto",
             controls: "bar",
             language: "en",
@@ -168,7 +168,7 @@ mod tests {
         let dark = Look { theme: "dark", language: "de", ..look() };
         assert_eq!(
             snippet(Form::Frame, "#/beacon?seed=7&servers=5", &dark, HOME),
-            "<iframe src=\"https://example.org/netsplit/?embed&amp;theme=dark&amp;lang=de#/beacon?seed=7&amp;servers=5\" title=\"A &quot;quoted&quot; title\" width=\"100%\" height=\"420\" frameborder=\"0\" loading=\"lazy\"></iframe>"
+            "<iframe src=\"https://example.org/netsplit/?embed&amp;theme=dark&amp;lang=de#/beacon?seed=7&amp;servers=5\" title=\"A &quot;quoted&quot; title\" width=\"100%\" height=\"452\" frameborder=\"0\" loading=\"lazy\"></iframe>"
         );
     }
 }

@@ -5,7 +5,7 @@ use netsplit_text::{msg, t, tr};
 use yew::prelude::*;
 
 /// An example and a description of each export.
-const EXPORTS: [(&str, &str); 17] = [
+const EXPORTS: [(&str, &str); 18] = [
     (
         "export const nodes = 3;",
         msg!(
