@@ -301,7 +301,7 @@ impl LabPage {
                 <main>
                     <div class="title-row">{ parts.title }</div>
                     <div class="actions">{ controls.actions }</div>
-                    { self.stage_place([parts.above, controls.goal, controls.status_line, controls.warnings]) }
+                    { self.stage_place([parts.above, controls.goal, controls.status_line, html! { <>{ controls.warnings }{ controls.by_hand }</> }]) }
                     <div class="narration">{ controls.sentence }{ controls.notices }</div>
                     <div class="run-status">{ controls.status }</div>
                     <div class="transport-place">{ controls.transport }</div>
