@@ -5,7 +5,7 @@ use netsplit_text::{msg, t, tr};
 use yew::prelude::*;
 
 /// An example and a description of each export.
-const EXPORTS: [(&str, &str); 17] = [
+const EXPORTS: [(&str, &str); 18] = [
     (
         "export const nodes = 3;",
         msg!(
@@ -109,6 +109,13 @@ const EXPORTS: [(&str, &str); 17] = [
             "This says what a message shows while it travels. Return a few words, or an object with \
                  `cells`, `vectorClock`, `dot: true` or `hidden: true`. If you return nothing, the \
                  message shows its type."
+        ),
+    ),
+    (
+        "export const status = (all) =>\n  all.length < 2 && { state: \"blocked\", text: \"No majority.\" };",
+        msg!(
+            "This sets the line above the stage. `state` is `working`, `recovering`, `partial`, `blocked` or \
+                 `finished`. If you return nothing, the line lists the current faults."
         ),
     ),
     (

@@ -12,6 +12,8 @@ export const dialog = (page, name) => page.getByRole("dialog", { name, exact: tr
 // Waits until all dialogs are gone. A dialog that has just closed still captures keys for a moment.
 export const noDialog = (page) => page.locator("dialog").waitFor({ state: "detached" });
 export const stage = (page) => page.getByRole("group", { name: "Stage", exact: true });
+// The part of the main button that gives work in one click. The arrow beside it has the name of its dialog, such as "Write".
+export const mainButton = (page) => page.locator("[data-work]");
 export const cuts = (page) => page.locator("[data-cut]");
 
 // Returns the lab's state: {lab, seed, time, end, events, running, digest}. Times are in ms.
@@ -78,6 +80,14 @@ export async function record(page, name) {
   }, name);
   return () => values.jsonValue();
 }
+
+// Waits until a live region has said something that matches `pattern` during this test, even if it says something else by now.
+export const announced = (page, pattern) =>
+  eventually(`${pattern} is announced`, async () => (await page.evaluate(() => [...globalThis.announcements])).some((text) => pattern.test(text)));
+
+// These switch the `still` option during a test. Unlike a paused run, a frozen run still counts as playing.
+export const freezeTime = (page) => page.evaluate(() => void (globalThis.timeIsStill = true));
+export const unfreezeTime = (page) => page.evaluate(() => void (globalThis.timeIsStill = false));
 
 // Pauses the run and returns its state. The click happens inside the page: during a real one the run would play on, further on a busy
 // machine, and might pause itself and remove the button.
