@@ -49,13 +49,14 @@ impl LabPage {
             <>
                 { controls.warnings }
                 if embedding.controls == EmbedControls::None { { status.clone() } }
-                <div class="stage-foot">{ controls.notices }</div>
+                <div class="stage-foot">{ controls.notices }{ controls.kill_hint }</div>
+                { controls.by_hand }
             </>
         };
         html! {
             <div class={class!("embedded", is_full.then_some("full"))} role="group" aria-label={t!("Netsplit: {title}", title)}>
                 <div class="embed-picture">
-                    { self.stage_place([self.load_error(ctx).unwrap_or_default(), controls.goal, below]) }
+                    { self.stage_place([self.load_error(ctx).unwrap_or_default(), controls.goal, controls.status_line, below]) }
                     { self.lesson_diagram() }
                 </div>
                 if embedding.controls != EmbedControls::None {
