@@ -14,6 +14,7 @@ mod lesson;
 mod pending_commands;
 mod sentence;
 mod status;
+mod status_line;
 mod update;
 
 use super::lesson::{ActiveLesson, OPEN_LESSON};
@@ -300,7 +301,7 @@ impl LabPage {
                 <main>
                     <div class="title-row">{ parts.title }</div>
                     <div class="actions">{ controls.actions }</div>
-                    { self.stage_place([parts.above, controls.goal, html! { <>{ controls.warnings }{ controls.by_hand }</> }]) }
+                    { self.stage_place([parts.above, controls.goal, controls.status_line, html! { <>{ controls.warnings }{ controls.by_hand }</> }]) }
                     <div class="narration">{ controls.sentence }{ controls.notices }</div>
                     <div class="run-status">{ controls.status }</div>
                     <div class="transport-place">{ controls.transport }</div>
@@ -341,11 +342,12 @@ impl LabPage {
     }
 
     /// Renders the stage between the lines above it and the content below it.
-    fn stage_place(&self, [above, goal, below]: [Html; 3]) -> Html {
+    fn stage_place(&self, [above, goal, status, below]: [Html; 4]) -> Html {
         html! {
             <div class="stage-place">
                 <div class="stage-top">{ above }</div>
                 <div class="stage-head">{ goal }</div>
+                <div class="status-place">{ status }</div>
                 <div class="stage" ref={self.stage.clone()}>{ self.drawing() }</div>
                 { below }
             </div>
@@ -379,14 +381,15 @@ impl LabPage {
 
     fn drawing(&self) -> Html {
         let Some(size) = self.size else { return unmeasured_stage_view() };
+        let is_presenting = self.panels.as_ref().is_some_and(|panels| panels.is_presenting());
         stage_view(StageProps {
             player: self.playback.current_player(Side::Left).clone(),
             time: self.playback.playhead_time_us(),
             selection: self.playback.selection,
             tool: self.playback.tool,
             size,
-            big: self.panels.as_ref().is_some_and(|panels| panels.is_presenting())
-                || self.should_enlarge_lesson_stage(),
+            big: is_presenting || self.should_enlarge_lesson_stage(),
+            is_presenting,
             reduced: self.reduced,
             insets: Some(if self.is_lesson_without_tools() { LESSON_INSETS } else { INSETS }),
             light: self.highlights(),
