@@ -5,12 +5,12 @@ use super::reach::{Reach, has_expired, has_update, is_all_lost, is_spreader};
 use crate::gossip::{FIRST, param};
 use netsplit_kit::script::set;
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering, Working};
-use netsplit_sim::{Health, Input, NodeId, NodeSet, SideNote, Status, network_param};
+use netsplit_sim::{Health, Input, NodeId, NodeSet, SWARM_THRESHOLD, SideNote, Status, network_param};
 use netsplit_text::{t, tn};
 
 pub fn status(world: &World) -> Status {
     let reach = Reach::of(world);
-    let status = match () {
+    let mut status = match () {
         () if reach.running() == 0 => {
             revive(world, FIRST, Status::new(Blocked, t!("No node is running."), ""))
         }
@@ -29,6 +29,11 @@ pub fn status(world: &World) -> Status {
         }
         () => stopped(world, &reach),
     };
+    // A swarm is drawn from glyphs, which can't tell an older update from the newest one.
+    let looks_informed = |node: &NodeId| world.node(*node).disk.held.is_some();
+    if world.nodes.len() > SWARM_THRESHOLD && reach.missed.iter().any(looks_informed) {
+        status = advise(status, t!("Nodes with an older update keep their colour."), []);
+    }
     let (count, all) = (reach.informed.len(), reach.running());
     Status {
         evidence: t!("The update has reached {count} of the {all} running nodes.", count, all),

@@ -13,7 +13,7 @@ const EXAMPLE_EVENTS_MAX: u32 = 9;
 
 pub const LIVE: Live<Process> = Live {
     status: |world| Some(status(world)),
-    work: |world| Some(Work { label: t!("Send a message").to_owned(), input: next_message(world)? }),
+    work: |world| Some(Work { label: t!("Send").to_owned(), input: next_message(world)? }),
     work_interval: |world| {
         (world.config.rate == 0).then(|| (6 * world.network.config.delay_max).max(120 * MS))
     },
