@@ -15,6 +15,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ("status", &["lab"]),
     ("player", &["lab", "scenario", "status"]),
     ("controls", &["lab", "scenario", "search", "status", "player"]),
+    ("why", &["lab", "scenario", "status", "player", "controls"]),
     // The catalogue.
     ("lazy", &[]),
     ("languages", &["lazy"]),
@@ -52,8 +53,18 @@ const DETERMINISTIC: &[&str] = &[
 ];
 
 /// Layers that must not depend on any particular protocol.
-const PROTOCOL_BLIND: &[&str] =
-    &["sim", "status", "player", "lessons", "controls", "draw", "practice-draw", "own-runs-draw", "page"];
+const PROTOCOL_BLIND: &[&str] = &[
+    "sim",
+    "status",
+    "why",
+    "player",
+    "lessons",
+    "controls",
+    "draw",
+    "practice-draw",
+    "own-runs-draw",
+    "page",
+];
 
 /// Layers so large that their own modules must also be free of dependency cycles.
 const LARGE: &[&str] = &["controls", "draw", "page"];

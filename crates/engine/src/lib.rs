@@ -9,3 +9,4 @@ pub mod player;
 pub mod scenario;
 pub mod search;
 pub mod status;
+pub mod why;

@@ -6,3 +6,4 @@ mod playback;
 mod role_binding;
 mod schedule;
 mod search_state;
+mod why;

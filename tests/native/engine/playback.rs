@@ -1,9 +1,12 @@
 //! Tests playback, the logic behind the controls.
 
 use netsplit_catalogue::{labs, resolve};
-use netsplit_engine::controls::{AdvanceOutcome, Dialog, Msg, Notice, Playback, Selection, host_events};
+use netsplit_engine::controls::{
+    AdvanceOutcome, Dialog, Msg, Notice, Playback, Question, Selection, host_events,
+};
 use netsplit_engine::player::{Player, Setup, Side, StepSize};
 use netsplit_engine::scenario::preset;
+use netsplit_engine::why::explain;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, NodeId};
 
@@ -132,6 +135,9 @@ fn causes_are_shown_one_by_one() {
     playback.handle_msg(Side::Left, Msg::Forward(StepSize::Milestone));
     let event = playback.player().current_instant().events;
     playback.handle_msg(Side::Left, Msg::ReplayCauses(event));
+    let steps = explain(&playback.player(), Question::Event(event)).unwrap().steps;
+    playback
+        .handle_msg(Side::Left, Msg::ShowSteps(steps.iter().map(|step| (step.when, step.event)).collect()));
     let mut shown = Vec::new();
     for _ in 0..2_000 {
         if playback.advance_by_real_seconds(0.02, still) == AdvanceOutcome::Jumped {
@@ -141,6 +147,19 @@ fn causes_are_shown_one_by_one() {
     assert_eq!(shown.last(), Some(&Some(Selection::Event(event))));
     assert_eq!(shown.len(), playback.highlighted_events().iter().count());
     assert!(shown.len() > 1);
+}
+
+#[test]
+fn a_question_pauses_the_run_until_the_reader_moves_on() {
+    let mut playback = Playback::from_player(player());
+    playback.set_playing(true);
+    for msg in [Msg::Select(None), Msg::Act(Input::Crash(NodeId(0))), Msg::TogglePlay] {
+        playback.handle_msg(Side::Left, Msg::Why(Question::Status));
+        assert!(!playback.is_playing() && playback.open_question().is_some());
+        playback.handle_msg(Side::Left, msg);
+        playback.advance_by_real_seconds(0.02, still);
+        assert!(playback.is_playing() && playback.open_question().is_none());
+    }
 }
 
 #[test]

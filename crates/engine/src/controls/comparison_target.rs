@@ -3,7 +3,8 @@
 use crate::lab::{Lab, Settings};
 use crate::player::Player;
 use crate::scenario::pair::{counterpart, from_start};
-use crate::scenario::{ScenarioError, payload};
+use crate::scenario::{Scenario, ScenarioError, payload};
+use std::rc::Rc;
 
 /// The other side of a comparison with the current run.
 #[derive(Clone, Debug, PartialEq)]
@@ -12,6 +13,8 @@ pub enum ComparisonTarget {
     Lab(&'static Lab, Settings),
     /// Another branch of the same player.
     Branch(usize),
+    /// Two runs that are already prepared.
+    Runs(Rc<[Scenario; 2]>),
 }
 
 impl ComparisonTarget {
@@ -27,6 +30,7 @@ impl ComparisonTarget {
                 [from_start(&run), right]
             }
             ComparisonTarget::Branch(branch) => player.branch_comparison_scenarios(*branch),
+            ComparisonTarget::Runs(runs) => (**runs).clone(),
         };
         Ok(payload::comparison_address(&runs, player.lab().compression()))
     }

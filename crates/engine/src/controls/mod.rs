@@ -5,7 +5,6 @@
 pub mod achievement;
 mod announcements;
 mod catching_up;
-mod cause_replay;
 mod comparison_target;
 mod disk_actions;
 mod handle;
@@ -15,6 +14,7 @@ mod msg;
 mod notice;
 mod pair_controller;
 pub mod presentation_messages;
+mod questions;
 mod requesting_client;
 mod runs;
 mod screen_reader;
@@ -26,6 +26,7 @@ pub use disk_actions::disk_actions;
 pub use handle::PlayerHandle;
 pub use msg::{Dialog, LessonAction, Msg, Question, Selection, Tool, primary_protocol_command};
 pub use notice::{Notice, caption_of_run, current_challenge};
+pub use questions::OpenQuestion;
 pub use requesting_client::requesting_client;
 pub use runs::{RunController, SingleRun};
 pub use screen_reader::{describe_current_moment, describe_events_since, describe_pruned_history};
@@ -33,9 +34,9 @@ pub use screen_reader::{describe_current_moment, describe_events_since, describe
 use crate::lab::Lab;
 use crate::player::{Cues, Player, Setup, Side, StopReason, in_slices};
 use crate::scenario::{Scenario, ScenarioError};
-use cause_replay::CauseReplay;
 use netsplit_sim::{Input, Micros, SortedSet, When};
 use netsplit_text::{capital, t, tr};
+use questions::StepReplay;
 use std::cell::{Ref, RefMut};
 use std::rc::Rc;
 
@@ -101,7 +102,9 @@ pub struct Playback {
     /// Whether the user has dismissed the caption.
     pub is_caption_hidden: bool,
     highlight: Rc<SortedSet<u64>>,
-    cause_replay: Option<CauseReplay>,
+    question: Option<OpenQuestion>,
+    is_paused_by_question: bool,
+    step_replay: Option<StepReplay>,
     /// The goal's status at the last check.
     goal: GoalStatus,
     announcement: String,
@@ -141,7 +144,9 @@ impl Playback {
                 .or_else(|| Notice::for_missed_goal(&first)),
             is_caption_hidden: false,
             highlight: Rc::default(),
-            cause_replay: None,
+            question: None,
+            is_paused_by_question: false,
+            step_replay: None,
             goal: goal_status(&first),
             announcement: String::new(),
             speech_age: 0.0,
@@ -238,16 +243,12 @@ impl Playback {
 
     /// Starts or pauses playback.
     pub fn set_playing(&mut self, running: bool) {
-        self.cause_replay = None;
+        (self.step_replay, self.is_paused_by_question) = (None, false);
         self.for_each_player(|player| player.set_playing(running));
     }
 
     fn for_each_player(&self, act: impl Fn(&mut Player)) {
         self.current_players.iter().for_each(|run| act(&mut run.get_mut()));
-    }
-
-    pub fn is_replaying_causes(&self) -> bool {
-        self.cause_replay.is_some()
     }
 
     /// Returns the highlighted events. These are the causes found by the latest *Why?* request.
@@ -285,8 +286,11 @@ impl Playback {
     /// the code for catching up before its first frame.
     pub fn play_for(&mut self, seconds: f64, clock: fn() -> f64) -> AdvanceOutcome {
         self.speech_age += seconds;
-        if self.cause_replay.is_some() {
-            return self.advance_cause_replay(seconds);
+        if self.question.is_some() && self.is_playing() {
+            self.close_question();
+        }
+        if self.step_replay.is_some() {
+            return self.advance_step_replay(seconds);
         }
         if !self.is_playing() {
             return if self.announce_news() { AdvanceOutcome::TimePassed } else { AdvanceOutcome::Unchanged };
@@ -419,7 +423,7 @@ impl Playback {
 
     /// Handles a message for one side. Hands the message back if it doesn't concern the runs.
     pub fn handle_msg(&mut self, side: Side, asked: Msg) -> Option<Msg> {
-        self.cause_replay = None;
+        self.interrupt_answer(&asked);
         if self.tool == Tool::Kill && asked.starts_another_task() {
             self.put_tool_away();
         }
@@ -458,17 +462,19 @@ impl Playback {
             Msg::Act(input) => self.act(side, &[input]),
             Msg::ActAll(inputs) => self.act(side, &inputs),
             Msg::Undo => {
-                (self.notice, self.highlight) = (None, Rc::default());
+                self.notice = None;
                 self.runs.undo();
             }
             Msg::Branch(branch) => {
-                (self.notice, self.highlight) = (None, Rc::default());
+                self.notice = None;
                 self.runs.switch_branch(branch);
             }
             Msg::Select(selection) => self.select(side, selection),
             Msg::Tool(tool) => self.pick_up_tool(tool),
             Msg::ToggleVectorClocks => self.toggle_vector_clocks(),
-            Msg::ReplayCauses(event) => self.start_cause_replay(side, event),
+            Msg::ReplayCauses(event) => self.ask_and_replay(side, event),
+            Msg::Why(question) => self.ask(side, question),
+            Msg::ShowSteps(steps) => self.show_steps(steps),
             Msg::CodeChanged => {
                 self.clear_selection();
                 let notice = Notice::for_latest_violation(&self.player());
@@ -493,7 +499,6 @@ impl Playback {
     fn select(&mut self, side: Side, selection: Option<Selection>) {
         (self.side, self.selection) = (side, selection);
         if selection.is_none() {
-            self.highlight = Rc::default();
             self.put_tool_away();
         }
     }
@@ -523,8 +528,6 @@ impl Playback {
         if self.tool == Tool::Cut {
             self.put_tool_away();
         }
-        // The highlighted events might no longer happen.
-        self.highlight = Rc::default();
         let before = self.violation_counts();
         for input in inputs {
             match self.runs.act(side, input) {
@@ -567,7 +570,8 @@ impl Playback {
 
     /// Resets the selection, highlight and notice when switching to another run.
     fn clear_selection(&mut self) {
-        (self.selection, self.highlight, self.notice, self.cause_replay) = (None, Rc::default(), None, None);
+        self.close_question();
+        (self.selection, self.notice) = (None, None);
         self.is_caption_hidden = false;
     }
 

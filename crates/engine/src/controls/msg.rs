@@ -97,6 +97,14 @@ pub enum LessonAction {
 pub enum Question {
     /// The status at the playhead.
     Status,
+    /// The violation of the property with this id or name.
+    Property(&'static str),
+    /// A client that is waiting for an answer.
+    Waiting(NodeId),
+    /// The line of the story with this index.
+    Sentence(usize),
+    /// The violation that this event caused, or else what the story says about it.
+    Event(u64),
 }
 
 /// A request from a part of the page.
@@ -159,10 +167,12 @@ pub enum Msg {
     Search(SearchCardAction),
     /// An action in the lesson.
     Lesson(LessonAction),
-    /// Highlight an event's causal past and replay the causes one by one.
+    /// Ask why an event happened, and replay the steps of the answer one by one.
     ReplayCauses(u64),
     /// Find the actions behind an outcome.
     Why(Question),
+    /// The steps of the answer are known. Holds the instant of each, and its event if it has one.
+    ShowSteps(Vec<(When, Option<u64>)>),
     /// Toggle presenter mode.
     Present,
     /// Toggle the black screen in presenter mode.

@@ -1,9 +1,50 @@
-//! Finds the events that led to a given event.
+//! Finds the events that led to a given event, and supplies what *Why?* needs to know about a run.
 
-use super::Player;
-use netsplit_sim::{Input, Operation, SharedVec, Violation};
+use super::{Origin, Player};
+use netsplit_sim::{Input, Micros, NodeId, Operation, SharedVec, Sim, TimedInput, Verdict, Violation};
+use std::rc::Rc;
+
+/// A request that has taken no more than this many message delays isn't worth asking about.
+const USUAL_DELAYS: u64 = 6;
+/// The page asks about a selected server in every frame, which must not search a long history.
+const OPERATIONS_SEARCHED: usize = 5_000;
 
 impl Player {
+    /// If `client` has been waiting for an unusually long time, returns when it made its request.
+    pub fn waiting_since(&self, client: NodeId) -> Option<Micros> {
+        let world = self.world();
+        let latest = world
+            .client_operations()
+            .iter()
+            .rev()
+            .take(OPERATIONS_SEARCHED)
+            .find(|operation| operation.client == client)?;
+        let due = latest.invoked + USUAL_DELAYS * world.network_config().delay_max;
+        (latest.ended.is_none() && world.when().at > due).then_some(latest.invoked)
+    }
+
+    /// Returns the saved worlds of this branch, starting at time 0, each with the number of inputs that it has had.
+    pub(crate) fn snapshots(&self) -> Vec<(Rc<dyn Sim>, usize)> {
+        self.current_branch().snapshots.iter().map(|it| (it.world.clone(), it.inputs)).collect()
+    }
+
+    pub(crate) fn applied_input_count(&self) -> usize {
+        self.inputs_at_playhead
+    }
+
+    /// Returns the verdicts at the end of the recording, which can be later than the instant shown.
+    pub(crate) fn recorded_verdicts(&self) -> Vec<Verdict> {
+        self.current_branch().head.verdicts()
+    }
+
+    /// Whether an input came from the reader, and not from a script, a lesson or a search.
+    pub(crate) fn is_by_reader(&self, timed: &TimedInput) -> bool {
+        let lesson = self.protected.and_then(|branch| self.branches.get(branch));
+        let mut others = lesson.into_iter().flat_map(|branch| &branch.inputs).chain(&self.inputs_from_search);
+        self.current_branch().origin_of(timed) == Origin::Reader
+            && !others.any(|other| other.when.at == timed.when.at && other.input == timed.input)
+    }
+
     /// Returns the chain of causes that ends in `event`, oldest first. The chain reaches back to an input or
     /// a boot, but is limited to `most` events.
     pub fn causal_chain(&self, event: u64, most: usize) -> Vec<u64> {

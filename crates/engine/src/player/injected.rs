@@ -16,6 +16,7 @@ fn changed_setting(timed: &TimedInput) -> Option<&str> {
 impl Player {
     /// Marks any slow links and changes to network settings in `inputs` as injected rather than chosen by the reader.
     pub(crate) fn mark_as_injected(&mut self, inputs: &[TimedInput]) {
+        self.inputs_from_search.extend_from_slice(inputs);
         let faults = inputs.iter().filter(|timed| {
             matches!(timed.input, Input::Rule(_))
                 || changed_setting(timed).is_some_and(NetworkConfig::has_setting)

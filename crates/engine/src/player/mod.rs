@@ -102,6 +102,8 @@ pub struct Player {
     protected: Option<usize>,
     /// The changes to network settings that were injected by a search.
     injected_faults: Vec<TimedInput>,
+    /// All the inputs of the runs that searches have found.
+    inputs_from_search: Vec<TimedInput>,
     undo: Vec<Undo>,
     frame: Rc<Frame>,
     pictures: pictures::Pictures,
@@ -147,6 +149,7 @@ impl Player {
             event_budget: navigate::TICK_EVENTS,
             throttled: false,
             injected_faults: Vec::new(),
+            inputs_from_search: Vec::new(),
             wait: None,
             catch_up: None,
             cues: Cues::None,

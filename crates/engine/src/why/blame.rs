@@ -1,0 +1,161 @@
+//! Chooses the replays that narrow a run's actions down to the causes of an outcome.
+//!
+//! The search works backwards. It leaves out more and more of the latest faults until the outcome disappears. The
+//! fault at which that happens is the *trigger*, and earlier faults join it if it needs them. Repairs stay in place
+//! meanwhile, because leaving one out would prolong a fault. They get their turn if no fault is to blame.
+
+use super::case::Case;
+use super::outcome::Outcome;
+use super::replay::{self, Ending};
+use netsplit_sim::{Input, ServiceState};
+
+#[derive(Default)]
+pub struct Blame {
+    /// Minimal sets of actions, each of which is enough for the outcome.
+    pub sets: Vec<Vec<usize>>,
+    /// The actions that the replay behind `ending` lacks.
+    pub left_out: Vec<usize>,
+    pub ending: Ending,
+}
+
+pub async fn find(case: &Case) -> Blame {
+    let all = 0..case.actions.len();
+    if matches!(case.subject.outcome, Outcome::Input) {
+        let own = all.filter(|action| case.actions[*action].place() == case.subject.inputs.checked_sub(1));
+        return Blame { sets: own.map(|action| vec![action]).collect(), ..Blame::default() };
+    }
+    let (repairs, faults): (Vec<_>, Vec<_>) = all.partition(|action| case.actions[*action].is_repair);
+    let by_faults = Search::new(case).among(&faults).await;
+    if !by_faults.sets.is_empty()
+        || repairs.is_empty()
+        || matches!(case.subject.outcome, Outcome::MissedDeadline(_))
+    {
+        return by_faults;
+    }
+    let by_repairs = Search::new(case).among(&repairs_in_latest_outage(case).await).await;
+    if by_repairs.sets.is_empty() { by_faults } else { by_repairs }
+}
+
+/// Returns the repairs from the last period in which the status differed from the one in question. For any other
+/// question, returns all repairs.
+async fn repairs_in_latest_outage(case: &Case) -> Vec<usize> {
+    let mut repairs = Vec::new();
+    for (index, action) in case.actions.iter().enumerate().rev() {
+        if !replay::had_status_before(case, index).await {
+            repairs.extend(action.is_repair.then_some(index));
+        } else if !repairs.is_empty() {
+            break;
+        }
+    }
+    repairs.reverse();
+    repairs
+}
+
+struct Search<'a> {
+    case: &'a Case,
+    /// The first trigger that was found. A passing outcome counts from there onwards.
+    trigger: Option<usize>,
+    /// The replays so far, by the actions that they lack and the action from which the outcome counts.
+    tried: Vec<((Vec<usize>, usize), Ending)>,
+}
+
+impl<'a> Search<'a> {
+    fn new(case: &'a Case) -> Self {
+        Search { case, trigger: None, tried: Vec::new() }
+    }
+
+    async fn ending_without(&mut self, left_out: &[usize]) -> Ending {
+        let left_out: Vec<_> = (0..self.case.actions.len()).filter(|it| left_out.contains(it)).collect();
+        let Some(&first) = left_out.first() else { return Ending { has_outcome: true, ..Ending::default() } };
+        let since = self.trigger.filter(|_| self.case.subject.outcome.is_passing()).unwrap_or(first);
+        let key = (left_out, since);
+        if let Some((_, ending)) = self.tried.iter().find(|(known, _)| *known == key) {
+            return ending.clone();
+        }
+        let ending = replay::without(self.case, &key.0, since).await;
+        self.tried.push((key, ending.clone()));
+        ending
+    }
+
+    async fn happens_without(&mut self, some: &[usize], others: &[usize]) -> bool {
+        self.ending_without(&[some, others].concat()).await.has_outcome
+    }
+
+    /// Collects sets of `suspects` until the outcome disappears without them.
+    async fn among(&mut self, suspects: &[usize]) -> Blame {
+        let mut blame = Blame::default();
+        let is_inevitable =
+            !self.case.subject.outcome.is_passing() && self.happens_without(suspects, &[]).await;
+        while !is_inevitable && let Some(set) = self.minimal_set(suspects, &blame.left_out).await {
+            blame.left_out.extend(set.iter().filter(|action| suspects.contains(action)));
+            blame.sets.push(set);
+            blame.ending = self.ending_without(&blame.left_out).await;
+            if !blame.ending.has_outcome {
+                return blame;
+            }
+        }
+        Blame { sets: Vec::new(), left_out: suspects.to_vec(), ending: self.ending_without(suspects).await }
+    }
+
+    /// Finds suspects that bring the outcome about although the actions `blamed` are left out.
+    async fn minimal_set(&mut self, suspects: &[usize], blamed: &[usize]) -> Option<Vec<usize>> {
+        let mut set: Vec<_> = suspects.iter().copied().filter(|action| !blamed.contains(action)).collect();
+        let mut left_out = blamed.to_vec();
+        while self.happens_without(&left_out, &[*set.last()?]).await {
+            left_out.extend(set.pop());
+        }
+        let trigger = set.pop()?;
+        self.trigger.get_or_insert(trigger);
+        set.retain(|action| !is_background(self.case, *action, trigger));
+        // Most outcomes have a single cause, and one replay shows that.
+        if !set.is_empty() && self.happens_without(&left_out, &set).await {
+            left_out.append(&mut set);
+        }
+        set.push(trigger);
+        self.shrink(&mut set, &mut left_out).await;
+        // A deadline only starts once the faults have ended, which doesn't make a repair its cause.
+        if !matches!(self.case.subject.outcome, Outcome::MissedDeadline(_)) {
+            for repair in set.clone().into_iter().filter_map(|fault| self.case.actions[fault].ended_by) {
+                if !set.contains(&repair) && !self.happens_without(&left_out, &[repair]).await {
+                    set.insert(set.partition_point(|action| *action < repair), repair);
+                }
+            }
+        }
+        Some(set)
+    }
+
+    /// Moves actions from `set` to `left_out` until the outcome needs all that remain.
+    async fn shrink(&mut self, set: &mut Vec<usize>, left_out: &mut Vec<usize>) {
+        let (mut next, mut needed) = (0, 0);
+        while set.len() > needed.max(1) {
+            next %= set.len();
+            if self.happens_without(left_out, &[set[next]]).await {
+                left_out.push(set.remove(next));
+                needed = 0;
+            } else {
+                (next, needed) = (next + 1, needed + 1);
+            }
+        }
+    }
+}
+
+/// Whether `action` only set the scene for `trigger`. An old crash decides which node leads now, so killing that node
+/// would be harmless without it. Even so, the old crash isn't why there is an election.
+fn is_background(case: &Case, action: usize, trigger: usize) -> bool {
+    let (earlier, trigger_at) = (&case.actions[action], case.actions[trigger].at);
+    let is_over = earlier.ended_by.is_some_and(|repair| repair < trigger)
+        && !matches!(earlier.input(), Some(Input::Wipe(_)));
+    match &case.subject.outcome {
+        // A script uses commands to choose who plays which role.
+        _ if !earlier.is_readers && matches!(earlier.input(), Some(Input::Command { .. })) => true,
+        // Damage can show long after the fault that did it.
+        Outcome::Violation(_) | Outcome::MissedDeadline(_) => false,
+        Outcome::State(ServiceState::Recovering, _) => earlier.at < trigger_at,
+        Outcome::Sentence(kind) if !is_over => {
+            let story = case.trace.story_lines(0..usize::MAX).map(|(_, record)| record);
+            let mut between = story.filter(|record| (earlier.at..trigger_at).contains(&record.when.at));
+            between.any(|record| kind.includes(&record.line))
+        }
+        _ => is_over,
+    }
+}

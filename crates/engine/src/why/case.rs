@@ -1,0 +1,126 @@
+//! A copy of the run in question, and the variants of it that lack some actions.
+
+use super::actions::{self, Action, Change};
+use super::outcome::Subject;
+use crate::lab::Settings;
+use crate::player::{Player, Setup};
+use crate::scenario::{DryRun, Scenario};
+use netsplit_sim::{Input, MS, Micros, Sim, TimedInput, Trace, When};
+use netsplit_text::t;
+use std::rc::Rc;
+
+/// See [`Case::grace_us`]. This many message delays leave time for a few timeouts and retries.
+const GRACE_DELAYS: u64 = 100;
+const GRACE_MIN: Micros = 1_000 * MS;
+
+pub struct Case {
+    pub subject: Subject,
+    pub setup: Setup,
+    /// The inputs up to the outcome, and then only the work.
+    pub inputs: Vec<TimedInput>,
+    /// Elsewhere, an action is an index into this list.
+    pub actions: Vec<Action>,
+    /// See [`Player::snapshots`].
+    pub snapshots: Vec<(Rc<dyn Sim>, usize)>,
+    pub trace: Trace,
+    pub names: Vec<String>,
+    /// How much later an outcome can come in a replay. An action that only changes its timing isn't its cause.
+    pub grace_us: Micros,
+}
+
+impl Case {
+    pub fn new(player: &Player, subject: Subject) -> Self {
+        let (branch, work) = (player.current_branch(), actions::work_commands(player));
+        let (before, after) = branch.inputs.split_at(subject.inputs);
+        let is_work = |timed: &&TimedInput| {
+            timed.input.command().is_some_and(|(_, command)| work.contains(&command.name.as_str()))
+        };
+        let snapshots = player.snapshots();
+        Case {
+            setup: branch.setup.clone(),
+            inputs: before.iter().cloned().chain(after.iter().filter(is_work).map(by_time)).collect(),
+            actions: actions::find(player, &*snapshots[0].0, before, &work),
+            snapshots,
+            trace: player.trace().clone(),
+            names: player.node_titles().to_vec(),
+            grace_us: GRACE_MIN.max(GRACE_DELAYS * player.world().network_config().delay_max),
+            subject,
+        }
+    }
+
+    pub fn settings_without(&self, left_out: &[usize]) -> Settings {
+        left_out.iter().fold(self.setup.settings.clone(), |settings, action| {
+            match &self.actions[*action].change {
+                Change::Settings { instead, .. } => actions::changed(&settings, instead),
+                Change::Input(..) => settings,
+            }
+        })
+    }
+
+    /// Returns the instant of each input, and what a run without these actions does then.
+    pub fn inputs_without(&self, left_out: &[usize]) -> Vec<(When, Option<Input>)> {
+        let places: Vec<_> = left_out.iter().map(|action| self.actions[*action].place()).collect();
+        let (mut has_diverged, mut is_hold_left_out) = (places.contains(&None), false);
+        // Cuts are numbered as they are made, so leaving one out renumbers the later ones.
+        let (mut cut_ids, mut cuts_made) = (Vec::new(), 0);
+        let mut inputs = Vec::new();
+        for (place, timed) in self.inputs.iter().enumerate() {
+            let is_kept = !places.contains(&Some(place));
+            match timed.input {
+                Input::Cut { .. } => cut_ids.push(is_kept.then(|| {
+                    cuts_made += 1;
+                    cuts_made
+                })),
+                Input::Hold(true) => is_hold_left_out = !is_kept,
+                _ => {}
+            }
+            let input = match &timed.input {
+                Input::Heal(id) => {
+                    cut_ids.get((*id as usize).wrapping_sub(1)).and_then(|id| id.map(Input::Heal))
+                }
+                Input::Deliver(_) if is_hold_left_out => None,
+                input => Some(input.clone()),
+            };
+            inputs.push((
+                if has_diverged { instant_by_time(timed.when) } else { timed.when },
+                input.filter(|_| is_kept),
+            ));
+            has_diverged |= !is_kept;
+        }
+        inputs
+    }
+
+    /// Returns the run with and without these actions, shown from just before the first of them.
+    pub fn both_runs(&self, left_out: &[usize]) -> [Scenario; 2] {
+        let Setup { lab, seed, .. } = self.setup;
+        let first = left_out.iter().map(|action| self.actions[*action].at).min().unwrap_or(0);
+        [&[], left_out].map(|left_out| {
+            let settings = self.settings_without(left_out);
+            let kept = |(when, input): (When, Option<Input>)| Some(TimedInput { when, input: input? });
+            let mut inputs: Vec<_> = self.inputs_without(left_out).into_iter().filter_map(kept).collect();
+            // A setting can be invalid without an earlier one.
+            if let Ok(mut run) = DryRun::new(lab, &settings, seed) {
+                inputs.retain(|timed| run.input(&timed.input).is_ok());
+            }
+            Scenario {
+                lab: lab.about.id.to_owned(),
+                settings,
+                seed,
+                inputs,
+                shown: When::after_all_events_at(first.saturating_sub(1)),
+                caption: t!("The left run is the one you asked about. The right run leaves out the cause.")
+                    .to_owned(),
+                ..Scenario::default()
+            }
+        })
+    }
+}
+
+/// Event counts mean nothing in another run, except that an input can come before the nodes boot.
+fn instant_by_time(when: When) -> When {
+    if when == When::default() { when } else { When::after_all_events_at(when.at) }
+}
+
+fn by_time(timed: &TimedInput) -> TimedInput {
+    TimedInput { when: instant_by_time(timed.when), input: timed.input.clone() }
+}

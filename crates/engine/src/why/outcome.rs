@@ -1,0 +1,208 @@
+//! What a question is about, and what counts as the same outcome in another run.
+
+use crate::controls::Question;
+use crate::player::Player;
+use crate::scenario::verdict::describe_missed_deadline;
+use crate::status::status_of;
+use netsplit_sim::{
+    Label, Micros, NodeId, NodeSet, Operation, ServiceState, Sim, Status, StoryLine, StoryRecord, Verdict,
+    When,
+};
+use netsplit_text::t;
+
+/// A kind of outcome. Exact sentences can't be compared, because any action can change a name or a number in them.
+pub enum Outcome {
+    /// The system is in this state, and doesn't serve these nodes.
+    State(ServiceState, NodeSet),
+    /// The property with this id is violated by an event or a fault.
+    Violation(&'static str),
+    /// The `eventually` property with this id is overdue.
+    MissedDeadline(&'static str),
+    /// A client has no answer to the request that it made at `since`. If it `is_stranded`, it won't get one.
+    Waiting { client: NodeId, since: Micros, is_stranded: bool },
+    /// The story has a line of this kind.
+    Sentence(SentenceKind),
+    /// The sentence only reports the last input.
+    Input,
+}
+
+impl Outcome {
+    /// Whether the outcome comes and goes, so that only an occurrence after the suspected action counts.
+    pub fn is_passing(&self) -> bool {
+        matches!(self, Outcome::Sentence(_) | Outcome::State(ServiceState::Recovering, _))
+    }
+
+    pub fn matches(&self, status: &Status) -> bool {
+        let Outcome::State(state, unserved) = self else { return false };
+        let is_ahead = (*state, status.state) == (ServiceState::Working, ServiceState::Finished);
+        (status.state == *state || is_ahead) && unserved.iter().all(|node| status.unserved.contains(node))
+    }
+}
+
+/// What sentences have in common if they report the same kind of event.
+#[derive(PartialEq)]
+pub struct SentenceKind {
+    /// The id of the milestone, or else of the template.
+    id: &'static str,
+    pub is_milestone: bool,
+    /// All of a program's sentences share one template, so their words tell them apart.
+    words: String,
+}
+
+impl SentenceKind {
+    pub fn of(line: &StoryLine) -> Self {
+        let is_free_text = !line.text.contains(char::is_alphabetic);
+        let mut words = if is_free_text { line.plain_text(&[]) } else { String::new() };
+        words.retain(char::is_alphabetic);
+        SentenceKind {
+            id: line.milestone.map_or(line.id, Label::id),
+            is_milestone: line.milestone.is_some(),
+            words,
+        }
+    }
+
+    pub fn includes(&self, line: &StoryLine) -> bool {
+        line.has_id_or_milestone(self.id) && *self == SentenceKind::of(line)
+    }
+}
+
+/// An outcome as it occurred in the reader's run.
+pub struct Subject {
+    pub outcome: Outcome,
+    pub title: String,
+    pub when: When,
+    /// The number of inputs before the outcome.
+    pub inputs: usize,
+    pub event: Option<u64>,
+    /// The nodes whose part of the story matters most.
+    pub nodes: NodeSet,
+    /// The text of the last step.
+    pub conclusion: String,
+}
+
+impl Subject {
+    pub fn of(player: &Player, question: Question) -> Option<Self> {
+        match question {
+            Question::Status => Some(Subject::status(player)),
+            Question::Waiting(client) => {
+                Subject::waiting(player, client).or_else(|| Some(Subject::status(player)))
+            }
+            Question::Property(name) => {
+                let is_named = |label: Label| label.id() == name || label.text() == name;
+                let verdicts = player.world().verdicts();
+                Subject::violation(player, verdicts.iter().find(|it| is_named(it.property.label))?)
+            }
+            Question::Sentence(index) => {
+                let (_, record) = player.trace().story_lines(index..index + 1).next()?;
+                Some(Subject::sentence(player, record))
+            }
+            Question::Event(event) => Subject::event(player, event),
+        }
+    }
+
+    fn at_playhead(player: &Player, outcome: Outcome, title: String, conclusion: String) -> Self {
+        let (when, inputs) = (player.current_instant(), player.applied_input_count());
+        Subject { outcome, title, when, inputs, event: None, nodes: NodeSet::default(), conclusion }
+    }
+
+    fn status(player: &Player) -> Self {
+        let status = status_of(player.lab(), player.world());
+        if status.state == ServiceState::Violated {
+            let (verdicts, text) = (player.world().verdicts(), status.text());
+            let violated = verdicts.iter().filter(|verdict| verdict.violation.is_some());
+            let shown = violated.min_by_key(|verdict| !text.contains(verdict.property.label.text()));
+            if let Some(subject) = shown.and_then(|verdict| Subject::violation(player, verdict)) {
+                return subject;
+            }
+        }
+        let title = t!("Why is the status “{status}”?", status = status.headline.trim_end_matches('.'));
+        let conclusion = if status.evidence.is_empty() { status.text() } else { status.evidence.clone() };
+        let outcome = Outcome::State(status.state, status.unserved.clone());
+        let nodes = with_their_sides(&status.unserved, &status);
+        Subject { nodes, ..Subject::at_playhead(player, outcome, title, conclusion) }
+    }
+
+    fn waiting(player: &Player, client: NodeId) -> Option<Self> {
+        let (since, name) = (player.waiting_since(client)?, &player.node_titles()[client.index()]);
+        let status = crate::status::service_status(player.lab(), player.world());
+        let outcome = Outcome::Waiting { client, since, is_stranded: status.unserved.contains(client) };
+        let title = t!("Why is {client} still waiting?", client = name);
+        let wait = t!("{client} still has no answer.", client = name);
+        // The evidence can be about another client's side of a partition.
+        let is_relevant = status.unserved.iter().next().is_none_or(|first| first == client);
+        let conclusion = format!("{wait} {}", if is_relevant { &status.evidence } else { "" });
+        let nodes = with_their_sides(&vec![client].into(), &status);
+        Some(Subject {
+            nodes,
+            ..Subject::at_playhead(player, outcome, title, conclusion.trim_end().to_owned())
+        })
+    }
+
+    fn violation(player: &Player, verdict: &Verdict) -> Option<Self> {
+        let (label, names) = (verdict.property.label, player.node_titles());
+        let title =
+            t!("Why is {property} violated?", property = player.lab().property_in_sentence(label.text()));
+        let Some(violation) = &verdict.violation else {
+            let text = describe_missed_deadline(verdict, names)?;
+            let subject = Subject::at_playhead(player, Outcome::MissedDeadline(label.id()), title, text);
+            return Some(Subject { event: player.lab().program().map(|_| subject.when.events), ..subject });
+        };
+        Some(Subject {
+            outcome: Outcome::Violation(label.id()),
+            title,
+            when: violation.when,
+            inputs: player.current_branch().inputs.partition_point(|timed| timed.when <= violation.when),
+            event: player.event_behind(violation),
+            nodes: violation.nodes.clone().into(),
+            conclusion: violation.line.plain_text(names),
+        })
+    }
+
+    fn sentence(player: &Player, record: &StoryRecord) -> Self {
+        let (line, text) = (&record.line, record.line.plain_text(player.node_titles()));
+        let input = (record.inputs as usize).checked_sub(1).and_then(|last| player.trace().inputs.get(last));
+        let is_input = record.event.is_none()
+            && line.id.starts_with("world.")
+            && input.is_some_and(|input| input.when == record.when);
+        Subject {
+            outcome: if is_input { Outcome::Input } else { Outcome::Sentence(SentenceKind::of(line)) },
+            title: t!("“{sentence}” Why?", sentence = text),
+            when: record.when,
+            inputs: record.inputs as usize,
+            event: record.event,
+            nodes: line.named_nodes().collect(),
+            conclusion: text,
+        }
+    }
+
+    fn event(player: &Player, event: u64) -> Option<Self> {
+        let is_behind = |verdict: &Verdict| {
+            verdict.violation.as_ref().is_some_and(|violation| violation.when.events == event)
+        };
+        let overdue = || player.missed_deadline().filter(|_| player.current_instant().events == event);
+        if let Some(verdict) = player.recorded_verdicts().into_iter().rfind(is_behind).or_else(overdue) {
+            return Subject::violation(player, &verdict);
+        }
+        let end = player.trace().story_index_after(player.instant_after_event(event)?);
+        let lines = player.trace().story_lines(0..end).rev().map(|(_, record)| record);
+        let own = lines.take_while(|it| it.when.events == event).filter(|it| it.event == Some(event));
+        Some(Subject::sentence(player, own.min_by_key(|record| record.line.milestone.is_none())?))
+    }
+}
+
+/// Returns `nodes` and the nodes that share a side of a partition with one of them.
+fn with_their_sides(nodes: &NodeSet, status: &Status) -> NodeSet {
+    let sides = status.sides.iter().filter(|side| nodes.iter().any(|node| side.nodes.contains(node)));
+    sides.flat_map(|side| side.nodes.iter()).chain(nodes.iter()).collect()
+}
+
+/// Returns how long `client` waited for its first answer to a request made since `since`. A client that isn't held
+/// up can make the same request earlier, so its latest request counts too.
+pub fn response_time(world: &dyn Sim, client: NodeId, since: Micros) -> Option<Micros> {
+    let took = |operation: &Operation| match &operation.ended {
+        None | Some((_, netsplit_sim::Outcome::Unknown)) => None,
+        Some((at, _)) => Some(at - operation.invoked),
+    };
+    let own = || world.client_operations().iter().filter(|operation| operation.client == client);
+    own().filter(|operation| operation.invoked >= since).find_map(took).or_else(|| took(own().next_back()?))
+}

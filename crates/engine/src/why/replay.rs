@@ -1,0 +1,192 @@
+//! Replays a run without some of its actions, and looks for the outcome.
+//!
+//! The functions are `async` only so that [`Inquiry::advance`](super::Inquiry::advance) can interrupt them.
+
+use super::case::Case;
+use super::outcome::{Outcome, response_time};
+use crate::status::service_status;
+use netsplit_sim::{Input, Micros, PropertyStatus, RunOutcome, ServiceState, Sim, Status, Trace, When};
+use std::task::Poll;
+
+/// How many events of a built-in lab run between two chances to pause. A program gets a chance after each event.
+const EVENTS_BETWEEN_PAUSES: u64 = 200;
+/// How often a status that is still changing is checked during the grace period.
+const STATUS_CHECKS: u64 = 8;
+
+/// How a replay ended.
+#[derive(Clone, Default)]
+pub struct Ending {
+    pub has_outcome: bool,
+    /// Whether the replay could be set up and didn't get stuck.
+    pub is_complete: bool,
+    /// The status at the time of the question, if that is about the status.
+    pub status: Option<Status>,
+    /// How long the client in question waited for its answer, in µs.
+    pub response_time: Option<Micros>,
+}
+
+/// Replays the run without the actions `left_out`. A passing outcome counts from the action `since` onwards.
+pub async fn without(case: &Case, left_out: &[usize], since: usize) -> Ending {
+    let Some(mut replay) = Replay::new(case, left_out, since) else { return Ending::default() };
+    let (subject, mut ending) = (&case.subject, Ending::default());
+    replay.apply_inputs_before(subject.inputs).await;
+    replay.run(When::after_all_events_at(subject.when.at)).await;
+    ending.has_outcome = match subject.outcome {
+        Outcome::State(state, _) => {
+            let status = ending.status.insert(replay.status());
+            replay.has_seen_outcome || replay.settles_in(state, status.clone()).await
+        }
+        Outcome::Violation(property) => {
+            replay.work_for(case.grace_us).await;
+            replay.is_violated(property)
+        }
+        Outcome::MissedDeadline(property) => replay.is_violated(property),
+        Outcome::Waiting { client, since, is_stranded } => {
+            if is_stranded {
+                replay.work_for(case.grace_us).await;
+            }
+            ending.response_time = response_time(&*replay.world, client, since);
+            ending.response_time.is_none()
+        }
+        Outcome::Sentence(_) | Outcome::Input => {
+            replay.world = replay.world.future();
+            replay.work_for(case.grace_us.max((subject.when.at - case.actions[since].at) / 4)).await;
+            replay.has_seen_outcome
+        }
+    };
+    Ending { is_complete: !replay.world.is_stuck(), ..ending }
+}
+
+/// Whether the reader's run already had the status in question just before `action`.
+pub async fn had_status_before(case: &Case, action: usize) -> bool {
+    let (Outcome::State(..), Some(place)) = (&case.subject.outcome, case.actions[action].place()) else {
+        return false;
+    };
+    let Some(mut replay) = Replay::new(case, &[], action) else { return false };
+    replay.apply_inputs_before(place).await;
+    replay.run(case.inputs[place].when).await;
+    case.subject.outcome.matches(&replay.status())
+}
+
+struct Replay<'a> {
+    case: &'a Case,
+    world: Box<dyn Sim>,
+    inputs: Vec<(When, Option<Input>)>,
+    /// The number of inputs that have had their turn.
+    done: usize,
+    /// The place of the input from which a passing outcome counts, or `None` if it counts from the start.
+    since: Option<usize>,
+    has_seen_outcome: bool,
+}
+
+impl<'a> Replay<'a> {
+    /// Starts from the last snapshot that both runs share.
+    fn new(case: &'a Case, left_out: &[usize], since: usize) -> Option<Self> {
+        let first = left_out.iter().copied().fold(since, usize::min);
+        let (world, done) = match case.actions[first].place() {
+            None => (case.setup.lab.build(&case.settings_without(left_out), case.setup.seed).ok()?, 0),
+            Some(place) => {
+                let (world, done) = case.snapshots.iter().rfind(|(_, done)| *done <= place)?;
+                (world.fork(), *done)
+            }
+        };
+        let (inputs, since) = (case.inputs_without(left_out), case.actions[since].place());
+        Some(Replay { case, world, inputs, done, since, has_seen_outcome: false })
+    }
+
+    fn status(&self) -> Status {
+        service_status(self.case.setup.lab, &*self.world)
+    }
+
+    fn is_violated(&self, property: &str) -> bool {
+        let verdicts = self.world.verdicts();
+        verdicts
+            .iter()
+            .any(|it| it.property.label.id() == property && it.standing == PropertyStatus::Violated)
+    }
+
+    fn is_watching(&self) -> bool {
+        Some(self.done) > self.since && !self.has_seen_outcome
+    }
+
+    /// Whether `status` is the one in question, or turns into it without help.
+    async fn settles_in(&mut self, wanted: ServiceState, mut status: Status) -> bool {
+        let outcome = &self.case.subject.outcome;
+        for _ in 0..STATUS_CHECKS {
+            let is_on_its_way = status.state == ServiceState::Recovering
+                || (status.state, wanted) == (ServiceState::Working, ServiceState::Finished);
+            if outcome.matches(&status) || !is_on_its_way {
+                break;
+            }
+            self.world = self.world.future();
+            self.run(When::after_all_events_at(self.world.when().at + self.case.grace_us / STATUS_CHECKS))
+                .await;
+            status = self.status();
+        }
+        outcome.matches(&status)
+    }
+
+    /// Continues beyond the time of the outcome.
+    async fn work_for(&mut self, time: Micros) {
+        let end = When::after_all_events_at(self.case.subject.when.at + time);
+        self.apply_inputs_before(self.inputs.partition_point(|(when, _)| *when <= end)).await;
+        self.run(end).await;
+    }
+
+    async fn apply_inputs_before(&mut self, end: usize) {
+        let outcome = &self.case.subject.outcome;
+        while self.done < end && !self.has_seen_outcome {
+            let (when, input) = std::mem::take(&mut self.inputs[self.done]);
+            self.run(when).await;
+            self.done += 1;
+            if let Some(input) = &input {
+                // A setting can be invalid without an earlier one, and is then left out too.
+                let _ = self.listen(|world, trace| world.apply_input(input, trace));
+            }
+            let is_action = input.is_none_or(|input| input.command().is_none());
+            if is_action
+                && self.is_watching()
+                && matches!(outcome, Outcome::State(ServiceState::Recovering, _))
+            {
+                self.has_seen_outcome = outcome.matches(&self.status());
+            }
+        }
+    }
+
+    async fn run(&mut self, until: When) {
+        let stride = if self.world.steps_taken().is_some() { 1 } else { EVENTS_BETWEEN_PAUSES };
+        while !self.has_seen_outcome {
+            offer_pause().await;
+            let events = until.events.min(self.world.when().events + stride);
+            match self.listen(|world, trace| world.run(When { events, ..until }, trace)) {
+                RunOutcome::Violated => {
+                    if let Outcome::Violation(property) = self.case.subject.outcome {
+                        self.has_seen_outcome = self.is_violated(property);
+                    }
+                }
+                RunOutcome::ReachedTarget if events < until.events && self.world.when().events >= events => {}
+                RunOutcome::ReachedTarget | RunOutcome::Stuck => return,
+            }
+        }
+    }
+
+    /// Advances the world by `step`. Recording is slow, so it is only on while the sentence in question would count.
+    fn listen<T>(&mut self, step: impl FnOnce(&mut dyn Sim, Option<&mut Trace>) -> T) -> T {
+        let (Outcome::Sentence(kind), true) = (&self.case.subject.outcome, self.is_watching()) else {
+            return step(&mut *self.world, None);
+        };
+        // Only the story is read, so it doesn't matter that the trace lacks the earlier events.
+        let mut trace = if kind.is_milestone { Trace::milestones_only() } else { Trace::default() };
+        let result = step(&mut *self.world, Some(&mut trace));
+        self.has_seen_outcome = trace.story.iter().any(|record| kind.includes(&record.line));
+        result
+    }
+}
+
+/// Returns to the caller of `poll` once.
+fn offer_pause() -> impl Future<Output = ()> {
+    let mut has_paused = false;
+    std::future::poll_fn(move |_| {
+        if std::mem::replace(&mut has_paused, true) { Poll::Ready(()) } else { Poll::Pending }
+    })
+}

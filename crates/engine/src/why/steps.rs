@@ -1,0 +1,205 @@
+//! *How?*: a few steps from the causes to the outcome, including the messages that were lost or never sent.
+
+use super::actions::Action;
+use super::case::Case;
+use super::outcome::{Outcome, SentenceKind};
+use super::words::{action_sentence, nodes_in_words};
+use netsplit_sim::{
+    Cut, DeliveryStatus, Input, LossReason, MessageRecord, NodeId, NodeSet, StoryRecord, When,
+    first_index_where,
+};
+use netsplit_text::{t, tn};
+
+const STEPS_MAX: usize = 6;
+/// With more actions than this, several share a step.
+const ACTION_STEPS_MAX: usize = 4;
+/// How many events, lines or messages are searched for one that is worth a step.
+const SEARCHED: usize = 200;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StepKind {
+    Action,
+    /// Messages that were lost or never sent.
+    Loss,
+    Consequence,
+}
+
+/// A step on the way from a cause to its outcome.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Step {
+    pub when: When,
+    /// The event that the step describes, if it describes a single one.
+    pub event: Option<u64>,
+    pub kind: StepKind,
+    pub text: String,
+}
+
+pub fn find(case: &Case, blamed: &[usize]) -> Vec<Step> {
+    let subject = &case.subject;
+    let numbered = case.actions.iter().enumerate();
+    let causes: Vec<_> = numbered.filter(|(index, _)| blamed.contains(index)).map(|(_, it)| it).collect();
+    let mut steps = Vec::new();
+    if !matches!(subject.outcome, Outcome::Input) {
+        let groups = causes.chunks(causes.len().div_ceil(ACTION_STEPS_MAX).max(1));
+        steps.extend(groups.map(|group| action_step(case, group)).filter(|step| !step.text.is_empty()));
+        if let [cause] = causes[..] {
+            steps.extend(silence(case, cause));
+        }
+        steps.extend(losses(case, &causes));
+        steps.extend(story(case, &causes, STEPS_MAX - 1 - steps.len()));
+    }
+    let text = subject.conclusion.clone();
+    steps.push(Step { when: subject.when, event: subject.event, kind: StepKind::Consequence, text });
+    steps.sort_by_key(|step| step.when);
+    steps
+}
+
+fn instant_of(case: &Case, action: &Action) -> When {
+    action.place().map_or_else(When::default, |place| case.inputs[place].when)
+}
+
+fn action_step(case: &Case, group: &[&Action]) -> Step {
+    let sentences: Vec<_> = group.iter().map(|action| action_sentence(case, action)).collect();
+    Step { when: instant_of(case, group[0]), event: None, kind: StepKind::Action, text: sentences.join(" ") }
+}
+
+/// Names the nodes that a stopped node used to send to.
+fn silence(case: &Case, action: &Action) -> Option<Step> {
+    let (Input::Crash(node) | Input::Wipe(node) | Input::Pause(node)) = action.input()? else { return None };
+    let when = instant_of(case, action);
+    let recent = case.trace.messages.iter().rev().skip_while(|it| it.sent_by > when.events).take(SEARCHED);
+    let peers: NodeSet =
+        recent.filter(|it| it.name.from == *node && it.name.to != *node).map(|it| it.name.to).collect();
+    let text = t!(
+        "No more messages go out from {node} to {peers}.",
+        node = case.names[node.index()],
+        peers = nodes_in_words(case, &peers)
+    );
+    (!peers.is_empty()).then_some(Step { when, event: None, kind: StepKind::Loss, text })
+}
+
+/// Returns the messages that were lost to `action` before the outcome.
+fn lost_to<'a>(case: &'a Case, action: &Action) -> Vec<&'a MessageRecord> {
+    let end = action.ended_by.map_or(case.subject.when.at, |repair| case.actions[repair].at);
+    let lost = |reason| {
+        case.trace.messages.iter().filter(move |it| {
+            it.fate == DeliveryStatus::Lost(reason)
+                && it.sent_by <= case.subject.when.events
+                && it.sent <= end
+                && it.ends >= action.at
+                && it.ends <= case.subject.when.at
+        })
+    };
+    match action.inputs().pop() {
+        Some(Input::Crash(node) | Input::Wipe(node)) => {
+            lost(LossReason::Dead).filter(|it| it.name.to == node).collect()
+        }
+        Some(Input::Cut { sides, one_way }) => {
+            let cut = Cut { id: 0, sides, one_way };
+            lost(LossReason::Cut).filter(|it| cut.blocks(it.name.from, it.name.to)).collect()
+        }
+        Some(Input::Set { key, .. }) if key == "loss" => lost(LossReason::Network).collect(),
+        _ => Vec::new(),
+    }
+}
+
+/// Sums up the messages that one node has lost to the latest cause that lost any. Crashes count together.
+fn losses(case: &Case, causes: &[&Action]) -> Option<Step> {
+    let mut by_cause = causes.iter().rev().map(|cause| (cause, lost_to(case, cause)));
+    let (cause, mut lost) = by_cause.find(|(_, lost)| !lost.is_empty())?;
+    let fate = lost[0].fate;
+    if fate == DeliveryStatus::Lost(LossReason::Dead) {
+        lost.extend(by_cause.flat_map(|(_, lost)| lost).filter(|message| message.fate == fate));
+    }
+    let sender = main_sender(case, &lost)?;
+    lost.retain(|message| message.name.from == sender);
+    let receivers: NodeSet = lost.iter().map(|message| message.name.to).collect();
+    let (from, to) = (&case.names[sender.index()], nodes_in_words(case, &receivers));
+    let is_pruned = case.trace.events.first_kept_index() as u64 > instant_of(case, cause).events;
+    let count = if is_pruned { t!("at least {count}", count = lost.len()) } else { lost.len().to_string() };
+    let text = match fate {
+        DeliveryStatus::Lost(LossReason::Cut) if cause.is_readers => {
+            t!("{from}'s messages to {to} are lost at your cut, {count} so far.", from, to, count)
+        }
+        DeliveryStatus::Lost(LossReason::Cut) => {
+            t!("{from}'s messages to {to} are lost at the partition, {count} so far.", from, to, count)
+        }
+        DeliveryStatus::Lost(LossReason::Dead) => tn!(
+            receivers.len() as u64,
+            "While {to} is down, {from}'s messages to it are lost, {count} so far.",
+            "While {to} are down, {from}'s messages to them are lost, {count} so far.",
+            from,
+            to,
+            count
+        ),
+        _ => t!("The network loses some of {from}'s messages to {to}, {count} so far.", from, to, count),
+    };
+    let first =
+        lost.iter().map(|message| message.ends).filter(|at| *at >= cause.at).min().unwrap_or(cause.at);
+    let events = &case.trace.events;
+    let events =
+        first_index_where(events.len(), |i| events.get(i).is_some_and(|event| event.at > first)) as u64;
+    Some(Step {
+        when: When { at: first, events }.min(case.subject.when),
+        event: None,
+        kind: StepKind::Loss,
+        text,
+    })
+}
+
+/// Returns the node that sent most of these messages. Where service is missing, that side's nodes come first.
+fn main_sender(case: &Case, messages: &[&MessageRecord]) -> Option<NodeId> {
+    let mut counts = vec![0_usize; case.names.len()];
+    for message in messages {
+        counts[message.name.from.index()] += 1;
+    }
+    let is_affected = |node: NodeId| case.subject.event.is_none() && case.subject.nodes.contains(node);
+    let senders = (0..counts.len()).filter(|node| counts[*node] > 0).map(NodeId::from);
+    senders.max_by_key(|node| (is_affected(*node), counts[node.index()]))
+}
+
+/// Picks at most `room` lines of the story between the causes and the outcome, no two of the same kind.
+fn story(case: &Case, causes: &[&Action], room: usize) -> Vec<Step> {
+    let (subject, trace) = (&case.subject, &case.trace);
+    let after = |cause: Option<&&Action>| cause.map_or(0, |it| trace.story_index_after(instant_of(case, it)));
+    let lines_from = |start| {
+        let lines = trace.story_lines(start..trace.story_index_after(subject.when)).map(|(_, record)| record);
+        lines.filter(|record| record.event.is_some())
+    };
+    // What follows a fault says most about a state. An event is best explained by what came just before it.
+    let looks_back = subject.event.is_some() || causes.last().is_none_or(|cause| cause.place().is_none());
+    let lines: Vec<_> = if looks_back {
+        lines_from(after(causes.first())).rev().take(SEARCHED).collect()
+    } else {
+        lines_from(after(causes.last())).take(SEARCHED).collect()
+    };
+    let chain: Vec<_> =
+        std::iter::successors(subject.event, |event| trace.event(*event)?.cause).take(SEARCHED).collect();
+    let is_on_chain = |record: &StoryRecord| record.event.is_some_and(|event| chain.contains(&event));
+    let is_involved = |record: &StoryRecord| {
+        subject.nodes.is_empty() || record.node.is_some_and(|node| subject.nodes.contains(node))
+    };
+    let is_turning_point = |record: &StoryRecord| record.line.milestone.is_some() && is_involved(record);
+    // A violation takes two parties, and the chain of triggers follows only one of them.
+    let is_sentence = matches!(subject.outcome, Outcome::Sentence(_));
+    let preferences: [&dyn Fn(&StoryRecord) -> bool; 3] = [
+        &|record| !is_sentence && is_turning_point(record),
+        &|record| is_on_chain(record) && !(is_sentence && record.event == subject.event),
+        &|record| !is_sentence && is_involved(record),
+    ];
+    let (mut steps, mut kinds) = (Vec::new(), Vec::new());
+    for record in preferences.iter().flat_map(|is_wanted| lines.iter().filter(|record| is_wanted(record))) {
+        let (kind, text) = (
+            (SentenceKind::of(&record.line), record.event == subject.event),
+            record.line.plain_text(&case.names),
+        );
+        if steps.len() < room && text != subject.conclusion && !kinds.contains(&kind) {
+            kinds.push(kind);
+            steps.push(Step { when: record.when, event: record.event, kind: StepKind::Consequence, text });
+        }
+    }
+    if looks_back {
+        steps.reverse();
+    }
+    steps
+}

@@ -1,0 +1,264 @@
+//! Puts the causes of an outcome into words.
+
+use super::actions::Action;
+use super::blame::Blame;
+use super::case::Case;
+use super::outcome::Outcome;
+use netsplit_sim::{FormattedMs, Input, MS, MessageId, NodeId, NodeSet, ServiceState, names_in_words};
+use netsplit_text::{t, tn, tr};
+use std::mem::discriminant;
+
+/// A headline with more clauses than this names only one, and leaves the rest to the steps.
+const CLAUSES_MAX: usize = 4;
+/// More nodes than this are counted instead of named.
+const NAMES_MAX: usize = 6;
+
+pub fn headline(case: &Case, blame: &Blame) -> String {
+    let all = blame.sets.concat();
+    let clauses = clauses(case, &all);
+    match (&case.subject.outcome, clauses.len()) {
+        (Outcome::Input, _) if !all.iter().any(|action| case.actions[*action].is_readers) => {
+            t!("This is part of the scenario.").to_owned()
+        }
+        (_, 0) if blame.left_out.is_empty() => t!("No fault was needed for this.").to_owned(),
+        (Outcome::State(ServiceState::Working, _), 0) => {
+            t!("It works anyway, with or without the faults.").to_owned()
+        }
+        (_, 0) => t!("This would have happened anyway.").to_owned(),
+        (_, 1..=CLAUSES_MAX) => t!("Because {causes}.", causes = names_in_words(&clauses)),
+        _ => summary(case, &all),
+    }
+}
+
+/// Names one of many causes. A protocol is built for crashes and partitions, so any other cause says more.
+fn summary(case: &Case, causes: &[usize]) -> String {
+    let is_unusual = |action: &&usize| {
+        matches!(
+            case.actions[**action].input(),
+            None | Some(Input::Set { .. } | Input::Wipe(_) | Input::Byzantine(..))
+        )
+    };
+    let main = *causes.iter().find(is_unusual).unwrap_or(&causes[0]);
+    tn!(
+        causes.len() as u64 - 1,
+        "Because {cause}, along with {n} other action.",
+        "Because {cause}, along with {n} other actions.",
+        cause = names_in_words(&clauses(case, &[main]))
+    )
+}
+
+pub fn detail(case: &Case, blame: &Blame) -> String {
+    let relation = match &blame.sets[..] {
+        [] => return anyway(case, blame),
+        [set] if set.len() == 1 => String::new(),
+        [_] => t!("These causes act together.").to_owned(),
+        [one, other] if one.len() + other.len() == 2 => t!("Either would have been enough.").to_owned(),
+        sets if sets.iter().all(|set| set.len() == 1) => {
+            t!("Any one of these would have been enough.").to_owned()
+        }
+        sets if sets.iter().any(|set| set.len() > CLAUSES_MAX) => {
+            t!("Some of them would have been enough.").to_owned()
+        }
+        sets => {
+            let enough = |set: &Vec<usize>| {
+                t!("It's enough that {causes}.", causes = names_in_words(&clauses(case, set)))
+            };
+            sets.iter().map(enough).collect::<Vec<_>>().join(" ")
+        }
+    };
+    format!("{relation} {}", otherwise(case, blame).unwrap_or_default()).trim().to_owned()
+}
+
+/// Says what the replay without any faults showed.
+fn anyway(case: &Case, blame: &Blame) -> String {
+    match (&case.subject.outcome, &blame.ending.status) {
+        _ if blame.left_out.is_empty() => String::new(),
+        (outcome, Some(status)) if outcome.matches(status) => {
+            t!("In a replay without any faults, the status is: “{status}”", status = status.text())
+        }
+        _ => t!("The same kind of thing happens in a replay without any faults.").to_owned(),
+    }
+}
+
+/// Says what the replay without the causes showed.
+fn otherwise(case: &Case, blame: &Blame) -> Option<String> {
+    let ending = Some(&blame.ending).filter(|ending| ending.is_complete)?;
+    Some(match case.subject.outcome {
+        Outcome::State(state, _) => {
+            let status = ending.status.as_ref()?;
+            // The detail can name a remedy for a run that the reader isn't in, so it's only used to tell two apart.
+            let status = if status.state == state { status.text() } else { status.headline.clone() };
+            t!("Otherwise, the status would be “{status}”.", status = status.trim_end_matches('.'))
+        }
+        Outcome::Violation(_) | Outcome::MissedDeadline(_) => {
+            t!("Otherwise, the property wouldn't have been violated here.").to_owned()
+        }
+        Outcome::Waiting { client, .. } => t!(
+            "Otherwise, {client} would have had an answer within {time}.",
+            client = case.names[client.index()],
+            time = FormattedMs(ending.response_time?.next_multiple_of(MS))
+        ),
+        Outcome::Sentence(_) | Outcome::Input => {
+            t!("Otherwise, this wouldn't have happened here.").to_owned()
+        }
+    })
+}
+
+pub fn nodes_in_words(case: &Case, nodes: &NodeSet) -> String {
+    if nodes.len() > NAMES_MAX {
+        return tn!(nodes.len() as u64, "{n} node", "{n} nodes");
+    }
+    names_in_words(&nodes.iter().map(|node| case.names[node.index()].clone()).collect::<Vec<_>>())
+}
+
+/// Returns the node that an action strikes, if one clause can name several such nodes.
+fn target(action: &Action) -> Option<NodeId> {
+    match action.input()? {
+        Input::Crash(node) | Input::Restart(node) | Input::Pause(node) | Input::Byzantine(node, 1..) => {
+            Some(*node)
+        }
+        _ => None,
+    }
+}
+
+/// Returns clauses that can follow *because*. Actions of one kind share a clause.
+fn clauses(case: &Case, set: &[usize]) -> Vec<String> {
+    let actions = || set.iter().map(|action| &case.actions[*action]);
+    let kind = |action: &Action| (action.input().map(discriminant), action.is_readers);
+    let mut clauses = Vec::new();
+    for action in actions() {
+        let alike = || actions().filter(|other| kind(other) == kind(action));
+        let nodes = alike().filter_map(target).collect();
+        for input in action.inputs() {
+            let count = alike().count() as u64;
+            let own = action.is_readers.then(|| readers_clause(case, &input, &nodes, count)).flatten();
+            let clause = own.unwrap_or_else(|| clause(case, &input, &nodes, count));
+            if !clauses.contains(&clause) {
+                clauses.push(clause);
+            }
+        }
+    }
+    clauses
+}
+
+/// Like [`clause`], for the actions that readers take most often.
+fn readers_clause(case: &Case, input: &Input, nodes: &NodeSet, count: u64) -> Option<String> {
+    let (nodes, name) = (nodes_in_words(case, nodes), |node: &NodeId| &case.names[node.index()]);
+    Some(match input {
+        Input::Crash(_) => t!("you killed {nodes}", nodes),
+        Input::Restart(_) => t!("you restarted {nodes}", nodes),
+        Input::Pause(_) => t!("you paused {nodes}", nodes),
+        Input::Byzantine(_, 1..) => t!("you made {nodes} Byzantine", nodes),
+        Input::Resume(node) => t!("you resumed {node}", node = name(node)),
+        Input::Wipe(node) => t!("you wiped {node}'s disk", node = name(node)),
+        Input::Stall(node) => t!("you stalled {node}'s disk", node = name(node)),
+        Input::Skew { node, .. } => t!("you set {node}'s clock", node = name(node)),
+        Input::Cut { .. } if count == 1 => t!("you split the network").to_owned(),
+        Input::Cut { .. } => {
+            tn!(count, "you made {n} cut in the network", "you made {n} cuts in the network")
+        }
+        Input::Heal(_) | Input::HealAll => t!("you healed the partition").to_owned(),
+        Input::Drop(_) => tn!(count, "you dropped {n} message", "you dropped {n} messages"),
+        Input::Set { key, value: 0 } => {
+            let rule = case.setup.lab.param(key).ok().filter(|param| param.rule)?;
+            t!("you switched off the rule “{rule}”", rule = tr(rule.label))
+        }
+        _ => return None,
+    })
+}
+
+/// Describes `count` inputs of the same kind as `input`, which together strike `nodes`.
+fn clause(case: &Case, input: &Input, nodes: &NodeSet, count: u64) -> String {
+    let (struck, nodes) = (nodes.len() as u64, nodes_in_words(case, nodes));
+    let name = |node: &NodeId| &case.names[node.index()];
+    match input {
+        Input::Crash(_) => tn!(struck, "{nodes} was killed", "{nodes} were killed", nodes),
+        Input::Restart(_) => tn!(struck, "{nodes} was restarted", "{nodes} were restarted", nodes),
+        Input::Pause(_) => tn!(struck, "{nodes} was paused", "{nodes} were paused", nodes),
+        Input::Byzantine(node, 0) => t!("{node} became honest again", node = name(node)),
+        Input::Byzantine(..) => {
+            tn!(struck, "{nodes} was made Byzantine", "{nodes} were made Byzantine", nodes)
+        }
+        Input::Resume(node) => t!("{node} was resumed", node = name(node)),
+        Input::Wipe(node) => t!("{node} lost its disk", node = name(node)),
+        Input::Stall(node) => t!("{node}'s disk was stalled", node = name(node)),
+        Input::Unstall(node) => t!("{node}'s disk recovered", node = name(node)),
+        Input::Skew { node, .. } => t!("{node}'s clock was changed", node = name(node)),
+        Input::Cut { .. } if count == 1 => t!("the network was partitioned").to_owned(),
+        Input::Cut { .. } => tn!(count, "there was {n} partition", "there were {n} partitions"),
+        Input::Heal(_) | Input::HealAll => t!("the partition healed").to_owned(),
+        Input::Drop(MessageId { from, to, .. }) if count == 1 => {
+            t!("a message from {from} to {to} was dropped", from = name(from), to = name(to))
+        }
+        Input::Drop(_) => tn!(count, "{n} message was dropped", "{n} messages were dropped"),
+        Input::Duplicate(_) => tn!(count, "{n} message was duplicated", "{n} messages were duplicated"),
+        Input::Postpone(..) => tn!(count, "{n} message was delayed", "{n} messages were delayed"),
+        Input::Hold(true) => t!("messages were held back").to_owned(),
+        Input::Hold(false) | Input::Deliver(_) => t!("messages were released").to_owned(),
+        Input::Rule(_) | Input::Reseed(_) => t!("the delays of some messages changed").to_owned(),
+        Input::ClearRules => t!("the delays returned to normal").to_owned(),
+        Input::Command { node, command } | Input::Work { node, command } => {
+            t!(
+                "{node} was given the command “{command}”",
+                node = name(node),
+                command = command_label(case, &command.name)
+            )
+        }
+        Input::Set { key, value } => match case.setup.lab.param(key) {
+            Ok(rule) if rule.rule && *value == 0 => t!("the rule “{rule}” was off", rule = tr(rule.label)),
+            Ok(param) => t!(
+                "“{name}” was set to {value}",
+                name = tr(param.label),
+                value = param.format_with_unit(*value)
+            ),
+            Err(_) => t!("{key} changed", key),
+        },
+    }
+}
+
+fn command_label<'a>(case: &Case, name: &'a str) -> &'a str {
+    let commands = case.snapshots[0].0.commands();
+    commands.iter().find(|command| command.name == name).map_or(name, |command| tr(command.label))
+}
+
+/// Describes an action as a step.
+pub fn action_sentence(case: &Case, action: &Action) -> String {
+    let name = |node: &NodeId| &case.names[node.index()];
+    let sentence = |input: &Input| match (input, action.is_readers) {
+        (Input::Crash(node), true) => t!("You kill {node}.", node = name(node)),
+        (Input::Crash(node), false) => t!("A crash takes down {node}.", node = name(node)),
+        (Input::Restart(node), true) => t!("You restart {node}.", node = name(node)),
+        (Input::Pause(node), true) => t!("You pause {node}.", node = name(node)),
+        (Input::Heal(_) | Input::HealAll, true) => t!("You heal the partition.").to_owned(),
+        (Input::Cut { sides, one_way: false }, true) if sides.len() == 2 => {
+            let small = usize::from(sides[1].len() < sides[0].len());
+            let [nodes, others] = [small, 1 - small].map(|side| nodes_in_words(case, &sides[side]));
+            t!("You cut {nodes} off from {others}.", nodes, others)
+        }
+        (Input::Command { node, command }, _) => {
+            t!(
+                "The command “{command}” is given to {node}.",
+                node = name(node),
+                command = command_label(case, &command.name)
+            )
+        }
+        (Input::Set { key, value }, _) if let Ok(param) = case.setup.lab.param(key) => {
+            if param.rule && *value == 0 {
+                t!("The rule “{rule}” is switched off.", rule = tr(param.label))
+            } else {
+                t!(
+                    "“{name}” is set to {value}.",
+                    name = tr(param.label),
+                    value = param.format_with_unit(*value)
+                )
+            }
+        }
+        _ => {
+            let mut story = case.trace.story_lines(0..usize::MAX).map(|(_, record)| record);
+            let own =
+                story.find(|it| it.event.is_none() && (it.inputs as usize).checked_sub(1) == action.place());
+            own.map(|record| record.line.plain_text(&case.names)).unwrap_or_default()
+        }
+    };
+    action.inputs().iter().map(sentence).collect::<Vec<_>>().join(" ")
+}

@@ -1,0 +1,210 @@
+//! Tests *Why?* on runs whose causes are known.
+
+use netsplit_catalogue::labs::find_lab;
+use netsplit_engine::controls::Question;
+use netsplit_engine::player::{Player, Setup};
+use netsplit_engine::scenario::{Scenario, preset};
+use netsplit_engine::why::{Answer, Inquiry, StepKind, explain};
+use netsplit_kit::script::{cut, drift, kill, restart, run_command};
+use netsplit_sim::{Input, MS, NodeId, ServiceState, When, scramble_bits};
+
+const ELECTED: &str = "leader elected";
+const ANN: NodeId = NodeId(5);
+
+/// Five servers that have had two seconds to elect a leader.
+struct Cluster {
+    player: Player,
+}
+
+impl Cluster {
+    fn new(lab: &str, seed: u64) -> Self {
+        let lab = find_lab(lab).unwrap();
+        let mut player = Player::new(Setup::new(lab, vec![("servers".to_owned(), 5)], seed)).unwrap();
+        player.start_work();
+        player.seek_time(2_000 * MS);
+        Cluster { player }
+    }
+
+    fn act(&mut self, input: &Input, then_wait_ms: u64) {
+        self.player.act(input).unwrap();
+        self.player.seek_time(self.player.current_instant().at + then_wait_ms * MS);
+    }
+
+    /// Returns the latest line with this milestone, and the node that it is about.
+    fn latest(&self, milestone: &str) -> (Question, NodeId) {
+        let mut story = self.player.trace().story_lines(0..self.player.story_line_count_at_playhead());
+        let (index, record) = story.rfind(|(_, record)| record.line.has_id_or_milestone(milestone)).unwrap();
+        (Question::Sentence(index), record.node.unwrap())
+    }
+
+    /// Returns the servers, starting with the leader.
+    fn servers(&self) -> [NodeId; 5] {
+        let (_, leader) = self.latest(ELECTED);
+        [0, 1, 2, 3, 4].map(|offset| NodeId((leader.0 + offset) % 5))
+    }
+
+    fn cut_off(&self, side: &[NodeId]) -> Input {
+        let all = (0..self.player.node_names().len()).map(NodeId::from);
+        cut(&[side, &all.filter(|node| !side.contains(node)).collect::<Vec<_>>()])
+    }
+
+    fn disturb_a_follower(&mut self, dice: u64) {
+        let [_, one, other, ..] = self.servers();
+        match dice % 3 {
+            0 => self.act(&drift(one, 1_000 + (dice % 9_000) as i32), 40),
+            1 => self.act(&cut(&[&[one], &[other]]), 40),
+            _ => {
+                self.act(&kill(one), 20);
+                self.act(&restart(one), 20);
+            }
+        }
+    }
+
+    fn why(&self, question: Question) -> Answer {
+        let answer = explain(&self.player, question).unwrap();
+        assert!((3..=6).contains(&answer.steps.len()), "{:#?}", answer.steps);
+        answer
+    }
+}
+
+#[test]
+fn a_planted_cause_is_found_among_harmless_actions() {
+    for lab in ["raft", "multi-paxos", "zab"] {
+        let is_missed = |seed: &u64| {
+            let (mut run, dice) = (Cluster::new(lab, *seed), scramble_bits(*seed));
+            run.disturb_a_follower(dice);
+            run.disturb_a_follower(dice >> 8);
+            let [leader, ..] = run.servers();
+            let cause =
+                [kill(leader), Input::Pause(leader), run.cut_off(&[leader])][*seed as usize % 3].clone();
+            run.act(&cause, 10);
+            run.disturb_a_follower(dice >> 16);
+            run.act(&drift(ANN, 100), 2_000);
+            explain(&run.player, run.latest(ELECTED).0).unwrap().causes != [[cause]]
+        };
+        let missed: Vec<_> = (0..100).filter(is_missed).collect();
+        assert!(missed.len() <= 5, "{lab}: {missed:?}");
+    }
+}
+
+#[test]
+fn a_partition_explains_the_status_and_the_waiting_client() {
+    for seed in 0..20 {
+        let mut run = Cluster::new("raft", seed);
+        run.disturb_a_follower(seed);
+        let [leader, follower, ..] = run.servers();
+        let split = run.cut_off(&[leader, follower, ANN]);
+        run.act(&split, 30);
+        run.act(&drift(follower, 500), 1_000);
+        for question in [Question::Status, Question::Waiting(ANN)] {
+            let answer = run.why(question);
+            assert_eq!(answer.causes, [[split.clone()]], "seed {seed}");
+            assert_eq!(answer.headline, "Because you split the network.");
+            assert!(
+                answer.steps.iter().any(|it| it.kind == StepKind::Loss && it.text.contains("at your cut"))
+            );
+            assert!(answer.steps.last().unwrap().text.contains(&run.player.status().evidence));
+        }
+    }
+}
+
+#[test]
+fn three_crashes_act_together_and_one_restart_repairs_them() {
+    let mut run = Cluster::new("raft", 1);
+    let [_, a, b, c, d] = run.servers();
+    for input in [kill(d), restart(d), kill(a), kill(b), drift(d, 100), kill(c)] {
+        run.act(&input, 500);
+    }
+    assert_eq!(run.why(Question::Status).causes, [[kill(a), kill(b), kill(c)]]);
+    run.act(&restart(b), 2_000);
+    assert_eq!(run.why(Question::Status).causes, [[restart(b)]]);
+}
+
+#[test]
+fn either_of_two_causes_can_be_enough() {
+    let mut run = Cluster::new("raft", 2);
+    let [leader, ..] = run.servers();
+    let split = run.cut_off(&[leader]);
+    run.act(&split, 10);
+    run.act(&kill(leader), 1_500);
+    let answer = run.why(run.latest(ELECTED).0);
+    assert_eq!(answer.causes, [[split], [kill(leader)]]);
+    assert!(answer.detail.starts_with("Either"));
+}
+
+#[test]
+fn the_crash_of_an_earlier_leader_is_not_blamed_for_a_later_election() {
+    let mut run = Cluster::new("raft", 3);
+    run.act(&kill(run.servers()[0]), 1_500);
+    let second = kill(run.servers()[0]);
+    run.act(&second, 50);
+    assert_eq!(run.why(Question::Status).causes, [[second.clone()]]);
+    run.act(&drift(ANN, 100), 1_500);
+    assert_eq!(run.why(run.latest(ELECTED).0).causes, [[second]]);
+}
+
+#[test]
+fn requests_and_harmless_faults_are_not_blamed() {
+    let mut run = Cluster::new("raft", 4);
+    run.act(&kill(run.servers()[1]), 300);
+    run.act(&run_command(ANN, "write", &[("key", "y"), ("value", "1")]), 300);
+    for question in [run.latest("committed").0, Question::Status] {
+        let answer = run.why(question);
+        assert!(answer.causes.is_empty() && answer.both_runs.is_none() && answer.headline.contains("anyway"));
+    }
+}
+
+#[test]
+fn the_run_without_a_cut_still_heals_the_later_cut() {
+    let mut run = Cluster::new("raft", 5);
+    let [first, second] = [ANN, NodeId(6)].map(|client| run.cut_off(&[client]));
+    for input in [&first, &second, &Input::Heal(2)] {
+        run.act(input, 300);
+    }
+    let answer = run.why(Question::Status);
+    assert_eq!(answer.causes, [[first]]);
+    let shown = When::after_all_events_at(run.player.current_instant().at);
+    let [with, without] = answer
+        .both_runs
+        .unwrap()
+        .each_ref()
+        .map(|it| Player::from_scenario(run.player.lab(), &Scenario { shown, ..it.clone() }).unwrap().0);
+    assert_eq!(with.digest(), run.player.digest());
+    assert_eq!(without.status().state, ServiceState::Working);
+}
+
+#[test]
+fn only_the_rule_that_matters_is_blamed_and_a_script_is_not_the_reader() {
+    let lab = find_lab("raft").unwrap();
+    let is_rule_off = |key: &str, value| value == 0 && lab.param(key).unwrap().rule;
+    let mut checked = 0;
+    for scene in lab.about.scenes {
+        let mut scenario = preset::from_scene(lab, scene.id).unwrap();
+        let Some((key, _)) = scenario.settings.iter().find(|(key, value)| is_rule_off(key, *value)).cloned()
+        else {
+            continue;
+        };
+        let irrelevant = if key == "lease_drift" { "joint_consensus" } else { "lease_drift" };
+        preset::set(&mut scenario.settings, irrelevant, 0);
+        scenario.shown = When::after_all_events_at(scene.until);
+        let (player, _) = Player::from_scenario(lab, &scenario).unwrap();
+        if player.status().state == ServiceState::Violated {
+            let answer = explain(&player, Question::Status).unwrap();
+            let mut rules = answer.causes.concat();
+            rules.retain(|input| matches!(input, Input::Set { key, value } if is_rule_off(key, *value)));
+            assert_eq!(rules, [Input::Set { key, value: 0 }], "{}", scene.id);
+            assert!(!answer.headline.contains("you "), "{}", answer.headline);
+            checked += 1;
+        }
+    }
+    assert!(checked > 0);
+}
+
+#[test]
+fn pauses_do_not_change_the_answer() {
+    let mut run = Cluster::new("raft", 6);
+    run.act(&run.cut_off(&[ANN]), 3_000);
+    let mut inquiry = Inquiry::new(&run.player, Question::Status).unwrap();
+    assert_eq!(inquiry.advance(&|| true), None);
+    assert_eq!((0..10_000).find_map(|_| inquiry.advance(&|| true)), Some(run.why(Question::Status)));
+}
