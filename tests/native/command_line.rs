@@ -135,3 +135,25 @@ fn a_build_without_wasmtime_says_how_to_run_a_program() {
     let output = command.args(["run", "#/playground?example=ping"]).output().expect("the program was built");
     assert!(String::from_utf8_lossy(&output.stderr).contains("--features playground"), "{output:?}");
 }
+
+#[test]
+fn a_run_reports_its_status_and_explains_a_milestone() {
+    let run = ["run", "raft", "--scenario", "leader-dies", "--json", "--why"];
+    let report: serde_json::Value =
+        serde_json::from_str(&stdout(&[&run[..], &["leader-elected"]].concat())).unwrap();
+    assert_eq!(report["status"]["state"], "working");
+    let actions = report["why"]["actions"].as_array().unwrap();
+    assert!(actions.len() == 1 && actions[0].as_str().unwrap().starts_with("kill n"), "{actions:?}");
+    assert!(report["why"]["steps"][2]["at_ms"].is_number());
+    for (what, complaint) in [
+        ("Election Safety", "isn't violated"),
+        ("snapshot taken", "doesn't reach"),
+        ("rain", "leader elected"),
+    ] {
+        let output = Command::new(NETSPLIT).args(run).arg(what).output().unwrap();
+        assert!(
+            !output.status.success() && String::from_utf8_lossy(&output.stderr).contains(complaint),
+            "{what}"
+        );
+    }
+}

@@ -18,6 +18,7 @@ mod run;
 mod say;
 mod split;
 mod table;
+mod why;
 
 use clap::builder::PossibleValuesParser;
 use clap::{Parser, Subcommand};

@@ -3,6 +3,7 @@
 use crate::common::{Which, check_reached, short_id};
 use crate::progress;
 use crate::table::field;
+use crate::why::Explanation;
 use netsplit_catalogue::labs::find_lab;
 use netsplit_catalogue::route;
 use netsplit_checkers::events;
@@ -10,6 +11,7 @@ use netsplit_draw::text_export;
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::verdict::{describe_missed_deadline, describe_status, explanations};
 use netsplit_engine::scenario::{EVENTS_MAX, Scenario, transcript};
+use netsplit_engine::status::status_of;
 use netsplit_sim::{FormattedMs, MS, Micros, Panel, Sim, StoryRecord, Trace, Value, Verdict, When};
 use netsplit_text::t;
 use serde_json::json;
@@ -23,6 +25,9 @@ Examples:
 
   # Follow a leader crash event by event
   netsplit run raft --scenario leader-dies --transcript
+
+  # Find the action that caused the latest election
+  netsplit run raft --scenario leader-dies --why leader-elected
 
   # Run Raft with a different random seed and save its events as JSON
   netsplit run raft --seed 42 --until 2s --trace run.json";
@@ -39,6 +44,11 @@ pub struct Args {
     /// before the last scheduled action.
     #[arg(long, value_name = "TIME")]
     until: Option<String>,
+    /// Explain `status`, a violated property or a milestone (its latest occurrence).
+    ///
+    /// The run is replayed without each action, to find the actions that caused the outcome.
+    #[arg(long, value_name = "WHAT", conflicts_with = "transcript")]
+    why: Option<String>,
     /// Print the report as JSON.
     #[arg(long)]
     json: bool,
@@ -82,7 +92,13 @@ fn finish(scenario: Scenario, args: &Args) -> Result<String, String> {
         return Err(why);
     }
     write_history(&*ran.world, args)?;
-    Ok(if args.json { to_json(&ran) } else { to_text(&ran) })
+    let asked = args.why.as_deref().filter(|_| !progress::is_interrupted());
+    let why = asked.map(|what| Explanation::new(ran.lab, &ran.scenario, what)).transpose()?;
+    Ok(if args.json {
+        to_json(&ran, why.as_ref())
+    } else {
+        to_text(&ran) + &why.as_ref().map(Explanation::to_text).unwrap_or_default()
+    })
 }
 
 fn write_history(world: &dyn Sim, args: &Args) -> Result<(), String> {
@@ -164,6 +180,7 @@ fn to_text(ran: &Ran) -> String {
     if !ran.faithful {
         out += &field("", t!("recorded by another version: this run differs from the recorded one"));
     }
+    out += &field(t!("status"), status_of(ran.lab, &*ran.world).text());
     let _ = writeln!(out, "\n{}", t!("milestones"));
     for line in ran.outline.story.iter() {
         let _ =
@@ -254,7 +271,7 @@ fn verdict_json(verdict: &Verdict, names: &[String]) -> serde_json::Value {
     })
 }
 
-fn to_json(ran: &Ran) -> String {
+fn to_json(ran: &Ran, why: Option<&Explanation>) -> String {
     let (when, names, world) = (ran.world.when(), ran.world.node_names(), &ran.world);
     let milestone = |line: &StoryRecord| {
         json!({
@@ -276,6 +293,11 @@ fn to_json(ran: &Ran) -> String {
         "verdicts": verdicts.collect::<Vec<_>>(), "broken_assumptions": broken_assumptions(&**world),
         "warnings": world.setting_warnings(), "link": route::address(&ran.scenario),
     });
+    let status = status_of(ran.lab, &**world);
+    out["status"] = json!({ "state": status.state.as_str(), "text": status.text() });
+    if let Some(why) = why {
+        out["why"] = why.to_json();
+    }
     for (name, value) in measurements(ran) {
         out["measurements"][name] = measurement_json(&value);
     }
