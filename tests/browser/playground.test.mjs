@@ -358,7 +358,7 @@ pageTest(
     await list.getByText("freezes n1").waitFor();
     const last = list.getByRole("listitem").last();
     await last.and(page.locator("[aria-current]")).waitFor();
-    assert.ok((await list.evaluate((list) => list.scrollTop)) > 0);
+    await eventually("the list follows the replay", async () => (await list.evaluate((list) => list.scrollTop)) > 0);
     const inspector = page.getByRole("tab", { name: "Inspect" });
     assert.equal(await inspector.isVisible(), false, "the list has the whole panel");
     await select(page, "n2");

@@ -1,7 +1,7 @@
 //! Banners that notify the reader of an error, a violation, a new branch and so on.
 
 use netsplit_draw::class::class;
-use netsplit_engine::controls::{ComparisonTarget, Dialog, Msg, Notice};
+use netsplit_engine::controls::{ComparisonTarget, Dialog, Msg, Notice, Question};
 use netsplit_text::t;
 use yew::prelude::*;
 
@@ -11,11 +11,13 @@ pub fn notice_banner_view(notice: Option<&Notice>, dispatch: &Callback<Msg>, clo
     let close = close.reform(|_: MouseEvent| ());
     let body = match notice {
         None => return html! { <div class="banner-place"></div> },
-        Some(Notice::Violation { text, cause, event, .. }) => html! {
+        Some(Notice::Violation { text, cause, event, property }) => html! {
             <>
                 <p>{ text }if let Some(cause) = cause { { " " }<span class="cause">{ cause }</span> }</p>
                 if let Some(event) = *event {
                     <button class="btn small" onclick={ask(Msg::ReplayCauses(event))}>{ t!("Replay what led to this") }</button>
+                } else {
+                    <button class="btn small" onclick={ask(Msg::Why(Question::Property(property)))}>{ t!("Why?") }</button>
                 }
             </>
         },

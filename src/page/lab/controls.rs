@@ -11,6 +11,7 @@ use crate::page::run::actions::{ActionsProps, actions_view, tool_hint_view};
 use crate::page::run::dialogs::{Props as Asked, active_dialog_view};
 use crate::page::run::playback_bar::playback_controls_view;
 use crate::page::run::warnings::warnings_view;
+use crate::page::run::why::answer_view;
 use crate::page::widgets::memo::{memo_view, memo_view_by_version};
 use crate::platform;
 use netsplit_catalogue::lazy::{Lazy, lazy};
@@ -35,6 +36,8 @@ pub struct ControlSlots {
     pub status: Html,
     pub transport: Html,
     pub dialog: Html,
+    /// The answer to *Why?*.
+    pub answer: Html,
 }
 
 /// The code that a lab's first frame can do without.
@@ -81,6 +84,7 @@ impl LabPage {
             status: memo_view((player, self.dispatch.clone()), run_status_view),
             transport: playback_controls_view(&self.playback, &self.dispatch),
             dialog: memo_view(self.asked_dialog(), active_dialog_view),
+            answer: answer_view(&self.playback, std::slice::from_ref(&self.dispatch)),
         }
     }
 
@@ -98,8 +102,7 @@ impl LabPage {
             return html! { <div class="latest"><p class="waits">{ first.waiting_text() }</p></div> };
         }
         let player = self.playback.player_at_last_panel_refresh(Side::Left).clone();
-        // An embed has no panel in which to list the causes.
-        let dispatch = (!self.place.is_embedded()).then(|| self.dispatch.clone());
+        let dispatch = Some(self.dispatch.clone());
         html! { <Sentence {player} time={self.playback.time_at_last_panel_refresh()} is_playing={self.playback.is_playing()} {dispatch} /> }
     }
 

@@ -205,6 +205,8 @@ impl Component for LabPage {
         let digest = if player.is_playing() || is_computing { None } else { player.quick_digest() };
         let mut controls = CONTROLS.get().map(|controls| (controls.render)(self, ctx)).unwrap_or_default();
         let dialog = std::mem::take(&mut controls.dialog);
+        let has_tabs = !self.place.is_embedded() && self.active_lesson.is_none();
+        let floating_answer = (!has_tabs).then(|| std::mem::take(&mut controls.answer));
         html! {
             <div ref={self.root.clone()} class={self.classes()} tabindex="-1" id="lab" aria-busy={is_busy.then_some("true")}
                 data-lab={player.lab().short_id()}
@@ -218,6 +220,7 @@ impl Component for LabPage {
                     HostMode::Embedded(embedding) => self.embedded_view(ctx, embedding, controls),
                     HostMode::Page | HostMode::Measured => self.full_page(ctx, controls),
                 } }
+                { floating_answer }
                 { dialog }
                 <div class="unseen" role="status" aria-live="polite">{ self.voice.then_some(self.playback.screen_reader_text()) }</div>
             </div>
@@ -308,6 +311,7 @@ impl LabPage {
                     <div class="timeline">{ parts.diagram }</div>
                 </main>
                 <aside class="right" aria-label={t!("Panels")}>
+                    { controls.answer }
                     { parts.panels }
                 </aside>
                 { parts.blackout }

@@ -170,7 +170,10 @@ impl LabPage {
             Some(Msg::StartOver) if self.active_lesson.is_some() => {
                 self.handle_lesson_msg(LessonAction::Start);
             }
-            Some(Msg::Lesson(turn)) => self.handle_lesson_msg(turn),
+            Some(Msg::Lesson(turn)) => {
+                self.playback.close_question();
+                self.handle_lesson_msg(turn);
+            }
             Some(Msg::Select(Some(selection))) if self.try_answer_question_with_node(selection) => {}
             Some(Msg::Dialog(dialog)) => self.open(dialog),
             Some(msg) => {

@@ -13,3 +13,4 @@ pub mod search;
 pub mod solved_challenges;
 pub mod stage;
 pub mod warnings;
+pub mod why;

@@ -1,62 +1,190 @@
-//! The list of causes that *Why?* replays. It stays visible until the reader dismisses it.
+//! The answer to *Why?*. It stays visible until the reader dismisses it, acts or lets the run continue.
 
+use crate::page::widgets::lazy_view::lazy_view;
+use crate::platform;
+use gloo_timers::future::TimeoutFuture;
+use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_draw::class::class;
 use netsplit_draw::describe::{self, Cause};
 use netsplit_draw::numbers::seconds;
-use netsplit_engine::controls::{Msg, Selection};
-use netsplit_engine::player::Player;
-use netsplit_sim::{SortedSet, When};
+use netsplit_engine::controls::{ComparisonTarget, Msg, Playback, PlayerHandle, Question, Selection};
+use netsplit_engine::player::{Player, is_slice_over, start_slice};
+use netsplit_engine::why::{Answer, Inquiry, Step, StepKind};
+use netsplit_sim::When;
 use netsplit_text::t;
-use web_sys::Element;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// Renders the causes in order, earliest first, or nothing if there are none.
-pub fn causes(player: &Player, events: &SortedSet<u64>, dispatch: &Callback<Msg>) -> Html {
-    let events: Vec<u64> = events.iter().map(|(event, ())| *event).collect();
-    let rows = describe::causes(player, &events);
-    html! { if !rows.is_empty() { <CauseList {rows} now={player.current_instant()} dispatch={dispatch.clone()} /> } }
+/// The greatest length of a chain of events that trigger each other.
+const CHAIN_MAX: usize = 7;
+
+static ANSWER: Lazy<fn(&Props) -> Html> =
+    lazy!(why: fn(&Props) -> Html = |props| html! { <AnswerPanel ..props.clone() /> });
+
+/// Renders the answer to the open question, if there is one. `dispatch` has a callback for each side.
+pub fn answer_view(playback: &Playback, dispatch: &[Callback<Msg>]) -> Html {
+    let Some(open) = playback.open_question() else { return Html::default() };
+    let player = playback.current_player(open.side).ignoring_revision();
+    let now = player.get().current_instant();
+    let props =
+        Props { question: open.question, player, now, dispatch: dispatch[open.side as usize].clone() };
+    let side = open.side.as_str();
+    html! {
+        <div class="why-place" data-asked-on={side}>
+            <>{ lazy_view(format!("{side}{}", open.serial), props, &ANSWER) }</>
+        </div>
+    }
 }
 
-#[derive(PartialEq, Properties)]
-struct CauseListProps {
-    rows: Vec<Cause>,
+#[derive(Clone, PartialEq, Properties)]
+struct Props {
+    question: Question,
+    player: PlayerHandle,
     now: When,
     dispatch: Callback<Msg>,
 }
 
-#[component]
-fn CauseList(CauseListProps { rows, now, dispatch }: &CauseListProps) -> Html {
-    let list = use_node_ref();
-    use_effect_with((list.clone(), *now), |(list, _)| keep_in_view(list).unwrap_or_default());
-    let row = |(index, cause): (usize, &Cause)| {
-        let (when, event, dispatch) = (cause.when, cause.event, dispatch.clone());
-        let onclick = Callback::from(move |_: MouseEvent| {
-            if let Some(event) = event {
-                dispatch.emit(Msg::Select(Some(Selection::Event(event))));
-            }
-            dispatch.emit(Msg::Seek(when));
-        });
-        let (time, is_now) = (seconds(when.at), when == *now);
-        html! {
-            <li key={index} class={class!("tale", is_now.then_some("now"), event.is_none().then_some("fault"))} aria-current={is_now.then_some("step")} {onclick}>
-                <button type="button" class="t" aria-label={t!("Go to {time} s", time)}>{ &time }</button>
-                <span class="what">{ &cause.text }</span>
-            </li>
+/// Works out the answer to one question, a time slice for each message.
+struct AnswerPanel {
+    title: String,
+    /// `None` once the answer is known.
+    inquiry: Option<Inquiry>,
+    answer: Answer,
+    root: NodeRef,
+    /// The element that had the focus before this panel took it.
+    opener: Option<HtmlElement>,
+}
+
+impl Component for AnswerPanel {
+    type Message = ();
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let (player, question) = (ctx.props().player.get(), ctx.props().question);
+        let inquiry = Inquiry::new(&player, question);
+        // A program says little about itself, so its author is better served by the events and their messages.
+        let event = match (&inquiry, question) {
+            (Some(inquiry), _) => inquiry.event.filter(|_| player.lab().program().is_some()),
+            (None, Question::Event(event)) => Some(event),
+            (None, _) => None,
+        };
+        let steps = event.map(|event| events_behind(&player, event)).unwrap_or_default();
+        AnswerPanel {
+            title: inquiry.as_ref().map_or_else(|| t!("What led to this").to_owned(), |it| it.title.clone()),
+            inquiry,
+            answer: Answer { steps, ..Answer::default() },
+            root: NodeRef::default(),
+            opener: None,
         }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, (): ()) -> bool {
+        let Some(inquiry) = &mut self.inquiry else { return false };
+        start_slice(platform::now);
+        let Some(answer) = inquiry.advance(&is_slice_over) else {
+            ctx.link().send_future(TimeoutFuture::new(0));
+            return false;
+        };
+        self.inquiry = None;
+        let shown = std::mem::replace(&mut self.answer, answer).steps;
+        if shown.is_empty() {
+            self.report_steps(ctx);
+        } else {
+            self.answer.steps = shown;
+        }
+        true
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
+        let Some(root) = self.root.cast::<HtmlElement>() else { return };
+        if is_first {
+            self.opener = platform::focused(&root).and_then(|element| element.dyn_into().ok());
+            let _ = root.focus();
+            self.report_steps(ctx);
+            ctx.link().send_future(TimeoutFuture::new(0));
+        }
+        keep_current_step_in_view(&root).unwrap_or_default();
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let (Props { now, dispatch, .. }, answer) = (ctx.props(), &self.answer);
+        let opener = self.opener.clone();
+        let close = dispatch.reform(move |_: MouseEvent| {
+            if let Some(opener) = &opener {
+                let _ = opener.focus();
+            }
+            Msg::Select(None)
+        });
+        let compare = answer.both_runs.clone().map(|runs| {
+            let onclick =
+                dispatch.reform(move |_: MouseEvent| Msg::Compare(ComparisonTarget::Runs(runs.clone())));
+            html! { <button type="button" class="btn both-runs" {onclick}>{ t!("Show both runs") }</button> }
+        });
+        let current = answer.steps.iter().rposition(|step| step.when == *now);
+        let step = |(index, step): (usize, &Step)| step_view(step, current == Some(index), dispatch);
+        html! {
+            <section class="causes" aria-label={t!("What led to this")} tabindex="-1" ref={self.root.clone()}>
+                <h2>{ &self.title }</h2>
+                <button type="button" class="btn ghost small" aria-label={t!("Hide the causes")} onclick={close}>{ "✕" }</button>
+                <p aria-live="polite">
+                    if self.inquiry.is_some() {
+                        { t!("Replaying the run without each action…") }
+                    } else {
+                        <b>{ &answer.headline }</b>{ " " }{ &answer.detail }
+                    }
+                </p>
+                { compare }
+                <ol class="say">{ for answer.steps.iter().enumerate().map(step) }</ol>
+            </section>
+        }
+    }
+}
+
+impl AnswerPanel {
+    fn report_steps(&self, ctx: &Context<Self>) {
+        let steps: Vec<_> = self.answer.steps.iter().map(|step| (step.when, step.event)).collect();
+        if !steps.is_empty() {
+            ctx.props().dispatch.emit(Msg::ShowSteps(steps));
+        }
+    }
+}
+
+fn events_behind(player: &Player, event: u64) -> Vec<Step> {
+    let step = |Cause { when, event, text }| Step {
+        when,
+        event,
+        text,
+        kind: if event.is_some() { StepKind::Consequence } else { StepKind::Action },
     };
-    let close = dispatch.reform(|_: MouseEvent| Msg::Select(None));
+    describe::causes(player, &player.causes_to_replay(event, CHAIN_MAX)).into_iter().map(step).collect()
+}
+
+fn step_view(step: &Step, is_now: bool, dispatch: &Callback<Msg>) -> Html {
+    let (when, event, dispatch) = (step.when, step.event, dispatch.clone());
+    let onclick = Callback::from(move |_: MouseEvent| {
+        if let Some(event) = event {
+            dispatch.emit(Msg::Select(Some(Selection::Event(event))));
+        }
+        dispatch.emit(Msg::Seek(when));
+    });
+    let kind = match step.kind {
+        StepKind::Action => Some("fault"),
+        StepKind::Loss => Some("losses"),
+        StepKind::Consequence => None,
+    };
+    let time = seconds(when.at);
     html! {
-        <section class="sect causes" aria-label={t!("What led to this")}>
-            <h3>{ t!("What led to this") }</h3>
-            <button type="button" class="btn ghost small" aria-label={t!("Hide the causes")} onclick={close}>{ "✕" }</button>
-            <ol class="say" ref={list}>{ for rows.iter().enumerate().map(row) }</ol>
-        </section>
+        <li class={class!("tale", is_now.then_some("now"), kind)} aria-current={is_now.then_some("step")} {onclick}>
+            <button type="button" class="t" aria-label={t!("Go to {time} s", time)}>{ &time }</button>
+            <span class="what">{ &step.text }</span>
+        </li>
     }
 }
 
 /// Scrolls the list, but not the page around it, until its current row is in view.
-fn keep_in_view(list: &NodeRef) -> Option<()> {
-    let list = list.cast::<Element>()?;
+fn keep_current_step_in_view(panel: &Element) -> Option<()> {
+    let list = panel.query_selector(".say").ok()??;
     let (row, view) =
         (list.query_selector(".now").ok()??.get_bounding_client_rect(), list.get_bounding_client_rect());
     let distance = (row.bottom() - view.bottom()).max(0.0).min(row.top() - view.top());

@@ -2,7 +2,7 @@
 //! side are highlighted.
 
 use super::{ComparePage, Event};
-use crate::page::run::panels::verdict_symbol_and_css_class;
+use crate::page::run::panels::{verdict_symbol_and_css_class, why_button};
 use crate::page::run::stage::{StageProps, stage_view};
 use crate::page::widgets::memo::memo_view_by_version;
 use crate::page::widgets::prose::sentence_view;
@@ -215,6 +215,7 @@ fn milestones(player: &Player, dispatch: &Callback<Msg>) -> Html {
             <li key={place} class="tale milestone">
                 <button type="button" class="t" aria-label={t!("Go to {time} s", time)} onclick={go}>{ &time }</button>
                 <span class="what"><span class="flag" aria-hidden="true"></span>{ sentence_view(&line.line.sentence_parts(names), glossary) }</span>
+                { why_button(place, when, dispatch) }
             </li>
         }
     };

@@ -5,6 +5,7 @@ use crate::page::run::actions::{ActionsProps, actions_view, tool_hint_view};
 use crate::page::run::dialogs::{Props as Asked, active_dialog_view};
 use crate::page::run::playback_bar::playback_controls_view;
 use crate::page::run::run_header::{RunHeader, RunPage, run_header_view};
+use crate::page::run::why::answer_view;
 use crate::page::widgets::memo::{memo_view, memo_view_by_version};
 use netsplit_draw::class::class;
 use netsplit_engine::controls::{Dialog, Msg, Notice, caption_of_run};
@@ -41,6 +42,7 @@ impl ComparePage {
                     <div class="sides">{ for Side::BOTH.into_iter().map(|side| self.side_view(ctx, side)) }</div>
                     { playback_controls_view(playback, &self.dispatch[0]) }
                 </main>
+                { answer_view(playback, &self.dispatch) }
                 { memo_view(asked, active_dialog_view) }
                 { self.shown.blackout_view() }
                 <div class="unseen" role="status" aria-live="polite">{ playback.screen_reader_text() }</div>

@@ -84,7 +84,6 @@ fn scroll_to_stage() {
     crate::platform::scroll_to(".playground .stage-place");
 }
 
-#[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 struct LoadedLabPanels {
     dispatch: Callback<Msg>,
     happens: Callback<Event>,
@@ -93,9 +92,6 @@ struct LoadedLabPanels {
     /// Whether the panels are open on a small screen or in presenter mode.
     are_panels_open: bool,
     is_diagram_open: bool,
-    /// Whether to open the panels once the causes have been replayed, so that the reader can
-    /// see the list of causes.
-    opens_on_causes: bool,
     /// Whether the run that the link leads to has yet to appear.
     is_opening: bool,
     /// The index of the tab that the reader opened, if any.
@@ -123,7 +119,6 @@ impl LoadedLabPanels {
             are_panels_open: matches!(evidence, Some(Evidence::Panel(_))),
             is_diagram_open: matches!(evidence, Some(Evidence::Diagram)),
             visit,
-            opens_on_causes: false,
             is_opening: true,
             tab: None,
         }
@@ -156,7 +151,9 @@ impl LabPanels for LoadedLabPanels {
     }
 
     fn handle_msg(&mut self, asked: Msg, playback: &mut Playback) -> Option<Msg> {
-        self.opens_on_causes = matches!(asked, Msg::ReplayCauses(_));
+        if matches!(asked, Msg::Tab(_) | Msg::ShowSettings | Msg::Search(_)) {
+            playback.close_question();
+        }
         match asked {
             Msg::Tab(tab) => self.open_tab(tab),
             Msg::ShowSettings => self.open_tab(panels::SETTINGS),
@@ -165,12 +162,7 @@ impl LabPanels for LoadedLabPanels {
                 match other {
                     // These messages take effect on the stage, so uncover it.
                     Msg::Scene(_) => self.are_panels_open = false,
-                    Msg::ReplayCauses(_) => {
-                        // In the playground, the open panel takes no room from the stage.
-                        self.are_panels_open =
-                            playback.player().lab().program().is_some() && !self.is_presenting();
-                        scroll_to_stage();
-                    }
+                    Msg::ReplayCauses(_) | Msg::Why(_) => scroll_to_stage(),
                     Msg::CodeChanged => self.search.forget(),
                     _ => {}
                 }
@@ -185,8 +177,15 @@ impl LabPanels for LoadedLabPanels {
             Event::Diagram(is_open) => {
                 self.is_diagram_open = is_open;
                 self.are_panels_open &= !is_open;
+                // On a small screen, the diagram and the answer share one sheet.
+                if platform::media("(max-width: 900px), (max-height: 560px)") {
+                    playback.close_question();
+                }
             }
-            Event::Panels(is_open) => self.are_panels_open = is_open,
+            Event::Panels(is_open) => {
+                playback.close_question();
+                self.are_panels_open = is_open;
+            }
             Event::Searched(told) => return self.on_worker_update(told, playback),
             Event::Talk(loaded) => self.shown.connect_to_notes_window(loaded, playback),
             Event::Notes(heard) => {
@@ -205,12 +204,7 @@ impl LabPanels for LoadedLabPanels {
                 scroll_to_stage();
             }
         }
-        let played = self.opens_on_causes && !playback.is_replaying_causes();
-        if played {
-            (self.opens_on_causes, self.are_panels_open) = (false, !self.is_presenting());
-            scroll_to_stage();
-        }
-        self.advance_search(seconds, playback) || played
+        self.advance_search(seconds, playback)
     }
 
     fn send_status_to_notes_window(&mut self, playback: &Playback, lesson: Option<&dyn ActiveLesson>) {

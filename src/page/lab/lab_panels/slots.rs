@@ -109,7 +109,7 @@ impl LoadedLabPanels {
             <>
                 <h2 class="unseen">{ t!("Panels") }</h2>
                 <TabbedPanels {player} selection={playback.selection} tab={self.tab} {own_panel} {is_lesson} is_open={self.are_panels_open}
-                    causes={playback.highlighted_events().clone()} dispatch={self.dispatch.clone()} close={self.close_panels.clone()}
+                    has_answer={playback.open_question().is_some()} dispatch={self.dispatch.clone()} close={self.close_panels.clone()}
                     {break_it} settings={self.by_settings(playback, settings::settings_view)} />
                 <button class="diagram-tab" aria-expanded={is_diagram_open.to_string()}
                     onclick={self.happens.reform(move |_| Event::Diagram(!is_diagram_open))}>{ t!("Diagram") }</button>

@@ -6,7 +6,7 @@ use netsplit_catalogue::labs;
 use netsplit_draw::class::class;
 use netsplit_draw::describe::name;
 use netsplit_draw::numbers::{seconds, thousands};
-use netsplit_engine::controls::{Msg, PlayerHandle};
+use netsplit_engine::controls::{Msg, PlayerHandle, Question};
 use netsplit_engine::player::Player;
 use netsplit_engine::scenario::verdict::{
     causes_heading, describe_given_up, describe_missed_deadline, describe_status, holds_without_guarantee,
@@ -149,8 +149,11 @@ fn violation(verdict: &Verdict, player: &Player, dispatch: &Callback<Msg>) -> Ht
     let causes = causes_heading(player.lab(), &verdict.causes).map(
         |heading| html! { <p class="why"><b>{ heading }</b>{ for verdict.causes.iter().map(cause) }</p> },
     );
+    let question = Question::Property(verdict.property.label.id());
+    let ask = dispatch.reform(move |_: MouseEvent| Msg::Why(question));
+    let ask = html! { <button type="button" class="btn" onclick={ask}>{ t!("Why?") }</button> };
     if let Some(text) = describe_missed_deadline(verdict, names) {
-        return html! { <div class="violation"><p>{ text }</p>{ causes }</div> };
+        return html! { <div class="violation"><p>{ text }</p>{ causes }{ ask }</div> };
     }
     let Some(violation) = &verdict.violation else { return Html::default() };
     let (when, event) = (violation.when, player.event_behind(violation));
@@ -177,6 +180,7 @@ fn violation(verdict: &Verdict, player: &Player, dispatch: &Callback<Msg>) -> Ht
             <button type="button" class="btn" {onclick}>
                 if event.is_some() { { t!("Replay what led to this") } } else { { t!("Go to {time} s", time) } }
             </button>
+            { " " }{ ask }
         </div>
     }
 }

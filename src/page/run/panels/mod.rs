@@ -1,7 +1,6 @@
 //! The tabbed panels beside the stage: the guarantees, the story, the inspector, the clients, and any
 //! lab-specific panels.
 
-mod causes;
 mod checks;
 mod clients;
 mod document_editor;
@@ -18,7 +17,7 @@ pub mod waterfall;
 pub use checks::{guarantees_view, verdict_symbol_and_css_class};
 pub use clients::ClientOperationsPanel;
 pub use fold::fold_view;
-pub use story::StoryPanel;
+pub use story::{StoryPanel, why_button};
 pub use tabs::{BREAK_IT, SETTINGS, TabbedPanels, prefetch_panels};
 
 use netsplit_engine::controls::{Msg, PlayerHandle, Selection};

@@ -7,7 +7,7 @@ use netsplit_catalogue::labs;
 use netsplit_draw::class::class;
 use netsplit_draw::numbers::seconds;
 use netsplit_draw::words::Glossary;
-use netsplit_engine::controls::{Msg, describe_pruned_history};
+use netsplit_engine::controls::{Msg, Question, describe_pruned_history};
 use netsplit_engine::player::Player;
 use netsplit_sim::{SentencePart, StoryRecord, When};
 use netsplit_text::t;
@@ -69,11 +69,10 @@ pub fn story_line_views(
 ) -> Vec<Html> {
     let (names, glossary) = (player.node_titles(), labs::words_of(player.lab()));
     let branch = player.current_branch_index();
-    let line = |(i, StoryRecord { when, event, line, .. }): (usize, &StoryRecord)| {
+    let line = |(i, StoryRecord { when, line, .. }): (usize, &StoryRecord)| {
         let tale = StoryLineProps {
             index: i,
             when: *when,
-            event: *event,
             milestone: line.milestone.is_some(),
             spans: line.sentence_parts(names),
             glossary,
@@ -90,7 +89,6 @@ pub fn story_line_views(
 struct StoryLineProps {
     index: usize,
     when: When,
-    event: Option<u64>,
     milestone: bool,
     spans: Vec<SentencePart>,
     glossary: Glossary,
@@ -120,7 +118,7 @@ fn story_line(props: &StoryLineProps) -> Html {
                 <span class={if props.milestone { "flag" } else { "" }} aria-hidden="true"></span>
                 { sentence_view(&props.spans, props.glossary) }
             </span>
-            <span class="why">{ replay_causes_button(props.event, &time, &props.dispatch) }</span>
+            <span class="why">{ why_button(props.index, props.when, &props.dispatch) }</span>
         </li>
     }
 }
@@ -133,10 +131,13 @@ fn stop(then: Callback<MouseEvent>) -> Callback<MouseEvent> {
     })
 }
 
-/// Renders the *Why?* button, which replays the causes of an event.
-pub fn replay_causes_button(event: Option<u64>, time: &str, dispatch: &Callback<Msg>) -> Html {
-    let Some(event) = event else { return Html::default() };
-    let onclick = stop(dispatch.reform(move |_: MouseEvent| Msg::ReplayCauses(event)));
+/// Renders the *Why?* button for the line of the story with this index. It also shows the line's moment.
+pub fn why_button(index: usize, when: When, dispatch: &Callback<Msg>) -> Html {
+    let (time, dispatch) = (seconds(when.at), dispatch.clone());
+    let onclick = stop(Callback::from(move |_: MouseEvent| {
+        dispatch.emit(Msg::Seek(when));
+        dispatch.emit(Msg::Why(Question::Sentence(index)));
+    }));
     html! { <button type="button" class="ask" aria-label={t!("Why? (at {time} s)", time)} {onclick}>{ t!("Why?") }</button> }
 }
 

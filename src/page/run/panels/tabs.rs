@@ -1,6 +1,5 @@
 //! The tab bar and the active panel.
 
-use super::causes::causes;
 use super::inspect::inspector_view;
 use super::protocol_panels::{ProtocolPanelProps, protocol_panel_view};
 use super::{ClientOperationsPanel, PanelProps, StoryPanel};
@@ -11,10 +10,9 @@ use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_draw::class::class;
 use netsplit_draw::icons::{self, icon};
 use netsplit_engine::controls::{Msg, PlayerHandle, Selection};
-use netsplit_sim::{CommandIssuer, Panel, PropertyStatus, SortedSet};
+use netsplit_sim::{CommandIssuer, Panel, PropertyStatus};
 use netsplit_text::{msg, t, tr};
 use std::cell::Cell;
-use std::rc::Rc;
 use web_sys::HtmlElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -23,8 +21,8 @@ use yew::prelude::*;
 pub struct PanelsProps {
     pub player: PlayerHandle,
     pub selection: Option<Selection>,
-    /// The events that *Why?* identified as causes.
-    pub causes: Rc<SortedSet<u64>>,
+    /// Whether the answer to *Why?* is open.
+    pub has_answer: bool,
     /// Sends messages to the page.
     pub dispatch: Callback<Msg>,
     /// The tab that the reader has opened, or `None` for the lab's default tab.
@@ -126,8 +124,8 @@ pub fn TabbedPanels(props: &PanelsProps) -> Html {
     // A terminal or an editor is what the reader came for, so *Inspect* opens on it.
     let typing = panels.iter().position(|panel| matches!(panel, Panel::Terminals(_) | Panel::Documents(_)));
     let inspect = props.own_panel.or(typing).map_or(INSPECT, |place| first_own + place);
-    // Until the reader picks a tab, selecting something shows its details. A replay of causes has its own list.
-    let has_details = props.selection.is_some() && props.causes.is_empty();
+    // Until the reader picks a tab, selecting something shows its details. An answer has its own list.
+    let has_details = props.selection.is_some() && !props.has_answer;
     let inspects = props.is_lesson || props.own_panel.is_some() || has_details;
     let shown = props.tab.unwrap_or(if inspects { inspect } else { BREAK_IT }).min(titles.len() - 1);
     let selected = if shown < TABS.len() { shown } else { INSPECT };
@@ -148,10 +146,8 @@ pub fn TabbedPanels(props: &PanelsProps) -> Html {
     let tabs = std::iter::once((INSPECT, msg!("Details"))).chain(further).collect();
     let further = TabList { tabs, selected: shown, flagged: None, panel, list: inner };
     let own = shown.checked_sub(first_own).map(|place| panels[place].clone());
-    let is_cause_selected =
-        matches!(props.selection, Some(Selection::Event(event)) if props.causes.contains(&event));
     html! {
-        <div class={class!("panels", is_cause_selected.then_some("cause-selected"))}>
+        <div class="panels">
             { main.view("tabs", t!("Panels"), &open_main) }
             <div class="panel-body">
                 <button type="button" class="close-sheet" aria-label={t!("Close panels")} onclick={props.close.reform(drop)}>{ icon(icons::DOWN) }</button>
@@ -163,7 +159,6 @@ pub fn TabbedPanels(props: &PanelsProps) -> Html {
                         { panel_view(props, shown, own) }
                     </div>
                 </div>
-                { causes(&player, &props.causes, &props.dispatch) }
             </div>
         </div>
     }

@@ -7,7 +7,7 @@ use netsplit_draw::stage::drawing::Drawing;
 use netsplit_draw::stage::geometry::Rect;
 use netsplit_draw::stage::in_flight::Flight;
 use netsplit_draw::stage::layout::Layout;
-use netsplit_engine::controls::{Dialog, Msg, PlayerHandle, Selection, disk_actions};
+use netsplit_engine::controls::{Dialog, Msg, PlayerHandle, Question, Selection, disk_actions};
 use netsplit_engine::player::network_links::isolate_node_input;
 use netsplit_sim::{CommandCall, CommandIssuer, CommandSpec, Health, Input, MessageId, Micros, NodeId};
 use netsplit_text::{msg, t, tr};
@@ -109,6 +109,7 @@ pub fn NodeActionBar(props: &NodeActionBarProps) -> Html {
             (disk_actions(&player, shown), shown.is_disk_stalled),
         )
     };
+    let is_waiting = health == Health::Up && props.player.get().waiting_since(node).is_some();
     let more = use_state(|| false);
     let shows_faults = use_state(|| false);
     let is_disk_open = use_state(|| false);
@@ -116,7 +117,10 @@ pub fn NodeActionBar(props: &NodeActionBarProps) -> Html {
     use_anchored(
         bar.clone(),
         props.anchor.clone(),
-        format!("{node:?} {health:?} {} {} {fault:?} {shows_disk} {is_stalled}", *more, *shows_faults),
+        format!(
+            "{node:?} {health:?} {} {} {fault:?} {shows_disk} {is_stalled} {is_waiting}",
+            *more, *shows_faults
+        ),
         props.placed.clone(),
     );
     let offered: Vec<_> = commands
@@ -169,6 +173,7 @@ pub fn NodeActionBar(props: &NodeActionBarProps) -> Html {
                         onclick={Callback::from(move |_: MouseEvent| more.set(true))}>{ t!("More…") }</button>
                 }
             </>
+            if is_waiting { { button("why", t!("Why no answer?"), &props.dispatch, Msg::Why(Question::Waiting(node))) } }
             { close(&props.dispatch) }
         </div>
     }
