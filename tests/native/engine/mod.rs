@@ -1,9 +1,11 @@
 //! The tests of the engine that need a real lab.
 
 mod achievement;
+mod hands;
 mod input_text;
 mod playback;
 mod role_binding;
 mod schedule;
 mod search_state;
+mod status;
 mod why;

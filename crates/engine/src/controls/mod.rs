@@ -4,6 +4,7 @@
 
 pub mod achievement;
 mod announcements;
+mod by_hand;
 mod catching_up;
 mod comparison_target;
 mod disk_actions;
@@ -15,19 +16,22 @@ mod notice;
 mod pair_controller;
 pub mod presentation_messages;
 mod questions;
-mod requesting_client;
+pub mod requests;
+pub mod resizing;
 mod runs;
 mod screen_reader;
 pub mod search;
+pub mod splits;
+mod status_logs;
 pub mod text_editing;
 
+pub use by_hand::next_by_hand;
 pub use comparison_target::ComparisonTarget;
 pub use disk_actions::disk_actions;
 pub use handle::PlayerHandle;
 pub use msg::{Dialog, LessonAction, Msg, Question, Selection, Tool, primary_protocol_command};
 pub use notice::{Notice, caption_of_run, current_challenge};
 pub use questions::OpenQuestion;
-pub use requesting_client::requesting_client;
 pub use runs::{RunController, SingleRun};
 pub use screen_reader::{describe_current_moment, describe_events_since, describe_pruned_history};
 
@@ -85,6 +89,8 @@ pub struct Playback {
     throttled_at: Micros,
     throttled_age: f64,
     address_age: f64,
+    /// How far the status logs have overrun their share of the frames. The next frames make up for it.
+    status_log_debt_ms: f64,
     /// The side on which something was last selected.
     pub side: Side,
     /// The current selection on `side`.
@@ -95,6 +101,8 @@ pub struct Playback {
     pub default_tool: Tool,
     /// Whether the reader has yet to use the tool that they picked up.
     is_tool_unused: bool,
+    /// Whether the reader has picked the speed *By hand* in this run, even if they have left it since.
+    has_chosen_by_hand: bool,
     /// Whether nodes, messages and events show their vector clocks.
     pub shows_vector_clocks: bool,
     /// The notice in the banner, if any.
@@ -133,11 +141,13 @@ impl Playback {
             throttled_at: first.current_instant().at,
             throttled_age: 0.0,
             address_age: 0.0,
+            status_log_debt_ms: 0.0,
             side: Side::Left,
             selection: None,
             tool: Tool::Select,
             default_tool: Tool::Select,
             is_tool_unused: false,
+            has_chosen_by_hand: false,
             shows_vector_clocks: false,
             notice: Notice::for_stuck_run(&first)
                 .or_else(|| Notice::for_reached_goal(&first))
@@ -286,6 +296,7 @@ impl Playback {
     /// the code for catching up before its first frame.
     pub fn play_for(&mut self, seconds: f64, clock: fn() -> f64) -> AdvanceOutcome {
         self.speech_age += seconds;
+        self.for_each_player(|player| player.age_status(seconds));
         if self.question.is_some() && self.is_playing() {
             self.close_question();
         }
@@ -294,6 +305,10 @@ impl Playback {
         }
         if !self.is_playing() {
             return if self.announce_news() { AdvanceOutcome::TimePassed } else { AdvanceOutcome::Unchanged };
+        }
+        if self.is_time_stopped() {
+            self.set_playing(false);
+            return AdvanceOutcome::Jumped;
         }
         let begun = clock();
         let met = self.runs.tick(seconds);
@@ -428,6 +443,9 @@ impl Playback {
             self.put_tool_away();
         }
         match asked {
+            Msg::SetRunning(true) | Msg::TogglePlay if self.is_time_stopped() => {
+                self.set_by_hand(side, false)
+            }
             Msg::SetRunning(running) => self.set_playing(running),
             Msg::TogglePlay => self.set_playing(!self.is_playing()),
             Msg::Seek(when) => {
@@ -458,7 +476,8 @@ impl Playback {
                 self.runs.step_to_previous(step);
                 self.announce_position();
             }
-            Msg::Pace(pace) => self.for_each_player(|player| player.set_pace(pace)),
+            Msg::Pace(pace) => self.choose_speed(side, pace),
+            Msg::ByHand(is_on) => self.set_by_hand(side, is_on),
             Msg::Act(input) => self.act(side, &[input]),
             Msg::ActAll(inputs) => self.act(side, &inputs),
             Msg::Undo => {
@@ -529,8 +548,12 @@ impl Playback {
             self.put_tool_away();
         }
         let before = self.violation_counts();
-        for input in inputs {
+        for (nth, input) in inputs.iter().enumerate() {
             match self.runs.act(side, input) {
+                Ok(notice) if nth > 0 => {
+                    self.for_each_player(Player::join_last_two_actions);
+                    self.notice = self.notice.take().or(notice);
+                }
                 Ok(notice) => {
                     self.notice = notice.or(self.notice.take_if(|said| *said == Notice::ReadersTurn));
                 }
@@ -539,6 +562,12 @@ impl Playback {
                     return;
                 }
             }
+            self.follow_own_setting(input);
+        }
+        if !self.is_playing() && matches!(inputs, [Input::Deliver(_)]) {
+            // A message delivered by hand should arrive immediately, even while playback is paused.
+            let at = self.player().current_instant().at;
+            self.runs.seek_time(at);
         }
         // Playback pauses only at violations that lie ahead, so it would miss one that the action itself causes.
         if let Some(side) = self.violation_counts().iter().zip(&before).position(|(now, before)| now > before)
@@ -548,11 +577,6 @@ impl Playback {
         }
         self.say_stuck();
         self.speech_age = f64::INFINITY;
-        if !self.is_playing() && matches!(inputs, [Input::Deliver(_)]) {
-            // A message delivered by hand should arrive immediately, even while playback is paused.
-            let at = self.player().current_instant().at;
-            self.runs.seek_time(at);
-        }
     }
 
     fn violation_counts(&self) -> Vec<usize> {
@@ -572,7 +596,7 @@ impl Playback {
     fn clear_selection(&mut self) {
         self.close_question();
         (self.selection, self.notice) = (None, None);
-        self.is_caption_hidden = false;
+        (self.is_caption_hidden, self.has_chosen_by_hand) = (false, false);
     }
 
     /// Plays a recorded run as a new branch called `name`, starting shortly before its end but not before
