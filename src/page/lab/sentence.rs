@@ -2,7 +2,7 @@
 
 use crate::platform;
 use netsplit_draw::class::class;
-use netsplit_engine::controls::{Msg, PlayerHandle};
+use netsplit_engine::controls::{Msg, PlayerHandle, Question};
 use netsplit_engine::player::Player;
 use netsplit_sim::{Micros, SentencePart, StoryRecord};
 use netsplit_text::t;
@@ -78,8 +78,10 @@ pub fn Sentence(props: &SentenceProps) -> Html {
         SentencePart::Value(value) => html! { value },
         SentencePart::Words(text) => html! { text },
     };
-    let why = props.dispatch.as_ref().zip(record.event).map(|(dispatch, event)| {
-        let onclick = dispatch.reform(move |_: MouseEvent| Msg::ReplayCauses(event));
+    let mut story = player.trace().story_lines(0..player.trace().story_index_after(record.when));
+    let shown = story.rfind(|(_, other)| other.line.id == record.line.id);
+    let why = props.dispatch.as_ref().zip(shown).map(|(dispatch, (index, _))| {
+        let onclick = dispatch.reform(move |_: MouseEvent| Msg::Why(Question::Sentence(index)));
         html! { <button type="button" class="ask" {onclick}>{ t!("Why?") }</button> }
     });
     html! {

@@ -37,6 +37,9 @@ fn line_view(StatusLine { report, cost, is_spoken, dispatch }: &StatusLine) -> H
         let detail = if report.is_violation_news { spaced(&violation.detail) } else { String::new() };
         (violation.headline.clone(), format!("{detail} {} ", t!("Now:")))
     });
+    // An outage matters more than an old violation.
+    let is_outage = !matches!(look, ServiceState::Violated | ServiceState::Working | ServiceState::Finished);
+    let question = if is_outage { Question::Service } else { Question::Status };
     let (violated, how) = violation.unwrap_or_default();
     let assumptions = report.broken_assumptions.join(" ");
     let letters: usize =
@@ -56,7 +59,7 @@ fn line_view(StatusLine { report, cost, is_spoken, dispatch }: &StatusLine) -> H
                 <span {role}>{ spaced(cost) }</span>
             </p>
             if let Some(dispatch) = dispatch {
-                <button type="button" class="ask" onclick={dispatch.reform(|_: MouseEvent| Msg::Why(Question::Status))}>{ t!("Why?") }</button>
+                <button type="button" class="ask" onclick={dispatch.reform(move |_: MouseEvent| Msg::Why(question))}>{ t!("Why?") }</button>
             }
         </div>
     }

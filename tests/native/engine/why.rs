@@ -11,12 +11,12 @@ use netsplit_sim::{Input, MS, NodeId, ServiceState, When, scramble_bits};
 const ELECTED: &str = "leader elected";
 const ANN: NodeId = NodeId(5);
 
-/// Five servers that have had two seconds to elect a leader.
 struct Cluster {
     player: Player,
 }
 
 impl Cluster {
+    /// Starts five servers, and gives them two seconds to elect a leader.
     fn new(lab: &str, seed: u64) -> Self {
         let lab = find_lab(lab).unwrap();
         let mut player = Player::new(Setup::new(lab, vec![("servers".to_owned(), 5)], seed)).unwrap();
@@ -198,6 +198,23 @@ fn only_the_rule_that_matters_is_blamed_and_a_script_is_not_the_reader() {
         }
     }
     assert!(checked > 0);
+}
+
+#[test]
+fn the_crashes_that_stop_paxos_and_pbft_are_found_among_harmless_actions() {
+    for (id, victims) in [("paxos", ["a1", "a2"]), ("pbft", ["r1", "r2"])] {
+        for seed in 0..10 {
+            let mut player = Player::new(Setup::new(find_lab(id).unwrap(), Vec::new(), seed)).unwrap();
+            player.start_work();
+            let [a, b] = victims
+                .map(|name| NodeId::from(player.node_names().iter().position(|it| it == name).unwrap()));
+            let mut run = Cluster { player };
+            for input in [drift(b, 100), kill(a), drift(NodeId(0), 100), kill(b)] {
+                run.act(&input, 2_000);
+            }
+            assert_eq!(run.why(Question::Status).causes, [[kill(a), kill(b)]], "{id}, seed {seed}");
+        }
+    }
 }
 
 #[test]

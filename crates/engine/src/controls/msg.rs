@@ -97,6 +97,8 @@ pub enum LessonAction {
 pub enum Question {
     /// The status at the playhead.
     Status,
+    /// Like `Status`, but ignores violations.
+    Service,
     /// The violation of the property with this id or name.
     Property(&'static str),
     /// A client that is waiting for an answer.

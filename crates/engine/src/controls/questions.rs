@@ -46,6 +46,7 @@ impl Playback {
             Msg::ShowSteps(_) => {}
             Msg::Act(_)
             | Msg::ActAll(_)
+            | Msg::ByHand(_)
             | Msg::Undo
             | Msg::Branch(_)
             | Msg::Select(None | Some(Selection::Node(_))) => self.close_question(),

@@ -3,7 +3,7 @@
 use crate::controls::Question;
 use crate::player::Player;
 use crate::scenario::verdict::describe_missed_deadline;
-use crate::status::status_of;
+use crate::status::service_status;
 use netsplit_sim::{
     Label, Micros, NodeId, NodeSet, Operation, ServiceState, Sim, Status, StoryLine, StoryRecord, Verdict,
     When,
@@ -83,9 +83,10 @@ pub struct Subject {
 impl Subject {
     pub fn of(player: &Player, question: Question) -> Option<Self> {
         match question {
-            Question::Status => Some(Subject::status(player)),
+            Question::Status => Subject::latest_violation(player).or_else(|| Some(Subject::service(player))),
+            Question::Service => Some(Subject::service(player)),
             Question::Waiting(client) => {
-                Subject::waiting(player, client).or_else(|| Some(Subject::status(player)))
+                Subject::waiting(player, client).or_else(|| Some(Subject::service(player)))
             }
             Question::Property(name) => {
                 let is_named = |label: Label| label.id() == name || label.text() == name;
@@ -105,16 +106,16 @@ impl Subject {
         Subject { outcome, title, when, inputs, event: None, nodes: NodeSet::default(), conclusion }
     }
 
-    fn status(player: &Player) -> Self {
-        let status = status_of(player.lab(), player.world());
-        if status.state == ServiceState::Violated {
-            let (verdicts, text) = (player.world().verdicts(), status.text());
-            let violated = verdicts.iter().filter(|verdict| verdict.violation.is_some());
-            let shown = violated.min_by_key(|verdict| !text.contains(verdict.property.label.text()));
-            if let Some(subject) = shown.and_then(|verdict| Subject::violation(player, verdict)) {
-                return subject;
-            }
-        }
+    fn latest_violation(player: &Player) -> Option<Self> {
+        let (verdicts, is_halted) = (player.world().verdicts(), player.world().halt_reason().is_some());
+        let violated =
+            verdicts.iter().filter_map(|verdict| Some((verdict.violation.as_ref()?.when, verdict)));
+        let (_, latest) = violated.max_by_key(|(when, _)| *when).filter(|_| !is_halted)?;
+        Subject::violation(player, latest)
+    }
+
+    fn service(player: &Player) -> Self {
+        let status = service_status(player.lab(), player.world());
         let title = t!("Why is the status “{status}”?", status = status.headline.trim_end_matches('.'));
         let conclusion = if status.evidence.is_empty() { status.text() } else { status.evidence.clone() };
         let outcome = Outcome::State(status.state, status.unserved.clone());
@@ -124,7 +125,7 @@ impl Subject {
 
     fn waiting(player: &Player, client: NodeId) -> Option<Self> {
         let (since, name) = (player.waiting_since(client)?, &player.node_titles()[client.index()]);
-        let status = crate::status::service_status(player.lab(), player.world());
+        let status = service_status(player.lab(), player.world());
         let outcome = Outcome::Waiting { client, since, is_stranded: status.unserved.contains(client) };
         let title = t!("Why is {client} still waiting?", client = name);
         let wait = t!("{client} still has no answer.", client = name);
