@@ -16,3 +16,4 @@ pub mod solved_challenges;
 pub mod stage;
 mod timeline;
 pub mod warnings;
+pub mod why;
