@@ -67,7 +67,7 @@ netsplit_sim::config! {
         drift_bound: u64 = 1_000, 0..=10_000, Unit::Percent, live, "Clock drift bound",
             "Leases allow for clocks that run faster than the leader's by up to this percentage.";
         rate: u64 = 0, 0..=10_000, Unit::PerSecond, live, "Requests per client",
-            "Average requests per second from each client. At 0, clients only send requests you trigger.";
+            "Average requests per second from each client. At 0, the lab sends one write at a time.";
         client_timeout: u64 = 500_000, 10_000..=60_000_000, Unit::Ms, live, "Client timeout",
             "How long a client waits for a reply before it sends the request to another server.";
         preset: InitialLogsPreset = InitialLogsPreset::Empty, restart, "Initial logs",
