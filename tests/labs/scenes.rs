@@ -7,7 +7,7 @@ use netsplit_engine::lab::Lab;
 use netsplit_engine::player::{Player, SCENE_SECONDS, Setup, Side, SpeedMode, StopReason};
 use netsplit_engine::scenario::preset;
 use netsplit_kit::experiment::Plan;
-use netsplit_kit::lab::{Aim, Participants};
+use netsplit_kit::lab::{Aim, Participants, Scene};
 use netsplit_lab_folders::folder_of;
 use netsplit_sim::{Input, MS, Micros, NodeId, PropertyStatus, RunOutcome, When};
 use netsplit_test_support::golden_files;
@@ -99,28 +99,43 @@ pub fn a_lab_does_not_pause_at_the_end_of_its_opening_scene(lab: &'static Lab) {
 /// The maximum time that a newly opened scene can take to show its main point, in seconds.
 const POINT: f64 = 10.0;
 
+fn seconds_to_key_moment(player: &mut Player, scene: &Scene) -> f64 {
+    let first = player.story_line_count_at_playhead();
+    let come = |player: &Player| match scene.point {
+        Aim::Reach(name) => {
+            let told =
+                player.trace().story.iter_from(first).take(player.story_line_count_at_playhead() - first);
+            told.map(|told| &told.line).any(|line| line.has_id_or_milestone(name))
+        }
+        Aim::Violate(name) => {
+            let verdicts = player.world().verdicts();
+            let violated = verdicts.iter().filter(|verdict| verdict.standing == PropertyStatus::Violated);
+            violated.map(|verdict| verdict.property.label.id()).any(|property| property == name)
+        }
+    };
+    let watched = watch(player, scene.until, come);
+    if come(player) { watched } else { f64::INFINITY }
+}
+
 pub fn every_scene_reaches_its_key_moment_within_ten_seconds(lab: &'static Lab) {
     let mut late = Vec::new();
     for scene in lab.about.scenes {
         let scenario = preset::from_scene(lab, scene.id).expect("it is the lab's");
         let (mut player, _) = resolve::player(&scenario).expect("a scene can be opened");
-        let first = player.story_line_count_at_playhead();
-        let come = |player: &Player| match scene.point {
-            Aim::Reach(name) => {
-                let told =
-                    player.trace().story.iter_from(first).take(player.story_line_count_at_playhead() - first);
-                told.map(|told| &told.line).any(|line| line.has_id_or_milestone(name))
-            }
-            Aim::Violate(name) => {
-                let verdicts = player.world().verdicts();
-                let violated = verdicts.iter().filter(|verdict| verdict.standing == PropertyStatus::Violated);
-                violated.map(|verdict| verdict.property.label.id()).any(|property| property == name)
-            }
-        };
-        let watched = watch(&mut player, scene.until, come);
-        if !come(&player) || watched > POINT {
-            let point = scene.point.name();
-            late.push(format!("{} {}: {point} after {watched:.1} s", lab.about.id, scene.id));
+        let plain = seconds_to_key_moment(&mut player, scene);
+        let [unheld, held] = [false, true].map(|follows_reader| {
+            let playback = resolve::playback(&scenario).expect("a scene can be opened");
+            let mut player = playback.player_mut();
+            player.set_follows_reader(follows_reader);
+            seconds_to_key_moment(&mut player, scene)
+        });
+        // The page can open a scene earlier, to show its fault. Holding the picture must not make it late.
+        if plain > POINT || held > unheld.max(POINT) {
+            let (id, point) = (scene.id, scene.point.name());
+            late.push(format!(
+                "{} {id}: {point} after {plain:.1} s, or {held:.1} s on the page",
+                lab.about.id
+            ));
         }
     }
     assert!(late.is_empty(), "too late, or never; change `opens` or the script:\n{}", late.join("\n"));

@@ -97,10 +97,10 @@ impl LabPage {
         if let Some(first) = self.pending_commands.first() {
             return html! { <div class="latest"><p class="waits">{ first.waiting_text() }</p></div> };
         }
-        let player = self.playback.player_at_last_panel_refresh(Side::Left).clone();
+        let player = self.playback.current_player(Side::Left).clone();
         // An embed has no panel in which to list the causes.
         let dispatch = (!self.place.is_embedded()).then(|| self.dispatch.clone());
-        html! { <Sentence {player} time={self.playback.time_at_last_panel_refresh()} is_playing={self.playback.is_playing()} {dispatch} /> }
+        html! { <Sentence {player} {dispatch} /> }
     }
 
     fn goal_line(&self, ctx: &Context<Self>) -> Html {

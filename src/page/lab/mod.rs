@@ -408,6 +408,17 @@ impl LabPage {
             .map(|active_lesson| active_lesson.stage_highlights())
             .unwrap_or_default();
         let spot = self.panels.as_ref().and_then(|panels| panels.spotlight_node());
-        Rc::new(Highlights { spot, vector_clocks: self.playback.shows_vector_clocks, ..(*light).clone() })
+        // A lesson points at nodes itself.
+        let named = if self.active_lesson.is_some() {
+            Vec::new()
+        } else {
+            self.playback.player().nodes_in_sentence()
+        };
+        Rc::new(Highlights {
+            named,
+            spot,
+            vector_clocks: self.playback.shows_vector_clocks,
+            ..(*light).clone()
+        })
     }
 }

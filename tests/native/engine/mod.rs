@@ -2,6 +2,7 @@
 
 mod achievement;
 mod input_text;
+mod pace;
 mod playback;
 mod role_binding;
 mod schedule;

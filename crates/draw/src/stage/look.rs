@@ -12,6 +12,8 @@ pub struct Highlights {
     pub hidden: Vec<NodeId>,
     /// Nodes that the lesson points at.
     pub pointed: Vec<NodeId>,
+    /// Nodes that the sentence below the stage names.
+    pub named: Vec<NodeId>,
     /// Groups of nodes to draw a ring around.
     pub rings: Vec<NodeRing>,
     /// The node in the spotlight. Everything except this node and its links is dimmed.

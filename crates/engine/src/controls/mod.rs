@@ -174,6 +174,7 @@ impl Playback {
             player.mark_as_injected(&scenario.inputs);
         }
         player.set_cues(Cues::PaceAndPause);
+        player.set_follows_reader(true);
         // Until the reader acts, a link with only a seed and settings is the run that the command line computes.
         if scenario.scene.is_some() || !scenario.inputs.is_empty() {
             player.start_work();

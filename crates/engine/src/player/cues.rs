@@ -71,7 +71,7 @@ impl Player {
     }
 
     /// Returns the current scene, unless the reader has acted in it.
-    fn untouched_scene(&self) -> Option<&'static Scene> {
+    pub(super) fn untouched_scene(&self) -> Option<&'static Scene> {
         let branch = self.current_branch();
         let scene = self.lab().scene(branch.setup.scene?)?;
         (branch.parent.is_none() && !branch.is_readers_own()).then_some(scene)
@@ -88,11 +88,23 @@ impl Player {
 
     /// Returns the automatic playback speed, and the simulated time (µs) at which it must be recomputed.
     pub(super) fn following_speed(&mut self) -> (f64, f64) {
-        let (at, time) = (self.current_instant().at, self.playhead_time_us());
+        if let Some(scene) = self.scene_paced_at(self.current_instant().at) {
+            self.measure_tempo(scene);
+        }
+        self.plan_key_moment();
+        self.hurried_speed(self.cued_speed_at(self.playhead_time_us()))
+    }
+
+    fn scene_paced_at(&self, at: Micros) -> Option<&'static Scene> {
+        self.untouched_scene().filter(|scene| self.cues != Cues::None && at < scene.until)
+    }
+
+    /// Like [`pace::automatic_speed_at`], but follows the scene's cues.
+    pub(super) fn cued_speed_at(&self, time: f64) -> (f64, f64) {
+        let at = time as Micros;
         let (usual, limit) = pace::automatic_speed_at(self.trace(), self.world(), time);
-        let scene = self.untouched_scene().filter(|scene| self.cues != Cues::None && at < scene.until);
-        let Some(scene) = scene else { return (usual, limit) };
-        let speed = usual * self.tempo(scene);
+        let Some(scene) = self.scene_paced_at(at) else { return (usual, limit) };
+        let speed = usual * self.current_branch().tempo.unwrap_or(1.0);
         let Branch { setup, inputs, .. } = self.current_branch();
         let start = setup.opening_for_reader(inputs).at;
         match first_fault(inputs) {
@@ -109,11 +121,11 @@ impl Player {
         }
     }
 
-    /// Returns a scene's playback speed as a fraction of the usual speed. The result is less than 1 if the
+    /// Measures a scene's playback speed as a fraction of the usual speed. The result is less than 1 if the
     /// scene would otherwise end too quickly.
-    fn tempo(&mut self, scene: &Scene) -> f64 {
-        if let Some(tempo) = self.current_branch().tempo {
-            return tempo;
+    fn measure_tempo(&mut self, scene: &Scene) {
+        if self.current_branch().tempo.is_some() {
+            return;
         }
         let events = self.current_instant().events + SCENE_EVENTS;
         self.branches[self.active].record_until(When { at: scene.until, events });
@@ -121,6 +133,6 @@ impl Player {
         let frames = pace::frames(self.trace(), self.world(), scene.opens, scene.until);
         let seconds = frames.take((SCENE_SECONDS / pace::FRAME) as usize).count() as f64 * pace::FRAME;
         let tempo = if is_recorded { (seconds / SCENE_SECONDS).clamp(0.01, 1.0) } else { 1.0 };
-        *self.branches[self.active].tempo.insert(tempo)
+        self.branches[self.active].tempo = Some(tempo);
     }
 }

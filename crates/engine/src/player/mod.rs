@@ -11,7 +11,9 @@ mod cues;
 mod describe;
 mod edits;
 mod goal;
+mod hurry;
 mod injected;
+mod key_moment;
 mod memory;
 mod navigate;
 pub mod network_links;
@@ -19,6 +21,7 @@ mod pace;
 mod pair;
 mod pictures;
 mod retention;
+mod sentence;
 mod share;
 mod slices;
 mod stats;
@@ -75,6 +78,7 @@ pub struct Checkpoint {
 }
 
 /// Plays the runs of one lab.
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 pub struct Player {
     branches: Vec<Branch>,
     active: usize,
@@ -89,6 +93,12 @@ pub struct Player {
     speed: f64,
     /// A multiplier applied on top of the pace.
     haste: f64,
+    /// See [`Player::set_follows_reader`].
+    follows_reader: bool,
+    narration: sentence::Narration,
+    /// This is `None` from a jump of the playhead until the next tick.
+    key_moment: Option<key_moment::KeyMoment>,
+    hurry: hurry::Hurry,
     /// The maximum number of events in the next tick.
     event_budget: u64,
     /// Whether the last tick ran out of budget before reaching its target time.
@@ -144,6 +154,10 @@ impl Player {
             pace: SpeedMode::Automatic,
             speed: 0.0,
             haste: 1.0,
+            follows_reader: false,
+            narration: sentence::Narration::default(),
+            key_moment: None,
+            hurry: hurry::Hurry::default(),
             event_budget: navigate::TICK_EVENTS,
             throttled: false,
             injected_faults: Vec::new(),
@@ -420,6 +434,11 @@ impl Player {
         }
         self.apply_due_inputs();
         self.rebuild_frame();
+        if let Some(input) = input {
+            self.key_moment = Some(key_moment::KeyMoment::default());
+            self.expect_consequence(input);
+            self.narrate_action();
+        }
         let mark = self.trace().inputs.get(place).filter(|_| input.is_some());
         mark.is_some_and(|mark| mark.applied)
     }

@@ -1,5 +1,7 @@
 //! Moves the playhead by playing, seeking and stepping.
 
+use super::hurry::Hurry;
+use super::sentence::Narration;
 use super::slices::{CatchUp, EVENTS_BETWEEN_CHECKS, has_slices, is_slice_over, slices_all_labs};
 use super::{Player, SpeedMode, pace, retention};
 use netsplit_sim::{Micros, StoryRecord, Trace, When};
@@ -73,7 +75,15 @@ impl Player {
         let target = self.tick_target_time_us(seconds, wish);
         let stop = self.next_auto_pause(target);
         self.advance_playhead_to(target, target, stop.map(|(when, _)| when));
+        self.finish_tick(seconds);
         self.stop_reason(stop)
+    }
+
+    /// Notes that the reader has watched for another `seconds`.
+    pub(super) fn finish_tick(&mut self, seconds: f64) {
+        let seconds = seconds.clamp(0.0, TICK_MAX_SECONDS);
+        self.count_hurried_seconds(seconds);
+        self.narrate(seconds);
     }
 
     /// Returns the reason, if any, to pause playback after a tick that was due to end at `stop`.
@@ -106,7 +116,8 @@ impl Player {
     pub(super) fn tick_target_time_us(&mut self, seconds: f64, (factor, limit): (f64, f64)) -> f64 {
         let seconds = seconds.clamp(0.0, TICK_MAX_SECONDS) * self.haste;
         self.speed = pace::ease_speed(self.speed, factor, seconds);
-        (self.playhead_time_us() + seconds * self.speed * 1e6).min(limit.max(self.playhead_time_us() + 1.0))
+        let now = self.playhead_time_us();
+        self.hold_for_reading((now + seconds * self.speed * 1e6).min(limit.max(now + 1.0)), seconds)
     }
 
     /// Returns the furthest instant on the way to `target` that a tick can reach within the event budget.
@@ -297,6 +308,7 @@ impl Player {
         let is_far = when < here || when > branch.last_recorded_instant();
         if is_far && when < branch.head.when() && branch.has_sparse_snapshots() && has_slices() {
             self.catch_up = Some(CatchUp::by_replay_to(when));
+            self.forget_pacing();
             self.revision += 1;
         } else {
             self.move_playhead(when, slices_all_labs());
@@ -310,7 +322,7 @@ impl Player {
         // always run the first event.
         let when = When { events: when.events.max(1), ..when };
         self.fraction = 0.0;
-        self.speed = 0.0;
+        self.forget_pacing();
         let here = self.current_instant();
         self.return_to_snapshot(when, |snapshot| when < here || snapshot > here);
         let is_new = self.current_branch().head.when() < when;
@@ -322,6 +334,11 @@ impl Player {
         };
         self.catch_up = is_unfinished.then(|| CatchUp::to(when));
         self.revision += 1;
+    }
+
+    fn forget_pacing(&mut self) {
+        (self.speed, self.key_moment) = (0.0, None);
+        (self.narration, self.hurry) = (Narration::default(), Hurry::default());
     }
 
     /// Runs a built-in lab towards `when` until the time slice ends. Returns whether it has arrived.

@@ -34,7 +34,7 @@ pub(super) const FRAME: f64 = 1.0 / 30.0;
 const REPEATED_LOSS_LOOKBACK_MESSAGES: u64 = 64;
 
 /// The mean one-way delay, in µs.
-fn mean_delay(world: &dyn Sim) -> f64 {
+pub(super) fn mean_delay(world: &dyn Sim) -> f64 {
     let network = world.network_config();
     (network.delay_min as f64 + network.delay_max as f64).max(2_000.0) / 2.0
 }
@@ -51,10 +51,8 @@ pub(super) fn automatic_speed_at(trace: &Trace, world: &dyn Sim, time: f64) -> (
         * if world.holds_messages() { MANUAL_MEAN_DELAYS_PER_SECOND } else { IDLE_MEAN_DELAYS_PER_SECOND }
         / 1e6;
     let at = time as Micros;
-    let flying = trace.messages_in_flight(at, 0).into_iter();
-    let flying = flying.filter(|(_, message)| message.ends > at && message.ends != Micros::MAX);
-    let flying = flying.filter(|(n, message)| is_notable(trace, *n, message));
-    let lengths = flying.map(|(_, message)| message.ends.saturating_sub(message.sent).max(1_000));
+    let lengths =
+        notable_flights(trace, at).map(|message| message.ends.saturating_sub(message.sent).max(1_000));
     let (count, shortest) =
         lengths.fold((0_u32, Micros::MAX), |(count, shortest), length| (count + 1, shortest.min(length)));
     if count > 0 {
@@ -72,11 +70,27 @@ pub(super) fn automatic_speed_at(trace: &Trace, world: &dyn Sim, time: f64) -> (
     }
 }
 
+/// Iterates over the messages in flight at time `at` that are worth slowing down for.
+pub(super) fn notable_flights(trace: &Trace, at: Micros) -> impl Iterator<Item = &MessageRecord> {
+    let flying = trace.messages_in_flight(at, 0).into_iter();
+    let flying = flying.filter(move |(_, message)| message.ends > at && message.ends != Micros::MAX);
+    flying.filter(move |(n, message)| is_notable(trace, *n, message)).map(|(_, message)| message)
+}
+
 /// Iterates over the simulated times (µs) that playback from `from` to `to` would show, one per [`FRAME`].
 pub(super) fn frames(trace: &Trace, world: &dyn Sim, from: Micros, to: Micros) -> impl Iterator<Item = f64> {
+    frames_at(move |time| automatic_speed_at(trace, world, time), from, to)
+}
+
+/// Like [`frames`], but `speed_at` chooses the speed.
+pub(super) fn frames_at(
+    speed_at: impl Fn(f64) -> (f64, f64),
+    from: Micros,
+    to: Micros,
+) -> impl Iterator<Item = f64> {
     let mut speed = 0.0;
     let next = move |time: &f64| {
-        let (wish, limit) = automatic_speed_at(trace, world, *time);
+        let (wish, limit) = speed_at(*time);
         speed = ease_speed(speed, wish, FRAME);
         Some((time + FRAME * speed * 1e6).min(limit.max(time + 1.0)))
     };
@@ -84,7 +98,7 @@ pub(super) fn frames(trace: &Trace, world: &dyn Sim, from: Micros, to: Micros) -
 }
 
 /// Returns the time at which the first notable message after `at` is sent, if one has been recorded.
-fn next_notable(trace: &Trace, at: Micros) -> Option<Micros> {
+pub(super) fn next_notable(trace: &Trace, at: Micros) -> Option<Micros> {
     let first = netsplit_sim::first_index_where(trace.messages.len(), |i| {
         trace.messages.get(i).is_some_and(|message| message.sent > at)
     });

@@ -142,6 +142,7 @@ impl PlayerPair {
             let own = stops[side as usize].filter(|(when, _)| Some(when.at) == first);
             let instant = own.map(|(when, _)| when).or(first.map(When::after_all_events_at));
             self.player_mut(side).advance_playhead_to(reached, target, instant);
+            self.player_mut(side).finish_tick(seconds);
         }
         Side::BOTH.map(|side| self.player(side).stop_reason(stops[side as usize]))
     }

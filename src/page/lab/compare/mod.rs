@@ -81,6 +81,7 @@ impl Component for ComparePage {
             in_slices(|| resolve::pair(runs)).expect("the route was checked when it was parsed");
         let titles = Side::BOTH.map(|side| pair.player(side).lab().about.title);
         platform::set_title(&format!("{} · Netsplit", view::comparison_title(titles)));
+        pair.for_both(|player| player.set_follows_reader(true));
         let mut playback = Playback::new(Box::new(pair));
         playback.set_playing(fresh);
         playback.notice = (!faithful).then_some(Notice::OtherVersion);

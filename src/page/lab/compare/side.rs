@@ -45,7 +45,7 @@ impl ComparePage {
                     { self.drawing(side) }
                 </div>
                 if self.shown.is_presenting() {
-                    <p class="newest">{ for player.latest_story_line().map(|line| line.line.plain_text(player.node_titles())) }</p>
+                    <p class="newest">{ for player.sentence().map(|line| line.line.plain_text(player.node_titles())) }</p>
                 }
                 { self.facts(side) }
             </section>
@@ -55,6 +55,7 @@ impl ComparePage {
     fn drawing(&self, side: Side) -> Html {
         let player = self.playback.current_player(side).clone();
         let time = player.get().playhead_time_us();
+        let named = if self.shown.is_presenting() { player.get().nodes_in_sentence() } else { Vec::new() };
         stage_view(StageProps {
             player,
             time,
@@ -64,7 +65,7 @@ impl ComparePage {
             big: self.shown.is_presenting(),
             reduced: self.reduced,
             insets: Some((8.0, 8.0)),
-            light: Rc::new(Highlights { spot: self.shown.spot, ..Highlights::default() }),
+            light: Rc::new(Highlights { named, spot: self.shown.spot, ..Highlights::default() }),
             dispatch: self.dispatch[side as usize].clone(),
         })
     }

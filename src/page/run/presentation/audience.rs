@@ -177,7 +177,7 @@ fn presentation_status(
         running: player.is_playing(),
         black: window.black,
         spot: window.spot.map(|node| node.0),
-        newest: player.latest_story_line().map(|line| line.line.plain_text(names)),
+        newest: player.sentence().map(|line| line.line.plain_text(names)),
         nodes: frame.nodes.iter().take(NODES_MAX).map(node).collect(),
         more: frame.nodes.len().saturating_sub(NODES_MAX) as u32,
         cut: !frame.cuts.is_empty(),

@@ -1,0 +1,155 @@
+//! Hurries from the reader's action to its consequence, and through attempts that can't succeed. Ongoing work
+//! always has some message in flight, so the usual pace would crawl through both.
+
+use super::{Player, pace, retention};
+use netsplit_sim::{Input, Micros, NodeId, ServiceState, Status, StoryRecord, When};
+
+/// The most time that the timeouts before a consequence take on the screen, in seconds.
+const WAITING_SECONDS: f64 = 2.0;
+/// The last round trip before a consequence, in mean delays, and the most seconds that it takes on the screen.
+const APPROACH_MEAN_DELAYS: f64 = 2.5;
+const APPROACH_SECONDS: f64 = 2.2;
+/// How far ahead to look for a consequence, in mean delays and in events.
+const HORIZON_MEAN_DELAYS: f64 = 400.0;
+const HORIZON_EVENTS: u64 = 4_000;
+/// In a system that still works, a milestone later than this probably has nothing to do with the action.
+const WORKING_HORIZON_MEAN_DELAYS: f64 = 20.0;
+/// At how many milestones the lab is asked whether it has recovered. Each answer can take a millisecond.
+const STATUS_CHECKS_MAX: usize = 32;
+/// A milestone that occurs twice in this many lines before the action is routine.
+const ROUTINE_LINES: usize = 200;
+/// For this many seconds after an action, attempts keep the usual pace, so that the reader sees one of them fail.
+const PATIENCE_SECONDS: f64 = 6.0;
+const RETRY_SPEEDUP: f64 = 4.0;
+
+#[derive(Default)]
+pub(super) struct Hurry {
+    /// The seconds played since the reader's last fault or repair, or since the playhead jumped.
+    seconds: f64,
+    /// Whether the consequence has yet to be looked for.
+    is_stale: bool,
+    consequence_at: Option<Micros>,
+    /// The lab's status, which says whose attempts are in vain. It is renewed every second.
+    status: Option<Status>,
+    /// The value of `seconds` at the reader's last action of any kind.
+    acted_at_seconds: f64,
+}
+
+impl Player {
+    /// Notes that the reader's `input` has changed the future.
+    pub(super) fn expect_consequence(&mut self, input: &Input) {
+        if matches!(
+            input,
+            Input::Command { .. }
+                | Input::Work { .. }
+                | Input::Deliver(_)
+                | Input::Hold(_)
+                | Input::Set { .. }
+        ) {
+            // The reader wants to watch these at the usual pace, unless a consequence is still to come.
+            self.hurry.is_stale |= self.hurries_past(self.current_instant().at);
+            (self.hurry.status, self.hurry.acted_at_seconds) = (None, self.hurry.seconds);
+        } else {
+            self.hurry = Hurry { is_stale: true, ..Hurry::default() };
+        }
+    }
+
+    /// Whether time `at` lies on the way to a consequence.
+    pub(super) fn hurries_past(&self, at: Micros) -> bool {
+        self.hurry.consequence_at.is_some_and(|consequence| at < consequence)
+    }
+
+    /// In a challenge, the reader needs the time for their next move. Programs are too slow to run far ahead.
+    fn can_hurry(&self) -> bool {
+        let branch = self.current_branch();
+        self.follows_reader
+            && branch.setup.goal.is_none()
+            && !branch.has_slow_events()
+            && !self.world().holds_messages()
+    }
+
+    pub(super) fn count_hurried_seconds(&mut self, seconds: f64) {
+        let before = self.hurry.seconds;
+        self.hurry.seconds += seconds;
+        let is_due = self.hurry.seconds as u64 > before as u64
+            && self.hurry.seconds >= self.hurry.acted_at_seconds + PATIENCE_SECONDS;
+        if is_due
+            && self.can_hurry()
+            && self.untouched_scene().is_none_or(|scene| scene.until < self.current_instant().at)
+        {
+            self.hurry.status = self.world().status();
+        }
+    }
+
+    /// Raises the `usual` speed where necessary. `limit` is the time (µs) at which it must be recomputed.
+    pub(super) fn hurried_speed(&mut self, (usual, limit): (f64, f64)) -> (f64, f64) {
+        if std::mem::take(&mut self.hurry.is_stale) {
+            self.hurry.consequence_at = if self.can_hurry() { self.find_consequence() } else { None };
+        }
+        let now = self.playhead_time_us();
+        let Some(consequence) = self.hurry.consequence_at.map(|at| at as f64).filter(|at| now < *at) else {
+            return (if self.are_flights_in_vain() { usual * RETRY_SPEEDUP } else { usual }, limit);
+        };
+        let approach = consequence - APPROACH_MEAN_DELAYS * pace::mean_delay(self.world());
+        let (goal, deadline) = if now < approach {
+            (approach, WAITING_SECONDS)
+        } else {
+            (consequence, WAITING_SECONDS + APPROACH_SECONDS)
+        };
+        let needed = (goal - now) / 1e6 / (deadline - self.hurry.seconds).max(pace::FRAME);
+        if needed > usual { (needed, goal) } else { (usual, limit.min(goal)) }
+    }
+
+    /// Whether there are messages to slow down for, but only from nodes that can't achieve anything.
+    fn are_flights_in_vain(&self) -> bool {
+        let Some(status) = &self.hurry.status else { return false };
+        let is_stuck = |node: NodeId| {
+            status.state == ServiceState::Blocked
+                || status.unserved.contains(node)
+                || status.sides.iter().any(|side| !side.is_working && side.nodes.contains(node))
+        };
+        let mut flights = pace::notable_flights(self.trace(), self.current_instant().at).peekable();
+        flights.peek().is_some() && flights.all(|message| is_stuck(message.name.from))
+    }
+
+    /// Returns the time of the milestone that ends the lab's recovery, or else of the first unusual one.
+    fn find_consequence(&mut self) -> Option<Micros> {
+        let (here, state) = (self.current_instant(), self.world().status().map(|status| status.state));
+        let mean_delays = match state {
+            Some(ServiceState::Finished) => return None,
+            Some(ServiceState::Working) => WORKING_HORIZON_MEAN_DELAYS,
+            _ => HORIZON_MEAN_DELAYS,
+        };
+        let at = here.at + (mean_delays * pace::mean_delay(self.world())) as Micros;
+        let events = here.events + HORIZON_EVENTS;
+        self.branches[self.active].record_until(When { at, events });
+        let count = self.story_line_count_at_playhead();
+        let lines = |places| self.trace().story_lines(places).map(|(_, told)| told);
+        let later =
+            lines(count..usize::MAX).take_while(|told| told.when.at <= at && told.when.events <= events);
+        let milestones: Vec<&StoryRecord> = later.filter(|told| told.line.milestone.is_some()).collect();
+        let is_unusual = |told: &&&StoryRecord| {
+            let earlier = lines(count.saturating_sub(ROUTINE_LINES)..count);
+            earlier.filter(|other| other.line.milestone == told.line.milestone).nth(1).is_none()
+        };
+        let recovery =
+            if state == Some(ServiceState::Recovering) { self.end_of_recovery(&milestones) } else { None };
+        recovery.or_else(|| milestones.iter().find(is_unusual).map(|told| told.when.at))
+    }
+
+    fn end_of_recovery(&self, milestones: &[&StoryRecord]) -> Option<Micros> {
+        let branch = self.current_branch();
+        let (mut world, mut seen) = (self.world().fork(), self.inputs_at_playhead);
+        let end = milestones.iter().take(STATUS_CHECKS_MAX).find(|told| {
+            retention::replay_inputs_until(
+                &mut *world,
+                &mut seen,
+                &branch.inputs[..branch.head_inputs],
+                told.when,
+                None,
+            );
+            world.status().is_none_or(|status| status.state != ServiceState::Recovering)
+        });
+        end.map(|told| told.when.at)
+    }
+}

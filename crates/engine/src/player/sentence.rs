@@ -1,0 +1,185 @@
+//! Chooses the sentence below the stage, so that the words and the picture show the same instant.
+//!
+//! A sentence goes as soon as the run supersedes it. The recording is ahead of the playhead, so that moment is
+//! known in advance: playback holds back until an important sentence has been read, and any other sentence is
+//! skipped if it would only flash by.
+
+use super::{Player, SpeedMode};
+use netsplit_sim::{Label, NodeId, StoryRecord, Trace, When, first_index_where};
+
+/// How long a sentence takes to read, in seconds: a fixed time, plus some for each letter.
+const READING_SECONDS: (f64, f64) = (0.9, 0.025);
+const READING_SECONDS_MAX: f64 = 3.0;
+/// A fault is plain to see on the stage, so its sentence needs less time.
+const FAULT_SECONDS: f64 = 1.8;
+/// An unimportant sentence is skipped unless it stays true for this many seconds.
+const GLANCE_SECONDS: f64 = 0.7;
+/// How many of the latest lines can become the next sentence.
+const CANDIDATES_MAX: usize = 12;
+/// A sentence counts as superseded after this many lines or changes of role, which bounds a frame's work.
+const SEARCHED_MAX: usize = 400;
+/// For how many nodes the same change of role is held.
+const TOLD_APART_MAX: usize = 5;
+
+/// What the reader has been told since the playhead last jumped.
+#[derive(Default)]
+pub(super) struct Narration {
+    /// The length of the story when the sentence was last chosen.
+    line_count: Option<usize>,
+    /// The sentence's index in the story.
+    index: Option<usize>,
+    unread_seconds: f64,
+    is_important: bool,
+    /// The kinds of milestone that have been read since the last fault. They are routine from then on.
+    familiar: Vec<MilestoneKind>,
+}
+
+/// A milestone, and the node whose role it changes, if any. It is still news when another node takes that role.
+type MilestoneKind = (Label, Option<NodeId>);
+
+fn milestone_kind(trace: &Trace, told: &StoryRecord) -> Option<MilestoneKind> {
+    let (milestone, changes, event) = (told.line.milestone?, &trace.appearances, told.when.events);
+    let first = first_index_where(changes.len(), |i| changes.get(i).is_some_and(|it| it.events >= event));
+    // Among many nodes, there would be no end to such news.
+    let change = changes.get(first).filter(|it| it.events == event && it.node.index() < TOLD_APART_MAX);
+    Some((milestone, change.map(|it| it.node)))
+}
+
+/// Returns the instant at which the line at `index` might stop being true, if that has been recorded: at the next
+/// fault, or when a node that it names has a line of its own or changes its role.
+fn superseded_at(trace: &Trace, index: usize, told: &StoryRecord) -> Option<When> {
+    let nodes: Vec<NodeId> = told.line.named_nodes().chain(told.node).collect();
+    let is_later = |when: When, inputs: u64| when > told.when || inputs > told.inputs;
+    let by_line = trace.story_lines(index + 1..usize::MAX).find(|(place, line)| {
+        let is_related = line.event.is_none() || line.node.is_some_and(|node| nodes.contains(&node));
+        is_later(line.when, line.inputs) && (is_related || *place > index + SEARCHED_MAX)
+    });
+    let changes = &trace.appearances;
+    // A node boots just after the line about its restart, which doesn't make that line untrue.
+    let first = first_index_where(changes.len(), |i| {
+        changes
+            .get(i)
+            .is_some_and(|it| it.at > told.when.at || told.event.is_some() && it.events > told.when.events)
+    });
+    let by_role = changes
+        .iter_from(first)
+        .enumerate()
+        .find(|(nth, it)| nodes.contains(&it.node) || *nth > SEARCHED_MAX);
+    let by_role = by_role.map(|(_, change)| When { at: change.at, events: change.events });
+    by_line.map(|(_, line)| line.when).into_iter().chain(by_role).min()
+}
+
+fn reading_seconds(told: &StoryRecord) -> f64 {
+    let seconds = READING_SECONDS.0 + READING_SECONDS.1 * told.line.text.len() as f64;
+    seconds.min(if told.event.is_none() { FAULT_SECONDS } else { READING_SECONDS_MAX })
+}
+
+impl Player {
+    /// Returns the line of the story to show beside the picture, if there is one that is still true.
+    pub fn sentence(&self) -> Option<&StoryRecord> {
+        let count = self.story_line_count_at_playhead();
+        let is_chosen = self.narration.line_count == Some(count);
+        let index = if is_chosen { self.narration.index? } else { count.checked_sub(1)? };
+        let (_, told) = self.trace().story_lines(index..count).next()?;
+        self.is_true_at(self.current_instant(), index, told).then_some(told)
+    }
+
+    /// Returns the nodes that the sentence names.
+    pub fn nodes_in_sentence(&self) -> Vec<NodeId> {
+        self.sentence().map(|told| told.line.named_nodes().collect()).unwrap_or_default()
+    }
+
+    fn is_true_at(&self, when: When, index: usize, told: &StoryRecord) -> bool {
+        superseded_at(self.trace(), index, told).is_none_or(|end| end > when)
+    }
+
+    fn is_important(&self, told: &StoryRecord) -> bool {
+        let is_news =
+            milestone_kind(self.trace(), told).is_some_and(|kind| !self.narration.familiar.contains(&kind));
+        told.event.is_none() || is_news && self.can_hold_at(told.when.at) && !self.hurries_past(told.when.at)
+    }
+
+    /// Tells of the action that the reader has just taken.
+    pub(super) fn narrate_action(&mut self) {
+        let line_count = Some(self.story_line_count_at_playhead().saturating_sub(1));
+        self.narration = Narration { line_count, index: line_count, ..Narration::default() };
+        self.narrate(0.0);
+    }
+
+    /// Chooses the sentence after a tick that lasted `seconds`.
+    pub(super) fn narrate(&mut self, seconds: f64) {
+        if self.pace != SpeedMode::Automatic {
+            self.narration = Narration::default();
+            return;
+        }
+        let count = self.story_line_count_at_playhead();
+        let first_new = self.narration.line_count.replace(count).unwrap_or_else(|| {
+            self.narration.index = count.checked_sub(1);
+            count
+        });
+        self.narration.unread_seconds -= seconds;
+        let important = self.important_line(first_new, count);
+        let Some((index, told)) = important.or_else(|| self.ordinary_line(count)) else { return };
+        let (is_important, unread_seconds, kind) =
+            (important.is_some(), reading_seconds(told), milestone_kind(self.trace(), told));
+        match kind {
+            Some(kind) if is_important => self.narration.familiar.push(kind),
+            None if is_important => self.narration.familiar.clear(),
+            _ => {}
+        }
+        let it = &mut self.narration;
+        (it.index, it.is_important, it.unread_seconds) = (Some(index), is_important, unread_seconds);
+        self.revision += 1;
+    }
+
+    fn important_line(&self, first: usize, count: usize) -> Option<(usize, &StoryRecord)> {
+        let mut lines = self.trace().story_lines(first..count).rev().take(SEARCHED_MAX);
+        lines.find(|(index, told)| {
+            self.is_important(told) && self.is_true_at(self.current_instant(), *index, told)
+        })
+    }
+
+    /// Once the sentence has been read or has gone, returns a later line that will last. Milestones come first.
+    fn ordinary_line(&self, count: usize) -> Option<(usize, &StoryRecord)> {
+        if self.narration.unread_seconds > 0.0 && self.sentence().is_some() {
+            return None;
+        }
+        let soon = self.current_instant().at + (GLANCE_SECONDS * self.speed() * 1e6) as u64;
+        if self.next_important_instant().is_some_and(|next| next.at <= soon) {
+            return None;
+        }
+        let first =
+            self.narration.index.map_or(0, |index| index + 1).max(count.saturating_sub(CANDIDATES_MAX));
+        let lines = self.trace().story_lines(first..count);
+        lines
+            .filter(|(index, told)| self.is_true_at(When::after_all_events_at(soon), *index, told))
+            .max_by_key(|(_, told)| told.line.milestone.is_some())
+    }
+
+    fn next_important_instant(&self) -> Option<When> {
+        let later = self.trace().story_lines(self.story_line_count_at_playhead()..usize::MAX);
+        later.take(SEARCHED_MAX).find(|(_, told)| self.is_important(told)).map(|(_, told)| told.when)
+    }
+
+    /// Returns how far towards the time `target` (µs) a tick of `seconds` can go. It stops at the next important
+    /// line, and spreads the time for which an important sentence stays over the seconds needed to read it.
+    pub(super) fn hold_for_reading(&mut self, target: f64, seconds: f64) -> f64 {
+        let (now, next) = (self.playhead_time_us(), self.next_important_instant());
+        let stop = next.filter(|next| self.can_hold_at(next.at));
+        let mut held = stop.map_or(target, |stop| target.min(stop.at as f64));
+        let Narration { index, unread_seconds, is_important, .. } = self.narration;
+        if is_important
+            && unread_seconds > seconds
+            && self.can_hold_at(self.current_instant().at)
+            && let Some((index, told)) = index.zip(self.sentence())
+            && let Some(end) = superseded_at(self.trace(), index, told).into_iter().chain(next).min()
+        {
+            held = held.min(now + (end.at as f64 - now) * seconds / unread_seconds);
+        }
+        let held = held.max(now);
+        if held < target {
+            self.spend_on_holding(seconds * (target - held) / (target - now));
+        }
+        held
+    }
+}
