@@ -8,7 +8,7 @@ import { serve } from "./server.mjs";
 
 const picture = (name) => fileURLToPath(new URL(`../../docs/pictures/${name}`, import.meta.url));
 const { link, time_ms } = native("run", picture("raft.json"));
-const FIELDS = { Scale: 1, "GIF from (ms)": 300, "GIF until (ms)": time_ms, "GIF length (s)": 16 };
+const FIELDS = { Scale: 1, "GIF from (ms)": 330, "GIF until (ms)": time_ms, "GIF length (s)": 22 };
 
 const server = await serve();
 const browser = await launch();

@@ -5,6 +5,7 @@
 //! that figures look the same in programs without style sheet support.
 
 mod ask;
+mod status;
 mod still;
 mod style;
 mod write;
@@ -105,6 +106,20 @@ pub struct Part {
 /// Fails if the diagram's span is empty or the run has too many nodes for a diagram.
 pub fn svg(player: &Player, how: &FigureOptions) -> Result<SvgFile, FigureError> {
     Ok(assembled(&parts(player, how)?, how, &title(player), about(player, how).trim()))
+}
+
+/// Like [`svg`], but the stage makes room for the status, because an animation has no caption to explain it.
+///
+/// # Errors
+/// Fails if [`svg`] would.
+pub fn animation_frame(player: &Player, how: &FigureOptions) -> Result<SvgFile, FigureError> {
+    if how.what == FigureContent::Diagram {
+        return svg(player, how);
+    }
+    let (width, height) = how.size;
+    let mut parts = parts(player, &FigureOptions { size: (width, height - status::HEIGHT), ..*how })?;
+    parts.insert(0, status::band(&player.status(), width));
+    Ok(assembled(&parts, how, &title(player), about(player, how).trim()))
 }
 
 /// Stacks the parts vertically into one SVG with a title and a description.

@@ -194,7 +194,8 @@ async fn render_gif(
             start_slice(platform::now);
             player.catch_up();
         }
-        let SvgFile { svg, size } = export::svg(&player, &plan.how).map_err(|why| why.to_string())?;
+        let SvgFile { svg, size } =
+            export::animation_frame(&player, &plan.how).map_err(|why| why.to_string())?;
         let (pixels, size) = platform::pixels(&svg, size).await.map_err(refused)?;
         if stop.get() {
             return Ok(None);

@@ -1,0 +1,31 @@
+//! The status, as a band above the stage in an animation.
+
+use super::{Part, style};
+use crate::stage::geometry::{Point, Rect};
+use crate::stage::shape::Shapes;
+use crate::stage::text::Font;
+use netsplit_sim::{ServiceState, Status};
+
+/// The band has room for two lines, so that all frames have the same size. Both lengths are in px.
+pub const HEIGHT: f64 = 60.0;
+const MARGIN: f64 = 24.0;
+
+pub fn band(status: &Status, width: f64) -> Part {
+    let tone = match status.state {
+        ServiceState::Working | ServiceState::Finished => "tone-good",
+        ServiceState::Recovering | ServiceState::Partial => "tone-lead",
+        ServiceState::Blocked | ServiceState::Violated => "tone-bad",
+        ServiceState::Unknown => "tone-idle",
+    };
+    let (middle, mut shapes) = (Point::new(width / 2.0, HEIGHT / 2.0), Shapes::default());
+    shapes.rect(Rect::around(middle, width, HEIGHT), 0.0, ("soft", tone));
+    let lines = Font::Large.two_lines(&status.text(), width - 2.0 * MARGIN);
+    shapes.lines(&lines, middle, Font::Large, ("toned", tone));
+    Part {
+        class: "stage-view drawing",
+        sheets: &style::STAGE,
+        ground: "--paper",
+        drawing: shapes.view(),
+        height: HEIGHT,
+    }
+}
