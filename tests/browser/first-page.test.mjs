@@ -27,7 +27,7 @@ function recordPage(stills) {
     // Sorting keeps the file independent of the order in which Yew sets attributes.
     for (const name of element.getAttributeNames().sort()) {
       const attribute = element.removeAttributeNode(element.getAttributeNode(name));
-      if (!/^(id|role|tabindex|data-.*|aria-(?!current).*)$/.test(name)) element.setAttributeNode(attribute);
+      if (!/^(id|role|tabindex|data-(?!service).*|aria-(?!current).*)$/.test(name)) element.setAttributeNode(attribute);
     }
   }
   for (const control of all(".find, .menu, .groups, .hero-stage, .hero button")) Object.assign(control, { inert: true, ariaHidden: "true" });

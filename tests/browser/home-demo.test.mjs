@@ -21,6 +21,15 @@ pageTest("the home page demo runs with two leaders, and a click kills or restart
   await eventually("it begins again", async () => (await times()).some((now) => now < time + 100));
 });
 
+pageTest("the home page demo answers a crash with its status and its sentence", { route: "#/", reducedMotion: true }, async ({ page }) => {
+  await hero(page).locator("[data-status-state=partial]").waitFor();
+  const before = await boxOf(stage(page));
+  await node(page, "n4").click();
+  await hero(page).locator("[data-status-state=blocked]").waitFor();
+  await hero(page).locator("p", { hasText: "A crash takes down n4." }).waitFor();
+  assert.equal((await boxOf(stage(page))).height, before.height);
+});
+
 pageTest("a line dragged across the home page demo splits its network", { route: "#/", reducedMotion: true }, async ({ page }) => {
   await hero(page).getByRole("button", { name: /^Heal/ }).click();
   await page.locator("[data-cut]").first().waitFor({ state: "detached" });

@@ -2,6 +2,7 @@
 //! and cut its network.
 
 use crate::page::run::stage::{StageProps, stage_view, unmeasured_stage_view};
+use crate::page::run::status_line::status_line_view;
 use crate::page::widgets::lazy_view::load_error_view;
 use crate::page::widgets::memo::memo_view_by_version;
 use crate::platform::{self, FrameLoop, SizeObserver, VisibilityObserver};
@@ -9,10 +10,9 @@ use netsplit_catalogue::labs::{self, Card};
 use netsplit_catalogue::lazy::LoadError;
 use netsplit_catalogue::{resolve, route};
 use netsplit_draw::icons::{self, icon};
-use netsplit_draw::numbers::clock;
 use netsplit_draw::stage::look::Highlights;
 use netsplit_engine::controls::{AdvanceOutcome, Msg, Playback, PlayerHandle, Tool};
-use netsplit_engine::player::{Player, Side, StepSize, StopReason};
+use netsplit_engine::player::{Cues, Player, Side, StepSize, StopReason};
 use netsplit_engine::scenario::preset;
 use netsplit_sim::{StagePosition, format_decimal};
 use netsplit_text::t;
@@ -170,15 +170,15 @@ impl Component for HomePageDemo {
         html! {
             <section class="hero" aria-label={t!("Try it")} data-lab={demo_lab().id} data-time={format_decimal(player.current_instant().at as i64, 3)}
                 data-events={player.current_instant().events.to_string()} data-running={player.is_playing().to_string()}>
-                <p class="hero-hint">
-                    { t!("A cable has broken, and now two servers wear the crown. The real leader is the one that can reach three of the five.") }
-                    <b>{ t!("Click a server to kill it, or drag a line across the picture to split the network.") }</b>
-                </p>
+                <div class="hero-top">
+                    <p class="hero-hint">{ t!("Click a server to kill it, or drag a line across the picture to split the network.") }</p>
+                    <div class="status-place">{ status_line_view(&player, run.touched, None) }</div>
+                </div>
                 <div class="hero-stage" ref={self.stage.clone()}>{ self.drawing(run) }</div>
                 <div class="hero-buttons">
                     { play(run.wanted, ctx) }
                     <button type="button" class="btn" onclick={ctx.link().callback(|_| Event::StartOver)}>{ t!("Start over") }</button>
-                    { memo_view_by_version((run.playback.revision_at_last_panel_refresh(), 0), move || line(&slow.get())) }
+                    { sentence(&player) }
                     { links }
                 </div>
                 <div class="unseen" role="status" aria-live="polite">{ run.touched.then_some(run.playback.screen_reader_text()) }</div>
@@ -228,7 +228,11 @@ impl HomePageDemo {
             big: false,
             reduced: self.reduced,
             insets: Some((16.0, 8.0)),
-            light: Rc::new(Highlights { hidden, ..Highlights::default() }),
+            light: Rc::new(Highlights {
+                hidden,
+                named: run.playback.player().nodes_in_sentence(),
+                ..Highlights::default()
+            }),
             dispatch: self.dispatch.clone(),
         })
     }
@@ -249,6 +253,9 @@ impl Run {
             player.latest_story_line().is_some_and(|line| line.line.has_id_or_milestone(SCENE.1))
         };
         while !there(&player) && player.step_forward(StepSize::Milestone) {}
+        player.set_cues(Cues::Pace);
+        player.set_follows_reader(true);
+        player.start_work();
         Some(Run { playback: Playback::from_player(player), wanted, touched: false })
     }
 
@@ -281,15 +288,9 @@ impl Run {
     }
 }
 
-/// Renders the latest line of the story.
-fn line(player: &Player) -> Html {
-    html! {
-        <p class="hero-line">
-            if let Some(line) = player.latest_story_line() {
-                <span><span class="mono t">{ clock(line.when.at as f64) }</span>{ line.line.plain_text(player.node_names()) }</span>
-            }
-        </p>
-    }
+fn sentence(player: &Player) -> Html {
+    let text = player.sentence().map(|told| told.line.plain_text(player.node_titles()));
+    html! { <p class="hero-line">{ text }</p> }
 }
 
 /// Renders the link that opens the lab at the current moment.

@@ -13,7 +13,8 @@ const MARGIN: f64 = 24.0;
 pub fn band(status: &Status, width: f64) -> Part {
     let tone = match status.state {
         ServiceState::Working | ServiceState::Finished => "tone-good",
-        ServiceState::Recovering | ServiceState::Partial => "tone-lead",
+        ServiceState::Recovering => "tone-cand",
+        ServiceState::Partial => "tone-lead",
         ServiceState::Blocked | ServiceState::Violated => "tone-bad",
         ServiceState::Unknown => "tone-idle",
     };
