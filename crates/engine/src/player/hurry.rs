@@ -14,6 +14,8 @@ const HORIZON_MEAN_DELAYS: f64 = 400.0;
 const HORIZON_EVENTS: u64 = 4_000;
 /// In a system that still works, a milestone later than this probably has nothing to do with the action.
 const WORKING_HORIZON_MEAN_DELAYS: f64 = 20.0;
+/// An unusual milestone that follows another within this many mean delays is part of the same consequence.
+const SEQUEL_MEAN_DELAYS: f64 = 4.0;
 /// At how many milestones the lab is asked whether it has recovered. Each answer can take a millisecond.
 const STATUS_CHECKS_MAX: usize = 32;
 /// A milestone that occurs twice in this many lines before the action is routine.
@@ -128,19 +130,26 @@ impl Player {
         let later =
             lines(count..usize::MAX).take_while(|told| told.when.at <= at && told.when.events <= events);
         let milestones: Vec<&StoryRecord> = later.filter(|told| told.line.milestone.is_some()).collect();
-        let is_unusual = |told: &&&StoryRecord| {
+        let is_unusual = |told: &StoryRecord| {
             let earlier = lines(count.saturating_sub(ROUTINE_LINES)..count);
             earlier.filter(|other| other.line.milestone == told.line.milestone).nth(1).is_none()
         };
         let recovery =
             if state == Some(ServiceState::Recovering) { self.end_of_recovery(&milestones) } else { None };
-        recovery.or_else(|| milestones.iter().find(is_unusual).map(|told| told.when.at))
+        let place = recovery.or_else(|| milestones.iter().position(|told| is_unusual(told)))?;
+        let first = milestones[place];
+        // After a timeout, the first milestone can be a mere suspicion, which the outcome follows closely.
+        let soon = first.when.at + (SEQUEL_MEAN_DELAYS * pace::mean_delay(self.world())) as Micros;
+        let next = milestones[place..].iter().find(|told| told.line.milestone != first.line.milestone);
+        let sequel = next
+            .filter(|told| state != Some(ServiceState::Working) && told.when.at <= soon && is_unusual(told));
+        Some(sequel.map_or(first.when.at, |told| told.when.at))
     }
 
-    fn end_of_recovery(&self, milestones: &[&StoryRecord]) -> Option<Micros> {
+    fn end_of_recovery(&self, milestones: &[&StoryRecord]) -> Option<usize> {
         let branch = self.current_branch();
         let (mut world, mut seen) = (self.world().fork(), self.inputs_at_playhead);
-        let end = milestones.iter().take(STATUS_CHECKS_MAX).find(|told| {
+        milestones.iter().take(STATUS_CHECKS_MAX).position(|told| {
             retention::replay_inputs_until(
                 &mut *world,
                 &mut seen,
@@ -149,7 +158,6 @@ impl Player {
                 None,
             );
             world.status().is_none_or(|status| status.state != ServiceState::Recovering)
-        });
-        end.map(|told| told.when.at)
+        })
     }
 }
