@@ -7,7 +7,8 @@ use netsplit_draw::stage::cut::{DrawnCut, Stroke};
 use netsplit_draw::stage::drawing::Drawing;
 use netsplit_draw::stage::geometry::{Point, Rect};
 use netsplit_draw::stage::in_flight::Flight;
-use netsplit_draw::stage::layout::{Layout, Spot};
+use netsplit_draw::stage::lane_cuts;
+use netsplit_draw::stage::layout::Layout;
 use netsplit_draw::stage::links::nearest_link;
 use netsplit_engine::controls::{Msg, PlayerHandle, Selection, Tool};
 use netsplit_engine::player::network_links::command_for_drag;
@@ -122,6 +123,8 @@ struct Gesture {
     /// Whether to ignore the next click, because the gesture has already dragged, drawn or selected
     /// something.
     spent: bool,
+    /// The offset that the dragged card had when it was picked up.
+    picked_up_at: Point,
 }
 
 /// How far the pointer must move before a press becomes a drag, in pixels.
@@ -171,9 +174,7 @@ impl PointerContext {
     }
 
     fn divide(&self, stroke: &Stroke) -> Option<DrawnCut> {
-        let nodes: Vec<Point> =
-            self.layout.spots.iter().take(self.frame.nodes.len()).map(Spot::middle).collect();
-        stroke.divide(self.layout.size, &nodes)
+        lane_cuts::divide(stroke, &self.layout, self.frame.nodes.len())
     }
 
     /// Returns whether dragging from one node to another sends a message.
@@ -248,6 +249,7 @@ impl PointerContext {
                 gesture.action = if self.sends() && !event.shift_key() {
                     PointerAction::Sending(MessageDrag { from: press.node, at, to: None })
                 } else {
+                    gesture.picked_up_at = *offsets.get_or_insert_default(press.node);
                     PointerAction::Dragging(press.node, press.at)
                 };
                 self.moved(gesture, offsets, event)
@@ -277,6 +279,17 @@ impl PointerContext {
     fn aim(&self, at: Point, reach: f64) -> Option<(NodeId, NodeId)> {
         let free = self.tool == Tool::Links && self.node_at(at, 0.0).is_none();
         free.then(|| nearest_link(&self.layout, self.frame.nodes.len(), at, reach)).flatten()
+    }
+
+    /// Sends a dragged card back to where it was picked up if it would cover another card.
+    fn drop_card(&self, gesture: &Gesture, offsets: &mut NodeDragOffsets) {
+        let PointerAction::Dragging(node, _) = gesture.action else { return };
+        let Some(dragged) = self.layout.spots.get(node) else { return };
+        let mut others =
+            self.layout.spots.iter().enumerate().filter(|(nth, spot)| *nth != node && spot.is_shown);
+        if others.any(|(_, other)| other.port.overlaps(&dragged.port)) {
+            *offsets.get_or_insert_default(node) = gesture.picked_up_at;
+        }
     }
 
     /// Handles a release by sending the dragged message or applying the drawn cut. Shows an error if the cut
@@ -397,12 +410,14 @@ pub fn use_pointer_handlers(
             false
         }),
         moved: pointer(PointerContext::moved),
-        up: pointer(|hit_test, gesture, _, event| {
+        up: pointer(|hit_test, gesture, offsets, event| {
+            hit_test.drop_card(gesture, offsets);
             hit_test.up(gesture, event);
             gesture.action = PointerAction::Nothing;
             true
         }),
-        cancel: pointer(|_, gesture, _, _| {
+        cancel: pointer(|hit_test, gesture, offsets, _| {
+            hit_test.drop_card(gesture, offsets);
             *gesture = Gesture::default();
             true
         }),
