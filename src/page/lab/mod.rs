@@ -14,7 +14,6 @@ mod lesson;
 mod pending_commands;
 mod sentence;
 mod status;
-mod status_line;
 mod update;
 
 use super::lesson::{ActiveLesson, OPEN_LESSON};

@@ -14,5 +14,6 @@ pub mod run_header;
 pub mod search;
 pub mod solved_challenges;
 pub mod stage;
+pub mod status_line;
 mod timeline;
 pub mod warnings;

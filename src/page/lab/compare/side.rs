@@ -2,9 +2,9 @@
 //! side are highlighted.
 
 use super::{ComparePage, Event};
-use crate::page::lab::status_line::status_line_view;
 use crate::page::run::panels::verdict_symbol_and_css_class;
 use crate::page::run::stage::{StageProps, stage_view};
+use crate::page::run::status_line::status_line_view;
 use crate::page::widgets::memo::memo_view_by_version;
 use crate::page::widgets::prose::sentence_view;
 use netsplit_catalogue::labs;
