@@ -111,9 +111,10 @@ fn a_view_change_is_shown_within_five_seconds() {
 
 #[test]
 fn a_blocked_bank_is_shown_within_five_seconds() {
-    let lab = lab("two-phase-commit");
-    let playback = Playback::open(lab, &preset::fresh(lab)).expect("the defaults are valid");
+    let playback = opened("two-phase-commit");
     let mut player = playback.player_mut();
+    // The banks were blocked in the opening scene too, which doesn't make that routine.
+    player.seek_time(4_200 * MS);
     let has_voted =
         |player: &Player| player.latest_story_line().is_some_and(|told| told.line.id == "commit.votes-yes");
     assert!(watch(&mut player, 30.0, has_voted));

@@ -18,7 +18,7 @@ const WORKING_HORIZON_MEAN_DELAYS: f64 = 20.0;
 const SEQUEL_MEAN_DELAYS: f64 = 4.0;
 /// At how many milestones the lab is asked whether it has recovered. Each answer can take a millisecond.
 const STATUS_CHECKS_MAX: usize = 32;
-/// A milestone that occurs twice in this many lines before the action is routine.
+/// A milestone that occurs twice in this many lines before the action, and since the previous fault, is routine.
 const ROUTINE_LINES: usize = 200;
 /// For this many seconds after an action, attempts keep the usual pace, so that the reader sees one of them fail.
 const PATIENCE_SECONDS: f64 = 6.0;
@@ -131,7 +131,8 @@ impl Player {
             lines(count..usize::MAX).take_while(|told| told.when.at <= at && told.when.events <= events);
         let milestones: Vec<&StoryRecord> = later.filter(|told| told.line.milestone.is_some()).collect();
         let is_unusual = |told: &StoryRecord| {
-            let earlier = lines(count.saturating_sub(ROUTINE_LINES)..count);
+            let earlier = lines(count.saturating_sub(ROUTINE_LINES)..count).rev();
+            let earlier = earlier.take_while(|other| other.event.is_some() || other.when.at == here.at);
             earlier.filter(|other| other.line.milestone == told.line.milestone).nth(1).is_none()
         };
         let recovery =
