@@ -14,6 +14,7 @@ use crate::page::run::main_button::MainButton;
 use crate::page::run::playback_bar::playback_controls_view;
 use crate::page::run::status_line::status_line_view;
 use crate::page::run::warnings::warnings_view;
+use crate::page::run::why::answer_view;
 use crate::page::widgets::memo::{memo_view, memo_view_by_version};
 use crate::platform;
 use netsplit_catalogue::lazy::{Lazy, lazy};
@@ -41,6 +42,8 @@ pub struct ControlSlots {
     pub status: Html,
     pub transport: Html,
     pub dialog: Html,
+    /// The answer to *Why?*.
+    pub answer: Html,
 }
 
 /// The code that a lab's first frame can do without.
@@ -97,6 +100,7 @@ impl LabPage {
             status: memo_view((player, self.dispatch.clone()), run_status_view),
             transport: playback_controls_view(&self.playback, &self.dispatch),
             dialog: memo_view(self.asked_dialog(), active_dialog_view),
+            answer: answer_view(&self.playback, std::slice::from_ref(&self.dispatch)),
         }
     }
 
@@ -127,8 +131,7 @@ impl LabPage {
             return html! { <div class="latest"><p class="waits">{ first.waiting_text() }</p></div> };
         }
         let player = self.playback.current_player(Side::Left).clone();
-        // An embed has no panel in which to list the causes.
-        let dispatch = (!self.place.is_embedded()).then(|| self.dispatch.clone());
+        let dispatch = Some(self.dispatch.clone());
         html! { <Sentence {player} {dispatch} /> }
     }
 

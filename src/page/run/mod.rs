@@ -17,3 +17,4 @@ pub mod stage;
 pub mod status_line;
 mod timeline;
 pub mod warnings;
+pub mod why;

@@ -9,3 +9,4 @@ mod role_binding;
 mod schedule;
 mod search_state;
 mod status;
+mod why;

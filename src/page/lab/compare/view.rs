@@ -6,6 +6,7 @@ use crate::page::run::by_hand::by_hand_view;
 use crate::page::run::dialogs::{Props as Asked, active_dialog_view};
 use crate::page::run::playback_bar::playback_controls_view;
 use crate::page::run::run_header::{RunHeader, RunPage, run_header_view};
+use crate::page::run::why::answer_view;
 use crate::page::widgets::memo::{memo_view, memo_view_by_version};
 use netsplit_draw::class::class;
 use netsplit_engine::controls::{Dialog, Msg, Notice, caption_of_run};
@@ -43,6 +44,7 @@ impl ComparePage {
                     { by_hand_view(playback, &self.dispatch[playback.side as usize]) }
                     { playback_controls_view(playback, &self.dispatch[0]) }
                 </main>
+                { answer_view(playback, &self.dispatch) }
                 { memo_view(asked, active_dialog_view) }
                 { self.shown.blackout_view() }
                 <div class="unseen" role="status" aria-live="polite">{ playback.screen_reader_text() }</div>
