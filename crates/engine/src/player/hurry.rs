@@ -2,7 +2,7 @@
 //! always has some message in flight, so the usual pace would crawl through both.
 
 use super::{Player, pace, retention};
-use netsplit_sim::{Input, Micros, NodeId, ServiceState, Status, StoryRecord, When};
+use netsplit_sim::{EventKind, Input, Micros, NodeId, ServiceState, Status, StoryRecord, When};
 
 /// The most time that the timeouts before a consequence take on the screen, in seconds.
 const WAITING_SECONDS: f64 = 2.0;
@@ -14,7 +14,7 @@ const HORIZON_MEAN_DELAYS: f64 = 400.0;
 const HORIZON_EVENTS: u64 = 4_000;
 /// In a system that still works, a milestone later than this probably has nothing to do with the action.
 const WORKING_HORIZON_MEAN_DELAYS: f64 = 20.0;
-/// An unusual milestone that follows another within this many mean delays is part of the same consequence.
+/// An unusual milestone that follows a timeout within this many mean delays is part of the same consequence.
 const SEQUEL_MEAN_DELAYS: f64 = 4.0;
 /// At how many milestones the lab is asked whether it has recovered. Each answer can take a millisecond.
 const STATUS_CHECKS_MAX: usize = 32;
@@ -139,11 +139,12 @@ impl Player {
             if state == Some(ServiceState::Recovering) { self.end_of_recovery(&milestones) } else { None };
         let place = recovery.or_else(|| milestones.iter().position(|told| is_unusual(told)))?;
         let first = milestones[place];
-        // After a timeout, the first milestone can be a mere suspicion, which the outcome follows closely.
+        // A milestone at a timeout can be a mere suspicion, which the outcome follows closely.
+        let event = self.trace().event(first.when.events);
+        let is_timeout = event.is_some_and(|event| matches!(event.kind, EventKind::Timer(_)));
         let soon = first.when.at + (SEQUEL_MEAN_DELAYS * pace::mean_delay(self.world())) as Micros;
         let next = milestones[place..].iter().find(|told| told.line.milestone != first.line.milestone);
-        let sequel = next
-            .filter(|told| state != Some(ServiceState::Working) && told.when.at <= soon && is_unusual(told));
+        let sequel = next.filter(|told| is_timeout && told.when.at <= soon && is_unusual(told));
         Some(sequel.map_or(first.when.at, |told| told.when.at))
     }
 
