@@ -103,9 +103,9 @@ fn a_new_leader_is_shown_within_five_seconds_of_a_crash_or_a_partition() {
 
 #[test]
 fn a_view_change_is_shown_within_five_seconds() {
-    let playback = Playback::open(lab("pbft"), &preset::fresh(lab("pbft"))).expect("the defaults are valid");
+    let playback = opened("pbft");
     let mut player = playback.player_mut();
-    player.seek_time(1_000 * MS);
+    player.seek_time(1_500 * MS);
     assert_consequence(&mut player, &Input::Crash(NodeId(0)), &["view changed"]);
 }
 

@@ -48,7 +48,10 @@ fn milestone_kind(trace: &Trace, told: &StoryRecord) -> Option<MilestoneKind> {
 /// Returns the instant at which the line at `index` might stop being true, if that has been recorded: at the next
 /// fault, or when a node that it names has a line of its own or changes its role.
 fn superseded_at(trace: &Trace, index: usize, told: &StoryRecord) -> Option<When> {
-    let nodes: Vec<NodeId> = told.line.named_nodes().chain(told.node).collect();
+    let mut nodes: Vec<NodeId> = told.line.named_nodes().collect();
+    if nodes.is_empty() {
+        nodes.extend(told.node);
+    }
     let is_later = |when: When, inputs: u64| when > told.when || inputs > told.inputs;
     let by_line = trace.story_lines(index + 1..usize::MAX).find(|(place, line)| {
         let is_related = line.event.is_none() || line.node.is_some_and(|node| nodes.contains(&node));
