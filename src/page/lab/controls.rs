@@ -6,13 +6,13 @@ use super::clock_key::clock_key_view;
 use super::host_mode::{EmbedControls, EmbedOptions, HostMode};
 use super::sentence::Sentence;
 use super::status::run_status_view;
-use super::status_line::status_line_view;
 use super::{Event, LabPage, goal};
 use crate::page::run::actions::{ActionsProps, actions_view, tool_hint_view};
 use crate::page::run::by_hand::by_hand_view;
 use crate::page::run::dialogs::{Props as Asked, active_dialog_view};
 use crate::page::run::main_button::MainButton;
 use crate::page::run::playback_bar::playback_controls_view;
+use crate::page::run::status_line::status_line_view;
 use crate::page::run::warnings::warnings_view;
 use crate::page::run::why::answer_view;
 use crate::page::widgets::memo::{memo_view, memo_view_by_version};
@@ -130,9 +130,9 @@ impl LabPage {
         if let Some(first) = self.pending_commands.first() {
             return html! { <div class="latest"><p class="waits">{ first.waiting_text() }</p></div> };
         }
-        let player = self.playback.player_at_last_panel_refresh(Side::Left).clone();
+        let player = self.playback.current_player(Side::Left).clone();
         let dispatch = Some(self.dispatch.clone());
-        html! { <Sentence {player} time={self.playback.time_at_last_panel_refresh()} is_playing={self.playback.is_playing()} {dispatch} /> }
+        html! { <Sentence {player} {dispatch} /> }
     }
 
     fn goal_line(&self, ctx: &Context<Self>) -> Html {

@@ -3,6 +3,7 @@
 mod achievement;
 mod hands;
 mod input_text;
+mod pace;
 mod playback;
 mod role_binding;
 mod schedule;

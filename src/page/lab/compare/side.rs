@@ -2,9 +2,9 @@
 //! side are highlighted.
 
 use super::{ComparePage, Event};
-use crate::page::lab::status_line::status_line_view;
 use crate::page::run::panels::{verdict_symbol_and_css_class, why_button};
 use crate::page::run::stage::{StageProps, stage_view};
+use crate::page::run::status_line::status_line_view;
 use crate::page::widgets::memo::memo_view_by_version;
 use crate::page::widgets::prose::sentence_view;
 use netsplit_catalogue::labs;
@@ -47,7 +47,7 @@ impl ComparePage {
                     { self.drawing(side) }
                 </div>
                 if self.shown.is_presenting() {
-                    <p class="newest">{ for player.latest_story_line().map(|line| line.line.plain_text(player.node_titles())) }</p>
+                    <p class="newest">{ for player.sentence().map(|line| line.line.plain_text(player.node_titles())) }</p>
                 }
                 { self.facts(side) }
             </section>
@@ -57,6 +57,7 @@ impl ComparePage {
     fn drawing(&self, side: Side) -> Html {
         let player = self.playback.current_player(side).clone();
         let time = player.get().playhead_time_us();
+        let named = if self.shown.is_presenting() { player.get().nodes_in_sentence() } else { Vec::new() };
         stage_view(StageProps {
             player,
             time,
@@ -67,7 +68,7 @@ impl ComparePage {
             is_presenting: self.shown.is_presenting(),
             reduced: self.reduced,
             insets: Some((8.0, 8.0)),
-            light: Rc::new(Highlights { spot: self.shown.spot, ..Highlights::default() }),
+            light: Rc::new(Highlights { named, spot: self.shown.spot, ..Highlights::default() }),
             dispatch: self.dispatch[side as usize].clone(),
         })
     }
