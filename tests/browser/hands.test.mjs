@@ -15,7 +15,7 @@ pageTest("the main button writes fresh values without moving, and makes the run 
 
 pageTest("on a phone a suggested split replaces the last one, and a node can be added", { ...RAFT, size: "phone" }, async ({ page }) => {
   await seek(page, 700);
-  for (const name of ["Isolate the leader", "Leave the leader in a minority"]) {
+  for (const name of ["Isolate the leader", "Leave the leader in the minority"]) {
     await button(page, "Split the network").click();
     await button(page, name).click();
     await noDialog(page);

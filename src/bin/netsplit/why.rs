@@ -32,10 +32,10 @@ impl Explanation {
         check_reached(player.world(), scenario.shown, "--until")?;
         player.use_short_names();
         let mut inquiry = Inquiry::new(&player, question(&player, what)?)
-            .ok_or_else(|| t!("--why: this run has nothing to explain about `{what}`", what))?;
+            .ok_or_else(|| t!("--why: there is nothing to explain about `{what}` in this run", what))?;
         let answer = inquiry
             .advance(&progress::is_interrupted)
-            .ok_or(t!("--why: interrupted before the answer was found"))?;
+            .ok_or(t!("--why: you stopped the search before it found an answer"))?;
         let format = InputFormat { lab, nodes: player.node_names() };
         let print = |set: &Vec<Input>| set.iter().map(|input| format.print(input)).collect();
         Ok(Explanation { title: inquiry.title, causes: answer.causes.iter().map(print).collect(), answer })
@@ -76,14 +76,18 @@ fn question(player: &Player, what: &str) -> Result<Question, String> {
         return Ok(Question::Sentence(index));
     }
     Err(if verdict.is_some() {
-        t!("--why: `{what}` isn't violated in this run. Try a later --until, or --why status", what)
+        t!("--why: `{what}` isn't violated in this run. Try a larger --until, or use --why status", what)
     } else if lab.milestones().into_iter().any(|id| is_meant(id) || is_meant(lab.milestone_name(id))) {
-        t!("--why: this run doesn't reach the milestone `{what}`. Try a later --until, or --why status", what)
+        t!(
+            "--why: this run doesn't reach the milestone `{what}`. Try a larger --until, or use --why \
+         status",
+            what
+        )
     } else {
         let properties = verdicts.iter().map(|verdict| verdict.property.label.id());
         let known: Vec<_> = ["status"].into_iter().chain(properties).chain(lab.milestones()).collect();
         t!(
-            "--why: there is no property or milestone called `{what}`. Choose one of these: {known}",
+            "--why: there is no property or milestone called `{what}`. Choose from: {known}",
             what,
             known = known.join(", ")
         )

@@ -108,7 +108,7 @@ impl LabPage {
     fn kill_hint(&self) -> Option<Html> {
         let hint = match self.playback.tool {
             Tool::Kill => t!("Click or tap any node to kill it."),
-            Tool::Select => t!("Click or tap any node, then choose Kill."),
+            Tool::Select => t!("Click or tap any node, then press “Kill”."),
             Tool::Cut | Tool::Links => return None,
         };
         let player = self.player();

@@ -114,8 +114,8 @@ const EXPORTS: [(&str, &str); 18] = [
     (
         "export const status = (all) =>\n  all.length < 2 && { state: \"blocked\", text: \"No majority.\" };",
         msg!(
-            "This sets the line above the stage. `state` is `working`, `recovering`, `partial`, `blocked` or \
-                 `finished`. If you return nothing, the line lists the current faults."
+            "This sets the status line above the stage. `state` is `working`, `recovering`, `partial`, \
+             `blocked` or `finished`. If you return nothing, the line shows the current faults."
         ),
     ),
     (

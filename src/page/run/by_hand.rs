@@ -22,9 +22,9 @@ fn row((player, selection, dispatch): &(PlayerHandle, Option<Selection>, Callbac
     let words = next.map(|(message, is_selected)| {
         let [from, to] = [message.from, message.to].map(|node| &player.node_titles()[node.index()]);
         if is_selected {
-            t!("The selected message goes from {from} to {to}.", from, to)
+            t!("You've selected a message from {from} to {to}.", from, to)
         } else {
-            t!("The next message goes from {from} to {to}.", from, to)
+            t!("The next message is from {from} to {to}.", from, to)
         }
     });
     let act = |input: fn(MessageId) -> Input| next.map(|(message, _)| Msg::Act(input(message)));
@@ -36,7 +36,7 @@ fn row((player, selection, dispatch): &(PlayerHandle, Option<Selection>, Callbac
     };
     html! {
         <div class="hand-row" role="group" aria-label={t!("By hand")}>
-            <p>{ words.as_deref().unwrap_or(t!("There is no message to deliver.")) }</p>
+            <p>{ words.as_deref().unwrap_or(t!("No messages are waiting to be delivered.")) }</p>
             { button(t!("Deliver it"), act(Input::Deliver)) }
             { button(t!("Drop it"), act(Input::Drop)) }
             { button(t!("Next timeout"), Some(Msg::Forward(StepSize::Timeout))) }

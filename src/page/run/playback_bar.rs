@@ -203,7 +203,7 @@ pub fn speed_control_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
             <input type="range" aria-label={t!("Speed")} min="-3" max="2" step="0.1" value={number(exponent, 3)}
                 aria-valuetext={shown.clone()} oninput={change} onclick={leave()} />
             <button class="btn small" aria-pressed={is_by_hand.to_string()} onclick={dispatch.reform(move |_| Msg::ByHand(!is_by_hand))}
-                title={t!("Time stands still, and messages wait until you deliver or drop them.")}>{ t!("By hand") }</button>
+                title={t!("Time stands still, and each message waits for you to deliver or drop it.")}>{ t!("By hand") }</button>
         </div>
     }
 }

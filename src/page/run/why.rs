@@ -129,7 +129,7 @@ impl Component for AnswerPanel {
                 <button type="button" class="btn ghost small" aria-label={t!("Hide the causes")} onclick={close}>{ "✕" }</button>
                 <p aria-live="polite">
                     if self.inquiry.is_some() {
-                        { t!("Replaying the run without each action…") }
+                        { t!("Replaying the run without each action in turn…") }
                     } else {
                         <b>{ &answer.headline }</b>{ " " }{ &answer.detail }
                     }

@@ -47,7 +47,7 @@ fn size_change(player: &Player, key: &'static str, step: i64, live: Option<Input
         Some(SizeChange { label, note, msg })
     };
     if let Some(input) = live {
-        return offer(1, t!("This happens while the run continues.").to_owned(), Some(Msg::Act(input)));
+        return offer(1, t!("The run carries on without restarting.").to_owned(), Some(Msg::Act(input)));
     }
     let (param, value) = (player.lab().param(key).ok()?, player.world().setting(key)? + step);
     let setting = tr(param.label);
@@ -59,7 +59,7 @@ fn size_change(player: &Player, key: &'static str, step: i64, live: Option<Input
     let built = player.lab().build(&settings, player.current_branch().setup.seed);
     match built.map(|world| world.node_names().len().abs_diff(player.node_names().len())) {
         Err(why) => offer(1, t!("That's not possible: {why}.", why = why.to_string()), None),
-        Ok(0) => offer(1, t!("With these settings, the number of nodes is fixed.").to_owned(), None),
+        Ok(0) => offer(1, t!("With these settings, you can't change the number of nodes.").to_owned(), None),
         Ok(count) => {
             let note = t!("This starts a new run with “{setting}” set to {value}.", setting, value);
             offer(count, note, Some(Msg::RestartWithSetting(key, value)))

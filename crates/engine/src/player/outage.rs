@@ -40,7 +40,7 @@ impl Player {
         let stopped = time_in(&[ServiceState::Blocked, ServiceState::Recovering]);
         let time = match (stopped, time_in(&[ServiceState::Partial])) {
             (Some(time), Some(limited)) => {
-                t!("Service was interrupted for {time} and limited for {limited}.", time, limited)
+                t!("Service was interrupted for {time} and limited for another {limited}.", time, limited)
             }
             (Some(time), None) => t!("Service was interrupted for {time}.", time),
             (None, Some(time)) => t!("Service was limited for {time}.", time),

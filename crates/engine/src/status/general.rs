@@ -19,7 +19,8 @@ pub fn status(lab: &Lab, world: &dyn Sim) -> Status {
         return Status::new(ServiceState::Blocked, t!("No node is running."), facts);
     }
     if let Some(late) = world.verdicts().iter().find(|verdict| verdict.missed_deadline.is_some()) {
-        let missed = t!("The deadline for “{property}” has passed.", property = late.property.label.text());
+        let missed =
+            t!("“{property}” wasn't satisfied by its deadline.", property = late.property.label.text());
         return Status::new(ServiceState::Partial, t!("Overdue."), sentences([&missed, &facts]));
     }
     if faults.is_empty() {
@@ -38,7 +39,7 @@ pub fn status(lab: &Lab, world: &dyn Sim) -> Status {
 }
 
 fn without_faults(world: &dyn Sim) -> Status {
-    let facts = t!("Every node is up, and there is no partition.");
+    let facts = t!("Every node is running, and there is no partition.");
     let ended = world.client_operations().iter().rev().filter_map(|operation| operation.ended.as_ref());
     let failures = ended.take(FAILURES_IN_A_ROW).filter(|(_, outcome)| !matches!(outcome, Outcome::Ok(_)));
     if failures.count() == FAILURES_IN_A_ROW {
@@ -70,7 +71,7 @@ fn describe_trial(trial: &Trial, world: &dyn Sim) -> (ServiceState, &'static str
         (
             ServiceState::Recovering,
             t!("Recovering."),
-            t!("Test requests succeed, but only after a wait.").to_owned(),
+            t!("Test requests succeed, but only after a delay.").to_owned(),
         )
     } else {
         (ServiceState::Working, t!("Still serving."), t!("Test requests succeed anyway.").to_owned())

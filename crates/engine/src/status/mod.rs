@@ -52,7 +52,11 @@ pub fn status_of(lab: &Lab, world: &dyn Sim) -> Status {
 /// Like [`status_of`], but ignores violations.
 pub fn service_status(lab: &Lab, world: &dyn Sim) -> Status {
     if world.is_stuck() {
-        return Status::new(ServiceState::Blocked, t!("Stopped."), t!("The run can't continue from here."));
+        return Status::new(
+            ServiceState::Blocked,
+            t!("Stopped."),
+            t!("The simulation can't go past this point."),
+        );
     }
     world.status().unwrap_or_else(|| general::status(lab, world))
 }

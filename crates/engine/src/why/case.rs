@@ -108,8 +108,10 @@ impl Case {
                 seed,
                 inputs,
                 shown: When::after_all_events_at(first.saturating_sub(1)),
-                caption: t!("The left run is the one you asked about. The right run leaves out the cause.")
-                    .to_owned(),
+                caption: t!(
+                    "On the left is the run you asked about. On the right is that run without the cause."
+                )
+                .to_owned(),
                 ..Scenario::default()
             }
         })

@@ -71,7 +71,7 @@ fn silence(case: &Case, action: &Action) -> Option<Step> {
     let peers: NodeSet =
         recent.filter(|it| it.name.from == *node && it.name.to != *node).map(|it| it.name.to).collect();
     let text = t!(
-        "No more messages go out from {node} to {peers}.",
+        "From now on, {node} sends nothing to {peers}.",
         node = case.names[node.index()],
         peers = nodes_in_words(case, &peers)
     );
@@ -119,20 +119,20 @@ fn losses(case: &Case, causes: &[&Action]) -> Option<Step> {
     let count = if is_pruned { t!("at least {count}", count = lost.len()) } else { lost.len().to_string() };
     let text = match fate {
         DeliveryStatus::Lost(LossReason::Cut) if cause.is_readers => {
-            t!("{from}'s messages to {to} are lost at your cut, {count} so far.", from, to, count)
+            t!("Your partition drops messages from {from} to {to} ({count} so far).", from, to, count)
         }
         DeliveryStatus::Lost(LossReason::Cut) => {
-            t!("{from}'s messages to {to} are lost at the partition, {count} so far.", from, to, count)
+            t!("The partition drops messages from {from} to {to} ({count} so far).", from, to, count)
         }
         DeliveryStatus::Lost(LossReason::Dead) => tn!(
             receivers.len() as u64,
-            "While {to} is down, {from}'s messages to it are lost, {count} so far.",
-            "While {to} are down, {from}'s messages to them are lost, {count} so far.",
+            "{to} is down, so messages to it from {from} are lost ({count} so far).",
+            "{to} are down, so messages to them from {from} are lost ({count} so far).",
             from,
             to,
             count
         ),
-        _ => t!("The network loses some of {from}'s messages to {to}, {count} so far.", from, to, count),
+        _ => t!("Some messages from {from} to {to} are lost at random ({count} so far).", from, to, count),
     };
     let first =
         lost.iter().map(|message| message.ends).filter(|at| *at >= cause.at).min().unwrap_or(cause.at);

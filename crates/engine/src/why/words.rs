@@ -22,7 +22,7 @@ pub fn headline(case: &Case, blame: &Blame) -> String {
         }
         (_, 0) if blame.left_out.is_empty() => t!("No fault was needed for this.").to_owned(),
         (Outcome::State(ServiceState::Working, _), 0) => {
-            t!("It works anyway, with or without the faults.").to_owned()
+            t!("The system works with or without the faults.").to_owned()
         }
         (_, 0) => t!("This would have happened anyway.").to_owned(),
         (_, 1..=CLAUSES_MAX) => t!("Because {causes}.", causes = names_in_words(&clauses)),
@@ -41,8 +41,8 @@ fn summary(case: &Case, causes: &[usize]) -> String {
     let main = *causes.iter().find(is_unusual).unwrap_or(&causes[0]);
     tn!(
         causes.len() as u64 - 1,
-        "Because {cause}, along with {n} other action.",
-        "Because {cause}, along with {n} other actions.",
+        "Because {cause}, combined with {n} other action.",
+        "Because {cause}, combined with {n} other actions.",
         cause = names_in_words(&clauses(case, &[main]))
     )
 }
@@ -57,7 +57,7 @@ pub fn detail(case: &Case, blame: &Blame) -> String {
             t!("Any one of these would have been enough.").to_owned()
         }
         sets if sets.iter().any(|set| set.len() > CLAUSES_MAX) => {
-            t!("Some of them would have been enough.").to_owned()
+            t!("Just some of these would have been enough.").to_owned()
         }
         sets => {
             let enough = |set: &Vec<usize>| {
@@ -74,9 +74,9 @@ fn anyway(case: &Case, blame: &Blame) -> String {
     match (&case.subject.outcome, &blame.ending.status) {
         _ if blame.left_out.is_empty() => String::new(),
         (outcome, Some(status)) if outcome.matches(status) => {
-            t!("In a replay without any faults, the status is: “{status}”", status = status.text())
+            t!("In a replay with no faults, the status is “{status}”", status = status.text())
         }
-        _ => t!("The same kind of thing happens in a replay without any faults.").to_owned(),
+        _ => t!("In a replay with no faults, something similar happens.").to_owned(),
     }
 }
 
@@ -88,18 +88,18 @@ fn otherwise(case: &Case, blame: &Blame) -> Option<String> {
             let status = ending.status.as_ref()?;
             // The detail can name a remedy for a run that the reader isn't in, so it's only used to tell two apart.
             let status = if status.state == state { status.text() } else { status.headline.clone() };
-            t!("Otherwise, the status would be “{status}”.", status = status.trim_end_matches('.'))
+            t!("Otherwise, the status would have been “{status}”.", status = status.trim_end_matches('.'))
         }
         Outcome::Violation(_) | Outcome::MissedDeadline(_) => {
-            t!("Otherwise, the property wouldn't have been violated here.").to_owned()
+            t!("Otherwise, the property wouldn't have been violated at this point.").to_owned()
         }
         Outcome::Waiting { client, .. } => t!(
-            "Otherwise, {client} would have had an answer within {time}.",
+            "Otherwise, {client} would have had a reply within {time}.",
             client = case.names[client.index()],
             time = FormattedMs(ending.response_time?.next_multiple_of(MS))
         ),
         Outcome::Sentence(_) | Outcome::Input => {
-            t!("Otherwise, this wouldn't have happened here.").to_owned()
+            t!("Otherwise, this wouldn't have happened at this point.").to_owned()
         }
     })
 }
@@ -155,13 +155,13 @@ fn readers_clause(case: &Case, input: &Input, nodes: &NodeSet, count: u64) -> Op
         Input::Skew { node, .. } => t!("you set {node}'s clock", node = name(node)),
         Input::Cut { .. } if count == 1 => t!("you split the network").to_owned(),
         Input::Cut { .. } => {
-            tn!(count, "you made {n} cut in the network", "you made {n} cuts in the network")
+            tn!(count, "you partitioned the network {n} time", "you partitioned the network {n} times")
         }
         Input::Heal(_) | Input::HealAll => t!("you healed the partition").to_owned(),
         Input::Drop(_) => tn!(count, "you dropped {n} message", "you dropped {n} messages"),
         Input::Set { key, value: 0 } => {
             let rule = case.setup.lab.param(key).ok().filter(|param| param.rule)?;
-            t!("you switched off the rule “{rule}”", rule = tr(rule.label))
+            t!("you turned off the “{rule}” rule", rule = tr(rule.label))
         }
         _ => return None,
     })
@@ -195,11 +195,11 @@ fn clause(case: &Case, input: &Input, nodes: &NodeSet, count: u64) -> String {
         Input::Postpone(..) => tn!(count, "{n} message was delayed", "{n} messages were delayed"),
         Input::Hold(true) => t!("messages were held back").to_owned(),
         Input::Hold(false) | Input::Deliver(_) => t!("messages were released").to_owned(),
-        Input::Rule(_) | Input::Reseed(_) => t!("the delays of some messages changed").to_owned(),
+        Input::Rule(_) | Input::Reseed(_) => t!("the latency of some messages changed").to_owned(),
         Input::ClearRules => t!("the delays returned to normal").to_owned(),
         Input::Command { node, command } | Input::Work { node, command } => {
             t!(
-                "{node} was given the command “{command}”",
+                "{node} was given the “{command}” command",
                 node = name(node),
                 command = command_label(case, &command.name)
             )
@@ -237,7 +237,7 @@ pub fn action_sentence(case: &Case, action: &Action) -> String {
         }
         (Input::Command { node, command }, _) => {
             t!(
-                "The command “{command}” is given to {node}.",
+                "{node} is given the “{command}” command.",
                 node = name(node),
                 command = command_label(case, &command.name)
             )

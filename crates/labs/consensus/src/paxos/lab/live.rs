@@ -76,8 +76,8 @@ fn splits(world: &World) -> Vec<Split> {
     if config.acceptors >= 3 {
         let minority = || config.acceptors().take((config.acceptors as usize - 1) / 2);
         let side = config.proposers().take(1).chain(minority()).chain(config.learners().take(1));
-        splits.push(split(t!("Leave a proposer with a minority"), side.collect()));
-        splits.push(split(t!("Cut off a minority of acceptors"), minority().collect()));
+        splits.push(split(t!("Cut off a proposer with a minority"), side.collect()));
+        splits.push(split(t!("Cut off a minority of the acceptors"), minority().collect()));
     }
     splits.push(split(t!("Cut off the proposers"), config.proposers().collect()));
     splits

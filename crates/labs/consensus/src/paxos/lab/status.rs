@@ -20,7 +20,9 @@ pub fn status(world: &World) -> Status {
         None => ServiceState::Working,
     };
     let headline = match chosen {
-        Some(value) if !is_safe(world, value) => t!("{value} is chosen, but might not stay chosen.", value),
+        Some(value) if !is_safe(world, value) => {
+            t!("{value} is chosen, but it might not stay chosen.", value)
+        }
         Some(value) if is_hindered => t!("{value} stays chosen.", value),
         Some(value) => t!("{value} is chosen for good.", value),
         None if outlook.will_choose => t!("Choosing a value.").to_owned(),
@@ -29,15 +31,14 @@ pub fn status(world: &World) -> Status {
     let mut status = Status::new(state, headline, "");
     if is_hindered {
         let (reason, remedy) = match duel_remedy(world, &outlook) {
-            Some(remedy) => (t!("The proposers keep outbidding each other.").to_owned(), remedy),
+            Some(remedy) => (t!("Proposers keep outbidding each other in a livelock.").to_owned(), remedy),
             None => (obstacle(world, &outlook), remedy(world, &outlook)),
         };
         status.detail = [reason, remedy.text].join(" ").trim_end().to_owned();
         status.remedy = remedy.inputs;
     } else if state == ServiceState::Recovering {
         let learners = world.in_words(outlook.uninformed.iter());
-        status.detail =
-            t!("{learners} missed the choice, but will learn it from the next proposal.", learners);
+        status.detail = t!("{learners} won't learn the chosen value until the next proposal.", learners);
     } else {
         (status.detail, status.margin) = reserve(world, &outlook);
     }
@@ -67,15 +68,15 @@ fn reserve(world: &World, outlook: &Outlook) -> (String, Option<Margin>) {
         return (t!("{proposers} can reach enough acceptors.", proposers), None);
     }
     let (count, all) = (among.len() as u64, world.config.acceptors);
-    let reach = t!("{proposers} can reach {count} of {all} acceptors.", proposers, count, all);
+    let reach = t!("{proposers} can reach {count} of the {all} acceptors.", proposers, count, all);
     let crashes = count - world.config.quorum_size();
     let margin = if crashes == 0 {
-        t!("Losing one more would block new proposals.").to_owned()
+        t!("With one acceptor fewer, new proposals would fail.").to_owned()
     } else {
         tn!(
             crashes,
-            "Proposals still succeed if {n} acceptor crashes.",
-            "Proposals still succeed if {n} acceptors crash."
+            "Proposals can still succeed if {n} acceptor crashes.",
+            "Proposals can still succeed if {n} acceptors crash."
         )
     };
     (format!("{reach} {margin}"), Some(Margin { crashes, among }))
@@ -87,25 +88,25 @@ fn obstacle(world: &World, outlook: &Outlook) -> String {
     let (able, unable): (Vec<_>, Vec<_>) = proposers(world).partition(|node| outlook.served.contains(*node));
     let cut_off: Vec<_> = outlook.unserved.iter().filter(|node| !has_quorum(world, *node)).collect();
     let reason = if count == 0 {
-        t!("No acceptor is working, so no new proposal can succeed.").to_owned()
+        t!("No acceptor is working, so every new proposal fails.").to_owned()
     } else if count < needed {
         tn!(
             count,
-            "New proposals fail: only {n} of {all} acceptors is working, and they need {needed}.",
-            "New proposals fail: only {n} of {all} acceptors are working, and they need {needed}.",
+            "New proposals fail: they need {needed} of the {all} acceptors, and only {n} is working.",
+            "New proposals fail: they need {needed} of the {all} acceptors, and only {n} are working.",
             all,
             needed
         )
     } else if able.is_empty() && unable.is_empty() {
-        t!("No proposer is left to make a proposal.").to_owned()
+        t!("No proposer is working, so nothing is proposed.").to_owned()
     } else if able.is_empty() && unable.iter().all(|node| cut_off.contains(node)) {
-        t!("New proposals fail, because no proposer can reach a majority of the acceptors.").to_owned()
+        t!("New proposals fail because no proposer can reach a majority of the acceptors.").to_owned()
     } else if !cut_off.is_empty() {
         t!("{nodes} can't reach a majority of the acceptors.", nodes = world.in_words(cut_off))
     } else if unable.is_empty() {
         t!("{learners} won't learn the value.", learners = world.in_words(outlook.unserved.iter()))
     } else {
-        t!("{proposers} can't collect enough replies in time.", proposers = world.in_words(unable))
+        t!("Too few replies reach {proposers} before the timeout.", proposers = world.in_words(unable))
     };
     if able.is_empty() {
         return reason;
@@ -159,7 +160,7 @@ fn evidence(world: &World, outlook: &Outlook) -> String {
     };
     let (count, node) = (reached_by(world, node).len(), world.title(node));
     t!(
-        "{node} is in touch with {count} of the {all} acceptors, and a proposal needs {needed}.",
+        "{node} can reach {count} of the {all} acceptors. A proposal needs {needed}.",
         node,
         count,
         all,

@@ -58,7 +58,7 @@ fn splits(world: &World) -> Vec<Split> {
     };
     vec![
         split(t!("Isolate the primary"), vec![primary].into()),
-        split(t!("Split the replicas down the middle"), lower_half.collect()),
+        split(t!("Split the replicas into two halves"), lower_half.collect()),
         backup,
     ]
 }

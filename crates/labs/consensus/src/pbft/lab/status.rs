@@ -64,14 +64,15 @@ fn available(world: &World, group: Group) -> Status {
     let faults = faults(world, group, Tally::first(all));
     if count < needed {
         let luck = if group.has_quorum(world) {
-            t!("Requests reach a quorum only because Byzantine votes happen to help.")
+            t!("There is a quorum only because Byzantine replicas happen to be cooperating.")
         } else {
             t!("Enough votes still get through.")
         };
         let detail = sentences([faults, luck.to_owned()]);
         return Status::new(ServiceState::Working, t!("Available, but not guaranteed."), detail);
     }
-    let quorum = t!("{count} honest replicas are connected, and a quorum is {needed}.", count, needed);
+    let quorum =
+        t!("A quorum needs {needed}, and {count} honest replicas can reach each other.", count, needed);
     let is_clear = group.is_sure_to_progress(world)
         && clients(world).all(|client| Group::around(world, client) == group)
         && world.network.cuts.iter().all(|cut| !cut.one_way);
@@ -79,8 +80,8 @@ fn available(world: &World, group: Group) -> Status {
     let (crashes, is_exact) = (count - needed, is_clear && group.voters == group.honest);
     let reserve = match crashes {
         _ if !is_clear => String::new(),
-        0 if is_exact => t!("If one of them crashes, requests stop.").to_owned(),
-        0 => t!("If one of them crashes, progress isn't guaranteed.").to_owned(),
+        0 if is_exact => t!("If one of them crashes, the service stops.").to_owned(),
+        0 => t!("If one of them crashes, the service might stop.").to_owned(),
         _ => tn!(crashes, "They can survive {n} crash.", "They can survive {n} crashes."),
     };
     Status {
@@ -91,22 +92,24 @@ fn available(world: &World, group: Group) -> Status {
 
 fn slow(world: &World, primary: NodeId) -> Status {
     let (remedy, primary) = (vec![Input::Byzantine(primary, 0)], world.title(primary));
-    let detail =
-        t!("The primary, {primary}, is Byzantine and delays every request. Make it honest.", primary);
+    let detail = t!(
+        "The primary, {primary}, is Byzantine and is slowing every request down. Make it honest.",
+        primary
+    );
     Status { remedy, ..Status::new(ServiceState::Partial, t!("Available, but slow."), detail) }
 }
 
 fn recovering(world: &World, group: Group) -> Status {
     let primary = Tally::default().with(world.config.primary(group.view(world)));
-    let plan = t!("A quorum is connected, so requests will resume after a view change.");
+    let plan = t!("A quorum is still connected, so service will resume after a view change.");
     let detail = sentences([faults(world, group, primary), plan.to_owned()]);
     Status::new(ServiceState::Recovering, t!("A new primary is needed."), detail)
 }
 
 fn backed_off() -> Status {
-    let detail = t!(
-        "A quorum is connected, so requests will resume. That can take a while, because failed views double the timeout."
-    );
+    let detail =
+        t!("A quorum is connected, so service will resume. That might take a while: each failed view \
+         doubles the timeout.");
     Status::new(ServiceState::Recovering, t!("Recovering."), detail)
 }
 
@@ -114,7 +117,7 @@ fn partial(world: &World, served: &NodeSet, unserved: &NodeSet) -> Status {
     let is_cut_off = unserved.iter().all(|client| !Group::around(world, client).has_quorum(world));
     let (served, unserved) = (world.in_words(served.iter()), world.in_words(unserved.iter()));
     let detail = if is_cut_off {
-        t!("{served} can write. {unserved} can't reach a quorum of replicas.", served, unserved)
+        t!("{served} can write, but {unserved} can't reach a quorum of replicas.", served, unserved)
     } else {
         t!("{served} can write, but requests from {unserved} keep timing out.", served, unserved)
     };
@@ -129,13 +132,13 @@ fn obstacle(world: &World, group: Group) -> String {
     let reason = if group.members.count() == 0 {
         return t!("No replica is working.").to_owned();
     } else if count < needed {
-        t!("That leaves {count} of the {needed} matching votes that a request needs.", count, needed)
+        t!("As a result, a request can get {count} of the {needed} matching votes it needs.", count, needed)
     } else if !can_serve(world) {
-        t!("A new primary is needed, but view changes are switched off.").to_owned()
+        t!("The primary needs to be replaced, but view changes are turned off.").to_owned()
     } else if clients(world).all(|client| !Group::around(world, client).has_quorum(world)) {
         return t!("The replicas have a quorum, but no client can reach it.").to_owned();
     } else if world.network.config.loss > 0 && group.honest.count() >= needed {
-        return t!("A quorum is running, but too many messages get lost.").to_owned();
+        return t!("A quorum of replicas is up, but too many messages are lost.").to_owned();
     } else {
         t!("Requests keep timing out without enough matching replies.").to_owned()
     };
@@ -183,7 +186,8 @@ fn evidence(world: &World, group: Group, unserved: &NodeSet) -> String {
         let count = Group::around(world, client).members.among(group.members).count();
         let (client, needed) = (world.title(client), world.config.replies());
         return t!(
-            "{client} can reach {count} of the replicas in the quorum, and needs matching replies from {needed}.",
+            "{client} can reach {count} of the replicas in the quorum. It needs matching replies from \
+             {needed}.",
             client,
             count,
             needed
@@ -191,7 +195,7 @@ fn evidence(world: &World, group: Group, unserved: &NodeSet) -> String {
     }
     let (count, needed) = (group.voters.count(), world.config.quorum());
     t!(
-        "A request can collect matching votes from {count} of the {all} replicas, and it needs {needed}.",
+        "Matching votes can come from {count} of the {all} replicas. A request needs {needed}.",
         count,
         all,
         needed

@@ -62,7 +62,7 @@ fn splits(world: &World) -> Vec<Split> {
         _ if members.len() < 3 => Vec::new(),
         None => vec![split(t!("Cut off a minority and a client"), with_client(0))],
         Some(leader) => vec![
-            split(t!("Leave the leader in a minority"), with_client(first)),
+            split(t!("Leave the leader in the minority"), with_client(first)),
             split(t!("Isolate the leader"), vec![leader].into()),
             split(t!("Cut off a minority of followers"), minority(first + 1).collect()),
         ],

@@ -125,7 +125,7 @@ impl Cluster {
         let margin = is_clear.then(|| Margin { crashes: count - needed, among: self.group.iter().collect() });
         let detail = match margin.as_ref().map(|margin| margin.crashes) {
             None => lead,
-            Some(0) => format!("{lead} {}", t!("One more crash would stop all writes.")),
+            Some(0) => format!("{lead} {}", t!("If one of them crashes, writes stop.")),
             Some(crashes) => format!(
                 "{lead} {}",
                 tn!(crashes, "They can survive {n} crash.", "They can survive {n} crashes.")
@@ -141,24 +141,25 @@ impl Cluster {
             None => reached_by(world, client).among(self.group).count() == 0,
         };
         let detail = if self.has_majority() && waiting.iter().all(is_cut_off) {
-            t!("The servers have a majority, but no client can reach its leader.").to_owned()
+            t!("A majority of servers is connected, but no client can reach the leader.").to_owned()
         } else if self.has_majority() {
-            t!("A majority is running, but no leader gets a write committed.").to_owned()
+            t!("A majority of servers is up, but no leader manages to commit anything.").to_owned()
         } else if self.members.next.is_some() {
-            t!("During joint consensus, a write needs a majority of both the old and the new members.")
-                .to_owned()
+            t!("During joint consensus, a write needs a majority of both the old membership and the new \
+             one.")
+            .to_owned()
         } else if count == 0 {
             t!("No server is working.").to_owned()
         } else if world.network.cuts.is_empty() {
             tn!(
                 count,
-                "Only {n} of {all} servers is working, and a majority is {needed}.",
-                "Only {n} of {all} servers are working, and a majority is {needed}.",
+                "Only {n} of the {all} servers is working, and a majority needs {needed}.",
+                "Only {n} of the {all} servers are working, and a majority needs {needed}.",
                 all,
                 needed
             )
         } else {
-            t!("No side of the partition has a majority of {needed} working servers.", needed)
+            t!("No side of the partition has the {needed} working servers a majority needs.", needed)
         };
         Status::new(ServiceState::Blocked, t!("Unavailable."), detail)
     }
@@ -187,7 +188,7 @@ impl Cluster {
             let (count, node) =
                 (reached_by(world, node).among(self.members.members).count(), world.title(node));
             t!(
-                "{node} is in touch with {count} of the {all} servers, and a commit needs {needed}.",
+                "{node} can reach {count} of the {all} servers. It takes {needed} to commit a write.",
                 node,
                 count,
                 all,
@@ -202,20 +203,22 @@ fn recovering(world: &World) -> Status {
         Some(old) if could_lead(world, old) => (
             t!("Changing leader."),
             t!(
-                "Another server has a newer term than {leader}, which forces an election. Writes resume after it.",
+                "Another server has a higher term than {leader}, which forces an election. After that, \
+                 writes will resume.",
                 leader = world.title(old)
             ),
         ),
         Some(old) => (
             t!("Changing leader."),
             t!(
-                "{leader} can no longer commit. A majority is still connected and will elect a new leader.",
+                "{leader} can no longer commit. A majority of servers is connected and will elect a new \
+                 leader.",
                 leader = world.title(old)
             ),
         ),
         None => (
             t!("No leader."),
-            t!("Writes have to wait, but a majority is connected and will elect one.").to_owned(),
+            t!("Writes are on hold. A majority is connected and will elect a leader.").to_owned(),
         ),
     };
     Status::new(ServiceState::Recovering, headline, detail)
@@ -229,13 +232,13 @@ fn partial(world: &World, leader: NodeId, served: &NodeSet, unserved: &NodeSet) 
     let (served, unserved) = (world.in_words(served.iter()), world.in_words(unserved.iter()));
     let detail = match stale {
         Some(stale) => t!(
-            "{served} can write. {unserved} can't, because the old leader {stale} has no majority.",
+            "{served} can write, but {unserved} can't: {stale} is a stale leader with no majority.",
             served,
             unserved,
             stale = world.title(stale)
         ),
         None if is_cut_off => t!(
-            "{served} can write. {unserved} can't reach the leader, {leader}.",
+            "{served} can write, but {unserved} can't reach the leader, {leader}.",
             served,
             unserved,
             leader = world.title(leader)

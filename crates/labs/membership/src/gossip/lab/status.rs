@@ -32,7 +32,7 @@ pub fn status(world: &World) -> Status {
     // A swarm is drawn from glyphs, which can't tell an older update from the newest one.
     let looks_informed = |node: &NodeId| world.node(*node).disk.held.is_some();
     if world.nodes.len() > SWARM_THRESHOLD && reach.missed.iter().any(looks_informed) {
-        status = advise(status, t!("Nodes with an older update keep their colour."), []);
+        status = advise(status, t!("Nodes with only an earlier update are still coloured."), []);
     }
     let (count, all) = (reach.informed.len(), reach.running());
     Status {
@@ -73,9 +73,9 @@ fn repair_network(world: &World, mut status: Status) -> Status {
 fn expired(world: &World) -> Status {
     let has_copy = world.nodes.iter().any(|slot| slot.disk.update().is_some_and(|it| !it.is_certificate));
     let detail = if has_copy {
-        t!("An old copy of the item has survived, and nothing is left to cancel it.")
+        t!("A stale copy of the deleted item survives, with no certificate left to remove it.")
     } else {
-        t!("No copy of the item is left.")
+        t!("Every copy of the item is gone.")
     };
     Status::new(Finished, t!("The death certificate has expired."), detail)
 }
@@ -84,18 +84,18 @@ fn complete(world: &World, reach: &Reach) -> Status {
     let is_missing = world.ids().any(|node| !has_update(world, node));
     let detail = match () {
         () if !world.network.cuts.is_empty() => {
-            t!("The partition can't undo that, but it can hold up the next update.")
+            t!("The partition doesn't change that, but it might delay the next update.")
         }
         () if is_missing && world.config.anti_entropy() => {
-            t!("A node that has missed it can catch up through anti-entropy when it returns.")
+            t!("Any stopped node that missed it can catch up through anti-entropy once it's back.")
         }
         () if is_missing => {
-            t!("A crashed node misses it for good unless it restarts before the rumour dies out.")
+            t!("A crashed node that missed it can only catch up if it restarts before the rumour dies out.")
         }
         () if reach.running() < world.nodes.len() => {
-            t!("A node that is down keeps it on disk, and gossip needs no particular node.")
+            t!("Any node that's down has it on disk too. Gossip doesn't depend on any one node.")
         }
-        () => t!("It's on every disk, so no crash can lose it."),
+        () => t!("It's on every disk, so it will survive any crash."),
     };
     let is_deletion = world.monitors.epidemic.update.is_some_and(|update| update.is_certificate);
     let headline = if is_deletion {
@@ -110,21 +110,22 @@ fn spreading(world: &World) -> Status {
     let (config, counts) = (world.config, world.monitors.epidemic.counts);
     let detail = match () {
         () if !config.newest_wins => {
-            t!("The update can reach every running node, but an older one can overwrite it.")
+            t!("The update can reach every running node, but an earlier update might overwrite it.")
         }
         () if config.rumours() && config.anti_entropy() && counts.infective == 0 => {
             return Status::new(
                 Recovering,
                 t!("The rumour has died out."),
-                t!("Anti-entropy will take the update to the running nodes that it missed."),
+                t!("Anti-entropy will carry the update to the rest of the running nodes."),
             );
         }
         () if config.anti_entropy() => {
-            t!("Anti-entropy will eventually take the update to every running node.")
+            t!("Anti-entropy guarantees that every running node eventually gets the update.")
         }
-        () if u64::from(counts.total()) < config.nodes => t!(
-            "Calls to crashed nodes are wasted, but the rumour can reach all the others unless it dies out first."
-        ),
+        () if u64::from(counts.total()) < config.nodes => {
+            t!("Calls to crashed nodes are wasted. The rumour can still reach all the others, unless it \
+             dies out first.")
+        }
         () => t!("The rumour can reach every running node, but it might die out first."),
     };
     Status::new(Working, t!("Spreading."), detail)
@@ -143,7 +144,7 @@ fn confined(world: &World, reach: &Reach) -> Status {
         );
         advise(status(&why), t!("Turn on “Pick any partner”."), [set(param::choose_all.on())])
     } else {
-        let why = t!("The partition keeps it from {count} of the {all} running nodes.", count, all);
+        let why = t!("The partition cuts off {count} of the {all} running nodes.", count, all);
         let advice = if world.config.anti_entropy() {
             t!("Heal the network.")
         } else {
@@ -160,14 +161,16 @@ fn stopped(world: &World, reach: &Reach) -> Status {
         let status = Status::new(
             state,
             t!("The update is stuck."),
-            t!("None of the nodes that would pass it on is running."),
+            t!("None of the nodes that would spread it are running."),
         );
         return revive(world, node, repair_network(world, status));
     }
     let residue = tn!(
         reach.missed.len() as u64,
-        "It missed {n} of the {all} running nodes, and without anti-entropy, that node never catches up.",
-        "It missed {n} of the {all} running nodes, and without anti-entropy, they never catch up.",
+        "It missed {n} of the {all} running nodes. With anti-entropy off, that node will never get the \
+         update.",
+        "It missed {n} of the {all} running nodes. With anti-entropy off, they will never get the \
+         update.",
         all = reach.running()
     );
     let status = match state {

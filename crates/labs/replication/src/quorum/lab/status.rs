@@ -40,12 +40,12 @@ fn key_status(reach: &Reach) -> Status {
     let status = match worst.worst() {
         Never => impaired(reach, &all, worst),
         _ if world.network.config.loss > 0 => unreliable(t!(
-            "Clients don't retry, so a lost message can make a request fail. Set the loss to 0%."
+            "Clients don't retry, so one lost message can make a request fail. Set message loss to 0%."
         )),
         Always => available(reach, &all),
-        Sometimes => {
-            unreliable(t!("A quorum can take so long to reply that a request times out. Raise the timeouts."))
-        }
+        Sometimes => unreliable(t!(
+            "Requests sometimes time out before a quorum's replies arrive. Increase the timeouts."
+        )),
     };
     Status { evidence: evidence(reach, worst), sides, ..status }
 }
@@ -58,7 +58,8 @@ fn available(reach: &Reach, all: &[Access]) -> Status {
     let among = reached_by(&all[0]);
     if all.iter().any(|it| reached_by(it).iter().all(|voter| !among.contains(voter))) {
         let detail = t!(
-            "Each side reaches its own quorum for {key}, so reads can be stale and writes can conflict. Heal the network.",
+            "Each side has its own quorum for {key}, so reads might be stale and writes might conflict. \
+             Heal the network.",
             key
         );
         return Status {
@@ -74,12 +75,12 @@ fn available(reach: &Reach, all: &[Access]) -> Status {
     let strength = match margin.as_ref().map(|margin| margin.crashes) {
         None => t!("Every running client can read and write {key}.", key),
         Some(0) => {
-            t!("Key {key} has {count} of {n} replicas within reach, and none to spare.", key, count, n)
+            t!("Requests for {key} can reach {count} of its {n} replicas, with none to spare.", key, count, n)
         }
         Some(crashes) => tn!(
             crashes,
-            "Key {key} has {count} of {all} replicas within reach and can survive {n} crash.",
-            "Key {key} has {count} of {all} replicas within reach and can survive {n} crashes.",
+            "Requests for {key} can reach {count} of its {all} replicas, enough to survive {n} crash.",
+            "Requests for {key} can reach {count} of its {all} replicas, enough to survive {n} crashes.",
             key,
             count,
             all = config.n
@@ -88,10 +89,10 @@ fn available(reach: &Reach, all: &[Access]) -> Status {
     let can_miss =
         || clients(world).any(|client| reach.servers().any(|server| !reach.answers(client, server)));
     let caveat = match () {
-        () if config.rate > 0 && can_miss() => t!("A request fails if it's sent to an unreachable server."),
-        () if config.r + config.w <= n => t!("Reads can be stale, because R + W ≤ N."),
-        () if config.sloppy => t!("Reads can be stale, because stand-ins count towards a quorum."),
-        () => t!("Quorums overlap, because R + W > N."),
+        () if config.rate > 0 && can_miss() => t!("However, requests sent to an unreachable server fail."),
+        () if config.r + config.w <= n => t!("Reads might be stale because R + W ≤ N."),
+        () if config.sloppy => t!("Reads might be stale because quorums can include stand-ins."),
+        () => t!("R + W > N, so read and write quorums overlap."),
     };
     Status { margin, ..Status::new(Working, t!("Available."), format!("{strength} {caveat}")) }
 }
@@ -164,11 +165,12 @@ fn obstacle(reach: &Reach, all: &[Access], worst: &Access) -> String {
             r
         ),
         _ if !reach.finds_own_writes(worst.client, worst.coordinator) => t!(
-            "Reads must include {client}'s own writes, but no replica within reach has them.",
+            "{client} needs read-your-writes consistency, but no replica it can reach has its writes.",
             client = reach.world.title(worst.client)
         ),
         _ => t!(
-            "{clients} can reach a quorum for {key}, but its replies come too late. Raise the timeouts.",
+            "{clients} can reach a quorum for {key}, but the replies arrive too late. Increase the \
+             timeouts.",
             clients,
             key
         ),
@@ -178,7 +180,7 @@ fn obstacle(reach: &Reach, all: &[Access], worst: &Access) -> String {
 fn evidence(reach: &Reach, access: &Access) -> String {
     let (config, client, count) = (reach.world.config, reach.world.title(access.client), access.reached);
     t!(
-        "{client} can reach {count} of the servers for {key}. A read needs {r}, and a write needs {w}.",
+        "{client} can reach {count} of the servers for {key}. It needs {r} to read and {w} to write.",
         client,
         count,
         key = reach.key,

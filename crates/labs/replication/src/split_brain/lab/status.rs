@@ -21,11 +21,11 @@ pub fn status(world: &World) -> Status {
     } else if let Some(status) = abandoned_lease(world, &served) {
         status
     } else if let Some(worker) = unserved.iter().next() {
-        let able = t!("Only {workers} can keep making deposits.", workers = world.in_words(served.iter()));
+        let able = t!("Only {workers} can still make deposits.", workers = world.in_words(served.iter()));
         let detail = format!("{able} {}", obstacle(world, worker));
         with_remedy(world, &served, Status::new(Partial, t!("Partly available."), detail))
     } else if world.network.config.loss > 0 {
-        let detail = t!("The network loses messages, so the workers have to retry. Set the loss to 0%.");
+        let detail = t!("Messages are getting lost, so workers have to retry. Set message loss to 0%.");
         Status::new(Partial, t!("Deposits are delayed."), detail)
     } else {
         stale_leader(world).unwrap_or_else(|| available(world, &served))
@@ -76,14 +76,14 @@ fn available(world: &World, served: &NodeSet) -> Status {
     let crashes = (among.len() - grants_needed(world)) as u64;
     let status = |risk: &str| Status::new(Working, t!("Available."), format!("{who} {risk}").trim_end());
     if served.iter().any(|worker| lacks_stonith(world, worker)) {
-        return status(t!("Without the power switch, a crashed leader can't be replaced."));
+        return status(t!("Without the power switch, a leader that crashes can't be replaced."));
     }
     // If the workers reach different replicas, it matters which one crashes.
     if served.iter().any(|worker| reached_replicas(world, worker).count() < among.len()) {
         return status("");
     }
     let risk = match crashes {
-        0 => t!("Losing one more replica would stop all deposits.").to_owned(),
+        0 => t!("If the lock service loses one more replica, deposits stop.").to_owned(),
         _ => tn!(
             crashes,
             "The lock service can survive {n} crash.",
@@ -100,17 +100,21 @@ fn blocked(world: &World) -> Status {
     let detail = match closest {
         None => t!("No worker is running.").to_owned(),
         _ if !is_working(world, world.config.storage()) => {
-            t!("The bank isn't working, and it has the only copy of the account.").to_owned()
+            t!("The bank is out of action, and it has the only copy of the account.").to_owned()
         }
         _ if count < needed => tn!(
             count as u64,
-            "{n} of {all} replicas is working, but a new lease needs {needed}.",
-            "{n} of {all} replicas are working, but a new lease needs {needed}.",
+            "{n} of the {all} replicas is working, but a new lease needs {needed}.",
+            "{n} of the {all} replicas are working, but a new lease needs {needed}.",
             all,
             needed
         ),
         Some(worker) if !can_get_lease(world, worker) => {
-            t!("No worker can reach enough replicas: a new lease needs {needed} of the {all}.", needed, all)
+            t!(
+                "A new lease needs {needed} of the {all} replicas, and no worker can reach that many.",
+                needed,
+                all
+            )
         }
         Some(worker) if !reaches_bank(world, worker) => {
             t!("No worker can both get a new lease and reach the bank.").to_owned()
@@ -129,7 +133,7 @@ fn blocked(world: &World) -> Status {
 
 fn quorum(world: &World, worker: NodeId) -> String {
     t!(
-        "{worker} reaches {count} of {all} replicas, and a new lease needs {needed}.",
+        "{worker} can reach {count} of the {all} replicas. A new lease needs {needed}.",
         worker = world.title(worker),
         count = reached_replicas(world, worker).count(),
         all = world.config.replicas,
@@ -143,11 +147,11 @@ fn obstacle(world: &World, node: NodeId) -> String {
     if !can_get_lease(world, node) {
         quorum(world, node)
     } else if !reaches_bank(world, node) {
-        t!("{worker} can get the lease, but can't reach the bank.", worker)
+        t!("{worker} can get the lease but can't reach the bank.", worker)
     } else if lacks_stonith(world, node) {
-        t!("{worker} can't take over, because STONITH needs the power switch.", worker)
+        t!("{worker} can't lead: STONITH needs the power switch, which is unavailable.", worker)
     } else {
-        t!("{worker} can't get a lease and finish a deposit in time.", worker)
+        t!("{worker} doesn't get the lease and finish a deposit in time.", worker)
     }
 }
 
@@ -178,7 +182,7 @@ fn abandoned_lease(world: &World, served: &NodeSet) -> Option<Status> {
         (true, false) => t!("{worker} is paused and can't release it.", worker),
         (true, true) => t!("{worker} is cut off and can't release it.", worker),
     };
-    let detail = format!("{cause} {}", t!("Another worker can take over once it expires."));
+    let detail = format!("{cause} {}", t!("Another worker can take over once the lease expires."));
     Some(Status::new(Recovering, t!("Waiting for the lease."), detail))
 }
 
@@ -188,13 +192,13 @@ fn stale_leader(world: &World) -> Option<Status> {
     let is_stale = |node| node != latest || !world.is_up(node);
     let stale = world.ids().find(|node| acts_as_leader(world, *node) && is_stale(*node))?;
     let (state, guard) = if config.fencing {
-        (Working, t!("The bank rejects its fencing token after seeing a newer one."))
+        (Working, t!("The bank rejects its fencing token, but only after seeing a newer one."))
     } else if config.stonith {
-        (Working, t!("STONITH shuts it out before a new leader starts work."))
+        (Working, t!("STONITH will stop it before a new leader starts work."))
     } else if config.conditional {
-        (Working, t!("Its conditional write fails if the balance has changed."))
+        (Working, t!("Its conditional write will be refused if the balance has changed."))
     } else {
-        (Partial, t!("Its late write could erase a deposit. Turn on fencing tokens."))
+        (Partial, t!("That late write could wipe out a deposit. Turn on fencing tokens."))
     };
     let headline = if state == Working {
         t!("Available, despite a stale leader.")

@@ -9,13 +9,15 @@ use netsplit_text::{t, tn};
 pub fn status(world: &World) -> Status {
     let (running, unserved) = (running(world), unserved(world));
     let mut status = match running[..] {
-        [] => {
-            Status::new(Blocked, t!("No process is running."), t!("Without events, no logical clock ticks."))
-        }
+        [] => Status::new(
+            Blocked,
+            t!("No process is running."),
+            t!("With no events, logical clocks stand still."),
+        ),
         [last] => Status::new(
             Blocked,
             t!("{process} is on its own.", process = world.title(last)),
-            t!("It can still timestamp its events, but no other process learns of them."),
+            t!("It can still timestamp its own events, but no other process hears about them."),
         ),
         _ if unserved.is_empty() => connected(world, &running),
         _ => divided(world, &running, &unserved),
@@ -30,7 +32,7 @@ pub fn status(world: &World) -> Status {
         let known = sources(world, process);
         let others = world.in_words(world.ids().filter(|other| !known.contains(*other)));
         t!(
-            "No chain of new messages leads from {others} to {process}.",
+            "No new message from {others} can reach {process}, even indirectly.",
             others,
             process = world.title(process)
         )
@@ -61,16 +63,28 @@ fn unserved(world: &World) -> NodeSet {
 fn connected(world: &World, running: &[NodeId]) -> Status {
     let stopped: Vec<NodeId> = world.ids().filter(|process| !running.contains(process)).collect();
     let detail = match () {
-        () if !world.config.merge || !world.config.tick => t!("Messages get through, but a rule is off, so the vector clocks don't show what happened before what.").to_owned(),
+        () if !world.config.merge || !world.config.tick => {
+            t!("Messages get through, but with a clock rule off, vector clocks don't capture the \
+         happened-before relation.")
+            .to_owned()
+        }
         () if !stopped.is_empty() => tn!(
             stopped.len() as u64,
-            "{running} can still learn of each other's events. {stopped} has stopped, so its clock stands still.",
-            "{running} can still learn of each other's events. {stopped} have stopped, so their clocks stand still.",
+            "{running} can still hear about each other's events. {stopped} isn't running, so its clocks \
+             stand still.",
+            "{running} can still hear about each other's events. {stopped} aren't running, so their \
+             clocks stand still.",
             running = world.in_words(running.iter().copied()),
             stopped = world.in_words(stopped.iter().copied())
         ),
-        () if !world.network.cuts.is_empty() => t!("Some links are cut, but every process can still learn of every event through the others.").to_owned(),
-        () => t!("Every process can learn of every event. Events on different processes are concurrent unless a chain of messages links them.").to_owned(),
+        () if !world.network.cuts.is_empty() => {
+            t!("Some links are cut, but news of any event can still be relayed to every process.").to_owned()
+        }
+        () => t!(
+            "News of any event can reach every process. Two events on different processes are concurrent if \
+         no chain of messages links them."
+        )
+        .to_owned(),
     };
     Status::new(Working, if stopped.is_empty() { t!("Connected.") } else { t!("Still working.") }, detail)
 }
@@ -80,7 +94,7 @@ fn divided(world: &World, running: &[NodeId], unserved: &NodeSet) -> Status {
         return Status::new(
             Blocked,
             t!("Disconnected."),
-            t!("No message gets through, so new events on different processes are all concurrent."),
+            t!("No messages get through, so from now on, events on different processes are concurrent."),
         );
     }
     // The smallest set of sources is a group whose members hear only from each other.
@@ -90,10 +104,11 @@ fn divided(world: &World, running: &[NodeId], unserved: &NodeSet) -> Status {
     let is_heard = others().any(|other| sources(world, other).iter().any(|source| group.contains(source)));
     let (group, others) = (world.in_words(group.iter()), world.in_words(others()));
     let detail = if is_heard {
-        t!("{group} can still send, but can't learn of new events at {others}.", group, others)
+        t!("{group} can get messages out but can't hear about new events on {others}.", group, others)
     } else {
         t!(
-            "Both sides carry on, but every new event at {group} is concurrent with every new event at {others}.",
+            "Both sides keep running, but every new event on {group} is concurrent with every new event \
+             on {others}.",
             group,
             others
         )

@@ -51,9 +51,9 @@ fn best_placed(world: &World) -> Option<NodeId> {
 /// Says why a transfer can fail even though its processes are running and connected.
 fn unreliability(world: &World) -> Option<&'static str> {
     if world.config.vote_timeout < 2 * world.network.config.delay_max {
-        Some(t!("A vote can take longer than the coordinator waits. Raise the vote timeout."))
+        Some(t!("The coordinator might time out before a vote comes back. Increase the vote timeout."))
     } else {
-        (world.network.config.loss > 0).then(|| t!("The network loses messages, so votes go missing."))
+        (world.network.config.loss > 0).then(|| t!("Messages are getting lost, so some votes never arrive."))
     }
 }
 
@@ -73,14 +73,14 @@ fn available(world: &World, coordinator: NodeId) -> Status {
             ),
         )
     } else if config.replicated || !config.wait_in_doubt && among.len() == 1 {
-        (Some(0), t!("If it crashes, no more transfers can commit.").to_owned())
+        (Some(0), t!("If that coordinator crashes, commits stop.").to_owned())
     } else if config.wait_in_doubt {
         (
             (among.len() == 1).then_some(0),
-            t!("If it crashes between the Yes votes and its decision, the banks are blocked.").to_owned(),
+            t!("If it crashes after the banks vote Yes but before it decides, they are blocked.").to_owned(),
         )
     } else {
-        (None, t!("A bank that misses the decision aborts on its own.").to_owned())
+        (None, t!("A bank that doesn't hear the decision aborts on its own.").to_owned())
     };
     let reach = t!("{coordinator} reaches every bank.", coordinator = world.title(coordinator));
     Status {
@@ -95,12 +95,15 @@ fn in_doubt(world: &World, forecast: &Forecast) -> Status {
     let detail = if parts.is_some_and(|parts| parts.iter().all(|part| part.locked)) {
         tn!(
             count,
-            "{banks} voted Yes and can't decide alone, so its account stays locked.",
-            "{banks} voted Yes and can't decide alone, so their accounts stay locked.",
+            "{banks} has voted Yes and must not decide alone, so its account stays locked.",
+            "{banks} have voted Yes and must not decide alone, so their accounts stay locked.",
             banks
         )
     } else {
-        t!("{banks} will be left in doubt after voting Yes, because no decision will arrive.", banks)
+        t!(
+            "After voting Yes, {banks} will be stuck in doubt, waiting for a decision that never comes.",
+            banks
+        )
     };
     if forecast.groups.is_empty() {
         Status::new(Blocked, t!("Blocked."), detail)
@@ -112,9 +115,9 @@ fn in_doubt(world: &World, forecast: &Forecast) -> Status {
 fn late(world: &World, forecast: &Forecast) -> String {
     let banks = world.in_words(forecast.late.iter());
     if world.config.wait_in_doubt {
-        t!("{banks} voted Yes, and will eventually learn the decision.", banks)
+        t!("{banks} voted Yes and will eventually hear the decision.", banks)
     } else {
-        t!("{banks} voted Yes, but won't wait for the decision beyond the timeout.", banks)
+        t!("{banks} voted Yes and will wait for the decision only until the timeout.", banks)
     }
 }
 
@@ -126,24 +129,24 @@ fn out_of_service(world: &World, forecast: &Forecast) -> Status {
     let (coordinator, banks) = (world.title(coordinator), world.in_words(missing.iter()));
     let state = if forecast.groups.is_empty() { Blocked } else { Partial };
     let detail = if is_broke {
-        t!("The accounts are empty, so the paying bank votes No.").to_owned()
+        t!("Every account is empty, so the paying bank votes No.").to_owned()
     } else if missing.is_empty() {
-        unreliability(world).unwrap_or(t!("The votes don't reach the coordinator in time.")).to_owned()
+        unreliability(world).unwrap_or(t!("The coordinator times out waiting for votes.")).to_owned()
     } else if !world.config.all_yes && !world.config.replicated {
         let detail = t!(
-            "{coordinator} gets no vote from {banks}, but counts a missing vote as Yes.",
+            "{coordinator} gets no vote from {banks} and treats the silence as a Yes.",
             coordinator,
             banks
         );
         return Status::new(state, t!("Atomicity is at risk."), detail);
     } else if missing.iter().any(|bank| is_working(world, bank)) {
         t!(
-            "{coordinator} can't reach {banks}, and a commit needs a Yes from every bank involved.",
+            "{coordinator} can't reach {banks}, and a transfer needs a Yes from every bank involved.",
             coordinator,
             banks
         )
     } else {
-        t!("{banks} can't vote, and a commit needs a Yes from every bank involved.", banks)
+        t!("{banks} can't vote, and a transfer needs a Yes from every bank involved.", banks)
     };
     Status::new(
         state,
@@ -155,14 +158,17 @@ fn out_of_service(world: &World, forecast: &Forecast) -> Status {
 fn without_coordinator(world: &World, forecast: &Forecast) -> Status {
     if working_coordinators(world).next().is_some() {
         let (all, needed) = (world.config.coordinators, majority(world.config.coordinators));
-        let detail =
-            t!("A commit needs {needed} of the {all} coordinators to be working and connected.", needed, all);
+        let detail = t!(
+            "At least {needed} of the {all} coordinators must be working and connected to each other.",
+            needed,
+            all
+        );
         return Status::new(Blocked, t!("No transfer can commit."), detail);
     }
     let banks = if !forecast.late.is_empty() {
         late(world, forecast)
     } else if banks(world).any(|bank| world.is_up(bank)) {
-        t!("No running bank will be left in doubt.").to_owned()
+        t!("No running bank will be stuck in doubt.").to_owned()
     } else {
         t!("No bank is running either.").to_owned()
     };
@@ -193,11 +199,7 @@ fn side_note(world: &World, forecast: &Forecast, nodes: NodeSet) -> SideNote {
 fn evidence(world: &World, forecast: &Forecast) -> String {
     if let Some((bank, part)) = forecast.stuck.iter().find_map(|bank| Some((bank, doubt(world, bank)?))) {
         let (bank, tx) = (world.title(bank), part.tx);
-        return t!(
-            "{bank} has voted Yes on {tx}, and no process that it asks can tell it the decision.",
-            bank,
-            tx
-        );
+        return t!("{bank} voted Yes on {tx} and can't get the decision from any node it asks.", bank, tx);
     }
     best_placed(world).map_or_else(String::new, |node| {
         t!(
