@@ -55,7 +55,7 @@ fn line_view(StatusLine { report, cost, is_spoken, dispatch }: &StatusLine) -> H
             <p>
                 <b class="was-violated">{ violated }</b>{ how }
                 <span {role}><b>{ service.headline.clone() }</b>{ spaced(&service.detail) }</span>
-                <span {role} class="assumptions">{ spaced(&assumptions) }</span>
+                <span {role} class="caveat">{ spaced(&assumptions) }</span>
                 <span {role}>{ spaced(cost) }</span>
             </p>
             if let Some(dispatch) = dispatch {
