@@ -58,7 +58,7 @@ fn each_press_of_the_main_button_writes_another_value() {
 #[test]
 fn a_suggested_split_replaces_the_partition_in_one_action() {
     let mut playback = open("raft", &[]);
-    let [first, second] = [0, 1].map(|nth| {
+    let [first, second] = [2, 1].map(|nth| {
         let (_, inputs) = suggested_splits(&playback.player()).remove(nth);
         ask(&mut playback, Msg::ActAll(inputs));
         playback.player().frame().cuts.clone()

@@ -41,7 +41,7 @@ fn outage() -> Player {
 
 #[test]
 fn the_general_status_names_the_faults_and_a_remedy_that_it_has_tried() {
-    let mut player = player("zab");
+    let mut player = player("multi-paxos");
     assert_eq!(player.status().state, Working);
     to_majority(&mut player, Input::Crash);
     let status = player.status();

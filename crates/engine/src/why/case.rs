@@ -9,7 +9,7 @@ use netsplit_sim::{Input, MS, Micros, Sim, TimedInput, Trace, When};
 use netsplit_text::t;
 use std::rc::Rc;
 
-/// See [`Case::grace_us`]. This many message delays leave time for a few timeouts and retries.
+/// See [`Case::grace_us`]. This many message delays leave time for a few timeouts and new attempts.
 const GRACE_DELAYS: u64 = 100;
 const GRACE_MIN: Micros = 1_000 * MS;
 

@@ -87,9 +87,9 @@ fn the_value_stays_chosen_while_a_cut_off_proposer_tries_in_vain() {
 fn proposals_need_a_majority_of_the_acceptors() {
     let world = &mut *after_scene(&FACTORY, &ABOUT, "debit");
     for (input, state, words) in [
-        (kill(NodeId(2)), Finished, "Losing one more"),
+        (kill(NodeId(2)), Finished, "one acceptor fewer"),
         (kill(NodeId(3)), Blocked, "Restart A1."),
-        (restart(NodeId(2)), Finished, "2 of 3 acceptors"),
+        (restart(NodeId(2)), Finished, "2 of the 3 acceptors"),
         (Input::Wipe(NodeId(3)), Finished, "might not stay chosen"),
     ] {
         apply(world, &input);

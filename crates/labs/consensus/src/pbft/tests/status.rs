@@ -66,7 +66,7 @@ fn a_crash_and_a_liar_are_one_fault_too_many() {
     apply(world, &kill(R0));
     let requests = world.client_operations().len();
     for _ in 0..10 {
-        assert_status(world, Blocked, "2 of the 3 matching votes that a request needs. Restart Replica 0.");
+        assert_status(world, Blocked, "2 of the 3 matching votes it needs. Restart Replica 0.");
         work_for(world, 300 * MS);
     }
     assert!(world.client_operations().len() <= requests + 1);
@@ -83,7 +83,7 @@ fn a_slow_recovery_from_a_long_outage_is_no_violation() {
     apply(world, &kill(NodeId(1)));
     work_for(world, 70_000 * MS);
     apply(world, &restart(NodeId(1)));
-    assert_status(world, Recovering, "can take a while");
+    assert_status(world, Recovering, "might take a while");
     work_for(world, 17_000 * MS);
     assert!(world.verdicts().iter().all(|verdict| verdict.standing != PropertyStatus::Violated));
 }
@@ -92,7 +92,7 @@ fn a_slow_recovery_from_a_long_outage_is_no_violation() {
 fn a_crashed_liar_counts_once() {
     let world = &mut *opening();
     apply(world, &kill(R3));
-    assert_status(world, Working, "Replica 3 is out of action. 3 honest replicas");
+    assert_status(world, Working, "Replica 3 is out of action. A quorum needs 3, and 3 honest replicas");
 }
 
 #[test]
@@ -102,7 +102,7 @@ fn a_liar_that_votes_correctly_keeps_the_service_going() {
     apply(world, &kill(R0));
     assert_status(world, Recovering, "view change");
     work_for(world, 2_000 * MS);
-    assert_status(world, Working, "happen to help");
+    assert_status(world, Working, "happen to be cooperating");
 }
 
 #[test]

@@ -52,7 +52,7 @@ fn the_status_agrees_with_what_clients_experience() {
 #[test]
 fn reads_can_outlast_writes() {
     let world = &mut *after_scene(&FACTORY, &ABOUT, "stale-read");
-    assert_status(world, Working, "survive 2 crashes. Reads can be stale");
+    assert_status(world, Working, "survive 2 crashes. Reads might be stale");
     apply(world, &set(param::w.is(3)));
     apply(world, &kill(NodeId(0)));
     assert_status(world, Partial, "a write needs W = 3. Restart Server 1.");

@@ -117,7 +117,7 @@ fn without_a_majority_deposits_stop_when_the_lease_ends() {
     assert_status(
         &*world,
         Blocked,
-        "No deposits. 1 of 3 replicas is working, but a new lease needs 2. Restart Replica 1.",
+        "No deposits. 1 of the 3 replicas is working, but a new lease needs 2. Restart Replica 1.",
     );
 }
 

@@ -50,13 +50,13 @@ fn the_status_agrees_with_what_processes_learn() {
 fn events_must_be_concurrent_only_if_no_chain_of_messages_is_left() {
     let (world, [a, b, c]) = (&mut *after_scene(&FACTORY, &ABOUT, "who-knows-what"), [0, 1, 2].map(NodeId));
     apply(world, &cut(&[&[a], &[c]]));
-    assert_status(world, Working, "through the others");
+    assert_status(world, Working, "be relayed");
     apply(world, &Input::Cut { sides: vec![vec![b].into(), vec![a].into()], one_way: true });
-    assert_status(world, Partial, "A can still send");
+    assert_status(world, Partial, "A can get messages out");
     apply(world, &cut(&[&[a], &[b]]));
-    assert_status(world, Partial, "at A is concurrent with every new event at B and C. Heal");
+    assert_status(world, Partial, "on A is concurrent with every new event on B and C. Heal");
     apply(world, &kill(b));
-    assert_status(world, Blocked, "all concurrent");
+    assert_status(world, Blocked, "are concurrent");
 }
 
 #[test]
