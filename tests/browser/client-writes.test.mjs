@@ -94,10 +94,9 @@ pageTest("after writes on both sides of a partition, healing makes the logs conv
     page,
     "the majority commits",
     async () => {
-      const log = await cells(page, next.name);
-      // The first entry of a term is the leader's own, without a command.
-      const written = log.filter(({ epoch }) => epoch === log.at(-1).epoch).length > 1;
-      return written && log.every(({ committed }) => committed);
+      // The clients also write on their own, so a new entry isn't necessarily ours.
+      const written = /new/.test((await logs(page))[next.name]);
+      return written && (await cells(page, next.name)).every(({ committed }) => committed);
     },
     { step: 20 },
   );

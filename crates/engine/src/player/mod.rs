@@ -116,6 +116,9 @@ pub struct Player {
     /// The seek in progress, if any.
     catch_up: Option<slices::CatchUp>,
     cues: Cues,
+    /// Whether new runs get ongoing work even if they have no script. After a link with only a seed and settings
+    /// they don't, so that starting over repeats the link's run.
+    keeps_new_runs_busy: bool,
     /// The read-only branch, if any. Acting on it forks a new branch.
     protected: Option<usize>,
     /// The changes to network settings that were injected by a search.
@@ -176,6 +179,7 @@ impl Player {
             wait: None,
             catch_up: None,
             cues: Cues::None,
+            keeps_new_runs_busy: false,
             protected: None,
             undo: Vec::new(),
             frame: Rc::default(),
@@ -503,6 +507,7 @@ impl Player {
     /// # Errors
     /// Fails if the settings are invalid. The player is then left unchanged.
     pub fn add_run(&mut self, setup: Setup, inputs: Vec<TimedInput>) -> Result<(), SettingError> {
+        let gets_work = self.keeps_new_runs_busy || setup.scene.is_some() || !inputs.is_empty();
         let branch = Branch::new(setup, inputs)?;
         let action = t!("new run started").to_owned();
         let (branch_before, cursor, branches) = (self.active, self.current_instant(), self.branches.len());
@@ -514,7 +519,7 @@ impl Player {
         self.branches.push(branch);
         self.switch_branch(self.branches.len() - 1);
         self.move_playhead_to(begins);
-        if self.cues != Cues::None {
+        if self.cues != Cues::None && gets_work {
             self.start_work();
         }
         Ok(())

@@ -92,6 +92,7 @@ impl Player {
             branch.setup.scene.and_then(|id| self.lab().scene(id)).filter(|_| !branch.is_readers_own());
         let after = scene.map_or(0, |scene| scene.until).max(self.destination().at);
         self.branches[self.active].start_work(after);
+        self.keeps_new_runs_busy = true;
     }
 
     /// Ends the script's faults and repairs, because they would be mistaken for effects of the reader's `input`.

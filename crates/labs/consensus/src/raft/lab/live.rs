@@ -1,6 +1,6 @@
 //! The writes that keep Raft busy, and the changes that are worth trying on it.
 
-use super::status::{Cluster, status};
+use super::status::{Cluster, newest_leader, status};
 use crate::raft::{NodeKind, Raft};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, Live, LiveContext, MS, NodeId, Resizing, Split, Work};
@@ -48,6 +48,8 @@ fn ongoing_work(world: &World) -> Vec<Input> {
 fn splits(world: &World) -> Vec<Split> {
     let Cluster { members, leader, .. } = Cluster::of(world);
     let members: Vec<NodeId> = members.all_members().iter().collect();
+    // A suggestion replaces the present partition, so a leader that is cut off still counts.
+    let leader = leader.or_else(|| newest_leader(world, members.iter().copied()));
     // Neighbours on the ring can be separated from the rest by one line.
     let first = members.iter().position(|member| Some(*member) == leader).unwrap_or(0);
     let minority =

@@ -60,7 +60,7 @@ fn term(world: &World, server: NodeId) -> u64 {
 }
 
 /// Returns the running server that regards itself as the leader of the highest term, among `those`.
-fn newest_leader(world: &World, those: impl Iterator<Item = NodeId>) -> Option<NodeId> {
+pub fn newest_leader(world: &World, those: impl Iterator<Item = NodeId>) -> Option<NodeId> {
     let leads = |node: &NodeId| {
         server_of(&world.nodes[node.index()]).is_some_and(|it| matches!(it.role, Role::Leader(_)))
     };
