@@ -17,10 +17,12 @@ pageTest(
       await shows(page, words);
     }
     assert.equal(await page.locator(".code-hint, .code-mistake").count(), 0);
-    const before = await boxOf(node(page, "b"));
+    // The node's own box includes the halo that it has while the sentence names it.
+    const card = node(page, "b").locator(".body").first();
+    const before = await boxOf(card);
     await (await select(page, "a")).getByRole("button", { name: "Kill", exact: true }).click();
     await status(page, "a", "crashed");
-    assert.deepEqual(await boxOf(node(page, "b")), before);
+    assert.deepEqual(await boxOf(card), before);
     assert.equal(await page.locator('[data-cell="a"]').count(), 3);
     assert.doesNotMatch(await stage(page).textContent(), /votes/);
   },
