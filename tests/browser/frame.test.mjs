@@ -112,6 +112,7 @@ for (const id of ["clock-sync", "proof-of-work", "dfs", "gossip"]) {
 pageTest("Vector clocks labels the diagram's events without overlaps", { route: "#/raft?seed=42" }, async ({ page }) => {
   await seek(page, 400);
   await button(page, "Vector clocks").click();
+  await page.locator(".timeline .pull").click();
   const labels = await eventually("labels", async () => {
     const found = await inDiagram(page, ".st-clock");
     return found.length > 5 && found;

@@ -180,6 +180,16 @@ fn every_server_shows_its_clock_at_every_size() {
 }
 
 #[test]
+fn in_a_crowd_only_the_named_nodes_show_their_clocks() {
+    let player = opening(labs::find("gossip").expect("a lab"));
+    let layout = layout(&player, SIZES[0]);
+    for node in (0..player.node_names().len()).map(NodeId::from) {
+        let light = Highlights { vector_clocks: true, named: vec![node], ..Highlights::default() };
+        assert_eq!(count_clocks(&draw(&player, &layout, &light).0), 1, "{node:?}");
+    }
+}
+
+#[test]
 fn lanes_are_divided_where_the_stroke_is() {
     let player = opening(labs::find("pbft").expect("a lab"));
     let (layout, nodes) = (layout(&player, SIZES[0]), player.node_names().len());

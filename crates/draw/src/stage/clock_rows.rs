@@ -2,7 +2,7 @@
 //! room in the layout, so the protocol's state stays as it is.
 
 use super::card::CardDrawing;
-use super::geometry::{Point, Rect};
+use super::geometry::{Point, Rect, nearest_place};
 use super::layout::{Detail, Layout};
 use super::shape::{Align, Shapes, hue};
 use super::text::Font;
@@ -16,8 +16,19 @@ const HEIGHT: f64 = 16.0;
 const INSET: f64 = 4.5;
 /// The width of an entry where there is room, in px.
 const ROOMY_ENTRY: f64 = 24.0;
-/// With more entries than this, only the selected node shows its clock.
-const ENTRIES_MAX: usize = 12;
+/// The most entries on one line of the selected node's clock, and of a clock in a crowd.
+const COLUMNS_MAX: (usize, usize) = (12, 6);
+/// More servers than this are a crowd, in which only the selected node and those that the sentence names show
+/// their clocks.
+pub const ROWS_MAX: usize = 9;
+/// How far from its card a clock in a crowd can be, in px.
+const REACH: f64 = 40.0;
+
+/// Returns how many entries are left without the clients at the end.
+pub fn server_entries(picture: &Picture, nodes: usize) -> usize {
+    let last = picture.cards.iter().take(nodes).rposition(|card| card.form != CardForm::Person);
+    last.map_or(nodes, |last| last + 1)
+}
 
 /// What the rows on a stage have in common.
 pub struct ClockRows<'a> {
@@ -27,6 +38,7 @@ pub struct ClockRows<'a> {
     pub entries: usize,
     /// The width that the largest entry needs, in px.
     entry_width: f64,
+    pub is_crowd: bool,
 }
 
 impl<'a> ClockRows<'a> {
@@ -36,32 +48,71 @@ impl<'a> ClockRows<'a> {
         let largest = (0..nodes).filter_map(own).max().unwrap_or(0);
         let entry_width = Font::SmallBold.width(&largest.to_string()) + 4.0;
         let room = layout.spots.iter().take(nodes).map(|spot| spot.body.width).fold(0.0, f64::max);
-        let last_server = picture.cards.iter().take(nodes).rposition(|card| card.form != CardForm::Person);
+        let servers = server_entries(picture, nodes);
         let is_short = nodes as f64 * entry_width.max(ROOMY_ENTRY) > room - 16.0;
-        let entries = last_server.filter(|_| is_short).map_or(nodes, |last| last + 1);
-        ClockRows { player, layout, entries, entry_width }
+        let entries = if is_short { servers } else { nodes };
+        ClockRows { player, layout, entries, entry_width, is_crowd: servers > ROWS_MAX }
     }
 
     /// Draws a node's row where it covers nothing that is `taken`. Returns that place, if there is one.
     pub fn draw(&self, out: &mut Shapes, node: NodeId, taken: &[Rect]) -> Option<Rect> {
-        let has_row =
-            node.index() < self.entries && self.entries <= ENTRIES_MAX && self.layout.detail < Detail::Dot;
+        let has_row = node.index() < self.entries && self.layout.detail < Detail::Dot;
         let (spot, count) = (self.layout.spot(node).filter(|_| has_row)?, self.entries as f64);
         let width = (spot.room.width - 16.0).min(count * ROOMY_ENTRY).max(count * self.entry_width);
         let place = |top: f64| {
             Rect::new(spot.middle().x - width / 2.0, top, width, HEIGHT).pushed_inside(self.layout.size, 0.0)
         };
-        let places = [spot.port.bottom() - INSET, spot.room.bottom()].map(place);
+        // A header has less padding than a body.
+        let inset = if spot.body.height < 2.0 * HEIGHT { 2.0 } else { INSET };
+        let edges =
+            [spot.port.bottom() - inset, spot.room.bottom(), spot.port.at.y + 2.0 - HEIGHT].map(place);
+        // Between the small cards at the heads of lanes, a row could belong to either neighbour.
+        let is_cramped = count * ROOMY_ENTRY > spot.body.width || self.layout.detail == Detail::Header;
+        let lanes = self
+            .layout
+            .lanes()
+            .filter(|lanes| is_cramped && lanes.at.x >= spot.body.right() && lanes.width > 3.0 * width);
+        let on_lane = lanes.map(|lanes| {
+            [0.5, 0.0, 1.0].map(|rise| Rect::new(lanes.at.x, spot.middle().y - rise * HEIGHT, width, HEIGHT))
+        });
         let is_free = |place: &Rect| width <= self.layout.size.0 && !place.inflated(-0.5).overlaps_any(taken);
-        let place = places.into_iter().find(is_free)?;
+        let place = on_lane.into_iter().flatten().chain(edges).find(is_free)?;
         self.cells(out, node, place, (self.entries, self.entries));
+        Some(place)
+    }
+
+    /// Draws a whole clock as a block that is tied to its card and covers no card or chart. Returns its place,
+    /// if there is one.
+    pub fn draw_beside(&self, out: &mut Shapes, node: NodeId, body: Rect, taken: &[Rect]) -> Option<Rect> {
+        let (layout, count) = (self.layout, self.player.node_names().len());
+        let lines = count.div_ceil(COLUMNS_MAX.1);
+        let columns = count.div_ceil(lines);
+        let size = (columns as f64 * self.entry_width.max(HEIGHT), lines as f64 * HEIGHT);
+        let charts = layout
+            .figures
+            .iter()
+            .flatten()
+            .copied()
+            .filter(|area| *area != layout.ellipse && Some(*area) != layout.lanes());
+        let solids: Vec<Rect> =
+            layout.shown().map(|(_, spot)| spot.body.inflated(6.0)).chain(charts).collect();
+        let is_free = |place: &Rect| {
+            place.inside(layout.size)
+                && !place.overlaps_any(&solids)
+                && !place.inflated(2.0).overlaps_any(taken)
+        };
+        let around = body.inflated(REACH + size.1).widened(size.0 - size.1);
+        let place = nearest_place(size, body.middle(), &around, is_free)?;
+        let edge = body.exit(body.middle(), (place.middle() - body.middle()).unit());
+        out.line(edge, place.middle(), ("tether", ""));
+        self.cells(out, node, place, (count, columns));
         Some(place)
     }
 
     /// Draws all entries of the selected node's clock, whatever they cover. Returns their place.
     pub fn draw_in_full(&self, out: &mut Shapes, node: NodeId, card: &CardDrawing) -> Rect {
         let (count, step) = (self.player.node_names().len(), self.entry_width.max(ROOMY_ENTRY));
-        let columns = count.min(ENTRIES_MAX).min((self.layout.size.0 / step) as usize).max(1);
+        let columns = count.min(COLUMNS_MAX.0).min((self.layout.size.0 / step) as usize).max(1);
         let (width, height) = (columns as f64 * step, count.div_ceil(columns) as f64 * HEIGHT);
         let top = card.text_bounds().map(|text| text.bottom()).fold(card.body.bottom() - INSET, f64::max);
         let place = Rect::new(card.body.middle().x - width / 2.0, top, width, height)
@@ -93,6 +144,14 @@ impl<'a> ClockRows<'a> {
             row.text(&entry.to_string(), (cell.middle(), Align::Middle), Font::SmallBold, ("", ""));
         }
         let name = player.node_names()[node.index()].clone();
-        out.group(vec![("data-clock-of", name), ("aria-hidden", "true".to_owned())], row);
+        let is_whole = count == player.node_names().len();
+        out.group(
+            vec![
+                ("data-clock-of", name),
+                ("data-whole-clock", is_whole.to_string()),
+                ("aria-hidden", "true".to_owned()),
+            ],
+            row,
+        );
     }
 }

@@ -119,7 +119,8 @@ fn seam(out: &mut Shapes, line: &CutLine, words: &[Rect], is_selected: bool) {
     if let Some((at, way)) = one_way_arrow(line) {
         let mut sign = Shapes::default();
         sign.circle(Point::default(), 13.0, ("", ""));
-        sign.path("M-8 0H5M1 -4L5 0L1 4M8 -5V5".to_owned(), ("", ""));
+        // An arrow that is struck out, as on a road sign.
+        sign.path("M-8 0H9M5.5 -3.5L9 0L5.5 3.5M-9 -9L9 9".to_owned(), ("", ""));
         let turn =
             format!("{} rotate({})", translate(at.x, at.y), px(libm::atan2(way.y, way.x).to_degrees()));
         shapes.group(vec![("class", "one-way".to_owned()), ("transform", turn)], sign);
@@ -159,10 +160,15 @@ fn button(line: &CutLine, layout: &Layout, taken: &[Rect]) -> Rect {
         let on_line = places.iter().copied().filter(is_free).max_by(lowest);
         on_line.or_else(|| nearest_place((width, BUTTON_HEIGHT), end.middle(), &layout.bounds(), is_free))
     };
-    [taken, &cards].into_iter().find_map(clear_of).unwrap_or(end)
+    // The reader might switch on vector clocks, which hang below the cards.
+    let clocks: Vec<Rect> =
+        layout.shown().map(|(_, spot)| spot.room.moved(Point::new(0.0, 16.0)).widened(16.0)).collect();
+    let roomy =
+        places.iter().copied().filter(|place| !place.overlaps_any(taken) && !place.overlaps_any(&clocks));
+    roomy.max_by(lowest).or_else(|| [taken, &cards].into_iter().find_map(clear_of)).unwrap_or(end)
 }
 
-/// Says what the line is, near its top left end, if there is room beside it.
+/// Says what the line is, near its top left end, beside it if there is room and otherwise on it.
 fn caption(out: &mut Shapes, line: &CutLine, layout: &Layout, taken: &[Rect]) {
     let text = t!("network partition");
     let points = || line.lines.iter().flatten().copied();
@@ -173,7 +179,15 @@ fn caption(out: &mut Shapes, line: &CutLine, layout: &Layout, taken: &[Rect]) {
             && points().any(|point| place.distance_to(point) < 30.0)
     };
     let size = (Font::SmallBold.width(text), Font::SmallBold.height());
-    if let Some(place) = nearest_place(size, end, &layout.bounds().inflated(-6.0), is_free) {
+    let on_line = || {
+        let steps = line.lines.iter().flat_map(|points| along(points, 4.0));
+        let steps = steps.flat_map(|at| [0.0, 6.0, -6.0].map(|down| at + Point::new(0.0, down)));
+        let mut places = steps.map(|at| Rect::around(at, size.0, size.1).pushed_inside(layout.size, 6.0));
+        let place = places.find(|place| !place.widened(4.0).overlaps_any(taken))?;
+        out.rect(place.widened(4.0), 6.0, ("blank", ""));
+        Some(place)
+    };
+    if let Some(place) = nearest_place(size, end, &layout.bounds().inflated(-6.0), is_free).or_else(on_line) {
         out.text(text, (place.middle(), Align::Middle), Font::SmallBold, ("toned halo", "tone-bad"));
     }
 }

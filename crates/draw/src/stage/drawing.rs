@@ -167,12 +167,18 @@ fn draw_clocks(stage: &Stage, out: &mut Drawing) {
     let mut taken: Vec<Rect> =
         out.cards.iter().flatten().flat_map(CardDrawing::text_bounds).chain(loose).collect();
     taken.extend(out.close_up.as_ref().map(|card| card.body));
-    let others =
-        (0..stage.player.node_names().len()).map(NodeId::from).filter(|node| Some(*node) != selected);
+    taken.extend(&stage.cuts.buttons);
+    let others = (0..stage.player.node_names().len())
+        .map(NodeId::from)
+        .filter(|node| Some(*node) != selected && (!rows.is_crowd || stage.light.named.contains(node)));
     for node in selected.into_iter().chain(others).filter(|node| !stage.light.dims(*node)) {
         let Some(Some(card)) = out.cards.get_mut(node.index()) else { continue };
         let place = if Some(node) == selected {
-            Some(rows.draw_in_full(&mut out.messages, node, out.close_up.as_ref().unwrap_or(card)))
+            let card = out.close_up.as_ref().unwrap_or(card);
+            let beside = rows.is_crowd.then(|| rows.draw_beside(&mut out.messages, node, card.body, &taken));
+            beside.flatten().or_else(|| Some(rows.draw_in_full(&mut out.messages, node, card)))
+        } else if rows.is_crowd {
+            rows.draw_beside(&mut out.messages, node, card.body, &taken)
         } else {
             rows.draw(&mut out.messages, node, &taken)
         };

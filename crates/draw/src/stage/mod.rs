@@ -5,7 +5,7 @@ pub mod arrange;
 pub mod beside;
 pub mod branches;
 pub mod card;
-mod clock_rows;
+pub mod clock_rows;
 mod contour;
 pub mod cut;
 pub mod cut_line;

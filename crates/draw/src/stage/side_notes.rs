@@ -116,7 +116,8 @@ pub fn write(
             is_allowed,
         )?;
         let (mut shapes, tone) = (Shapes::default(), if note.is_working { "tone-good" } else { "tone-bad" });
-        if layout.lanes().is_some_and(|lanes| lanes.overlaps(&place)) {
+        // Links and messages pass beneath a note that lies on lanes or is squeezed between cards.
+        if font == Font::SmallBold || layout.lanes().is_some_and(|lanes| lanes.overlaps(&place)) {
             shapes.rect(place.inflated(2.0).widened(3.0), 6.0, ("soft", tone));
         }
         shapes.lines(&rows, place.middle(), font, ("toned", tone));

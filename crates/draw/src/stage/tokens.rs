@@ -267,7 +267,7 @@ impl Placer<'_> {
             _ => self.free_on_route(wanted.flight, width, height).map(|free| free.middle()),
         };
         let Some(at) = at else { return false };
-        let left = at.x - if wanted.slot.is_some() { first } else { width } / 2.0;
+        let left = at.x - if wanted.slot.is_some() && is_landing { first } else { width } / 2.0;
         let left = within(left, self.stage.at.x, self.stage.right() - width);
         token.bounds = Rect::new(left, at.y - height / 2.0, width, height);
         let (mut x, mut tiles, mut covered) = (left, Shapes::default(), None::<Rect>);

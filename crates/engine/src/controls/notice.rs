@@ -79,7 +79,9 @@ impl Notice {
     pub fn for_vector_clocks(player: &Player) -> Option<Notice> {
         // The cards of more than seven nodes might be too small for their clocks.
         let words = if player.node_titles().len() <= 7 {
-            t!("Each node counts the events that it knows of, with one number per node.")
+            t!(
+                "Each node counts the events that it knows of, with one number per node. Outlines mark changes."
+            )
         } else {
             t!("Each node counts the events that it knows of. Select a node to see its clock.")
         };

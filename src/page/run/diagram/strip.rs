@@ -9,9 +9,6 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// The height of a lane that has vector clocks above it, in px.
-const CLOCK_LANE: f64 = 26.0;
-
 #[derive(Properties, PartialEq)]
 pub struct StripProps {
     pub diagram: DiagramProps,
@@ -29,11 +26,6 @@ fn set_length(grip: &NodeRef, property: &str, length: Option<f64>) -> Option<()>
 pub fn DiagramStrip(props: &StripProps) -> Html {
     let grip = use_node_ref();
     let is_open = props.is_open;
-    let lanes = props.diagram.player.get().node_names().len() as f64;
-    let for_clocks = props.diagram.shows_vector_clocks.then_some((lanes * CLOCK_LANE + 16.0).min(SLIM - 1.0));
-    use_effect_with((grip.clone(), for_clocks), |(grip, height)| {
-        set_length(grip, "--for-clocks", *height).unwrap_or_default();
-    });
     let onpointerdown = Callback::from(|event: PointerEvent| {
         event.prevent_default();
         let _ = event.target_unchecked_into::<Element>().set_pointer_capture(event.pointer_id());

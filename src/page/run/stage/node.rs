@@ -74,6 +74,7 @@ pub fn NodeCard(props: &NodeProps) -> Html {
             on_focus.emit(node);
         })
     };
+    let emphasis = if card.is_person && props.emphasis == "named" { "named-person" } else { props.emphasis };
     let mut rings = Shapes::default();
     rings.rect(
         card.outline().inflated(3.5),
@@ -81,7 +82,7 @@ pub fn NodeCard(props: &NodeProps) -> Html {
         ("focus", if props.selected { "selected" } else { "" }),
     );
     html! {
-        <g class={class!("seat", card.tone, facts.health.as_str(), props.emphasis)} transform={translate(card.body.at.x, card.body.at.y)}>
+        <g class={class!("seat", card.tone, facts.health.as_str(), emphasis)} transform={translate(card.body.at.x, card.body.at.y)}>
             <g class="node" role="button" tabindex={if props.stop { "0" } else { "-1" }} aria-label={spoken}
                 aria-description={description} aria-pressed={props.selected.to_string()}
                 data-node={facts.name.clone()} data-seat={node.0.to_string()} data-role={facts.role}

@@ -35,6 +35,9 @@ pub struct StageProps {
 
 impl StageProps {
     pub(super) fn viewport(&self) -> Viewport {
-        Viewport { size: self.size, insets: self.insets.unwrap_or((8.0, 8.0)), big: self.big }
+        let (top, bottom) = self.insets.unwrap_or((8.0, 8.0));
+        // Clocks hang below the lowest cards. The picture moves up, because shrinking might cost it detail.
+        let rise = if self.light.vector_clocks { top.min(5.0) } else { 0.0 };
+        Viewport { size: self.size, insets: (top - rise, bottom + rise), big: self.big }
     }
 }

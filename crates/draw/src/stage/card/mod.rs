@@ -56,6 +56,8 @@ pub struct CardDrawing {
     pub corner: f64,
     /// The CSS class of the card's colour.
     pub tone: &'static str,
+    /// Whether the card is drawn as a person, and so has no outline.
+    pub is_person: bool,
     /// The outline and the fill, which the reader clicks.
     pub ground: Shapes,
     pub contents: Shapes,
@@ -219,10 +221,19 @@ impl CardDrawing {
             self.ground.path(data, style);
         }
         let y = HEADER / 2.0 + 0.5;
+        let below_icon = self.contents.0.len();
+        let has_icon = self.icon(card, Point::new(15.0, y), 0.9, cx);
         if let Some(number) = card.hue.filter(|_| !card.is_tinted) {
-            self.contents.rect(Rect::around(Point::new(15.0, y), 19.0, 19.0), 4.0, ("cell", hue(number)));
+            // Without an icon, the title leaves room for only a stripe.
+            let (x, width, height) = if has_icon { (15.0, 19.0, 19.0) } else { (4.5, 4.0, 15.0) };
+            self.contents.rect(
+                Rect::around(Point::new(x, y), width, height),
+                f64::min(4.0, width / 2.0),
+                ("cell", hue(number)),
+            );
+            self.contents.0.swap(below_icon, below_icon + usize::from(has_icon));
         }
-        let left = if self.icon(card, Point::new(15.0, y), 0.9, cx) { 28.0 } else { PADDING.0 };
+        let left = if has_icon { 28.0 } else { PADDING.0 };
         let right = width - PADDING.0;
         let title = Font::Bold.fitted(&card.title, right - left);
         let used = self.contents.text(&title, (Point::new(left, y), Align::Start), Font::Bold, ("", ""));

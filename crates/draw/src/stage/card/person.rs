@@ -15,6 +15,7 @@ const TAIL: f64 = 7.0;
 
 /// Draws a person. `room` is all the room that the card has, relative to its body.
 pub fn draw(out: &mut CardDrawing, card: &Card, room: Rect, detail: Detail, cx: CardContext) {
+    out.is_person = true;
     let outline = out.outline();
     let middle = Point::new(outline.middle().x, 18.5);
     out.ground.rect(outline, out.corner, ("hit", ""));

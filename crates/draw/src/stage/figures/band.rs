@@ -13,6 +13,10 @@ pub fn draw(out: &mut Shapes, highlighted: &NodeSet, layout: &Layout) {
         let way = layout.spot(card).map_or(middle, |spot| spot.room.middle()) - middle;
         libm::atan2(way.x / radii.x.max(1.0), -way.y / radii.y.max(1.0))
     };
+    // A card with nothing to show shrinks to its header, so the band runs through the headers.
+    let heights = layout.ring.iter().filter_map(|card| layout.spot(*card)).map(|spot| spot.room.height);
+    let rise = heights.reduce(f64::min).map_or(0.0, |height| (height / 2.0 - 18.0).max(0.0));
+    let middle = middle - Point::new(0.0, rise);
     // With no card at its bottom, the ellipse can reach below the stage.
     let depth = radii.y.min(layout.size.1 - 10.0 - middle.y);
     for (from, to) in layout.ring.iter().zip(layout.ring.iter().cycle().skip(1)) {
