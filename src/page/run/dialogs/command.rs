@@ -72,7 +72,8 @@ pub fn CommandForm(props: &Props) -> Html {
                 let options = node_options(&player, command, argument, *target);
                 let value = chosen(&options, &value).to_owned();
                 let option = |name: &String| {
-                    let text = if name.is_empty() { t!("any") } else { name };
+                    let place = player.node_names().iter().position(|known| known == name);
+                    let text = place.map_or(t!("any"), |place| player.node_titles()[place].as_str());
                     html! { <option key={name.clone()} value={name.clone()} selected={*name == value}>{ text }</option> }
                 };
                 html! {

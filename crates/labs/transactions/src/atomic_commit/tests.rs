@@ -128,7 +128,7 @@ fn while_banks_are_blocked_termination_is_pending_and_the_lock_is_shown() {
     assert_eq!((&*bank.title, &*bank.status), ("Bank A", "in doubt · blocked"));
     assert_eq!((&*account.value, &*account.suffix, account.is_locked), ("€100", "−€30", true));
     assert_eq!(note.since, Some(120 * MS));
-    assert_eq!(coordinator_card(&*world), (vec![(0, 0)], "no decision".to_owned()));
+    assert_eq!(coordinator_card(&*world), (vec![(0, 0)], "T1: no decision".to_owned()));
 }
 
 /// Returns the first coordinator's tallies, as pairs of Yes and No, and what the picture says is on its disk.

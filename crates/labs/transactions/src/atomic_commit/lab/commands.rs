@@ -25,7 +25,7 @@ pub const COMMANDS: &[(CommandSpec, CommandParser<Commit>)] = &[
                     default: "p1",
                     kind: ArgumentKind::NodeOfRole("participant"),
                 },
-                ArgumentSpec { name: msg!("to"), default: "p2", kind: ArgumentKind::Text(BANKS_MAX) },
+                ArgumentSpec { name: msg!("to"), default: "B", kind: ArgumentKind::Text(BANKS_MAX) },
                 ArgumentSpec { name: msg!("amount"), default: "30", kind: ArgumentKind::Text(AMOUNT_DIGITS) },
             ],
         },
@@ -44,16 +44,24 @@ pub const COMMANDS: &[(CommandSpec, CommandParser<Commit>)] = &[
     ),
 ];
 
+/// Finds a bank by its name on the stage (`Bank B` or `B`), or by its short name (`p2`).
+fn find_bank(name: &str, names: &[String]) -> Option<NodeId> {
+    match name.trim().trim_start_matches("Bank ").as_bytes() {
+        [letter @ b'A'..=b'Z'] => find_node_by_name(&format!("p{}", letter - b'A' + 1), "p", names),
+        _ => find_node_by_name(name, "p", names),
+    }
+}
+
 fn transfer(line: &CommandCall, names: &[String]) -> Result<Transfer, CommandError> {
     let a_bank = t!("a bank, for example p1");
     let from = line
         .node_arg("from", "p", names, a_bank)?
         .ok_or_else(|| line.invalid_argument_error("from", a_bank))?;
-    let to = line.arg("to").unwrap_or_default().split(',').map(|name| find_node_by_name(name, "p", names));
+    let to = line.arg("to").unwrap_or_default().split(',').map(|name| find_bank(name, names));
     let to: Option<Vec<NodeId>> = to.collect();
     let to = to
         .filter(|to| !to.contains(&from))
-        .ok_or_else(|| line.invalid_argument_error("to", t!("other banks, for example p2 or p2,p3")))?;
+        .ok_or_else(|| line.invalid_argument_error("to", t!("other banks, for example B or B,C")))?;
     let digits = line.arg("amount").map(str::trim).filter(|digits| digits.len() <= AMOUNT_DIGITS);
     let amount = digits.and_then(|digits| digits.parse().ok()).filter(|amount| *amount > 0);
     let amount =

@@ -76,16 +76,18 @@ fn successor(world: &World) -> Option<NodeId> {
 pub fn payload(message: &Message, to: NodeId, world: &World) -> PayloadContent {
     let has_taken_over = matches!(world.node(to).state, Some(Commit::Participant(bank))
         if bank.parts.iter().any(|part| part.leading.is_some()));
+    let tx = message.tx;
     let text = match message.body {
         Body::UrElected if has_taken_over => return PayloadContent::Hidden,
-        Body::VoteReq(_) => t!("Can you commit?"),
-        Body::Vote(true) | Body::Prepared(_) => t!(vote: "Yes"),
-        Body::Vote(false) => t!(vote: "No"),
-        Body::DecisionReq => t!("What was decided?"),
-        Body::UrElected | Body::TakeOver(_) => t!("Take over"),
-        Body::StateReq => t!("Your state?"),
-        Body::State(state) => tr(word(state)),
-        _ => message.style().kind.text(),
+        Body::VoteReq(_) => t!("Can {tx} commit?", tx),
+        Body::Vote(true) | Body::Prepared(_) => format!("{tx}: {}", t!(vote: "Yes")),
+        Body::Vote(false) => format!("{tx}: {}", t!(vote: "No")),
+        Body::DecisionReq => t!("Decision on {tx}?", tx),
+        Body::Decision(_) | Body::Ack => message.label(),
+        Body::UrElected | Body::TakeOver(_) => t!("Take over").to_owned(),
+        Body::StateReq => t!("Your state?").to_owned(),
+        Body::State(state) => tr(word(state)).to_owned(),
+        _ => message.style().kind.text().to_owned(),
     };
-    PayloadContent::Text(text.to_owned())
+    PayloadContent::Text(text)
 }

@@ -1,7 +1,9 @@
 //! A bank's card: its account, the lock on it, and what the bank is waiting for.
 
 use super::{WIDTH, World, successor};
-use crate::atomic_commit::{Commit, Config, Decision, Disk, Event, Participation, Record, Stage, Timer};
+use crate::atomic_commit::{
+    Commit, Config, Decision, Disk, Event, Participation, Record, Stage, Timer, Transfer, Tx,
+};
 use netsplit_sim::{Card, Icon, NodeId, Note, Part, Row, STOPWATCH, Tone};
 use netsplit_text::t;
 
@@ -13,8 +15,10 @@ pub fn card(world: &World, node: NodeId) -> Card {
     };
     let parts = bank.map_or(&[][..], |bank| &bank.parts[..]);
     let voted = parts.iter().find(|part| part.stage != Stage::Waiting);
+    let prepared = if bank.is_none() { prepared_on_disk(disk) } else { None };
+    let transfer = voted.map(|part| part.transfer).or(prepared.map(|(_, transfer)| transfer));
     let account = Row {
-        suffix: voted.map(|part| change(part.transfer.change(node))).unwrap_or_default(),
+        suffix: transfer.map(|transfer| change(transfer.change(node))).unwrap_or_default(),
         is_locked: parts.iter().any(|part| part.locked),
         is_large: true,
         ..Row::new(t!("Account"), format!("€{}", disk.balance))
@@ -23,7 +27,7 @@ pub fn card(world: &World, node: NodeId) -> Card {
         (Some(part), _) if world.config.is_three_phase() => knowledge(part, world.config),
         (Some(part), _) => Note { since: Some(world.true_time(node, part.since)), ..waiting(part) },
         (None, Some(bank)) if bank.refuses => Note::toned(t!("Will vote No."), Tone::Bad),
-        (None, _) => last_record(disk, bank.is_some()),
+        (None, _) => prepared.map_or_else(|| last_record(disk, bank.is_some()), |(tx, _)| vote_on_disk(tx)),
     };
     let queued = parts.iter().find(|part| part.stage == Stage::Waiting);
     let queued = queued.map(|part| Note::toned(t!("{tx} waits for the lock", tx = part.tx), Tone::Bad));
@@ -67,11 +71,11 @@ fn status(part: &Participation, role: &str, config: &Config) -> String {
 
 /// Says where a bank stands after its Yes vote in two-phase commit, and for how long it has held the lock.
 fn waiting(part: &Participation) -> Note {
-    let time = STOPWATCH;
+    let (time, tx) = (STOPWATCH, part.tx);
     match part.rounds {
         _ if !part.locked => Note::toned(t!("Voted Yes, but holds no lock."), Tone::Bad),
-        0 => Note::new(t!("Locked for {time}. Has voted Yes.", time)),
-        _ => Note::toned(t!("Locked for {time}. Can't decide alone.", time), Tone::Bad),
+        0 => Note::new(t!("Locked for {time}. Voted Yes on {tx}.", time, tx)),
+        _ => Note::toned(t!("Locked for {time}. Can't decide {tx} alone.", time, tx), Tone::Bad),
     }
 }
 
@@ -113,6 +117,20 @@ fn durable_record(disk: &Disk, is_up: bool) -> Option<Record> {
     disk.log.iter().nth_back(unforced as usize).copied()
 }
 
+/// Returns the transfer about which a crashed bank will be in doubt when it restarts.
+fn prepared_on_disk(disk: &Disk) -> Option<(Tx, Transfer)> {
+    let mut forced = disk.log.iter().rev().skip((disk.log.len() - disk.log.forced()) as usize);
+    let newest = forced.find_map(|record| match record.event {
+        Event::Yes(prepared) => Some((record.tx, prepared.transfer)),
+        _ => None,
+    });
+    newest.filter(|(tx, _)| disk.decision(*tx).is_none())
+}
+
+fn vote_on_disk(tx: Tx) -> Note {
+    Note::new(t!("Its Yes vote on {tx} is on disk.", tx))
+}
+
 fn last_record(disk: &Disk, is_up: bool) -> Note {
     let Some(record) = durable_record(disk, is_up) else {
         return Note::new(t!("No transfer yet"));
@@ -121,7 +139,7 @@ fn last_record(disk: &Disk, is_up: bool) -> Note {
     match record.event {
         Event::Decided(Decision::Commit) => Note::toned(t!("{tx} committed", tx), Tone::Good),
         Event::Decided(Decision::Abort) => Note::toned(t!("{tx} aborted", tx), Tone::Bad),
-        Event::Yes(_) | Event::Ready(_) => Note::new(t!("Its Yes vote on {tx} is on disk.", tx)),
+        Event::Yes(_) | Event::Ready(_) => vote_on_disk(tx),
         Event::Start(_) | Event::End | Event::Acceptor(_) => Note::default(),
     }
 }

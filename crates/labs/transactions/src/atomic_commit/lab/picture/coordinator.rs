@@ -2,7 +2,7 @@
 
 use super::{WIDTH, World};
 use crate::atomic_commit::{
-    ActiveTransaction, Commit, Config, Decision, Disk, Event, Phase, Replies, Timer, Tx,
+    ActiveTransaction, Commit, Config, Decision, Disk, Event, Phase, Replies, Stage, Timer, Tx,
 };
 use netsplit_kit::quorum::{Tally, majority};
 use netsplit_sim::{Card, Icon, NodeId, Note, Part, Row, Tone, Votes};
@@ -18,9 +18,15 @@ pub fn card(world: &World, node: NodeId) -> Card {
     let tx = active.map(|run| run.tx).or_else(|| newest(me.disk, node, config));
     let decision = tx.and_then(|tx| decision(me.disk, tx));
     let mut parts = tallies(world, node, tx, active);
-    let name = if config.is_three_phase() { t!("3. outcome") } else { t!("on disk") };
-    parts
-        .push(Part::Row(Row { name: name.to_owned(), ..on_disk(me.disk, tx, decision, me.state.is_some()) }));
+    let (name, shown) = if config.is_three_phase() {
+        (t!("3. outcome"), tx)
+    } else {
+        (t!("on disk"), awaited(world, node).or(tx))
+    };
+    parts.push(Part::Row(Row {
+        name: name.to_owned(),
+        ..on_disk(me.disk, shown, me.state.is_some(), config)
+    }));
     let timers = active.map(|run| [Timer::Votes(run.tx), Timer::Acks(run.tx)]);
     let card = Card {
         icon: Icon::Flag,
@@ -32,6 +38,19 @@ pub fn card(world: &World, node: NodeId) -> Card {
         ..world.card(node)
     };
     if config.replicated { replica(card, active, decision, config) } else { card }
+}
+
+/// Returns the oldest of a coordinator's transactions about which a bank is in doubt. Its decision stays in view
+/// while the next transaction collects votes.
+fn awaited(world: &World, coordinator: NodeId) -> Option<Tx> {
+    let parts = world.nodes.iter().flat_map(|slot| match &slot.state {
+        Some(Commit::Participant(bank)) => &bank.parts[..],
+        _ => &[],
+    });
+    parts
+        .filter(|part| part.stage != Stage::Waiting && part.tx.coordinator == coordinator)
+        .map(|part| part.tx)
+        .min()
 }
 
 /// Returns the newest transaction that a coordinator has begun or, as a replica, has heard of.
@@ -87,22 +106,24 @@ fn tallies(world: &World, node: NodeId, tx: Option<Tx>, active: Option<&ActiveTr
     let tally = |yes: Tally, no: Tally, needed, label: &str| {
         Part::Tally(Votes { yes: yes.count(), no: no.count(), voters, needed, label: label.to_owned() })
     };
-    let mut parts = vec![tally(replies.yes, replies.no, voters, t!("votes received"))];
+    let label = tx.map_or_else(|| t!("votes received").to_owned(), |tx| t!("votes on {tx}", tx));
+    let mut parts = vec![tally(replies.yes, replies.no, voters, &label)];
     if config.presumed_abort {
         parts.push(tally(replies.acks, Tally::default(), voters, t!("ACKs received")));
     }
     parts
 }
 
-fn on_disk(disk: &Disk, tx: Option<Tx>, decision: Option<Decision>, is_up: bool) -> Row {
+fn on_disk(disk: &Disk, tx: Option<Tx>, is_up: bool, config: &Config) -> Row {
     let row = |value: String, tone| Row { value, tone, ..Row::default() };
     let Some(tx) = tx else { return row("–".to_owned(), None) };
     let mut unforced = disk.log.from(disk.log.forced());
     let is_forced = !unforced.any(|record| record.tx == tx && matches!(record.event, Event::Decided(_)));
-    match decision.filter(|_| is_forced) {
+    match decision(disk, tx).filter(|_| is_forced) {
         Some(Decision::Commit) => row(t!("commit {tx}", tx), Some(Tone::Good)),
         Some(Decision::Abort) => row(t!("abort {tx}", tx), Some(Tone::Bad)),
-        None => row(t!("no decision").to_owned(), (!is_up).then_some(Tone::Bad)),
+        None if config.is_three_phase() => row(t!("no decision").to_owned(), (!is_up).then_some(Tone::Bad)),
+        None => row(t!("{tx}: no decision", tx), (!is_up).then_some(Tone::Bad)),
     }
 }
 
