@@ -17,6 +17,8 @@ pub struct Progress {
     /// N when the request began.
     pub replicas: u64,
     pub is_stale: bool,
+    /// Whether a stale read has missed only a concurrent write.
+    pub is_incomplete: bool,
     is_answered: bool,
 }
 

@@ -229,6 +229,22 @@ impl Monitors {
         pending.is_some_and(|pending| pending.must.iter().any(is_missed))
     }
 
+    /// If no write has replaced any of the versions in `kept`, returns a concurrent value that they lack.
+    pub(super) fn missing_sibling(
+        &self,
+        nodes: &[NodeState<Quorum>],
+        key: &str,
+        kept: &Siblings,
+    ) -> Option<Rc<str>> {
+        let stored = || nodes.iter().flat_map(|slot| slot.disk.copies(key)).flat_map(Siblings::iter);
+        let is_replaced = kept.iter().any(|old| stored().any(|new| new.past.contains(old.dot)));
+        if is_replaced || kept.is_empty() || self.last_write_has_won || self.are_numbers_reused {
+            return None;
+        }
+        let missing = stored().filter(|other| !kept.cover(other.dot) && !is_tombstone(other));
+        missing.max_by_key(|other| other.stamp).map(|other| other.value.clone())
+    }
+
     fn has_changed(&mut self, node: NodeId, changes: u32) -> bool {
         if self.changes.len() <= node.index() {
             self.changes.resize(node.index() + 1, 0);
@@ -341,6 +357,11 @@ impl Monitors {
         let (client, key, value) = (operation.client, operation.key.as_str(), &*missing.version.value);
         let line = if value == TOMBSTONE {
             story::STALE_DELETE.fill_placeholders([client.into(), key.into()])
+        } else if self.missing_sibling(seen.nodes, key, found).is_some() {
+            if let Some(progress) = self.activity.requests.get_mut(&client) {
+                progress.is_incomplete = true;
+            }
+            story::STALE_CONFLICT.fill_placeholders([client.into(), key.into(), value.into()])
         } else {
             story::STALE.fill_placeholders([client.into(), key.into(), value.into()])
         };

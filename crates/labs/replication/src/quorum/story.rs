@@ -34,6 +34,7 @@ netsplit_sim::story! {
     DELETES "quorum.deletes" "{0} deletes {2} by asking {1} to write a tombstone (†), a version that marks the key as deleted." => "delete requested";
     FOUND_TOMBSTONE "quorum.found-tombstone" "{0} gets no value for {2}: the newest version that {1} has found is a tombstone." => "client answered" => "request completed";
     PURGES "quorum.purges" "The grace period has expired, so {0} purges the tombstone for {1} and forgets the delete." => "tombstone purged";
+    STALE_CONFLICT "quorum.stale-conflict" "{0} reads only one side of a conflict: the concurrent write {1} = {2} was acknowledged too, but is missing." => "stale read";
     STALE_DELETE "quorum.stale-delete" "{0} reads stale data: {1} was deleted before the read began." => "stale read";
     RESURRECTED "quorum.resurrected" "{1} = {2} was deleted, but {0} now stores it again: the value has been resurrected.";
 }

@@ -104,7 +104,8 @@ impl Store {
         }
         store.isolate(quorum);
         let version = store.get(quorum[0]).unwrap_or(0);
-        let is_stale = store.run.trace().story.iter_from(told).any(|record| record.line.id == "quorum.stale");
+        let is_stale =
+            store.run.trace().story.iter_from(told).any(|record| record.line.id.starts_with("quorum.stale"));
         Read { store, quorum: quorum.to_vec(), version, is_stale }
     }
 

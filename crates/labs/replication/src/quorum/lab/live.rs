@@ -53,6 +53,9 @@ fn write(world: &World, client: NodeId) -> Work {
 /// The clients take turns, and each of them alternates between reading and writing.
 fn next_request(world: &World) -> Option<Input> {
     let (client, reach) = (idle_client(world).filter(|_| world.config.rate == 0)?, main_key(world));
+    if is_conflict_settling(&reach) {
+        return None;
+    }
     let (access, latest) = (reach.access(client), world.latest_operation(client));
     let mut copies = world.nodes.iter().flat_map(|slot| slot.disk.copies(reach.key));
     let is_piling_up = access.write == Success::Never && copies.any(|copy| copy.len() >= SIBLINGS_MAX);
@@ -60,6 +63,15 @@ fn next_request(world: &World) -> Option<Input> {
         return Some(write(world, client).input);
     }
     Some(run_command(client, "read", &[("to", world.name(access.coordinator)), ("key", reach.key)]))
+}
+
+/// Whether a write that resolves siblings might still be on a slow link. A client that overtook it would merge the
+/// same siblings again, and the two results would conflict in turn, for ever.
+fn is_conflict_settling(reach: &Reach) -> bool {
+    let world = reach.world;
+    let running = reach.voters().filter(|node| world.is_up(*node));
+    running.flat_map(|node| world.node(node).disk.copies(reach.key)).any(|copy| copy.len() > 1)
+        && world.last_command_at.is_some_and(|at| world.now < at + reach.replication_lag())
 }
 
 fn splits(world: &World) -> Vec<Split> {

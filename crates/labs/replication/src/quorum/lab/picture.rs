@@ -18,6 +18,8 @@ type World<'a> = PictureContext<'a, Quorum>;
 
 /// The initials match the values that the clients write: a1, b1 and so on.
 const PEOPLE: [&str; 6] = ["Ann", "Ben", "Cleo", "Dan", "Eve", "Finn"];
+/// The longest value that fits into a remark on a card, in characters.
+const SHORT_VALUE: usize = 5;
 
 pub fn title(node: NodeId, config: &Config) -> Option<String> {
     match node.index().checked_sub(config.nodes as usize) {
@@ -101,7 +103,15 @@ fn holding(world: &World, node: NodeId, key: &str) -> Option<Holding> {
     }
     let kept = disk.store.get(key).unwrap_or(&none);
     let remark = match () {
-        () if is_stale(world, node, key, kept) => Some((Tone::Bad, t!("stale").to_owned())),
+        () if is_stale(world, node, key, kept) => {
+            Some(match world.monitors.missing_sibling(world.nodes, key, kept) {
+                Some(value) if value.len() <= SHORT_VALUE => {
+                    (Tone::Candidate, t!("missing {value}", value = &*value))
+                }
+                Some(_) => (Tone::Candidate, t!("incomplete").to_owned()),
+                None => (Tone::Bad, t!("stale").to_owned()),
+            })
+        }
         () if is_deleted(kept) => Some((Tone::Candidate, t!("tombstone").to_owned())),
         () if kept.len() > 1 => Some((Tone::Candidate, t!("siblings").to_owned())),
         () => None,
@@ -184,6 +194,9 @@ fn bubble(operation: &Operation, progress: Progress) -> Bubble {
     let found = |value: &Option<String>| value.as_deref().map_or_else(|| t!("no value").to_owned(), pair);
     match outcome {
         None => Bubble::new(t!("Reading {key}", key)),
+        Some(Outcome::Ok(value)) if progress.is_incomplete => {
+            Bubble::bad(t!("Incomplete: {what}", what = found(value)))
+        }
         Some(Outcome::Ok(value)) if progress.is_stale => {
             Bubble::bad(t!("Stale read: {what}", what = found(value)))
         }
@@ -212,7 +225,9 @@ fn carried(message: &Message, (from, to): (NodeId, NodeId), world: &World) -> Op
             value(
                 key,
                 found,
-                world.monitors.misses_earlier_write(to, found) && is_stale(world, from, key, found),
+                world.monitors.misses_earlier_write(to, found)
+                    && is_stale(world, from, key, found)
+                    && world.monitors.missing_sibling(world.nodes, key, found).is_none(),
             )
         }
         _ => None,

@@ -66,6 +66,13 @@ impl Reach<'_> {
         self.world.are_connected(asker, server) && !self.world.is_disk_stalled(server) && !self.is_all_lost()
     }
 
+    /// Returns how long a write can take from one replica to another that it can reach, in µs.
+    pub fn replication_lag(&self) -> Micros {
+        let links = self.voters().flat_map(|from| self.voters().map(move |to| (from, to)));
+        let open = links.filter(|(from, to)| from != to && self.answers(*from, *to));
+        open.map(|(from, to)| self.world.network.sample_delay(from, to, "Write", UNLUCKY)).max().unwrap_or(0)
+    }
+
     pub fn access(&self, client: NodeId) -> Access {
         // Clients prefer opposite ends of the replica list, as in the scenes, so that their quorums differ.
         let (config, mut servers) = (self.world.config, self.servers().collect::<Vec<_>>());

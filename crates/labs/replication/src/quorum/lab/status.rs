@@ -3,9 +3,10 @@
 use super::live::{World, clients, main_key};
 use super::reach::Success::{Always, Never, Sometimes};
 use super::reach::{Access, Reach};
+use netsplit_kit::forecast::eventually;
 use netsplit_kit::remedy::find_remedy;
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
-use netsplit_sim::{Input, Margin, NodeSet, SideNote, Status};
+use netsplit_sim::{Input, Margin, NodeId, NodeSet, Outcome, SideNote, Status};
 use netsplit_text::{t, tn};
 
 pub fn status(world: &World) -> Status {
@@ -89,12 +90,33 @@ fn available(reach: &Reach, all: &[Access]) -> Status {
     let can_miss =
         || clients(world).any(|client| reach.servers().any(|server| !reach.answers(client, server)));
     let caveat = match () {
+        () if clients(world).any(|client| is_stuck(world, client)) => {
+            t!("An earlier request still has to time out.")
+        }
         () if config.rate > 0 && can_miss() => t!("However, requests sent to an unreachable server fail."),
         () if config.r + config.w <= n => t!("Reads might be stale because R + W ≤ N."),
         () if config.sloppy => t!("Reads might be stale because quorums can include stand-ins."),
         () => t!("R + W > N, so read and write quorums overlap."),
     };
+    // Non-breaking spaces keep the formula on one line.
+    let caveat = ["R + W ≤ N", "R + W > N"]
+        .iter()
+        .fold(caveat.to_owned(), |text, formula| text.replace(formula, &formula.replace(' ', "\u{a0}")));
     Status { margin, ..Status::new(Working, t!("Available."), format!("{strength} {caveat}")) }
+}
+
+/// Whether a client is waiting in vain for a request that it sent before the latest fault or repair.
+fn is_stuck(world: &World, client: NodeId) -> bool {
+    let Some(request) = world.latest_operation(client) else { return false };
+    if request.ended.is_some() || world.last_change_at.is_none_or(|at| at < request.invoked) {
+        return false;
+    }
+    !eventually(&mut world.future(), world.config.client_timeout, |future| {
+        let then = future.live_context();
+        let same =
+            then.operations().iter().rev().find(|it| (it.client, it.invoked) == (client, request.invoked));
+        same.is_some_and(|it| matches!(it.ended, Some((_, Outcome::Ok(_)))))
+    })
 }
 
 /// At least one client can't read or can't write.
@@ -110,15 +132,32 @@ fn impaired(reach: &Reach, all: &[Access], worst: &Access) -> Status {
         () if all.iter().all(|it| it.read == Never && it.write != Never) => (Partial, t!("Write-only.")),
         () => (Partial, t!("Partly available.")),
     };
-    let remedy = find_remedy(world, reach.voters(), &|world| {
+    // It is better to bring back a replica that has every acknowledged write.
+    let (fresh, stale): (Vec<NodeId>, Vec<NodeId>) = reach.voters().partition(|node| {
+        let disk = world.node(*node).disk;
+        world.monitors.acknowledged_writes(key).all(|dot| disk.copies(key).any(|copy| copy.cover(dot)))
+    });
+    let remedy = find_remedy(world, [fresh, stale].concat(), &|world| {
         unserved.iter().any(|client| Reach { world, key }.access(client).worst() == Always)
     });
     let lucky = if served.is_empty() {
         String::new()
+    } else if served.iter().any(|client| is_stuck(world, client)) {
+        t!(
+            "{clients} can read and write once an earlier request times out.",
+            clients = world.in_words(served.iter())
+        )
     } else {
         t!("{clients} can read and write.", clients = world.in_words(served.iter()))
     };
-    let detail = format!("{lucky} {} {}", obstacle(reach, all, worst), remedy.text);
+    let mut why = obstacle(reach, all, worst);
+    let (config, in_reach) =
+        (world.config, reach.servers().filter(|node| reach.answers(worst.client, *node)));
+    let could_stand_in = (worst.reached + 1..=in_reach.count() as u64).contains(&config.r.max(config.w));
+    if state == Blocked && !config.sloppy && could_stand_in {
+        why = format!("{why} {}", t!("Other servers count only in a sloppy quorum."));
+    }
+    let detail = format!("{lucky} {why} {}", remedy.text);
     Status { unserved, remedy: remedy.inputs, ..Status::new(state, headline, detail.trim()) }
 }
 
@@ -193,6 +232,9 @@ fn side_note(reach: &Reach, all: &[Access], nodes: NodeSet) -> SideNote {
     let (access, key) = (all.iter().find(|it| nodes.contains(it.client)), reach.key);
     let text = match access.map(|it| (it.read != Never, it.write != Never)) {
         None => t!("no running client").to_owned(),
+        Some((true, true)) if access.is_some_and(|it| is_stuck(reach.world, it.client)) => {
+            t!("new requests work").to_owned()
+        }
         Some((true, true)) => t!("can read and write {key}", key),
         Some((true, false)) => t!("can only read {key}", key),
         Some((false, true)) => t!("can only write {key}", key),

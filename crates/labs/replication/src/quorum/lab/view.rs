@@ -12,7 +12,7 @@ use crate::quorum::replication::replicas;
 use crate::quorum::tombstones::is_deleted;
 use crate::quorum::versioning::reconciled;
 use crate::quorum::{Config, Kind, Message, Monitors, Quorum, Timer};
-use netsplit_kit::dotted_versions::Siblings;
+use netsplit_kit::dotted_versions::{Siblings, Version};
 use netsplit_kit::merkle::{ROOT, TreeIndex, children, is_leaf, level};
 use netsplit_kit::quorum::vote_dots;
 use netsplit_sim::{
@@ -115,7 +115,9 @@ fn view_disk(disk: &Disk, config: &Config, out: &mut NodeView) {
 
 fn view_replica(replica: &Replica, config: &Config, out: &mut NodeView) {
     let text = |open: &ActiveRequest| {
-        let (key, count, all) = (&open.key, open.answered.count(), open.needed_answers(config));
+        let (key, all) = (&open.key, open.needed_answers(config));
+        // Replies keep arriving after the quorum is complete.
+        let count = open.counted(config).count().min(all);
         let places = vote_dots(count, all);
         match &open.work {
             RequestKind::Write(version) => {
@@ -168,10 +170,12 @@ fn keys(slots: &[NodeState<Quorum>], config: &Config) -> Panel {
                 what,
             ]);
         };
+        let is_current = |version: &Rc<Version>| newest.iter().any(|other| other == version);
         for node in replicas(home(key, config), config) {
             let kept = ring[node.index()].disk.store.get(key).unwrap_or(&none);
             let what = match () {
                 () if kept.is_empty() && is_deleted(&newest) => t!("no value"),
+                () if *kept != newest && !kept.is_empty() && kept.iter().all(is_current) => t!("incomplete"),
                 () if *kept != newest => t!("stale"),
                 () if is_deleted(kept) => t!("tombstone"),
                 () if kept.len() > 1 => t!("siblings"),

@@ -71,6 +71,8 @@ fn small_quorums_serve_both_sides_of_a_partition() {
     let outcomes: Vec<_> = world.client_operations().iter().filter_map(|it| it.ended.as_ref()).collect();
     assert!(outcomes.len() > 100 && outcomes.iter().all(|(_, outcome)| matches!(outcome, Outcome::Ok(_))));
     assert_eq!(world.violation_count(), 0);
+    let mut recent = world.client_operations().iter().rev().take(20).filter_map(|it| it.value.as_deref());
+    assert!(!recent.any(|value| value.contains('+')), "the clients are still merging siblings");
 }
 
 #[test]
@@ -79,4 +81,15 @@ fn a_quorum_that_replies_too_late_is_unavailable() {
     apply(world, &set(param::patience.ms(5)));
     assert_status(world, Blocked, "too late");
     assert!(judge(world).served.is_empty());
+}
+
+#[test]
+fn the_remedy_names_a_replica_with_the_newest_value() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "stale-read");
+    apply(world, &kill(NodeId(0)));
+    apply(world, &kill(NodeId(1)));
+    apply(world, &run_command(NodeId(6), "write", &[("to", "n3"), ("key", "x"), ("value", "9")]));
+    run_for(world, 300 * MS);
+    apply(world, &kill(NodeId(2)));
+    assert_status(world, Blocked, "only in a sloppy quorum. Restart Server 3.");
 }
