@@ -32,6 +32,11 @@ pub struct StatusTrial {
 impl StatusTrial {
     /// Judges the status at the end of 60 random runs, or of as many as `NETSPLIT_SCHEDULES` says.
     pub fn check(&self) {
+        self.check_allowing_unknown(|_| false);
+    }
+
+    /// Like `check`, but the status may withhold its verdict in a world whose outcome `can_depend_on_luck`.
+    pub fn check_allowing_unknown(&self, can_depend_on_luck: fn(&dyn Sim) -> bool) {
         let usual = if std::env::var("NETSPLIT_THOROUGH").is_ok() { 1_000 } else { 60 };
         let runs =
             std::env::var("NETSPLIT_SCHEDULES").map_or(usual, |runs| runs.parse().expect("a number of runs"));
@@ -41,6 +46,9 @@ impl StatusTrial {
             let (world, faults) = self.random_run(seed, &mut dice);
             let status = world.status().expect("the lab has its own status");
             states.push(status.state);
+            if status.state == ServiceState::Unknown && can_depend_on_luck(&*world) {
+                continue;
+            }
             if let Err(why) = self.compare(&*world, &status, &mut dice) {
                 complaints.push(format!(
                     "seed {seed}, {faults:?}: “{}” ({:?}), but {why}",

@@ -56,6 +56,8 @@ pub struct Monitors {
     requests: u64,
     /// The most recent leases, oldest first.
     pub leases: Vec<Held>,
+    /// When the latest event happened, in µs. Replicas have no timers, so the picture needs this to see a grant expire.
+    pub last_event_at: Micros,
 }
 
 impl Properties for SplitBrain {
@@ -67,6 +69,7 @@ impl Properties for SplitBrain {
     /// Checks that at most one worker holds the lease, and checks any request that the storage has just
     /// executed.
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
+        monitors.last_event_at = seen.when.at;
         monitors.one_holder(seen, report);
         if let Disk::Storage(account) = &seen.nodes[seen.node.index()].disk {
             if let Some(entry) = monitors.just_done(account) {

@@ -1,7 +1,8 @@
 //! Finds out on a copy of the world which workers can still make deposits.
 
 use super::access::{
-    World, can_get_lease, lacks_stonith, next_in_turn, reaches_bank, rivals, turn_interval, workers,
+    World, always_needs_stonith, can_get_lease, lacks_stonith, next_in_turn, reaches_bank, rivals,
+    turn_interval, workers,
 };
 use super::scenes::ask;
 use crate::split_brain::{Disk, StorageOperation, Verdict};
@@ -61,5 +62,35 @@ fn has_deposited(world: &World, worker: NodeId, since: Micros) -> bool {
     lease.filter(|held| held.at >= since).is_some_and(|held| {
         let mut done = account.entries.iter().filter(|entry| entry.verdict == Verdict::Done);
         done.any(|entry| entry.right == held.right && matches!(entry.ask, StorageOperation::Write { .. }))
+    })
+}
+
+/// Whether a running worker is going to make another deposit, if only under a lease that it already has.
+pub fn is_deposit_coming(world: &World) -> bool {
+    let bank = world.config.storage();
+    let Disk::Storage(before) = world.node(bank).disk else { return false };
+    eventually(&mut world.future(), 2 * world.config.lease, |future| {
+        let then = future.live_context();
+        let Disk::Storage(account) = then.node(bank).disk else { return false };
+        account.entries.iter().rev().take((account.requests - before.requests) as usize).any(|entry| {
+            let is_write = matches!(entry.ask, StorageOperation::Write { .. });
+            is_write && entry.verdict == Verdict::Done && world.is_up(entry.right.holder)
+        })
+    })
+}
+
+/// Whether workers that wait in vain for the power switch might get going again, however long a forecast stalls.
+///
+/// A leader heeds only the first majority of grants, and a worker whose request collides with another releases its
+/// grants cleanly. Either can leave a new leader with no former leader to power off.
+pub fn can_stall_end_by_luck(world: &World) -> bool {
+    let is_waiting = |node: &NodeId| {
+        can_get_lease(world, *node) && reaches_bank(world, *node) && lacks_stonith(world, *node)
+    };
+    workers(world).filter(is_waiting).any(|worker| {
+        // A release might still be on its way.
+        let mut future = world.future();
+        eventually(&mut future, turn_interval(world), |_| false);
+        !always_needs_stonith(world, worker) || !always_needs_stonith(&future.live_context(), worker)
     })
 }

@@ -6,7 +6,9 @@ mod worker;
 
 pub use worker::{acts_as_leader, running};
 
-use crate::split_brain::{Answer, Disk, Kind, Message, Request, SplitBrain, StorageOperation, Timer};
+use crate::split_brain::{
+    Answer, Disk, Granted, Kind, Message, Request, SplitBrain, StorageOperation, Timer,
+};
 use netsplit_sim::{
     Block, Card, Countdown, Figure, Group, Icon, NodeContext, NodeId, Note, Part, PayloadContent, Picture,
     PictureContext, Tone,
@@ -45,7 +47,7 @@ pub fn picture(world: &World) -> Picture {
     for worker in &workers {
         let has_granted = |replica: &&NodeId| {
             matches!(world.node(**replica).disk, Disk::Replica(grants)
-                if grants.lease.is_some_and(|lease| lease.holder.worker == *worker))
+                if grants.lease.is_some_and(|lease| lease.holder.worker == *worker && !has_expired(world, **replica, lease)))
         };
         if let Some(replica) = replicas.iter().rfind(has_granted) {
             picture.add_link(*replica, *worker);
@@ -79,15 +81,20 @@ pub fn picture(world: &World) -> Picture {
     picture
 }
 
+fn has_expired(world: &World, replica: NodeId, lease: Granted) -> bool {
+    world.true_time(replica, lease.until) <= world.monitors.last_event_at
+}
+
 fn replica_card(world: &World, node: NodeId) -> Card {
     let lease = match world.node(node).disk {
         Disk::Replica(grants) => grants.lease,
         _ => None,
     };
-    let text = lease.map_or_else(
-        || t!("no lease").to_owned(),
-        |lease| t!("lease: {worker}", worker = world.title(lease.holder.worker)),
-    );
+    let text = match lease {
+        None => t!("no lease").to_owned(),
+        Some(lease) if has_expired(world, node, lease) => t!("lease expired").to_owned(),
+        Some(lease) => t!("lease: {worker}", worker = world.title(lease.holder.worker)),
+    };
     let timeout = lease.map(|lease| {
         let [since, due] = [lease.since, lease.until].map(|time| world.true_time(node, time));
         Countdown { due, whole: due.saturating_sub(since).max(1) }

@@ -4,10 +4,10 @@ use super::access::{
     World, can_get_lease, current_grant, grants_needed, is_lease_free, is_working, lacks_stonith,
     reached_replicas, reaches, reaches_bank, rivals, workers,
 };
-use super::forecast::served;
+use super::forecast::{can_stall_end_by_luck, is_deposit_coming, served};
 use super::picture::{acts_as_leader, running};
 use netsplit_kit::remedy::find_remedy;
-use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Unknown, Working};
 use netsplit_sim::{Margin, NodeId, NodeSet, SideNote, Status};
 use netsplit_text::{t, tn};
 
@@ -17,7 +17,7 @@ pub fn status(world: &World) -> Status {
     let status = if let Some(status) = rival_leases(world, &served) {
         status
     } else if served.is_empty() {
-        with_remedy(world, &served, blocked(world))
+        with_remedy(world, &served, outage(world))
     } else if let Some(status) = abandoned_lease(world, &served) {
         status
     } else if let Some(worker) = unserved.iter().next() {
@@ -93,7 +93,13 @@ fn available(world: &World, served: &NodeSet) -> Status {
     Status { margin: Some(Margin { crashes, among }), ..status(&risk) }
 }
 
-fn blocked(world: &World) -> Status {
+/// Returns the status if the forecast finds no worker that can keep making deposits.
+fn outage(world: &World) -> Status {
+    if can_stall_end_by_luck(world) {
+        let detail =
+            t!("The power switch is unavailable, so a new leader that needs STONITH can't start work.");
+        return Status::new(Unknown, t!("Deposits might not go through."), detail);
+    }
     let (count, all, needed) = (working_replicas(world).len(), world.config.replicas, grants_needed(world));
     let closest =
         workers(world).min_by_key(|node| (!can_get_lease(world, *node), !reaches_bank(world, *node)));
@@ -121,14 +127,11 @@ fn blocked(world: &World) -> Status {
         }
         Some(worker) => obstacle(world, worker),
     };
-    let is_ending = workers(world).any(|node| {
-        is_depositing(world, node) && (!can_get_lease(world, node) || lacks_stonith(world, node))
-    });
-    Status::new(
-        Blocked,
-        if is_ending { t!("Deposits are about to stop.") } else { t!("No deposits.") },
-        detail,
-    )
+    if is_deposit_coming(world) {
+        Status::new(Partial, t!("Deposits are about to stop."), detail)
+    } else {
+        Status::new(Blocked, t!("No deposits."), detail)
+    }
 }
 
 fn quorum(world: &World, worker: NodeId) -> String {
@@ -144,10 +147,12 @@ fn quorum(world: &World, worker: NodeId) -> String {
 /// Says what keeps a running worker from making deposits.
 fn obstacle(world: &World, node: NodeId) -> String {
     let worker = world.title(node);
-    if !can_get_lease(world, node) {
+    if !is_working(world, world.config.storage()) {
+        t!("Every deposit needs the bank, whichever worker holds the lease.").to_owned()
+    } else if !can_get_lease(world, node) {
         quorum(world, node)
     } else if !reaches_bank(world, node) {
-        t!("{worker} can get the lease but can't reach the bank.", worker)
+        t!("{worker} can't reach the bank.", worker)
     } else if lacks_stonith(world, node) {
         t!("{worker} can't lead: STONITH needs the power switch, which is unavailable.", worker)
     } else {
@@ -221,11 +226,13 @@ fn side_note(world: &World, served: &NodeSet, nodes: NodeSet) -> SideNote {
     };
     let (count, all) = (reached_replicas(world, worker).count(), world.config.replicas);
     let text = if served.contains(worker) {
-        t!("{count} of {all} replicas: can lead", count, all)
+        t!("{count} of {all}: can lead", count, all)
     } else if !can_get_lease(world, worker) {
-        t!("{count} of {all} replicas: no new lease", count, all)
+        t!("{count} of {all}: no quorum", count, all)
+    } else if reaches_bank(world, worker) && lacks_stonith(world, worker) {
+        t!("no power switch").to_owned()
     } else if reaches_bank(world, worker) {
-        t!("can't complete a deposit").to_owned()
+        t!("can't deposit").to_owned()
     } else {
         t!("can't reach the bank").to_owned()
     };

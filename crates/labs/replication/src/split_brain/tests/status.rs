@@ -2,7 +2,7 @@
 
 use crate::status::{Experience, StatusTrial, apply, run_for, work_for};
 use netsplit_kit::lab::Settings;
-use netsplit_kit::script::{cut, kill, run_command};
+use netsplit_kit::script::{cut, kill, run_command, set};
 use netsplit_replication::split_brain::{lab::FACTORY, param};
 use netsplit_sim::ServiceState::{self, Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Health, Input, MS, Micros, NodeId, NodeSet, Panel, Setting, Sim, Value};
@@ -28,10 +28,11 @@ fn depositors(world: &dyn Sim, since: Micros) -> NodeSet {
 }
 
 /// Lets the running workers ask for the lease one after another, and sees whose deposits arrive in the long run.
+/// If none do, a worker that still finishes its last deposits has got a part of the service.
 fn watch_deposits(world: &mut dyn Sim) -> Experience {
     let running = world.frame().nodes.into_iter().filter(|it| it.kind == "worker" && it.health == Health::Up);
     let (workers, since): (Vec<_>, _) = (running.map(|it| it.id).collect(), world.when().at + 12_000 * MS);
-    let mut served = NodeSet::default();
+    let (mut served, mut left_alone) = (NodeSet::default(), world.fork());
     for worker in workers.iter().cycle().take(40) {
         apply(world, &run_command(*worker, "ask", &[]));
         run_for(world, 1_500 * MS);
@@ -40,8 +41,20 @@ fn watch_deposits(world: &mut dyn Sim) -> Experience {
             break;
         }
     }
-    let unserved = workers.into_iter().filter(|worker| !served.contains(*worker)).collect();
+    let unserved: NodeSet = workers.into_iter().filter(|worker| !served.contains(*worker)).collect();
+    if served.is_empty() {
+        let start = left_alone.when().at;
+        run_for(&mut *left_alone, 3_000 * MS);
+        served = depositors(&*left_alone, start).iter().filter(|worker| unserved.contains(*worker)).collect();
+    }
     Experience { served, unserved, was_finished: false }
+}
+
+/// Whether the power switch is down or cut off from the bank.
+fn is_power_switch_lost(world: &dyn Sim) -> bool {
+    let frame = world.frame();
+    let [.., bank, power] = &frame.nodes[..] else { panic!("the bank and the switch come last") };
+    power.health != Health::Up || frame.cuts.iter().any(|cut| cut.blocks(power.id, bank.id))
 }
 
 #[test]
@@ -52,15 +65,13 @@ fn the_status_agrees_with_what_workers_experience() {
             &[],
             OPENING,
             &[param::asks.off(), param::fencing.off()],
-            // With STONITH and a dead power switch, colliding requests can end a stall in a cluster this large.
-            // That is luck, which the status misses in about 1 of 100 runs at this size.
             &[param::replicas.is(5), param::workers.is(3), param::stonith.off()],
         ],
         gap: 1_500 * MS,
         judge: watch_deposits,
         states: &[Working, Partial, Blocked],
     };
-    TRIAL.check();
+    TRIAL.check_allowing_unknown(is_power_switch_lost);
 }
 
 /// Returns a world that has been kept busy for `time` µs.
@@ -112,7 +123,7 @@ fn without_a_majority_deposits_stop_when_the_lease_ends() {
     apply(&mut *world, &kill(REPLICAS[0]));
     assert_status(&*world, Working, "one more replica");
     apply(&mut *world, &kill(REPLICAS[1]));
-    assert_status(&*world, Blocked, "about to stop");
+    assert_status(&*world, Partial, "about to stop");
     work_for(&mut *world, 1_000 * MS);
     assert_status(
         &*world,
@@ -128,4 +139,13 @@ fn a_worker_that_cannot_reach_the_bank_does_not_keep_the_lease_to_itself() {
     work_for(&mut *world, 4_000 * MS);
     assert_status(&*world, Partial, "can't reach the bank. Heal the network.");
     assert!(depositors(&*world, MID_DEPOSIT).contains(STANDBY));
+}
+
+#[test]
+fn a_crashed_leader_cannot_be_replaced_without_the_power_switch() {
+    let mut world = busy(MID_DEPOSIT);
+    for input in [set(param::stonith.on()), kill(NodeId(6)), kill(LEADER)] {
+        apply(&mut *world, &input);
+    }
+    assert_status(&*world, Blocked, "STONITH needs the power switch");
 }

@@ -41,7 +41,12 @@ pub fn card(world: &World, node: NodeId) -> Card {
             worker.map(|worker| activity(world, worker)).unwrap_or_default(),
         ),
     };
-    let role = SplitBrain::glyph(&world.node(node)).role.text();
+    // The header has no room for “former leader”.
+    let role = if lease.is_none() && job.is_some() {
+        t!("ex-leader")
+    } else {
+        SplitBrain::glyph(&world.node(node)).role.text()
+    };
     Card {
         status: if is_plain { String::new() } else { role.to_owned() },
         // Two workers just fit side by side on a phone.
