@@ -55,6 +55,7 @@ pageTest("the kill tool kills and restarts with a click each", { route: "#/raft?
     await status(page, name, "crashed");
   }
   await page.getByText("Kill is still on. Press it again to stop.").waitFor({ state: "attached" });
+  await page.getByText("Kill is on", { exact: true }).waitFor();
   await node(page, "n2").click();
   await status(page, "n2", "up");
   assert.equal(await node(page, "n5").getAttribute("data-status"), "crashed");
@@ -139,7 +140,7 @@ pageTest("the clock dialog sets an offset and rejects a value that is not a numb
 });
 
 pageTest("switching a rule off points to the search", { route: "#/raft?seed=42", still: true }, async ({ page }) => {
-  const hint = page.getByText("Nothing has broken yet.");
+  const hint = page.getByText("No guarantee has been violated yet.");
   const rule = page.getByRole("switch", { name: "One vote per term" });
   await rule.uncheck();
   await hint.waitFor();

@@ -29,6 +29,16 @@ pageTest("the status follows an outage, and the stage stays in place", { route: 
   assert.deepEqual(await boxOf(stage(page)), before);
 });
 
+pageTest("Do it applies the remedy, and the node's action bar makes way", { route: "#/raft?seed=42", still: true }, async ({ page }) => {
+  await seek(page, 500);
+  await toMajority(page, "Kill");
+  const bar = await select(page, "n4");
+  await button(line(page, "blocked"), "Do it").click();
+  await line(page, "blocked").waitFor({ state: "detached" });
+  await bar.waitFor({ state: "detached" });
+  await select(page, "n4");
+});
+
 pageTest("the status keeps quiet while a lesson's question is open", { route: "#/lesson/leader-election" }, async ({ page }) => {
   const lesson = page.locator("[data-lesson]");
   while ((await lesson.getAttribute("data-state")) !== "asking") await page.keyboard.press("PageDown");

@@ -81,8 +81,6 @@ impl LabPage {
             Some(hint) => html! { <div class="banner-place">{ hint }</div> },
             None => notice_banner_view(other, &self.dispatch, &close),
         };
-        // The answer to *Why?* appears in a panel.
-        let has_panels = has_tools && embedding.is_none();
         ControlSlots {
             actions: with_tools(&actions),
             by_hand: has_buttons.then(|| by_hand_view(&self.playback, &self.dispatch)),
@@ -96,7 +94,7 @@ impl LabPage {
                 None => self.sentence(),
             },
             notices,
-            status_line: status_line_view(&self.player(), self.voice, has_panels.then_some(&self.dispatch)),
+            status_line: status_line_view(&self.player(), self.voice, has_buttons.then_some(&self.dispatch)),
             status: memo_view((player, self.dispatch.clone()), run_status_view),
             transport: playback_controls_view(&self.playback, &self.dispatch),
             dialog: memo_view(self.asked_dialog(), active_dialog_view),

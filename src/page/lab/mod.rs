@@ -388,7 +388,7 @@ impl LabPage {
         stage_view(StageProps {
             player: self.playback.current_player(Side::Left).clone(),
             time: self.playback.playhead_time_us(),
-            selection: self.playback.selection,
+            selection: self.playback.stage_selection(),
             tool: self.playback.tool,
             size,
             big: is_presenting || self.should_enlarge_lesson_stage(),

@@ -30,7 +30,7 @@ impl ActionsProps {
             player: playback.player_at_last_panel_refresh(side).clone(),
             tool: playback.tool,
             is_tool_used: playback.tool != playback.default_tool && playback.tool_to_explain().is_none(),
-            selection: playback.selection,
+            selection: playback.stage_selection(),
             offers_resizing: false,
             dispatch: dispatch.clone(),
         }
@@ -70,18 +70,28 @@ pub fn actions_view(props: &ActionsProps) -> Html {
     // A disabled button would lose the keyboard's focus as soon as it has been pressed.
     let is_whole = repairs.is_empty();
     let heal = (!is_whole).then(|| ask(Msg::ActAll(repairs)));
+    let is_still_killing = is_killing && props.is_tool_used;
+    let dispatch = props.dispatch.clone();
+    let give_work = props.dispatch.reform(move |msg: Msg| {
+        if node.is_some() {
+            dispatch.emit(Msg::CloseActionBar);
+        }
+        msg
+    });
     html! {
         <div class="tools" role="group" aria-label={t!("Tools")}>
             <button class="btn danger" aria-label={t!("Kill nodes")} aria-pressed={is_killing.to_string()} onclick={kill}
-                title={t!("Kill the selected node, or the next node that you click")}>{ icon(icons::KILL) }{ t!("Kill") }</button>
-            if is_killing && props.is_tool_used {
+                title={t!("Kill the selected node, or the next node that you click")}>
+                if is_still_killing { { t!("Kill is on") } } else { { icon(icons::KILL) }{ t!("Kill") } }
+            </button>
+            if is_still_killing {
                 <span class="armed">{ t!("Kill is still on. Press it again to stop.") }</span>
             }
             <button class="btn danger" aria-label={t!("Split the network")} onclick={ask(Msg::Dialog(Some(Dialog::Split)))}
                 title={t!("You can also drag a line across the picture.")}>{ icon(icons::CUT) }{ t!("Split") }</button>
             <button class="btn" aria-label={t!("Heal the network")} aria-disabled={is_whole.to_string()} onclick={heal}>{ t!("Heal") }</button>
             if props.offers_resizing && resizing(&player).is_some() { { nodes_menu(props) } }
-            <MainButton player={props.player.clone()} {node} dispatch={props.dispatch.clone()} />
+            <MainButton player={props.player.clone()} {node} dispatch={give_work} />
         </div>
     }
 }

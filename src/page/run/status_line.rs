@@ -5,9 +5,11 @@ use netsplit_draw::class::class;
 use netsplit_draw::icons::icon;
 use netsplit_engine::controls::{Msg, Question};
 use netsplit_engine::player::{Player, StatusReport};
-use netsplit_sim::ServiceState;
+use netsplit_sim::{Input, ServiceState};
 use netsplit_text::t;
 use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// A status with more letters than this is set in smaller type, so that two lines fit the reserved space.
@@ -21,7 +23,7 @@ struct StatusLine {
     dispatch: Option<Callback<Msg>>,
 }
 
-/// Renders the status, unless it is hidden. Without `dispatch`, there is no *Why?* button.
+/// Renders the status, unless it is hidden. Without `dispatch`, it has no buttons.
 pub fn status_line_view(player: &Player, is_spoken: bool, dispatch: Option<&Callback<Msg>>) -> Html {
     // The states that a seek passes through aren't news.
     let is_spoken = is_spoken && !player.is_catching_up();
@@ -59,10 +61,24 @@ fn line_view(StatusLine { report, cost, is_spoken, dispatch }: &StatusLine) -> H
                 <span {role}>{ spaced(cost) }</span>
             </p>
             if let Some(dispatch) = dispatch {
-                <button type="button" class="ask" onclick={dispatch.reform(move |_: MouseEvent| Msg::Why(question))}>{ t!("Why?") }</button>
+                <div class="status-buttons">
+                    if !service.remedy.is_empty() { { remedy_button(service.remedy.clone(), dispatch) } }
+                    <button type="button" class="ask" onclick={dispatch.reform(move |_: MouseEvent| Msg::Why(question))}>{ t!("Why?") }</button>
+                </div>
             }
         </div>
     }
+}
+
+fn remedy_button(remedy: Vec<Input>, dispatch: &Callback<Msg>) -> Html {
+    let onclick = dispatch.reform(move |event: MouseEvent| {
+        // The button is about to disappear, so the line takes over the keyboard's focus.
+        if let Ok(Some(line)) = event.target_unchecked_into::<Element>().closest(".status-line") {
+            let _ = line.unchecked_ref::<HtmlElement>().focus();
+        }
+        Msg::ActAll(remedy.clone())
+    });
+    html! { <button type="button" class="remedy" title={t!("Do what the status suggests")} {onclick}>{ t!("Do it") }</button> }
 }
 
 fn spaced(text: &str) -> String {

@@ -27,6 +27,16 @@ impl Anchor {
         if self.cost(&best) == 0.0 { best } else { self.free(width, height).unwrap_or(best) }
     }
 
+    /// Returns the ends of a line from `bar` to the selected item. The nearest free place can be next to
+    /// another node, so the line shows whose bar it is.
+    pub fn tether(&self, bar: &Rect) -> (Point, Point) {
+        let nearest = |rect: &Rect, to: Point| to.max(rect.at).min(Point::new(rect.right(), rect.bottom()));
+        let middle = self.around.middle();
+        let card = self.walls.iter().find(|wall| wall.distance_to(middle) <= 0.0).unwrap_or(&self.around);
+        let from = nearest(bar, middle);
+        (from, nearest(card, from))
+    }
+
     /// Returns the candidate positions right next to the anchor.
     fn near(&self, width: f64, height: f64) -> [Rect; 8] {
         let (across, down) = (
@@ -72,6 +82,14 @@ mod tests {
         let walls = Rc::new(vec![Rect::new(0.0, 0.0, 800.0, 500.0)]);
         let place = Anchor { around: Rect::around(at, 80.0, 80.0), room, walls }.place(270.0, 42.0);
         assert!((500.0..510.0).contains(&place.at.y) && (place.middle().x - at.x).abs() < 8.0, "{place:?}");
+    }
+
+    #[test]
+    fn the_tether_spans_the_gap_between_the_bar_and_the_card() {
+        let (room, card) = (Rect::new(0.0, 0.0, 800.0, 600.0), Rect::new(100.0, 100.0, 80.0, 40.0));
+        let anchor = Anchor { around: card.inflated(20.0), room, walls: Rc::new(vec![card]) };
+        let ends = anchor.tether(&Rect::new(50.0, 300.0, 270.0, 42.0));
+        assert_eq!(ends, (Point::new(140.0, 300.0), Point::new(140.0, 140.0)));
     }
 
     #[test]

@@ -3,6 +3,7 @@
 //! `src/page` are views of its state.
 
 pub mod achievement;
+mod action_bar;
 mod announcements;
 mod by_hand;
 mod catching_up;
@@ -95,6 +96,8 @@ pub struct Playback {
     pub side: Side,
     /// The current selection on `side`.
     pub selection: Option<Selection>,
+    /// The selection whose action bar has closed because the reader turned to something else.
+    dismissed: Option<Selection>,
     /// The active tool.
     pub tool: Tool,
     /// The tool that becomes active again once the reader has drawn a cut or pressed Escape.
@@ -144,6 +147,7 @@ impl Playback {
             status_log_debt_ms: 0.0,
             side: Side::Left,
             selection: None,
+            dismissed: None,
             tool: Tool::Select,
             default_tool: Tool::Select,
             is_tool_unused: false,
@@ -440,6 +444,7 @@ impl Playback {
     /// Handles a message for one side. Hands the message back if it doesn't concern the runs.
     pub fn handle_msg(&mut self, side: Side, asked: Msg) -> Option<Msg> {
         self.interrupt_answer(&asked);
+        self.close_action_bar_if_done(&asked);
         if self.tool == Tool::Kill && asked.starts_another_task() {
             self.put_tool_away();
         }
@@ -490,6 +495,7 @@ impl Playback {
                 self.runs.switch_branch(branch);
             }
             Msg::Select(selection) => self.select(side, selection),
+            Msg::CloseActionBar => self.close_action_bar(),
             Msg::Tool(tool) => self.pick_up_tool(tool),
             Msg::ToggleVectorClocks => self.toggle_vector_clocks(),
             Msg::ReplayCauses(event) => self.ask_and_replay(side, event),
@@ -517,7 +523,7 @@ impl Playback {
     }
 
     fn select(&mut self, side: Side, selection: Option<Selection>) {
-        (self.side, self.selection) = (side, selection);
+        (self.side, self.selection, self.dismissed) = (side, selection, None);
         if selection.is_none() {
             self.put_tool_away();
         }

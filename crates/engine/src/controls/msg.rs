@@ -155,6 +155,8 @@ pub enum Msg {
     Compare(ComparisonTarget),
     /// Set or clear the selection.
     Select(Option<Selection>),
+    /// Take the selected node's action bar off the stage. The inspector still shows the node.
+    CloseActionBar,
     /// Switch to another tool.
     Tool(Tool),
     /// Show or hide the vector clocks of nodes, messages and events.

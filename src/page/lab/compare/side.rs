@@ -42,7 +42,7 @@ impl ComparePage {
                     <h2>{ title }</h2>{ self.differing(side) }
                     <button class="btn ghost small" onclick={alone}>{ t!("Open this run") }</button>
                 </header>
-                <div class="status-place">{ status_line_view(&player, true, None) }</div>
+                <div class="status-place">{ status_line_view(&player, true, Some(&self.dispatch[side as usize])) }</div>
                 <div class="stage" ref={self.stages[side as usize].clone()}>
                     { self.drawing(side) }
                 </div>
@@ -61,7 +61,7 @@ impl ComparePage {
         stage_view(StageProps {
             player,
             time,
-            selection: self.playback.selection.filter(|_| self.playback.side == side),
+            selection: self.playback.stage_selection().filter(|_| self.playback.side == side),
             tool: self.playback.tool,
             size: self.sizes[side as usize],
             big: self.shown.is_presenting(),

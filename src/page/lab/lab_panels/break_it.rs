@@ -37,7 +37,7 @@ pub fn rules_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
                 { fold_view(tn!(folded.len() as u64, "and {n} more rule", "and {n} more rules"), is_any_off, list(folded)) }
             }
             if is_unharmed {
-                <p class="next-step">{ t!("Nothing has broken yet. Press “Try to break it”.") }</p>
+                <p class="next-step">{ t!("No guarantee has been violated yet. Press “Try to break it”.") }</p>
             }
         </section>
     }

@@ -103,6 +103,8 @@ fn Frame(props: &FrameProps) -> Html {
         let dialog = node.cast::<HtmlDialogElement>();
         if let Some(dialog) = &dialog {
             let _ = dialog.show_modal();
+            // The browser has scrolled to the focused button, which can be at the end of a long dialog.
+            dialog.set_scroll_top(0);
         }
         // The browser returns the focus to the button that opened a dialog only if it is closed, not removed.
         move || dialog.iter().for_each(HtmlDialogElement::close)

@@ -141,7 +141,7 @@ pub fn PartitionForm(props: &Props) -> Html {
                 { if ready { shown.join(" | ") } else { t!("All nodes are in one group. Put at least one \
                     into another group to split the network.").to_owned() } }
             </p>
-            <p class="buttons"><button class="btn primary" autofocus={true} disabled={!ready} onclick={act}>{ t!("Split") }</button></p>
+            <p class="buttons submit"><button class="btn primary" autofocus={true} disabled={!ready} onclick={act}>{ t!("Split") }</button></p>
         </div>
     }
 }

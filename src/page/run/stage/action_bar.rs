@@ -67,8 +67,16 @@ fn use_anchored(bar: NodeRef, anchor: Anchor, contents: String, placed: Callback
         let Some(element) = bar.cast::<HtmlElement>() else { return };
         let place = anchor.place(f64::from(element.offset_width()), f64::from(element.offset_height()));
         let style = element.style();
-        let _ = style.set_property("left", &format!("{}px", fixed(place.at.x, 0)));
-        let _ = style.set_property("top", &format!("{}px", fixed(place.at.y, 0)));
+        let set = |name: &str, px: f64| {
+            let _ = style.set_property(name, &format!("{}px", fixed(px, 0)));
+        };
+        set("left", place.at.x);
+        set("top", place.at.y);
+        let (from, to) = anchor.tether(&place);
+        set("--tether-length", from.distance(to));
+        let (way, start) = ((to - from).unit(), from - place.at);
+        let matrix = [way.x, way.y, -way.y, way.x, start.x, start.y].map(|entry| fixed(entry, 3));
+        let _ = style.set_property("--tether", &format!("matrix({})", matrix.join(",")));
         placed.emit(place);
     });
 }
@@ -134,8 +142,6 @@ pub fn NodeActionBar(props: &NodeActionBarProps) -> Html {
     };
     let act = |label: &str, input: Input| button(label, tr(label), &props.dispatch, Msg::Act(input));
     let down = health == Health::Crashed;
-    let kill =
-        if down { (msg!("Restart"), Input::Restart(node)) } else { (msg!("Kill"), Input::Crash(node)) };
     let pause = if health == Health::Paused {
         (msg!("Resume node"), Input::Resume(node))
     } else {
@@ -146,7 +152,7 @@ pub fn NodeActionBar(props: &NodeActionBarProps) -> Html {
         <div class="bar" ref={bar} role="toolbar" aria-label={name[0].clone()}>
             <b>{ &name[1] }</b>
             // These two keep their keys when their labels change, so that they keep the keyboard's focus.
-            { button("kill", tr(kill.0), &props.dispatch, Msg::Act(kill.1)) }
+            { kill_or_restart_button(node, down, &props.dispatch) }
             if !down { { button("pause", tr(pause.0), &props.dispatch, Msg::Act(pause.1)) } }
             // The number of the other buttons varies, and the fragment keeps that from shifting these two.
             <>
@@ -177,6 +183,22 @@ pub fn NodeActionBar(props: &NodeActionBarProps) -> Html {
             { close(&props.dispatch) }
         </div>
     }
+}
+
+fn kill_or_restart_button(node: NodeId, is_down: bool, dispatch: &Callback<Msg>) -> Html {
+    if !is_down {
+        return button("kill", t!("Kill"), dispatch, Msg::Act(Input::Crash(node)));
+    }
+    let dispatch = dispatch.clone();
+    let onclick = Callback::from(move |event: MouseEvent| {
+        // The bar would hide the node's recovery. A click without a count comes from the keyboard, which
+        // would lose its focus.
+        if event.detail() > 0 {
+            dispatch.emit(Msg::CloseActionBar);
+        }
+        dispatch.emit(Msg::Act(Input::Restart(node)));
+    });
+    html! { <button key="kill" class="btn" type="button" {onclick}>{ t!("Restart") }</button> }
 }
 
 /// Returns how many of `labels` fit in the bar, counting from the first.

@@ -1,0 +1,33 @@
+//! A node's action bar covers part of the stage, so it closes when the reader turns to something else.
+
+use super::{Msg, Playback, Question, Selection};
+use crate::player::network_links::isolate_node_input;
+use netsplit_sim::Input;
+
+impl Playback {
+    /// Returns the selection that the stage shows and that the buttons above the stage act on.
+    pub fn stage_selection(&self) -> Option<Selection> {
+        self.selection.filter(|_| self.selection != self.dismissed)
+    }
+
+    pub(super) fn close_action_bar(&mut self) {
+        self.dismissed = self.selection;
+    }
+
+    /// The bar's own buttons don't close it here, because one of them might have the keyboard's focus.
+    pub(super) fn close_action_bar_if_done(&mut self, msg: &Msg) {
+        let Some(Selection::Node(node)) = self.selection else { return };
+        let is_done = match msg {
+            Msg::Act(cut @ Input::Cut { .. }) => {
+                let count = self.current_player(self.side).get().node_names().len();
+                isolate_node_input(node, count).as_ref() != Some(cut)
+            }
+            Msg::Why(question) => !matches!(question, Question::Waiting(_)),
+            Msg::Act(Input::Heal(_) | Input::HealAll) | Msg::ActAll(_) | Msg::Tool(_) => true,
+            _ => false,
+        };
+        if is_done {
+            self.close_action_bar();
+        }
+    }
+}
