@@ -14,7 +14,7 @@ use netsplit_draw::stage::look::Highlights;
 use netsplit_engine::controls::{AdvanceOutcome, Msg, Playback, PlayerHandle, Tool};
 use netsplit_engine::player::{Cues, Player, Side, StepSize, StopReason};
 use netsplit_engine::scenario::preset;
-use netsplit_sim::{StagePosition, format_decimal};
+use netsplit_sim::format_decimal;
 use netsplit_text::t;
 use std::rc::Rc;
 use yew::platform::spawn_local;
@@ -51,10 +51,6 @@ pub enum Event {
 
 /// The scene to show and the milestone to start at: a network partition with two leaders.
 const SCENE: (&str, &str) = ("leader-in-minority", "two leaders at once");
-
-/// The width from which the clients fit beside the servers, in px. A narrower stage leaves them out, because
-/// above the servers they would break the cut into two lines.
-const CLIENTS_WIDTH: f64 = 760.0;
 
 /// A small view of a scene from the first lab, with the kill tool selected.
 pub struct HomePageDemo {
@@ -216,9 +212,6 @@ impl HomePageDemo {
 
     fn drawing(&self, run: &Run) -> Html {
         let Some(size) = self.size else { return unmeasured_stage_view() };
-        let frame = run.playback.player().frame();
-        let clients = frame.nodes.iter().filter(|node| node.place == StagePosition::Side).map(|node| node.id);
-        let hidden = if size.0 < CLIENTS_WIDTH { clients.collect() } else { Vec::new() };
         stage_view(StageProps {
             player: run.playback.current_player(Side::Left).clone(),
             time: run.playback.playhead_time_us(),
@@ -230,7 +223,6 @@ impl HomePageDemo {
             reduced: self.reduced,
             insets: Some((16.0, 8.0)),
             light: Rc::new(Highlights {
-                hidden,
                 named: run.playback.player().nodes_in_sentence(),
                 ..Highlights::default()
             }),
