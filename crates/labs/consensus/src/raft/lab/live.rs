@@ -1,9 +1,9 @@
 //! The writes that keep Raft busy, and the changes that are worth trying on it.
 
-use super::status::{Cluster, status};
+use super::status::{Cluster, servers, status};
 use crate::raft::{NodeKind, Raft};
 use netsplit_kit::script::run_command;
-use netsplit_sim::{Input, Live, LiveContext, MS, NodeId, Resizing, Split, Work};
+use netsplit_sim::{Health, Input, Live, LiveContext, MS, NodeId, Resizing, Split, Work};
 use netsplit_text::t;
 
 pub type World<'a> = LiveContext<'a, Raft>;
@@ -34,10 +34,19 @@ fn idle_client(world: &World) -> Option<NodeId> {
 
 pub fn write(world: &World, client: NodeId) -> Work {
     let value = (world.commands_given + 1).to_string();
-    Work {
-        label: t!("Write x←{value}", value),
-        input: run_command(client, "write", &[("key", "x"), ("value", &value)]),
-    }
+    let mut arguments = vec![("key", "x"), ("value", value.as_str())];
+    arguments.extend(substitute_server(world, client).map(|server| ("to", world.name(server))));
+    Work { input: run_command(client, "write", &arguments), label: t!("Write x←{value}", value) }
+}
+
+/// Returns a running server for an idle client that might otherwise try a crashed one. A real client's connection
+/// would be refused. That tells it nothing about partitions or the leader, so neither affects the choice.
+fn substitute_server(world: &World, client: NodeId) -> Option<NodeId> {
+    let Raft::Client(client) = world.node(client).state? else { return None };
+    let has_crashed = |server: NodeId| world.nodes[server.index()].health == Health::Crashed;
+    let is_needed = client.requests.outstanding().is_none()
+        && client.memory.0.map_or_else(|| servers(world).any(has_crashed), has_crashed);
+    servers(world).find(|server| is_needed && !has_crashed(*server))
 }
 
 fn ongoing_work(world: &World) -> Vec<Input> {

@@ -10,7 +10,7 @@ use crate::raft::{NodeKind, Raft, Timer};
 use netsplit_kit::client::bubble;
 use netsplit_kit::quorum::{Tally, majority};
 use netsplit_sim::{
-    Block, Bubble, Card, CardId, Cell, CellState, Log, NodeId, Part, Payload, PayloadContent, Picture,
+    Block, Bubble, Card, CardId, Cell, CellState, Log, NodeId, Note, Part, Payload, PayloadContent, Picture,
     PictureContext, Row, STOPWATCH, Tone, Votes,
 };
 use netsplit_text::t;
@@ -59,7 +59,35 @@ fn client_card(world: &World, node: NodeId) -> Card {
         };
         Bubble::new(format!("{waiting} {STOPWATCH}"))
     });
-    Card { width: 104, bubble: words, ..world.card(node) }
+    let queued = Note::toned(queued(world, node).unwrap_or_default(), Tone::Follow);
+    Card { width: 104, bubble: words, parts: vec![Part::Note(queued)], ..world.card(node) }
+}
+
+/// Names the request that waits behind a client's outstanding one, or counts them if there are several.
+fn queued(world: &World, node: NodeId) -> Option<String> {
+    let Raft::Client(client) = world.node(node).state? else { return None };
+    match client.requests.queued() {
+        0 => None,
+        1 => {
+            let mut later = client.requests.clone();
+            later.finish();
+            later.begin(|_| 0);
+            Some(t!("next: {request}", request = later.outstanding()?.what.op.to_string()))
+        }
+        count => Some(t!("{count} queued", count)),
+    }
+}
+
+/// The leader updates `cut_off` only at a heartbeat, so replies that have arrived since then overrule it.
+fn lacks_replies(world: &World, me: NodeId, leader: &LeaderState) -> bool {
+    let newest = leader.peers.iter().map(|peer| peer.answered).max().unwrap_or(0);
+    let answered = |server: NodeId| if server == me { newest } else { leader.peers[server.index()].answered };
+    let expiry =
+        world.node(me).disk.configurations.latest().majority_value(answered) + world.config.timeout_max;
+    leader.cut_off
+        && world
+            .countdown(me, Timer::Heartbeat)
+            .is_none_or(|next| world.true_time(me, expiry) <= next.due.saturating_sub(next.whole))
 }
 
 /// Returns whether any server knows of a leader in a term after `term`.
@@ -84,7 +112,8 @@ fn server_card(world: &World, node: NodeId) -> Card {
     let cells: Vec<Cell> = snapshot.into_iter().chain(entries).collect();
     let configuration = disk.configurations.latest();
     let newest = cells.last();
-    let progress = server.map_or(Part::Row(Row::default()), |server| progress(server, configuration, newest));
+    let progress =
+        server.map_or(Part::Row(Row::default()), |server| progress(world, server, configuration, newest));
     let mut card = world.card(node);
     if card.tone == Some(Tone::Lead) && has_leader_after(world, disk.current_term) {
         // A narrow card keeps only the last piece.
@@ -117,7 +146,7 @@ fn cell(entry: &Entry, index: u64, commit_index: u64) -> Cell {
 
 /// Returns a remark about anything unusual, or else a candidate's votes or the copies of a leader's `newest`
 /// entry. Rows and tallies are equally high, so the card keeps its room.
-fn progress(server: &Server, configuration: Configuration, newest: Option<&Cell>) -> Part {
+fn progress(world: &World, server: &Server, configuration: Configuration, newest: Option<&Cell>) -> Part {
     let all = configuration.all_members();
     let tally = |votes: Tally, answers: Tally, label: &str| {
         let (yes, no) = (votes.among(all).count(), answers.except(votes).among(all).count());
@@ -132,8 +161,8 @@ fn progress(server: &Server, configuration: Configuration, newest: Option<&Cell>
     Part::Row(match &server.role {
         Role::Candidate { votes, answers } => return tally(*votes, *answers, t!("votes")),
         Role::PreCandidate { votes } => return tally(*votes, *votes, t!("pre-votes")),
-        Role::Leader(LeaderState { cut_off: true, .. }) => {
-            Row { tone: Some(Tone::Bad), ..Row::new("", t!("can't reach a majority")) }
+        Role::Leader(leader) if lacks_replies(world, server.me, leader) => {
+            Row { tone: Some(Tone::Bad), ..Row::new("", t!("too few servers reply")) }
         }
         Role::Leader(LeaderState { transfer: Some(_), .. }) => Row::new(t!("handing over"), ""),
         Role::Leader(LeaderState { change: Some(_), .. }) => Row::new(t!("changing members"), ""),
@@ -146,12 +175,7 @@ fn progress(server: &Server, configuration: Configuration, newest: Option<&Cell>
             };
             let copies = all.iter().filter(has_last).fold(Tally::default(), Tally::with);
             // With more servers, a count can replace the dots, and the label has to read on from it.
-            let label = if all.count() < 6 && *last <= server.commit_index {
-                t!("committed").to_owned()
-            } else {
-                t!("have {entry}", entry)
-            };
-            return tally(copies, copies, &label);
+            return tally(copies, copies, &t!("have {entry}", entry));
         }
         Role::Leader(_) | Role::Follower => Row::default(),
     })

@@ -2,16 +2,19 @@
 
 use super::live::{World, clients, write};
 use super::view::server_of;
+use crate::raft::Raft;
 use crate::raft::configuration::Configuration;
 use crate::raft::server::Role;
 use netsplit_kit::forecast::served_clients;
 use netsplit_kit::quorum::{Tally, majority};
 use netsplit_kit::remedy::find_remedy;
-use netsplit_sim::{Margin, NodeId, NodeSet, ServiceState, SideNote, Status};
+use netsplit_sim::{MS, Margin, NodeId, NodeSet, ServiceState, SideNote, Status};
 use netsplit_text::{t, tn};
 
 /// A client tries servers at random, so it can take many timeouts to find one that it can reach.
 const TIMEOUTS_PER_FORECAST: u64 = 40;
+/// A request is overdue after this many message delays, which is also when its speech bubble turns red.
+const OVERDUE_DELAYS: u64 = 8;
 
 pub fn status(world: &World) -> Status {
     let (cluster, served) = (Cluster::of(world), served(world));
@@ -39,7 +42,7 @@ pub fn status(world: &World) -> Status {
     Status { evidence: cluster.evidence(world, &unserved), unserved, sides, ..status }
 }
 
-fn servers(world: &World) -> impl Iterator<Item = NodeId> + use<> {
+pub fn servers(world: &World) -> impl Iterator<Item = NodeId> + use<> {
     (0..world.config.total_servers() as usize).map(NodeId::from)
 }
 
@@ -74,6 +77,31 @@ fn served(world: &World) -> NodeSet {
     let timeout =
         world.config.client_timeout.max(world.config.timeout_max).max(world.network.config.delay_max);
     served_clients(&mut world.future(), &requests, TIMEOUTS_PER_FORECAST * timeout)
+}
+
+/// Whether a client's request is overdue, or is with a server that can't complete it.
+fn is_held_up(world: &World, client: NodeId) -> bool {
+    let Some(Raft::Client(state)) = world.node(client).state else { return false };
+    let is_astray =
+        state.asked.is_some_and(|server| !world.are_connected(client, server) || !could_lead(world, server));
+    let usual = (OVERDUE_DELAYS * world.network.config.delay_max).max(100 * MS);
+    world
+        .latest_operation(client)
+        .is_some_and(|request| request.ended.is_none() && (is_astray || world.now > request.invoked + usual))
+}
+
+/// Explains why some of the clients that will be served have no reply yet.
+fn delay(world: &World, served: impl Iterator<Item = NodeId>) -> Option<String> {
+    let waiting: NodeSet = served.filter(|client| is_held_up(world, *client)).collect();
+    let (count, clients) = (waiting.len() as u64, world.in_words(waiting.iter()));
+    (count > 0).then(|| {
+        tn!(
+            count,
+            "{clients} is waiting, but retries on timeout and will get through.",
+            "{clients} are waiting, but retry on timeout and will get through.",
+            clients
+        )
+    })
 }
 
 pub struct Cluster {
@@ -116,7 +144,15 @@ impl Cluster {
 
     fn available(&self, world: &World, leader: NodeId) -> Status {
         let ((all, needed), count) = (self.sizes(), self.group.count());
-        let lead = t!("{leader} leads {count} of {all} servers.", leader = world.title(leader), count, all);
+        let lead = t!(
+            "{leader} leads and can reach {count} of {all} servers.",
+            leader = world.title(leader),
+            count,
+            all
+        );
+        if let Some(delay) = delay(world, clients(world)) {
+            return Status::new(ServiceState::Working, t!("Available."), format!("{lead} {delay}"));
+        }
         // With a partial partition, it matters which server crashes.
         let is_even = |node| reached_by(world, node).among(self.members.all_members()) == self.group;
         let is_clear = self.members.next.is_none()
@@ -229,21 +265,19 @@ fn partial(world: &World, leader: NodeId, served: &NodeSet, unserved: &NodeSet) 
         servers(world).filter(|server| unserved.iter().all(|client| world.are_connected(client, *server)));
     let stale = newest_leader(world, near).filter(|other| !could_lead(world, *other));
     let is_cut_off = unserved.iter().all(|client| !world.are_connected(client, leader));
-    let (served, unserved) = (world.in_words(served.iter()), world.in_words(unserved.iter()));
-    let detail = match stale {
+    let served = delay(world, served.iter())
+        .unwrap_or_else(|| t!("{served} can write.", served = world.in_words(served.iter())));
+    let unserved = world.in_words(unserved.iter());
+    let obstacle = match stale {
         Some(stale) => t!(
-            "{served} can write, but {unserved} can't: {stale} is a stale leader with no majority.",
-            served,
+            "{unserved} can't write: {stale} is a stale leader with no majority.",
             unserved,
             stale = world.title(stale)
         ),
-        None if is_cut_off => t!(
-            "{served} can write, but {unserved} can't reach the leader, {leader}.",
-            served,
-            unserved,
-            leader = world.title(leader)
-        ),
-        None => t!("{served} can write, but requests from {unserved} keep timing out.", served, unserved),
+        None if is_cut_off => {
+            t!("{unserved} can't reach the leader, {leader}.", unserved, leader = world.title(leader))
+        }
+        None => t!("Requests from {unserved} keep timing out.", unserved),
     };
-    Status::new(ServiceState::Partial, t!("Partly available."), detail)
+    Status::new(ServiceState::Partial, t!("Partly available."), format!("{served} {obstacle}"))
 }

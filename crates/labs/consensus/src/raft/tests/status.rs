@@ -1,10 +1,10 @@
 //! Tests Raft's status.
 
-use crate::status::{StatusTrial, ask_every_client};
+use crate::status::{StatusTrial, apply, ask_every_client, assert_status, run_for};
 use netsplit_consensus::raft::{lab::FACTORY, param};
 use netsplit_kit::script::run_command;
-use netsplit_sim::MS;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
+use netsplit_sim::{Input, MS, NodeId, Part, Sim, Tone};
 
 #[test]
 fn the_status_agrees_with_what_clients_experience() {
@@ -22,4 +22,52 @@ fn the_status_agrees_with_what_clients_experience() {
         states: &[Working, Recovering, Partial, Blocked],
     };
     TRIAL.check();
+}
+
+const CLIENT: NodeId = NodeId(5);
+
+/// Returns a cluster without requests, its leader and its followers.
+fn idle_cluster() -> (Box<dyn Sim>, NodeId, Vec<NodeId>) {
+    let mut world = (FACTORY.build)(&[("rate".to_owned(), 0)], 1).expect("the settings are valid");
+    run_for(&mut *world, 2_000 * MS);
+    let (leaders, followers): (Vec<_>, Vec<_>) =
+        (0..5).map(NodeId).partition(|node| world.frame().nodes[node.index()].glyph.tone == Tone::Lead);
+    (world, leaders[0], followers)
+}
+
+fn last_part(world: &dyn Sim, node: NodeId) -> Part {
+    world.picture().expect("Raft has a picture").cards[node.index()].parts.last().expect("a part").clone()
+}
+
+#[test]
+fn a_request_to_a_crashed_server_is_explained_and_the_next_one_is_shown() {
+    let (mut world, _, followers) = idle_cluster();
+    apply(&mut *world, &Input::Crash(followers[0]));
+    let to = format!("n{}", followers[0].0 + 1);
+    apply(&mut *world, &run_command(CLIENT, "write", &[("key", "x"), ("value", "1"), ("to", &to)]));
+    apply(&mut *world, &run_command(CLIENT, "write", &[("key", "x"), ("value", "2")]));
+    assert_status(&*world, Working, "c1 is waiting");
+    assert!(matches!(last_part(&*world, CLIENT), Part::Note(note) if note.text == "next: x←2"));
+    run_for(&mut *world, 2_000 * MS);
+    assert_status(&*world, Working, "can survive 1 crash");
+}
+
+#[test]
+fn a_leader_warns_only_while_too_few_servers_reply() {
+    let (mut world, leader, followers) = idle_cluster();
+    let warns =
+        |world: &dyn Sim| matches!(last_part(world, leader), Part::Row(row) if row.tone == Some(Tone::Bad));
+    for follower in &followers[..3] {
+        apply(&mut *world, &Input::Crash(*follower));
+    }
+    run_for(&mut *world, 1_000 * MS);
+    assert!(warns(&*world));
+    apply(&mut *world, &Input::Restart(followers[0]));
+    let to = format!("n{}", leader.0 + 1);
+    apply(&mut *world, &run_command(CLIENT, "write", &[("key", "x"), ("value", "1"), ("to", &to)]));
+    let is_acknowledged = (0..1_000).any(|_| {
+        run_for(&mut *world, MS);
+        world.client_operations().iter().any(|operation| operation.ended.is_some())
+    });
+    assert!(is_acknowledged && !warns(&*world));
 }
