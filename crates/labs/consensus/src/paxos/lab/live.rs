@@ -35,7 +35,7 @@ fn propose(world: &World, proposer: NodeId, nth: u64) -> Work {
     }
 }
 
-fn is_busy(world: &World, proposer: NodeId) -> bool {
+pub fn is_busy(world: &World, proposer: NodeId) -> bool {
     matches!(step(world, proposer), Step::Prepares { .. } | Step::Proposes { .. })
 }
 

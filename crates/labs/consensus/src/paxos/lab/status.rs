@@ -1,6 +1,6 @@
-//! Paxos's status. The headline is about the value, and the detail is about the proposals that are still possible.
+//! Paxos's status: what has become of the value, and which proposals are still possible.
 
-use super::live::World;
+use super::live::{World, is_busy};
 use super::outlook::{Outlook, can_finish, has_quorum, proposers, reached_by, working_acceptors};
 use netsplit_kit::quorum::majority;
 use netsplit_kit::remedy::{Remedy, after, find_remedy};
@@ -42,8 +42,39 @@ pub fn status(world: &World) -> Status {
     } else {
         (status.detail, status.margin) = reserve(world, &outlook);
     }
+    if state == ServiceState::Finished
+        && let Some(sequel) = sequel(world)
+    {
+        status.detail = format!("{sequel} {}", status.detail);
+    } else if chosen.is_some() && matches!(state, ServiceState::Blocked | ServiceState::Partial) {
+        // The failure is the news, and *Why?* quotes the headline.
+        status.detail = status.text();
+        failure(world, &outlook).clone_into(&mut status.headline);
+    }
     let sides = world.sides().into_iter().map(|side| side_note(world, side)).collect();
     Status { evidence: evidence(world, &outlook), unserved: outlook.unserved, sides, ..status }
+}
+
+/// Announces the proposal that follows a fault, because the protocol seemed to have finished.
+fn sequel(world: &World) -> Option<&'static str> {
+    if world.last_change_at > world.last_command_at {
+        proposers(world).next().map(|_| t!("The next proposal will test that."))
+    } else {
+        let is_under_way =
+            world.last_change_at.is_some() && proposers(world).any(|node| is_busy(world, node));
+        is_under_way.then_some(t!("A new proposal is testing that."))
+    }
+}
+
+fn failure(world: &World, outlook: &Outlook) -> &'static str {
+    let fails = |node| outlook.unserved.contains(node);
+    if !proposers(world).any(fails) {
+        t!("Not every learner will learn the value.")
+    } else if proposers(world).all(fails) {
+        t!("New proposals fail.")
+    } else {
+        t!("Some proposals fail.")
+    }
 }
 
 /// Whether every later proposal has to adopt the chosen value.
@@ -88,19 +119,19 @@ fn obstacle(world: &World, outlook: &Outlook) -> String {
     let (able, unable): (Vec<_>, Vec<_>) = proposers(world).partition(|node| outlook.served.contains(*node));
     let cut_off: Vec<_> = outlook.unserved.iter().filter(|node| !has_quorum(world, *node)).collect();
     let reason = if count == 0 {
-        t!("No acceptor is working, so every new proposal fails.").to_owned()
+        t!("No acceptor is working.").to_owned()
     } else if count < needed {
         tn!(
             count,
-            "New proposals fail: they need {needed} of the {all} acceptors, and only {n} is working.",
-            "New proposals fail: they need {needed} of the {all} acceptors, and only {n} are working.",
+            "A proposal needs {needed} of the {all} acceptors, but only {n} is working.",
+            "A proposal needs {needed} of the {all} acceptors, but only {n} are working.",
             all,
             needed
         )
     } else if able.is_empty() && unable.is_empty() {
         t!("No proposer is working, so nothing is proposed.").to_owned()
     } else if able.is_empty() && unable.iter().all(|node| cut_off.contains(node)) {
-        t!("New proposals fail because no proposer can reach a majority of the acceptors.").to_owned()
+        t!("No proposer can reach a majority of the acceptors.").to_owned()
     } else if !cut_off.is_empty() {
         t!("{nodes} can't reach a majority of the acceptors.", nodes = world.in_words(cut_off))
     } else if unable.is_empty() {

@@ -74,9 +74,10 @@ fn the_value_stays_chosen_while_a_cut_off_proposer_tries_in_vain() {
     assert_status(world, Finished, "debit 500 is chosen for good.");
     assert_eq!(world.ongoing_work(), []);
     apply(world, &cut(&[&[0, 1].map(NodeId), &[2, 3, 4, 5, 6].map(NodeId)]));
-    assert_status(world, Finished, "debit 500 stays chosen.");
+    assert_status(world, Finished, "debit 500 stays chosen. The next proposal will test that.");
     work_for(world, 100 * MS);
-    assert_status(world, Blocked, "no proposer can reach a majority of the acceptors. Heal the network.");
+    assert_status(world, Blocked, "New proposals fail. debit 500 stays chosen.");
+    assert_status(world, Blocked, "No proposer can reach a majority of the acceptors. Heal the network.");
     apply(world, &heal());
     work_for(world, 20_000 * MS);
     assert_status(world, Finished, "debit 500 is chosen for good.");
