@@ -7,6 +7,7 @@ mod votes;
 
 pub use steps::Steps;
 
+use crate::stage::cut_line::CutLine;
 use crate::stage::figures::arrows::{arrow, pill, pill_area, plate_area};
 use crate::stage::flight::{is_shown, message_dot};
 use crate::stage::geometry::{Point, Rect};
@@ -14,12 +15,14 @@ use crate::stage::layout::Layout;
 use crate::stage::route::Route;
 use crate::stage::shape::{Align, Shapes, ink, tone_or_grey};
 use crate::stage::text::Font;
-use netsplit_sim::{DeliveryStatus, Health, MessageRecord, NodeId, Note, Tone};
+use netsplit_sim::{DeliveryStatus, Health, LossReason, MessageRecord, NodeId, Note, Tone};
 use netsplit_text::t;
 use steps::{Content, Step};
 
 /// The places along its arrow at which a message's label can stand, best first.
 const LABEL_PLACES: [f64; 5] = [0.5, 0.35, 0.65, 0.22, 0.78];
+/// How far a lost message's cross is moved off a lane, in px.
+const LANE_CLEARANCE: f64 = 20.0;
 
 /// Words on the diagram, which lie above its lines and never cover each other.
 struct Words<'a> {
@@ -60,7 +63,7 @@ impl Words<'_> {
 }
 
 /// Draws the diagram, and returns the areas that the words of messages must not cover.
-pub fn draw(out: &mut Shapes, steps: &Steps, layout: &Layout) -> Vec<Rect> {
+pub fn draw(out: &mut Shapes, steps: &Steps, layout: &Layout, cuts: &[CutLine]) -> Vec<Rect> {
     let (mut lines, mut shapes) = (Shapes::default(), Shapes::default());
     let tally = votes::draw_tally(&mut shapes, steps);
     let mut words = Words { shapes, taken: Vec::from_iter(tally), layout, tally, has_named_mark: false };
@@ -75,7 +78,7 @@ pub fn draw(out: &mut Shapes, steps: &Steps, layout: &Layout) -> Vec<Rect> {
     for (nth, step) in steps.all.iter().enumerate().rev() {
         for (_, sent) in step.messages() {
             if let Some(route) = steps.route_in(nth, sent) {
-                message(&mut lines, &mut words, steps, sent, &route);
+                message(&mut lines, &mut words, steps, sent, &route, cuts);
             }
         }
         remark(&mut words, steps, step);
@@ -116,7 +119,7 @@ fn bands(out: &mut Shapes, words: &mut Words, steps: &Steps) {
     let (top, bottom) =
         (steps.lanes.shown().fold(f64::MAX, f64::min), steps.lanes.shown().fold(0.0, f64::max));
     let mut captions: Vec<(&str, Rect)> = Vec::new();
-    for step in &steps.all {
+    for (nth, step) in steps.all.iter().enumerate() {
         let Some((_, first)) = step.messages().first() else { continue };
         let (start, end) =
             (step.span.0.max(steps.lanes.span.0) + 1.0, step.span.1.min(steps.lanes.span.1) - 1.0);
@@ -131,7 +134,12 @@ fn bands(out: &mut Shapes, words: &mut Words, steps: &Steps) {
         // On narrow bands, bold names would run into each other.
         let font = if step.span.1 - step.span.0 < 64.0 { Font::Small } else { Font::SmallBold };
         let fits = |line: &String| font.width(line) <= area.width + 1.0;
-        let mut lines = vec![name.to_owned()];
+        let in_full = match step.burst_size() {
+            _ if steps.is_resent(nth) => Some(t!("{phase}, resent", phase = name)),
+            1 => None,
+            count => Some(format!("{name} ×{count}")),
+        };
+        let mut lines = vec![in_full.filter(fits).unwrap_or_else(|| name.to_owned())];
         if !fits(&lines[0]) {
             lines = name.split_inclusive('-').map(str::to_owned).collect();
         }
@@ -149,27 +157,53 @@ fn bands(out: &mut Shapes, words: &mut Words, steps: &Steps) {
     for (caption, area) in captions.into_iter().rev().filter(|(caption, _)| !caption.is_empty()) {
         let lines = Font::Small.two_lines(caption, area.width.max(200.0));
         let place = plate_area(&lines, Point::new(area.middle().x, bottom + 24.0));
+        let place = place.moved(Point::new((steps.lanes.span.1 - place.right()).min(0.0), 0.0));
         if let Some(place) = words.take(&[place.pushed_inside(words.layout.size, 0.0)]) {
             out.lines(&lines, place.middle(), Font::Small, ("toned", "tone-follow"));
         }
     }
 }
 
+/// Returns the share of its route at which a partition stopped a message, if that isn't just halfway.
+fn stopped_at(steps: &Steps, sent: &MessageRecord, route: &Route, cuts: &[CutLine]) -> Option<f64> {
+    if sent.fate != DeliveryStatus::Lost(LossReason::Cut) {
+        return None;
+    }
+    let blocking = cuts.iter().filter(|line| line.cut.blocks(sent.name.from, sent.name.to));
+    blocking.filter_map(|line| line.crossing(route)).min_by(f64::total_cmp).or_else(|| {
+        // After a heal there is no line to stop at, and a cross on a lane would blame that lane's node.
+        let across = |share| steps.lanes.across(route.at(share));
+        let is_on_lane = steps.lanes.shown().any(|lane| (lane - across(0.5)).abs() < LANE_CLEARANCE / 2.0);
+        is_on_lane.then(|| 0.5 + LANE_CLEARANCE / (across(1.0) - across(0.0)).abs().max(4.0 * LANE_CLEARANCE))
+    })
+}
+
 /// Draws a message's arrow as far as the message has come.
-fn message(out: &mut Shapes, words: &mut Words, steps: &Steps, sent: &MessageRecord, route: &Route) {
+fn message(
+    out: &mut Shapes,
+    words: &mut Words,
+    steps: &Steps,
+    sent: &MessageRecord,
+    route: &Route,
+    cuts: &[CutLine],
+) {
     let (time, events) = (steps.player.playhead_time_us(), steps.player.current_instant().events);
     let (phase, inbox) = (steps.phase(sent), steps.inbox(sent));
     let marked = phase.and_then(|phase| phase.marked.as_ref()).filter(|(tone, _)| *tone == sent.style.tone);
     let tone = Some(sent.style.tone).filter(|_| !steps.has_bands() || marked.is_some());
-    let (from, reached) = (route.at(0.0), message_dot(sent, time, route, None, false).at);
+    let crossing = stopped_at(steps, sent, route, cuts);
+    let (from, reached) = (route.at(0.0), message_dot(sent, time, route, crossing, false).at);
     let (is_flying, is_lost) = (is_shown(sent, time, events), matches!(sent.fate, DeliveryStatus::Lost(_)));
     let end = if is_flying || is_lost { reached } else { route.at(1.0) };
     let has_arrived = !is_flying && !is_lost;
     if inbox.is_some_and(|inbox| inbox.node != sent.name.to) {
-        // A line is only needed to lead to a cross, or to a token that the reader has to deliver.
-        if is_lost || is_flying && sent.is_held() {
-            out.line(from, end, ("transfer aside", tone_or_grey(tone)));
+        // Messages to other nodes appear only if the reader has to deliver them, or has dropped them.
+        let is_by_hand =
+            sent.fate == DeliveryStatus::Lost(LossReason::Dropped) || is_flying && sent.is_held();
+        if !is_by_hand {
+            return;
         }
+        out.line(from, end, ("transfer aside", tone_or_grey(tone)));
     } else if tone.is_none() && phase.is_some_and(|phase| phase.is_faint) {
         let mut faint = Shapes::default();
         arrow(&mut faint, &Route::Straight(from, end), None, has_arrived);

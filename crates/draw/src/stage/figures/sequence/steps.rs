@@ -48,6 +48,16 @@ impl<'a> Step<'a> {
     pub fn messages(&self) -> &[(u64, &'a MessageRecord)] {
         if let Content::Messages(_, messages) = &self.content { messages } else { &[] }
     }
+
+    /// Returns how many messages share the step's first arrow.
+    pub fn burst_size(&self) -> usize {
+        let messages = self.messages();
+        messages.iter().filter(|(_, other)| is_same_way(other, messages[0].1)).count()
+    }
+}
+
+fn is_same_way(a: &MessageRecord, b: &MessageRecord) -> bool {
+    (a.name.from, a.name.to, a.name.copy) == (b.name.from, b.name.to, b.name.copy)
 }
 
 pub struct Steps<'a> {
@@ -150,8 +160,20 @@ impl<'a> Steps<'a> {
         let is_alike = |step: &Step| matches!(step.content, Content::Messages(kind, _) if kind == message.style.kind.id());
         let open = self.all.iter().enumerate().rev().take_while(|(_, step)| is_open(step));
         let (nth, band) = open.into_iter().find(|(_, step)| is_alike(step))?;
-        let way = |message: &MessageRecord| (message.name.from, message.name.to, message.name.copy);
-        band.messages().iter().all(|(_, other)| way(other) != way(message)).then_some(nth)
+        // A burst of votes on different things shares a band, or it would push its own cause out of view.
+        let is_vote = self.inbox(message).is_some();
+        let can_share =
+            |other: &MessageRecord| !is_same_way(other, message) || is_vote && other.label != message.label;
+        band.messages().iter().all(|(_, other)| can_share(other)).then_some(nth)
+    }
+
+    /// Whether a step only repeats earlier messages, in answer to routine ones that the diagram leaves out.
+    pub fn is_resent(&self, step: usize) -> bool {
+        self.all[step].messages().iter().all(|(_, sent)| {
+            let mut earlier = self.all[..step].iter().flat_map(Step::messages);
+            self.player.trace().message_received_by(sent.sent_by).is_some_and(|cause| cause.style.routine)
+                && earlier.any(|(_, other)| other.label == sent.label)
+        })
     }
 
     fn drop_setup(&mut self) {
@@ -205,7 +227,12 @@ impl<'a> Steps<'a> {
         }
         let nth =
             self.all.iter().rposition(|step| step.messages().iter().any(|(other, _)| *other == number))?;
-        self.route_in(nth, message)
+        let is_covered = self.all[nth].messages().iter().any(|(later, other)| {
+            *later > number
+                && is_same_way(other, message)
+                && (other.sent, other.ends) == (message.sent, message.ends)
+        });
+        self.route_in(nth, message).filter(|_| message.is_held() || !is_covered)
     }
 
     /// Like [`Steps::route`], for a message of the step with this index.

@@ -35,20 +35,15 @@ pub fn picture(world: &World) -> Picture {
     // A line of bare cards could wrap, and two cards would then share a lane.
     let heads = upper.chain(&replicas).chain(lower).map(|node| Block::row([*node]));
     let lanes = Block::row([Block::column(heads).tight(), diagram]).tight();
-    let rule = Block::Figure(picture.add_figure(Figure::Note(Note { has_two_lines: true, ..rule(world) })));
-    picture.arrangements = vec![Block::column([lanes.clone(), rule]).tight(), lanes];
-    picture
-}
-
-/// Explains the numbers in the picture.
-fn rule(world: &World) -> Note {
+    picture.arrangements = vec![lanes.clone()];
     if world.config.checkpoint <= SHORT_INTERVAL {
-        return Note::new(t!(
+        let legend = Note::new(t!(
             "The last stable checkpoint is h. A replica accepts sequence numbers above h and up to H"
         ));
+        let legend = Block::Figure(picture.add_figure(Figure::Note(Note { has_two_lines: true, ..legend })));
+        picture.arrangements.insert(0, Block::column([lanes, legend]).tight());
     }
-    let votes = needed(world.config, world.config.commit_phase);
-    Note::new(t!("Every replica needs {votes} matching votes, its own included", votes))
+    picture
 }
 
 /// Returns how many votes end a phase. Among the prepares, the pre-prepare counts as the primary's vote.
@@ -111,7 +106,8 @@ fn phases(world: &World, replicas: &[NodeId]) -> Vec<PhaseBand> {
         all_to_all(Phase::Prepare.name(), Some(Phase::Prepare)),
         all_to_all(Phase::Commit.name(), Some(Phase::Commit)),
         PhaseBand { is_faint: true, ..band("REPLY") },
-        all_to_all("VIEW-CHANGE", None),
+        // One replica often asks alone, and its own inbox would then be empty.
+        PhaseBand { is_faint: true, ..band("VIEW-CHANGE") },
         band("NEW-VIEW"),
         all_to_all("CHECKPOINT", None),
         band("STATE"),
@@ -135,7 +131,11 @@ fn client_card(world: &World, node: NodeId) -> Card {
             let replies = memory.map_or(&[][..], |memory| &memory.replies);
             let matching = replies.iter().map(|one| replies.iter().filter(|other| other.r == one.r).count());
             let (yes, all) = (matching.max().unwrap_or(0) as u64, world.config.replies());
-            Note::new(t!("replies: {count} of {all}", count = yes.min(all), all))
+            Note::new(match yes {
+                0 => t!("no reply yet").to_owned(),
+                1 => t!("1 reply, needs {all}", all),
+                _ => t!("{count} of {all} replies", count = yes.min(all), all),
+            })
         }
         Some(_) if memory.is_some_and(|memory| memory.taken_in) => {
             Note::toned(t!("deceived"), Tone::Byzantine)
@@ -203,9 +203,12 @@ fn progress(disk: &Disk, config: &Config) -> Option<Note> {
 }
 
 /// The bands already name the honest votes and replies, so only requests, proposals and lies show words.
-pub fn payload(message: &Message) -> Option<Payload> {
+pub fn payload(message: &Message, from: NodeId) -> Option<Payload> {
     let content = match message {
         Message::Vote(vote) if vote.is_lie() => PayloadContent::Text(t!("lie").to_owned()),
+        Message::PrePrepare(vote, _) if vote.author() != from => {
+            PayloadContent::Text(t!("copy of #{number}", number = vote.n))
+        }
         Message::PrePrepare(vote, _) => PayloadContent::Text(format!("#{}: {}", vote.n, vote.d)),
         Message::Request(_) => return None,
         _ if message.is_lie() => return None,

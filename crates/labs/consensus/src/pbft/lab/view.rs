@@ -68,8 +68,8 @@ impl ProtocolView for Pbft {
         Some(picture::picture(world))
     }
 
-    fn payload(message: &Message, _: (NodeId, NodeId), _: &PictureContext<Self>) -> Option<Payload> {
-        picture::payload(message)
+    fn payload(message: &Message, (from, _): (NodeId, NodeId), _: &PictureContext<Self>) -> Option<Payload> {
+        picture::payload(message, from)
     }
 
     fn panels(slots: &[NodeState<Self>], _: &Monitors, config: &Config) -> Vec<Panel> {
