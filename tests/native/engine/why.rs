@@ -101,7 +101,10 @@ fn a_partition_explains_the_status_and_the_waiting_client() {
             assert_eq!(answer.causes, [[split.clone()]], "seed {seed}");
             assert_eq!(answer.headline, "Because you split the network.");
             assert!(
-                answer.steps.iter().any(|it| it.kind == StepKind::Loss && it.text.contains("Your partition drops"))
+                answer
+                    .steps
+                    .iter()
+                    .any(|it| it.kind == StepKind::Loss && it.text.contains("Your partition drops"))
             );
             assert!(answer.steps.last().unwrap().text.contains(&run.player.status().evidence));
         }
@@ -150,8 +153,9 @@ fn requests_and_harmless_faults_are_not_blamed() {
     run.act(&run_command(ANN, "write", &[("key", "y"), ("value", "1")]), 300);
     for question in [run.latest("committed").0, Question::Status] {
         let answer = run.why(question);
-        assert!(answer.causes.is_empty() && answer.both_runs.is_none() && answer.headline.contains("anyway"));
+        assert!(answer.causes.is_empty() && answer.both_runs.is_none() && answer.text().contains("anyway"));
     }
+    assert!(run.why(run.latest("committed").0).headline.contains("anyway"));
 }
 
 #[test]
@@ -224,4 +228,30 @@ fn pauses_do_not_change_the_answer() {
     let mut inquiry = Inquiry::new(&run.player, Question::Status).unwrap();
     assert_eq!(inquiry.advance(&|| true), None);
     assert_eq!((0..10_000).find_map(|_| inquiry.advance(&|| true)), Some(run.why(Question::Status)));
+}
+
+#[test]
+fn a_working_system_is_explained_by_its_quorum_and_not_by_an_earlier_repair() {
+    let mut run = Cluster::new("raft", 4);
+    run.act(&run.cut_off(&[ANN]), 500);
+    run.act(&Input::HealAll, 1_000);
+    run.act(&run.cut_off(&[run.servers()[1]]), 500);
+    let answer = run.why(Question::Status);
+    assert_eq!(answer.headline, run.player.status().evidence);
+    assert!(answer.causes.is_empty() && answer.detail.contains("you split the network"), "{answer:?}");
+}
+
+#[test]
+fn small_quorums_are_blamed_for_a_stale_read() {
+    let lab = find_lab("quorum").unwrap();
+    let (mut player, _) =
+        Player::from_scenario(lab, &preset::from_scene(lab, "stale-read").unwrap()).unwrap();
+    player.seek_time(1_400 * MS);
+    let run = Cluster { player };
+    let mut story = run.player.trace().story_lines(0..usize::MAX);
+    let (index, _) = story.find(|(_, told)| told.line.has_id_or_milestone("stale read")).unwrap();
+    let causes = run.why(Question::Sentence(index)).causes.concat();
+    for key in ["r", "w"] {
+        assert!(causes.contains(&Input::Set { key: key.to_owned(), value: 1 }), "{causes:?}");
+    }
 }

@@ -320,6 +320,10 @@ impl Branch {
         // The input was already validated, either when it was made or when the run was opened.
         let _ = self.head.apply_input(&stamped.input, Some(&mut self.recorded));
         self.head_inputs += 1;
+        // The input might have changed the setting that kept the lab from giving work.
+        if self.next_work().is_none() {
+            self.schedule_work();
+        }
         self.latest_inputs = Some((self.start_of_inputs_ending_at(here), self.head.when()));
         if self.head.violation_count() > violated {
             self.violations.push(self.head.when());

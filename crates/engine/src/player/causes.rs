@@ -1,13 +1,26 @@
 //! Finds the events that led to a given event, and supplies what *Why?* needs to know about a run.
 
 use super::{Origin, Player};
-use netsplit_sim::{Input, Micros, NodeId, Operation, SharedVec, Sim, TimedInput, Verdict, Violation};
+use netsplit_sim::{
+    EventKind, Input, Micros, NodeId, Operation, SharedVec, Sim, StoryRecord, TimedInput, Trace, Verdict,
+    Violation, When,
+};
 use std::rc::Rc;
 
 /// A request that has taken no more than this many message delays isn't worth asking about.
-const USUAL_DELAYS: u64 = 6;
+pub(super) const USUAL_DELAYS: u64 = 6;
 /// The page asks about a selected server in every frame, which must not search a long history.
 const OPERATIONS_SEARCHED: usize = 5_000;
+/// An exchange counts as new once it has gone on for this many more messages.
+const EXCHANGE_MESSAGES_MAX: usize = 4;
+
+/// Whether a line only continues an exchange of messages that had begun by the instant `when`.
+pub(crate) fn was_under_way(trace: &Trace, told: &StoryRecord, when: When) -> bool {
+    let sender =
+        |event: &u64| trace.event(*event).filter(|it| matches!(it.kind, EventKind::Deliver(_)))?.cause;
+    let mut senders = std::iter::successors(told.event, sender).skip(1).take(EXCHANGE_MESSAGES_MAX);
+    senders.any(|event| event <= when.events)
+}
 
 impl Player {
     /// If `client` has been waiting for an unusually long time, returns when it made its request.

@@ -34,6 +34,7 @@ mod wait;
 mod work;
 
 pub use branch::{Branch, Setup};
+pub(crate) use causes::was_under_way;
 pub use cues::{Cues, SCENE_SECONDS};
 pub use describe::describe_input;
 pub use edits::{EditReplayer, ReplayOutcome};
@@ -492,8 +493,10 @@ impl Player {
             branch.cursor = world.when();
             branch.simulate_until(world.when());
         }
-        branch.work = *work;
+        // The old future returns with its work, which might have come from a link and can't be chosen afresh.
+        branch.work = None;
         branch.truncate(world.fork(), seen, inputs[seen..].to_vec());
+        branch.work = *work;
         branch.recording_end = world.when();
         self.replay_to(world.when());
     }

@@ -49,6 +49,9 @@ impl Branch {
     /// win or spoil it.
     pub(super) fn start_work(&mut self, after: Micros) {
         if self.setup.goal.is_none() {
+            // A link that was made after rewinding has work beyond its moment, which must stay in the link.
+            let given = self.inputs.iter().rfind(|timed| matches!(timed.input, Input::Work { .. }));
+            let after = after.max(given.map_or(0, |timed| timed.when.at));
             self.work = Some(WorkSchedule { after, next: 0 });
             self.schedule_work();
         }

@@ -1,5 +1,6 @@
 //! The parts of a run that a replay can leave out. Everything else, above all the work, stays as it was.
 
+use super::outcome::Outcome;
 use crate::controls::primary_protocol_command;
 use crate::lab::Settings;
 use crate::player::{Origin, Player, Setup};
@@ -65,7 +66,13 @@ pub fn work_commands(player: &Player) -> Vec<&'static str> {
 }
 
 /// Returns the actions among the settings of `start` and among `inputs`, in order.
-pub fn find(player: &Player, start: &dyn Sim, inputs: &[TimedInput], work: &[&str]) -> Vec<Action> {
+pub fn find(
+    player: &Player,
+    start: &dyn Sim,
+    inputs: &[TimedInput],
+    work: &[&str],
+    outcome: &Outcome,
+) -> Vec<Action> {
     let (branch, verdicts) = (player.current_branch(), player.world().verdicts());
     let is_risky = |key: &str| {
         NetworkConfig::has_setting(key)
@@ -73,6 +80,10 @@ pub fn find(player: &Player, start: &dyn Sim, inputs: &[TimedInput], work: &[&st
             || verdicts.iter().flat_map(weakening_settings).flatten().any(|(param, _)| param.key == key)
     };
     let mut actions = initial_settings(&branch.setup, start);
+    // An anomaly that the settings allow, such as a stale read, is a milestone instead of a violation.
+    if matches!(outcome, Outcome::Sentence(kind) if kind.is_milestone) {
+        actions.extend(settings_with_warning(&branch.setup, start, &actions));
+    }
     let mut cuts = Vec::new();
     for (place, timed) in inputs.iter().enumerate() {
         match &timed.input {
@@ -151,6 +162,28 @@ fn initial_settings(setup: &Setup, start: &dyn Sim) -> Vec<Action> {
         Action::new(Change::Settings { actual, instead }, 0, false)
     };
     replacements.into_iter().map(action).collect()
+}
+
+/// Returns one action for the settings that the lab warns of, except for those among the `known` actions.
+fn settings_with_warning(setup: &Setup, start: &dyn Sim, known: &[Action]) -> Option<Action> {
+    let warnings = Some(start.setting_warnings()).filter(|warnings| !warnings.is_empty())?;
+    let warnings_with = |instead: &Settings| {
+        let world = setup.lab.build(&changed(&setup.settings, instead), setup.seed).ok()?;
+        (world.node_names() == start.node_names()).then(|| world.setting_warnings())
+    };
+    let known: Vec<_> = known.iter().flat_map(Action::inputs).collect();
+    let (mut actual, mut instead) = (Settings::new(), Settings::new());
+    for (key, value) in &setup.settings {
+        let default = vec![(key.clone(), setup.lab.param(key).ok()?.default)];
+        if !known.contains(&Input::Set { key: key.clone(), value: *value })
+            && warnings_with(&default).is_some_and(|others| others != warnings)
+        {
+            actual.push((key.clone(), *value));
+            instead.extend(default);
+        }
+    }
+    let is_safer = warnings_with(&instead)?.len() < warnings.len();
+    is_safer.then(|| Action::new(Change::Settings { actual, instead }, 0, false))
 }
 
 /// Finds values with which `group` no longer gives the property up: the defaults, or else a change to one setting.

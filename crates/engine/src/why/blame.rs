@@ -4,10 +4,11 @@
 //! fault at which that happens is the *trigger*, and earlier faults join it if it needs them. Repairs stay in place
 //! meanwhile, because leaving one out would prolong a fault. They get their turn if no fault is to blame.
 
+use super::actions::Change;
 use super::case::Case;
 use super::outcome::Outcome;
 use super::replay::{self, Ending};
-use netsplit_sim::{Input, ServiceState};
+use netsplit_sim::{Input, NetworkConfig, ServiceState};
 
 #[derive(Default)]
 pub struct Blame {
@@ -33,7 +34,10 @@ pub async fn find(case: &Case) -> Blame {
         return by_faults;
     }
     let by_repairs = Search::new(case).among(&repairs_in_latest_outage(case).await).await;
-    if by_repairs.sets.is_empty() { by_faults } else { by_repairs }
+    // An earlier repair doesn't explain why the system survives a new fault.
+    let is_outdated =
+        case.is_working() && case.present_faults().last() > by_repairs.sets.iter().flatten().max();
+    if by_repairs.sets.is_empty() || is_outdated { by_faults } else { by_repairs }
 }
 
 /// Returns the repairs from the last period in which the status differed from the one in question. For any other
@@ -145,12 +149,16 @@ fn is_background(case: &Case, action: usize, trigger: usize) -> bool {
     let (earlier, trigger_at) = (&case.actions[action], case.actions[trigger].at);
     let is_over = earlier.ended_by.is_some_and(|repair| repair < trigger)
         && !matches!(earlier.input(), Some(Input::Wipe(_)));
+    let is_protocol_setting = matches!(&earlier.change, Change::Settings { actual, .. }
+        if actual.iter().all(|(key, _)| !NetworkConfig::has_setting(key)));
     match &case.subject.outcome {
         // A script uses commands to choose who plays which role.
         _ if !earlier.is_readers && matches!(earlier.input(), Some(Input::Command { .. })) => true,
         // Damage can show long after the fault that did it.
         Outcome::Violation(_) | Outcome::MissedDeadline(_) => false,
         Outcome::State(ServiceState::Recovering, _) => earlier.at < trigger_at,
+        // A weak setting is as much to blame for the second anomaly as for the first.
+        Outcome::Sentence(_) if is_protocol_setting => is_over,
         Outcome::Sentence(kind) if !is_over => {
             let story = case.trace.story_lines(0..usize::MAX).map(|(_, record)| record);
             let mut between = story.filter(|record| (earlier.at..trigger_at).contains(&record.when.at));

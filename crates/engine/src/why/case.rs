@@ -1,11 +1,11 @@
 //! A copy of the run in question, and the variants of it that lack some actions.
 
 use super::actions::{self, Action, Change};
-use super::outcome::Subject;
+use super::outcome::{Outcome, Subject};
 use crate::lab::Settings;
 use crate::player::{Player, Setup};
 use crate::scenario::{DryRun, Scenario};
-use netsplit_sim::{Input, MS, Micros, Sim, TimedInput, Trace, When};
+use netsplit_sim::{Input, MS, Micros, ServiceState, Sim, TimedInput, Trace, When};
 use netsplit_text::t;
 use std::rc::Rc;
 
@@ -39,13 +39,37 @@ impl Case {
         Case {
             setup: branch.setup.clone(),
             inputs: before.iter().cloned().chain(after.iter().filter(is_work).map(by_time)).collect(),
-            actions: actions::find(player, &*snapshots[0].0, before, &work),
+            actions: actions::find(player, &*snapshots[0].0, before, &work, &subject.outcome),
             snapshots,
             trace: player.trace().clone(),
             names: player.node_titles().to_vec(),
             grace_us: GRACE_MIN.max(GRACE_DELAYS * player.world().network_config().delay_max),
             subject,
         }
+    }
+
+    /// Whether the question is why the system works.
+    pub fn is_working(&self) -> bool {
+        matches!(self.subject.outcome, Outcome::State(ServiceState::Working, _))
+    }
+
+    /// Returns the faults that can still be seen on the stage.
+    pub fn present_faults(&self) -> Vec<usize> {
+        let is_present = |action: &Action| {
+            action.ended_by.is_none()
+                && matches!(
+                    action.input(),
+                    Some(
+                        Input::Crash(_)
+                            | Input::Wipe(_)
+                            | Input::Pause(_)
+                            | Input::Stall(_)
+                            | Input::Cut { .. }
+                            | Input::Byzantine(_, 1..)
+                    )
+                )
+        };
+        (0..self.actions.len()).filter(|action| is_present(&self.actions[*action])).collect()
     }
 
     pub fn settings_without(&self, left_out: &[usize]) -> Settings {

@@ -29,7 +29,7 @@ pub struct Answer {
     /// Each set is enough for the outcome, and needs all of its actions. There is no set if the outcome would have
     /// happened anyway. A setting that the run started with appears as [`Input::Set`].
     pub causes: Vec<Vec<Input>>,
-    /// The cause in one sentence.
+    /// The cause in one sentence, or the evidence if the system works and no action is the reason.
     pub headline: String,
     /// What happens without the cause. It can be empty.
     pub detail: String,

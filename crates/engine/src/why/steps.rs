@@ -4,6 +4,7 @@ use super::actions::Action;
 use super::case::Case;
 use super::outcome::{Outcome, SentenceKind};
 use super::words::{action_sentence, nodes_in_words};
+use crate::player::was_under_way;
 use netsplit_sim::{
     Cut, DeliveryStatus, Input, LossReason, MessageRecord, NodeId, NodeSet, StoryRecord, When,
     first_index_where,
@@ -13,6 +14,8 @@ use netsplit_text::{t, tn};
 const STEPS_MAX: usize = 6;
 /// With more actions than this, several share a step.
 const ACTION_STEPS_MAX: usize = 4;
+/// A system that works needs only this many lines of the story to show it.
+const WORKING_LINES_MAX: usize = 2;
 /// How many events, lines or messages are searched for one that is worth a step.
 const SEARCHED: usize = 200;
 
@@ -36,8 +39,13 @@ pub struct Step {
 
 pub fn find(case: &Case, blamed: &[usize]) -> Vec<Step> {
     let subject = &case.subject;
+    let (shown, lines_max) = if blamed.is_empty() && case.is_working() {
+        (case.present_faults(), WORKING_LINES_MAX)
+    } else {
+        (blamed.to_vec(), STEPS_MAX)
+    };
     let numbered = case.actions.iter().enumerate();
-    let causes: Vec<_> = numbered.filter(|(index, _)| blamed.contains(index)).map(|(_, it)| it).collect();
+    let causes: Vec<_> = numbered.filter(|(index, _)| shown.contains(index)).map(|(_, it)| it).collect();
     let mut steps = Vec::new();
     if !matches!(subject.outcome, Outcome::Input) {
         let groups = causes.chunks(causes.len().div_ceil(ACTION_STEPS_MAX).max(1));
@@ -46,7 +54,7 @@ pub fn find(case: &Case, blamed: &[usize]) -> Vec<Step> {
             steps.extend(silence(case, cause));
         }
         steps.extend(losses(case, &causes));
-        steps.extend(story(case, &causes, STEPS_MAX - 1 - steps.len()));
+        steps.extend(story(case, &causes, lines_max.min(STEPS_MAX - 1 - steps.len())));
     }
     let text = subject.conclusion.clone();
     steps.push(Step { when: subject.when, event: subject.event, kind: StepKind::Consequence, text });
@@ -63,19 +71,19 @@ fn action_step(case: &Case, group: &[&Action]) -> Step {
     Step { when: instant_of(case, group[0]), event: None, kind: StepKind::Action, text: sentences.join(" ") }
 }
 
-/// Names the nodes that a stopped node used to send to.
+/// Says that a stopped node falls silent, unless it was silent already.
 fn silence(case: &Case, action: &Action) -> Option<Step> {
     let (Input::Crash(node) | Input::Wipe(node) | Input::Pause(node)) = action.input()? else { return None };
     let when = instant_of(case, action);
-    let recent = case.trace.messages.iter().rev().skip_while(|it| it.sent_by > when.events).take(SEARCHED);
-    let peers: NodeSet =
-        recent.filter(|it| it.name.from == *node && it.name.to != *node).map(|it| it.name.to).collect();
-    let text = t!(
-        "From now on, {node} sends nothing to {peers}.",
-        node = case.names[node.index()],
-        peers = nodes_in_words(case, &peers)
-    );
-    (!peers.is_empty()).then_some(Step { when, event: None, kind: StepKind::Loss, text })
+    let mut recent =
+        case.trace.messages.iter().rev().skip_while(|it| it.sent_by > when.events).take(SEARCHED);
+    let text = t!("{node} stops sending messages.", node = case.names[node.index()]);
+    recent.any(|it| it.name.from == *node && it.name.to != *node).then_some(Step {
+        when,
+        event: None,
+        kind: StepKind::Loss,
+        text,
+    })
 }
 
 /// Returns the messages that were lost to `action` before the outcome.
@@ -171,7 +179,9 @@ fn story(case: &Case, causes: &[&Action], room: usize) -> Vec<Step> {
     let lines: Vec<_> = if looks_back {
         lines_from(after(causes.first())).rev().take(SEARCHED).collect()
     } else {
-        lines_from(after(causes.last())).take(SEARCHED).collect()
+        let fault = causes.last().filter(|cause| !cause.is_repair).map(|cause| instant_of(case, cause));
+        let is_effect = |record: &&StoryRecord| fault.is_none_or(|when| !was_under_way(trace, record, when));
+        lines_from(after(causes.last())).filter(is_effect).take(SEARCHED).collect()
     };
     let chain: Vec<_> =
         std::iter::successors(subject.event, |event| trace.event(*event)?.cause).take(SEARCHED).collect();

@@ -4,7 +4,7 @@ use super::actions::Action;
 use super::blame::Blame;
 use super::case::Case;
 use super::outcome::Outcome;
-use netsplit_sim::{FormattedMs, Input, MS, MessageId, NodeId, NodeSet, ServiceState, names_in_words};
+use netsplit_sim::{FormattedMs, Input, MS, MessageId, NodeId, NodeSet, names_in_words};
 use netsplit_text::{t, tn, tr};
 use std::mem::discriminant;
 
@@ -20,10 +20,8 @@ pub fn headline(case: &Case, blame: &Blame) -> String {
         (Outcome::Input, _) if !all.iter().any(|action| case.actions[*action].is_readers) => {
             t!("This is part of the scenario.").to_owned()
         }
+        (_, 0) if case.is_working() => case.subject.conclusion.clone(),
         (_, 0) if blame.left_out.is_empty() => t!("No fault was needed for this.").to_owned(),
-        (Outcome::State(ServiceState::Working, _), 0) => {
-            t!("The system works with or without the faults.").to_owned()
-        }
         (_, 0) => t!("This would have happened anyway.").to_owned(),
         (_, 1..=CLAUSES_MAX) => t!("Because {causes}.", causes = names_in_words(&clauses)),
         _ => summary(case, &all),
@@ -69,10 +67,17 @@ pub fn detail(case: &Case, blame: &Blame) -> String {
     format!("{relation} {}", otherwise(case, blame).unwrap_or_default()).trim().to_owned()
 }
 
-/// Says what the replay without any faults showed.
+/// Names the faults that a working system survives, or says what the replay without any faults showed.
 fn anyway(case: &Case, blame: &Blame) -> String {
+    let faults = clauses(case, &case.present_faults());
     match (&case.subject.outcome, &blame.ending.status) {
         _ if blame.left_out.is_empty() => String::new(),
+        _ if case.is_working() && faults.is_empty() => {
+            t!("The system would have worked anyway, with or without the faults.").to_owned()
+        }
+        _ if case.is_working() => {
+            t!("Although {causes}, the system works anyway.", causes = names_in_words(&faults))
+        }
         (outcome, Some(status)) if outcome.matches(status) => {
             t!("In a replay with no faults, the status is “{status}”", status = status.text())
         }
