@@ -2,7 +2,7 @@
 
 use netsplit_draw::class::class;
 use netsplit_draw::icons::{self, icon};
-use netsplit_engine::controls::requests::main_work;
+use netsplit_engine::controls::requests::{main_work, main_work_refusal};
 use netsplit_engine::controls::{Dialog, Msg, PlayerHandle, primary_protocol_command};
 use netsplit_sim::NodeId;
 use netsplit_text::{t, tr};
@@ -36,7 +36,11 @@ pub fn MainButton(props: &MainButtonProps) -> Html {
     let handle = props.player.clone();
     // The run can use the value up between the last refresh and the click.
     let onclick = props.dispatch.reform(move |_: MouseEvent| {
-        main_work(&handle.get(), node).map_or_else(details, |work| Msg::Act(work.input))
+        let player = handle.get();
+        match main_work(&player, node) {
+            Some(work) => Msg::Act(work.input),
+            None => main_work_refusal(&player).map_or_else(details, Msg::ShowError),
+        }
     });
     // The arrow is named after the dialog that it opens, and the two buttons must not sound the same.
     let spoken = (work.is_some() && label == name).then(|| t!("{command} now", command = name));

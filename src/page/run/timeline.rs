@@ -27,15 +27,17 @@ fn label_view(text: &str, middle: f64, track_width: f64, dy: &'static str) -> Op
     Some(html! { <text class={class!(room)} x={percent(middle)} y="50%" {dy}>{ text.to_owned() }</text> })
 }
 
-/// Returns what a stretch can be called, longest first.
-fn stretch_labels(stretch: &Stretch) -> Vec<String> {
-    let time = rough_duration(stretch.until - stretch.from);
+/// Returns what a stretch can be called, longest first. The length of the last one isn't known yet.
+fn stretch_labels(stretch: &Stretch, is_last: bool) -> Vec<String> {
     match stretch.state {
         ServiceState::Working => vec![t!(service: "working").to_owned()],
-        ServiceState::Recovering => vec![t!(service: "recovering").to_owned(), time],
-        ServiceState::Partial => vec![t!(service: "partly working").to_owned(), time],
+        ServiceState::Recovering if stretch.from == 0 => vec![t!(service: "starting").to_owned()],
+        ServiceState::Recovering => vec![t!(service: "recovering").to_owned()],
+        ServiceState::Partial => vec![t!(service: "partly working").to_owned()],
+        ServiceState::Blocked if is_last => vec![t!(service: "blocked").to_owned()],
         ServiceState::Blocked => {
-            vec![t!("blocked for {time}", time), t!(service: "blocked").to_owned(), time]
+            let time = rough_duration(stretch.until - stretch.from);
+            vec![t!("blocked for {time}", time), t!(service: "blocked").to_owned()]
         }
         ServiceState::Finished => vec![t!(service: "finished").to_owned()],
         ServiceState::Violated | ServiceState::Unknown => Vec::new(),
@@ -47,7 +49,11 @@ pub fn stretches_view((runs, scale): &(Vec<Vec<Stretch>>, Micros)) -> Html {
     let (share, height) = (|time: Micros| time as f64 / *scale as f64, 1.0 / runs.len() as f64);
     let view = |row: usize, stretch: &Stretch| {
         let (from, width) = (share(stretch.from), share(stretch.until - stretch.from));
-        let texts = if runs.len() == 1 { stretch_labels(stretch) } else { Vec::new() };
+        let texts = if runs.len() == 1 {
+            stretch_labels(stretch, runs[row].last() == Some(stretch))
+        } else {
+            Vec::new()
+        };
         let labels = texts
             .iter()
             .filter_map(|text| label_view(text, from + width / 2.0, label_width(text) / width, "1.4em"));

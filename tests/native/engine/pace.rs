@@ -153,3 +153,28 @@ fn routine_milestones_are_not_held_again() {
 fn elections_that_cannot_succeed_pass_quickly() {
     assert!(speedup_after(3) > 2.0);
 }
+
+#[test]
+fn clients_do_not_wait_for_long_after_a_failover() {
+    let playback = opened("raft");
+    let mut player = playback.player_mut();
+    player.seek_time(1_000 * MS);
+    let leader = with_role(&player, "leader")[0];
+    assert_consequence(&mut player, &Input::Crash(leader), &["leader elected"]);
+    let is_served = |player: &Player| (5..7).all(|client| player.waiting_since(NodeId(client)).is_none());
+    assert!(watch(&mut player, 15.0, is_served));
+}
+
+#[test]
+fn a_rewound_link_keeps_its_later_work_when_it_is_opened_and_after_an_undo() {
+    let original = opened("raft");
+    original.player_mut().seek_time(3_000 * MS);
+    original.player_mut().seek_time(1_050 * MS);
+    let link = original.player().to_scenario();
+    let playback = Playback::open(lab("raft"), &link).expect("the link is valid");
+    let mut player = playback.player_mut();
+    assert_eq!(player.to_scenario().inputs.len(), link.inputs.len());
+    player.act(&Input::Crash(NodeId(0))).expect("the node exists");
+    player.undo();
+    assert_eq!(player.to_scenario().inputs.len(), link.inputs.len());
+}

@@ -16,6 +16,20 @@ pub fn main_work(player: &Player, selected: Option<NodeId>) -> Option<Work> {
     player.world().work().or_else(|| general_work(player, selected))
 }
 
+/// If every node that could take the main command has crashed, says so. Its dialog could only refuse.
+pub fn main_work_refusal(player: &Player) -> Option<String> {
+    let command = primary_protocol_command(player.world()).filter(|it| it.issuer != CommandIssuer::Client)?;
+    let frame = player.frame();
+    let takers: Vec<_> = frame.nodes.iter().filter(|node| command.at.contains(&node.kind)).collect();
+    takers.iter().all(|node| node.health == Health::Crashed).then(|| match takers[..] {
+        [only] => t!(
+            "{node} is down and can't take this request. Restart it first.",
+            node = player.node_titles()[only.id.index()]
+        ),
+        _ => t!("No suitable node is running. Restart one first.").to_owned(),
+    })
+}
+
 /// Fills in the main command as its dialog would, for a lab that supplies no work of its own.
 fn general_work(player: &Player, selected: Option<NodeId>) -> Option<Work> {
     let (command, frame) = (primary_protocol_command(player.world())?, player.frame());

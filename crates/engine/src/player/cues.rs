@@ -104,8 +104,11 @@ impl Player {
         let at = time as Micros;
         let (usual, limit) = pace::automatic_speed_at(self.trace(), self.world(), time);
         let Some(scene) = self.scene_paced_at(at) else { return (usual, limit) };
-        let speed = usual * self.current_branch().tempo.unwrap_or(1.0);
-        let Branch { setup, inputs, .. } = self.current_branch();
+        let branch @ Branch { setup, inputs, .. } = self.current_branch();
+        // The tempo is measured without the work that follows the scene, so rushing there would cut the scene short.
+        let is_work_next = limit.is_finite() && limit > scene.until as f64 && branch.next_work().is_some();
+        let usual = if is_work_next && !setup.is_opening { pace::idle_speed(self.world()) } else { usual };
+        let speed = usual * branch.tempo.unwrap_or(1.0);
         let start = setup.opening_for_reader(inputs).at;
         match first_fault(inputs) {
             Some(fault) if (start..fault).contains(&at) => {

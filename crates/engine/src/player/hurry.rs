@@ -1,8 +1,9 @@
 //! Hurries from the reader's action to its consequence, and through attempts that can't succeed. Ongoing work
 //! always has some message in flight, so the usual pace would crawl through both.
 
+use super::causes::{USUAL_DELAYS, was_under_way};
 use super::{Player, pace, retention};
-use netsplit_sim::{EventKind, Input, Micros, NodeId, ServiceState, Status, StoryRecord, When};
+use netsplit_sim::{EventKind, Input, Micros, NodeId, Operation, ServiceState, Status, StoryRecord, When};
 
 /// The most time that the timeouts before a consequence take on the screen, in seconds.
 const WAITING_SECONDS: f64 = 2.0;
@@ -23,6 +24,8 @@ const ROUTINE_LINES: usize = 200;
 /// For this many seconds after an action, attempts keep the usual pace, so that the reader sees one of them fail.
 const PATIENCE_SECONDS: f64 = 6.0;
 const RETRY_SPEEDUP: f64 = 4.0;
+/// How many of the latest requests are checked for being overdue.
+const REQUESTS_SEARCHED: usize = 200;
 
 #[derive(Default)]
 pub(super) struct Hurry {
@@ -35,6 +38,10 @@ pub(super) struct Hurry {
     status: Option<Status>,
     /// The value of `seconds` at the reader's last action of any kind.
     acted_at_seconds: f64,
+    /// The instant of the reader's last fault or repair, and the state in which it left the lab.
+    change: Option<(When, ServiceState)>,
+    /// The speed at which clients sit out their timeouts, and the time (µs) up to which it applies.
+    overdue: Option<(f64, f64)>,
 }
 
 impl Player {
@@ -50,6 +57,7 @@ impl Player {
         ) {
             // The reader wants to watch these at the usual pace, unless a consequence is still to come.
             self.hurry.is_stale |= self.hurries_past(self.current_instant().at);
+            self.hurry.overdue = None;
             (self.hurry.status, self.hurry.acted_at_seconds) = (None, self.hurry.seconds);
         } else {
             self.hurry = Hurry { is_stale: true, ..Hurry::default() };
@@ -59,6 +67,12 @@ impl Player {
     /// Whether time `at` lies on the way to a consequence.
     pub(super) fn hurries_past(&self, at: Micros) -> bool {
         self.hurry.consequence_at.is_some_and(|consequence| at < consequence)
+    }
+
+    /// Whether a line is about messages from before the reader blocked the system. Their success would seem to
+    /// contradict the status.
+    pub(super) fn is_leftover(&self, told: &StoryRecord) -> bool {
+        matches!(self.hurry.change, Some((when, ServiceState::Blocked)) if was_under_way(self.trace(), told, when))
     }
 
     /// In a challenge, the reader needs the time for their next move. Programs are too slow to run far ahead.
@@ -73,14 +87,43 @@ impl Player {
     pub(super) fn count_hurried_seconds(&mut self, seconds: f64) {
         let before = self.hurry.seconds;
         self.hurry.seconds += seconds;
-        let is_due = self.hurry.seconds as u64 > before as u64
-            && self.hurry.seconds >= self.hurry.acted_at_seconds + PATIENCE_SECONDS;
-        if is_due
+        if self.hurry.seconds as u64 == before as u64 {
+            return;
+        }
+        let (watched, now) = (self.hurry.seconds - self.hurry.acted_at_seconds, self.playhead_time_us());
+        let is_hurrying =
+            self.hurries_past(now as Micros) || self.hurry.overdue.is_some_and(|(_, goal)| now < goal);
+        if self.hurry.change.is_some() && watched >= WAITING_SECONDS && !is_hurrying && self.can_hurry() {
+            let approach = APPROACH_MEAN_DELAYS * pace::mean_delay(self.world());
+            let goal = self.end_of_overdue_requests().map(|end| end as f64 - approach);
+            self.hurry.overdue = goal.map(|goal| ((goal - now) / 1e6 / WAITING_SECONDS, goal));
+        }
+        if watched >= PATIENCE_SECONDS
             && self.can_hurry()
             && self.untouched_scene().is_none_or(|scene| scene.until < self.current_instant().at)
         {
             self.hurry.status = self.world().status();
         }
+    }
+
+    /// Returns the time by which the clients that the status counts as served are rid of their overdue requests.
+    fn end_of_overdue_requests(&mut self) -> Option<Micros> {
+        let (world, here) = (self.world(), self.current_instant());
+        let usual = USUAL_DELAYS * world.network_config().delay_max;
+        let latest = world.client_operations().iter().rev().take(REQUESTS_SEARCHED);
+        let overdue = latest.filter(|it| it.ended.is_none() && it.invoked + usual < here.at);
+        let overdue: Vec<_> = overdue.map(|it| (it.client, it.invoked)).collect();
+        if overdue.is_empty() {
+            return None;
+        }
+        let status =
+            world.status().filter(|it| matches!(it.state, ServiceState::Working | ServiceState::Partial))?;
+        let at = here.at + (HORIZON_MEAN_DELAYS * pace::mean_delay(world)) as Micros;
+        self.branches[self.active].record_until(When { at, events: here.events + HORIZON_EVENTS });
+        let is_awaited = |it: &&Operation| {
+            overdue.contains(&(it.client, it.invoked)) && !status.unserved.contains(it.client)
+        };
+        self.recorded_operations().iter().filter(is_awaited).filter_map(|it| Some(it.ended.as_ref()?.0)).max()
     }
 
     /// Raises the `usual` speed where necessary. `limit` is the time (µs) at which it must be recomputed.
@@ -90,7 +133,9 @@ impl Player {
         }
         let now = self.playhead_time_us();
         let Some(consequence) = self.hurry.consequence_at.map(|at| at as f64).filter(|at| now < *at) else {
-            return (if self.are_flights_in_vain() { usual * RETRY_SPEEDUP } else { usual }, limit);
+            let usual = if self.are_flights_in_vain() { usual * RETRY_SPEEDUP } else { usual };
+            let faster = self.hurry.overdue.filter(|(speed, goal)| now < *goal && *speed > usual);
+            return faster.unwrap_or((usual, limit));
         };
         let approach = consequence - APPROACH_MEAN_DELAYS * pace::mean_delay(self.world());
         let (goal, deadline) = if now < approach {
@@ -117,6 +162,7 @@ impl Player {
     /// Returns the time of the milestone that ends the lab's recovery, or else of the first unusual one.
     fn find_consequence(&mut self) -> Option<Micros> {
         let (here, state) = (self.current_instant(), self.world().status().map(|status| status.state));
+        self.hurry.change = state.map(|state| (here, state));
         let mean_delays = match state {
             Some(ServiceState::Finished) => return None,
             Some(ServiceState::Working) => WORKING_HORIZON_MEAN_DELAYS,
@@ -129,7 +175,8 @@ impl Player {
         let lines = |places| self.trace().story_lines(places).map(|(_, told)| told);
         let later =
             lines(count..usize::MAX).take_while(|told| told.when.at <= at && told.when.events <= events);
-        let milestones: Vec<&StoryRecord> = later.filter(|told| told.line.milestone.is_some()).collect();
+        let milestones: Vec<&StoryRecord> =
+            later.filter(|told| told.line.milestone.is_some() && !self.is_leftover(told)).collect();
         let is_unusual = |told: &StoryRecord| {
             let earlier = lines(count.saturating_sub(ROUTINE_LINES)..count).rev();
             let earlier = earlier.take_while(|other| other.event.is_some() || other.when.at == here.at);

@@ -69,11 +69,19 @@ impl Player {
 
     fn failures_between(&self, from: Micros, until: Micros) -> Option<String> {
         let history = Some(self.world().client_operations()).filter(|all| all.first_kept_index() == 0)?;
-        let ends = history.iter().filter_map(|operation| operation.ended.as_ref());
-        let failures =
-            ends.filter(|(at, outcome)| (from..until).contains(at) && !matches!(outcome, Outcome::Ok(_)));
+        // A request from the outage can time out after it.
+        let ends = history
+            .iter()
+            .filter(|operation| operation.invoked < until)
+            .filter_map(|operation| operation.ended.as_ref());
+        let failures = ends.filter(|(at, outcome)| *at >= from && !matches!(outcome, Outcome::Ok(_)));
         let count = failures.count() as u64;
-        (count > 0)
-            .then(|| tn!(count, "{n} request failed or timed out.", "{n} requests failed or timed out."))
+        (count > 0).then(|| {
+            tn!(
+                count,
+                "At least {n} request failed or timed out.",
+                "At least {n} requests failed or timed out."
+            )
+        })
     }
 }

@@ -44,12 +44,17 @@ pub(super) fn lookahead_us(world: &dyn Sim) -> Micros {
     (mean_delay(world) * LOOKAHEAD_MEAN_DELAYS) as Micros
 }
 
+/// Returns the speed while no notable message is in flight or in sight.
+pub(super) fn idle_speed(world: &dyn Sim) -> f64 {
+    mean_delay(world)
+        * if world.holds_messages() { MANUAL_MEAN_DELAYS_PER_SECOND } else { IDLE_MEAN_DELAYS_PER_SECOND }
+        / 1e6
+}
+
 /// Returns the speed at `time`, in simulated seconds per real second, and the time at which it must be
 /// recomputed.
 pub(super) fn automatic_speed_at(trace: &Trace, world: &dyn Sim, time: f64) -> (f64, f64) {
-    let cruise = mean_delay(world)
-        * if world.holds_messages() { MANUAL_MEAN_DELAYS_PER_SECOND } else { IDLE_MEAN_DELAYS_PER_SECOND }
-        / 1e6;
+    let cruise = idle_speed(world);
     let at = time as Micros;
     let lengths =
         notable_flights(trace, at).map(|message| message.ends.saturating_sub(message.sent).max(1_000));

@@ -99,7 +99,11 @@ impl Player {
     fn is_important(&self, told: &StoryRecord) -> bool {
         let is_news =
             milestone_kind(self.trace(), told).is_some_and(|kind| !self.narration.familiar.contains(&kind));
-        told.event.is_none() || is_news && self.can_hold_at(told.when.at) && !self.hurries_past(told.when.at)
+        told.event.is_none()
+            || is_news
+                && !self.is_leftover(told)
+                && self.can_hold_at(told.when.at)
+                && !self.hurries_past(told.when.at)
     }
 
     /// Tells of the action that the reader has just taken.
@@ -155,6 +159,7 @@ impl Player {
             self.narration.index.map_or(0, |index| index + 1).max(count.saturating_sub(CANDIDATES_MAX));
         let lines = self.trace().story_lines(first..count);
         lines
+            .filter(|(_, told)| !self.is_leftover(told))
             .filter(|(index, told)| self.is_true_at(When::after_all_events_at(soon), *index, told))
             .max_by_key(|(_, told)| told.line.milestone.is_some())
     }

@@ -15,8 +15,10 @@ const CHANGES_MAX: usize = 256;
 const EVENTS_PER_STEP: u64 = 300;
 /// The memory budget has no room for another copy of a world that is larger than this.
 const WORLD_BYTES_MAX: usize = 10_000_000;
-/// An uneventful run is sampled about this many times.
+/// A long, uneventful run is sampled about this many times.
 const SAMPLES_PER_RUN: u64 = 100;
+/// In a short run, the time between samples grows to this many message delays.
+const CALM_DELAYS: u64 = 10;
 
 /// A time during which the service stayed in one state. Violations are left out, because they never end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -96,7 +98,8 @@ impl Branch {
             earlier.iter().rfind(|timed| is_disturbance(&timed.input)).map(|timed| timed.when.at);
         let calm = last - disturbed_at.max(log.changes.last().map(|(at, _)| *at)).unwrap_or(0);
         let shortest = self.head.network_config().delay_max.clamp(5 * MS, 50 * MS);
-        let regular = last + (calm / 4).min(self.recording_end.at / SAMPLES_PER_RUN).max(shortest);
+        let longest = (self.recording_end.at / SAMPLES_PER_RUN).max(CALM_DELAYS * shortest);
+        let regular = last + (calm / 4).clamp(shortest, longest);
         let mut due = later.iter().take_while(|timed| timed.when.at <= regular);
         // A sample just before the input shows whether a change is that input's doing.
         due.find(|timed| is_disturbance(&timed.input))
@@ -144,6 +147,12 @@ impl Player {
             branch.work_towards_sample(at.min(end));
         }
         !can_wait
+    }
+
+    /// Whether a visible part of the timeline has no colour yet, in a run that is cheap enough to catch up with.
+    pub(crate) fn is_status_log_behind(&self) -> bool {
+        let (branch, end) = (self.current_branch(), self.recording_end().at);
+        branch.sample_precision() < Micros::MAX && branch.status_log.known_until < end - end / SAMPLES_PER_RUN
     }
 
     /// Returns the states of the recording in order, as far as they have been worked out.
