@@ -35,6 +35,8 @@ pub struct Epidemic {
     pub reached: (u32, u64),
     /// The cycle in which the update last reached a new node: the delay `t_last`.
     pub last: u32,
+    /// When the update last reached a new node, in µs.
+    pub last_arrival: Option<Micros>,
 }
 
 /// The number of running nodes in each phase.
@@ -163,7 +165,7 @@ impl Epidemic {
         let cycle = self.cycle(seen);
         if before.update != self.update && after.update == self.update {
             self.reached = (self.reached.0 + 1, self.reached.1 + u64::from(cycle));
-            self.last = cycle;
+            (self.last, self.last_arrival) = (cycle, Some(seen.when.at));
         }
         self.note(cycle);
         self.narrate(counts, cycle, seen.config, report);

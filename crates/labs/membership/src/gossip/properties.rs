@@ -6,7 +6,7 @@ use super::{Config, Gossip, Message, Phase, Update, param, story};
 use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
 use netsplit_sim::{
     ALL_ROLES, Assumptions, Health, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
-    PropertyDescription, PropertyReport, StoryLine, Value,
+    PropertyDescription, PropertyReport, SharedVec, StoryLine, Value,
 };
 
 /// How soon after the last fault all nodes must agree and all rumours must have ended, in µs. This is at
@@ -40,6 +40,8 @@ pub struct Monitors {
     nodes: Vec<Seen>,
     /// The epidemic of the newest update.
     pub epidemic: Epidemic,
+    /// Every update that has been the newest, in order. The screen numbers them from 1.
+    pub updates: SharedVec<Update>,
     newest: Newest,
     /// The updates that were the newest when their last stored copy was destroyed.
     unstored: DurabilityMonitor<Update>,
@@ -79,7 +81,7 @@ impl Properties for Gossip {
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
-        let Monitors { nodes, epidemic, newest, unstored, .. } = monitors;
+        let Monitors { nodes, epidemic, updates, newest, unstored, .. } = monitors;
         if nodes.is_empty() {
             *nodes = seen.nodes.iter().map(Seen::of).collect();
             *epidemic = Epidemic::none(nodes);
@@ -99,7 +101,8 @@ impl Properties for Gossip {
         {
             unstored.watch(gone);
         }
-        if after.update > epidemic.update {
+        if let Some(update) = after.update.filter(|_| after.update > epidemic.update) {
+            updates.push(update);
             *epidemic = Epidemic::begin(after.update, nodes, seen.when.at);
         } else {
             epidemic.count(&before, &after, seen, report);

@@ -11,7 +11,7 @@ use std::cmp::Reverse;
 pub type World<'a> = LiveContext<'a, Gossip>;
 
 /// For this many cycles, the status says what a fault means for the old update. Then a new one is made.
-const QUIET_CYCLES: u64 = 3;
+const QUIET_CYCLES: u64 = 8;
 
 pub const LIVE: Live<Gossip> = Live {
     status: |world| Some(status(world)),
@@ -33,19 +33,29 @@ pub fn new_update(world: &World) -> Option<Input> {
     Some(run_command(origin(world)?, "tell", &[]))
 }
 
-/// An update is due if the faults have changed since the last one began, and that one can get no further.
+/// Whether it takes a new update to show what the latest fault or repair does.
+pub fn needs_new_update(world: &World, reach: &Reach) -> bool {
+    let (epidemic, config) = (&world.monitors.epidemic, world.config);
+    let can_spread = !reach.waiting.is_empty()
+        || config.rumours() && epidemic.counts.infective > 0
+        || config.anti_entropy() && !reach.missed.is_empty();
+    // A new update would hide whether a deleted item comes back.
+    is_change_untried(world) && !can_spread && !has_expired(world) && origin(world).is_some()
+}
+
+/// An update that has spread since the latest change has already shown what the change does.
+fn is_change_untried(world: &World) -> bool {
+    let epidemic = &world.monitors.epidemic;
+    let began = world.last_command_at.max(epidemic.update.map(|_| epidemic.began));
+    world.last_change_at > began.max(epidemic.last_arrival)
+}
+
 fn is_update_due(world: &World) -> bool {
     let (epidemic, period) = (&world.monitors.epidemic, world.config.period);
-    let began = world.last_command_at.max(epidemic.update.map(|_| epidemic.began));
-    let Some(changed) = world.last_change_at.filter(|at| Some(*at) > began) else { return false };
-    let last_arrival = (epidemic.began / period + u64::from(epidemic.last)) * period;
-    // A new update would hide whether a deleted item comes back.
-    if world.now < changed.max(last_arrival) + QUIET_CYCLES * period || has_expired(world) {
-        return false;
-    }
-    // An update that went on to reach every node has already shown what the change does.
-    let has_shown_it = changed < last_arrival && epidemic.counts.susceptible == 0;
-    !has_shown_it && Reach::of(world).waiting.is_empty()
+    let settled = epidemic.began + epidemic.course.last().map_or(0, |(cycle, _)| u64::from(*cycle)) * period;
+    is_change_untried(world)
+        && world.last_change_at.is_some_and(|at| world.now >= at.max(settled) + QUIET_CYCLES * period)
+        && needs_new_update(world, &Reach::of(world))
 }
 
 fn splits(world: &World) -> Vec<Split> {

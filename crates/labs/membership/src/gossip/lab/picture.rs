@@ -1,10 +1,10 @@
 //! The picture of gossip: which nodes know the newest update, beside the curves of the epidemic.
 
 use crate::gossip::epidemic::{Counts, pittel};
-use crate::gossip::{Gossip, Message};
+use crate::gossip::{Gossip, Message, Update};
 use netsplit_sim::{
-    Block, Card, CardForm, Figure, Icon, NodeId, Payload, PayloadContent, Picture, PictureContext, Plot,
-    PlotAxis, PlotCurve, Tone,
+    Block, Card, CardForm, Figure, Health, Icon, NodeId, Payload, PayloadContent, Picture, PictureContext,
+    Plot, PlotAxis, PlotCurve, Tone,
 };
 use netsplit_text::t;
 
@@ -28,27 +28,42 @@ pub fn picture(world: &World) -> Picture {
     picture
 }
 
-/// Only the nodes that have the newest update are coloured, as in the plot.
+/// Only the nodes that have the newest update are coloured, as in the plot, and the stale copies of a deleted item.
 fn card(world: &World, node: NodeId) -> Card {
     let card = Card { status: String::new(), width: 56, ..world.card(node) };
-    let card = match world.node(node).disk.update() {
+    let (held, newest) = (world.node(node).disk.update(), world.monitors.epidemic.update);
+    let card = match held {
         None => Card { tone: None, ..card },
-        held if held == world.monitors.epidemic.update => card,
-        Some(_) => {
-            Card { tone: Some(Tone::Follow), icon: Icon::Document, status: t!("old").to_owned(), ..card }
+        _ if held == newest => card,
+        Some(older) => {
+            let tone = newest.filter(|update| update.is_certificate).map(|_| Tone::Follow);
+            Card { tone, icon: Icon::Document, status: holding(world, older), ..card }
         }
     };
-    if world.config.nodes <= RING_MAX { disc(card, world.config.nodes) } else { card }
+    if world.config.nodes <= RING_MAX { disc(world, node, card) } else { card }
+}
+
+/// An update that was outdated from the start, because of a wrong clock, has no number.
+fn holding(world: &World, held: Update) -> String {
+    let place = world.monitors.updates.iter().position(|update| *update == held);
+    place.map_or_else(|| t!("old").to_owned(), |place| t!("has #{number}", number = place + 1))
 }
 
 /// Discs are small enough to form a ring even on a phone.
-fn disc(card: Card, nodes: u64) -> Card {
+fn disc(world: &World, node: NodeId, card: Card) -> Card {
+    let (slot, nodes) = (&world.nodes[node.index()], world.config.nodes);
+    let held = slot.disk.update().map(|held| holding(world, held)).unwrap_or_default();
     let (hue, remark) = match card.tone {
-        None => (None, ""),
-        Some(Tone::Lead) => (Some(2), ""),
+        None => (None, held.as_str()),
+        Some(Tone::Lead) => (Some(2), held.as_str()),
         Some(Tone::Good) => (Some(4), t!("removed")),
         Some(Tone::Bad) => (Some(5), t!("deleted")),
-        Some(_) => (Some(1), t!("old")),
+        Some(_) => (Some(1), held.as_str()),
+    };
+    let remark = match slot.health {
+        Health::Up => remark,
+        Health::Crashed => t!("crashed"),
+        Health::Paused => t!("paused"),
     };
     let width = if nodes <= NAMED_MAX { card.width } else { 30 };
     Card { form: CardForm::Disc, status: format!("{} · {remark}", card.title), hue, width, ..card }
@@ -75,8 +90,12 @@ fn plot(world: &World) -> Plot {
     let title = match epidemic.update {
         None => t!("No node has any news yet").to_owned(),
         Some(_) if is_deletion => t!("The deletion has reached {reached} of {all} nodes", reached, all),
-        Some(_) if has_rumours => t!("The rumour has reached {reached} of {all} nodes", reached, all),
-        Some(_) => t!("The update has reached {reached} of {all} nodes", reached, all),
+        Some(_) => t!(
+            "Update #{number} has reached {reached} of {all} nodes",
+            number = world.monitors.updates.len(),
+            reached,
+            all
+        ),
     };
     let expected = libm::ceil(pittel(world.config.nodes)) as u32;
     let end = epidemic.course.last().map_or(0, |(cycle, _)| *cycle).max(expected);

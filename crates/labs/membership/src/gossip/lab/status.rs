@@ -1,12 +1,12 @@
 //! Gossip's status: how far the newest update can get. Counts appear only once they have stopped changing.
 
-use super::live::{World, new_update};
+use super::live::{World, needs_new_update, new_update};
 use super::reach::{Reach, has_expired, has_update, is_all_lost, is_spreader};
 use crate::gossip::{FIRST, param};
 use netsplit_kit::script::set;
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering, Working};
 use netsplit_sim::{Health, Input, NodeId, NodeSet, SWARM_THRESHOLD, SideNote, Status, network_param};
-use netsplit_text::{t, tn};
+use netsplit_text::t;
 
 pub fn status(world: &World) -> Status {
     let reach = Reach::of(world);
@@ -34,13 +34,26 @@ pub fn status(world: &World) -> Status {
     if world.nodes.len() > SWARM_THRESHOLD && reach.missed.iter().any(looks_informed) {
         status = advise(status, t!("Nodes with only an earlier update are still coloured."), []);
     }
+    let number = number(world);
+    if needs_new_update(world, &reach) {
+        status = advise(
+            status,
+            &t!("Next, update #{next} will replace #{number}.", next = number + 1, number),
+            [],
+        );
+    }
     let (count, all) = (reach.informed.len(), reach.running());
     Status {
-        evidence: t!("The update has reached {count} of the {all} running nodes.", count, all),
-        sides: reach.sides.iter().map(|side| side_note(&reach, side)).collect(),
+        evidence: t!("Update #{number} has reached {count} of the {all} running nodes.", number, count, all),
+        sides: reach.sides.iter().map(|side| side_note(&reach, side, number)).collect(),
         unserved: reach.missed.into(),
         ..status
     }
+}
+
+/// Returns the number of the newest update.
+fn number(world: &World) -> usize {
+    world.monitors.updates.len()
 }
 
 fn advise(mut status: Status, advice: &str, inputs: impl IntoIterator<Item = Input>) -> Status {
@@ -84,7 +97,7 @@ fn complete(world: &World, reach: &Reach) -> Status {
     let is_missing = world.ids().any(|node| !has_update(world, node));
     let detail = match () {
         () if !world.network.cuts.is_empty() => {
-            t!("The partition doesn't change that, but it might delay the next update.")
+            t!("The partition doesn't change that.")
         }
         () if is_missing && world.config.anti_entropy() => {
             t!("Any stopped node that missed it can catch up through anti-entropy once it's back.")
@@ -93,15 +106,15 @@ fn complete(world: &World, reach: &Reach) -> Status {
             t!("A crashed node that missed it can only catch up if it restarts before the rumour dies out.")
         }
         () if reach.running() < world.nodes.len() => {
-            t!("Any node that's down has it on disk too. Gossip doesn't depend on any one node.")
+            t!("Any node that's down has it on disk too.")
         }
         () => t!("It's on every disk, so it will survive any crash."),
     };
     let is_deletion = world.monitors.epidemic.update.is_some_and(|update| update.is_certificate);
     let headline = if is_deletion {
-        t!("Every running node has the death certificate.")
+        t!("Every running node has the death certificate.").to_owned()
     } else {
-        t!("Every running node has the update.")
+        t!("Every running node has update #{number}.", number = number(world))
     };
     Status::new(Finished, headline, detail)
 }
@@ -115,7 +128,7 @@ fn spreading(world: &World) -> Status {
         () if config.rumours() && config.anti_entropy() && counts.infective == 0 => {
             return Status::new(
                 Recovering,
-                t!("The rumour has died out."),
+                t!("The rumour of update #{number} has died out.", number = number(world)),
                 t!("Anti-entropy will carry the update to the rest of the running nodes."),
             );
         }
@@ -128,13 +141,15 @@ fn spreading(world: &World) -> Status {
         }
         () => t!("The rumour can reach every running node, but it might die out first."),
     };
-    Status::new(Working, t!("Spreading."), detail)
+    Status::new(Working, t!("Spreading update #{number}.", number = number(world)), detail)
 }
 
 /// The update is being passed on, but can't reach every node.
 fn confined(world: &World, reach: &Reach) -> Status {
     let (count, all) = (reach.missed.len(), reach.running());
-    let status = |why: &str| Status::new(Partial, t!("The update can't reach every node."), why);
+    let status = |why: &str| {
+        Status::new(Partial, t!("Update #{number} can't reach every node.", number = number(world)), why)
+    };
     if is_all_lost(world) {
         repair_network(world, status(t!("The network loses every message.")))
     } else if world.network.cuts.is_empty() {
@@ -160,39 +175,40 @@ fn stopped(world: &World, reach: &Reach) -> Status {
     if let Some(node) = world.ids().find(|node| is_spreader(world, *node)) {
         let status = Status::new(
             state,
-            t!("The update is stuck."),
+            t!("Update #{number} is stuck.", number = number(world)),
             t!("None of the nodes that would spread it are running."),
         );
         return revive(world, node, repair_network(world, status));
     }
-    let residue = tn!(
-        reach.missed.len() as u64,
-        "It missed {n} of the {all} running nodes. With anti-entropy off, that node will never get the \
-         update.",
-        "It missed {n} of the {all} running nodes. With anti-entropy off, they will never get the \
-         update.",
+    let residue = t!(
+        "It missed {count} of the {all} running nodes, which can't catch up without anti-entropy.",
+        count = reach.missed.len(),
         all = reach.running()
     );
     let status = match state {
-        Blocked => Status::new(state, t!("The update has stopped spreading."), t!("No running node has it.")),
+        Blocked => Status::new(
+            state,
+            t!("Update #{number} has stopped spreading.", number = number(world)),
+            t!("No running node has it."),
+        ),
         // Even without faults, a rumour usually leaves a residue.
         _ => Status::new(
             if world.network.cuts.is_empty() { Finished } else { state },
-            t!("The rumour has died out."),
+            t!("The rumour of update #{number} has died out.", number = number(world)),
             residue,
         ),
     };
     advise(repair_network(world, status), t!("Make a new update."), new_update(world))
 }
 
-fn side_note(reach: &Reach, side: &NodeSet) -> SideNote {
+fn side_note(reach: &Reach, side: &NodeSet, number: usize) -> SideNote {
     let has = |group: &[NodeId]| group.iter().any(|node| side.contains(*node));
     let (text, is_working) = match (has(&reach.informed), has(&reach.missed)) {
-        _ if has(&reach.waiting) => (t!("the update is spreading"), true),
-        (true, false) => (t!("has the update"), true),
-        (true, true) => (t!("only some have the update"), false),
-        (false, true) => (t!("can't get the update"), false),
-        (false, false) => (t!("no running node"), false),
+        _ if has(&reach.waiting) => (t!("update #{number} is spreading", number), true),
+        (true, false) => (t!("has update #{number}", number), true),
+        (true, true) => (t!("only some have update #{number}", number), false),
+        (false, true) => (t!("can't get update #{number}", number), false),
+        (false, false) => (t!("no running node").to_owned(), false),
     };
-    SideNote { nodes: side.clone(), text: text.to_owned(), is_working }
+    SideNote { nodes: side.clone(), text, is_working }
 }

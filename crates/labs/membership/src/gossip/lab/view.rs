@@ -54,6 +54,10 @@ impl ProtocolView for Gossip {
         );
         let Some(state) = node.state else { return };
         out.add_memory_field(msg!("state"), Self::glyph(node).role.text());
+        // The chart counts the node as susceptible if there is a newer update, which the node can't know.
+        if update.is_some() {
+            out.add_memory_field(msg!("state applies to"), t!("the stored update"));
+        }
         if node.config.rumours() {
             out.add_memory_field(msg!("counter"), u64::from(state.counter));
         }

@@ -59,12 +59,26 @@ fn a_fault_leaves_the_old_update_alone_and_is_followed_by_one_new_update() {
     assert!(world.ongoing_work().is_empty());
     let nodes: Vec<_> = (0..16).map(NodeId).collect();
     apply(world, &cut(&[&nodes[..8], &nodes[8..]]));
-    assert_status(world, Finished, "doesn't change that");
+    assert_status(world, Finished, "doesn't change that. Next, update #2 will replace #1.");
     work_for(world, 3_000 * MS);
     assert_status(world, Partial, "8 of the 16");
     assert!(world.ongoing_work().is_empty());
     apply(world, &heal());
-    assert_status(world, Working, "Spreading");
+    assert_status(world, Working, "Spreading update #2");
+    work_for(world, 3_000 * MS);
+    assert_status(world, Finished, "has update #2");
+}
+
+#[test]
+fn no_new_update_replaces_one_that_a_partition_holds_up() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "spreads");
+    let update = world.work().expect("a node is running").input;
+    apply(world, &update);
+    run_for(world, MS);
+    let nodes: Vec<_> = (0..12).map(NodeId).collect();
+    apply(world, &cut(&[&nodes[..9], &nodes[9..]]));
+    work_for(world, 5_000 * MS);
+    assert_status(world, Partial, "update #2 has died out");
 }
 
 #[test]
