@@ -101,7 +101,10 @@ fn a_partition_explains_the_status_and_the_waiting_client() {
             assert_eq!(answer.causes, [[split.clone()]], "seed {seed}");
             assert_eq!(answer.headline, "Because you split the network.");
             assert!(
-                answer.steps.iter().any(|it| it.kind == StepKind::Loss && it.text.contains("Your partition drops"))
+                answer
+                    .steps
+                    .iter()
+                    .any(|it| it.kind == StepKind::Loss && it.text.contains("Your partition drops"))
             );
             assert!(answer.steps.last().unwrap().text.contains(&run.player.status().evidence));
         }

@@ -203,7 +203,7 @@ fn draw_backdrop(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
         }
         return Some(flights);
     }
-    let diagram = Plan::new(player, picture, layout, light.vector_clocks)?;
+    let diagram = Plan::new(player, picture, layout, stage.cuts, light.vector_clocks)?;
     out.solids.extend(causal_order::draw(&mut out.backdrop, &diagram, (picture, layout), light));
     let mut flights = stage.flights(&|_, message| diagram.route(message));
     causal_order::park_held_messages(&mut flights, &diagram, &out.solids);

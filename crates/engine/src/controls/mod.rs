@@ -512,7 +512,7 @@ impl Playback {
 
     fn toggle_vector_clocks(&mut self) {
         self.shows_vector_clocks = !self.shows_vector_clocks;
-        let key = Notice::for_vector_clocks(&self.player()).filter(|_| self.shows_vector_clocks);
+        let key = self.shows_vector_clocks.then(|| Notice::for_vector_clocks(&self.player()));
         self.notice = self.notice.take().filter(|notice| !notice.is_transient()).or(key);
     }
 

@@ -75,15 +75,20 @@ impl Notice {
         Notice::for_stuck_run(player).or_else(|| (at < asked && !player.is_catching_up()).then(too_far))
     }
 
-    /// Explains the vector clocks on the cards, unless the lab shows clocks of its own.
-    pub fn for_vector_clocks(player: &Player) -> Option<Notice> {
+    /// Explains the vector clocks on the cards, or why the switch adds none.
+    pub fn for_vector_clocks(player: &Player) -> Notice {
+        if player.world().clock_display().is_some() {
+            let words =
+                t!("This lab has its own clocks. Use the setting “Clocks shown” to choose which you see.");
+            return Notice::Explanation(words.to_owned());
+        }
         // The cards of more than seven nodes might be too small for their clocks.
         let words = if player.node_titles().len() <= 7 {
             t!("Each node counts the events that it knows of, with one number per node.")
         } else {
             t!("Each node counts the events that it knows of. Select a node to see its clock.")
         };
-        player.world().clock_display().is_none().then(|| Notice::Explanation(words.to_owned()))
+        Notice::Explanation(words.to_owned())
     }
 
     /// Returns a notice if the run is stuck at the instant shown.

@@ -21,8 +21,8 @@ netsplit_sim::properties! {
         "Vector clocks show exactly which events happened before which. Event a happened before event b if \
          and only if a has the smaller vector: a → b is equivalent to V(a) < V(b).";
     NO_WRITE_LOST "No Write Lost":
-        "A cart never loses a write that has reached it. If a write happened before a process's latest \
-         event, the version history of that process's cart includes the write.";
+        "In the cart scenarios, a cart keeps every write that reaches it. If a write happened before a \
+         process's latest event, the version history of that process's cart includes the write.";
     HYBRID_CLOCK_CONDITION "Hybrid Clock Condition":
         "A cause has a smaller hybrid timestamp than its effect. If event a happened before event b, a has \
          the smaller hybrid timestamp, however wrong the physical clocks are.";

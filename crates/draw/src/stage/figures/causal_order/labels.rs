@@ -3,7 +3,7 @@
 use super::plan::{LABEL_HEIGHT, Placed, Plan};
 use crate::numbers::{number, within};
 use crate::stage::card::clock_cells;
-use crate::stage::geometry::{Point, Rect};
+use crate::stage::geometry::{Point, Rect, distance_to_segment};
 use crate::stage::layout::Layout;
 use crate::stage::route::Route;
 use crate::stage::shape::{Align, Shapes, Style};
@@ -67,6 +67,9 @@ pub fn clocks(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
             continue;
         }
         let (clock, area) = (placed.event.displayed_logical_clock(), label_area(plan, placed, layout));
+        if area.inflated(2.0).overlaps_any(&plan.cuts.notes) {
+            continue;
+        }
         let ((lamport, vector), mut shapes) = (plan.label_widths(clock), Shapes::default());
         if lamport > 0.0 {
             let cell = Rect { width: lamport, ..area }.inflated(-1.0);
@@ -121,6 +124,32 @@ pub fn names(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
     plan.events.iter().filter(is_named).map(draw).collect()
 }
 
+/// Returns whether words can go into an area without meeting other words or a cut.
+fn is_free(area: &Rect, plan: &Plan, layout: &Layout, taken: &[Rect]) -> bool {
+    area.inside(layout.size)
+        && !area.overlaps_any(taken)
+        && !area.overlaps_any(&plan.cuts.notes)
+        && !plan.cuts.lines.iter().any(|line| line.runs_through(area.inflated(2.0)))
+}
+
+/// Labels each restart, on whichever side of its lane has room.
+pub fn restarts(out: &mut Shapes, plan: &Plan, layout: &Layout, taken: &mut Vec<Rect>) {
+    let text = t!("restarted");
+    let size = Point::new(Font::Small.width(text), Font::Small.height());
+    let aside = plan.lanes.point(0.0, GAP + plan.lanes.across(size) / 2.0);
+    let first = plan.lanes.span.0 + plan.lanes.along(size) / 2.0;
+    for placed in
+        plan.events.iter().filter(|placed| placed.event.kind == EventKind::Start && placed.along > first)
+    {
+        let dot = plan.position(placed);
+        let areas = [dot - aside, dot + aside].map(|middle| Rect::around(middle, size.x, size.y));
+        if let Some(area) = areas.into_iter().find(|area| is_free(area, plan, layout, taken)) {
+            out.text(text, (area.middle(), Align::Middle), Font::Small, ("muted halo", ""));
+            taken.push(area);
+        }
+    }
+}
+
 /// Points out an event whose vector is concurrent with the latest one, and how a receipt got its timestamp.
 pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, taken: &mut Vec<Rect>) {
     let messages = plan.events.iter().flat_map(|placed| plan.player.trace().messages_sent_by(placed.number));
@@ -140,7 +169,6 @@ pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, 
                 dot - aside + Point::new(width / 2.0 + 4.0, 0.0),
             ]
         };
-        let is_free = |area: &Rect| area.inside(layout.size) && !area.overlaps_any(taken);
         let joined = partner.map(|partner| Route::Straight(dot, plan.position(partner)));
         let between = joined.map(|line| beside_line(plan, &line, (width, height))).unwrap_or_default();
         let mut areas =
@@ -151,9 +179,9 @@ pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, 
                 .chain(&joined)
                 .any(|arrow| Route::shares().any(|share| area.distance_to(arrow.at(share)) < 4.0))
         };
-        if let Some(area) = areas.find(|area| is_free(area) && !is_crossed(area)) {
+        if let Some(area) = areas.find(|area| is_free(area, plan, layout, taken) && !is_crossed(area)) {
             if let Some(line) = joined {
-                join(out, line.at(0.0), line.at(1.0));
+                join(out, line.at(0.0), line.at(1.0), &arrows);
             }
             out.lines(lines, area.middle(), Font::Small, style);
             taken.push(area);
@@ -178,10 +206,17 @@ pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, 
     }
 }
 
-/// Rings two events and joins them with a line that has no direction.
-fn join(out: &mut Shapes, from: Point, to: Point) {
+/// Rings two events and joins them with a line that has no direction, unless the line would run along an arrow.
+fn join(out: &mut Shapes, from: Point, to: Point, arrows: &[Route]) {
     let gap = (to - from).unit() * 13.0;
-    out.line(from + gap, to - gap, ("unordered", ""));
+    let runs_along = |arrow: &Route| {
+        let is_near =
+            |share: &f64| distance_to_segment(from.towards(to, *share), arrow.at(0.0), arrow.at(1.0)) < 8.0;
+        3 * Route::shares().filter(is_near).count() > Route::shares().count()
+    };
+    if !arrows.iter().any(runs_along) {
+        out.line(from + gap, to - gap, ("unordered", ""));
+    }
     for end in [from, to] {
         out.circle(end, 9.0, ("unordered", "end"));
     }

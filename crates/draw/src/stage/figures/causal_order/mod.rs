@@ -11,13 +11,18 @@ use crate::stage::geometry::{Point, Rect};
 use crate::stage::in_flight::Flight;
 use crate::stage::layout::Layout;
 use crate::stage::look::Highlights;
+use crate::stage::route::Route;
 use crate::stage::shape::{Align, Shapes};
 use crate::stage::text::Font;
-use netsplit_sim::{EventKind, EventRecord, Health, MessageRecord, NodeId, Part, Picture};
+use netsplit_sim::{
+    DeliveryStatus, EventKind, EventRecord, Health, LossReason, MessageRecord, NodeId, Part, Picture,
+};
 use netsplit_text::t;
 
 /// The places along its arrow at which a held message can wait, best first.
 const WAITING_PLACES: [f64; 6] = [0.36, 0.5, 0.64, 0.76, 0.24, 0.86];
+/// How far from every lane a message that is lost on its way ends, in px.
+const LANE_CLEARANCE: f64 = 18.0;
 
 /// Moves each held message to a place on its arrow where it hides nothing, so that the reader can pick it.
 pub fn park_held_messages(flights: &mut [Flight], plan: &Plan, solids: &[Rect]) {
@@ -52,14 +57,14 @@ pub fn draw(
     for placed in &plan.events {
         for (_, message) in trace.messages_sent_by(placed.number) {
             let is_past = plan.receipt(message).is_some_and(|receipt| is_past(receipt.event));
-            arrow(&mut shapes, plan, message, is_past);
+            arrow(&mut shapes, plan, plan.position(placed), message, is_past);
         }
     }
     for placed in plan.events.iter().filter(|placed| placed.along >= plan.lanes.span.0) {
         let at = plan.position(placed);
         if placed.event.kind == EventKind::Start {
-            // A node that boots again has crashed since its previous event.
-            shapes.cross(at, 1.0);
+            // A restart is square, because the clocks don't count it as an event.
+            shapes.rect(Rect::around(at, 9.0, 9.0), 1.0, ("happening", ""));
         } else {
             let radius = if latest.is_some_and(|latest| latest.number == placed.number) { 7.0 } else { 4.8 };
             shapes.circle(at, radius, ("happening", if is_past(placed.event) { "past" } else { "" }));
@@ -70,6 +75,7 @@ pub fn draw(
     if plan.has_names {
         taken.extend(labels::names(&mut shapes, plan, layout));
     }
+    labels::restarts(&mut shapes, plan, layout, &mut taken);
     // While a lesson points at a node, a remark would distract from it or give an answer away.
     if let Some(latest) = latest.filter(|_| light.pointed.is_empty()) {
         labels::remarks(&mut shapes, plan, latest, layout, &mut taken);
@@ -98,12 +104,27 @@ fn lanes(
                 .iter()
                 .filter(|placed| placed.event.node == node.id && placed.along > plan.lanes.span.0)
         };
-        let now = own().next_back().map_or(plan.lanes.along(start), |placed| placed.along);
+        // The node was down before each restart.
+        let mut stretches = Vec::new();
+        let mut now = plan.lanes.along(start);
+        for placed in own() {
+            if placed.event.kind == EventKind::Start {
+                stretches.extend([(now, ""), (placed.along, "pending")]);
+            }
+            now = placed.along;
+        }
         let ahead = if node.health == Health::Crashed { "pending" } else { "" };
-        plan.lanes.draw(out, start, &[(now, ""), (plan.lanes.span.1, ahead)]);
+        stretches.extend([(now, ""), (plan.lanes.span.1, ahead)]);
+        plan.lanes.draw(out, start, &stretches);
         let past = own().rfind(|placed| placed.event.kind != EventKind::Start && is_past(placed.event));
-        if let Some(past) = past {
-            out.line(start, plan.position(past), ("lifeline", "past"));
+        let mut from = start;
+        for (along, class) in stretches {
+            let Some(past) = past.filter(|past| past.along > plan.lanes.along(from)) else { break };
+            let to = plan.lanes.point(along.min(past.along), across);
+            if class.is_empty() {
+                out.line(from, to, ("lifeline", "past"));
+            }
+            from = to;
         }
         last_end = Some(plan.lanes.point(plan.lanes.span.1, across));
     }
@@ -113,19 +134,50 @@ fn lanes(
     vec![Rect::new(at.x - width, at.y - 7.0, width, 14.0)]
 }
 
-fn arrow(out: &mut Shapes, plan: &Plan, message: &MessageRecord, is_past: bool) {
+/// Returns where a message that is lost to a partition meets the partition's line, while that line is drawn.
+fn place_on_cut(plan: &Plan, message: &MessageRecord, route: &Route) -> Option<Point> {
+    let is_blocked = message.fate == DeliveryStatus::Lost(LossReason::Cut);
+    let lines = plan
+        .cuts
+        .lines
+        .iter()
+        .filter(|line| is_blocked && line.cut.blocks(message.name.from, message.name.to));
+    lines.filter_map(|line| line.crossing(route)).reduce(f64::min).map(|share| route.at(share))
+}
+
+/// Only a message to a crashed node ends on a lane. Any other would seem to have arrived there.
+fn place_of_loss(plan: &Plan, message: &MessageRecord, route: &Route) -> Point {
+    let end = message_dot(message, plan.player.playhead_time_us(), route, None, false).at;
+    let [from, to] = [route.at(0.0), end].map(|at| plan.lanes.across(at));
+    let is_in_the_way =
+        |lane: &f64| (lane - to).abs() < LANE_CLEARANCE && (lane - from).abs() > LANE_CLEARANCE;
+    match plan.lanes.shown().find(is_in_the_way) {
+        Some(lane) if message.fate != DeliveryStatus::Lost(LossReason::Dead) => {
+            route.at(0.0).towards(end, ((lane - from).abs() - LANE_CLEARANCE) / (to - from).abs())
+        }
+        _ => end,
+    }
+}
+
+fn arrow(out: &mut Shapes, plan: &Plan, send: Point, message: &MessageRecord, is_past: bool) {
     let Some(route) = plan.route(message) else { return };
     let (from, to) = (route.at(0.0), route.at(1.0));
     let (time, events) = (plan.player.playhead_time_us(), plan.player.current_instant().events);
+    // The send might have scrolled out of sight, which mustn't move the loss.
+    let whole = Route::Straight(send, to);
+    let end = place_on_cut(plan, message, &whole)
+        .unwrap_or_else(|| if plan.is_lost(message) { place_of_loss(plan, message, &whole) } else { to });
+    if plan.lanes.along(end) < plan.lanes.span.0 {
+        return;
+    }
     if plan.is_lost(message) {
         // Until the message's token has faded, the token marks the loss.
-        let end = message_dot(message, time, &route, None, false).at;
         out.line(from, end, ("transfer", "pending"));
         if !is_shown(message, time, events) {
             out.cross(end, 0.8);
         }
     } else if plan.receipt(message).is_none() {
-        out.line(from, to, ("transfer", "pending"));
+        out.line(from, end, ("transfer", "pending"));
     } else if from.distance(to) > 16.0 {
         let (way, past) = ((to - from).unit(), if is_past { "past" } else { "" });
         out.line(from, to - way * 12.0, ("transfer", past));

@@ -4,6 +4,7 @@
 //! events before it, so labels never collide. Only the past is used, so a diagram depends on its instant alone.
 
 use crate::numbers::within;
+use crate::stage::cuts::Cuts;
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::layout::Layout;
 use crate::stage::lifelines::Lifelines;
@@ -11,8 +12,8 @@ use crate::stage::route::Route;
 use crate::stage::text::Font;
 use netsplit_engine::player::Player;
 use netsplit_sim::{
-    DeliveryStatus, EventKind, EventRecord, Figure, LogicalClock, LogicalClockDisplay, MessageRecord, NodeId,
-    Picture,
+    DeliveryStatus, EventKind, EventRecord, Figure, LogicalClock, LogicalClockDisplay, LossReason,
+    MessageRecord, NodeId, Picture,
 };
 
 /// How many events are placed. It is more than fit, so that dropping the oldest doesn't move the visible ones.
@@ -34,6 +35,7 @@ pub struct Placed<'a> {
 
 pub struct Plan<'a> {
     pub player: &'a Player,
+    pub cuts: &'a Cuts,
     pub display: LogicalClockDisplay,
     pub has_names: bool,
     pub lanes: Lifelines,
@@ -43,13 +45,20 @@ pub struct Plan<'a> {
 
 impl<'a> Plan<'a> {
     /// Plans the picture's diagram, if it has one on the stage. `vector_clocks` is the reader's switch.
-    pub fn new(player: &'a Player, picture: &Picture, layout: &Layout, vector_clocks: bool) -> Option<Self> {
+    pub fn new(
+        player: &'a Player,
+        picture: &Picture,
+        layout: &Layout,
+        cuts: &'a Cuts,
+        vector_clocks: bool,
+    ) -> Option<Self> {
         let figure =
             picture.figures.iter().position(|figure| matches!(figure, Figure::CausalOrder { .. }))?;
         let rect = layout.figures.get(figure).copied().flatten()?;
         let chosen = if vector_clocks { LogicalClockDisplay::Vector } else { LogicalClockDisplay::Hidden };
         let mut plan = Plan {
             player,
+            cuts,
             display: player.world().clock_display().unwrap_or(chosen),
             has_names: picture.figures[figure] == Figure::CausalOrder { has_names: true },
             lanes: Lifelines::from_cards(layout, rect, player.node_names().len(), &|_| true),
@@ -70,7 +79,9 @@ impl<'a> Plan<'a> {
             let previous = latest[event.node.index()].replace(event);
             if event.kind != EventKind::Start || previous.is_some() {
                 let sent_by = trace.message_received_by(number).map(|message| message.sent_by);
-                let along = self.next_place(event, event.node, sent_by);
+                // A restart leaves room for the messages that were lost during the downtime.
+                let downtime = if event.kind == EventKind::Start { self.steps().1 } else { 0.0 };
+                let along = self.next_place(event, event.node, sent_by) + downtime;
                 self.events.push(Placed { number, event, previous, along });
             }
         }
@@ -169,7 +180,9 @@ impl<'a> Plan<'a> {
         let start = self.find(message.sent_by).map_or(self.lanes.span.0 - 300.0, |send| send.along);
         let end = match self.receipt(message) {
             Some(receipt) => receipt.along,
-            None if self.is_lost(message) => start + self.steps().1,
+            None if self.is_lost(message) => {
+                (start + self.steps().1).max(self.fatal_downtime(message).unwrap_or(start))
+            }
             None => {
                 let next = self.next_place(self.events.last()?.event, message.name.to, Some(message.sent_by));
                 (next + self.fanned(message)).min(self.lanes.span.1 - 8.0)
@@ -178,6 +191,15 @@ impl<'a> Plan<'a> {
         let hidden = within((self.lanes.span.0 - start) / (end - start).max(1.0), 0.0, 1.0);
         let (start, end_point) = (self.lanes.point(start, from), self.lanes.point(end, to));
         (end > self.lanes.span.0).then(|| Route::Straight(start.towards(end_point, hidden), end_point))
+    }
+
+    /// Returns a place just after the last event of a receiver that had crashed when this message arrived.
+    fn fatal_downtime(&self, message: &MessageRecord) -> Option<f64> {
+        let last = self
+            .events
+            .iter()
+            .rfind(|placed| placed.event.node == message.name.to && placed.event.at < message.ends)?;
+        (message.fate == DeliveryStatus::Lost(LossReason::Dead)).then(|| last.along + self.steps().0)
     }
 
     /// Returns how much further a held message's arrow reaches, so that the arrows of held messages fan out.

@@ -10,6 +10,8 @@ pub type World<'a> = LiveContext<'a, Process>;
 
 /// A diagram with up to this many events is a worked example, which more messages would push off the stage.
 const EXAMPLE_EVENTS_MAX: u32 = 9;
+/// No scene has more processes than this, so a larger run has no script that would get it going.
+const EXAMPLE_PROCESSES_MAX: u64 = 3;
 
 pub const LIVE: Live<Process> = Live {
     status: |world| Some(status(world)),
@@ -41,7 +43,9 @@ fn next_message(world: &World) -> Option<Input> {
 
 fn ongoing_work(world: &World) -> Vec<Input> {
     let events: u32 = world.nodes.iter().map(|slot| slot.disk.events).sum();
-    let is_example = events <= EXAMPLE_EVENTS_MAX && world.last_change_at.is_none();
+    let is_example = events <= EXAMPLE_EVENTS_MAX
+        && world.config.processes <= EXAMPLE_PROCESSES_MAX
+        && world.last_change_at.is_none();
     next_message(world).filter(|_| !is_example).into_iter().collect()
 }
 

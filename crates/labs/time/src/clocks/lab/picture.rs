@@ -47,7 +47,8 @@ fn card(world: &World, process: NodeId) -> Card {
             card.status
         },
         hue: Some(u64::from(process.0) + 1),
-        width: 104,
+        // Four entries still get one row. A wider card would leave a phone no room for the lanes.
+        width: if world.config.processes == 4 { 132 } else { 104 },
         parts: clock.into_iter().collect(),
         footer: Some(Part::Note(Note { has_two_lines: true, ..Note::new(cart) })),
         ..card

@@ -80,11 +80,10 @@ fn connected(world: &World, running: &[NodeId]) -> Status {
         () if !world.network.cuts.is_empty() => {
             t!("Some links are cut, but news of any event can still be relayed to every process.").to_owned()
         }
-        () => t!(
-            "News of any event can reach every process. Two events on different processes are concurrent if \
-         no chain of messages links them."
-        )
-        .to_owned(),
+        () if world.config.rate == 0 && world.nodes.iter().all(|slot| slot.disk.events == 0) => {
+            t!("There are no events yet. Send a message to make the clocks tick.").to_owned()
+        }
+        () => t!("News of any event can reach every process.").to_owned(),
     };
     Status::new(Working, if stopped.is_empty() { t!("Connected.") } else { t!("Still working.") }, detail)
 }

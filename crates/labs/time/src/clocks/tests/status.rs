@@ -68,3 +68,13 @@ fn messages_follow_the_opening_but_leave_a_small_example_alone() {
         assert_eq!((world.message_count() > before, world.violation_count()), (goes_on, 0), "{scene}");
     }
 }
+
+#[test]
+fn an_empty_diagram_suggests_sending_and_an_added_process_brings_traffic() {
+    let settings = [param::processes.is(4).to_pair(), param::rate.per_second(0).to_pair()];
+    let world = &mut *(FACTORY.build)(&settings, 1).expect("the settings are valid");
+    run_for(world, MS);
+    assert_status(world, Working, "Send a message");
+    work_for(world, 1_000 * MS);
+    assert!(world.message_count() > 0);
+}
