@@ -29,7 +29,7 @@ netsplit_sim::story! {
     SKIPS_BACK "raft.skips-back" "{0} moves {1}'s nextIndex back by several entries, to {2}, and tries again.";
     REPAIRED "raft.repaired" "{0}'s log conflicts with {1}'s, so {0} deletes {2}." => "log repaired";
     STORES "raft.stores" "{0} stores {1} from {2}. Its log now ends at index {3}.";
-    COMMITS "raft.commits" "{0} commits all entries up to index {1}: {2} of {3} servers have stored them." => "committed";
+    COMMITS "raft.commits" "{0} commits all entries up to index {1}: at least {2} of {3} servers have stored them." => "committed";
     NOT_OWN_TERM "raft.not-own-term" "{1} of {2} servers have stored entry {3}. It's from an earlier term, {4}, so {0} can't commit it without an entry from its own term.";
     LEARNS "raft.learns" "{0} learns that all entries up to index {1} are committed.";
     REFUSES_WRITE "raft.refuses-write" "{0} isn't the leader, so it refuses {1}.";
