@@ -196,7 +196,7 @@ fn draw_backdrop(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
     );
     let chosen = stage.attention.node.or(light.pointed.first().copied());
     if let Some(steps) = sequence::Steps::new(player, picture, layout, chosen) {
-        out.solids.extend(sequence::draw(&mut out.backdrop, &steps, layout));
+        out.solids.extend(sequence::draw(&mut out.backdrop, &steps, layout, &stage.cuts.lines));
         // The bands would hide the rings' labels.
         groups::rings(&mut out.backdrop, &light.rings, layout);
         return Some(stage.flights(&|number, message| steps.route(number, message)));
@@ -209,7 +209,7 @@ fn draw_backdrop(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
         }
         return Some(flights);
     }
-    let diagram = Plan::new(player, picture, layout, light.vector_clocks)?;
+    let diagram = Plan::new(player, picture, layout, stage.cuts, light.vector_clocks)?;
     out.solids.extend(causal_order::draw(&mut out.backdrop, &diagram, (picture, layout), light));
     let mut flights = stage.flights(&|_, message| diagram.route(message));
     causal_order::park_held_messages(&mut flights, &diagram, &out.solids);
