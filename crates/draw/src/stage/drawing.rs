@@ -167,12 +167,18 @@ fn draw_clocks(stage: &Stage, out: &mut Drawing) {
     let mut taken: Vec<Rect> =
         out.cards.iter().flatten().flat_map(CardDrawing::text_bounds).chain(loose).collect();
     taken.extend(out.close_up.as_ref().map(|card| card.body));
-    let others =
-        (0..stage.player.node_names().len()).map(NodeId::from).filter(|node| Some(*node) != selected);
+    taken.extend(&stage.cuts.buttons);
+    let others = (0..stage.player.node_names().len())
+        .map(NodeId::from)
+        .filter(|node| Some(*node) != selected && (!rows.is_crowd || stage.light.named.contains(node)));
     for node in selected.into_iter().chain(others).filter(|node| !stage.light.dims(*node)) {
         let Some(Some(card)) = out.cards.get_mut(node.index()) else { continue };
         let place = if Some(node) == selected {
-            Some(rows.draw_in_full(&mut out.messages, node, out.close_up.as_ref().unwrap_or(card)))
+            let card = out.close_up.as_ref().unwrap_or(card);
+            let beside = rows.is_crowd.then(|| rows.draw_beside(&mut out.messages, node, card.body, &taken));
+            beside.flatten().or_else(|| Some(rows.draw_in_full(&mut out.messages, node, card)))
+        } else if rows.is_crowd {
+            rows.draw_beside(&mut out.messages, node, card.body, &taken)
         } else {
             rows.draw(&mut out.messages, node, &taken)
         };
@@ -190,7 +196,7 @@ fn draw_backdrop(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
     );
     let chosen = stage.attention.node.or(light.pointed.first().copied());
     if let Some(steps) = sequence::Steps::new(player, picture, layout, chosen) {
-        out.solids.extend(sequence::draw(&mut out.backdrop, &steps, layout));
+        out.solids.extend(sequence::draw(&mut out.backdrop, &steps, layout, &stage.cuts.lines));
         // The bands would hide the rings' labels.
         groups::rings(&mut out.backdrop, &light.rings, layout);
         return Some(stage.flights(&|number, message| steps.route(number, message)));
@@ -203,7 +209,7 @@ fn draw_backdrop(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
         }
         return Some(flights);
     }
-    let diagram = Plan::new(player, picture, layout, light.vector_clocks)?;
+    let diagram = Plan::new(player, picture, layout, stage.cuts, light.vector_clocks)?;
     out.solids.extend(causal_order::draw(&mut out.backdrop, &diagram, (picture, layout), light));
     let mut flights = stage.flights(&|_, message| diagram.route(message));
     causal_order::park_held_messages(&mut flights, &diagram, &out.solids);
