@@ -48,7 +48,7 @@ pub struct Status {
     pub headline: String,
     /// The reason and the remedy, in about 120 characters.
     pub detail: String,
-    /// A sentence about the quorum that is reached or missed, for the last step of *Why?*. It can be empty.
+    /// A sentence about the votes or replies that are there or missing, for the last step of *Why?*. It can be empty.
     pub evidence: String,
     /// The running nodes that won't be served, or won't learn the result, until a fault ends.
     pub unserved: NodeSet,
