@@ -109,6 +109,11 @@ impl StatusTrial {
             if after.served.len() <= truth.served.len() && after.unserved.len() >= truth.unserved.len() {
                 return Err(format!("after the remedy, what happens is {after:?}"));
             }
+        } else if status.state == ServiceState::Blocked
+            && !truth.unserved.is_empty()
+            && self.experience_after(world, &all_repairs(world)).unserved.is_empty()
+        {
+            return Err("it names no remedy, although there is one".to_owned());
         }
         status
             .margin
@@ -134,6 +139,15 @@ impl StatusTrial {
     }
 }
 
+fn all_repairs(world: &dyn Sim) -> Vec<Input> {
+    let revivals = world.frame().nodes.into_iter().filter_map(|node| match node.health {
+        Health::Crashed => Some(Input::Restart(node.id)),
+        Health::Paused => Some(Input::Resume(node.id)),
+        Health::Up => None,
+    });
+    revivals.chain([Input::HealAll]).collect()
+}
+
 struct Dice(u64);
 
 impl Dice {
@@ -155,7 +169,7 @@ fn random_fault(world: &dyn Sim, dice: &mut Dice) -> Input {
             let next = NodeId::from((node.index() + 1) % count);
             let is_inside = |other: &NodeId| *other == node || *other != next && dice.below(3) == 0;
             let (inside, outside): (Vec<_>, Vec<_>) = (0..count).map(NodeId::from).partition(is_inside);
-            Input::Cut { sides: vec![inside.into(), outside.into()], one_way: false }
+            Input::Cut { sides: vec![inside.into(), outside.into()], one_way: dice.below(5) == 0 }
         }
         _ => Input::Crash(node),
     }

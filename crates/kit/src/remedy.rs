@@ -12,7 +12,7 @@ pub struct Remedy {
     pub inputs: Vec<Input>,
 }
 
-/// Tries healing the network, then reviving more and more of `nodes`, then both. Returns the first repair
+/// Tries healing the network, then reviving as few of `nodes` as possible, then both. Returns the first repair
 /// after which `works` accepts the world.
 pub fn find_remedy<P: ProtocolView>(
     world: &LiveContext<P>,
@@ -24,19 +24,36 @@ pub fn find_remedy<P: ProtocolView>(
     let heal = (!world.network.cuts.is_empty()).then_some(Input::HealAll);
     let stop_loss = (world.network.config.loss > 0).then(|| set(network_param::loss.percent(0)));
     let network: Vec<Input> = heal.into_iter().chain(stop_loss).collect();
-    let (each, more) = (down.chunks(1), (2..=down.len()).map(|count| &down[..count]));
-    let revivals = each.chain(more);
-    let alone = revivals.clone().map(|nodes| (&network[..0], nodes));
-    let together = revivals.map(|nodes| (&network[..], nodes)).filter(|_| !network.is_empty());
-    let mut repairs =
-        (1..=network.len()).map(|count| (&network[..count], &down[..0])).chain(alone).chain(together);
-    let found = repairs.find_map(|(network, nodes)| {
-        let revivals = nodes.iter().flat_map(|node| world.inputs_that_revive(*node));
-        let inputs: Vec<Input> = network.iter().cloned().chain(revivals).collect();
-        works(&after(world, &inputs).live_context())
-            .then(|| Remedy { text: instructions(world, network, nodes), inputs })
-    });
-    found.unwrap_or_default()
+    let inputs = |network: &[Input], nodes: &[NodeId]| -> Vec<Input> {
+        network.iter().cloned().chain(nodes.iter().flat_map(|node| world.inputs_that_revive(*node))).collect()
+    };
+    let helps =
+        |network: &[Input], nodes: &[NodeId]| works(&after(world, &inputs(network, nodes)).live_context());
+    let mut repairs: Vec<_> = (1..=network.len()).map(|count| (&network[..count], &down[..0])).collect();
+    if !down.is_empty() {
+        repairs.extend((0..=network.len()).map(|count| (&network[..count], &down[..])));
+    }
+    // A forecast that fails is the slowest, so smaller repairs are only tried once a full one has helped.
+    let Some((network, nodes)) = repairs.into_iter().find(|(network, nodes)| helps(network, nodes)) else {
+        return Remedy::default();
+    };
+    let nodes = fewest(nodes, &|nodes| helps(network, nodes));
+    Remedy { text: instructions(world, network, &nodes), inputs: inputs(network, &nodes) }
+}
+
+/// Drops the `nodes` that aren't needed, and prefers to keep the earlier ones.
+fn fewest(nodes: &[NodeId], are_enough: &dyn Fn(&[NodeId]) -> bool) -> Vec<NodeId> {
+    if let Some(one) = nodes.chunks(1).find(|one| nodes.len() == 1 || are_enough(one)) {
+        return one.to_vec();
+    }
+    let mut needed = nodes.to_vec();
+    for place in (0..nodes.len()).rev() {
+        let others = [&needed[..place], &needed[place + 1..]].concat();
+        if others.len() > 1 && are_enough(&others) {
+            needed = others;
+        }
+    }
+    needed
 }
 
 /// Returns a copy of the world that has received `inputs`.

@@ -1,11 +1,15 @@
 // Plays a lab and reports the time per frame that the browser spends on scripts, styles and layout, for docs/benchmarks.md:
 //   node tests/benches/browser/frames.mjs
 import { launch, newPage, open } from "../../browser/support/browser.mjs";
+import { kill } from "../../browser/support/lab.mjs";
 import { serve } from "../../../xtask/scripts/server.mjs";
 
 const cases = [
   ["5 servers, Follow", "#/raft?seed=1&rate=2", null],
   ["5 servers, 1/10×", "#/raft?seed=1&rate=2", -1],
+  ["5 servers, ongoing work, one killed", "#/raft", null, ["n1"]],
+  ["5 servers, ongoing work, three killed", "#/raft", null, ["n1", "n2", "n3"]],
+  ["31 servers, ongoing work, one killed", "#/raft?seed=1&servers=31", null, ["n1"]],
   ["31 servers, Follow", "#/raft?seed=1&servers=31&rate=2", null],
   ["31 servers, 1/10×", "#/raft?seed=1&servers=31&rate=2", -1],
   ["1,000 nodes, Follow", "#/gossip?nodes=1000&mode=push-pull", null],
@@ -17,9 +21,10 @@ const seconds = 6;
 
 const server = await serve();
 const browser = await launch();
-for (const [name, route, speed] of cases) {
+for (const [name, route, speed, killed = []] of cases) {
   const { context, page } = await newPage(browser, { size: "laptop", smooth: true });
   await open(page, `${server.url}/${route}`);
+  for (const node of killed) await kill(page, node);
   await page.getByRole("tab", { name: "Story" }).click();
   if (speed !== null) await page.getByRole("slider", { name: "Speed" }).fill(String(speed));
   await page.waitForTimeout(3000);

@@ -145,7 +145,8 @@ impl Component for ExperimentsDialog {
                     { self.buttons(ctx) }
                     { self.progress() }
                     { self.chooser() }
-                    <div class="chart-place" ref={self.place.clone()}>{ memo_view(seen.clone(), draw) }</div>
+                    // Drawing the chart must not resize the element that is observed, so an empty one gives the width.
+                    <div class="chart-place"><div ref={self.place.clone()} />{ memo_view(seen.clone(), draw) }</div>
                     { memo_view(seen, table) }
                     { self.copy(ctx) }
                 </div>
