@@ -31,6 +31,7 @@ fn weigh(lab: &'static Lab, settings: Settings, minutes: &[u64]) -> (Vec<String>
     let weighed = minutes.iter().map(|minute| {
         while player.current_instant().at < minute * 60 * SECOND {
             player.seek_time(player.current_instant().at + SECOND);
+            player.extend_status_log();
         }
         let change = region.change();
         format!("{:.1}", (change.bytes_allocated as f64 - change.bytes_deallocated as f64) / 1e6)

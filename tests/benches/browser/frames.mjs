@@ -1,7 +1,7 @@
 // Plays a lab and reports the time per frame that the browser spends on scripts, styles and layout, for docs/benchmarks.md:
 //   node tests/benches/browser/frames.mjs
 import { launch, newPage, open } from "../../browser/support/browser.mjs";
-import { kill } from "../../browser/support/lab.mjs";
+import { button, select } from "../../browser/support/lab.mjs";
 import { serve } from "../../../xtask/scripts/server.mjs";
 
 const cases = [
@@ -24,7 +24,10 @@ const browser = await launch();
 for (const [name, route, speed, killed = []] of cases) {
   const { context, page } = await newPage(browser, { size: "laptop", smooth: true });
   await open(page, `${server.url}/${route}`);
-  for (const node of killed) await kill(page, node);
+  for (const node of killed) {
+    await button(await select(page, node), "Kill").click();
+    await page.keyboard.press("Escape");
+  }
   await page.getByRole("tab", { name: "Story" }).click();
   if (speed !== null) await page.getByRole("slider", { name: "Speed" }).fill(String(speed));
   await page.waitForTimeout(3000);

@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { launch, newPage } from "../../browser/support/browser.mjs";
+import { button, seek, select } from "../../browser/support/lab.mjs";
 import { COURSE_EXPRESSION, LONG, lines } from "../../browser/support/own-runs.mjs";
 import { serve } from "../../../xtask/scripts/server.mjs";
 
@@ -42,6 +43,25 @@ async function playOnAndRewind(page) {
   await page.waitForTimeout(500);
 }
 
+// Asks why Raft is blocked after a minute with ten actions. They come early, so the replays are long.
+async function askWhy(page) {
+  const actions = "Kill n1, Restart n1, Kill n2, Restart n2, Kill n3, Restart n3, Kill c2, Kill n4, Kill n5, Kill n1".split(", ");
+  for (const [index, [action, node]] of actions.map((words) => words.split(" ")).entries()) {
+    await seek(page, 2_000 * (index + 1));
+    await button(await select(page, node), action).click();
+    await page.keyboard.press("Escape");
+  }
+  await seek(page, 60_000);
+  await settle(page);
+  const took = await button(page.locator("[data-status-state]"), "Why?").evaluate(async (why) => {
+    const start = performance.now();
+    why.click();
+    while (!document.querySelector(".causes p b")) await new Promise((done) => setTimeout(done, 2));
+    return Math.round(performance.now() - start);
+  });
+  console.log(`Why? took ${took} ms: ${await page.locator(".causes p").first().textContent()}`);
+}
+
 const openLog = (format) => async (page) => {
   // The test driver would take longer to copy the text into the page than the page may take for any task.
   const path = join(folder, `${format}.log`);
@@ -61,6 +81,7 @@ const INPUTS = [
   // The files of the same names in tests/cases, at 8 s and 75 s.
   ["cap-checker-stalls", "#/m/AQpwYXJ0aXRpb25zAw5jbGllbnRfdGltZW91dODUAwdjbGllbnRzBgRyYXRluBcBAAGAiXoACQ5jbGllbnRfdGltZW91dMCEPYCk6APlHAGZ2enJDwCVOQ", playOn],
   ["cap-verdict-unknown", "#/m/AQpwYXJ0aXRpb25zAAEAAaCNBgAAAMDR4SPQEwGK4P32DwCQyQ", playOn],
+  ["why", "#/raft?seed=42", askWhy],
   ["many-waits", "#/lesson?from=many-waits.md&step=2"],
   ["one-wait", "#/lesson?from=one-wait.md&step=2"],
   ["skip-ahead", "#/lesson?from=one-wait.md", click("Skip ahead")],
