@@ -166,6 +166,23 @@ fn clients_do_not_wait_for_long_after_a_failover() {
 }
 
 #[test]
+fn a_write_succeeds_soon_after_the_election() {
+    for at in (1_000..1_400).step_by(37) {
+        let playback = opened("raft");
+        let mut player = playback.player_mut();
+        player.seek_time(at * MS);
+        let leader = with_role(&player, "leader")[0];
+        assert_consequence(&mut player, &Input::Crash(leader), &["leader elected"]);
+        let elected = player.current_instant().at;
+        let is_served = |player: &Player| {
+            let mut ends = player.world().client_operations().iter().filter_map(|it| it.ended.as_ref());
+            ends.any(|(at, _)| *at > elected)
+        };
+        assert!(watch(&mut player, 9.0, is_served), "crash at {at} ms");
+    }
+}
+
+#[test]
 fn a_rewound_link_keeps_its_later_work_when_it_is_opened_and_after_an_undo() {
     let original = opened("raft");
     original.player_mut().seek_time(3_000 * MS);

@@ -75,7 +75,7 @@ fn the_timeline_of_a_link_shows_the_outage_and_the_status_gives_its_cost() {
         ((Recovering, 0), Working, (Blocked, 1_000), 2_000)
     );
     let cost = opened.outage_cost().expect("the outage is over");
-    assert!(cost.starts_with("Service was interrupted for 1."), "{cost}");
+    assert!(cost.starts_with("The disruption lasted 1."), "{cost}");
     opened.seek_time(1_500 * MS);
     assert_eq!(opened.outage_cost(), None);
     assert!(played.timeline_marks().contains(&(1_000 * MS, TimelineMark::Action(Some("you killed")))));

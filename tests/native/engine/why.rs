@@ -174,7 +174,7 @@ fn the_run_without_a_cut_still_heals_the_later_cut() {
         .each_ref()
         .map(|it| Player::from_scenario(run.player.lab(), &Scenario { shown, ..it.clone() }).unwrap().0);
     assert_eq!(with.digest(), run.player.digest());
-    assert_eq!(without.status().state, ServiceState::Working);
+    assert!(without.frame().cuts.is_empty() && without.status().unserved.is_empty());
 }
 
 #[test]

@@ -57,8 +57,11 @@ impl Player {
         ) {
             // The reader wants to watch these at the usual pace, unless a consequence is still to come.
             self.hurry.is_stale |= self.hurries_past(self.current_instant().at);
-            self.hurry.overdue = None;
-            (self.hurry.status, self.hurry.acted_at_seconds) = (None, self.hurry.seconds);
+            (self.hurry.overdue, self.hurry.status) = (None, None);
+            // There is nothing to watch yet if a request has to queue behind an overdue one.
+            if input.command().is_none_or(|(client, _)| self.waiting_since(client).is_none()) {
+                self.hurry.acted_at_seconds = self.hurry.seconds;
+            }
         } else {
             self.hurry = Hurry { is_stale: true, ..Hurry::default() };
         }
@@ -116,8 +119,9 @@ impl Player {
         if overdue.is_empty() {
             return None;
         }
-        let status =
-            world.status().filter(|it| matches!(it.state, ServiceState::Working | ServiceState::Partial))?;
+        let status = world.status().filter(|it| {
+            matches!(it.state, ServiceState::Working | ServiceState::Partial | ServiceState::Recovering)
+        })?;
         let at = here.at + (HORIZON_MEAN_DELAYS * pace::mean_delay(world)) as Micros;
         self.branches[self.active].record_until(When { at, events: here.events + HORIZON_EVENTS });
         let is_awaited = |it: &&Operation| {
@@ -195,7 +199,25 @@ impl Player {
         Some(sequel.map_or(first.when.at, |told| told.when.at))
     }
 
+    /// If a recovery ends only when the clients have their replies, the step before that is the one to watch.
     fn end_of_recovery(&self, milestones: &[&StoryRecord]) -> Option<usize> {
+        let headline = self.world().status()?.headline;
+        let is_at_server = |place: &usize| {
+            let latest = self.recorded_operations().iter().rev().take(REQUESTS_SEARCHED);
+            latest.filter_map(|it| it.ended.as_ref()).all(|(at, _)| *at != milestones[*place].when.at)
+        };
+        let first_with = |is_wanted: &dyn Fn(Status) -> bool| {
+            self.first_with_status(milestones, is_wanted).filter(is_at_server)
+        };
+        first_with(&|status| status.state != ServiceState::Recovering)
+            .or_else(|| first_with(&|status| status.headline != headline))
+    }
+
+    fn first_with_status(
+        &self,
+        milestones: &[&StoryRecord],
+        is_wanted: &dyn Fn(Status) -> bool,
+    ) -> Option<usize> {
         let branch = self.current_branch();
         let (mut world, mut seen) = (self.world().fork(), self.inputs_at_playhead);
         milestones.iter().take(STATUS_CHECKS_MAX).position(|told| {
@@ -206,7 +228,7 @@ impl Player {
                 told.when,
                 None,
             );
-            world.status().is_none_or(|status| status.state != ServiceState::Recovering)
+            world.status().is_none_or(is_wanted)
         })
     }
 }

@@ -31,21 +31,9 @@ impl Player {
     pub fn outage_cost(&self) -> Option<String> {
         self.status_report().filter(|report| is_healthy(report.service.state))?;
         let outage = self.repaired_outage()?;
-        let time_in = |states: &[ServiceState]| {
-            let those = outage.iter().filter(|stretch| states.contains(&stretch.state));
-            Some(those.map(|stretch| stretch.until - stretch.from).sum::<Micros>())
-                .filter(|time| *time > 0)
-                .map(rough_duration)
-        };
-        let stopped = time_in(&[ServiceState::Blocked, ServiceState::Recovering]);
-        let time = match (stopped, time_in(&[ServiceState::Partial])) {
-            (Some(time), Some(limited)) => {
-                t!("Service was interrupted for {time} and limited for another {limited}.", time, limited)
-            }
-            (Some(time), None) => t!("Service was interrupted for {time}.", time),
-            (None, Some(time)) => t!("Service was limited for {time}.", time),
-            (None, None) => return None,
-        };
+        let disrupted = outage.iter().filter(|stretch| !is_healthy(stretch.state));
+        let time: Micros = disrupted.map(|stretch| stretch.until - stretch.from).sum();
+        let time = (time > 0).then(|| t!("The disruption lasted {time}.", time = rough_duration(time)))?;
         let failures = self.failures_between(outage.first()?.from, outage.last()?.until);
         Some(sentences([&time, &failures.unwrap_or_default()]))
     }

@@ -24,11 +24,14 @@ pub fn clients(world: &World) -> impl Iterator<Item = NodeId> {
     world.ids().filter(|node| world.node(*node).kind == NodeKind::Client && world.is_up(*node))
 }
 
+fn is_idle(world: &World, client: NodeId) -> bool {
+    matches!(world.node(client).state, Some(Raft::Client(it)) if it.requests.outstanding().is_none())
+}
+
 /// Returns the client that has been without a request for longest.
 fn idle_client(world: &World) -> Option<NodeId> {
-    let is_idle = |node: &NodeId| matches!(world.node(*node).state, Some(Raft::Client(it)) if it.requests.outstanding().is_none());
     clients(world)
-        .filter(is_idle)
+        .filter(|client| is_idle(world, *client))
         .min_by_key(|client| world.latest_operation(*client).map(|latest| latest.invoked))
 }
 
@@ -50,7 +53,10 @@ fn substitute_server(world: &World, client: NodeId) -> Option<NodeId> {
 }
 
 fn ongoing_work(world: &World) -> Vec<Input> {
-    let client = idle_client(world).filter(|_| world.config.rate == 0);
+    // One waiting client is enough to show an outage. The others stay free to show its end without a timeout.
+    let is_shown =
+        Cluster::of(world).leader.is_none() && clients(world).any(|client| !is_idle(world, client));
+    let client = idle_client(world).filter(|_| world.config.rate == 0 && !is_shown);
     client.map(|client| write(world, client).input).into_iter().collect()
 }
 

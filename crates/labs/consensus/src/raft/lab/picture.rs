@@ -168,6 +168,13 @@ fn progress(world: &World, server: &Server, configuration: Configuration, newest
         Role::Leader(LeaderState { change: Some(_), .. }) => Row::new(t!("changing members"), ""),
         _ if !configuration.contains(server.me) => Row::new(t!("not a member"), ""),
         Role::Leader(_) if configuration.next.is_some() => Row::new(t!("joint consensus"), ""),
+        // A majority from before it was replaced would make a stale leader look healthy.
+        Role::Leader(_)
+            if newest.is_some_and(|cell| cell.state == CellState::Solid)
+                && has_leader_after(world, world.node(server.me).disk.current_term) =>
+        {
+            Row::default()
+        }
         Role::Leader(leader) if let Some(Cell { index: Some(last), text: entry, .. }) = newest => {
             let has_last = |node: &NodeId| {
                 *node == server.me

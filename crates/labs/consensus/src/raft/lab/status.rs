@@ -97,8 +97,8 @@ fn delay(world: &World, served: impl Iterator<Item = NodeId>) -> Option<String> 
     (count > 0).then(|| {
         tn!(
             count,
-            "{clients} is waiting, but retries on timeout and will get through.",
-            "{clients} are waiting, but retry on timeout and will get through.",
+            "{clients} will get through after a retry.",
+            "{clients} will get through after retries.",
             clients
         )
     })
@@ -150,8 +150,17 @@ impl Cluster {
             count,
             all
         );
-        if let Some(delay) = delay(world, clients(world)) {
+        // With message loss, some request is late every few moments, and the status would flicker.
+        if world.network.config.loss > 0 {
+            let delay = t!("Lost messages delay some writes.");
             return Status::new(ServiceState::Working, t!("Available."), format!("{lead} {delay}"));
+        }
+        if let Some(delay) = delay(world, clients(world)) {
+            return Status::new(
+                ServiceState::Recovering,
+                t!("Writes are resuming."),
+                format!("{lead} {delay}"),
+            );
         }
         // With a partial partition, it matters which server crashes.
         let is_even = |node| reached_by(world, node).among(self.members.all_members()) == self.group;
