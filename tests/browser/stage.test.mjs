@@ -97,6 +97,6 @@ pageTest(
     assert.doesNotMatch(await description(), /n1, 0, n2, 2, n3, 0/);
     await button(page, "Vector clocks").click();
     await eventually("n2's card shows its clock", async () => /n1, 0, n2, 2, n3, 0/.test(await description()));
-    assert.deepEqual(await page.locator('[data-message][data-from="n2"][data-to="n1"] text').allTextContents(), ["0", "2", "0"]);
+    assert.deepEqual(await page.locator('[data-message][data-from="n2"][data-to="n1"] .grey-clock text').allTextContents(), ["0", "2", "0"]);
   },
 );

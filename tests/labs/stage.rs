@@ -31,11 +31,7 @@ pub const LOW_EMBEDS: [(f64, f64); 2] = [(618.0, 310.0), (718.0, 310.0)];
 const PHONE_LESSON: (f64, f64) = (390.0, 496.0);
 
 fn request(player: &Player, size: (f64, f64), light: &Highlights) -> LayoutRequest {
-    LayoutRequest::new(
-        &staged(player, light),
-        Viewport { size, insets: (8.0, 8.0), big: false },
-        &light.hidden,
-    )
+    LayoutRequest::new(&staged(player), Viewport { size, insets: (8.0, 8.0), big: false }, &light.hidden)
 }
 
 pub fn layout(player: &Player, size: (f64, f64)) -> Layout {
@@ -43,7 +39,7 @@ pub fn layout(player: &Player, size: (f64, f64)) -> Layout {
 }
 
 pub fn draw(player: &Player, layout: &Layout, light: &Highlights) -> (Drawing, Cuts) {
-    let picture = staged(player, light);
+    let picture = staged(player);
     let cuts = Cuts::new(&CutsRequest::new(player, &picture), layout, None);
     (
         Stage { player, picture: &picture, layout, cuts: &cuts, light, attention: Attention::default() }
@@ -145,9 +141,9 @@ pub fn vector_clocks_are_shown_in_addition_to_the_state_even_on_a_phone(lab: &'s
     let state = |drawing: &Drawing| -> Vec<_> {
         drawing.cards.iter().flatten().map(|card| card.texts().cloned().collect::<Vec<_>>()).collect()
     };
-    // The key to the colours and a warning take some of the stage's height.
+    // The key to the clocks and a warning take some of the stage's height.
     for size in [SIZES[1], (390.0, 445.0)] {
-        let (picture, layout, cuts) = (staged(&player, &light), layout(&player, size), Cuts::default());
+        let (picture, layout, cuts) = (staged(&player), layout(&player, size), Cuts::default());
         assert_eq!(request(&player, size, &light).arrange(), layout);
         let [with, without] = [&light, &Highlights::default()].map(|light| draw(&player, &layout, light).0);
         assert_eq!(state(&with), state(&without));
@@ -187,6 +183,22 @@ fn in_a_crowd_only_the_named_nodes_show_their_clocks() {
         let light = Highlights { vector_clocks: true, named: vec![node], ..Highlights::default() };
         assert_eq!(count_clocks(&draw(&player, &layout, &light).0), 1, "{node:?}");
     }
+}
+
+#[test]
+fn a_crowd_shows_one_clock_even_if_no_node_is_named() {
+    let player = opening(labs::find("gossip").expect("a lab"));
+    let light = Highlights { vector_clocks: true, ..Highlights::default() };
+    assert_eq!(count_clocks(&draw(&player, &layout(&player, SIZES[0]), &light).0), 1);
+}
+
+#[test]
+fn the_button_that_heals_a_cut_between_lanes_is_on_the_cut() {
+    let mut player = opening(labs::find("pbft").expect("a lab"));
+    let sides = [0..1, 1..player.node_names().len()].map(|side| side.map(NodeId::from).collect::<NodeSet>());
+    player.act(&Input::Cut { sides: sides.to_vec(), one_way: false }).expect("a cut");
+    let (_, cuts) = draw(&player, &layout(&player, SIZES[0]), &Highlights::default());
+    assert!(cuts.lines[0].runs_through(cuts.buttons[0]));
 }
 
 #[test]
@@ -269,7 +281,7 @@ pub fn links_join_only_kinds_of_node_that_exchange_messages(lab: &'static Lab) {
             let kind = |node: u16| frame.nodes.get(usize::from(node)).map(|node| node.kind);
             Some(BTreeSet::from([kind(a)?, kind(b)?]))
         };
-        let picture = staged(&player, &Highlights::default());
+        let picture = staged(&player);
         drawn.extend(picture.links.iter().filter_map(|link| kinds(link.ends.0.0, link.ends.1.0)));
         player.seek_time(scene.until);
         let sent = player.trace().messages.iter().filter(|message| message.name.from != message.name.to);
@@ -312,7 +324,7 @@ fn cards_lose_detail_as_they_multiply_but_never_overlap() {
 #[test]
 fn a_selected_node_shows_its_whole_card_even_in_a_crowd() {
     let (player, light) = (raft(&[("servers", 31)]), Highlights::default());
-    let (picture, layout) = (staged(&player, &light), layout(&player, SIZES[2]));
+    let (picture, layout) = (staged(&player), layout(&player, SIZES[2]));
     let attention = Attention { node: Some(NodeId(8)), ..Attention::default() };
     let stage = Stage {
         player: &player,

@@ -1,16 +1,15 @@
-//! The key to the vector clocks. A card tells the entries apart only by their colours and their order.
+//! The key to the vector clocks. A card tells the entries apart only by their order.
 
 use netsplit_draw::class::class;
-use netsplit_draw::stage::clock_rows::{ROWS_MAX, server_entries};
-use netsplit_draw::stage::shape::hue;
+use netsplit_draw::stage::clock_rows::server_entries;
 use netsplit_engine::controls::Playback;
 use netsplit_text::t;
 use yew::prelude::*;
 
-/// With more nodes than this, the key would crowd out the stage.
+/// With more nodes than this, the key names only the first and the last.
 const NAMED_ENTRIES_MAX: usize = 9;
 
-/// Renders each node's name in the colour of its entry, while the reader has vector clocks switched on.
+/// Renders the nodes' names in the order of their entries, while the reader has vector clocks switched on.
 pub fn clock_key_view(playback: &Playback) -> Html {
     let player = playback.player();
     let titles = player.node_titles();
@@ -20,19 +19,23 @@ pub fn clock_key_view(playback: &Playback) -> Html {
     }
     let cards = player.picture().unwrap_or_default();
     let servers = server_entries(&cards, titles.len());
-    if titles.len() > NAMED_ENTRIES_MAX {
-        let words = if servers > ROWS_MAX {
-            t!("Not all clocks fit, so a node shows its clock only when you select it or it is named below.")
-        } else {
-            t!("Select a node to see its whole clock.")
-        };
-        return html! { <p class="clock-key">{ words }</p> };
-    }
     // The key names a node as its card does, which can differ from its name in a sentence.
-    let titles = cards.cards.iter().take(titles.len()).map(|card| &card.title);
-    let entry = |(number, title): (u64, &String)| {
-        let class = class!(hue(number), (number > servers as u64).then_some("client-entry"));
-        html! { <b {class}>{ title }</b> }
+    let entry = |nth: usize| {
+        let class = class!((nth >= servers).then_some("client-entry"));
+        html! { <b {class}>{ for cards.cards.get(nth).map(|card| card.title.as_str()) }</b> }
     };
-    html! { <p class="clock-key"><span>{ t!("Clock entries (latest changes outlined):") }</span>{ for (1..).zip(titles).map(entry) }</p> }
+    let is_crowd = titles.len() > NAMED_ENTRIES_MAX;
+    html! {
+        <p class="clock-key">
+            <span>{ t!("Entries:") }</span>
+            if is_crowd {
+                { entry(0) }{ "…" }{ entry(servers.saturating_sub(1)) }
+            } else {
+                { for (0..titles.len()).map(entry) }
+            }
+            <span class="own-entry">{ t!("its own") }</span>
+            <span class="changed-entry">{ t!("just changed") }</span>
+            if is_crowd { <strong>{ t!("Select a node to see its whole clock.") }</strong> }
+        </p>
+    }
 }

@@ -111,6 +111,10 @@ fn lost_messages_end_short_of_their_lane() {
     for message in lost {
         let [t0, _, t1, y] = message_endpoints(player.trace(), &lanes, message).expect("all lanes are shown");
         assert!(t1 >= t0 && Some(y) != lanes.y(message.name.to), "{message:?}");
+        let others = (0..player.node_names().len()).filter(|node| *node != message.name.from.index());
+        assert!(
+            others.filter_map(|node| lanes.y(node.into())).all(|lane| (lane - y).abs() > 0.1 * lanes.gap)
+        );
         any = true;
     }
     assert!(any, "what is sent to a killed node is lost");

@@ -57,11 +57,7 @@ fn player(source: &str) -> Player {
 }
 
 fn request(player: &Player, size: (f64, f64)) -> LayoutRequest {
-    LayoutRequest::new(
-        &staged(player, &Highlights::default()),
-        Viewport { size, insets: (8.0, 8.0), big: false },
-        &[],
-    )
+    LayoutRequest::new(&staged(player), Viewport { size, insets: (8.0, 8.0), big: false }, &[])
 }
 
 #[test]
@@ -105,8 +101,7 @@ fn no_value_in_a_picture_makes_the_stage_fail() {
         let mut player = player(&source);
         for round in 0..effort(12, 700) {
             player.seek_time((100 * round + 35 + round % 4 * 10) * MS);
-            let (picture, layout) =
-                (staged(&player, &light), request(&player, SIZES[round as usize % 2]).arrange());
+            let (picture, layout) = (staged(&player), request(&player, SIZES[round as usize % 2]).arrange());
             let stage = Stage {
                 player: &player,
                 picture: &picture,

@@ -160,7 +160,11 @@ pub fn message_endpoints(trace: &Trace, lanes: &Lanes, message: &MessageRecord) 
         DeliveryStatus::Lost(_) if end > start => ((message.ends as f64 - start) / (end - start)).min(0.85),
         _ => 1.0,
     };
-    Some([start, from, start + (end - start) * share, from + (to - from) * share])
+    // A cross on a lane along the way would seem to belong to that node, so it goes between two lanes.
+    let span = (to - from).abs() / lanes.gap;
+    let across =
+        if share < 1.0 && span > 1.5 { (libm::floor(share * span + 1e-6) + 0.5) / span } else { share };
+    Some([start, from, start + (end - start) * share, from + (to - from) * across])
 }
 
 /// Returns the width of a clock label, in px.

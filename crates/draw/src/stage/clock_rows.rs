@@ -1,10 +1,11 @@
 //! The vector clocks that the reader can switch on. Each is one row on the lower edge of its card. It takes no
-//! room in the layout, so the protocol's state stays as it is.
+//! room in the layout, so the protocol's state stays as it is. The entries are grey, because colours already
+//! stand for terms and values.
 
 use super::card::CardDrawing;
 use super::geometry::{Point, Rect, nearest_place};
 use super::layout::{Detail, Layout};
-use super::shape::{Align, Shapes, hue};
+use super::shape::{Align, Shapes};
 use super::text::Font;
 use netsplit_engine::player::Player;
 use netsplit_sim::{CardForm, NodeId, Picture};
@@ -36,7 +37,9 @@ pub struct ClockRows<'a> {
     layout: &'a Layout,
     /// How many entries a row shows. Where room is short, the clients at the end are left out.
     pub entries: usize,
-    /// The width that the largest entry needs, in px.
+    /// The width that each node's entry needs, in px.
+    widths: Vec<f64>,
+    /// The largest of those widths.
     entry_width: f64,
     pub is_crowd: bool,
 }
@@ -45,27 +48,39 @@ impl<'a> ClockRows<'a> {
     pub fn new(player: &'a Player, picture: &Picture, layout: &'a Layout) -> Self {
         let nodes = player.node_names().len();
         let own = |node: usize| player.world().vector_clock(node.into()).get(node).copied();
-        let largest = (0..nodes).filter_map(own).max().unwrap_or(0);
-        let entry_width = Font::SmallBold.width(&largest.to_string()) + 4.0;
+        let width = |node| Font::SmallBold.width(&own(node).unwrap_or(0).to_string()) + 4.0;
+        let widths: Vec<f64> = (0..nodes).map(width).collect();
+        let entry_width = widths.iter().copied().fold(0.0, f64::max);
         let room = layout.spots.iter().take(nodes).map(|spot| spot.body.width).fold(0.0, f64::max);
         let servers = server_entries(picture, nodes);
         let is_short = nodes as f64 * entry_width.max(ROOMY_ENTRY) > room - 16.0;
         let entries = if is_short { servers } else { nodes };
-        ClockRows { player, layout, entries, entry_width, is_crowd: servers > ROWS_MAX }
+        ClockRows { player, layout, entries, widths, entry_width, is_crowd: servers > ROWS_MAX }
     }
 
     /// Draws a node's row where it covers nothing that is `taken`. Returns that place, if there is one.
     pub fn draw(&self, out: &mut Shapes, node: NodeId, taken: &[Rect]) -> Option<Rect> {
         let has_row = node.index() < self.entries && self.layout.detail < Detail::Dot;
         let (spot, count) = (self.layout.spot(node).filter(|_| has_row)?, self.entries as f64);
-        let width = (spot.room.width - 16.0).min(count * ROOMY_ENTRY).max(count * self.entry_width);
-        let place = |top: f64| {
-            Rect::new(spot.middle().x - width / 2.0, top, width, HEIGHT).pushed_inside(self.layout.size, 0.0)
+        let room = spot.room.width;
+        let width_of = |columns: usize| {
+            let lines = self.widths[..self.entries].chunks(columns).map(|line| line.iter().sum::<f64>());
+            lines.fold((room - 16.0).min(columns as f64 * ROOMY_ENTRY), f64::max)
+        };
+        let width = width_of(self.entries);
+        let place = |top: f64, columns: usize| {
+            let (width, height) = (width_of(columns), self.entries.div_ceil(columns) as f64 * HEIGHT);
+            let place = Rect::new(spot.middle().x - width / 2.0, top, width, height);
+            (place.widened(2.0).pushed_inside(self.layout.size, 0.0).widened(-2.0), columns)
         };
         // A header has less padding than a body.
         let inset = if spot.body.height < 2.0 * HEIGHT { 2.0 } else { INSET };
-        let edges =
-            [spot.port.bottom() - inset, spot.room.bottom(), spot.port.at.y + 2.0 - HEIGHT].map(place);
+        let edges = [spot.port.bottom() - inset, spot.room.bottom(), spot.port.at.y + 2.0 - HEIGHT];
+        // A row that is wider than its card takes two lines, unless it would then reach another card.
+        let wrapped = Some(place(edges[0], self.entries.div_ceil(2))).filter(|(block, _)| {
+            let mut others = self.layout.shown().filter(|(card, _)| card.index() != node.index());
+            width > room && !others.any(|(_, other)| other.body.overlaps(block))
+        });
         // Between the small cards at the heads of lanes, a row could belong to either neighbour.
         let is_cramped = count * ROOMY_ENTRY > spot.body.width || self.layout.detail == Detail::Header;
         let lanes = self
@@ -76,8 +91,10 @@ impl<'a> ClockRows<'a> {
             [0.5, 0.0, 1.0].map(|rise| Rect::new(lanes.at.x, spot.middle().y - rise * HEIGHT, width, HEIGHT))
         });
         let is_free = |place: &Rect| width <= self.layout.size.0 && !place.inflated(-0.5).overlaps_any(taken);
-        let place = on_lane.into_iter().flatten().chain(edges).find(is_free)?;
-        self.cells(out, node, place, (self.entries, self.entries));
+        let on_lane = on_lane.into_iter().flatten().map(|place| (place, self.entries));
+        let mut places = on_lane.chain(wrapped).chain(edges.map(|top| place(top, self.entries)));
+        let (place, columns) = places.find(|(place, _)| is_free(place))?;
+        self.cells(out, node, place, (self.entries, columns));
         Some(place)
     }
 
@@ -127,26 +144,33 @@ impl<'a> ClockRows<'a> {
         entries.map(|(name, entry)| format!("{name}, {entry}")).collect::<Vec<_>>().join(", ")
     }
 
-    /// Draws the first `count` entries, and outlines those that the node's latest event has changed.
+    /// Draws the first `count` entries. The node's own is dark, and those that its latest event has changed
+    /// are outlined.
     fn cells(&self, out: &mut Shapes, node: NodeId, place: Rect, (count, columns): (usize, usize)) {
         let (player, last) = (self.player, self.player.current_instant().events);
         let recent = (last.saturating_sub(EVENTS_SEARCHED) + 1..=last)
             .rev()
             .filter_map(|nth| player.trace().event(nth));
         let before = recent.filter(|event| event.node == node).nth(1);
-        let (mut row, step) = (Shapes::default(), place.width / columns as f64);
-        row.rect(place.widened(1.0), 4.0, ("blank", ""));
+        let mut row = Shapes::default();
+        row.rect(place.widened(1.0), 4.0, ("hollow", ""));
         for (nth, entry) in player.world().vector_clock(node).iter().take(count).enumerate() {
-            let at = place.at + Point::new(step * (nth % columns) as f64, HEIGHT * (nth / columns) as f64);
-            let cell = Rect { at, width: step, height: HEIGHT }.widened(-0.7);
+            let (line, column) = (nth / columns, nth % columns);
+            let widths = &self.widths[line * columns..count.min((line + 1) * columns)];
+            let spare = (place.width - widths.iter().sum::<f64>()) / widths.len() as f64;
+            let left: f64 = widths[..column].iter().map(|width| width + spare).sum();
+            let at = place.at + Point::new(left, HEIGHT * line as f64);
+            let cell = Rect { at, width: widths[column] + spare, height: HEIGHT }.inflated(-0.7);
             let has_changed = before.is_some_and(|event| event.clock.vector.get(nth) != Some(entry));
-            row.rect(cell, 4.0, (if has_changed { "entry changed" } else { "entry" }, hue(nth as u64 + 1)));
-            row.text(&entry.to_string(), (cell.middle(), Align::Middle), Font::SmallBold, ("", ""));
+            let (ground, ink) = if nth == node.index() { ("own", "reversed") } else { ("", "") };
+            row.rect(cell, 3.0, (if has_changed { "entry changed" } else { "entry" }, ground));
+            row.text(&entry.to_string(), (cell.middle(), Align::Middle), Font::SmallBold, (ink, ""));
         }
         let name = player.node_names()[node.index()].clone();
         let is_whole = count == player.node_names().len();
         out.group(
             vec![
+                ("class", "grey-clock".to_owned()),
                 ("data-clock-of", name),
                 ("data-whole-clock", is_whole.to_string()),
                 ("aria-hidden", "true".to_owned()),

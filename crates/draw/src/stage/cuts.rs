@@ -61,6 +61,8 @@ impl Cuts {
         let mut regions = Shapes::default();
         groups::draw(&mut regions, &request.groups, layout);
         let words: Vec<Rect> = regions.texts().into_iter().map(Text::bounds).collect();
+        // Lanes fill the stage, so buttons and notes have to lie on them.
+        taken.retain(|area| Some(*area) != layout.lanes());
         for line in &out.lines {
             seam(&mut out.shapes, line, &words, selected == Some(line.cut.id));
             let button = button(line, layout, &taken);
@@ -69,10 +71,11 @@ impl Cuts {
         }
         match &out.lines[..] {
             [line] if line.single || line.cut.one_way => {}
-            [line] if request.notes.is_empty() => caption(&mut out.shapes, line, layout, &taken),
+            [line] if request.notes.is_empty() => {
+                taken.extend(layout.lanes());
+                caption(&mut out.shapes, line, layout, &taken);
+            }
             lines => {
-                // Lanes fill the stage, so a note has to lie on them.
-                taken.retain(|area| Some(*area) != layout.lanes());
                 for note in &request.notes {
                     let place = side_notes::write(&mut out.shapes, note, lines, layout, &taken);
                     taken.extend(place);
@@ -109,7 +112,7 @@ pub fn tint_sides(out: &mut Shapes, region: &[Point], side: usize, stage: Rect) 
 /// Draws a cut's lines, with a gap wherever they would strike through `words`.
 fn seam(out: &mut Shapes, line: &CutLine, words: &[Rect], is_selected: bool) {
     let mut shapes = Shapes::default();
-    let is_covered = |at: &Point| words.iter().any(|text| text.distance_to(*at) < 3.0);
+    let is_covered = |at: &Point| words.iter().any(|text| text.distance_to(*at) < 6.0);
     for points in &line.lines {
         let steps = along(points, 3.0);
         let gapped =
@@ -150,7 +153,9 @@ fn button(line: &CutLine, layout: &Layout, taken: &[Rect]) -> Rect {
     }
     let width = Font::SmallBold.width(button_text()) + 26.0;
     let place = |at: Point| Rect::around(at, width, BUTTON_HEIGHT).pushed_inside(layout.size, 6.0);
-    let places: Vec<Rect> = line.lines.iter().flat_map(|points| along(points, 8.0)).map(place).collect();
+    let steps = line.lines.iter().flat_map(|points| along(points, 8.0));
+    // A line can go on outside the stage, where a button would seem to belong to nothing.
+    let places: Vec<Rect> = steps.filter(|at| layout.bounds().distance_to(*at) < 1.0).map(place).collect();
     let lowest = |a: &Rect, b: &Rect| (a.at.x * 0.3 + a.at.y).total_cmp(&(b.at.x * 0.3 + b.at.y));
     let end = places.iter().copied().max_by(lowest).unwrap_or_default();
     // On a full stage, the button covers a label or a figure rather than a card.

@@ -2,7 +2,7 @@
 //! [`Drawing`], and differ only in that the page's is interactive.
 
 use super::card::{CardContext, CardDrawing, CardSize, LogGrid, fitted, timeout_bar};
-use super::clock_rows::ClockRows;
+use super::clock_rows::{ClockRows, ROWS_MAX};
 use super::cuts::{Cuts, CutsRequest};
 use super::figures::causal_order::{self, Plan};
 use super::figures::{self, FigureContext, sequence};
@@ -186,6 +186,17 @@ fn draw_clocks(stage: &Stage, out: &mut Drawing) {
         taken.extend(place);
         out.solids.extend(place);
     }
+    // A crowd shows at least one clock, or the switch would seem to do nothing.
+    if rows.is_crowd && out.cards.iter().flatten().all(|card| card.spoken_clock.is_none()) {
+        for (node, card) in (0..ROWS_MAX).map(NodeId::from).zip(&mut out.cards) {
+            let Some(card) = card.as_mut().filter(|_| !stage.light.dims(node)) else { continue };
+            if let Some(place) = rows.draw_beside(&mut out.messages, node, card.body, &taken) {
+                card.spoken_clock = Some(rows.spoken(node));
+                out.solids.push(place);
+                break;
+            }
+        }
+    }
 }
 
 fn draw_backdrop(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
@@ -244,6 +255,7 @@ impl Stage<'_> {
         let cards = cards((picture, layout), (&frame, player.node_names()), earlier.as_deref(), time);
         let mut out = Drawing { cards, close_up: self.close_up(&frame), ..Drawing::default() };
         self.show_waiting_times(&mut out.cards, &frame);
+        self.shield_words_from_cuts(&mut out.cards);
         groups::draw(&mut out.backdrop, &picture.groups, layout);
         for (nth, (card, drawn)) in picture.cards.iter().zip(&out.cards).enumerate() {
             let Some(drawn) = drawn.as_ref().filter(|_| !light.dims(nth.into())) else { continue };
@@ -269,6 +281,19 @@ impl Stage<'_> {
         });
         self.messages(&mut out, flights);
         out
+    }
+
+    /// Puts a plate behind the words outside a box that a cut's line would strike through.
+    fn shield_words_from_cuts(&self, cards: &mut [Option<CardDrawing>]) {
+        for line in &self.cuts.lines {
+            for card in cards.iter_mut().flatten() {
+                let bare = card.text_bounds().filter(|text| card.is_person || !text.overlaps(&card.body));
+                let struck: Vec<Rect> = bare.filter(|text| line.runs_through(*text)).collect();
+                for text in struck {
+                    card.ground.rect(text.widened(3.0).moved(card.body.at * -1.0), 4.0, ("gap", ""));
+                }
+            }
+        }
     }
 
     fn show_waiting_times(&self, cards: &mut [Option<CardDrawing>], frame: &Frame) {
@@ -347,17 +372,35 @@ impl Stage<'_> {
         })
     }
 
-    /// Returns what a message shows. While a node is selected, only its own messages show their clocks.
-    fn content(&self, flight: &Flight, clock_entries: Option<usize>) -> PayloadContent {
+    /// Returns what a message shows, apart from a clock that the reader has switched on.
+    fn content(&self, flight: &Flight) -> PayloadContent {
+        match self.payload(flight.number).map(|payload| &payload.content) {
+            // A futile repeat has no line, so its cells would seem to float.
+            Some(PayloadContent::Cells(_)) if flight.face.routine && flight.is_lost() => {
+                PayloadContent::default()
+            }
+            content => content.or_else(|| self.words_of_twin(flight)).cloned().unwrap_or_default(),
+        }
+    }
+
+    /// The simulator keeps no payload for a message that it will lose, so such a message borrows the words of
+    /// another copy of the same broadcast.
+    fn words_of_twin(&self, flight: &Flight) -> Option<&PayloadContent> {
+        let trace = self.player.trace();
+        let lost = trace.message(flight.number).filter(|_| flight.is_lost())?;
+        self.picture.payloads.iter().find_map(|(number, Payload { content, .. })| {
+            let other = matches!(content, PayloadContent::Text(_)).then(|| trace.message(*number))??;
+            (other.sent_by == lost.sent_by && other.label == lost.label).then_some(content)
+        })
+    }
+
+    /// Returns the first entries of a message's clock. While a node is selected, only its messages show one.
+    fn clock(&self, flight: &Flight, entries: usize) -> Option<Vec<u32>> {
         let is_followed =
             self.attention.node.is_none_or(|node| [flight.name.from, flight.name.to].contains(&node));
         let has_clock = is_followed && !(flight.face.routine && flight.is_lost());
-        match self.player.trace().event(flight.sent_by).zip(clock_entries).filter(|_| has_clock) {
-            Some((event, count)) => {
-                PayloadContent::VectorClock(event.clock.vector.iter().copied().take(count).collect())
-            }
-            None => self.payload(flight.number).map(|payload| payload.content.clone()).unwrap_or_default(),
-        }
+        let event = self.player.trace().event(flight.sent_by).filter(|_| has_clock)?;
+        Some(event.clock.vector.iter().copied().take(entries).collect())
     }
 
     fn wanted<'a>(
@@ -372,7 +415,8 @@ impl Stage<'_> {
         let is_chosen = [self.attention.message, self.attention.hovered].contains(&Some(number));
         Wanted {
             flight,
-            content: self.content(flight, clock_entries),
+            content: self.content(flight),
+            clock: clock_entries.and_then(|entries| self.clock(flight, entries)),
             slot: slot.map(|slot| (slot.width, slot.height)),
             is_chosen,
         }
@@ -412,20 +456,21 @@ impl Stage<'_> {
         out.flights = flights.into_iter().zip(tokens.iter().map(|token| token.bounds)).collect();
     }
 
-    fn placer<'a>(&self, out: &'a Drawing, flights: &[Flight]) -> Placer<'a> {
+    fn placer<'a>(&'a self, out: &'a Drawing, flights: &[Flight]) -> Placer<'a> {
         let loose = out.backdrop.texts().into_iter().chain(self.cuts.shapes.texts()).map(Text::bounds);
         // Headings and titles need more air than the words in a card.
         let loose = loose.map(|bounds| bounds.inflated(3.0).widened(8.0));
         let in_cards = out.cards.iter().flatten().flat_map(CardDrawing::text_bounds);
         let texts = loose
             .chain(in_cards)
+            .chain(out.cards.iter().flatten().filter_map(|card| card.tally))
             .chain(out.messages.texts().into_iter().map(Text::bounds))
             .chain(self.attention.bar)
             .chain(self.cuts.buttons.iter().copied())
             .collect();
         let notable = flights.iter().filter(|flight| !flight.face.routine);
         let dots = notable.map(|flight| Rect::around(flight.message_dot.at, 12.0, 12.0)).collect();
-        Placer { stage: self.layout.bounds(), solids: &out.solids, texts, dots }
+        Placer { stage: self.layout.bounds(), solids: &out.solids, cuts: &self.cuts.lines, texts, dots }
     }
 }
 

@@ -66,7 +66,7 @@ pub fn drawing(player: &Player, size: (f64, f64), insets: (f64, f64), big: bool,
     if frame.is_swarm() {
         return swarm::figure::figure(player, size, insets, big);
     }
-    let picture = staged(player, light);
+    let picture = staged(player);
     let layout =
         Rc::new(LayoutRequest::new(&picture, Viewport { size, insets, big }, &light.hidden).arrange());
     let cuts = Cuts::new(&CutsRequest::new(player, &picture), &layout, None);

@@ -1,4 +1,4 @@
-//! The picture that the stage shows: the protocol's own, with what a lesson or the reader has added to it.
+//! The picture that the stage shows: the protocol's own, with what a lesson has added to it.
 
 use super::look::Highlights;
 use netsplit_engine::player::Player;
@@ -7,7 +7,7 @@ use netsplit_text::capital;
 use std::rc::Rc;
 
 /// Returns the picture to draw. It is empty for a swarm that has none.
-pub fn staged(player: &Player, light: &Highlights) -> Rc<Picture> {
+pub fn staged(player: &Player) -> Rc<Picture> {
     let Some(mut picture) = player.picture() else { return Rc::default() };
     for node in (0..player.node_names().len()).map(NodeId::from) {
         if let Some(label) = player.node_label(node) {
@@ -23,16 +23,6 @@ pub fn staged(player: &Player, light: &Highlights) -> Rc<Picture> {
             } else {
                 capital(label)
             };
-        }
-    }
-    if shows_clocks(player, light) {
-        // Each node wears the colour of its entry, unless its whole colour is part of the protocol's state.
-        for (card, hue) in
-            Rc::make_mut(&mut picture).cards.iter_mut().zip(1..=player.node_names().len() as u64)
-        {
-            if card.form != CardForm::Disc && !card.is_tinted {
-                card.hue = Some(hue);
-            }
         }
     }
     picture

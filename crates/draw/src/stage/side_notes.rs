@@ -100,12 +100,20 @@ pub fn write(
     };
     let is_on_side =
         |at: Point| cards.iter().any(|card| !lines.iter().any(|line| line.crosses(at, card.middle())));
-    FORMS.into_iter().find_map(|(font, widest, air)| {
+    // In a group's box or on a node's lane, a note would seem to be about that group or node alone.
+    let mut owned: Vec<Rect> = layout.groups.iter().flatten().copied().collect();
+    if let Some(lanes) = layout.lanes() {
+        let heads = layout.shown().filter(|(_, spot)| spot.body.right() <= lanes.at.x);
+        owned.extend(heads.map(|(_, spot)| Rect::new(lanes.at.x, spot.middle().y - 4.0, lanes.width, 8.0)));
+    }
+    let mut attempts = [true, false].into_iter().flat_map(|is_choosy| FORMS.map(|form| (is_choosy, form)));
+    attempts.find_map(|(is_choosy, (font, widest, air))| {
         let rows = font.wrapped(&note.text, widest);
         let size =
             (rows.iter().map(|row| font.width(row)).fold(0.0, f64::max), font.height() * rows.len() as f64);
         let is_allowed = |place: &Rect| {
             !place.inflated(air).overlaps_any(taken)
+                && (!is_choosy || !place.widened(4.0).overlaps_any(&owned))
                 && is_on_side(place.middle())
                 && !lines.iter().any(|line| line.runs_through(place.inflated(4.0)))
         };
@@ -117,7 +125,10 @@ pub fn write(
         )?;
         let (mut shapes, tone) = (Shapes::default(), if note.is_working { "tone-good" } else { "tone-bad" });
         // Links and messages pass beneath a note that lies on lanes or is squeezed between cards.
-        if font == Font::SmallBold || layout.lanes().is_some_and(|lanes| lanes.overlaps(&place)) {
+        if font == Font::SmallBold
+            || !owned.is_empty()
+            || layout.lanes().is_some_and(|lanes| lanes.overlaps(&place))
+        {
             shapes.rect(place.inflated(2.0).widened(3.0), 6.0, ("soft", tone));
         }
         shapes.lines(&rows, place.middle(), font, ("toned", tone));

@@ -4,6 +4,7 @@
 //! as a dot, shows its name on the way, and arrives as a dot.
 
 use super::card::{CELL_HEIGHT, cell, cell_width, clock_cells, clock_width};
+use super::cut_line::CutLine;
 use super::geometry::{Point, Rect};
 use super::in_flight::Flight;
 use super::route::Route;
@@ -47,10 +48,18 @@ impl Token {
 pub struct Wanted<'a> {
     pub flight: &'a Flight,
     pub content: PayloadContent,
+    /// The message's vector clock, if the reader has switched clocks on.
+    pub clock: Option<Vec<u32>>,
     /// The size of the log's cell in which the message's first cell will land, if it travels from log to log.
     pub slot: Option<(f64, f64)>,
     /// Whether the reader has selected the message or points at it.
     pub is_chosen: bool,
+}
+
+impl Wanted<'_> {
+    fn name(&self) -> &str {
+        if let PayloadContent::Text(text) = &self.content { text } else { &self.flight.label }
+    }
 }
 
 /// Keeps track of the room that messages and their words take.
@@ -58,6 +67,7 @@ pub struct Placer<'a> {
     pub stage: Rect,
     /// Cards and other solid things, which no words cover.
     pub solids: &'a [Rect],
+    pub cuts: &'a [CutLine],
     /// All text on the stage. The words of each message are added as it is placed.
     pub texts: Vec<Rect>,
     /// The places of the notable messages, which words beside another message keep clear of.
@@ -91,7 +101,12 @@ impl Placer<'_> {
                     lost(token, flight);
                     // Beside its cross, the words would lie on the message's own line.
                     (*is_chosen || can_speak && !flight.has_own_line)
-                        && self.beside(token, &loss_words(flight), ("toned halo", "tone-bad"))
+                        && self.beside(token, &loss_words(&wanted[nth]), ("toned halo", "tone-bad"))
+                }
+                _ if (*is_chosen || labelled.len() < COMPARED_MAX)
+                    && self.named_clock(token, &wanted[nth], can_speak) =>
+                {
+                    true
                 }
                 PayloadContent::Cells(carried) if !carried.is_empty() && cells < CELLS_MAX.1 => {
                     cells += 1;
@@ -116,8 +131,7 @@ impl Placer<'_> {
                 }
                 _ => {
                     dot(token, flight);
-                    let text = if let PayloadContent::Text(text) = content { text } else { &*flight.label };
-                    can_speak && self.name(token, flight, text)
+                    can_speak && self.name(token, flight, wanted[nth].name())
                 }
             };
             labelled.extend(has_spoken.then_some(*flight));
@@ -204,6 +218,20 @@ impl Placer<'_> {
         true
     }
 
+    /// Shows the clock that the reader has switched on, beside the message's name. Returns whether there is
+    /// such a clock and room for it.
+    fn named_clock(&mut self, token: &mut Token, wanted: &Wanted, can_speak: bool) -> bool {
+        if !wanted.clock.as_ref().is_some_and(|entries| self.clock(token, wanted.flight, entries)) {
+            return false;
+        }
+        let cells = std::mem::take(&mut token.shapes);
+        token.shapes.group(vec![("class", "grey-clock".to_owned())], cells);
+        if can_speak {
+            self.beside(token, wanted.name(), ("toned halo", ""));
+        }
+        true
+    }
+
     fn clock(&mut self, token: &mut Token, flight: &Flight, entries: &[u32]) -> bool {
         let Some(rect) = self.take_on_route(flight, clock_width(entries) + 4.0, 25.0) else { return false };
         token.shapes.0.clear();
@@ -241,7 +269,12 @@ impl Placer<'_> {
                 && self.is_clear_of_text(&place.inflated(AIR))
                 && !place.overlaps_any(&self.dots)
         };
-        let Some(place) = places.find(is_free) else { return false };
+        // Words beyond a cut would suggest that the message got through. A cross lies on the cut itself.
+        let is_cut_off = |place: &Rect| {
+            let start = around.middle() + (place.middle() - around.middle()).unit() * 3.0;
+            self.cuts.iter().any(|line| line.runs_through(*place) || line.crosses(start, place.middle()))
+        };
+        let Some(place) = places.find(|place| is_free(place) && !is_cut_off(place)) else { return false };
         token.shapes.text(text, (place.middle(), Align::Middle), font, style);
         self.texts.push(place);
         true
@@ -334,12 +367,12 @@ fn lost(token: &mut Token, flight: &Flight) {
     token.bounds = Rect::around(at, 12.0, 12.0);
 }
 
-/// Returns a lost message's label, followed by the cause.
-fn loss_words(flight: &Flight) -> String {
-    let label = &flight.label;
-    match flight.fate {
-        DeliveryStatus::Lost(LossReason::Cut) => t!("{label} · blocked", label),
-        DeliveryStatus::Lost(LossReason::Dead) => t!("{label} · receiver down", label),
+/// Says why a message is lost. A cut or a crash stops every message alike, so there the name doesn't matter.
+fn loss_words(wanted: &Wanted) -> String {
+    let label = wanted.name();
+    match wanted.flight.fate {
+        DeliveryStatus::Lost(LossReason::Cut) => t!("message blocked").to_owned(),
+        DeliveryStatus::Lost(LossReason::Dead) => t!("receiver down").to_owned(),
         DeliveryStatus::Lost(LossReason::Dropped) => t!("{label} · dropped", label),
         _ => t!("{label} · lost", label),
     }

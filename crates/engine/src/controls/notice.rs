@@ -82,14 +82,7 @@ impl Notice {
                 t!("This lab has its own clocks. Use the setting “Clocks shown” to choose which you see.");
             return Notice::Explanation(words.to_owned());
         }
-        // The cards of more than seven nodes might be too small for their clocks.
-        let words = if player.node_titles().len() <= 7 {
-            t!(
-                "Each node counts the events that it knows of, with one number per node. Outlines mark changes."
-            )
-        } else {
-            t!("Each node counts the events that it knows of. Select a node to see its clock.")
-        };
+        let words = t!("A clock counts events, with one number per node. The node's own is dark.");
         Notice::Explanation(words.to_owned())
     }
 

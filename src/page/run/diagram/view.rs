@@ -14,6 +14,7 @@ use netsplit_draw::diagram::layers::{self, Layers};
 use netsplit_draw::diagram::piece;
 use netsplit_draw::diagram::scale::{BOTTOM, Lanes, TOP, View, Window, first_scale, gutter};
 use netsplit_draw::numbers::px;
+use netsplit_draw::stage::text::Font;
 use netsplit_engine::controls::{Msg, Playback, PlayerHandle, Selection};
 use netsplit_engine::player::{Player, Side};
 use netsplit_sim::{EventKind, MS, SWARM_THRESHOLD, SortedSet};
@@ -466,12 +467,22 @@ fn over(picture: &Picture, player: &Player, now: f64, edge: f64) -> Html {
             <g class="st-playhead"><path d={format!("M{} {}V{}", px(now), px(TOP - 2.0), px(lanes.height() - BOTTOM + 4.0))} /></g>
             // The playhead stands still in a silence, so only these words show that time passes.
             if silence >= MS as f64 {
-                <text class="st-later" x={px(now - 6.0)} y={px(TOP + 12.0)}>
-                    { t!("{time} later", time = clock(silence)) }
-                </text>
+                { silence_label(silence, now) }
             }
             { overlay::message_drag_overlay(player, now, lanes, *picture.pointer.sending) }
         </>
+    }
+}
+
+/// Says how long a silence has lasted, on a plate that hides the lanes' hatching and ends at `right`.
+fn silence_label(silence: f64, right: f64) -> Html {
+    let words = t!("{time} later", time = clock(silence));
+    let width = Font::Small.width(&words) + 10.0;
+    html! {
+        <g class="st-later">
+            <rect x={px(right - 1.0 - width)} y={px(TOP - 1.0)} width={px(width)} height="18" rx="4" />
+            <text x={px(right - 6.0)} y={px(TOP + 12.0)}>{ words }</text>
+        </g>
     }
 }
 

@@ -94,7 +94,7 @@ pub fn SvgStage(props: &StageProps) -> Html {
     let (stop, callbacks) = use_node_callbacks(props, &svg);
     let (player, light, (width, height)) = (&*props.player.get(), &*props.light, props.size);
     let (frame, names) = (player.frame(), player.node_names());
-    let picture = use_memo((props.player.clone(), props.light.clone()), |_| staged(player, light));
+    let picture = use_memo((props.player.clone(), props.light.clone()), |_| staged(player));
     let layout = use_layout(&picture, props, &offsets);
     let (extras, failure) = use_extras(width > 0.0);
     let is_loading = width > 0.0 && extras.is_none() && failure.is_none();

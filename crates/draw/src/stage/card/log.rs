@@ -63,8 +63,10 @@ impl LogGrid {
         let slots = fitting(rect.width - COUNT);
         // A long log keeps its last slot free for the next entry to land in.
         let common = (self.last + 1 + u64::from(slots > 5)).saturating_sub(slots).max(self.first);
-        // A log that ends before the common range would look empty, so it shows its own last cell.
-        window(common.min(last_index(log).max(1)), COUNT, slots)
+        // A log that ends well before the common range has nowhere for its next entry to land, so it shows its
+        // own last cell.
+        let last = last_index(log);
+        window(if last + 1 >= common { common } else { last.max(1) }, COUNT, slots)
     }
 }
 

@@ -65,6 +65,8 @@ pub struct CardDrawing {
     pub hints: Vec<(Rect, String)>,
     /// Where the card's log is, if it shows one.
     pub log: Option<LogWindow>,
+    /// Where the tally in the card's body is on the stage, if it has one.
+    pub tally: Option<Rect>,
     /// Opaque areas outside the body, such as a speech bubble.
     pub attachments: Vec<Rect>,
     /// The node's vector clock in words, if the reader has switched clocks on and it is shown.

@@ -27,8 +27,7 @@ pub fn draw(card: &mut CardDrawing, part: &Part, earlier: Option<&Part>, rect: R
         Part::Row(now) => {
             let has_changed =
                 matches!(earlier, Some(Part::Row(then)) if then.value != now.value && then.name == now.name);
-            flash(out, rect, has_changed);
-            row(out, now, rect);
+            row(out, now, rect, has_changed);
         }
         Part::Value(value, tone) => {
             flash(out, rect, matches!(earlier, Some(Part::Value(then, _)) if then != value));
@@ -54,7 +53,7 @@ pub fn draw(card: &mut CardDrawing, part: &Part, earlier: Option<&Part>, rect: R
             out.text(&name, (middle, Align::Middle), Font::SmallBold, ("reversed", ""));
         }
         Part::Tags { tags, .. } => drop(flow_tags(out, tags, rect, false, cx)),
-        Part::Tally(votes) => drop(meters::tally(out, votes, rect, false)),
+        Part::Tally(votes) => card.tally = Some(meters::tally(out, votes, rect, false).moved(card.body.at)),
         Part::Gauge(gauge) => meters::gauge(out, gauge, rect, cx.time),
         Part::ClockFace(dial) => super::clock_face::draw(out, dial.as_ref(), rect, cx.time),
         Part::Pieces(pieces) => meters::pieces(out, pieces, rect),
@@ -70,13 +69,14 @@ fn flash(out: &mut Shapes, rect: Rect, is_on: bool) {
     out.rect(rect.widened(4.0), 5.0, ("flash", if is_on { "on" } else { "" }));
 }
 
-fn row(out: &mut Shapes, row: &Row, rect: Rect) {
+fn row(out: &mut Shapes, row: &Row, rect: Rect, has_changed: bool) {
     let y = rect.middle().y;
     let (mut left, mut right) = (rect.at.x, rect.right());
     if row.is_large || row.is_locked {
         out.rect(rect.widened(2.0), 6.0, (if row.is_locked { "locked" } else { "slot" }, ""));
         (left, right) = (left + 5.0, right - 5.0);
     }
+    flash(out, rect, has_changed);
     if row.is_locked {
         out.icon(icons::LOCK, Point::new(left + 6.0, y), 0.85, ("sign stroked", "tone-bad"));
         left += 17.0;
