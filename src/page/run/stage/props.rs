@@ -1,6 +1,7 @@
 //! What a page tells the stage.
 
 use netsplit_draw::stage::arrange::Viewport;
+use netsplit_draw::stage::clock_rows::{ROWS_MAX, server_entries};
 use netsplit_draw::stage::look::Highlights;
 use netsplit_engine::controls::{Msg, PlayerHandle, Selection, Tool};
 use std::rc::Rc;
@@ -37,7 +38,13 @@ impl StageProps {
     pub(super) fn viewport(&self) -> Viewport {
         let (top, bottom) = self.insets.unwrap_or((8.0, 8.0));
         // Clocks hang below the lowest cards. The picture moves up, because shrinking might cost it detail.
-        let rise = if self.light.vector_clocks { top.min(5.0) } else { 0.0 };
+        let has_rows = || {
+            let player = self.player.get();
+            player
+                .picture()
+                .is_some_and(|picture| server_entries(&picture, player.node_names().len()) <= ROWS_MAX)
+        };
+        let rise = if self.light.vector_clocks && has_rows() { top.min(5.0) } else { 0.0 };
         Viewport { size: self.size, insets: (top - rise, bottom + rise), big: self.big }
     }
 }
