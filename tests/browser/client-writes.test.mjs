@@ -35,7 +35,7 @@ async function logs(page) {
   return Object.fromEntries(texts.filter(([name]) => SERVERS.includes(name)).map(([name, log]) => [name, log]));
 }
 
-pageTest("a write to the leader is appended, committed on all servers and acknowledged", { route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("a write to the leader is appended, committed on all servers and acknowledged", { route: "#/raft?seed=42", still: true }, async ({ page }) => {
   const leader = await oneLeader(page);
   await button(page, "Write").click();
   const form = dialog(page, "Write");
@@ -69,7 +69,7 @@ pageTest("a write to the leader is appended, committed on all servers and acknow
   }
 });
 
-pageTest("a read returns the written value", { route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("a read returns the written value", { route: "#/raft?seed=42", still: true }, async ({ page }) => {
   const leader = await oneLeader(page);
   await write(page, { value: "7" });
   await seekUntil(page, "committed", () => agree(page, 2), { step: 20 });
@@ -81,7 +81,7 @@ pageTest("a read returns the written value", { route: "#/raft?seed=42" }, async 
   await seekUntil(page, "the answer", async () => (await row.getByText("→ 7").count()) > 0, { step: 20 });
 });
 
-pageTest("after writes on both sides of a partition, healing makes the logs converge", { route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("after writes on both sides of a partition, healing makes the logs converge", { route: "#/raft?seed=42", still: true }, async ({ page }) => {
   const old = await oneLeader(page);
   const friend = SERVERS.find((name) => name !== old.name);
   const rest = SERVERS.filter((name) => ![old.name, friend].includes(name));
@@ -120,7 +120,7 @@ pageTest("after writes on both sides of a partition, healing makes the logs conv
   assert.equal(await checks.locator('[data-verdict="violated"]').count(), 0);
 });
 
-pageTest("a write without a leader stays pending and is acknowledged later", { route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("a write without a leader stays pending and is acknowledged later", { route: "#/raft?seed=42", still: true }, async ({ page }) => {
   await seek(page, 1);
   assert.equal((await leaders(page)).length, 0);
   await write(page, { value: "early" });

@@ -1,6 +1,6 @@
 // Tests the status line and the coloured timeline.
 import { assert, axe, pageTest } from "./support/lib.mjs";
-import { boxOf, button, seek, select, stage } from "./support/lab.mjs";
+import { boxOf, button, eventually, hurry, seek, select, stage } from "./support/lab.mjs";
 
 const line = (page, state) => page.locator(`[data-status-state="${state}"]`);
 
@@ -41,10 +41,25 @@ pageTest("Do it applies the remedy, and the node's action bar makes way", { rout
 
 pageTest("the status keeps quiet while a lesson's question is open", { route: "#/lesson/leader-election" }, async ({ page }) => {
   const lesson = page.locator("[data-lesson]");
-  while ((await lesson.getAttribute("data-state")) !== "asking") await page.keyboard.press("PageDown");
+  await eventually("the lesson asks its question", async () => {
+    const state = await lesson.getAttribute("data-state");
+    if (state === "moving") await hurry(page);
+    else if (state !== "asking") await page.keyboard.press("PageDown");
+    return state === "asking";
+  });
   assert.equal(await page.locator("[data-status-state], [data-service]").count(), 0);
 });
 
 pageTest("each side of a comparison has its own status", { route: "#/compare?left=raft&comparison=prevote" }, async ({ page }) => {
   for (const side of ["left", "right"]) await page.locator(`[data-side="${side}"] [data-status-state]`).waitFor();
+  for (const hasText of [/^Left: /, /^Right: /]) await page.locator(".status-place [role=status]").filter({ hasText }).first().waitFor();
+});
+
+pageTest("Escape from Why? returns the focus to the button", { route: "#/raft?seed=42", still: true }, async ({ page }) => {
+  await seek(page, 500);
+  await button(line(page, "working"), "Why?").click();
+  await page.locator(".causes:focus").waitFor();
+  await page.keyboard.press("Escape");
+  await page.locator(".causes").waitFor({ state: "detached" });
+  await page.locator(".status-line .ask:focus").waitFor();
 });
