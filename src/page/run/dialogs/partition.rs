@@ -86,6 +86,12 @@ fn suggestions_view(props: &Props) -> Html {
     html! { <div class="suggested-splits" role="group" aria-label={t!("Suggestions")}>{ for splits.into_iter().map(button) }</div> }
 }
 
+/// Renders the columns' headings. A bare letter beside a node called Bank A would read like another bank.
+fn group_names_view() -> Html {
+    let heading = |group: &str| html! { <span>{ t!("Group {group}", group) }</span> };
+    html! { <div class="group-names" aria-hidden="true">{ for GROUPS.into_iter().map(heading) }</div> }
+}
+
 /// The form for assigning each node to a group.
 #[component]
 pub fn PartitionForm(props: &Props) -> Html {
@@ -105,7 +111,7 @@ pub fn PartitionForm(props: &Props) -> Html {
             html! {
                 <label key={*group}>
                     <input type="radio" name={format!("group-{name}")} checked={groups[i] == g} {onchange} aria-label={t!("{node} in group {group}", node = name, group)} />
-                    <span class={format!("side side-{g}")}>{ *group }</span>
+                    <span class={format!("side side-{g}")} aria-hidden="true">{ (groups[i] == g).then_some("✓") }</span>
                 </label>
             }
         };
@@ -127,14 +133,16 @@ pub fn PartitionForm(props: &Props) -> Html {
     };
     html! {
         <div class="split-form">
-            { suggestions_view(props) }
-            { by_hand_view(player.frame().is_swarm(), &props.dispatch) }
+            <div class="quick-splits">
+                { suggestions_view(props) }
+                { by_hand_view(player.frame().is_swarm(), &props.dispatch) }
+            </div>
             <h3>{ t!("Or choose the groups") }</h3>
             <p class="hint">{ t!("Nodes can only reach others in their own group.") }</p>
             if names.len() > SWARM_THRESHOLD {
                 { share(&groups) }
             } else {
-                <div class="rows">{ for names.iter().enumerate().map(row) }</div>
+                <div class="rows">{ group_names_view() }<>{ for names.iter().enumerate().map(row) }</></div>
             }
             <label class="check"><input type="checkbox" checked={*one_way} onchange={flip} />{ " " }{ t!("One way only: the first group hears from the others but can't reach them") }</label>
             <p class="outcome" role="status">
