@@ -2,7 +2,7 @@
 //! and cut its network.
 
 use crate::page::run::stage::{StageProps, stage_view, unmeasured_stage_view};
-use crate::page::run::status_line::status_line_view;
+use crate::page::run::status_line::{Voice, status_line_view};
 use crate::page::widgets::lazy_view::load_error_view;
 use crate::page::widgets::memo::memo_view_by_version;
 use crate::platform::{self, FrameLoop, SizeObserver, VisibilityObserver};
@@ -168,7 +168,7 @@ impl Component for HomePageDemo {
                 data-events={player.current_instant().events.to_string()} data-running={player.is_playing().to_string()}>
                 <div class="hero-top">
                     <p class="hero-hint">{ t!("Click a server to kill it, or drag a line across the picture to split the network.") }</p>
-                    <div class="status-place">{ status_line_view(&player, run.touched, None) }</div>
+                    <div class="status-place">{ status_line_view(&player, Voice::Demo { is_touched: run.touched }, None) }</div>
                 </div>
                 <div class="hero-stage" ref={self.stage.clone()}>{ self.drawing(run) }</div>
                 <div class="hero-buttons">

@@ -12,7 +12,7 @@ use crate::page::run::by_hand::by_hand_view;
 use crate::page::run::dialogs::{Props as Asked, active_dialog_view};
 use crate::page::run::main_button::MainButton;
 use crate::page::run::playback_bar::playback_controls_view;
-use crate::page::run::status_line::status_line_view;
+use crate::page::run::status_line::{Voice, status_line_view};
 use crate::page::run::warnings::warnings_view;
 use crate::page::run::why::answer_view;
 use crate::page::widgets::memo::{memo_view, memo_view_by_version};
@@ -94,7 +94,11 @@ impl LabPage {
                 None => self.sentence(),
             },
             notices,
-            status_line: status_line_view(&self.player(), self.voice, has_buttons.then_some(&self.dispatch)),
+            status_line: status_line_view(
+                &self.player(),
+                if self.voice { Voice::Plain } else { Voice::Silent },
+                has_buttons.then_some(&self.dispatch),
+            ),
             status: memo_view((player, self.dispatch.clone()), run_status_view),
             transport: playback_controls_view(&self.playback, &self.dispatch),
             dialog: memo_view(self.asked_dialog(), active_dialog_view),

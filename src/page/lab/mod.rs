@@ -27,7 +27,7 @@ use host_commands::{HostCommand, HostQueue};
 use host_mode::HostMode;
 use netsplit_catalogue::lazy::LoadError;
 use netsplit_catalogue::resolve;
-use netsplit_catalogue::route::Route;
+use netsplit_catalogue::route::{ExerciseVisit, Route};
 use netsplit_draw::class::class;
 use netsplit_draw::stage::look::Highlights;
 use netsplit_engine::controls::host_events::EmbedHostReporter;
@@ -106,6 +106,8 @@ pub struct LabPage {
     host_reporter: EmbedHostReporter,
     /// Whether screen reader announcements are enabled.
     voice: bool,
+    /// Whether the reader has come from an exercise.
+    is_exercise_visit: bool,
     host_queue: HostQueue,
     /// Host commands that are waiting for a node to take a role.
     pending_commands: Vec<CommandWaitingForRole>,
@@ -146,6 +148,7 @@ impl Component for LabPage {
             dialog: None,
             reduced: platform::media("(prefers-reduced-motion: reduce)"),
             voice: !place.is_embedded(),
+            is_exercise_visit: !place.is_embedded() && ExerciseVisit::of(&platform::hash()).is_some(),
             host_queue: HostQueue::default(),
             pending_commands: Vec::new(),
             place,
@@ -157,6 +160,7 @@ impl Component for LabPage {
             frames: None,
             keys: None,
         };
+        page.sync_status_with_exercise();
         // Yew can call `rendered` a moment after the page is shown, so listen now to avoid losing a key
         // pressed in between.
         page.keys = (!page.place.is_embedded()).then(|| page.listen(ctx));

@@ -71,12 +71,17 @@ impl LabPage {
     }
 
     pub(super) fn install_panels(&mut self, ctx: &Context<Self>, set_up: lab_panels::CreateLabPanels) {
-        let panels = set_up(self.dispatch.clone(), ctx.link().callback(Event::Panels));
-        // A run with a goal is an exercise that the student has yet to solve. Other visits show a marked answer.
-        if panels.is_exercise_visit() && self.player().current_branch().setup.goal.is_some() {
-            self.playback.player_mut().set_status_hidden(true);
+        self.panels = Some(set_up(self.dispatch.clone(), ctx.link().callback(Event::Panels)));
+    }
+
+    /// Hides the status for as long as it could give away the solution of an exercise.
+    pub(super) fn sync_status_with_exercise(&mut self) {
+        if self.is_exercise_visit && self.active_lesson.is_none() {
+            // A visit without a goal shows a marked answer.
+            let has_goal = self.player().current_branch().setup.goal.is_some();
+            let is_open = has_goal && self.player().goal_progress().is_none_or(|goal| goal.reached.is_none());
+            self.playback.player_mut().set_status_hidden(is_open);
         }
-        self.panels = Some(panels);
     }
 
     fn handle_panels_event(&mut self, event: lab_panels::Event) -> bool {
@@ -120,6 +125,7 @@ impl LabPage {
     /// Brings the lesson, the panels, the host page and the URL up to date with the run.
     pub(super) fn refresh_after_change(&mut self) {
         self.sync_lesson_with_run();
+        self.sync_status_with_exercise();
         if self.playback.refresh_after_change() {
             solved_challenges::mark_current_challenge_solved(&self.playback.player());
         }

@@ -14,25 +14,93 @@ use yew::prelude::*;
 
 /// A status with more letters than this is set in smaller type, so that two lines fit the reserved space.
 const LONG: usize = 110;
+/// About this many letters fit a narrow status line.
+const NARROW_ROOM: usize = 140;
+/// About this many letters fit a wide status line.
+const WIDE_ROOM: usize = 195;
+
+/// How screen readers announce the changes of a status.
+#[derive(Clone, Copy)]
+pub enum Voice<'a> {
+    Silent,
+    Plain,
+    /// Speaks once the visitor has touched the home page's demonstration.
+    Demo {
+        is_touched: bool,
+    },
+    /// Starts with this name, because the page has more than one status.
+    Named(&'a str),
+}
 
 #[derive(PartialEq)]
 struct StatusLine {
     report: Rc<StatusReport>,
     cost: String,
-    is_spoken: bool,
     dispatch: Option<Callback<Msg>>,
 }
 
 /// Renders the status, unless it is hidden. Without `dispatch`, it has no buttons.
-pub fn status_line_view(player: &Player, is_spoken: bool, dispatch: Option<&Callback<Msg>>) -> Html {
+pub fn status_line_view(player: &Player, voice: Voice<'_>, dispatch: Option<&Callback<Msg>>) -> Html {
+    let line = player.status_report().map(|report| StatusLine {
+        report,
+        cost: player.outage_cost().unwrap_or_default(),
+        dispatch: dispatch.cloned(),
+    });
     // The states that a seek passes through aren't news.
-    let is_spoken = is_spoken && !player.is_catching_up();
-    let Some(report) = player.status_report() else { return Html::default() };
-    let cost = player.outage_cost().unwrap_or_default();
-    memo_view(StatusLine { report, cost, is_spoken, dispatch: dispatch.cloned() }, line_view)
+    let parts = (!player.is_catching_up())
+        .then(|| line.as_ref().map(|line| spoken_parts(line, voice)).unwrap_or_default());
+    let line = line.map(|line| memo_view(line, line_view)).unwrap_or_default();
+    let has_role = !matches!(voice, Voice::Demo { .. });
+    html! { <>{ line }<LiveRegions {parts} {has_role} /></> }
 }
 
-fn line_view(StatusLine { report, cost, is_spoken, dispatch }: &StatusLine) -> Html {
+/// Leaves out violations, which the page's main live region announces, and the count of failures, which keeps growing.
+fn spoken_parts(StatusLine { report, cost, .. }: &StatusLine, voice: Voice<'_>) -> [String; 3] {
+    let (duration, _) = split_cost(cost);
+    [report.service.text(), report.broken_assumptions.join(" "), duration.to_owned()].map(
+        |part| match voice {
+            Voice::Silent | Voice::Demo { is_touched: false } => String::new(),
+            Voice::Named(name) if !part.is_empty() => format!("{name}: {part}"),
+            _ => part,
+        },
+    )
+}
+
+/// Splits an outage's cost into the sentence about its duration and the one about failed requests.
+fn split_cost(cost: &str) -> (&str, &str) {
+    cost.split_at(cost.find(". ").map_or(cost.len(), |stop| stop + 1))
+}
+
+#[derive(PartialEq, Properties)]
+struct Speech {
+    /// `None` keeps what was said last.
+    parts: Option<[String; 3]>,
+    /// Whether this is the status of the page. On the home page, that role belongs to the catalogue.
+    has_role: bool,
+}
+
+/// One region for each part, so that a change in one doesn't repeat the others. They are there even while empty,
+/// because screen readers miss text that arrives together with its region.
+#[component]
+fn LiveRegions(speech: &Speech) -> Html {
+    let said = use_mut_ref(<[String; 3]>::default);
+    if let Some(parts) = &speech.parts {
+        said.borrow_mut().clone_from(parts);
+    }
+    let (role, live) = if speech.has_role { (Some("status"), None) } else { (None, Some("polite")) };
+    let parts = said.borrow().clone();
+    parts
+        .into_iter()
+        .map(|part| html! { <div class="unseen" {role} aria-live={live} aria-atomic="true">{ part }</div> })
+        .collect()
+}
+
+/// Renders a sentence that is left out where the status would be too long with it, at `letters` in all.
+fn optional_view(text: String, letters: usize) -> Html {
+    html! { <span class={class!("cost", (letters > NARROW_ROOM).then_some("needs-width"), (letters > WIDE_ROOM).then_some("folded"))}>{ text }</span> }
+}
+
+fn line_view(StatusLine { report, cost, dispatch }: &StatusLine) -> Html {
     let service = &report.service;
     let look = if report.is_violation_news { ServiceState::Violated } else { service.state };
     let violation = report.violation.as_ref().map(|violation| {
@@ -46,19 +114,18 @@ fn line_view(StatusLine { report, cost, is_spoken, dispatch }: &StatusLine) -> H
     let assumptions = report.broken_assumptions.join(" ");
     let letters: usize =
         [&violated, &how, &service.text(), &assumptions, cost].iter().map(|part| part.chars().count()).sum();
-    // Each part is a live region of its own, so that a change in one doesn't repeat the others. The page's main live
-    // region already announces violations.
-    let role = is_spoken.then_some("status");
+    let (duration, failures) = split_cost(cost);
     html! {
-        // A tap gives the line the focus, which unfolds any text that doesn't fit.
         <div class={class!("status-line", (letters > LONG).then_some("long"))} tabindex="-1"
             data-status-state={report.status.state.as_str()} data-service={look.as_str()}>
             { icon(state_icon(look)) }
-            <p>
+            // A click or tap gives the text the focus, which unfolds whatever doesn't fit.
+            <p tabindex="-1">
                 <b class="was-violated">{ violated }</b>{ how }
-                <span {role}><b>{ service.headline.clone() }</b>{ spaced(&service.detail) }</span>
-                <span {role} class="caveat">{ spaced(&assumptions) }</span>
-                <span {role}>{ spaced(cost) }</span>
+                <span><b>{ service.headline.clone() }</b>{ spaced(&service.detail) }</span>
+                <span class="caveat">{ spaced(&assumptions) }</span>
+                { optional_view(spaced(duration), letters - failures.chars().count()) }
+                { optional_view(failures.to_owned(), letters) }
             </p>
             if let Some(dispatch) = dispatch {
                 <div class="status-buttons">

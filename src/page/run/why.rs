@@ -110,11 +110,19 @@ impl Component for AnswerPanel {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let (Props { now, dispatch, .. }, answer) = (ctx.props(), &self.answer);
         let opener = self.opener.clone();
-        let close = dispatch.reform(move |_: MouseEvent| {
+        let close = dispatch.reform(move |()| {
             if let Some(opener) = &opener {
                 let _ = opener.focus();
             }
             Msg::Select(None)
+        });
+        let onclick = close.reform(|_: MouseEvent| ());
+        let onkeydown = Callback::from(move |event: KeyboardEvent| {
+            if event.key() == "Escape" {
+                event.prevent_default();
+                event.stop_propagation();
+                close.emit(());
+            }
         });
         let compare = answer.both_runs.clone().map(|runs| {
             let onclick =
@@ -124,9 +132,9 @@ impl Component for AnswerPanel {
         let current = answer.steps.iter().rposition(|step| step.when == *now);
         let step = |(index, step): (usize, &Step)| step_view(step, current == Some(index), dispatch);
         html! {
-            <section class="causes" aria-label={t!("What led to this")} tabindex="-1" ref={self.root.clone()}>
+            <section class="causes" aria-label={t!("What led to this")} tabindex="-1" ref={self.root.clone()} {onkeydown}>
                 <h2>{ &self.title }</h2>
-                <button type="button" class="btn ghost small" aria-label={t!("Hide the causes")} onclick={close}>{ "✕" }</button>
+                <button type="button" class="btn ghost small" aria-label={t!("Hide the causes")} {onclick}>{ "✕" }</button>
                 <p aria-live="polite">
                     if self.inquiry.is_some() {
                         { t!("Replaying the run without each action in turn…") }

@@ -4,7 +4,7 @@
 use super::{ComparePage, Event};
 use crate::page::run::panels::{verdict_symbol_and_css_class, why_button};
 use crate::page::run::stage::{StageProps, stage_view};
-use crate::page::run::status_line::status_line_view;
+use crate::page::run::status_line::{Voice, status_line_view};
 use crate::page::widgets::memo::memo_view_by_version;
 use crate::page::widgets::prose::sentence_view;
 use netsplit_catalogue::labs;
@@ -42,7 +42,7 @@ impl ComparePage {
                     <h2>{ title }</h2>{ self.differing(side) }
                     <button class="btn ghost small" onclick={alone}>{ t!("Open this run") }</button>
                 </header>
-                <div class="status-place">{ status_line_view(&player, true, Some(&self.dispatch[side as usize])) }</div>
+                <div class="status-place">{ status_line_view(&player, Voice::Named(&capital(tr(side.as_str()))), Some(&self.dispatch[side as usize])) }</div>
                 <div class="stage" ref={self.stages[side as usize].clone()}>
                     { self.drawing(side) }
                 </div>

@@ -30,8 +30,6 @@ pub trait LabPanels {
     fn css_classes(&self) -> AttrValue;
     /// Returns whether presenter mode is on, which enlarges the stage and hides the surrounding UI.
     fn is_presenting(&self) -> bool;
-    /// Returns whether the reader has come from an exercise.
-    fn is_exercise_visit(&self) -> bool;
     /// Returns the node in the presenter's spotlight, if any.
     fn spotlight_node(&self) -> Option<NodeId>;
     /// Handles a message, and hands it back if the caller needs to handle it too.
@@ -142,10 +140,6 @@ impl LabPanels for LoadedLabPanels {
             self.are_panels_open.then_some("open-right"),
             self.is_diagram_open.then_some("open-diagram")
         )
-    }
-
-    fn is_exercise_visit(&self) -> bool {
-        self.visit.is_some()
     }
 
     fn is_presenting(&self) -> bool {

@@ -117,7 +117,9 @@ pub fn NodeActionBar(props: &NodeActionBarProps) -> Html {
             (disk_actions(&player, shown), shown.is_disk_stalled),
         )
     };
-    let is_waiting = health == Health::Up && props.player.get().waiting_since(node).is_some();
+    let is_waiting = health == Health::Up
+        && !props.player.get().is_status_hidden()
+        && props.player.get().waiting_since(node).is_some();
     let more = use_state(|| false);
     let shows_faults = use_state(|| false);
     let is_disk_open = use_state(|| false);
