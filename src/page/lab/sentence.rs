@@ -34,8 +34,14 @@ pub fn Sentence(props: &SentenceProps) -> Html {
         return html! { <div class="latest"><p class="quiet">{ text }</p></div> };
     };
     let letters = record.line.plain_text(player.node_titles()).chars().count();
+    // A set of nodes arrives as a value, but its names should look like any others.
+    let is_node_set = |text: &str| {
+        let titles = || player.node_titles().iter().map(String::as_str);
+        titles().any(|title| text.starts_with(title)) && titles().any(|title| text.ends_with(title))
+    };
     let part = |part: SentencePart| match part {
         SentencePart::Node(name) => html! { <b>{ name }</b> },
+        SentencePart::Value(names) if is_node_set(&names) => html! { <b>{ names }</b> },
         SentencePart::Value(value) if value.starts_with(char::is_alphabetic) => html! { <i>{ value }</i> },
         SentencePart::Value(value) => html! { value },
         SentencePart::Words(text) => html! { text },

@@ -14,7 +14,7 @@ use serde::Serialize;
 use std::rc::Rc;
 
 /// The separator between the parts of a merged value.
-const AND: &str = "+";
+pub const AND: &str = "+";
 
 pub type Client = client::Client<Quorum>;
 
@@ -73,9 +73,10 @@ impl ClientBehaviour for Quorum {
                 narrate!(cx, story::DELETES, to, &*request.what.op.key);
             }
             Some(request) if client.memory.reads_first => {
-                narrate!(cx, story::LOOKS_FIRST, to, request.what.op.to_string());
+                narrate!(cx, story::LOOKS_FIRST, to, story::request(&request.what.op));
             }
-            _ => client.tell_whom(to, cx),
+            Some(request) => narrate!(cx, client::ASKS, to, story::request(&request.what.op)),
+            None => {}
         }
     }
 
@@ -117,7 +118,7 @@ fn is_delete(op: &Op) -> bool {
 /// Queues a request issued by the user or by a script.
 pub fn on_command(client: &mut Client, to: Option<NodeId>, op: Op, cx: &mut Context) {
     if client.requests.outstanding().is_some() {
-        narrate!(cx, client::QUEUES, op.to_string());
+        narrate!(cx, client::QUEUES, story::request(&op));
     }
     client.requests.push(PendingRequest { to, op, with: None });
     send_next(client, cx);
@@ -168,7 +169,7 @@ fn on_found(client: &mut Client, from: NodeId, found: &Siblings, cx: &mut Contex
     if is_deleted(found) {
         narrate!(cx, story::FOUND_TOMBSTONE, from, &*op.key);
     } else if found.len() > 1 {
-        narrate!(cx, story::SIBLINGS, from, &*op.key, found.text().unwrap_or_default());
+        narrate!(cx, story::SIBLINGS, from, &*op.key, story::values(found));
         if cx.config.merge {
             let op = Op::write(&op.key, &merged(&live(found)));
             client.requests.push(PendingRequest { to: Some(from), op, with: Some(found.history()) });
@@ -189,7 +190,7 @@ fn on_stored(client: &mut Client, from: NodeId, version: &Rc<Version>, cx: &mut 
     let own = client.memory.own.get_or_insert_default(op.key.clone());
     own.versions.add(version.dot);
     own.last = Some(version.clone());
-    narrate!(cx, story::STORED, from, op.to_string());
+    narrate!(cx, story::STORED, from, story::request(&op));
     send_next(client, cx);
 }
 
@@ -201,7 +202,7 @@ fn give_up(client: &mut Client, cx: &mut Context) {
     let Some(PendingRequest { op, .. }) = client.finish(outcome, cx) else { return };
     client.memory.told = None;
     let sentence = if writing { &story::UNSURE } else { &story::FAILED };
-    narrate!(cx, sentence, op.to_string());
+    narrate!(cx, sentence, story::request(&op));
     send_next(client, cx);
 }
 

@@ -136,8 +136,8 @@ impl Replica {
     fn give_up(&mut self, place: usize, cx: &mut Context) {
         let open = self.open.remove(place);
         if !open.told {
-            let (client, wanted) = (open.origin.client, open.needed_answers(cx.config));
-            narrate!(cx, story::TOO_FEW, open.answered.count(), &*open.key, wanted, client);
+            let client = open.origin.client;
+            narrate!(cx, story::TOO_FEW, &*open.key, client);
             cx.send(client, Message::Answer { origin: open.origin, result: Answer::Failed });
         }
         open.repair(cx);

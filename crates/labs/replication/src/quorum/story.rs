@@ -1,11 +1,12 @@
 //! The sentences that narrate reads, writes and repairs.
 
 use netsplit_kit::dotted_versions::Siblings;
+use netsplit_kit::kv::Op;
 use netsplit_text::t;
 
 netsplit_sim::story! {
     all STORY;
-    LOOKS_FIRST "quorum.looks-first" "{0} is about to write {2}. First, it reads the key from {1}, so that its write replaces the current version.";
+    LOOKS_FIRST "quorum.looks-first" "Before writing {2}, {0} reads from {1} to learn which version to replace.";
     READS "quorum.reads" "{0} asks the replicas of {1} ({2}) and waits for {3} of them to reply.";
     WRITES "quorum.writes" "{0} sends {1} to the replicas ({2}) and waits for {3} of them to store it.";
     STORES "quorum.stores" "{0} stores {1}.";
@@ -16,7 +17,7 @@ netsplit_sim::story! {
     KEEPS_HINT "quorum.keeps-hint" "{0} keeps {1} as a hint for {2}." => "hint kept";
     TAKES_OVER "quorum.takes-over" "{0} receives {2}, which {1} has kept for it." => "hint handed over";
     HAD_ALREADY "quorum.had-already" "{1} hands over {2}, but {0} already has it.";
-    TOO_FEW "quorum.too-few" "{0} hasn't reached a quorum of {3} for {2} (replies: {1}), so it tells {4} that the request has failed." => "no quorum";
+    TOO_FEW "quorum.too-few" "{0} gives up on a request that {2} sent earlier: too few replicas of {1} have replied." => "no quorum";
     REPAIRS "quorum.repairs" "{1} lacks {2}, so {0} brings it up to date." => "read repair";
     REPAIRS_ITSELF "quorum.repairs-itself" "{0}'s own replica lacks {1}, so {0} updates it." => "read repair";
     REPAIRED "quorum.repaired" "{0} gets {1} from {2} (read repair).";
@@ -24,7 +25,7 @@ netsplit_sim::story! {
     MENDED "quorum.mended" "{0} had missed {1} and now gets it from {2} (anti-entropy)." => "mended by anti-entropy" => "repaired by anti-entropy";
     STORED "quorum.stored" "{1} tells {0} that {2} is stored." => "client answered" => "request completed";
     FOUND "quorum.found" "{0} reads {2} = {3} from {1}." => "client answered" => "request completed";
-    SIBLINGS "quorum.siblings" "{0} reads {2} from {1} and gets siblings: {3}. None of these versions replaces another." => "siblings";
+    SIBLINGS "quorum.siblings" "{0} reads {2} from {1} and gets the siblings {3}, which were written concurrently." => "siblings";
     FAILED "quorum.failed" "{0}'s request ({1}) has failed.";
     UNSURE "quorum.unsure" "{0} can't tell whether {1} will take effect: some nodes might have stored it." => "write in doubt" => "outcome unknown";
     STALE "quorum.stale" "{0} reads stale data: {1} = {2} was acknowledged before the read began." => "stale read";
@@ -41,5 +42,28 @@ netsplit_sim::story! {
 
 /// Formats the versions of a key for the story, such as `x = 2`.
 pub fn named(key: &str, versions: &Siblings) -> String {
-    versions.text().map_or_else(|| t!("no value for {key}", key), |value| format!("{key} = {value}"))
+    versions
+        .text()
+        .map(|_| values(versions))
+        .map_or_else(|| t!("no value for {key}", key), |value| format!("{key} = {value}"))
+}
+
+/// Lists the values of siblings, such as `6 and 7`.
+pub fn values(versions: &Siblings) -> String {
+    listed(&versions.iter().map(|version| &*version.value).collect::<Vec<_>>())
+}
+
+pub fn listed(values: &[&str]) -> String {
+    match values {
+        [others @ .., last] if !others.is_empty() => {
+            t!("{one} and {other}", one = others.join(", "), other = *last)
+        }
+        _ => values.concat(),
+    }
+}
+
+/// Formats a request as the picture does, such as `x = 2`.
+pub fn request(op: &Op) -> String {
+    let key = &*op.key;
+    op.value.as_ref().map_or_else(|| t!("a read of {key}", key), |value| format!("{key} = {value}"))
 }

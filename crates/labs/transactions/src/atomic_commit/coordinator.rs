@@ -20,7 +20,7 @@ pub struct Coordinator {
     pub(super) replies: Replies,
 }
 
-/// The replies to a coordinator's newest transaction. The rules forget them in the very event that completes
+/// A coordinator's replies about one transaction. The rules forget them in the very event that completes
 /// the count, so a monitor could never see the last one.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Replies {
@@ -28,6 +28,32 @@ pub struct Replies {
     pub yes: Tally,
     pub no: Tally,
     pub acks: Tally,
+}
+
+/// The replies about a coordinator's last few transactions, which can overlap.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct RecentReplies([Replies; 4]);
+
+impl RecentReplies {
+    pub fn observe(&mut self, new: Replies) {
+        let Some(tx) = new.tx else {
+            // The coordinator has restarted, so it has lost count.
+            *self = Self::default();
+            return;
+        };
+        let place = tx.number as usize % self.0.len();
+        let old = &mut self.0[place];
+        if old.tx == new.tx {
+            (old.yes, old.no, old.acks) =
+                (old.yes.union(new.yes), old.no.union(new.no), old.acks.union(new.acks));
+        } else if old.tx.is_none_or(|old| old < tx) {
+            *old = new;
+        }
+    }
+
+    pub fn about(&self, tx: Tx) -> Option<Replies> {
+        self.0.iter().copied().find(|replies| replies.tx == Some(tx))
+    }
 }
 
 impl Replies {
@@ -120,7 +146,7 @@ impl Coordinator {
     }
 
     pub fn on_message(&mut self, from: NodeId, Message { tx, body }: Message, cx: &mut Context) {
-        if tx == (Tx { coordinator: cx.me, number: cx.disk.begun }) {
+        if tx.coordinator == cx.me {
             self.replies.add(from, tx, body);
         }
         match body {

@@ -12,6 +12,7 @@
 //! | AC4 | AC2 | no process reverses a decision |
 //! | Termination | AC5 | once all failures are repaired, every process decides |
 
+use super::coordinator::RecentReplies;
 use super::disk::{Event, Record};
 use super::message::State;
 use super::participant::{Participation, Stage};
@@ -88,7 +89,7 @@ pub struct Monitors {
     /// The time until which a slow timer might still be running, even if its setting has since been lowered.
     excused_until: Micros,
     /// What each coordinator had counted after its last event, so that the picture can show it after a crash.
-    replies: Vec<Replies>,
+    replies: Vec<RecentReplies>,
     /// The longest time that a coordinator's message has had to wait behind other transactions' messages.
     queued: Micros,
     /// The banks that were taking part in a transfer when they last ran.
@@ -135,8 +136,8 @@ impl Properties for Commit {
             }
         }
         if let Some(Commit::Coordinator(coordinator)) = &slot.state {
-            monitors.replies.resize(seen.config.coordinators as usize, Replies::default());
-            monitors.replies[place] = coordinator.replies;
+            monitors.replies.resize(seen.config.coordinators as usize, RecentReplies::default());
+            monitors.replies[place].observe(coordinator.replies);
             let ahead = coordinator.outbox.backlog().saturating_sub(seen.config.participants);
             monitors.queued = monitors.queued.max(ahead * seen.config.send_gap);
         }
@@ -255,8 +256,8 @@ fn undecided(slot: &NodeState<Commit>) -> Vec<Tx> {
 }
 
 impl Monitors {
-    pub(super) fn replies(&self, coordinator: NodeId) -> Replies {
-        self.replies.get(coordinator.index()).copied().unwrap_or_default()
+    pub(super) fn replies(&self, coordinator: NodeId, tx: Tx) -> Option<Replies> {
+        self.replies.get(coordinator.index())?.about(tx)
     }
 
     pub(super) fn transfer(&self, tx: Tx) -> Option<Transfer> {

@@ -81,7 +81,7 @@ impl Participant {
         part.locked = cx.config.hold_locks;
         let prepared = Prepared { transfer, after, locked: cx.now };
         cx.disk.write(tx, Event::Yes(prepared), cx.config.force_vote);
-        narrate!(cx, story::VOTES_YES, tx, Value::Int(after));
+        narrate!(cx, story::VOTES_YES, tx);
         self.send_yes(tx, transfer, cx);
         cx.set_timer(Timer::Decision(tx), cx.config.decision_timeout);
     }

@@ -1,12 +1,13 @@
 //! The store's picture: what each replica on the ring holds, and what each client was told.
 
 use crate::quorum::activity::Progress;
+use crate::quorum::client::AND;
 use crate::quorum::message::{Answer, Message, Purpose};
 use crate::quorum::partitioning::home;
 use crate::quorum::replication::{is_replica, replicas};
 use crate::quorum::tombstones::{TOMBSTONE, is_deleted};
 use crate::quorum::versioning::reconciled;
-use crate::quorum::{Config, Kind, Quorum};
+use crate::quorum::{Config, Kind, Quorum, story};
 use netsplit_kit::dotted_versions::Siblings;
 use netsplit_sim::{
     Block, Bubble, Card, CardId, Cell, Figure, Group, Icon, Message as _, NodeId, Note, Operation, Outcome,
@@ -114,6 +115,9 @@ fn holding(world: &World, node: NodeId, key: &str) -> Option<Holding> {
         }
         () if is_deleted(kept) => Some((Tone::Candidate, t!("tombstone").to_owned())),
         () if kept.len() > 1 => Some((Tone::Candidate, t!("siblings").to_owned())),
+        () if kept.iter().any(|version| version.value.contains(AND)) => {
+            Some((Tone::Follow, t!("merged").to_owned()))
+        }
         () => None,
     };
     Some(Holding { text: if kept.is_empty() { t!("{key}: empty", key) } else { text(kept) }, remark })
@@ -159,10 +163,22 @@ fn client_card(world: &World, node: NodeId) -> Card {
     let footer =
         if progress.replicas > 1 { tally(progress, world.config) } else { Part::Note(Note::default()) };
     Card {
-        bubble: world.latest_operation(node).map(|operation| bubble(operation, progress)),
+        bubble: write_step(world, node).or_else(|| Some(bubble(world.latest_operation(node)?, progress))),
         footer: Some(footer),
         ..world.card(node)
     }
+}
+
+/// Explains a write that doesn't look like one: it begins with a read, or it merges siblings.
+fn write_step(world: &World, node: NodeId) -> Option<Bubble> {
+    let Some(Quorum::Client(client)) = world.node(node).state else { return None };
+    let request = &client.requests.outstanding()?.what;
+    if client.memory.reads_first {
+        return Some(Bubble::new(t!("Reading before writing")));
+    }
+    let parts: Vec<_> = request.op.value.as_deref()?.split(AND).collect();
+    (request.with.is_some() && parts.len() > 1)
+        .then(|| Bubble::new(t!("Merging {values}", values = story::listed(&parts))))
 }
 
 fn tally(progress: Progress, config: &Config) -> Part {

@@ -68,9 +68,20 @@ impl Reach<'_> {
 
     /// Returns how long a write can take from one replica to another that it can reach, in µs.
     pub fn replication_lag(&self) -> Micros {
+        let delay = |(from, to)| self.world.network.sample_delay(from, to, "Write", UNLUCKY);
+        self.open_links().map(delay).max().unwrap_or(0)
+    }
+
+    /// Returns a link between replicas on which every write takes longer than usual.
+    pub fn slow_link(&self) -> Option<(NodeId, NodeId)> {
+        let network = self.world.network;
+        self.open_links()
+            .find(|(from, to)| network.sample_delay(*from, *to, "Write", LUCKY) > network.config.delay_max)
+    }
+
+    fn open_links(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
         let links = self.voters().flat_map(|from| self.voters().map(move |to| (from, to)));
-        let open = links.filter(|(from, to)| from != to && self.answers(*from, *to));
-        open.map(|(from, to)| self.world.network.sample_delay(from, to, "Write", UNLUCKY)).max().unwrap_or(0)
+        links.filter(|(from, to)| from != to && self.answers(*from, *to))
     }
 
     pub fn access(&self, client: NodeId) -> Access {

@@ -3,13 +3,32 @@
 use super::live::{World, clients, main_key};
 use super::reach::Success::{Always, Never, Sometimes};
 use super::reach::{Access, Reach};
+use crate::quorum::versioning::reconciled;
 use netsplit_kit::forecast::eventually;
 use netsplit_kit::remedy::find_remedy;
-use netsplit_sim::ServiceState::{Blocked, Partial, Working};
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Input, Margin, NodeId, NodeSet, Outcome, SideNote, Status};
 use netsplit_text::{t, tn};
 
 pub fn status(world: &World) -> Status {
+    let status = for_new_requests(world);
+    let stuck: NodeSet =
+        clients(world).filter(|client| status.state == Working && is_stuck(world, *client)).collect();
+    if stuck.is_empty() {
+        return status;
+    }
+    let detail = t!(
+        "New requests work, but {clients} must first wait for an earlier one to fail.",
+        clients = world.in_words(stuck.iter())
+    );
+    Status {
+        evidence: status.evidence,
+        sides: status.sides,
+        ..Status::new(Recovering, t!("Recovering."), detail)
+    }
+}
+
+fn for_new_requests(world: &World) -> Status {
     let x = key_status(&main_key(world));
     if world.config.rate == 0 {
         return x;
@@ -68,6 +87,16 @@ fn available(reach: &Reach, all: &[Access]) -> Status {
             ..Status::new(Working, t!("Available, but diverging."), detail)
         };
     }
+    // The random workload has conflicts all the time, so the status would flicker.
+    if config.rate == 0
+        && reconciled(among.iter().flat_map(|node| world.node(node).disk.copies(key)), config).len() > 1
+    {
+        let detail = t!(
+            "Concurrent writes to {key} are kept as siblings until a client reads them all and writes one value.",
+            key
+        );
+        return Status::new(Working, t!("Available, with a conflict."), detail);
+    }
     // With stand-ins or a partial partition, it matters which servers crash.
     let is_even = |node| reach.voters().all(|voter| reach.answers(node, voter) == among.contains(voter));
     let is_clear = !config.sloppy && !config.session && among.iter().chain(clients(world)).all(is_even);
@@ -80,19 +109,14 @@ fn available(reach: &Reach, all: &[Access]) -> Status {
         }
         Some(crashes) => tn!(
             crashes,
-            "Requests for {key} can reach {count} of its {all} replicas, enough to survive {n} crash.",
-            "Requests for {key} can reach {count} of its {all} replicas, enough to survive {n} crashes.",
-            key,
-            count,
-            all = config.n
+            "The quorums for {key} can survive {n} crash.",
+            "The quorums for {key} can survive {n} crashes.",
+            key
         ),
     };
     let can_miss =
         || clients(world).any(|client| reach.servers().any(|server| !reach.answers(client, server)));
     let caveat = match () {
-        () if clients(world).any(|client| is_stuck(world, client)) => {
-            t!("An earlier request still has to time out.")
-        }
         () if config.rate > 0 && can_miss() => t!("However, requests sent to an unreachable server fail."),
         () if config.r + config.w <= n => t!("Reads might be stale because R + W ≤ N."),
         () if config.sloppy => t!("Reads might be stale because quorums can include stand-ins."),
@@ -102,7 +126,13 @@ fn available(reach: &Reach, all: &[Access]) -> Status {
     let caveat = ["R + W ≤ N", "R + W > N"]
         .iter()
         .fold(caveat.to_owned(), |text, formula| text.replace(formula, &formula.replace(' ', "\u{a0}")));
-    Status { margin, ..Status::new(Working, t!("Available."), format!("{strength} {caveat}")) }
+    let slow = reach.slow_link().map_or_else(String::new, |(from, to)| {
+        t!("{from}'s link to {to} is slow.", from = world.title(from), to = world.title(to))
+    });
+    Status {
+        margin,
+        ..Status::new(Working, t!("Available."), format!("{strength} {caveat} {slow}").trim_end())
+    }
 }
 
 /// Whether a client is waiting in vain for a request that it sent before the latest fault or repair.

@@ -4,7 +4,7 @@ use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, 
 use netsplit_kit::script::{cut, heal, kill, run_command, set};
 use netsplit_replication::quorum::lab::{ABOUT, FACTORY};
 use netsplit_replication::quorum::param;
-use netsplit_sim::ServiceState::{Blocked, Partial, Working};
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Health, MS, NodeId, Outcome, Setting, Sim};
 
 const QUIET: Setting = param::rate.per_second(0);
@@ -53,6 +53,7 @@ fn the_status_agrees_with_what_clients_experience() {
 fn reads_can_outlast_writes() {
     let world = &mut *after_scene(&FACTORY, &ABOUT, "stale-read");
     assert_status(world, Working, "survive 2 crashes. Reads might be stale");
+    assert_status(world, Working, "Server 1's link to Server 3 is slow.");
     apply(world, &set(param::w.is(3)));
     apply(world, &kill(NodeId(0)));
     assert_status(world, Partial, "a write needs W = 3. Restart Server 1.");
@@ -67,6 +68,7 @@ fn small_quorums_serve_both_sides_of_a_partition() {
     work_for(world, 5_000 * MS);
     assert_status(world, Working, "diverging");
     apply(world, &heal());
+    assert_status(world, Working, "with a conflict");
     work_for(world, 20_000 * MS);
     let outcomes: Vec<_> = world.client_operations().iter().filter_map(|it| it.ended.as_ref()).collect();
     assert!(outcomes.len() > 100 && outcomes.iter().all(|(_, outcome)| matches!(outcome, Outcome::Ok(_))));
@@ -92,4 +94,15 @@ fn the_remedy_names_a_replica_with_the_newest_value() {
     run_for(world, 300 * MS);
     apply(world, &kill(NodeId(2)));
     assert_status(world, Blocked, "only in a sloppy quorum. Restart Server 3.");
+}
+
+#[test]
+fn the_store_is_recovering_while_a_client_waits_for_a_crashed_coordinator() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "stale-read");
+    apply(world, &run_command(NodeId(6), "read", &[("to", "n3"), ("key", "x")]));
+    run_for(world, 1);
+    apply(world, &kill(NodeId(2)));
+    assert_status(world, Recovering, "Ben must first wait");
+    run_for(world, 1_100 * MS);
+    assert_status(world, Working, "survive 1 crash.");
 }

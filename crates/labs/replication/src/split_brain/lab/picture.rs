@@ -53,9 +53,8 @@ pub fn picture(world: &World) -> Picture {
             picture.add_link(*replica, *worker);
         }
     }
-    let mut resources = vec![config.storage()];
+    let resources = vec![config.storage(), config.power()];
     if config.stonith {
-        resources.push(config.power());
         picture.add_link(config.storage(), config.power());
     }
     let lock_service = picture.add_group(Group::new(t!("Lock service")));
@@ -112,7 +111,7 @@ fn power_card(world: &World, node: NodeId) -> Card {
         _ => None,
     };
     let note = victim.map_or_else(
-        || Note::new(t!("STONITH switch")),
+        || Note::new(if world.config.stonith { t!("STONITH switch") } else { t!("STONITH is off") }),
         |victim| Note::toned(t!("{worker} off", worker = world.title(victim)), Tone::Bad),
     );
     Card {

@@ -30,12 +30,11 @@ pub fn status(world: &World) -> Status {
     } else {
         stale_leader(world).unwrap_or_else(|| available(world, &served))
     };
-    // Without STONITH, the power switch isn't on the stage.
-    let is_shown =
-        |side: &NodeSet| world.config.stonith || side.iter().any(|node| node != world.config.power());
-    let sides =
-        world.sides().into_iter().filter(is_shown).map(|side| side_note(world, &served, side)).collect();
-    let evidence = unserved.iter().next().map(|worker| obstacle(world, worker));
+    let sides = world.sides().into_iter().map(|side| side_note(world, &served, side)).collect();
+    let evidence = unserved.iter().next().map(|worker| {
+        let why = obstacle(world, worker);
+        if can_get_lease(world, worker) { why } else { format!("{} {why}", t!("Every lease runs out.")) }
+    });
     let evidence =
         evidence.or_else(|| served.iter().next().map(|worker| quorum(world, worker))).unwrap_or_default();
     Status { evidence, unserved, sides, ..status }
@@ -129,6 +128,9 @@ fn outage(world: &World) -> Status {
     };
     if is_deposit_coming(world) {
         Status::new(Partial, t!("Deposits are about to stop."), detail)
+    } else if workers(world).any(|node| is_depositing(world, node)) {
+        // The bank might have accepted the last one at this very moment.
+        Status::new(Blocked, t!("No further deposits."), detail)
     } else {
         Status::new(Blocked, t!("No deposits."), detail)
     }
@@ -232,9 +234,9 @@ fn side_note(world: &World, served: &NodeSet, nodes: NodeSet) -> SideNote {
     } else if reaches_bank(world, worker) && lacks_stonith(world, worker) {
         t!("no power switch").to_owned()
     } else if reaches_bank(world, worker) {
-        t!("can't deposit").to_owned()
+        t!("{worker} can't deposit", worker = world.title(worker))
     } else {
-        t!("can't reach the bank").to_owned()
+        t!("{worker} can't reach the bank", worker = world.title(worker))
     };
     SideNote { nodes, text, is_working: served.contains(worker) }
 }

@@ -1,10 +1,12 @@
 //! Finds out on a copy of the world which banks stay in doubt, and which can still commit a transfer.
 
-use crate::atomic_commit::{Commit, Participation, Phase, Stage, Tx, param};
+use crate::atomic_commit::{Commit, Decision, Participation, Phase, Stage, Timer, Tx, param};
 use netsplit_kit::forecast::eventually;
 use netsplit_kit::remedy::after;
 use netsplit_kit::script::{run_command, set};
-use netsplit_sim::{Input, LiveContext, Micros, NodeId, NodeSet, Outcome, Sim, network_param};
+use netsplit_sim::{
+    Input, LiveContext, Micros, NodeId, NodeSet, Outcome, RunOutcome, Sim, When, network_param,
+};
 
 pub type World<'a> = LiveContext<'a, Commit>;
 type Future = netsplit_sim::World<Commit>;
@@ -120,6 +122,29 @@ fn has_missed(world: &World, soon: &World, bank: NodeId) -> bool {
         reaches(world, bank, tx.coordinator) && undecided(world, tx.coordinator).any(|it| it == tx);
     let has_asked = rounds > 0 && world.config.decision_timeout > round_trip(world);
     !is_coming && (has_asked || doubt(soon, bank).is_some_and(|part| part.tx == tx))
+}
+
+/// Returns a transaction from before the latest fault or repair that is bound to abort, and is still in the way.
+pub fn doomed(world: &World) -> Option<Tx> {
+    let changed = world.last_change_at.filter(|_| world.config.all_yes && !world.config.replicated)?;
+    let times_out = |tx: &Tx| {
+        let timer = world.countdown(tx.coordinator, Timer::Votes(*tx));
+        timer.filter(|timer| timer.due <= changed + timer.whole).is_some_and(|timer| {
+            let (mut future, until) = (world.future(), timer.due.saturating_sub(1).max(world.now));
+            while until > world.now
+                && future.run(When::after_all_events_at(until), None) == RunOutcome::Violated
+            {}
+            undecided(&future.live_context(), tx.coordinator).any(|it| it == *tx)
+        })
+    };
+    let still_locks = |bank| {
+        let tx = doubt(world, bank).filter(|part| world.true_time(bank, part.since) <= changed)?.tx;
+        (world.node(tx.coordinator).disk.decision(tx) == Some(Decision::Abort)).then_some(tx)
+    };
+    let running = coordinators(world).filter(|node| is_working(world, *node));
+    banks(world)
+        .find_map(still_locks)
+        .or_else(|| running.flat_map(|node| undecided(world, node)).find(times_out))
 }
 
 /// Runs until every running process has decided all that it can.

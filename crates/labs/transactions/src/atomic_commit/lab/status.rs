@@ -2,7 +2,7 @@
 //! transfers.
 
 use super::forecast::{
-    Forecast, World, banks, coordinators, doubt, has_majority, is_working, reached_banks, reaches,
+    Forecast, World, banks, coordinators, doomed, doubt, has_majority, is_working, reached_banks, reaches,
 };
 use netsplit_kit::quorum::majority;
 use netsplit_kit::remedy::find_remedy;
@@ -18,6 +18,11 @@ pub fn status(world: &World) -> Status {
         (Some(_), Some(reason)) => Status::new(Partial, t!("Some transfers might abort."), reason),
         (Some(_), None) if !forecast.late.is_empty() => {
             Status::new(Recovering, t!("In doubt."), late(world, &forecast))
+        }
+        (Some(_), None) if let Some(tx) = doomed(world) => {
+            let detail =
+                t!("{tx} is missing a Yes vote, so it has to abort. After that, transfers can commit.", tx);
+            Status::new(Recovering, t!("Recovering."), detail)
         }
         (Some(coordinator), None) => available(world, coordinator),
     };
@@ -75,10 +80,7 @@ fn available(world: &World, coordinator: NodeId) -> Status {
     } else if config.replicated || !config.wait_in_doubt && among.len() == 1 {
         (Some(0), t!("If that coordinator crashes, commits stop.").to_owned())
     } else if config.wait_in_doubt {
-        (
-            (among.len() == 1).then_some(0),
-            t!("If it crashes after the banks vote Yes but before it decides, they are blocked.").to_owned(),
-        )
+        ((among.len() == 1).then_some(0), t!("A crash mid-vote can block them.").to_owned())
     } else {
         (None, t!("A bank that doesn't hear the decision aborts on its own.").to_owned())
     };
@@ -139,14 +141,18 @@ fn out_of_service(world: &World, forecast: &Forecast) -> Status {
             banks
         );
         return Status::new(state, t!("Atomicity is at risk."), detail);
-    } else if missing.iter().any(|bank| is_working(world, bank)) {
-        t!(
-            "{coordinator} can't reach {banks}, and a transfer needs a Yes from every bank involved.",
-            coordinator,
-            banks
-        )
     } else {
-        t!("{banks} can't vote, and a transfer needs a Yes from every bank involved.", banks)
+        let cause = if missing.iter().any(|bank| is_working(world, bank)) {
+            t!("{coordinator} can't reach {banks}.", coordinator, banks)
+        } else {
+            t!("{banks} can't vote.", banks)
+        };
+        let locked = forecast.late.iter().find(|bank| doubt(world, *bank).is_some_and(|part| part.locked));
+        let effect = locked.filter(|_| world.config.wait_in_doubt).map_or_else(
+            || t!("A commit needs every vote.").to_owned(),
+            |bank| t!("{bank} stays locked until it learns the decision.", bank = world.title(bank)),
+        );
+        format!("{cause} {effect}")
     };
     Status::new(
         state,
@@ -187,7 +193,7 @@ fn side_note(world: &World, forecast: &Forecast, nodes: NodeSet) -> SideNote {
     } else if nodes.iter().any(|node| forecast.stuck.contains(node) && doubt(world, node).is_some()) {
         t!("in doubt: must wait")
     } else if !coordinators(world).any(is_near) {
-        t!("no working coordinator")
+        t!("no coordinator in reach")
     } else if world.config.replicated || !world.config.all_yes {
         t!("can't complete a transfer")
     } else {

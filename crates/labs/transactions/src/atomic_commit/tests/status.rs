@@ -98,6 +98,7 @@ fn a_coordinator_crash_blocks_the_banks_only_if_they_are_in_doubt() {
         apply(&mut *world, &kill(COORDINATOR));
         assert_status(&*world, Blocked, words);
         apply(&mut *world, &restart(COORDINATOR));
+        run_for(&mut *world, 50 * MS);
         assert_status(&*world, Working, "Transfers can commit.");
     }
 }
@@ -120,6 +121,17 @@ fn a_bank_that_was_cut_off_in_doubt_recovers_after_the_heal() {
     assert_status(&*world, Blocked, "its account stays locked. Heal the network.");
     apply(&mut *world, &heal());
     assert_status(&*world, Recovering, "Bank B voted Yes");
+    work_for(&mut *world, 700 * MS);
+    assert_status(&*world, Working, "Transfers can commit.");
+}
+
+#[test]
+fn the_status_is_recovering_until_a_transfer_that_lost_a_vote_has_aborted() {
+    let mut world = busy(514 * MS);
+    apply(&mut *world, &kill(BANK_B));
+    work_for(&mut *world, 200 * MS);
+    apply(&mut *world, &restart(BANK_B));
+    assert_status(&*world, Recovering, "is missing a Yes vote");
     work_for(&mut *world, 700 * MS);
     assert_status(&*world, Working, "Transfers can commit.");
 }

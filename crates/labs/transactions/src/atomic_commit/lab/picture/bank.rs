@@ -41,9 +41,12 @@ pub fn card(world: &World, node: NodeId) -> Card {
     } else {
         (vec![Part::Row(account), Part::Note(Note { has_two_lines: true, ..note })], Some(queued))
     };
+    // “Participant” would suggest that the bank has a part in the current transfer.
+    let is_idle = bank.is_some_and(|bank| bank.parts.is_empty() && !bank.refuses);
+    let role = if is_idle { String::new() } else { card.status.clone() };
     Card {
         icon: if voted.is_some_and(|part| part.leading.is_some()) { Icon::Flag } else { Icon::Bank },
-        status: voted.map_or(card.status.clone(), |part| status(part, &card.status, world.config)),
+        status: voted.map_or(role, |part| status(part, &card.status, world.config)),
         width: WIDTH,
         timeout: voted.and_then(|part| world.countdown(node, Timer::Decision(part.tx))),
         parts: body,

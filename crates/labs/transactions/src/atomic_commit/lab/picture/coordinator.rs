@@ -8,25 +8,30 @@ use netsplit_kit::quorum::{Tally, majority};
 use netsplit_sim::{Card, Icon, NodeId, Note, Part, Row, Tone, Votes};
 use netsplit_text::t;
 
-/// Returns the card for a coordinator's oldest unfinished transaction, or else for its newest one.
+/// Returns a coordinator's card, all of which is about one transaction.
 pub fn card(world: &World, node: NodeId) -> Card {
     let (me, config) = (world.node(node), world.config);
-    let active = match me.state {
-        Some(Commit::Coordinator(coordinator)) => coordinator.active.first(),
-        _ => None,
+    let unfinished = match me.state {
+        Some(Commit::Coordinator(coordinator)) => &coordinator.active[..],
+        _ => &[],
     };
-    let tx = active.map(|run| run.tx).or_else(|| newest(me.disk, node, config));
+    let newest = newest(me.disk, node, config);
+    let tx = if config.is_three_phase() || config.replicated {
+        unfinished.first().map(|run| run.tx)
+    } else if me.state.is_none() {
+        awaited(world, node)
+    } else {
+        // The story tells of whichever transaction has just begun or been decided. A crash can erase the newest.
+        let is_logged = newest.is_some_and(|tx| me.disk.latest(tx).is_some());
+        let latest = me.disk.log.iter().rfind(|record| record.event != Event::End);
+        latest.map(|record| record.tx).filter(|_| is_logged)
+    };
+    let tx = tx.or(newest);
+    let active = unfinished.iter().find(|run| Some(run.tx) == tx);
     let decision = tx.and_then(|tx| decision(me.disk, tx));
     let mut parts = tallies(world, node, tx, active);
-    let (name, shown) = if config.is_three_phase() {
-        (t!("3. outcome"), tx)
-    } else {
-        (t!("on disk"), awaited(world, node).or(tx))
-    };
-    parts.push(Part::Row(Row {
-        name: name.to_owned(),
-        ..on_disk(me.disk, shown, me.state.is_some(), config)
-    }));
+    let name = if config.is_three_phase() { t!("3. outcome") } else { t!("on disk") };
+    parts.push(Part::Row(Row { name: name.to_owned(), ..on_disk(me.disk, tx, me.state.is_some(), config) }));
     let timers = active.map(|run| [Timer::Votes(run.tx), Timer::Acks(run.tx)]);
     let card = Card {
         icon: Icon::Flag,
@@ -40,8 +45,7 @@ pub fn card(world: &World, node: NodeId) -> Card {
     if config.replicated { replica(card, active, decision, config) } else { card }
 }
 
-/// Returns the oldest of a coordinator's transactions about which a bank is in doubt. Its decision stays in view
-/// while the next transaction collects votes.
+/// Returns the oldest of a coordinator's transactions about which a bank is in doubt.
 fn awaited(world: &World, coordinator: NodeId) -> Option<Tx> {
     let parts = world.nodes.iter().flat_map(|slot| match &slot.state {
         Some(Commit::Participant(bank)) => &bank.parts[..],
@@ -84,8 +88,9 @@ fn tallies(world: &World, node: NodeId, tx: Option<Tx>, active: Option<&ActiveTr
     let banks = tx.and_then(|tx| world.monitors.transfer(tx)).map(|transfer| transfer.participants());
     let voters = banks.map_or(config.participants, Tally::count);
     let (all, none) = (banks.unwrap_or_default(), Replies::default());
-    let mut replies = match (world.monitors.replies(node), active.map(|run| &run.phase)) {
-        (replies, _) if replies.tx == tx => replies,
+    let mut replies = match (tx.and_then(|tx| world.monitors.replies(node, tx)), active.map(|run| &run.phase))
+    {
+        (Some(replies), _) => replies,
         (_, Some(&Phase::Voting { yes })) => Replies { yes, ..none },
         (_, Some(&(Phase::PreCommitting { acks } | Phase::Committed { acks }))) => {
             Replies { yes: all, acks, ..none }
@@ -106,7 +111,15 @@ fn tallies(world: &World, node: NodeId, tx: Option<Tx>, active: Option<&ActiveTr
     let tally = |yes: Tally, no: Tally, needed, label: &str| {
         Part::Tally(Votes { yes: yes.count(), no: no.count(), voters, needed, label: label.to_owned() })
     };
-    let label = tx.map_or_else(|| t!("votes received").to_owned(), |tx| t!("votes on {tx}", tx));
+    // The dots only count, so the label says whose vote stands out.
+    let label = match (replies.no.iter().next(), replies.yes.iter().next(), tx) {
+        (Some(bank), ..) => format!("{}: {}", world.title(bank), t!(vote: "No")),
+        (_, Some(bank), _) if replies.yes.count() == 1 => {
+            format!("{}: {}", world.title(bank), t!(vote: "Yes"))
+        }
+        (.., Some(tx)) => t!("votes on {tx}", tx),
+        _ => t!("votes received").to_owned(),
+    };
     let mut parts = vec![tally(replies.yes, replies.no, voters, &label)];
     if config.presumed_abort {
         parts.push(tally(replies.acks, Tally::default(), voters, t!("ACKs received")));
