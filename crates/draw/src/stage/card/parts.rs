@@ -95,8 +95,8 @@ fn row(out: &mut Shapes, row: &Row, rect: Rect) {
     let is_squeezed = row.is_large && name_font.width(&row.name) > right - left;
     let name = if is_squeezed { String::new() } else { name_font.fitted(&row.name, right - left) };
     let style = if row.is_large || !row.cells.is_empty() { "" } else { "muted" };
-    // A padlock can stand in for the name.
-    if !(row.is_locked && row.name.is_empty()) {
+    // A padlock or a single cell can stand in for the name.
+    if !(row.name.is_empty() && (row.is_locked || row.cells.len() == 1)) {
         left += out.text(&name, (Point::new(left, y), Align::Start), name_font, (style, "")).max(NAME_WIDTH)
             + 6.0;
     }

@@ -81,11 +81,12 @@ fn choosing_a_value_takes_six_messages_per_acceptor() {
 #[test]
 fn the_picture_shows_that_a_proposer_has_adopted_another_value() {
     let picture = scene("debit").world.picture().expect("the lab has a picture");
-    let [Part::Row(wish), Part::Row(proposal), _] = &picture.cards[1].parts[..] else {
+    let [Part::Row(proposal), Part::Row(wish), _] = &picture.cards[1].parts[..] else {
         panic!("a proposer's card starts with two rows")
     };
     assert_eq!(wish.cells[0].text, "credit 80");
     assert_eq!((proposal.name.as_str(), proposal.cells[0].text.as_str()), ("must use", "debit 500"));
+    assert!(matches!(&picture.cards[2].parts[0], Part::Row(row) if row.cells[0].text == "debit 500"));
 }
 
 #[test]

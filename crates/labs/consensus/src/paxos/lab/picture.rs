@@ -86,7 +86,7 @@ fn proposer_card(world: &World, node: NodeId) -> Card {
         Step::Done(_) if !is_overruled => {
             Part::Row(Row { tone: Some(Tone::Good), ..Row::new(t!("its value"), t!("chosen")) })
         }
-        _ if is_overruled => value_row(t!("wants"), Cell { state: CellState::Lost, ..cell(world, wish) }),
+        _ if is_overruled => value_row(t!("wanted"), Cell { state: CellState::Lost, ..cell(world, wish) }),
         _ => value_row(t!("wants"), cell(world, wish)),
     };
     let label = if proposal.is_some() { t!("accepted") } else { t!("promised") }.to_owned();
@@ -94,7 +94,8 @@ fn proposer_card(world: &World, node: NodeId) -> Card {
     let votes = Votes { yes, no: 0, voters: config.acceptors, needed: config.quorum_size(), label };
     let (mut parts, mut blanks) = (vec![wanted], Vec::new());
     match value.filter(|_| is_overruled) {
-        Some(value) => parts.push(value_row(t!("must use"), cell(world, value))),
+        // A compact card shows only its first part.
+        Some(value) => parts.insert(0, value_row(t!("must use"), cell(world, value))),
         None => blanks.push(blank()),
     }
     parts.push(if is_over || matches!(step, Step::Waits) { blank() } else { Part::Tally(votes) });
@@ -120,9 +121,10 @@ fn acceptor_card(world: &World, node: NodeId) -> Card {
         status: String::new(),
         width: 113,
         parts: vec![
-            Part::Row(Row::new(t!("promised"), number(*max_bal))),
+            // A compact card shows only its first part.
+            value_row("", value),
             Part::Row(Row::new(t!("accepted"), number(accepted.as_ref().map_or(0, |accepted| accepted.n)))),
-            Part::Cells { cells: vec![value], lines: 1 },
+            Part::Row(Row::new(t!("promised"), number(*max_bal))),
         ],
         ..world.card(node)
     }

@@ -1,7 +1,7 @@
 //! Paxos's status: what has become of the value, and which proposals are still possible.
 
 use super::live::{World, is_busy};
-use super::outlook::{Outlook, can_finish, has_quorum, proposers, reached_by, working_acceptors};
+use super::outlook::{Outlook, can_finish, has_quorum, is_done, proposers, reached_by, working_acceptors};
 use netsplit_kit::quorum::majority;
 use netsplit_kit::remedy::{Remedy, after, find_remedy};
 use netsplit_kit::script::run_command;
@@ -23,7 +23,14 @@ pub fn status(world: &World) -> Status {
         Some(value) if !is_safe(world, value) => {
             t!("{value} is chosen, but it might not stay chosen.", value)
         }
+        Some(value) if matches!(state, ServiceState::Blocked | ServiceState::Partial) => {
+            failure(world, &outlook, value)
+        }
         Some(value) if is_hindered => t!("{value} stays chosen.", value),
+        // *Why?* quotes this beside a failure, so the two must differ only in what becomes of new proposals.
+        Some(value) if world.commands_given > 0 || world.last_change_at.is_some() => {
+            t!("{value} stays chosen: new proposals adopt it.", value)
+        }
         Some(value) => t!("{value} is chosen for good.", value),
         None if outlook.will_choose => t!("Choosing a value.").to_owned(),
         None => t!("No value is getting chosen.").to_owned(),
@@ -46,34 +53,32 @@ pub fn status(world: &World) -> Status {
         && let Some(sequel) = sequel(world)
     {
         status.detail = format!("{sequel} {}", status.detail);
-    } else if chosen.is_some() && matches!(state, ServiceState::Blocked | ServiceState::Partial) {
-        // The failure is the news, and *Why?* quotes the headline.
-        status.detail = status.text();
-        failure(world, &outlook).clone_into(&mut status.headline);
     }
     let sides = world.sides().into_iter().map(|side| side_note(world, side)).collect();
     Status { evidence: evidence(world, &outlook), unserved: outlook.unserved, sides, ..status }
 }
 
 /// Announces the proposal that follows a fault, because the protocol seemed to have finished.
-fn sequel(world: &World) -> Option<&'static str> {
-    if world.last_change_at > world.last_command_at {
-        proposers(world).next().map(|_| t!("The next proposal will test that."))
-    } else {
-        let is_under_way =
-            world.last_change_at.is_some() && proposers(world).any(|node| is_busy(world, node));
-        is_under_way.then_some(t!("A new proposal is testing that."))
+fn sequel(world: &World) -> Option<String> {
+    let changed_at = world.last_change_at?;
+    if let Some(node) = proposers(world).find(|node| is_busy(world, *node)) {
+        let (proposer, value) = (world.title(node), &*world.node(node).disk.wish);
+        let is_rival = *world.monitors.chosen.as_ref()?.v != *value;
+        return is_rival.then(|| t!("As a test, {proposer} tries {value}.", proposer, value));
     }
+    let is_quiet = proposers(world).next().is_some() && proposers(world).all(|node| is_done(world, node));
+    (is_quiet && Some(changed_at) > world.last_command_at)
+        .then(|| t!("The next proposal will test that.").to_owned())
 }
 
-fn failure(world: &World, outlook: &Outlook) -> &'static str {
+fn failure(world: &World, outlook: &Outlook, value: &str) -> String {
     let fails = |node| outlook.unserved.contains(node);
     if !proposers(world).any(fails) {
-        t!("Not every learner will learn the value.")
+        t!("{value} stays chosen, but not every learner knows.", value)
     } else if proposers(world).all(fails) {
-        t!("New proposals fail.")
+        t!("{value} stays chosen, but new proposals fail.", value)
     } else {
-        t!("Some proposals fail.")
+        t!("{value} stays chosen, but some proposals fail.", value)
     }
 }
 
@@ -99,18 +104,9 @@ fn reserve(world: &World, outlook: &Outlook) -> (String, Option<Margin>) {
         return (t!("{proposers} can reach enough acceptors.", proposers), None);
     }
     let (count, all) = (among.len() as u64, world.config.acceptors);
-    let reach = t!("{proposers} can reach {count} of the {all} acceptors.", proposers, count, all);
-    let crashes = count - world.config.quorum_size();
-    let margin = if crashes == 0 {
-        t!("With one acceptor fewer, new proposals would fail.").to_owned()
-    } else {
-        tn!(
-            crashes,
-            "Proposals can still succeed if {n} acceptor crashes.",
-            "Proposals can still succeed if {n} acceptors crash."
-        )
-    };
-    (format!("{reach} {margin}"), Some(Margin { crashes, among }))
+    let needed = world.config.quorum_size();
+    let reach = t!("Proposals reach {count} of the {all} acceptors and need {needed}.", count, all, needed);
+    (reach, Some(Margin { crashes: count - needed, among }))
 }
 
 fn obstacle(world: &World, outlook: &Outlook) -> String {
@@ -118,7 +114,7 @@ fn obstacle(world: &World, outlook: &Outlook) -> String {
     let count = working_acceptors(world).count() as u64;
     let (able, unable): (Vec<_>, Vec<_>) = proposers(world).partition(|node| outlook.served.contains(*node));
     let cut_off: Vec<_> = outlook.unserved.iter().filter(|node| !has_quorum(world, *node)).collect();
-    let reason = if count == 0 {
+    if count == 0 {
         t!("No acceptor is working.").to_owned()
     } else if count < needed {
         tn!(
@@ -138,11 +134,7 @@ fn obstacle(world: &World, outlook: &Outlook) -> String {
         t!("{learners} won't learn the value.", learners = world.in_words(outlook.unserved.iter()))
     } else {
         t!("Too few replies reach {proposers} before the timeout.", proposers = world.in_words(unable))
-    };
-    if able.is_empty() {
-        return reason;
     }
-    format!("{} {reason}", t!("Proposals from {proposers} still succeed.", proposers = world.in_words(able)))
 }
 
 fn is_improved(before: &Outlook, after: &World) -> bool {

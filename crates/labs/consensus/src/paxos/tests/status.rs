@@ -76,11 +76,12 @@ fn the_value_stays_chosen_while_a_cut_off_proposer_tries_in_vain() {
     apply(world, &cut(&[&[0, 1].map(NodeId), &[2, 3, 4, 5, 6].map(NodeId)]));
     assert_status(world, Finished, "debit 500 stays chosen. The next proposal will test that.");
     work_for(world, 100 * MS);
-    assert_status(world, Blocked, "New proposals fail. debit 500 stays chosen.");
+    assert_status(world, Blocked, "debit 500 stays chosen, but new proposals fail.");
     assert_status(world, Blocked, "No proposer can reach a majority of the acceptors. Heal the network.");
     apply(world, &heal());
+    assert_status(world, Finished, "As a test, P1 tries credit 401.");
     work_for(world, 20_000 * MS);
-    assert_status(world, Finished, "debit 500 is chosen for good.");
+    assert_status(world, Finished, "debit 500 stays chosen: new proposals adopt it.");
     assert_eq!((world.next_event_time(), world.violation_count()), (None, 0));
 }
 
@@ -88,7 +89,7 @@ fn the_value_stays_chosen_while_a_cut_off_proposer_tries_in_vain() {
 fn proposals_need_a_majority_of_the_acceptors() {
     let world = &mut *after_scene(&FACTORY, &ABOUT, "debit");
     for (input, state, words) in [
-        (kill(NodeId(2)), Finished, "one acceptor fewer"),
+        (kill(NodeId(2)), Finished, "2 of the 3 acceptors and need 2"),
         (kill(NodeId(3)), Blocked, "Restart A1."),
         (restart(NodeId(2)), Finished, "2 of the 3 acceptors"),
         (Input::Wipe(NodeId(3)), Finished, "might not stay chosen"),
@@ -102,5 +103,5 @@ fn proposals_need_a_majority_of_the_acceptors() {
 #[test]
 fn a_duel_is_blocked_until_a_proposer_gives_way() {
     assert_status(&*after_scene(&FACTORY, &ABOUT, "duel"), Blocked, "Tell P2 to give way.");
-    assert_status(&*after_scene(&FACTORY, &ABOUT, "one-gives-way"), Finished, "for good");
+    assert_status(&*after_scene(&FACTORY, &ABOUT, "one-gives-way"), Finished, "stays chosen");
 }
