@@ -3,7 +3,7 @@
 
 use super::card::CardDrawing;
 use super::geometry::{Point, Rect, nearest_place};
-use super::layout::{Detail, Layout};
+use super::layout::{Detail, Layout, Spot};
 use super::shape::{Align, Shapes, hue};
 use super::text::Font;
 use netsplit_engine::player::Player;
@@ -54,11 +54,32 @@ impl<'a> ClockRows<'a> {
         ClockRows { player, layout, entries, entry_width, is_crowd: servers > ROWS_MAX }
     }
 
+    fn width(&self, spot: &Spot) -> f64 {
+        let count = self.entries as f64;
+        (spot.room.width - 16.0).min(count * ROOMY_ENTRY).max(count * self.entry_width)
+    }
+
+    /// Returns the area of the lanes, if a card's row belongs there.
+    fn lanes_for(&self, spot: &Spot) -> Option<Rect> {
+        // Between the small cards at the heads of lanes, a row could belong to either neighbour.
+        let is_cramped =
+            self.entries as f64 * ROOMY_ENTRY > spot.body.width || self.layout.detail == Detail::Header;
+        self.layout.lanes().filter(|lanes| {
+            is_cramped && lanes.at.x >= spot.body.right() && lanes.width > 3.0 * self.width(spot)
+        })
+    }
+
+    /// Returns the room that the rows take at the start of the lanes, in px.
+    pub fn lane_margin(&self) -> f64 {
+        let spots = self.layout.spots.iter().filter(|spot| !self.is_crowd && self.lanes_for(spot).is_some());
+        spots.map(|spot| self.width(spot) + INSET).fold(0.0, f64::max)
+    }
+
     /// Draws a node's row where it covers nothing that is `taken`. Returns that place, if there is one.
     pub fn draw(&self, out: &mut Shapes, node: NodeId, taken: &[Rect]) -> Option<Rect> {
         let has_row = node.index() < self.entries && self.layout.detail < Detail::Dot;
-        let (spot, count) = (self.layout.spot(node).filter(|_| has_row)?, self.entries as f64);
-        let width = (spot.room.width - 16.0).min(count * ROOMY_ENTRY).max(count * self.entry_width);
+        let spot = self.layout.spot(node).filter(|_| has_row)?;
+        let width = self.width(spot);
         let place = |top: f64| {
             Rect::new(spot.middle().x - width / 2.0, top, width, HEIGHT).pushed_inside(self.layout.size, 0.0)
         };
@@ -66,13 +87,7 @@ impl<'a> ClockRows<'a> {
         let inset = if spot.body.height < 2.0 * HEIGHT { 2.0 } else { INSET };
         let edges =
             [spot.port.bottom() - inset, spot.room.bottom(), spot.port.at.y + 2.0 - HEIGHT].map(place);
-        // Between the small cards at the heads of lanes, a row could belong to either neighbour.
-        let is_cramped = count * ROOMY_ENTRY > spot.body.width || self.layout.detail == Detail::Header;
-        let lanes = self
-            .layout
-            .lanes()
-            .filter(|lanes| is_cramped && lanes.at.x >= spot.body.right() && lanes.width > 3.0 * width);
-        let on_lane = lanes.map(|lanes| {
+        let on_lane = self.lanes_for(spot).map(|lanes| {
             [0.5, 0.0, 1.0].map(|rise| Rect::new(lanes.at.x, spot.middle().y - rise * HEIGHT, width, HEIGHT))
         });
         let is_free = |place: &Rect| width <= self.layout.size.0 && !place.inflated(-0.5).overlaps_any(taken);

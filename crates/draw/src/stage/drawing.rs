@@ -195,7 +195,9 @@ fn draw_backdrop(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
         FigureContext { player, picture, layout, cards: &out.cards, cuts: stage.cuts },
     );
     let chosen = stage.attention.node.or(light.pointed.first().copied());
-    if let Some(steps) = sequence::Steps::new(player, picture, layout, chosen) {
+    let margin =
+        if light.vector_clocks { ClockRows::new(player, picture, layout).lane_margin() } else { 0.0 };
+    if let Some(steps) = sequence::Steps::new(player, picture, layout, chosen, margin) {
         out.solids.extend(sequence::draw(&mut out.backdrop, &steps, layout, &stage.cuts.lines));
         // The bands would hide the rings' labels.
         groups::rings(&mut out.backdrop, &light.rings, layout);

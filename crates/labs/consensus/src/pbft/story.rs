@@ -6,7 +6,7 @@ netsplit_sim::story! {
     ACCEPTED "pbft.accepted" "{0} accepts the result of {2}. Matching replies: {1}." => "client answered" => "request completed";
     READ "pbft.read" "{0} reads {2} = {3}. Matching replies: {1}." => "client answered" => "request completed";
     OUTVOTED "pbft.outvoted" "{1} sent {0} a different result, but was outvoted by {2} matching replies." => "lie outvoted";
-    RELAYS "pbft.relays" "{0} forwards {1} to the primary, {2}.";
+    RELAYS "pbft.relays" "{0} is only a backup, so it forwards {1} to the primary, {2}.";
     ASSIGNS "pbft.assigns" "{0} assigns sequence number {2} to {1}.";
     ASSIGNS_TWICE "pbft.assigns-twice" "{0} assigns sequence number {2} again, this time to {1}." => "number given twice" => "number used twice";
     AGREES "pbft.agrees" "{0} also votes for {2}, but tells only {1}.";

@@ -23,6 +23,8 @@ use steps::{Content, Step};
 const LABEL_PLACES: [f64; 5] = [0.5, 0.35, 0.65, 0.22, 0.78];
 /// How far a lost message's cross is moved off a lane, in px.
 const LANE_CLEARANCE: f64 = 20.0;
+/// Marks where the name of a band can break.
+const SOFT_HYPHEN: char = '\u{ad}';
 
 /// Words on the diagram, which lie above its lines and never cover each other.
 struct Words<'a> {
@@ -76,9 +78,10 @@ pub fn draw(out: &mut Shapes, steps: &Steps, layout: &Layout, cuts: &[CutLine]) 
     cut::draw(&mut lines, steps);
     // The newest steps get the first choice of room for their words.
     for (nth, step) in steps.all.iter().enumerate().rev() {
+        let shows_all = steps.bypasses_inbox(nth);
         for (_, sent) in step.messages() {
             if let Some(route) = steps.route_in(nth, sent) {
-                message(&mut lines, &mut words, steps, sent, &route, cuts);
+                message(&mut lines, &mut words, steps, sent, &route, cuts, shows_all);
             }
         }
         remark(&mut words, steps, step);
@@ -134,21 +137,19 @@ fn bands(out: &mut Shapes, words: &mut Words, steps: &Steps) {
         // On narrow bands, bold names would run into each other.
         let font = if step.span.1 - step.span.0 < 64.0 { Font::Small } else { Font::SmallBold };
         let fits = |line: &String| font.width(line) <= area.width + 1.0;
-        let in_full = match step.burst_size() {
-            _ if steps.is_resent(nth) => Some(t!("{phase}, resent", phase = name)),
-            1 => None,
-            count => Some(format!("{name} ×{count}")),
-        };
-        let mut lines = vec![in_full.filter(fits).unwrap_or_else(|| name.to_owned())];
+        let unbroken = name.replace(SOFT_HYPHEN, "");
+        let in_full = steps.is_resent(nth).then(|| t!("{phase}, resent", phase = unbroken.as_str()));
+        let mut lines = vec![in_full.filter(fits).unwrap_or(unbroken)];
         if !fits(&lines[0]) {
-            lines = name.split_inclusive('-').map(str::to_owned).collect();
+            lines = name.replace(SOFT_HYPHEN, "-").split_inclusive('-').map(str::to_owned).collect();
         }
         let room = Rect { height: top - 2.0 - area.at.y, ..area };
         if lines.iter().all(fits) && Font::SmallBold.height() * lines.len() as f64 <= room.height {
             out.lines(&lines, room.middle(), font, ("", ""));
             words.taken.push(room);
         }
-        let caption = steps.inbox(first).map_or("", |inbox| &inbox.caption);
+        let caption =
+            steps.inbox(first).filter(|_| !steps.bypasses_inbox(nth)).map_or("", |inbox| &inbox.caption);
         match captions.last_mut().filter(|(other, _)| *other == caption) {
             Some((_, shared)) => *shared = shared.union(area),
             None => captions.push((caption, area)),
@@ -186,6 +187,7 @@ fn message(
     sent: &MessageRecord,
     route: &Route,
     cuts: &[CutLine],
+    shows_all: bool,
 ) {
     let (time, events) = (steps.player.playhead_time_us(), steps.player.current_instant().events);
     let (phase, inbox) = (steps.phase(sent), steps.inbox(sent));
@@ -197,10 +199,10 @@ fn message(
     let end = if is_flying || is_lost { reached } else { route.at(1.0) };
     let has_arrived = !is_flying && !is_lost;
     if inbox.is_some_and(|inbox| inbox.node != sent.name.to) {
-        // Messages to other nodes appear only if the reader has to deliver them, or has dropped them.
+        // Messages to other nodes usually appear only if the reader has to deliver them, or has dropped them.
         let is_by_hand =
             sent.fate == DeliveryStatus::Lost(LossReason::Dropped) || is_flying && sent.is_held();
-        if !is_by_hand {
+        if !is_by_hand && !shows_all {
             return;
         }
         out.line(from, end, ("transfer aside", tone_or_grey(tone)));

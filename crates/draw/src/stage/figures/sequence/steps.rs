@@ -48,22 +48,30 @@ impl<'a> Step<'a> {
     pub fn messages(&self) -> &[(u64, &'a MessageRecord)] {
         if let Content::Messages(_, messages) = &self.content { messages } else { &[] }
     }
-
-    /// Returns how many messages share the step's first arrow.
-    pub fn burst_size(&self) -> usize {
-        let messages = self.messages();
-        messages.iter().filter(|(_, other)| is_same_way(other, messages[0].1)).count()
-    }
 }
 
 fn is_same_way(a: &MessageRecord, b: &MessageRecord) -> bool {
     (a.name.from, a.name.to, a.name.copy) == (b.name.from, b.name.to, b.name.copy)
 }
 
+/// Returns the first inbox's node among those that partitions cut off from the fewest voters.
+fn best_connected(player: &Player, diagram: &SequenceDiagram) -> Option<NodeId> {
+    let (frame, phase) = (player.frame(), diagram.phases.iter().find(|phase| !phase.inboxes.is_empty())?);
+    let nodes = || {
+        phase
+            .inboxes
+            .iter()
+            .map(|inbox| inbox.node)
+            .filter(|node| frame.nodes[node.index()].health != Health::Crashed)
+    };
+    nodes()
+        .min_by_key(|to| nodes().filter(|from| frame.cuts.iter().any(|cut| cut.blocks(*from, *to))).count())
+}
+
 pub struct Steps<'a> {
     pub player: &'a Player,
     pub diagram: &'a SequenceDiagram,
-    /// The node that the reader or a lesson points at.
+    /// The node that the reader or a lesson points at, or else the best connected one.
     chosen: Option<NodeId>,
     pub lanes: Lifelines,
     /// Oldest first. The oldest ones can lie before the start of the lanes.
@@ -71,18 +79,27 @@ pub struct Steps<'a> {
 }
 
 impl<'a> Steps<'a> {
-    /// Plans the picture's sequence diagram, if it has one on the stage.
+    /// Plans the picture's sequence diagram, if it has one on the stage. Bands leave `margin` px free
+    /// at the start of the lanes.
     pub fn new(
         player: &'a Player,
         picture: &'a Picture,
         layout: &Layout,
         chosen: Option<NodeId>,
+        margin: f64,
     ) -> Option<Self> {
         let (diagram, rect) = picture.figures.iter().zip(&layout.figures).find_map(|pair| match pair {
             (Figure::Sequence(diagram), Some(rect)) => Some((diagram, rect)),
             _ => None,
         })?;
-        let lanes = Lifelines::from_cards(layout, *rect, player.node_names().len(), &|_| true);
+        let mut lanes = Lifelines::from_cards(layout, *rect, player.node_names().len(), &|_| true);
+        if !diagram.phases.is_empty() {
+            lanes.span.0 += margin;
+        }
+        let has_inbox = |node: &NodeId| {
+            diagram.phases.iter().flat_map(|phase| &phase.inboxes).any(|inbox| inbox.node == *node)
+        };
+        let chosen = chosen.filter(has_inbox).or_else(|| best_connected(player, diagram));
         let mut steps = Steps { player, diagram, chosen, lanes, all: Vec::new() };
         steps.read_trace();
         steps.drop_setup();
@@ -174,6 +191,13 @@ impl<'a> Steps<'a> {
             self.player.trace().message_received_by(sent.sent_by).is_some_and(|cause| cause.style.routine)
                 && earlier.any(|(_, other)| other.label == sent.label)
         })
+    }
+
+    /// Whether a past band has nothing for the inbox that is shown. It shows the other votes, or it would be empty.
+    pub fn bypasses_inbox(&self, step: usize) -> bool {
+        let is_aside =
+            |sent: &MessageRecord| self.inbox(sent).is_some_and(|inbox| inbox.node != sent.name.to);
+        step + 1 < self.all.len() && self.all[step].messages().iter().all(|(_, sent)| is_aside(sent))
     }
 
     fn drop_setup(&mut self) {

@@ -6,11 +6,29 @@ use crate::pbft::{Kind, Pbft, Signed};
 use netsplit_kit::forecast::served_clients;
 use netsplit_kit::quorum::Tally;
 use netsplit_kit::script::run_command;
-use netsplit_sim::{ByzantineFault, Micros, NodeId, NodeSet, Sim};
+use netsplit_sim::{ByzantineFault, MS, Micros, NodeId, NodeSet, Sim};
+
+/// A request takes five message delays, and is overdue after this many.
+const OVERDUE_DELAYS: u64 = 8;
 
 /// Returns the clients that are running.
 pub fn clients(world: &World) -> impl Iterator<Item = NodeId> {
     world.ids().filter(|node| world.node(*node).kind == Kind::Client && world.is_up(*node))
+}
+
+/// Returns the replica that a client takes for the primary, while the client waits for a result.
+pub fn presumed_primary(world: &World, client: NodeId) -> Option<NodeId> {
+    let Some(Pbft::Client(client)) = world.node(client).state else { return None };
+    client.requests.outstanding().map(|_| client.memory.primary.unwrap_or(NodeId(0)))
+}
+
+/// Whether a client's request is overdue, or went to a replica that is out of its reach.
+pub fn is_held_up(world: &World, client: NodeId) -> bool {
+    let usual = (OVERDUE_DELAYS * world.network.config.delay_max).max(100 * MS);
+    presumed_primary(world, client).is_some_and(|asked| {
+        !Group::around(world, client).members.contains(asked)
+            || world.latest_operation(client).is_some_and(|request| world.now > request.invoked + usual)
+    })
 }
 
 pub fn replicas_where(world: &World, is_wanted: impl Fn(NodeId) -> bool) -> Tally {

@@ -83,8 +83,8 @@ fn phases(world: &World, replicas: &[NodeId]) -> Vec<PhaseBand> {
     let (first, others): (Vec<NodeId>, Vec<NodeId>) = replicas.iter().copied().partition(is_honest_backup);
     let band = |kind: &'static str| PhaseBand {
         kind,
-        // The hyphen lets the longest name break on a narrow band.
-        name: if kind == "CHECKPOINT" { "check-point".to_owned() } else { kind.to_ascii_lowercase() },
+        // The soft hyphen lets the longest name break on a narrow band.
+        name: if kind == "CHECKPOINT" { "check\u{ad}point".to_owned() } else { kind.to_ascii_lowercase() },
         marked: Some((Tone::Byzantine, t!("lie").to_owned())),
         ..PhaseBand::default()
     };

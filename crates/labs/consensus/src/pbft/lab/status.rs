@@ -1,7 +1,9 @@
 //! PBFT's status: which replicas are faulty, and whether the others make a quorum.
 
 use super::live::World;
-use super::outlook::{Group, clients, has_fault, is_honest, is_working, replicas_where, served};
+use super::outlook::{
+    Group, clients, has_fault, is_held_up, is_honest, is_working, presumed_primary, replicas_where, served,
+};
 use crate::pbft::byzantine::SLOW;
 use netsplit_kit::quorum::Tally;
 use netsplit_kit::remedy::{Remedy, after, find_remedy};
@@ -18,7 +20,7 @@ pub fn status(world: &World) -> Status {
         None if group.has_quorum(world) => recovering(world, group),
         _ if !unserved.is_empty() => partial(world, &served, &unserved),
         Some(primary) if has_fault(world, primary, &SLOW) => slow(world, primary),
-        _ => available(world, group),
+        _ => delayed(world, group).unwrap_or_else(|| available(world, group)),
     };
     if is_blocked || status.state == ServiceState::Partial && !unserved.is_empty() {
         let remedy = remedy(world, &|after| {
@@ -71,23 +73,60 @@ fn available(world: &World, group: Group) -> Status {
         let detail = sentences([faults, luck.to_owned()]);
         return Status::new(ServiceState::Working, t!("Available, but not guaranteed."), detail);
     }
-    let quorum =
-        t!("A quorum needs {needed}, and {count} honest replicas can reach each other.", count, needed);
     let is_clear = group.is_sure_to_progress(world)
         && clients(world).all(|client| Group::around(world, client) == group)
         && world.network.cuts.iter().all(|cut| !cut.one_way);
     // A liar that votes correctly might carry the service through one crash more than PBFT guarantees.
     let (crashes, is_exact) = (count - needed, is_clear && group.voters == group.honest);
     let reserve = match crashes {
-        _ if !is_clear => String::new(),
-        0 if is_exact => t!("If one of them crashes, the service stops.").to_owned(),
-        0 => t!("If one of them crashes, the service might stop.").to_owned(),
-        _ => tn!(crashes, "They can survive {n} crash.", "They can survive {n} crashes."),
+        _ if !is_clear => {
+            t!("A quorum needs {needed}, and {count} honest replicas can reach each other.", count, needed)
+        }
+        0 if is_exact => {
+            t!("A quorum needs all {count} remaining replicas, so it can't spare another.", count)
+        }
+        0 => t!("A quorum needs {count}, so the service might stop if an honest replica crashes.", count),
+        _ => tn!(
+            crashes,
+            "A quorum needs {needed} replicas, so the service can survive {n} more crash.",
+            "A quorum needs {needed} replicas, so the service can survive {n} more crashes.",
+            needed
+        ),
     };
+    let reserve = detour(world, group).unwrap_or(reserve);
     Status {
         margin: is_exact.then(|| Margin { crashes, among: group.honest.iter().collect() }),
-        ..Status::new(ServiceState::Working, t!("Available."), sentences([faults, quorum, reserve]))
+        ..Status::new(ServiceState::Working, t!("Available."), sentences([faults, reserve]))
     }
+}
+
+/// Explains why a request has gone to a backup.
+fn detour(world: &World, group: Group) -> Option<String> {
+    let primary = group.primary(world)?;
+    clients(world).find_map(|client| {
+        let replica = world.title(presumed_primary(world, client).filter(|it| *it != primary)?);
+        Some(t!(
+            "{client} still thinks that {replica} is the primary.",
+            client = world.title(client),
+            replica
+        ))
+    })
+}
+
+/// The service hasn't recovered until the clients that were held up have their results.
+fn delayed(world: &World, group: Group) -> Option<Status> {
+    let waiting: NodeSet = clients(world).filter(|client| is_held_up(world, *client)).collect();
+    if waiting.is_empty() {
+        return None;
+    }
+    let wait = tn!(
+        waiting.len() as u64,
+        "{clients} is still waiting, but enough replicas can vote to serve it.",
+        "{clients} are still waiting, but enough replicas can vote to serve them.",
+        clients = world.in_words(waiting.iter())
+    );
+    let faults = faults(world, group, Tally::first(world.config.replicas()).except(group.members));
+    Some(Status::new(ServiceState::Recovering, t!("Recovering."), sentences([faults, wait])))
 }
 
 fn slow(world: &World, primary: NodeId) -> Status {
@@ -108,8 +147,7 @@ fn recovering(world: &World, group: Group) -> Status {
 
 fn backed_off() -> Status {
     let detail =
-        t!("A quorum is connected, so service will resume. That might take a while: each failed view \
-         doubles the timeout.");
+        t!("Service will resume, but that might take a while: each failed view has doubled the timeout.");
     Status::new(ServiceState::Recovering, t!("Recovering."), detail)
 }
 
@@ -132,7 +170,7 @@ fn obstacle(world: &World, group: Group) -> String {
     let reason = if group.members.count() == 0 {
         return t!("No replica is working.").to_owned();
     } else if count < needed {
-        t!("As a result, a request can get {count} of the {needed} matching votes it needs.", count, needed)
+        t!("A request can get {count} of the {needed} matching votes it needs.", count, needed)
     } else if !can_serve(world) {
         t!("The primary needs to be replaced, but view changes are turned off.").to_owned()
     } else if clients(world).all(|client| !Group::around(world, client).has_quorum(world)) {
@@ -173,9 +211,9 @@ fn side_note(world: &World, nodes: NodeSet) -> SideNote {
     let text = if group.members.count() == 0 {
         t!("no working replica").to_owned()
     } else if is_working {
-        t!("{count} valid votes: a quorum", count)
+        t!("{count} usable replicas: a quorum", count)
     } else {
-        tn!(count, "{n} valid vote, needs {needed}", "{n} valid votes, needs {needed}", needed)
+        tn!(count, "{n} usable replica, needs {needed}", "{n} usable replicas, needs {needed}", needed)
     };
     SideNote { nodes, text, is_working }
 }

@@ -62,7 +62,7 @@ fn the_status_is_true_with_every_kind_of_liar() {
 #[test]
 fn a_crash_and_a_liar_are_one_fault_too_many() {
     let world = &mut *opening();
-    assert_status(world, Working, "If one of them crashes, the service stops.");
+    assert_status(world, Working, "it can't spare another.");
     apply(world, &kill(R0));
     let requests = world.client_operations().len();
     for _ in 0..10 {
@@ -71,6 +71,7 @@ fn a_crash_and_a_liar_are_one_fault_too_many() {
     }
     assert!(world.client_operations().len() <= requests + 1);
     apply(world, &restart(R0));
+    assert_eq!(world.status().map(|status| status.state), Some(Recovering));
     work_for(world, 20_000 * MS);
     assert_status(world, Working, "Replica 3 is Byzantine.");
     assert!(world.client_operations().len() > requests + 50);
@@ -92,7 +93,7 @@ fn a_slow_recovery_from_a_long_outage_is_no_violation() {
 fn a_crashed_liar_counts_once() {
     let world = &mut *opening();
     apply(world, &kill(R3));
-    assert_status(world, Working, "Replica 3 is out of action. A quorum needs 3, and 3 honest replicas");
+    assert_status(world, Working, "Replica 3 is out of action. A quorum needs all 3 remaining replicas");
 }
 
 #[test]
