@@ -197,7 +197,12 @@ impl Epidemic {
             report.add_story_line(sentence.fill_placeholders([total.into(), cycle.into()]));
         }
         if before.infective > 0 && infective == 0 && config.rumours() {
-            let residue = marked(format_decimal(i64::from(susceptible * 1_000 / total.max(1)), 1));
+            if susceptible == 0 && total > 0 {
+                report.add_story_line(story::ENDS.fill_placeholders([cycle.into()]));
+                return;
+            }
+            let residue =
+                marked(format_decimal(i64::from((susceptible * 1_000 + total / 2) / total.max(1)), 1));
             report.add_story_line(story::DIES_OUT.fill_placeholders([
                 cycle.into(),
                 susceptible.into(),

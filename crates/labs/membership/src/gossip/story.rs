@@ -13,7 +13,8 @@ netsplit_sim::story! {
         "{0} loses interest in the rumour. It gets no feedback, so it can't tell whether its partners \
          already knew it.";
     ALL_KNOW "gossip.all-know" "{1} cycles after the update was made, all {0} running nodes have it." => "everybody knows" => "all nodes know";
-    DIES_OUT "gossip.dies-out" "The rumour dies out after {0} cycles. {1} of {2} running nodes haven't heard it: a residue of {3}%." => "rumour died out";
+    DIES_OUT "gossip.dies-out" "The rumour dies out after {0} cycles. Its residue is {3}%: it missed {1} of {2} running nodes." => "rumour died out";
+    ENDS "gossip.ends" "The rumour dies out after {0} cycles, and every running node has heard it." => "rumour died out";
     DELETES "gossip.deletes" "{0} deletes the item and starts spreading a death certificate in its place." => "item deleted";
     ERASES "gossip.erases" "{0} erases its copy of the item and keeps no record of the deletion." => "copy erased";
     NOTHING_TO_ERASE "gossip.nothing-to-erase" "{0} has no copy of the item to erase.";

@@ -39,8 +39,11 @@ pub fn needs_new_update(world: &World, reach: &Reach) -> bool {
     let can_spread = !reach.waiting.is_empty()
         || config.rumours() && epidemic.counts.infective > 0
         || config.anti_entropy() && !reach.missed.is_empty();
-    // A new update would hide whether a deleted item comes back.
-    is_change_untried(world) && !can_spread && !has_expired(world) && origin(world).is_some()
+    // A new update would hide that the old one is stranded, or make a repair look like the cure.
+    let is_stranded = reach.informed.is_empty() || !reach.missed.is_empty() && world.network.cuts.is_empty();
+    let is_settled = !can_spread && (epidemic.update.is_none() || !is_stranded);
+    // It would also hide whether a deleted item comes back.
+    is_change_untried(world) && is_settled && !has_expired(world) && origin(world).is_some()
 }
 
 /// An update that has spread since the latest change has already shown what the change does.

@@ -3,10 +3,10 @@
 use crate::gossip::epidemic::{Counts, pittel};
 use crate::gossip::{Gossip, Message, Update};
 use netsplit_sim::{
-    Block, Card, CardForm, Figure, Health, Icon, NodeId, Payload, PayloadContent, Picture, PictureContext,
-    Plot, PlotAxis, PlotCurve, Tone,
+    Block, Card, CardForm, Figure, Health, Icon, NodeId, Note, Payload, PayloadContent, Picture,
+    PictureContext, Plot, PlotAxis, PlotCurve, Tone,
 };
-use netsplit_text::t;
+use netsplit_text::{t, tn};
 
 type World<'a> = PictureContext<'a, Gossip>;
 
@@ -56,7 +56,7 @@ fn disc(world: &World, node: NodeId, card: Card) -> Card {
     let (hue, remark) = match card.tone {
         None => (None, held.as_str()),
         Some(Tone::Lead) => (Some(2), held.as_str()),
-        Some(Tone::Good) => (Some(4), t!("removed")),
+        Some(Tone::Good) => (Some(4), held.as_str()),
         Some(Tone::Bad) => (Some(5), t!("deleted")),
         Some(_) => (Some(1), held.as_str()),
     };
@@ -83,7 +83,7 @@ fn plot(world: &World) -> Plot {
         curve(t!("susceptible"), None, |counts| counts.susceptible),
     ];
     if has_rumours && epidemic.counts.removed > 0 {
-        curves.push(curve(t!("removed"), Some(Tone::Good), |counts| counts.removed));
+        curves.push(curve(t!("removed (quiet)"), Some(Tone::Good), |counts| counts.removed));
     }
     let all = epidemic.counts.total();
     let reached = all - epidemic.counts.susceptible;
@@ -102,8 +102,9 @@ fn plot(world: &World) -> Plot {
     Plot {
         title,
         x: PlotAxis::Range { name: t!("{end} cycles", end), start: 0.0, end: end.into() },
-        y: (0.0, world.config.nodes as f64),
-        levels: Vec::new(),
+        // The level's label needs room above it.
+        y: (0.0, 1.1 * world.config.nodes as f64),
+        levels: vec![(all.into(), Note::new(tn!(u64::from(all), "{all} node", "{all} nodes", all)))],
         curves,
         events: (Vec::new(), String::new()),
     }

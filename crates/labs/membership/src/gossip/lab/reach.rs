@@ -20,6 +20,8 @@ pub struct Reach {
     pub missed: Vec<NodeId>,
     /// See [`netsplit_sim::Network::sides`].
     pub sides: Vec<NodeSet>,
+    /// Whether a live rumour might cross a one-way cut to nodes that anti-entropy can't reach.
+    pub depends_on_luck: bool,
 }
 
 pub fn has_update(world: &World, node: NodeId) -> bool {
@@ -49,9 +51,21 @@ pub fn has_expired(world: &World) -> bool {
 
 impl Reach {
     pub fn of(world: &World) -> Self {
-        let reach = Reach::from_sources(world, &|node| is_spreader(world, node));
-        if reach.missed.is_empty() || world.nodes.len() > SWARM_THRESHOLD {
+        let config = world.config;
+        // Only a pushed rumour needs no message in the other direction. Anti-entropy always does.
+        let pushes_rumours = config.rumours() && config.pushes();
+        let needs_reply = !pushes_rumours || config.anti_entropy();
+        let spreads = |node| is_spreader(world, node);
+        let reach = Reach::from_sources(world, needs_reply, &spreads);
+        if reach.missed.is_empty() {
             return reach;
+        }
+        let rumour_goes_further = pushes_rumours
+            && needs_reply
+            && Reach::from_sources(world, false, &spreads).missed.len() < reach.missed.len();
+        let is_open = |world: &World| rumour_goes_further && world.monitors.epidemic.counts.infective > 0;
+        if world.nodes.len() > SWARM_THRESHOLD {
+            return Reach { depends_on_luck: is_open(world), ..reach };
         }
         // A message in flight can outlive its sender, or its sender's interest.
         let mut future = world.future();
@@ -61,16 +75,16 @@ impl Reach {
             |_| false,
         );
         let soon = future.live_context();
-        Reach::from_sources(world, &|node| {
-            is_spreader(world, node) || has_update(&soon, node) && !has_update(world, node)
-        })
+        let will_spread = |node| spreads(node) || has_update(&soon, node) && !has_update(world, node);
+        Reach {
+            depends_on_luck: is_open(world) || is_open(&soon),
+            ..Reach::from_sources(world, needs_reply, &will_spread)
+        }
     }
 
-    fn from_sources(world: &World, is_source: &dyn Fn(NodeId) -> bool) -> Self {
+    fn from_sources(world: &World, needs_reply: bool, is_source: &dyn Fn(NodeId) -> bool) -> Self {
         let (config, mut reach) = (world.config, Reach { sides: world.sides(), ..Reach::default() });
         let is_picked = |node: NodeId| config.choose_all || u64::from(node.0) + 1 < config.nodes;
-        // Only a pushed rumour needs no message in the other direction.
-        let needs_reply = !(config.rumours() && config.pushes());
         let is_blocked =
             |from, to| world.network.blocks(from, to) || needs_reply && world.network.blocks(to, from);
         let member = |side: &NodeSet, is_wanted: &dyn Fn(NodeId) -> bool| {

@@ -4,7 +4,7 @@ use super::live::{World, needs_new_update, new_update};
 use super::reach::{Reach, has_expired, has_update, is_all_lost, is_spreader};
 use crate::gossip::{FIRST, param};
 use netsplit_kit::script::set;
-use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering, Working};
+use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering, Unknown, Working};
 use netsplit_sim::{Health, Input, NodeId, NodeSet, SWARM_THRESHOLD, SideNote, Status, network_param};
 use netsplit_text::t;
 
@@ -22,6 +22,14 @@ pub fn status(world: &World) -> Status {
             );
         }
         () if has_expired(world) => return expired(world),
+        () if reach.depends_on_luck => repair_network(
+            world,
+            Status::new(
+                Unknown,
+                t!("Update #{number} might not reach every node.", number = number(world)),
+                t!("A rumour can cross a one-way cut, but anti-entropy can't."),
+            ),
+        ),
         () if reach.missed.is_empty() && reach.waiting.is_empty() => complete(world, &reach),
         () if reach.missed.is_empty() => spreading(world),
         () if !reach.waiting.is_empty() || reach.informed.iter().any(|node| is_spreader(world, *node)) => {
@@ -36,11 +44,7 @@ pub fn status(world: &World) -> Status {
     }
     let number = number(world);
     if needs_new_update(world, &reach) {
-        status = advise(
-            status,
-            &t!("Next, update #{next} will replace #{number}.", next = number + 1, number),
-            [],
-        );
+        status = advise(status, &t!("Next, the lab makes update #{next}.", next = number + 1), []);
     }
     let (count, all) = (reach.informed.len(), reach.running());
     Status {
@@ -136,12 +140,16 @@ fn spreading(world: &World) -> Status {
             t!("Anti-entropy guarantees that every running node eventually gets the update.")
         }
         () if u64::from(counts.total()) < config.nodes => {
-            t!("Calls to crashed nodes are wasted. The rumour can still reach all the others, unless it \
-             dies out first.")
+            t!("Calls to crashed nodes are wasted, and the rumour might die out early.")
         }
         () => t!("The rumour can reach every running node, but it might die out first."),
     };
-    Status::new(Working, t!("Spreading update #{number}.", number = number(world)), detail)
+    let node = world.title(world.monitors.epidemic.update.map_or(FIRST, |update| update.origin));
+    Status::new(
+        Working,
+        t!("Spreading update #{number}, newly made at {node}.", number = number(world), node),
+        detail,
+    )
 }
 
 /// The update is being passed on, but can't reach every node.
@@ -181,7 +189,7 @@ fn stopped(world: &World, reach: &Reach) -> Status {
         return revive(world, node, repair_network(world, status));
     }
     let residue = t!(
-        "It missed {count} of the {all} running nodes, which can't catch up without anti-entropy.",
+        "It missed {count} of the {all} running nodes.",
         count = reach.missed.len(),
         all = reach.running()
     );
@@ -191,13 +199,16 @@ fn stopped(world: &World, reach: &Reach) -> Status {
             t!("Update #{number} has stopped spreading.", number = number(world)),
             t!("No running node has it."),
         ),
-        // Even without faults, a rumour usually leaves a residue.
         _ => Status::new(
-            if world.network.cuts.is_empty() { Finished } else { state },
+            state,
             t!("The rumour of update #{number} has died out.", number = number(world)),
             residue,
         ),
     };
+    if state == Partial && world.last_change_at.is_none() && !is_all_lost(world) {
+        let usual = t!("Without anti-entropy, such a residue is normal.");
+        return advise(Status { state: Finished, ..status }, usual, []);
+    }
     advise(repair_network(world, status), t!("Make a new update."), new_update(world))
 }
 

@@ -129,7 +129,7 @@ fn epidemic(epidemic: &Epidemic, config: &Config) -> Panel {
 fn measures(epidemic: &Epidemic) -> Vec<(&'static str, Value)> {
     let total = u64::from(epidemic.counts.total()).max(1);
     let share = |part: u64, whole: u64, scale: u64, places| {
-        Value::Text(marked(format_decimal((part * scale / whole.max(1)) as i64, places)))
+        Value::Text(marked(format_decimal(((part * scale + whole / 2) / whole.max(1)) as i64, places)))
     };
     let (reached, cycles) = (u64::from(epidemic.reached.0), epidemic.reached.1);
     vec![

@@ -50,7 +50,10 @@ fn the_status_agrees_with_how_far_the_update_gets() {
         judge,
         states: &[Working, Partial, Finished],
     };
-    TRIAL.check();
+    TRIAL.check_allowing_unknown(|world| {
+        world.setting("spread") == Some(param::spread.is(Spread::Both).value)
+            && world.frame().cuts.iter().any(|cut| cut.one_way)
+    });
 }
 
 #[test]
@@ -59,7 +62,7 @@ fn a_fault_leaves_the_old_update_alone_and_is_followed_by_one_new_update() {
     assert!(world.ongoing_work().is_empty());
     let nodes: Vec<_> = (0..16).map(NodeId).collect();
     apply(world, &cut(&[&nodes[..8], &nodes[8..]]));
-    assert_status(world, Finished, "doesn't change that. Next, update #2 will replace #1.");
+    assert_status(world, Finished, "doesn't change that. Next, the lab makes update #2.");
     work_for(world, 3_000 * MS);
     assert_status(world, Partial, "8 of the 16");
     assert!(world.ongoing_work().is_empty());
@@ -79,6 +82,9 @@ fn no_new_update_replaces_one_that_a_partition_holds_up() {
     apply(world, &cut(&[&nodes[..9], &nodes[9..]]));
     work_for(world, 5_000 * MS);
     assert_status(world, Partial, "update #2 has died out");
+    apply(world, &heal());
+    work_for(world, 5_000 * MS);
+    assert_status(world, Partial, "update #2 has died out");
 }
 
 #[test]
@@ -88,5 +94,8 @@ fn a_rumour_can_die_out_or_die_with_its_origin() {
     let update = world.work().expect("a node is running").input;
     apply(world, &update);
     apply(world, &kill(NodeId(0)));
+    run_for(world, MS);
+    apply(world, &kill(NodeId(1)));
+    work_for(world, 5_000 * MS);
     assert_status(world, Blocked, "No running node has it. Make a new update.");
 }
