@@ -8,7 +8,7 @@ use netsplit_draw::icons::{self, icon};
 use netsplit_draw::numbers::{clock, fixed, number, shown};
 use netsplit_engine::controls::{Msg, Playback, PlayerHandle, describe_pruned_history};
 use netsplit_engine::player::{Player, SpeedMode, StepSize};
-use netsplit_sim::format_decimal;
+use netsplit_sim::{LogicalClockDisplay, format_decimal};
 use netsplit_text::t;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -19,6 +19,11 @@ pub fn playback_controls_view(playback: &Playback, dispatch: &Callback<Msg>) -> 
     let (runs, time) = (playback.players_for_controls(), playback.playhead_time_us());
     let player = runs[0].get();
     let running = player.is_playing();
+    let has_vectors = playback.shows_vector_clocks
+        || matches!(
+            player.world().clock_display(),
+            Some(LogicalClockDisplay::Vector | LogicalClockDisplay::Both)
+        );
     let button = |name: &'static str, class: &'static str, path: &'static str, msg: Msg| {
         let onclick = dispatch.reform(move |_: MouseEvent| msg.clone());
         html! { <button class={class!("round", class)} aria-label={name} title={name} {onclick}>{ icon(path) }</button> }
@@ -44,7 +49,7 @@ pub fn playback_controls_view(playback: &Playback, dispatch: &Callback<Msg>) -> 
             { scrubber(runs, time, dispatch) }
             { branches(&player, dispatch) }
             { speed_control_view(&player, dispatch) }
-            <button class="btn clocks" aria-pressed={playback.shows_vector_clocks.to_string()} onclick={dispatch.reform(|_| Msg::ToggleVectorClocks)}>{ t!("Vector clocks") }</button>
+            <button class="btn clocks" aria-pressed={has_vectors.to_string()} onclick={dispatch.reform(|_| Msg::ToggleVectorClocks)}>{ t!("Vector clocks") }</button>
         </div>
     }
 }

@@ -21,6 +21,8 @@ pub struct CutsRequest {
     pub groups: Vec<Group>,
     pub strokes: Vec<CutStroke>,
     pub notes: Vec<SideNote>,
+    /// Whether the lanes show for themselves when each cut began. It is then drawn only between the cards.
+    pub has_history: bool,
 }
 
 /// The cuts as they are drawn.
@@ -49,8 +51,9 @@ impl Cuts {
             .filter(|_| layout.figures.contains(&Some(layout.ellipse)));
         let mut taken: Vec<Rect> =
             layout.shown().map(|(_, spot)| spot.room).chain(labels).chain(figures).chain(middle).collect();
+        let history = layout.lanes().filter(|_| request.has_history);
         // Only the latest partition is tinted, because overlapping tints would be unreadable.
-        let latest = out.lines.iter().rev().find(|line| !line.single);
+        let latest = out.lines.iter().rev().find(|line| !line.single && history.is_none());
         let mut tints = Shapes::default();
         match latest {
             Some(line) if request.notes.is_empty() => tint(&mut tints, line, layout),
@@ -62,7 +65,8 @@ impl Cuts {
         groups::draw(&mut regions, &request.groups, layout);
         let words: Vec<Rect> = regions.texts().into_iter().map(Text::bounds).collect();
         for line in &out.lines {
-            seam(&mut out.shapes, line, &words, selected == Some(line.cut.id));
+            let gaps: Vec<Rect> = words.iter().copied().chain(history.filter(|_| !line.single)).collect();
+            seam(&mut out.shapes, line, &gaps, selected == Some(line.cut.id));
             let button = button(line, layout, &taken);
             taken.push(button);
             out.buttons.push(button);
@@ -71,10 +75,13 @@ impl Cuts {
             [line] if line.single || line.cut.one_way => {}
             [line] if request.notes.is_empty() => caption(&mut out.shapes, line, layout, &taken),
             lines => {
-                // Lanes fill the stage, so a note has to lie on them.
+                // Lanes fill the stage, so a note might have to lie on them.
                 taken.retain(|area| Some(*area) != layout.lanes());
                 for note in &request.notes {
-                    let place = side_notes::write(&mut out.shapes, note, lines, layout, &taken);
+                    let mut write =
+                        |taken: &[Rect]| side_notes::write(&mut out.shapes, note, lines, layout, taken);
+                    let beside = history.and_then(|lanes| write(&[&taken[..], &[lanes]].concat()));
+                    let place = beside.or_else(|| write(&taken));
                     taken.extend(place);
                     out.notes.extend(place);
                 }

@@ -18,7 +18,7 @@ use super::waiting::with_waiting_time;
 use super::{groups, links, side_notes};
 use netsplit_engine::player::Player;
 use netsplit_sim::{
-    CardId, Frame, Health, MessageRecord, NodeId, Part, Payload, PayloadContent, Picture, Tone,
+    CardId, Figure, Frame, Health, MessageRecord, NodeId, Part, Payload, PayloadContent, Picture, Tone,
 };
 
 /// How far messages keep to the right of their line, so that a request and its reply pass each other, and how
@@ -82,6 +82,7 @@ impl CutsRequest {
             groups: picture.groups.clone(),
             strokes: player.cut_strokes().to_vec(),
             notes: side_notes::of(player, picture),
+            has_history: picture.figures.iter().any(|figure| matches!(figure, Figure::CausalOrder { .. })),
         }
     }
 }

@@ -518,7 +518,8 @@ impl Playback {
 
     fn toggle_vector_clocks(&mut self) {
         self.shows_vector_clocks = !self.shows_vector_clocks;
-        let key = self.shows_vector_clocks.then(|| Notice::for_vector_clocks(&self.player()));
+        let needs_key = self.shows_vector_clocks || self.player().world().clock_display().is_some();
+        let key = needs_key.then(|| Notice::for_vector_clocks(&self.player()));
         self.notice = self.notice.take().filter(|notice| !notice.is_transient()).or(key);
     }
 

@@ -12,7 +12,8 @@ pub const HEIGHT: f64 = 36.0;
 
 pub fn draw(out: &mut CardDrawing, card: &Card, detail: Detail, cx: CardContext) {
     let outline = out.outline();
-    out.corner = outline.height / 2.0;
+    // Round ends would touch two long lines of text.
+    out.corner = outline.height / if outline.width > 1.5 * HEIGHT { 4.0 } else { 2.0 };
     out.fill(cx.health);
     if cx.health != Health::Crashed {
         let style = card.hue.map_or(("header", ""), |number| ("entry", hue(number)));

@@ -8,7 +8,8 @@ use crate::stage::layout::Layout;
 use crate::stage::route::Route;
 use crate::stage::shape::{Align, Shapes, Style};
 use crate::stage::text::Font;
-use netsplit_sim::{Causality, EventKind, LogicalClockDisplay};
+use netsplit_engine::player::Origin;
+use netsplit_sim::{Causality, EventKind, EventRecord, Input, LogicalClockDisplay};
 use netsplit_text::t;
 use std::cmp::Ordering;
 
@@ -91,7 +92,7 @@ pub fn clocks(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
         } else if vector > 0.0 {
             // Only the newest vectors are in colour, so that the eye finds them.
             let entries: Vec<String> = clock.vector.iter().map(u32::to_string).collect();
-            let text = format!("[{}]", entries.join(" "));
+            let text = format!("[{}]", entries.join(","));
             shapes.text(&text, (cells.middle(), Align::Middle), Font::Small, ("muted halo", ""));
         }
         let attributes =
@@ -132,16 +133,33 @@ fn is_free(area: &Rect, plan: &Plan, layout: &Layout, taken: &[Rect]) -> bool {
         && !plan.cuts.lines.iter().any(|line| line.runs_through(area.inflated(2.0)))
 }
 
-/// Labels each restart, on whichever side of its lane has room.
-pub fn restarts(out: &mut Shapes, plan: &Plan, layout: &Layout, taken: &mut Vec<Rect>) {
-    let text = t!("restarted");
-    let size = Point::new(Font::Small.width(text), Font::Small.height());
-    let aside = plan.lanes.point(0.0, GAP + plan.lanes.across(size) / 2.0);
-    let first = plan.lanes.span.0 + plan.lanes.along(size) / 2.0;
-    for placed in
-        plan.events.iter().filter(|placed| placed.event.kind == EventKind::Start && placed.along > first)
-    {
-        let dot = plan.position(placed);
+/// Whether the reader caused an event, in a run where the lab causes events too.
+fn is_readers(plan: &Plan, event: &EventRecord) -> bool {
+    let branch = plan.player.current_branch();
+    let mut since = branch.inputs.iter().rev().take_while(|timed| timed.when.at >= event.at);
+    since.any(|timed| {
+        timed.when.at == event.at
+            && matches!(timed.input, Input::Command { node, .. } if node == event.node)
+            && branch.origin_of(timed) == Origin::Reader
+    }) && branch.inputs.iter().any(|timed| matches!(timed.input, Input::Work { .. }))
+}
+
+/// Labels each restart and each of the reader's own events, on whichever side of its lane has room.
+pub fn origins(out: &mut Shapes, plan: &Plan, layout: &Layout, taken: &mut Vec<Rect>) {
+    for placed in plan.events.iter().filter(|placed| placed.along > plan.lanes.span.0) {
+        // An arrow leads to later, so the room before a send is free.
+        let (text, back) = match placed.event.kind {
+            EventKind::Start => (t!("restarted"), 0.0),
+            EventKind::Command if is_readers(plan, placed.event) => (t!("yours"), 0.5),
+            _ => continue,
+        };
+        let size = Point::new(Font::Small.width(text), Font::Small.height());
+        let length = plan.lanes.along(size);
+        if placed.along <= plan.lanes.span.0 + length * (0.5 + back) {
+            continue;
+        }
+        let aside = plan.lanes.point(0.0, GAP + plan.lanes.across(size) / 2.0);
+        let dot = plan.position(placed) - plan.lanes.point(length * back, 0.0);
         let areas = [dot - aside, dot + aside].map(|middle| Rect::around(middle, size.x, size.y));
         if let Some(area) = areas.into_iter().find(|area| is_free(area, plan, layout, taken)) {
             out.text(text, (area.middle(), Align::Middle), Font::Small, ("muted halo", ""));
@@ -181,7 +199,7 @@ pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, 
         };
         if let Some(area) = areas.find(|area| is_free(area, plan, layout, taken) && !is_crossed(area)) {
             if let Some(line) = joined {
-                join(out, line.at(0.0), line.at(1.0), &arrows);
+                join(out, line.at(0.0), line.at(1.0), &arrows, taken);
             }
             out.lines(lines, area.middle(), Font::Small, style);
             taken.push(area);
@@ -207,7 +225,7 @@ pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, 
 }
 
 /// Rings two events and joins them with a line that has no direction, unless the line would run along an arrow.
-fn join(out: &mut Shapes, from: Point, to: Point, arrows: &[Route]) {
+fn join(out: &mut Shapes, from: Point, to: Point, arrows: &[Route], labels: &[Rect]) {
     let gap = (to - from).unit() * 13.0;
     let runs_along = |arrow: &Route| {
         let is_near =
@@ -215,7 +233,13 @@ fn join(out: &mut Shapes, from: Point, to: Point, arrows: &[Route]) {
         3 * Route::shares().filter(is_near).count() > Route::shares().count()
     };
     if !arrows.iter().any(runs_along) {
-        out.line(from + gap, to - gap, ("unordered", ""));
+        let steps: Vec<Point> =
+            (0..=60).map(|nth| (from + gap).towards(to - gap, f64::from(nth) / 60.0)).collect();
+        for run in steps.split(|at| labels.iter().any(|label| label.distance_to(*at) < 2.0)) {
+            if let [first, .., last] = run {
+                out.line(*first, *last, ("unordered", ""));
+            }
+        }
     }
     for end in [from, to] {
         out.circle(end, 9.0, ("unordered", "end"));

@@ -2,6 +2,7 @@
 //! the latest event is coloured. Unlike [`crate::diagram`], this figure has no time scale.
 
 mod labels;
+mod partitions;
 mod plan;
 
 pub use plan::Plan;
@@ -18,6 +19,7 @@ use netsplit_sim::{
     DeliveryStatus, EventKind, EventRecord, Health, LossReason, MessageRecord, NodeId, Part, Picture,
 };
 use netsplit_text::t;
+use partitions::Partition;
 
 /// The places along its arrow at which a held message can wait, best first.
 const WAITING_PLACES: [f64; 6] = [0.36, 0.5, 0.64, 0.76, 0.24, 0.86];
@@ -53,11 +55,14 @@ pub fn draw(
     };
     let mut shapes = Shapes::default();
     let mut taken = lanes(&mut shapes, plan, (picture, layout), &is_past);
-    let trace = plan.player.trace();
+    let (trace, partitions) = (plan.player.trace(), partitions::visible(plan, layout));
+    for partition in &partitions {
+        partition.draw(&mut shapes, plan);
+    }
     for placed in &plan.events {
         for (_, message) in trace.messages_sent_by(placed.number) {
             let is_past = plan.receipt(message).is_some_and(|receipt| is_past(receipt.event));
-            arrow(&mut shapes, plan, plan.position(placed), message, is_past);
+            arrow(&mut shapes, plan, &partitions, plan.position(placed), message, is_past);
         }
     }
     for placed in plan.events.iter().filter(|placed| placed.along >= plan.lanes.span.0) {
@@ -75,7 +80,7 @@ pub fn draw(
     if plan.has_names {
         taken.extend(labels::names(&mut shapes, plan, layout));
     }
-    labels::restarts(&mut shapes, plan, layout, &mut taken);
+    labels::origins(&mut shapes, plan, layout, &mut taken);
     // While a lesson points at a node, a remark would distract from it or give an answer away.
     if let Some(latest) = latest.filter(|_| light.pointed.is_empty()) {
         labels::remarks(&mut shapes, plan, latest, layout, &mut taken);
@@ -134,17 +139,6 @@ fn lanes(
     vec![Rect::new(at.x - width, at.y - 7.0, width, 14.0)]
 }
 
-/// Returns where a message that is lost to a partition meets the partition's line, while that line is drawn.
-fn place_on_cut(plan: &Plan, message: &MessageRecord, route: &Route) -> Option<Point> {
-    let is_blocked = message.fate == DeliveryStatus::Lost(LossReason::Cut);
-    let lines = plan
-        .cuts
-        .lines
-        .iter()
-        .filter(|line| is_blocked && line.cut.blocks(message.name.from, message.name.to));
-    lines.filter_map(|line| line.crossing(route)).reduce(f64::min).map(|share| route.at(share))
-}
-
 /// Only a message to a crashed node ends on a lane. Any other would seem to have arrived there.
 fn place_of_loss(plan: &Plan, message: &MessageRecord, route: &Route) -> Point {
     let end = message_dot(message, plan.player.playhead_time_us(), route, None, false).at;
@@ -159,13 +153,23 @@ fn place_of_loss(plan: &Plan, message: &MessageRecord, route: &Route) -> Point {
     }
 }
 
-fn arrow(out: &mut Shapes, plan: &Plan, send: Point, message: &MessageRecord, is_past: bool) {
+fn arrow(
+    out: &mut Shapes,
+    plan: &Plan,
+    partitions: &[Partition],
+    send: Point,
+    message: &MessageRecord,
+    is_past: bool,
+) {
     let Some(route) = plan.route(message) else { return };
     let (from, to) = (route.at(0.0), route.at(1.0));
     let (time, events) = (plan.player.playhead_time_us(), plan.player.current_instant().events);
     // The send might have scrolled out of sight, which mustn't move the loss.
     let whole = Route::Straight(send, to);
-    let end = place_on_cut(plan, message, &whole)
+    let end = partitions
+        .iter()
+        .filter_map(|partition| partition.stops(plan, message, &whole))
+        .min_by(|a, b| send.distance(*a).total_cmp(&send.distance(*b)))
         .unwrap_or_else(|| if plan.is_lost(message) { place_of_loss(plan, message, &whole) } else { to });
     if plan.lanes.along(end) < plan.lanes.span.0 {
         return;

@@ -13,7 +13,7 @@ use crate::stage::text::Font;
 use netsplit_engine::player::Player;
 use netsplit_sim::{
     DeliveryStatus, EventKind, EventRecord, Figure, LogicalClock, LogicalClockDisplay, LossReason,
-    MessageRecord, NodeId, Picture,
+    MessageRecord, NodeId, Picture, When,
 };
 
 /// How many events are placed. It is more than fit, so that dropping the oldest doesn't move the visible ones.
@@ -156,6 +156,12 @@ impl<'a> Plan<'a> {
 
     pub fn find(&self, number: u64) -> Option<&Placed<'a>> {
         self.events.iter().rfind(|placed| placed.number == number)
+    }
+
+    /// Returns a place between the events before an instant and those after it.
+    pub fn place_of(&self, when: When) -> f64 {
+        let is_before = |placed: &&Placed| (placed.event.at, placed.number) <= (when.at, when.events);
+        self.events.iter().rfind(is_before).map_or(f64::MIN, |last| last.along + 0.7 * self.steps().0)
     }
 
     pub fn position(&self, placed: &Placed) -> Point {

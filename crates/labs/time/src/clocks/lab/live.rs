@@ -3,7 +3,7 @@
 use super::status::status;
 use crate::clocks::{Process, param};
 use netsplit_kit::script::run_command;
-use netsplit_sim::{Health, Input, Live, LiveContext, MS, NodeId, Resizing, Split, Work};
+use netsplit_sim::{Health, Input, Live, LiveContext, MS, Micros, NodeId, Resizing, Split, Work};
 use netsplit_text::t;
 
 pub type World<'a> = LiveContext<'a, Process>;
@@ -15,10 +15,8 @@ const EXAMPLE_PROCESSES_MAX: u64 = 3;
 
 pub const LIVE: Live<Process> = Live {
     status: |world| Some(status(world)),
-    work: |world| Some(Work { label: t!("Send").to_owned(), input: next_message(world)? }),
-    work_interval: |world| {
-        (world.config.rate == 0).then(|| (6 * world.network.config.delay_max).max(120 * MS))
-    },
+    work,
+    work_interval: |world| (world.config.rate == 0).then(|| interval(world)),
     ongoing_work,
     splits,
     resizing: |_| Some(Resizing::by_new_run(param::processes.key)),
@@ -28,6 +26,21 @@ pub const LIVE: Live<Process> = Live {
 /// Returns the processes that can have events. Every event writes to the disk.
 pub fn running(world: &World) -> Vec<NodeId> {
     world.ids().filter(|process| world.is_up(*process) && !world.is_disk_stalled(*process)).collect()
+}
+
+fn interval(world: &World) -> Micros {
+    (6 * world.network.config.delay_max).max(120 * MS)
+}
+
+/// The pair doesn't take turns, so that the label doesn't change under the reader's pointer.
+fn work(world: &World) -> Option<Work> {
+    let running = running(world);
+    let from = *running.first()?;
+    let to = running.into_iter().chain(world.ids()).find(|to| *to != from)?;
+    Some(Work {
+        label: t!("Send {from}→{to}", from = world.title(from), to = world.title(to)),
+        input: run_command(from, "send", &[("to", world.name(to))]),
+    })
 }
 
 /// Goes through all pairs of a sender and a receiver, which gives both causal chains and concurrent events.
@@ -46,7 +59,9 @@ fn ongoing_work(world: &World) -> Vec<Input> {
     let is_example = events <= EXAMPLE_EVENTS_MAX
         && world.config.processes <= EXAMPLE_PROCESSES_MAX
         && world.last_change_at.is_none();
-    next_message(world).filter(|_| !is_example).into_iter().collect()
+    // The reader's own message gets the stage to itself.
+    let is_busy = world.last_command_at.is_some_and(|at| world.now < at + interval(world) / 2);
+    next_message(world).filter(|_| !is_example && !is_busy).into_iter().collect()
 }
 
 fn splits(world: &World) -> Vec<Split> {

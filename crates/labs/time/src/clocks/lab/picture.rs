@@ -34,10 +34,12 @@ fn card(world: &World, process: NodeId) -> Card {
         ShownClock::Hybrid => Some(Part::Value(disk.hybrid.to_string(), None)),
         ShownClock::None => None,
     };
-    let cart = if disk.cart.0.is_empty() {
-        String::new()
-    } else {
+    let footer = if !disk.cart.0.is_empty() {
         t!("cart: {items}", items = contents(&disk.cart))
+    } else if shown == ShownClock::Vector {
+        t!("Lamport: {time}", time = disk.clock.lamport)
+    } else {
+        String::new()
     };
     Card {
         icon: Icon::Clock,
@@ -50,7 +52,7 @@ fn card(world: &World, process: NodeId) -> Card {
         // Four entries still get one row. A wider card would leave a phone no room for the lanes.
         width: if world.config.processes == 4 { 132 } else { 104 },
         parts: clock.into_iter().collect(),
-        footer: Some(Part::Note(Note { has_two_lines: true, ..Note::new(cart) })),
+        footer: Some(Part::Note(Note { has_two_lines: true, ..Note::new(footer) })),
         ..card
     }
 }

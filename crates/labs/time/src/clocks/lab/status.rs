@@ -120,8 +120,8 @@ fn side_note(world: &World, nodes: NodeSet) -> SideNote {
     let known = member.map(|member| sources(world, member)).unwrap_or_default();
     let text = match known.len() {
         0 => t!("no running process").to_owned(),
-        1 => t!("hears from no other process").to_owned(),
-        _ => t!("learns of events at {processes}", processes = world.in_words(known.iter())),
+        1 => t!("hears no others").to_owned(),
+        _ => t!("hears {processes}", processes = world.in_words(known.iter())),
     };
     SideNote { nodes, text, is_working: known.len() > 1 }
 }

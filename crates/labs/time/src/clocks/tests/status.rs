@@ -75,6 +75,7 @@ fn an_empty_diagram_suggests_sending_and_an_added_process_brings_traffic() {
     let world = &mut *(FACTORY.build)(&settings, 1).expect("the settings are valid");
     run_for(world, MS);
     assert_status(world, Working, "Send a message");
+    assert_eq!(world.work().expect("a process is running").label, "Send A→B");
     work_for(world, 1_000 * MS);
     assert!(world.message_count() > 0);
 }

@@ -1,0 +1,71 @@
+//! Partitions as a part of the history: each is a line between lanes, for as long as it lasted.
+
+use super::plan::Plan;
+use crate::numbers::within;
+use crate::stage::cut_line::CutLine;
+use crate::stage::geometry::{Point, path};
+use crate::stage::layout::Layout;
+use crate::stage::route::Route;
+use crate::stage::shape::Shapes;
+use netsplit_sim::{Cut, CutId, DeliveryStatus, Input, LossReason, MessageRecord, Micros, When};
+
+pub struct Partition {
+    line: CutLine,
+    /// When it began and ended, in µs.
+    times: (Micros, Micros),
+    /// Where it begins and ends, in the direction of time.
+    span: (f64, f64),
+}
+
+/// Returns the partitions that are in sight, including healed ones.
+pub fn visible(plan: &Plan, layout: &Layout) -> Vec<Partition> {
+    let mut cuts: Vec<(Cut, When, Option<When>)> = Vec::new();
+    let now = plan.player.current_instant().at;
+    for timed in plan.player.current_branch().inputs.iter().take_while(|timed| timed.when.at <= now) {
+        match &timed.input {
+            Input::Cut { sides, one_way } => {
+                let cut = Cut { id: cuts.len() as CutId + 1, sides: sides.clone(), one_way: *one_way };
+                cuts.push((cut, timed.when, None));
+            }
+            Input::Heal(_) | Input::HealAll => {
+                for (cut, _, healed) in &mut cuts {
+                    if !matches!(timed.input, Input::Heal(id) if id != cut.id) {
+                        healed.get_or_insert(timed.when);
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+    let place = |(cut, began, healed): (Cut, When, Option<When>)| {
+        let end = healed.map_or(plan.lanes.span.1, |when| plan.place_of(when));
+        (end > plan.lanes.span.0).then(|| Partition {
+            line: CutLine::new(&cut, layout, plan.lanes.places.len(), &[]),
+            times: (began.at, healed.map_or(Micros::MAX, |when| when.at)),
+            span: (plan.place_of(began).min(end), end),
+        })
+    };
+    cuts.into_iter().filter_map(place).filter(|partition| !partition.line.single).collect()
+}
+
+impl Partition {
+    pub fn draw(&self, out: &mut Shapes, plan: &Plan) {
+        let (lanes, mut shapes) = (&plan.lanes, Shapes::default());
+        for start in self.line.lines.iter().filter_map(|line| line.first()) {
+            let ends = [self.span.0.max(lanes.span.0), self.span.1];
+            shapes.path(path(&ends.map(|along| lanes.point(along, lanes.across(*start))), false), ("", ""));
+        }
+        let opacity = if self.times.1 == Micros::MAX { "1" } else { "0.45" };
+        out.group(vec![("class", "seam".to_owned()), ("opacity", opacity.to_owned())], shapes);
+    }
+
+    /// Returns where a message meets this partition, if it is lost to it.
+    pub fn stops(&self, plan: &Plan, message: &MessageRecord, route: &Route) -> Option<Point> {
+        let is_blocked = message.fate == DeliveryStatus::Lost(LossReason::Cut)
+            && self.line.cut.blocks(message.name.from, message.name.to)
+            && self.times.0 <= message.ends
+            && message.sent <= self.times.1;
+        let at = route.at(is_blocked.then(|| self.line.crossing(route))??);
+        Some(plan.lanes.point(within(plan.lanes.along(at), self.span.0, self.span.1), plan.lanes.across(at)))
+    }
+}
