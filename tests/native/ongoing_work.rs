@@ -76,3 +76,33 @@ fn a_challenge_gets_no_work() {
     player.seek_time(10_000 * MS);
     assert_eq!(inputs_from(Origin::Work, &player), []);
 }
+
+#[test]
+fn work_continues_after_rewinding_and_changing_a_setting() {
+    let playback = open(&scene("replication"));
+    let mut player = playback.player_mut();
+    player.seek_time(9_000 * MS);
+    player.act(&Input::Crash(NodeId(3))).expect("there is such a node");
+    player.seek_time(2_000 * MS);
+    player.act(&set("vote_once", 0)).expect("there is such a rule");
+    let before = inputs_from(Origin::Work, &player).len();
+    player.seek_time(4_000 * MS);
+    assert!(inputs_from(Origin::Work, &player).len() > before);
+}
+
+#[test]
+#[ignore = "simulates 10,000 requests"]
+fn work_that_has_run_out_resumes_after_an_action_and_still_fits_in_a_link() {
+    let playback = open(&scene("replication"));
+    let mut player = playback.player_mut();
+    for advice in ["your next action", "Start a new run"] {
+        player.act(&Input::HealAll).expect("healing is always possible");
+        let limit = (0..500).find_map(|_| {
+            let later = player.current_instant().at + 10_000 * MS;
+            player.seek_time(later);
+            player.work_limit()
+        });
+        assert!(limit.is_some_and(|text| text.contains(advice)), "{limit:?}");
+    }
+    assert!(link::decode(&link::encode(&player.to_scenario())).is_ok());
+}

@@ -422,3 +422,20 @@ fn three_phase_commit_costs_more_messages_and_latency_than_two_phase() {
         (two.mean_latency_us.expect("it was answered"), three.mean_latency_us.expect("it was answered"));
     assert!(two > 0 && three > two + 20 * MS, "{two} µs, {three} µs");
 }
+
+#[test]
+fn an_action_ends_both_scripts_and_starts_work_only_if_both_sides_get_it() {
+    for (right, gets_work) in [("right.prevote=on", true), ("right=multi-paxos", false)] {
+        let pair = pair(&format!("#/compare?left=raft&scenario=leader-dies&{right}"));
+        pair.act(Side::Left, &Input::Crash(N2)).expect("n2 is there");
+        let acted = pair.player(Side::Left).current_instant().at;
+        play(&pair, 3_000);
+        for run in pair.scenarios() {
+            assert!(run.inputs.iter().all(|it| it.when.at <= acted || it.input != Input::Crash(N1)));
+            assert_eq!(run.inputs.iter().any(|it| matches!(it.input, Input::Work { .. })), gets_work);
+        }
+        let (opened, _) =
+            resolve::pair(&compared(&comparison_address(&pair.scenarios()))).expect("our own link");
+        assert_eq!(digests(&opened), digests(&pair));
+    }
+}

@@ -195,3 +195,20 @@ fn a_rewound_link_keeps_its_later_work_when_it_is_opened_and_after_an_undo() {
     player.undo();
     assert_eq!(player.to_scenario().inputs.len(), link.inputs.len());
 }
+
+#[test]
+fn a_decision_is_not_told_once_a_bank_has_voted_on_the_next_transfer() {
+    let playback = opened("two-phase-commit");
+    let mut player = playback.player_mut();
+    for _ in 0..2 {
+        let work = player.world().work().expect("the coordinator is running");
+        player.act(&work.input).expect("the lab has offered it");
+    }
+    watch(&mut player, 30.0, |player| {
+        if let Some(told) = player.sentence().filter(|told| told.line.id == "commit.decides-commit") {
+            let mut story = player.trace().story_lines(0..player.story_line_count_at_playhead());
+            assert!(!story.any(|(_, it)| it.when > told.when && it.line.id == "commit.votes-yes"));
+        }
+        false
+    });
+}

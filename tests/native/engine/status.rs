@@ -3,6 +3,7 @@
 use netsplit_catalogue::labs;
 use netsplit_engine::controls::host_events::{EmbedHostEvent, EmbedHostReporter};
 use netsplit_engine::player::{Player, Setup, TimelineMark};
+use netsplit_engine::scenario::preset;
 use netsplit_engine::status::status_of;
 use netsplit_sim::ServiceState::{self, Blocked, Recovering, Working};
 use netsplit_sim::{Input, MS, NodeId};
@@ -120,4 +121,29 @@ fn the_host_page_gets_each_status_once() {
     assert_eq!((heard(&player), heard(&player)), (1, 0));
     to_majority(&mut player, Input::Crash);
     assert_eq!((heard(&player), heard(&player)), (1, 0));
+}
+
+#[test]
+fn the_general_status_is_not_green_until_a_restarted_majority_serves_again() {
+    let mut player = player("zab");
+    to_majority(&mut player, Input::Crash);
+    player.seek_time(5_000 * MS);
+    to_majority(&mut player, Input::Restart);
+    player.seek_time(5_001 * MS);
+    assert_eq!(player.status().state, Recovering);
+    player.seek_time(9_000 * MS);
+    assert_eq!(player.status().state, Working);
+}
+
+#[test]
+fn a_violation_is_no_longer_news_after_an_action_at_the_same_instant() {
+    let lab = labs::find("raft").expect("the lab exists");
+    let scene = preset::from_scene(lab, "figure-8-bug").expect("the scene exists");
+    let (mut player, _) = Player::from_scenario(lab, &scene).expect("it is valid");
+    let is_news = |player: &Player| player.status_report().is_some_and(|it| it.is_violation_news);
+    player.seek_time(5_000 * MS);
+    player.seek(player.current_branch().violations[0]);
+    assert!(is_news(&player));
+    player.act(&Input::Pause(NodeId(1))).expect("the node exists");
+    assert!(!is_news(&player));
 }

@@ -25,6 +25,22 @@ impl Cluster {
         Cluster { player }
     }
 
+    /// Starts a lab with its default settings, and without ongoing work.
+    fn plain(lab: &str) -> Self {
+        Cluster { player: Player::new(Setup::new(find_lab(lab).unwrap(), Vec::new(), 14)).unwrap() }
+    }
+
+    fn nodes<const N: usize>(&self, names: [&str; N]) -> [NodeId; N] {
+        names.map(|name| NodeId::from(self.player.node_names().iter().position(|it| it == name).unwrap()))
+    }
+
+    /// Runs until the story has a line with this id or milestone.
+    fn wait_for(&mut self, id: &str) {
+        self.player.seek_time(10_000 * MS);
+        let when = self.player.trace().story.iter().find(|it| it.line.has_id_or_milestone(id)).unwrap().when;
+        self.player.seek(when);
+    }
+
     fn act(&mut self, input: &Input, then_wait_ms: u64) {
         self.player.act(input).unwrap();
         self.player.seek_time(self.player.current_instant().at + then_wait_ms * MS);
@@ -254,4 +270,66 @@ fn small_quorums_are_blamed_for_a_stale_read() {
     for key in ["r", "w"] {
         assert!(causes.contains(&Input::Set { key: key.to_owned(), value: 1 }), "{causes:?}");
     }
+}
+
+#[test]
+fn a_crash_that_only_kept_a_proposal_going_is_not_blamed_with_the_partition() {
+    let mut run = Cluster::plain("paxos");
+    let [p1, p2, a1, a2] = run.nodes(["p1", "p2", "a1", "a2"]);
+    run.player.seek_time(3_000 * MS);
+    for input in [kill(a1), kill(a2), run_command(p1, "propose", &[("value", "x")])] {
+        run.act(&input, 500);
+    }
+    run.act(&restart(a1), 1);
+    let split = run.cut_off(&[p1, p2]);
+    run.act(&split, 1_000);
+    assert_eq!(run.why(Question::Status).causes, [[split]]);
+}
+
+#[test]
+fn an_election_needs_the_restart_that_restored_the_majority() {
+    let mut run = Cluster::new("raft", 14);
+    let [leader, a, b, ..] = run.servers();
+    run.act(&kill(a), 100);
+    run.act(&kill(b), 100);
+    run.act(&kill(leader), 3_000);
+    run.act(&restart(a), 1);
+    assert_eq!(run.why(Question::Status).causes, [[kill(leader), restart(a)]]);
+    run.player.seek_time(8_000 * MS);
+    assert_eq!(run.why(run.latest(ELECTED).0).causes, [[kill(leader), restart(a)]]);
+}
+
+#[test]
+fn a_working_system_is_not_explained_by_a_node_that_nobody_hears() {
+    let mut run = Cluster::plain("pbft");
+    let [primary] = run.nodes(["r0"]);
+    run.wait_for("prepared");
+    run.act(&run.cut_off(&[primary]), 5_000);
+    for event in run.why(Question::Status).steps.iter().filter_map(|step| step.event) {
+        assert_ne!(run.player.trace().event(event).unwrap().node, primary);
+    }
+}
+
+#[test]
+fn a_deposit_that_happens_anyway_is_no_step_towards_an_outage() {
+    let mut run = Cluster::plain("split-brain");
+    run.wait_for("leader");
+    run.act(&run.cut_off(&run.nodes(["r1", "r2", "r3"])), 2_000);
+    let steps = run.why(Question::Status).steps;
+    assert!(steps.iter().all(|step| !step.text.contains("accepts")), "{steps:#?}");
+}
+
+#[test]
+fn the_steps_of_one_event_keep_their_order() {
+    let mut run = Cluster::new("raft", 1);
+    run.act(&run.cut_off(&[run.servers()[1], run.servers()[2], ANN]), 2_000);
+    let (steps, names) = (run.why(Question::Status).steps, run.player.node_titles());
+    let places = steps.iter().filter(|step| step.event.is_some()).map(|step| {
+        run.player
+            .trace()
+            .story
+            .iter()
+            .position(|it| it.event == step.event && it.line.plain_text(names) == step.text)
+    });
+    assert!(places.is_sorted(), "{steps:#?}");
 }

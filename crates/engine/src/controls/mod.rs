@@ -315,6 +315,7 @@ impl Playback {
             self.set_playing(false);
             return AdvanceOutcome::Jumped;
         }
+        let had_work = self.player().work_limit().is_none();
         let begun = clock();
         let met = self.runs.tick(seconds);
         let took = clock() - begun;
@@ -324,6 +325,11 @@ impl Playback {
         }
         if let Some(met) = met.into_iter().find(|met| *met != StopReason::NotStopped) {
             return AdvanceOutcome::Stopped(met);
+        }
+        let limit = self.player().work_limit();
+        if had_work && let Some(text) = limit {
+            self.notice = Some(Notice::WorkStopped(text));
+            return AdvanceOutcome::Jumped;
         }
         if self.repeat_if_due() {
             return AdvanceOutcome::Jumped;

@@ -54,6 +54,8 @@ pub enum Notice {
     GoalMissed(String),
     /// The scene is over, but the run can continue.
     SceneEnd,
+    /// The ongoing work has run out. This notice stays, because the reader is probably away.
+    WorkStopped(&'static str),
     /// A challenge is waiting for the reader to act.
     ReadersTurn,
     /// The link was created with a different version of Netsplit.
@@ -203,6 +205,7 @@ impl Notice {
             Notice::Branched(_) => {
                 t!("You've changed the past, so this is a new branch. The old one is kept.")
             }
+            Notice::WorkStopped(text) => text,
             Notice::SceneEnd => t!("The scenario ends here."),
             Notice::ReadersTurn => t!("It's your turn. Act, then press Play."),
             Notice::OtherVersion => t!(

@@ -98,8 +98,8 @@ pub struct Branch {
     pub(super) work: Option<WorkSchedule>,
     /// Violations found so far, in order.
     pub violations: Vec<When>,
-    /// How many of the first inputs were found by a search.
-    pub(super) found_inputs: usize,
+    /// The places of the inputs that themselves violated a property.
+    pub(super) violating_inputs: Vec<usize>,
     pub(super) status_log: StatusLog,
     pub(super) recorded: Trace,
     /// The re-recorded trace around the playhead, if that part of the run has been pruned.
@@ -152,7 +152,7 @@ impl Branch {
             parent: None,
             inputs,
             violations: Vec::new(),
-            found_inputs: 0,
+            violating_inputs: Vec::new(),
             status_log: StatusLog::default(),
             recorded: Trace::default(),
             replayed: None,
@@ -176,7 +176,7 @@ impl Branch {
             let old = std::mem::replace(self, fresh);
             (self.name, self.parent, self.work) = (old.name, old.parent, old.work);
             (self.recording_end, self.cursor) = (old.recording_end, old.cursor);
-            (self.found_inputs, self.status_log) = (old.found_inputs, old.status_log);
+            self.status_log = old.status_log;
         }
     }
 
@@ -196,9 +196,9 @@ impl Branch {
             parent: Some((number, when)),
             inputs: self.inputs[..inputs].to_vec(),
             script: self.script.clone(),
-            work: self.work,
+            work: self.work.map(|work| work.forked_at(when.at)),
             violations: self.violations.clone(),
-            found_inputs: self.found_inputs,
+            violating_inputs: self.violating_inputs.clone(),
             status_log: self.status_log.before(when.at),
             recorded: self.trace_around_playhead().clone(),
             replayed: None,
@@ -229,7 +229,7 @@ impl Branch {
         self.snapshots.retain(|snapshot| snapshot.inputs <= seen && snapshot.world.when() <= when);
         self.violations.retain(|violation| *violation <= when);
         self.status_log = self.status_log.before(when.at);
-        self.found_inputs = self.found_inputs.min(seen);
+        self.violating_inputs.retain(|place| *place < seen);
         (self.head, self.head_inputs, self.cursor) = (world, seen, when);
         self.latest_inputs.take_if(|(_, after)| *after != when);
         self.rerecord_pruned_details();
@@ -326,6 +326,7 @@ impl Branch {
         }
         self.latest_inputs = Some((self.start_of_inputs_ending_at(here), self.head.when()));
         if self.head.violation_count() > violated {
+            self.violating_inputs.push(self.head_inputs - 1);
             self.violations.push(self.head.when());
         }
     }

@@ -1,7 +1,7 @@
 //! The moments that the timeline marks.
 
+use super::Player;
 use super::status_log::is_disturbance;
-use super::{Cues, Origin, Player};
 use netsplit_sim::{Input, Micros, TimedInput};
 use netsplit_text::t;
 
@@ -53,21 +53,15 @@ impl Player {
             .enumerate()
             .rev()
             .filter(|(place, timed)| timed.when <= end && had_effect(*place));
-        let inputs = inputs.filter_map(|(place, timed)| Some((timed.when.at, self.mark_for(place, timed)?)));
+        let inputs = inputs.filter_map(|(_, timed)| Some((timed.when.at, self.mark_for(timed)?)));
         let violations = branch.violations.iter().filter(|when| **when <= end);
         rare.chain(inputs.take(MARKS_MAX))
             .chain(violations.map(|when| (when.at, TimelineMark::Violation)))
             .collect()
     }
 
-    fn mark_for(&self, place: usize, timed: &TimedInput) -> Option<TimelineMark> {
-        let branch = self.current_branch();
-        // Lessons and comparisons add inputs of their own, which can't be undone.
-        let is_guides = || {
-            self.cues == Cues::None
-                && (self.is_branch_read_only() || self.undo.iter().all(|undo| undo.cursor != timed.when))
-        };
-        if branch.origin_of(timed) == Origin::Reader && place >= branch.found_inputs && !is_guides() {
+    fn mark_for(&self, timed: &TimedInput) -> Option<TimelineMark> {
+        if self.is_by_reader(timed) {
             let is_routine = matches!(timed.input, Input::Deliver(_) | Input::Hold(_));
             (!is_routine).then(|| TimelineMark::Action(action_label(&timed.input)))
         } else {

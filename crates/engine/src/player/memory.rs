@@ -16,6 +16,7 @@ const WORKING_COPIES: usize = 3;
 /// Typical sizes in bytes. The simulator can't see what a protocol allocates.
 const NODE_BYTES: usize = 500;
 const MESSAGE_BYTES: usize = 150;
+const INPUT_BYTES: usize = 300;
 
 /// Estimates the size of `world` in bytes.
 pub(super) fn bytes_of(world: &dyn Sim) -> usize {
@@ -29,9 +30,9 @@ fn spare_bytes(world: &dyn Sim) -> usize {
     WORLDS_BYTES.saturating_sub(WORKING_COPIES * bytes_of(world))
 }
 
-/// Returns how many copies of `world` the undo history can hold.
-pub(super) fn undo_steps_max(world: &dyn Sim) -> usize {
-    (spare_bytes(world) / 4 / bytes_of(world)).max(1)
+/// Returns how many copies of `world` and of its `inputs` the undo history can hold.
+pub(super) fn undo_steps_max(world: &dyn Sim, inputs: usize) -> usize {
+    (spare_bytes(world) / 4 / (bytes_of(world) + inputs * INPUT_BYTES)).max(1)
 }
 
 impl Branch {

@@ -117,6 +117,7 @@ pub struct Player {
     /// The seek in progress, if any.
     catch_up: Option<slices::CatchUp>,
     cues: Cues,
+    partner: Option<work::Partner>,
     /// Whether new runs get ongoing work even if they have no script. After a link with only a seed and settings
     /// they don't, so that starting over repeats the link's run.
     keeps_new_runs_busy: bool,
@@ -180,6 +181,7 @@ impl Player {
             wait: None,
             catch_up: None,
             cues: Cues::None,
+            partner: None,
             keeps_new_runs_busy: false,
             protected: None,
             undo: Vec::new(),
@@ -542,7 +544,7 @@ impl Player {
 
     fn push_undo(&mut self, undo: Undo) {
         // Most undo entries hold a copy of the world, and in a swarm that copy is large.
-        let most = memory::undo_steps_max(self.world()).min(UNDO_MAX);
+        let most = memory::undo_steps_max(self.world(), self.current_branch().inputs.len()).min(UNDO_MAX);
         self.undo.drain(..(self.undo.len() + 1).saturating_sub(most));
         self.undo.push(undo);
     }

@@ -1,8 +1,10 @@
 //! Two runs shown side by side, kept at the same simulated time and given the same inputs.
 //!
 //! Every action applies to both runs, so their branches and undo histories stay in step. If an input is
-//! invalid on one side, that run continues without it, but still forks whenever the other side does.
+//! invalid on one side, that run continues without it, but still forks whenever the other side does. Once the
+//! reader has acted, each lab chooses its own ongoing work.
 
+use super::work::Partner;
 use super::{ActOutcome, Player, Setup, StepSize, StopReason, describe_input};
 use crate::lab::Lab;
 use crate::scenario::pair::{TranslateError, Translation};
@@ -69,6 +71,7 @@ impl PlayerPair {
         let (left, right) = (Player::from_scenario(labs[0], left)?, Player::from_scenario(labs[1], right)?);
         let faithful = left.1 && right.1;
         let pair = PlayerPair { sides: [left.0, right.0].map(|player| Rc::new(RefCell::new(player))) };
+        pair.for_both(|player| player.partner = Some(Partner::default()));
         let at = Side::BOTH.map(|side| pair.player(side).destination().at);
         if at[0] != at[1] {
             pair.seek_both_to_time(at[0].max(at[1]));
@@ -219,10 +222,15 @@ impl PlayerPair {
         }
         let branching = Side::BOTH.iter().any(|side| self.player(*side).is_rewound());
         let effect = |side: Side| {
+            let work_interval = self.player(side.other()).world().work_interval();
             let (found, mut player) = (&inputs[side as usize], self.player_mut(side));
+            player.partner = Some(Partner { work_interval });
             let name = describe_input(found.as_ref().unwrap_or(input), player.node_names());
             match (player.apply_change(&name, found.as_ref().ok(), branching), found) {
-                (_, Err(why)) => InputOutcome::Refused(why.clone()),
+                (_, Err(why)) => {
+                    player.hand_over(input);
+                    InputOutcome::Refused(why.clone())
+                }
                 (true, Ok(_)) => InputOutcome::Applied,
                 (false, Ok(_)) => InputOutcome::NoEffect,
             }

@@ -5,7 +5,7 @@
 //! skipped if it would only flash by.
 
 use super::{Player, SpeedMode};
-use netsplit_sim::{Label, NodeId, StoryRecord, Trace, When, first_index_where};
+use netsplit_sim::{Label, NodeId, StoryRecord, Trace, Value, When, first_index_where};
 
 /// How long a sentence takes to read, in seconds: a fixed time, plus some for each letter.
 const READING_SECONDS: (f64, f64) = (0.9, 0.025);
@@ -20,6 +20,8 @@ const CANDIDATES_MAX: usize = 12;
 const SEARCHED_MAX: usize = 400;
 /// For how many nodes the same change of role is held.
 const TOLD_APART_MAX: usize = 5;
+/// How many events can lead from a sentence to a reaction: a disk write, a timer and a delivery.
+const REACTION_EVENTS_MAX: usize = 3;
 
 /// What the reader has been told since the playhead last jumped.
 #[derive(Default)]
@@ -45,8 +47,22 @@ fn milestone_kind(trace: &Trace, told: &StoryRecord) -> Option<MilestoneKind> {
     Some((milestone, change.map(|it| it.node)))
 }
 
+/// Returns the transactions, requests and other such items that a line names.
+fn items(told: &StoryRecord) -> impl Iterator<Item = &Value> {
+    told.line.args.iter().filter(|value| matches!(value, Value::Text(_)))
+}
+
+/// Whether `later` reacts to `told` by turning to another item, which the cards then show instead.
+fn moves_on(trace: &Trace, told: &StoryRecord, later: &StoryRecord) -> bool {
+    let causes = std::iter::successors(later.event, |event| trace.event(*event)?.cause);
+    items(told).next().is_some()
+        && items(later).next().is_some()
+        && items(later).all(|item| items(told).all(|other| other != item))
+        && causes.skip(1).take(REACTION_EVENTS_MAX).any(|event| Some(event) == told.event)
+}
+
 /// Returns the instant at which the line at `index` might stop being true, if that has been recorded: at the next
-/// fault, or when a node that it names has a line of its own or changes its role.
+/// fault, when a node that it names has a line of its own or changes its role, or when another node moves on.
 fn superseded_at(trace: &Trace, index: usize, told: &StoryRecord) -> Option<When> {
     let mut nodes: Vec<NodeId> = told.line.named_nodes().collect();
     if nodes.is_empty() {
@@ -55,7 +71,8 @@ fn superseded_at(trace: &Trace, index: usize, told: &StoryRecord) -> Option<When
     let is_later = |when: When, inputs: u64| when > told.when || inputs > told.inputs;
     let by_line = trace.story_lines(index + 1..usize::MAX).find(|(place, line)| {
         let is_related = line.event.is_none() || line.node.is_some_and(|node| nodes.contains(&node));
-        is_later(line.when, line.inputs) && (is_related || *place > index + SEARCHED_MAX)
+        is_later(line.when, line.inputs)
+            && (is_related || moves_on(trace, told, line) || *place > index + SEARCHED_MAX)
     });
     let changes = &trace.appearances;
     // A node boots just after the line about its restart, which doesn't make that line untrue.

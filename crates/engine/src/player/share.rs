@@ -87,7 +87,6 @@ impl Player {
         let first = scenario.inputs.iter().rposition(|timed| matches!(timed.input, Input::Reseed(_)));
         self.mark_as_injected(&scenario.inputs[first.unwrap_or(0)..]);
         self.branches[self.active].name = name;
-        self.branches[self.active].found_inputs = scenario.inputs.len();
         self.seek(scenario.shown);
         self.after_catching_up(earliest, move |player| player.rewind_to_lead_in(earliest));
         self.set_playing(true);

@@ -2,8 +2,9 @@
 //! paused and after an action, and follows within a fraction of a second while the run plays.
 
 use super::Player;
+use super::work::is_work;
 use crate::status::{ViolationSummary, service_status};
-use netsplit_sim::{Frame, Input, ServiceState, Status, TimedInput, When};
+use netsplit_sim::{Frame, ServiceState, Status, TimedInput, When};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -49,10 +50,6 @@ impl StatusCache {
     pub fn forget(&mut self) {
         self.entry.take();
     }
-}
-
-fn is_work(timed: &TimedInput) -> bool {
-    matches!(timed.input, Input::Work { .. })
 }
 
 impl Player {
@@ -129,11 +126,16 @@ impl Player {
         let service = Rc::new(service_status(self.lab(), world));
         let violation = ViolationSummary::of(self.lab(), world);
         let is_news = |violation: &ViolationSummary| {
-            let mut inputs = branch.inputs[..self.inputs_at_playhead].iter();
+            // Playback pauses at a violation, so the reader's next action has the very same instant.
+            let is_later = |(place, timed): (usize, &TimedInput)| {
+                timed.when.at > violation.when.at
+                    || timed.when >= violation.when
+                        && self.is_by_reader(timed)
+                        && !branch.violating_inputs.contains(&place)
+            };
+            let mut inputs = branch.inputs[..self.inputs_at_playhead].iter().enumerate();
             branch.violations.contains(&violation.when)
-                && inputs
-                    .rfind(|timed| !is_work(timed))
-                    .is_none_or(|timed| timed.when.at <= violation.when.at)
+                && !inputs.rfind(|(_, timed)| !is_work(timed)).is_some_and(is_later)
         };
         let assumptions = world.broken_assumptions();
         StatusReport {

@@ -4,11 +4,24 @@
 //! inputs, and a link keeps its meaning if the lab later chooses its work differently.
 
 use super::{Branch, Cues, Player};
+use crate::scenario::INPUTS_MAX;
 use netsplit_sim::{Input, Micros, TimedInput, When};
+use netsplit_text::t;
 
-/// No more work is added to a run with this many inputs, so that it still fits into a link and into the undo
-/// history. At the automatic speed, that takes several hours.
-const INPUTS_MAX: usize = 5_000;
+/// After this much work in a row, no more comes until the reader acts. At the automatic speed, that takes hours.
+const UNATTENDED_WORK_MAX: usize = 5_000;
+/// A run with this many inputs gets no more work, which leaves room in its link for the reader.
+const BUSY_INPUTS_MAX: usize = INPUTS_MAX / 2;
+
+/// What a run in a comparison knows about the other run.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Partner {
+    pub work_interval: Option<Micros>,
+}
+
+pub(super) fn is_work(timed: &TimedInput) -> bool {
+    matches!(timed.input, Input::Work { .. })
+}
 
 /// Where an input came from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,6 +40,27 @@ pub(super) struct WorkSchedule {
     /// No work is added up to this time, which belongs to the script or to the link.
     after: Micros,
     next: Micros,
+}
+
+impl WorkSchedule {
+    /// A fork drops the rest of the script or link, so its work has nothing to wait for.
+    pub fn forked_at(self, at: Micros) -> Self {
+        WorkSchedule { after: self.after.min(at), ..self }
+    }
+}
+
+/// If a run with these inputs gets no more work, returns the explanation for the reader.
+fn work_limit(inputs: &[TimedInput]) -> Option<&'static str> {
+    if inputs.len() >= BUSY_INPUTS_MAX {
+        return Some(t!(
+            "Automatic requests have stopped so that this run still fits in a link. Start a new run."
+        ));
+    }
+    let latest = &inputs[inputs.len().checked_sub(UNATTENDED_WORK_MAX)?..];
+    latest
+        .iter()
+        .all(is_work)
+        .then(|| t!("Automatic requests have stopped after a long run. They resume with your next action."))
 }
 
 impl Branch {
@@ -50,7 +84,7 @@ impl Branch {
     pub(super) fn start_work(&mut self, after: Micros) {
         if self.setup.goal.is_none() {
             // A link that was made after rewinding has work beyond its moment, which must stay in the link.
-            let given = self.inputs.iter().rfind(|timed| matches!(timed.input, Input::Work { .. }));
+            let given = self.inputs.iter().rfind(|timed| is_work(timed));
             let after = after.max(given.map_or(0, |timed| timed.when.at));
             self.work = Some(WorkSchedule { after, next: 0 });
             self.schedule_work();
@@ -62,7 +96,7 @@ impl Branch {
         let Some(work) = &mut self.work else { return };
         let last_input = self.inputs.last().map_or(0, |timed| timed.when.at);
         let after = work.after.max(self.head.when().at).max(last_input);
-        let interval = self.head.work_interval().filter(|_| self.inputs.len() < INPUTS_MAX);
+        let interval = self.head.work_interval().filter(|_| work_limit(&self.inputs).is_none());
         work.next = interval.map_or(Micros::MAX, |every| (after / every + 1).saturating_mul(every));
     }
 
@@ -81,7 +115,7 @@ impl Branch {
 
     /// Whether the head has only added this input ahead of what the reader has seen.
     pub(super) fn is_unseen_work(&self, timed: &TimedInput) -> bool {
-        matches!(timed.input, Input::Work { .. })
+        is_work(timed)
             && timed.when > self.recording_end
             && self.work.is_some_and(|work| timed.when.at > work.after)
     }
@@ -98,18 +132,37 @@ impl Player {
         self.keeps_new_runs_busy = true;
     }
 
+    /// If the ongoing work has run out by the playhead, returns the explanation for the reader.
+    pub fn work_limit(&self) -> Option<&'static str> {
+        let branch = self.current_branch();
+        branch
+            .work
+            .filter(|work| work.next == Micros::MAX && self.inputs_at_playhead == branch.inputs.len())?;
+        work_limit(&branch.inputs)
+    }
+
     /// Ends the script's faults and repairs, because they would be mistaken for effects of the reader's `input`.
     /// Somebody who changes a setting wants to see what that does to the scene, so the script then continues.
     pub(super) fn hand_over(&mut self, input: &Input) {
         let (place, now) = (self.inputs_at_playhead, self.current_instant().at);
         let branch = &mut self.branches[self.active];
-        if self.cues == Cues::None || branch.setup.goal.is_some() || matches!(input, Input::Set { .. }) {
+        let is_guided = self.cues == Cues::None && self.partner.is_none();
+        if is_guided || branch.setup.goal.is_some() || matches!(input, Input::Set { .. }) {
             return;
         }
         let mut later = branch.inputs.split_off(place);
-        later.retain(|timed| branch.origin_of(timed) != Origin::Script || outlives_script(&timed.input));
+        // The second run of a comparison can have a copy of the script without having the scene.
+        let is_scripted = |timed: &TimedInput| match branch.origin_of(timed) {
+            Origin::Script => true,
+            Origin::Work => false,
+            Origin::Reader => self.partner.is_some(),
+        };
+        later.retain(|timed| !is_scripted(timed) || outlives_script(&timed.input));
         branch.inputs.append(&mut later);
-        branch.start_work(now);
+        // More work on one side would distort the numbers that are compared.
+        if self.partner.is_none_or(|partner| partner.work_interval == branch.head.work_interval()) {
+            branch.start_work(now);
+        }
     }
 }
 

@@ -24,7 +24,7 @@ pub fn status(lab: &Lab, world: &dyn Sim) -> Status {
         return Status::new(ServiceState::Partial, t!("Overdue."), sentences([&missed, &facts]));
     }
     if faults.is_empty() {
-        return without_faults(world);
+        return without_faults(lab, world);
     }
     let repairs: Vec<Input> = faults.iter().flat_map(|fault| fault.repairs.clone()).collect();
     let Some(trial) = Trial::run(lab, world, &repairs) else {
@@ -38,8 +38,12 @@ pub fn status(lab: &Lab, world: &dyn Sim) -> Status {
     Status { unserved: unserved(&trial), remedy: repairs, ..Status::new(state, headline, detail) }
 }
 
-fn without_faults(world: &dyn Sim) -> Status {
+fn without_faults(lab: &Lab, world: &dyn Sim) -> Status {
     let facts = t!("Every node is running, and there is no partition.");
+    if Trial::finds_delay(lab, world) {
+        let detail = sentences([facts, t!("Test requests aren't served promptly yet.")]);
+        return Status::new(ServiceState::Recovering, t!("Slow for now."), detail);
+    }
     let ended = world.client_operations().iter().rev().filter_map(|operation| operation.ended.as_ref());
     let failures = ended.take(FAILURES_IN_A_ROW).filter(|(_, outcome)| !matches!(outcome, Outcome::Ok(_)));
     if failures.count() == FAILURES_IN_A_ROW {

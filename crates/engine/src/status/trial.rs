@@ -37,13 +37,30 @@ enum Attempt {
     Undecided,
 }
 
+fn can_try(lab: &Lab, world: &dyn Sim) -> bool {
+    lab.program().is_none() && world.node_names().len() <= NODES_MAX && world.flight_count() <= FLIGHTS_MAX
+}
+
 impl Trial {
+    /// Whether a world without faults isn't ready for requests yet. Usually, one quick reply settles that.
+    pub fn finds_delay(lab: &Lab, world: &dyn Sim) -> bool {
+        let jitter = JITTER_DELAYS * world.network_config().delay_max;
+        let requests = if can_try(lab, world) { requests(lab, world) } else { Vec::new() };
+        let serves_within = |world: &dyn Sim, time: Micros| {
+            requests.iter().any(|request| matches!(request.attempt(world, time), Attempt::Served(_)))
+        };
+        if requests.is_empty() || serves_within(world, jitter) {
+            return false;
+        }
+        let (mut later, last_event) = (world.future(), world.when().events + EVENTS_MAX);
+        eventually(&mut *later, lab.about.fault_model.length, |later| later.when().events > last_event);
+        // The stricter limit keeps the status from flickering where requests usually take about this long.
+        serves_within(&*later, jitter * 2 / 3)
+    }
+
     /// Returns `None` if the lab has no requests, or if they show nothing.
     pub fn run(lab: &Lab, world: &dyn Sim, repairs: &[Input]) -> Option<Self> {
-        if lab.program().is_some()
-            || world.node_names().len() > NODES_MAX
-            || world.flight_count() > FLIGHTS_MAX
-        {
+        if !can_try(lab, world) {
             return None;
         }
         let (horizon, mut repaired) = (lab.about.fault_model.length, world.future());

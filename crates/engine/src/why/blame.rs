@@ -2,7 +2,8 @@
 //!
 //! The search works backwards. It leaves out more and more of the latest faults until the outcome disappears. The
 //! fault at which that happens is the *trigger*, and earlier faults join it if it needs them. Repairs stay in place
-//! meanwhile, because leaving one out would prolong a fault. They get their turn if no fault is to blame.
+//! meanwhile, because leaving one out would prolong a fault. They get their turn if no fault is to blame,
+//! or if the outcome had to wait for them.
 
 use super::actions::Change;
 use super::case::Case;
@@ -26,7 +27,10 @@ pub async fn find(case: &Case) -> Blame {
         return Blame { sets: own.map(|action| vec![action]).collect(), ..Blame::default() };
     }
     let (repairs, faults): (Vec<_>, Vec<_>) = all.partition(|action| case.actions[*action].is_repair);
-    let by_faults = Search::new(case).among(&faults).await;
+    let mut by_faults = Search::new(case).among(&faults).await;
+    for set in &mut by_faults.sets {
+        add_enabling_repairs(case, set, &repairs).await;
+    }
     if !by_faults.sets.is_empty()
         || repairs.is_empty()
         || matches!(case.subject.outcome, Outcome::MissedDeadline(_))
@@ -38,6 +42,21 @@ pub async fn find(case: &Case) -> Blame {
     let is_outdated =
         case.is_working() && case.present_faults().last() > by_repairs.sets.iter().flatten().max();
     if by_repairs.sets.is_empty() || is_outdated { by_faults } else { by_repairs }
+}
+
+/// Adds the repairs for which the outcome of the faults in `set` had to wait, because the system was blocked.
+async fn add_enabling_repairs(case: &Case, set: &mut Vec<usize>, repairs: &[usize]) {
+    if !case.subject.outcome.is_passing() {
+        return;
+    }
+    let mut later = &repairs[repairs.partition_point(|repair| Some(repair) <= set.last())..];
+    while let [first, rest @ ..] = later {
+        if replay::status_before(case, *first).await.is_some_and(|it| it.state == ServiceState::Blocked) {
+            set.extend(Search::new(case).minimal_set(later, &[]).await.unwrap_or_default());
+            return;
+        }
+        later = rest;
+    }
 }
 
 /// Returns the repairs from the last period in which the status differed from the one in question. For any other

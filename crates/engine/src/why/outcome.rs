@@ -35,7 +35,12 @@ impl Outcome {
     pub fn matches(&self, status: &Status) -> bool {
         let Outcome::State(state, unserved) = self else { return false };
         let is_ahead = (*state, status.state) == (ServiceState::Working, ServiceState::Finished);
-        (status.state == *state || is_ahead) && unserved.iter().all(|node| status.unserved.contains(node))
+        // A replay gets no new work, so it can be idle although the same nodes would fail if they tried.
+        let is_untried = status.state == ServiceState::Finished
+            && !unserved.is_empty()
+            && status.unserved.len() == unserved.len();
+        (status.state == *state || is_ahead || is_untried)
+            && unserved.iter().all(|node| status.unserved.contains(node))
     }
 }
 
@@ -78,6 +83,8 @@ pub struct Subject {
     pub nodes: NodeSet,
     /// The text of the last step.
     pub conclusion: String,
+    /// The headline of the status in question, unless the conclusion includes it.
+    pub headline: Option<String>,
 }
 
 impl Subject {
@@ -103,7 +110,16 @@ impl Subject {
 
     fn at_playhead(player: &Player, outcome: Outcome, title: String, conclusion: String) -> Self {
         let (when, inputs) = (player.current_instant(), player.applied_input_count());
-        Subject { outcome, title, when, inputs, event: None, nodes: NodeSet::default(), conclusion }
+        Subject {
+            outcome,
+            title,
+            when,
+            inputs,
+            event: None,
+            nodes: NodeSet::default(),
+            conclusion,
+            headline: None,
+        }
     }
 
     fn latest_violation(player: &Player) -> Option<Self> {
@@ -119,8 +135,14 @@ impl Subject {
         let title = t!("Why is the status “{status}”?", status = status.headline.trim_end_matches('.'));
         let conclusion = if status.evidence.is_empty() { status.text() } else { status.evidence.clone() };
         let outcome = Outcome::State(status.state, status.unserved.clone());
-        let nodes = with_their_sides(&status.unserved, &status);
-        Subject { nodes, ..Subject::at_playhead(player, outcome, title, conclusion) }
+        let nodes = if status.unserved.is_empty() {
+            // What happens beyond a partition never reaches the side that provides the service.
+            status.sides.iter().filter(|side| side.is_working).flat_map(|side| side.nodes.iter()).collect()
+        } else {
+            with_their_sides(&status.unserved, &status)
+        };
+        let headline = (!status.evidence.is_empty()).then_some(status.headline);
+        Subject { nodes, headline, ..Subject::at_playhead(player, outcome, title, conclusion) }
     }
 
     fn waiting(player: &Player, client: NodeId) -> Option<Self> {
@@ -156,6 +178,7 @@ impl Subject {
             event: player.event_behind(violation),
             nodes: violation.nodes.clone().into(),
             conclusion: violation.line.plain_text(names),
+            headline: None,
         })
     }
 
@@ -173,6 +196,7 @@ impl Subject {
             event: record.event,
             nodes: line.named_nodes().collect(),
             conclusion: text,
+            headline: None,
         }
     }
 

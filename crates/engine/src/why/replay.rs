@@ -5,7 +5,9 @@
 use super::case::Case;
 use super::outcome::{Outcome, response_time};
 use crate::status::service_status;
-use netsplit_sim::{Input, Micros, PropertyStatus, RunOutcome, ServiceState, Sim, Status, Trace, When};
+use netsplit_sim::{
+    Input, Micros, PropertyStatus, RunOutcome, ServiceState, Sim, Status, StoryRecord, Trace, When,
+};
 use std::task::Poll;
 
 /// How many events of a built-in lab run between two chances to pause. A program gets a chance after each event.
@@ -59,13 +61,27 @@ pub async fn without(case: &Case, left_out: &[usize], since: usize) -> Ending {
 
 /// Whether the reader's run already had the status in question just before `action`.
 pub async fn had_status_before(case: &Case, action: usize) -> bool {
-    let (Outcome::State(..), Some(place)) = (&case.subject.outcome, case.actions[action].place()) else {
-        return false;
-    };
-    let Some(mut replay) = Replay::new(case, &[], action) else { return false };
+    let outcome = &case.subject.outcome;
+    matches!(outcome, Outcome::State(..))
+        && status_before(case, action).await.is_some_and(|it| outcome.matches(&it))
+}
+
+/// Returns the status of the reader's run just before `action`.
+pub async fn status_before(case: &Case, action: usize) -> Option<Status> {
+    let place = case.actions[action].place()?;
+    let mut replay = Replay::new(case, &[], action)?;
     replay.apply_inputs_before(place).await;
     replay.run(case.inputs[place].when).await;
-    case.subject.outcome.matches(&replay.status())
+    Some(replay.status())
+}
+
+/// Returns the story of a run without the actions `left_out`, from the last of them to the time `until`.
+pub async fn story_without(case: &Case, left_out: &[usize], until: Micros) -> Option<Vec<StoryRecord>> {
+    let mut replay = Replay::new(case, left_out, *left_out.iter().max()?)?;
+    replay.story = Some(Vec::new());
+    replay.apply_inputs_before(case.inputs.partition_point(|timed| timed.when.at <= until)).await;
+    replay.run(When::after_all_events_at(until)).await;
+    replay.story
 }
 
 struct Replay<'a> {
@@ -77,6 +93,8 @@ struct Replay<'a> {
     /// The place of the input from which a passing outcome counts, or `None` if it counts from the start.
     since: Option<usize>,
     has_seen_outcome: bool,
+    /// The lines after the input `since`, if they are wanted.
+    story: Option<Vec<StoryRecord>>,
 }
 
 impl<'a> Replay<'a> {
@@ -91,7 +109,7 @@ impl<'a> Replay<'a> {
             }
         };
         let (inputs, since) = (case.inputs_without(left_out), case.actions[since].place());
-        Some(Replay { case, world, inputs, done, since, has_seen_outcome: false })
+        Some(Replay { case, world, inputs, done, since, has_seen_outcome: false, story: None })
     }
 
     fn status(&self) -> Status {
@@ -170,8 +188,16 @@ impl<'a> Replay<'a> {
         }
     }
 
-    /// Advances the world by `step`. Recording is slow, so it is only on while the sentence in question would count.
+    /// Advances the world by `step`. Recording is slow, so it is only on while the story matters.
     fn listen<T>(&mut self, step: impl FnOnce(&mut dyn Sim, Option<&mut Trace>) -> T) -> T {
+        if self.is_watching()
+            && let Some(story) = &mut self.story
+        {
+            let mut trace = Trace::default();
+            let result = step(&mut *self.world, Some(&mut trace));
+            story.extend(trace.story.iter().cloned());
+            return result;
+        }
         let (Outcome::Sentence(kind), true) = (&self.case.subject.outcome, self.is_watching()) else {
             return step(&mut *self.world, None);
         };

@@ -3,6 +3,7 @@
 use super::actions::Action;
 use super::case::Case;
 use super::outcome::{Outcome, SentenceKind};
+use super::replay;
 use super::words::{action_sentence, nodes_in_words};
 use crate::player::was_under_way;
 use netsplit_sim::{
@@ -11,6 +12,7 @@ use netsplit_sim::{
 };
 use netsplit_text::{t, tn};
 
+const STEPS_MIN: usize = 3;
 const STEPS_MAX: usize = 6;
 /// With more actions than this, several share a step.
 const ACTION_STEPS_MAX: usize = 4;
@@ -37,7 +39,7 @@ pub struct Step {
     pub text: String,
 }
 
-pub fn find(case: &Case, blamed: &[usize]) -> Vec<Step> {
+pub async fn find(case: &Case, blamed: &[usize]) -> Vec<Step> {
     let subject = &case.subject;
     let (shown, lines_max) = if blamed.is_empty() && case.is_working() {
         (case.present_faults(), WORKING_LINES_MAX)
@@ -54,10 +56,17 @@ pub fn find(case: &Case, blamed: &[usize]) -> Vec<Step> {
             steps.extend(silence(case, cause));
         }
         steps.extend(losses(case, &causes));
-        steps.extend(story(case, &causes, lines_max.min(STEPS_MAX - 1 - steps.len())));
+        let lines = candidate_lines(case, &causes, blamed).await;
+        steps.extend(story(case, &lines, lines_max.min(STEPS_MAX - 1 - steps.len())));
     }
     let text = subject.conclusion.clone();
     steps.push(Step { when: subject.when, event: subject.event, kind: StepKind::Consequence, text });
+    if steps.len() < STEPS_MIN
+        && !causes.is_empty()
+        && let Some(text) = subject.headline.clone()
+    {
+        steps.push(Step { when: subject.when, event: None, kind: StepKind::Consequence, text });
+    }
     steps.sort_by_key(|step| step.when);
     steps
 }
@@ -166,23 +175,39 @@ fn main_sender(case: &Case, messages: &[&MessageRecord]) -> Option<NodeId> {
     senders.max_by_key(|node| (is_affected(*node), counts[node.index()]))
 }
 
-/// Picks at most `room` lines of the story between the causes and the outcome, no two of the same kind.
-fn story(case: &Case, causes: &[&Action], room: usize) -> Vec<Step> {
+/// A line of the story, and its index there.
+type Line<'a> = (usize, &'a StoryRecord);
+
+/// Returns the lines between the causes and the outcome that can be steps, the most telling first.
+async fn candidate_lines<'a>(case: &'a Case, causes: &[&Action], blamed: &[usize]) -> Vec<Line<'a>> {
     let (subject, trace) = (&case.subject, &case.trace);
     let after = |cause: Option<&&Action>| cause.map_or(0, |it| trace.story_index_after(instant_of(case, it)));
     let lines_from = |start| {
-        let lines = trace.story_lines(start..trace.story_index_after(subject.when)).map(|(_, record)| record);
-        lines.filter(|record| record.event.is_some())
+        let lines = trace.story_lines(start..trace.story_index_after(subject.when));
+        lines.filter(|(_, record)| record.event.is_some())
     };
     // What follows a fault says most about a state. An event is best explained by what came just before it.
     let looks_back = subject.event.is_some() || causes.last().is_none_or(|cause| cause.place().is_none());
-    let lines: Vec<_> = if looks_back {
-        lines_from(after(causes.first())).rev().take(SEARCHED).collect()
-    } else {
-        let fault = causes.last().filter(|cause| !cause.is_repair).map(|cause| instant_of(case, cause));
-        let is_effect = |record: &&StoryRecord| fault.is_none_or(|when| !was_under_way(trace, record, when));
-        lines_from(after(causes.last())).filter(is_effect).take(SEARCHED).collect()
-    };
+    if looks_back {
+        return lines_from(after(causes.first())).rev().take(SEARCHED).collect();
+    }
+    let fault = causes.last().filter(|cause| !cause.is_repair).map(|cause| instant_of(case, cause));
+    let is_new = |(_, record): &Line| fault.is_none_or(|when| !was_under_way(trace, record, when));
+    let mut lines: Vec<_> = lines_from(after(causes.last())).filter(is_new).take(SEARCHED).collect();
+    // What happens at the very same time without the causes isn't their effect.
+    if matches!(subject.outcome, Outcome::State(..))
+        && let Some(until) = lines.last().map(|(_, record)| record.when.at)
+        && let Some(anyway) = replay::story_without(case, blamed, until).await
+    {
+        let key = |record: &StoryRecord| (record.when.at, record.node, record.line.id);
+        lines.retain(|(_, record)| anyway.iter().all(|other| key(other) != key(record)));
+    }
+    lines
+}
+
+/// Picks at most `room` of these lines, no two of the same kind, and returns them in the story's order.
+fn story(case: &Case, lines: &[Line], room: usize) -> Vec<Step> {
+    let (subject, trace) = (&case.subject, &case.trace);
     let chain: Vec<_> =
         std::iter::successors(subject.event, |event| trace.event(*event)?.cause).take(SEARCHED).collect();
     let is_on_chain = |record: &StoryRecord| record.event.is_some_and(|event| chain.contains(&event));
@@ -198,18 +223,21 @@ fn story(case: &Case, causes: &[&Action], room: usize) -> Vec<Step> {
         &|record| !is_sentence && is_involved(record),
     ];
     let (mut steps, mut kinds) = (Vec::new(), Vec::new());
-    for record in preferences.iter().flat_map(|is_wanted| lines.iter().filter(|record| is_wanted(record))) {
+    for (index, record) in
+        preferences.iter().flat_map(|is_wanted| lines.iter().filter(|(_, record)| is_wanted(record)))
+    {
         let (kind, text) = (
             (SentenceKind::of(&record.line), record.event == subject.event),
             record.line.plain_text(&case.names),
         );
         if steps.len() < room && text != subject.conclusion && !kinds.contains(&kind) {
             kinds.push(kind);
-            steps.push(Step { when: record.when, event: record.event, kind: StepKind::Consequence, text });
+            steps.push((
+                *index,
+                Step { when: record.when, event: record.event, kind: StepKind::Consequence, text },
+            ));
         }
     }
-    if looks_back {
-        steps.reverse();
-    }
-    steps
+    steps.sort_by_key(|(index, _)| *index);
+    steps.into_iter().map(|(_, step)| step).collect()
 }

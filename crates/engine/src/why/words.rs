@@ -10,8 +10,6 @@ use std::mem::discriminant;
 
 /// A headline with more clauses than this names only one, and leaves the rest to the steps.
 const CLAUSES_MAX: usize = 4;
-/// More nodes than this are counted instead of named.
-const NAMES_MAX: usize = 6;
 
 pub fn headline(case: &Case, blame: &Blame) -> String {
     let all = blame.sets.concat();
@@ -110,9 +108,6 @@ fn otherwise(case: &Case, blame: &Blame) -> Option<String> {
 }
 
 pub fn nodes_in_words(case: &Case, nodes: &NodeSet) -> String {
-    if nodes.len() > NAMES_MAX {
-        return tn!(nodes.len() as u64, "{n} node", "{n} nodes");
-    }
     names_in_words(&nodes.iter().map(|node| case.names[node.index()].clone()).collect::<Vec<_>>())
 }
 

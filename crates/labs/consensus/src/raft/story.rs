@@ -4,7 +4,7 @@ netsplit_sim::story! {
     all STORY;
     STANDS "raft.stands" "{0} hasn't heard from a leader for {1}, so it starts an election for term {2}.";
     ASKS_FIRST "raft.asks-first" "{0} hasn't heard from a leader for {1}. Before it starts an election for term {2}, it asks for pre-votes.";
-    SPLIT "raft.split" "{0} has only {1} of {2} votes in term {3}, which isn't a majority." => "split vote";
+    SPLIT "raft.split" "{0} got only {1} of {2} votes in term {3}, so that election has failed." => "split vote";
     UNREACHED "raft.unreached" "Too few servers have answered {0} in term {3}: it has {1} of {2} votes.";
     STANDS_AGAIN "raft.stands-again" "{0} starts a new election, for term {1}.";
     ASKS_AGAIN_FIRST "raft.asks-again-first" "{0} asks for pre-votes for term {1}.";
