@@ -18,7 +18,7 @@ use super::waiting::with_waiting_time;
 use super::{groups, links, side_notes};
 use netsplit_engine::player::Player;
 use netsplit_sim::{
-    CardId, Frame, Health, MessageRecord, NodeId, Part, Payload, PayloadContent, Picture, Tone,
+    CardId, Figure, Frame, Health, MessageRecord, NodeId, Part, Payload, PayloadContent, Picture, Tone,
 };
 
 /// How far messages keep to the right of their line, so that a request and its reply pass each other, and how
@@ -82,6 +82,7 @@ impl CutsRequest {
             groups: picture.groups.clone(),
             strokes: player.cut_strokes().to_vec(),
             notes: side_notes::of(player, picture),
+            has_history: picture.figures.iter().any(|figure| matches!(figure, Figure::CausalOrder { .. })),
         }
     }
 }
@@ -195,7 +196,9 @@ fn draw_backdrop(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
         FigureContext { player, picture, layout, cards: &out.cards, cuts: stage.cuts },
     );
     let chosen = stage.attention.node.or(light.pointed.first().copied());
-    if let Some(steps) = sequence::Steps::new(player, picture, layout, chosen) {
+    let margin =
+        if light.vector_clocks { ClockRows::new(player, picture, layout).lane_margin() } else { 0.0 };
+    if let Some(steps) = sequence::Steps::new(player, picture, layout, chosen, margin) {
         out.solids.extend(sequence::draw(&mut out.backdrop, &steps, layout, &stage.cuts.lines));
         // The bands would hide the rings' labels.
         groups::rings(&mut out.backdrop, &light.rings, layout);
