@@ -1,7 +1,7 @@
 //! Finds the smallest repair that gets a system going again, and puts it into words.
 
 use crate::script::set;
-use netsplit_sim::{Health, Input, LiveContext, NodeId, ProtocolView, World, network_param};
+use netsplit_sim::{Health, Input, LiveContext, NodeId, ProtocolView, Status, World, network_param};
 use netsplit_text::t;
 
 /// A repair that has been tried on a copy of the world.
@@ -10,6 +10,14 @@ pub struct Remedy {
     /// An instruction such as `Restart n1.`, or nothing if no repair helps.
     pub text: String,
     pub inputs: Vec<Input>,
+}
+
+impl Remedy {
+    /// Appends the instruction to the status's detail, and the inputs to its remedy.
+    pub fn add_to(self, status: &mut Status) {
+        format!("{} {}", status.detail, self.text).trim().clone_into(&mut status.detail);
+        status.remedy.extend(self.inputs);
+    }
 }
 
 /// Tries healing the network, then reviving as few of `nodes` as possible, then both. Returns the first repair

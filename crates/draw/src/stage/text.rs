@@ -95,7 +95,7 @@ impl Font {
         for word in text.split(' ') {
             match lines.last_mut() {
                 Some(line) if !line.ends_with(':') && self.width(&format!("{line} {word}")) <= room => {
-                    line.extend([" ", word])
+                    line.extend([" ", word]);
                 }
                 _ => lines.push(word.to_owned()),
             }

@@ -456,7 +456,7 @@ impl Playback {
         }
         match asked {
             Msg::SetRunning(true) | Msg::TogglePlay if self.is_time_stopped() => {
-                self.set_by_hand(side, false)
+                self.set_by_hand(side, false);
             }
             Msg::SetRunning(running) => self.set_playing(running),
             Msg::TogglePlay => self.set_playing(!self.is_playing()),
@@ -466,15 +466,7 @@ impl Playback {
                 self.announce_position();
                 self.say_stuck();
             }
-            Msg::SeekTime(at) => {
-                self.set_playing(false);
-                self.runs.seek_time(at);
-                if let Some(notice) =
-                    self.current_players.iter().find_map(|run| Notice::fell_short(&run.get(), at))
-                {
-                    self.notice = Some(notice);
-                }
-            }
+            Msg::SeekTime(at) => self.pause_at(at),
             Msg::SeekToEnd => self.runs.seek_to_end(),
             Msg::Forward(step) => {
                 if self.runs.step_to_next(step) {
@@ -520,6 +512,14 @@ impl Playback {
             },
         }
         None
+    }
+
+    fn pause_at(&mut self, at: Micros) {
+        self.set_playing(false);
+        self.runs.seek_time(at);
+        if let Some(notice) = self.current_players.iter().find_map(|run| Notice::fell_short(&run.get(), at)) {
+            self.notice = Some(notice);
+        }
     }
 
     fn toggle_vector_clocks(&mut self) {

@@ -15,7 +15,7 @@ pub fn rough_duration(time: Micros) -> String {
     }
 }
 
-fn is_repair(timed: &&TimedInput) -> bool {
+fn is_repair(timed: &TimedInput) -> bool {
     matches!(
         timed.input,
         Input::Restart(_) | Input::Resume(_) | Input::Unstall(_) | Input::Heal(_) | Input::HealAll
@@ -42,8 +42,13 @@ impl Player {
     fn repaired_outage(&self) -> Option<Vec<Stretch>> {
         let inputs = self.current_branch().inputs[..self.inputs_at_playhead].iter().rev();
         let mut changes = inputs.filter(|timed| is_disturbance(&timed.input));
-        let repaired_at = changes.next().filter(is_repair)?.when.at;
-        let struck_at = changes.skip_while(is_repair).take_while(|timed| !is_repair(timed)).last()?.when.at;
+        let repaired_at = changes.next().filter(|timed| is_repair(timed))?.when.at;
+        let struck_at = changes
+            .skip_while(|timed| is_repair(timed))
+            .take_while(|timed| !is_repair(timed))
+            .last()?
+            .when
+            .at;
         let mut stretches = self.stretches();
         stretches.retain(|stretch| stretch.from <= self.current_instant().at);
         stretches.pop().filter(|last| is_healthy(last.state) && last.until >= repaired_at)?;

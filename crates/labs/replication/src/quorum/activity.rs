@@ -8,6 +8,7 @@ use std::rc::Rc;
 
 /// A client's latest request.
 #[derive(Clone, Copy, Debug, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a separate fact about the request")]
 pub struct Progress {
     pub is_write: bool,
     /// The replies that counted towards the quorum, up to the moment when the coordinator answered.

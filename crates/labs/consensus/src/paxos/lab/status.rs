@@ -41,8 +41,8 @@ pub fn status(world: &World) -> Status {
             Some(remedy) => (t!("Proposers keep outbidding each other in a livelock.").to_owned(), remedy),
             None => (obstacle(world, &outlook), remedy(world, &outlook)),
         };
-        status.detail = [reason, remedy.text].join(" ").trim_end().to_owned();
-        status.remedy = remedy.inputs;
+        status.detail = reason;
+        remedy.add_to(&mut status);
     } else if state == ServiceState::Recovering {
         let learners = world.in_words(outlook.uninformed.iter());
         status.detail = t!("{learners} won't learn the chosen value until the next proposal.", learners);

@@ -35,8 +35,7 @@ pub fn status(world: &World) -> Status {
             }
         };
         let remedy = find_remedy(world, cluster.members.all_members().iter(), &is_better);
-        status.detail = format!("{} {}", status.detail, remedy.text).trim_end().to_owned();
-        status.remedy = remedy.inputs;
+        remedy.add_to(&mut status);
     }
     let sides = world.sides().into_iter().map(|side| cluster.side_note(world, side)).collect();
     Status { evidence: cluster.evidence(world, &unserved), unserved, sides, ..status }

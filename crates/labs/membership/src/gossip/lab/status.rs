@@ -3,6 +3,7 @@
 use super::live::{World, needs_new_update, new_update};
 use super::reach::{Reach, has_expired, has_update, is_all_lost, is_spreader};
 use crate::gossip::{FIRST, param};
+use netsplit_kit::remedy::Remedy;
 use netsplit_kit::script::set;
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering, Unknown, Working};
 use netsplit_sim::{Health, Input, NodeId, NodeSet, SWARM_THRESHOLD, SideNote, Status, network_param};
@@ -61,8 +62,7 @@ fn number(world: &World) -> usize {
 }
 
 fn advise(mut status: Status, advice: &str, inputs: impl IntoIterator<Item = Input>) -> Status {
-    status.detail = format!("{} {advice}", status.detail).trim_start().to_owned();
-    status.remedy.extend(inputs);
+    Remedy { text: advice.to_owned(), inputs: inputs.into_iter().collect() }.add_to(&mut status);
     status
 }
 

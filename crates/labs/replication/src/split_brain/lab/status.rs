@@ -81,13 +81,10 @@ fn available(world: &World, served: &NodeSet) -> Status {
     if served.iter().any(|worker| reached_replicas(world, worker).count() < among.len()) {
         return status("");
     }
-    let risk = match crashes {
-        0 => t!("If the lock service loses one more replica, deposits stop.").to_owned(),
-        _ => tn!(
-            crashes,
-            "The lock service can survive {n} crash.",
-            "The lock service can survive {n} crashes."
-        ),
+    let risk = if crashes == 0 {
+        t!("If the lock service loses one more replica, deposits stop.").to_owned()
+    } else {
+        tn!(crashes, "The lock service can survive {n} crash.", "The lock service can survive {n} crashes.")
     };
     Status { margin: Some(Margin { crashes, among }), ..status(&risk) }
 }

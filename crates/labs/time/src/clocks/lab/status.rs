@@ -25,8 +25,7 @@ pub fn status(world: &World) -> Status {
     if status.state != Working {
         let works = |after: &World| !self::running(after).is_empty() && self::unserved(after).is_empty();
         let remedy = find_remedy(world, world.ids(), &works);
-        status.detail = format!("{} {}", status.detail, remedy.text).trim_end().to_owned();
-        status.remedy = remedy.inputs;
+        remedy.add_to(&mut status);
     }
     let evidence = unserved.iter().next().map_or_else(String::new, |process| {
         let known = sources(world, process);

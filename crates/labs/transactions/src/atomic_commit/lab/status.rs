@@ -32,8 +32,7 @@ pub fn status(world: &World) -> Status {
                 && unreliability(after).is_none()
                 && Forecast::of(after).coordinator_of_all(after).is_some()
         });
-        status.detail = format!("{} {}", status.detail, remedy.text).trim_end().to_owned();
-        status.remedy = remedy.inputs;
+        remedy.add_to(&mut status);
     }
     Status {
         evidence: evidence(world, &forecast),
