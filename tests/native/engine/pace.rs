@@ -204,11 +204,14 @@ fn a_decision_is_not_told_once_a_bank_has_voted_on_the_next_transfer() {
         let work = player.world().work().expect("the coordinator is running");
         player.act(&work.input).expect("the lab has offered it");
     }
+    let mut was_told = false;
     watch(&mut player, 30.0, |player| {
         if let Some(told) = player.sentence().filter(|told| told.line.id == "commit.decides-commit") {
+            was_told = true;
             let mut story = player.trace().story_lines(0..player.story_line_count_at_playhead());
             assert!(!story.any(|(_, it)| it.when > told.when && it.line.id == "commit.votes-yes"));
         }
         false
     });
+    assert!(was_told);
 }

@@ -20,8 +20,6 @@ const CANDIDATES_MAX: usize = 12;
 const SEARCHED_MAX: usize = 400;
 /// For how many nodes the same change of role is held.
 const TOLD_APART_MAX: usize = 5;
-/// How many events can lead from a sentence to a reaction: a disk write, a timer and a delivery.
-const REACTION_EVENTS_MAX: usize = 3;
 
 /// What the reader has been told since the playhead last jumped.
 #[derive(Default)]
@@ -52,15 +50,6 @@ fn items(told: &StoryRecord) -> impl Iterator<Item = &Value> {
     told.line.args.iter().filter(|value| matches!(value, Value::Text(_)))
 }
 
-/// Whether `later` reacts to `told` by turning to another item, which the cards then show instead.
-fn moves_on(trace: &Trace, told: &StoryRecord, later: &StoryRecord) -> bool {
-    let causes = std::iter::successors(later.event, |event| trace.event(*event)?.cause);
-    items(told).next().is_some()
-        && items(later).next().is_some()
-        && items(later).all(|item| items(told).all(|other| other != item))
-        && causes.skip(1).take(REACTION_EVENTS_MAX).any(|event| Some(event) == told.event)
-}
-
 /// Returns the instant at which the line at `index` might stop being true, if that has been recorded: at the next
 /// fault, when a node that it names has a line of its own or changes its role, or when another node moves on.
 fn superseded_at(trace: &Trace, index: usize, told: &StoryRecord) -> Option<When> {
@@ -69,10 +58,17 @@ fn superseded_at(trace: &Trace, index: usize, told: &StoryRecord) -> Option<When
         nodes.extend(told.node);
     }
     let is_later = |when: When, inputs: u64| when > told.when || inputs > told.inputs;
+    // If a node takes up the line's item and then turns to another, its card shows the other one.
+    let mut involved = Vec::new();
+    let mut moves_on = |line: &StoryRecord| {
+        let has_same_item = items(line).any(|item| items(told).any(|other| other == item));
+        involved.extend(has_same_item.then_some(line.node));
+        !has_same_item && items(line).next().is_some() && involved.contains(&line.node)
+    };
     let by_line = trace.story_lines(index + 1..usize::MAX).find(|(place, line)| {
         let is_related = line.event.is_none() || line.node.is_some_and(|node| nodes.contains(&node));
         is_later(line.when, line.inputs)
-            && (is_related || moves_on(trace, told, line) || *place > index + SEARCHED_MAX)
+            && (is_related || moves_on(line) || *place > index + SEARCHED_MAX)
     });
     let changes = &trace.appearances;
     // A node boots just after the line about its restart, which doesn't make that line untrue.
