@@ -34,7 +34,7 @@ pub fn clock_key_view(playback: &Playback) -> Html {
                 { for (0..titles.len()).map(entry) }
             }
             <span class="own-entry">{ t!("its own") }</span>
-            <span class="changed-entry">{ t!("just changed") }</span>
+            <span class="changed-entry">{ t!("last changed") }</span>
             if is_crowd { <strong>{ t!("Select a node to see its whole clock.") }</strong> }
         </p>
     }

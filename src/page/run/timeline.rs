@@ -7,6 +7,7 @@ use netsplit_sim::{Micros, ServiceState};
 use netsplit_text::t;
 use yew::prelude::*;
 
+const OVERHANG_EM: f64 = 1.4;
 /// Only the style sheet knows how wide the track is. It shows a label with one of these classes if the track has
 /// at least that width, in em.
 const TRACK_WIDTHS: [(f64, &str); 5] =
@@ -83,10 +84,12 @@ pub fn marks_view(player: &Player, scale: Micros, has_labels: bool) -> Html {
             html! { <line class={class} x1={percent(share)} x2={percent(share)} y1="-3" y2={bottom} /> },
         );
         if has_labels && let TimelineMark::Action(Some(text)) = mark {
-            let (middle, width) = (share.clamp(0.06, 0.94), label_width(text));
+            let (middle, width) = (share.clamp(0.1, 0.9), label_width(text));
             let needs =
                 labelled.iter().map(|(other, its_width)| width.midpoint(*its_width) / (other - middle).abs());
-            if let Some(label) = label_view(text, middle, needs.fold(0.0, f64::max), "-0.85em") {
+            // The gap beside the track lets a label stick out a little.
+            let to_fit = (width / 2.0 - OVERHANG_EM) / middle.min(1.0 - middle);
+            if let Some(label) = label_view(text, middle, needs.fold(to_fit, f64::max), "-0.85em") {
                 shapes.push(label);
                 labelled.push((middle, width));
             }

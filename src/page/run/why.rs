@@ -137,7 +137,7 @@ impl Component for AnswerPanel {
                 <button type="button" class="btn ghost small" aria-label={t!("Hide the causes")} {onclick}>{ "✕" }</button>
                 <p aria-live="polite">
                     if self.inquiry.is_some() {
-                        { t!("Replaying the run without each action in turn…") }
+                        { t!("Replaying with one action left out at a time…") }
                     } else {
                         <b>{ &answer.headline }</b>{ " " }{ &answer.detail }
                     }

@@ -147,3 +147,24 @@ fn a_violation_is_no_longer_news_after_an_action_at_the_same_instant() {
     player.act(&Input::Pause(NodeId(1))).expect("the node exists");
     assert!(!is_news(&player));
 }
+
+#[test]
+fn the_cost_of_an_outage_leaves_out_an_earlier_failover() {
+    let mut player = player("raft");
+    let leader =
+        player.frame().nodes.iter().position(|node| node.glyph.role.id() == "leader").expect("there is one");
+    let server = |offset: usize| NodeId::from((leader + offset) % 5);
+    player.act(&Input::Crash(server(0))).expect("the node exists");
+    player.seek_time(5_000 * MS);
+    let frame = player.frame();
+    let is_follower = |node: &NodeId| frame.nodes[node.index()].glyph.role.id() == "follower";
+    let followers: Vec<_> = (1..5).map(server).filter(is_follower).take(2).collect();
+    for follower in &followers {
+        player.act(&Input::Crash(*follower)).expect("the node exists");
+    }
+    player.seek_time(5_020 * MS);
+    player.act(&Input::Restart(followers[0])).expect("the node exists");
+    player.seek_time(6_000 * MS);
+    timeline(&mut player);
+    assert_eq!(player.outage_cost().as_deref(), Some("The disruption lasted 20\u{a0}ms."));
+}

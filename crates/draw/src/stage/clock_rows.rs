@@ -160,7 +160,7 @@ impl<'a> ClockRows<'a> {
         entries.map(|(name, entry)| format!("{name}, {entry}")).collect::<Vec<_>>().join(", ")
     }
 
-    /// Draws the first `count` entries. The node's own is dark, and those that its latest event has changed
+    /// Draws the first `count` entries. The node's own is filled, and those that its latest event has changed
     /// are outlined.
     fn cells(&self, out: &mut Shapes, node: NodeId, place: Rect, (count, columns): (usize, usize)) {
         let (player, last) = (self.player, self.player.current_instant().events);

@@ -68,7 +68,9 @@ impl Cuts {
         taken.retain(|area| Some(*area) != layout.lanes());
         for line in &out.lines {
             let gaps: Vec<Rect> = words.iter().copied().chain(history.filter(|_| !line.single)).collect();
-            seam(&mut out.shapes, line, &gaps, selected == Some(line.cut.id));
+            // Where the lanes show the past, a one-way sign belongs at their present end.
+            let sign_at = if history.is_some() && !line.single { 0.95 } else { 0.5 };
+            seam(&mut out.shapes, line, &gaps, sign_at, selected == Some(line.cut.id));
             let button = button(line, layout, &[&taken[..], history.as_slice()].concat());
             taken.push(button);
             out.buttons.push(button);
@@ -117,7 +119,7 @@ pub fn tint_sides(out: &mut Shapes, region: &[Point], side: usize, stage: Rect) 
 }
 
 /// Draws a cut's lines, with a gap wherever they would strike through `words`.
-fn seam(out: &mut Shapes, line: &CutLine, words: &[Rect], is_selected: bool) {
+fn seam(out: &mut Shapes, line: &CutLine, words: &[Rect], sign_at: f64, is_selected: bool) {
     let mut shapes = Shapes::default();
     let is_covered = |at: &Point| words.iter().any(|text| text.distance_to(*at) < 6.0);
     for points in &line.lines {
@@ -126,7 +128,7 @@ fn seam(out: &mut Shapes, line: &CutLine, words: &[Rect], is_selected: bool) {
             || steps.split(is_covered).filter(|run| run.len() > 1).map(|run| path(run, false)).collect();
         shapes.path(if steps.iter().any(is_covered) { gapped() } else { path(points, false) }, ("", ""));
     }
-    if let Some((at, way)) = one_way_arrow(line) {
+    if let Some((at, way)) = one_way_arrow(line, sign_at) {
         let mut sign = Shapes::default();
         sign.circle(Point::default(), 13.0, ("", ""));
         // An arrow that is struck out, as on a road sign.
@@ -144,11 +146,13 @@ fn along(points: &[Point], step: f64) -> Vec<Point> {
     (0..=(length(points) / step) as u32).map(|nth| point_at(points, f64::from(nth) * step)).collect()
 }
 
-/// Returns the position of a one-way cut's arrow, and the direction that is blocked.
-fn one_way_arrow(line: &CutLine) -> Option<(Point, Point)> {
+/// Returns the position of a one-way cut's arrow, `share` of the way from the top left, and the blocked direction.
+fn one_way_arrow(line: &CutLine, share: f64) -> Option<(Point, Point)> {
     let points = line.lines.first().filter(|_| line.cut.one_way)?;
-    let (at, first) = (point_at(points, length(points) / 2.0), line.sides.first()?.first()?.middle());
-    let across = (*points.last()? - points[0]).unit().turned();
+    let way = *points.last()? - points[0];
+    let share = if way.x + way.y < 0.0 { 1.0 - share } else { share };
+    let (at, first) = (point_at(points, length(points) * share), line.sides.first()?.first()?.middle());
+    let across = way.unit().turned();
     Some((at, if (at - first).dot(across) >= 0.0 { across } else { across * -1.0 }))
 }
 

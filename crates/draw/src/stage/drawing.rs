@@ -190,7 +190,8 @@ fn draw_clocks(stage: &Stage, out: &mut Drawing) {
     // A crowd shows at least one clock, or the switch would seem to do nothing.
     if rows.is_crowd && out.cards.iter().flatten().all(|card| card.spoken_clock.is_none()) {
         for (node, card) in (0..ROWS_MAX).map(NodeId::from).zip(&mut out.cards) {
-            let Some(card) = card.as_mut().filter(|_| !stage.light.dims(node)) else { continue };
+            let is_up = stage.player.frame().nodes[node.index()].health == Health::Up;
+            let Some(card) = card.as_mut().filter(|_| is_up && !stage.light.dims(node)) else { continue };
             if let Some(place) = rows.draw_beside(&mut out.messages, node, card.body, &taken) {
                 card.spoken_clock = Some(rows.spoken(node));
                 out.solids.push(place);

@@ -84,7 +84,7 @@ impl Notice {
                 t!("This lab has its own clocks. Use the setting “Clocks shown” to choose which you see.");
             return Notice::Explanation(words.to_owned());
         }
-        let words = t!("A clock counts events, with one number per node. The node's own is dark.");
+        let words = t!("A clock has one event count per node. The node's own count is highlighted.");
         Notice::Explanation(words.to_owned())
     }
 

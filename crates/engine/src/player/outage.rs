@@ -33,7 +33,9 @@ impl Player {
         let outage = self.repaired_outage()?;
         let disrupted = outage.iter().filter(|stretch| !is_healthy(stretch.state));
         let time: Micros = disrupted.map(|stretch| stretch.until - stretch.from).sum();
-        let time = (time > 0).then(|| t!("The disruption lasted {time}.", time = rough_duration(time)))?;
+        let time = (time > 0).then(|| {
+            t!("The disruption lasted {time}.", time = rough_duration(time).replace(' ', "\u{a0}"))
+        })?;
         let failures = self.failures_between(outage.first()?.from, outage.last()?.until);
         Some(sentences([&time, &failures.unwrap_or_default()]))
     }
@@ -43,12 +45,7 @@ impl Player {
         let inputs = self.current_branch().inputs[..self.inputs_at_playhead].iter().rev();
         let mut changes = inputs.filter(|timed| is_disturbance(&timed.input));
         let repaired_at = changes.next().filter(|timed| is_repair(timed))?.when.at;
-        let struck_at = changes
-            .skip_while(|timed| is_repair(timed))
-            .take_while(|timed| !is_repair(timed))
-            .last()?
-            .when
-            .at;
+        let struck_at = changes.find(|timed| !is_repair(timed))?.when.at;
         let mut stretches = self.stretches();
         stretches.retain(|stretch| stretch.from <= self.current_instant().at);
         stretches.pop().filter(|last| is_healthy(last.state) && last.until >= repaired_at)?;

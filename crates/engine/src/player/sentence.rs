@@ -67,8 +67,7 @@ fn superseded_at(trace: &Trace, index: usize, told: &StoryRecord) -> Option<When
     };
     let by_line = trace.story_lines(index + 1..usize::MAX).find(|(place, line)| {
         let is_related = line.event.is_none() || line.node.is_some_and(|node| nodes.contains(&node));
-        is_later(line.when, line.inputs)
-            && (is_related || moves_on(line) || *place > index + SEARCHED_MAX)
+        is_later(line.when, line.inputs) && (is_related || moves_on(line) || *place > index + SEARCHED_MAX)
     });
     let changes = &trace.appearances;
     // A node boots just after the line about its restart, which doesn't make that line untrue.

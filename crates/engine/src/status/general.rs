@@ -41,7 +41,7 @@ pub fn status(lab: &Lab, world: &dyn Sim) -> Status {
 fn without_faults(lab: &Lab, world: &dyn Sim) -> Status {
     let facts = t!("Every node is running, and there is no partition.");
     if Trial::finds_delay(lab, world) {
-        let detail = sentences([facts, t!("Test requests aren't served promptly yet.")]);
+        let detail = sentences([facts, t!("Test requests are still slow.")]);
         return Status::new(ServiceState::Recovering, t!("Slow for now."), detail);
     }
     let ended = world.client_operations().iter().rev().filter_map(|operation| operation.ended.as_ref());

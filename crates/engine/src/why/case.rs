@@ -50,7 +50,10 @@ impl Case {
 
     /// Whether the question is why the system works.
     pub fn is_working(&self) -> bool {
-        matches!(self.subject.outcome, Outcome::State(ServiceState::Working, _))
+        match &self.subject.outcome {
+            Outcome::State(ServiceState::Finished, unserved) => unserved.is_empty(),
+            outcome => matches!(outcome, Outcome::State(ServiceState::Working, _)),
+        }
     }
 
     /// Returns the faults that can still be seen on the stage.

@@ -19,7 +19,7 @@ pub fn headline(case: &Case, blame: &Blame) -> String {
             t!("This is part of the scenario.").to_owned()
         }
         (_, 0) if case.is_working() => case.subject.conclusion.clone(),
-        (_, 0) if blame.left_out.is_empty() => t!("No fault was needed for this.").to_owned(),
+        (_, 0) if blame.left_out.is_empty() => t!("This happens without faults.").to_owned(),
         (_, 0) => t!("This would have happened anyway.").to_owned(),
         (_, 1..=CLAUSES_MAX) => t!("Because {causes}.", causes = names_in_words(&clauses)),
         _ => summary(case, &all),
@@ -52,8 +52,8 @@ pub fn detail(case: &Case, blame: &Blame) -> String {
         sets if sets.iter().all(|set| set.len() == 1) => {
             t!("Any one of these would have been enough.").to_owned()
         }
-        sets if sets.iter().any(|set| set.len() > CLAUSES_MAX) => {
-            t!("Just some of these would have been enough.").to_owned()
+        sets if sets.len() > 2 || sets.iter().any(|set| set.len() > CLAUSES_MAX) => {
+            t!("Some of these would have been enough.").to_owned()
         }
         sets => {
             let enough = |set: &Vec<usize>| {

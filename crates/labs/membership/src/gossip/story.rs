@@ -3,7 +3,7 @@
 netsplit_sim::story! {
     all STORY;
     STARTS "gossip.starts" "{0} makes an update with timestamp {1} and starts spreading it." => "update started" => "update made";
-    HEARS "gossip.hears" "{0} hears the rumour from {1} and will start spreading it in the next cycle.";
+    HEARS "gossip.hears" "{0} hears a rumour from {1} and will start spreading it in the next cycle.";
     FINDS "gossip.finds" "{0} compares databases with {1} and gets {2}'s update.";
     AGAIN "gossip.again"
         "{0} had lost interest in the rumour, but hears it again from {1} and goes back to spreading it.";

@@ -18,7 +18,7 @@ netsplit_sim::config! {
         clients: u64 = 2, 1..=6, Unit::Count, restart, "Clients",
             "Number of clients that send requests.";
         rate: u64 = 50, 0..=10_000, Unit::PerSecond, live, "Requests per client",
-            "Average for each client; half of the requests are reads. At 0, clients send no random \
+            "Average rate per client. Half the requests are reads. At 0, clients send no random \
              requests.";
         sloppy: bool = false, live, "Sloppy quorum",
             "If a replica doesn't answer in time, the next node on the ring stands in and counts towards the \

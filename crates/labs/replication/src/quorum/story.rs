@@ -17,12 +17,12 @@ netsplit_sim::story! {
     KEEPS_HINT "quorum.keeps-hint" "{0} keeps {1} as a hint for {2}." => "hint kept";
     TAKES_OVER "quorum.takes-over" "{0} receives {2}, which {1} has kept for it." => "hint handed over";
     HAD_ALREADY "quorum.had-already" "{1} hands over {2}, but {0} already has it.";
-    TOO_FEW "quorum.too-few" "{0} gives up on a request that {2} sent earlier: too few replicas of {1} have replied." => "no quorum";
+    TOO_FEW "quorum.too-few" "{0} gives up on {2}'s earlier request, which too few replicas of {1} answered at the time." => "no quorum";
     REPAIRS "quorum.repairs" "{1} lacks {2}, so {0} brings it up to date." => "read repair";
     REPAIRS_ITSELF "quorum.repairs-itself" "{0}'s own replica lacks {1}, so {0} updates it." => "read repair";
     REPAIRED "quorum.repaired" "{0} gets {1} from {2} (read repair).";
     DESCENDS "quorum.descends" "{0} finds {2} of {1}'s hashes different from its own, so it looks one level further down the Merkle tree.";
-    MENDED "quorum.mended" "{0} had missed {1} and now gets it from {2} (anti-entropy)." => "mended by anti-entropy" => "repaired by anti-entropy";
+    MENDED "quorum.mended" "{0} catches up with {2} and now has {1} (anti-entropy)." => "mended by anti-entropy" => "repaired by anti-entropy";
     STORED "quorum.stored" "{1} tells {0} that {2} is stored." => "client answered" => "request completed";
     FOUND "quorum.found" "{0} reads {2} = {3} from {1}." => "client answered" => "request completed";
     SIBLINGS "quorum.siblings" "{0} reads {2} from {1} and gets the siblings {3}, which were written concurrently." => "siblings";

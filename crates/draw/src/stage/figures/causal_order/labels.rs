@@ -214,7 +214,7 @@ pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, 
                 ("toned halo", "tone-bad"),
             );
         } else {
-            let mut lines = vec![t!("concurrent").to_owned()];
+            let mut lines = vec![t!("ringed: concurrent").to_owned()];
             lines.extend(Font::Small.two_lines(t!("neither happened before the other"), 116.0));
             write(other, Some(latest), &lines, ("toned halo", "tone-cand"));
         }

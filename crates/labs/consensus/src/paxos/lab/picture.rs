@@ -118,7 +118,12 @@ fn acceptor_card(world: &World, node: NodeId) -> Card {
         None => Cell { text: t!("no value").to_owned(), state: CellState::Pending, ..Cell::default() },
     };
     Card {
-        status: String::new(),
+        // The promise explains a refusal, so a compact card needs it too.
+        status: if *max_bal > 0 && world.node(node).state.is_some() {
+            number(*max_bal)
+        } else {
+            String::new()
+        },
         width: 113,
         parts: vec![
             // A compact card shows only its first part.

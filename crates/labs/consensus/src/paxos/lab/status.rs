@@ -11,9 +11,12 @@ use netsplit_text::{t, tn};
 pub fn status(world: &World) -> Status {
     let outlook = Outlook::of(world);
     let chosen = world.monitors.chosen.as_ref().map(|chosen| &*chosen.v);
-    let is_hindered = !outlook.unserved.is_empty() || proposers(world).next().is_none();
+    let has_proposer = proposers(world).next().is_some();
+    let is_hindered = !outlook.unserved.is_empty() || !has_proposer;
+    // Killing the proposers whose later proposals were failing must not look like a repair.
+    let is_stuck = outlook.is_stuck || !has_proposer && world.commands_given > 0;
     let state = match chosen {
-        Some(_) if !outlook.is_stuck && outlook.uninformed.is_empty() => ServiceState::Finished,
+        Some(_) if !is_stuck && outlook.uninformed.is_empty() => ServiceState::Finished,
         _ if outlook.served.is_empty() => ServiceState::Blocked,
         _ if !outlook.unserved.is_empty() => ServiceState::Partial,
         Some(_) => ServiceState::Recovering,
@@ -33,7 +36,7 @@ pub fn status(world: &World) -> Status {
         }
         Some(value) => t!("{value} is chosen for good.", value),
         None if outlook.will_choose => t!("Choosing a value.").to_owned(),
-        None => t!("No value is getting chosen.").to_owned(),
+        None => t!("No value is being chosen.").to_owned(),
     };
     let mut status = Status::new(state, headline, "");
     if is_hindered {
@@ -73,7 +76,7 @@ fn sequel(world: &World) -> Option<String> {
 
 fn failure(world: &World, outlook: &Outlook, value: &str) -> String {
     let fails = |node| outlook.unserved.contains(node);
-    if !proposers(world).any(fails) {
+    if !proposers(world).any(fails) && !outlook.unserved.is_empty() {
         t!("{value} stays chosen, but not every learner knows.", value)
     } else if proposers(world).all(fails) {
         t!("{value} stays chosen, but new proposals fail.", value)

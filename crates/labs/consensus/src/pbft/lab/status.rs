@@ -80,10 +80,10 @@ fn available(world: &World, group: Group) -> Status {
     let (crashes, is_exact) = (count - needed, is_clear && group.voters == group.honest);
     let reserve = match crashes {
         _ if !is_clear => {
-            t!("A quorum needs {needed}, and {count} honest replicas can reach each other.", count, needed)
+            t!("{count} honest replicas can reach each other; a quorum is {needed}.", count, needed)
         }
         0 if is_exact => {
-            t!("A quorum needs all {count} remaining replicas, so it can't spare another.", count)
+            t!("A quorum needs all {count} remaining replicas, with none to spare.", count)
         }
         0 => t!("A quorum needs {count}, so the service might stop if an honest replica crashes.", count),
         _ => tn!(
@@ -232,10 +232,5 @@ fn evidence(world: &World, group: Group, unserved: &NodeSet) -> String {
         );
     }
     let (count, needed) = (group.voters.count(), world.config.quorum());
-    t!(
-        "Matching votes can come from {count} of the {all} replicas. A request needs {needed}.",
-        count,
-        all,
-        needed
-    )
+    t!("{count} of the {all} replicas can cast matching votes. A request needs {needed}.", count, all, needed)
 }

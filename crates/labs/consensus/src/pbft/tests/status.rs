@@ -62,7 +62,7 @@ fn the_status_is_true_with_every_kind_of_liar() {
 #[test]
 fn a_crash_and_a_liar_are_one_fault_too_many() {
     let world = &mut *opening();
-    assert_status(world, Working, "it can't spare another.");
+    assert_status(world, Working, "with none to spare.");
     apply(world, &kill(R0));
     let requests = world.client_operations().len();
     for _ in 0..10 {

@@ -96,8 +96,8 @@ fn delay(world: &World, served: impl Iterator<Item = NodeId>) -> Option<String> 
     (count > 0).then(|| {
         tn!(
             count,
-            "{clients} will get through after a retry.",
-            "{clients} will get through after retries.",
+            "{clients} retries until it gets its reply.",
+            "{clients} retry until they get their replies.",
             clients
         )
     })

@@ -116,7 +116,10 @@ pub fn payload(message: &Message, to: NodeId, world: &World) -> Option<Payload> 
         Message::Rumour(update) | Message::Update(update)
             if world.node(to).disk.update() != Some(*update) =>
         {
-            None
+            // The status is about the newest update, so any other one has to say which it is.
+            let updates = &world.monitors.updates;
+            let number = updates.iter().position(|other| other == update)? + 1;
+            (number < updates.len()).then(|| PayloadContent::Text(t!("older #{number}", number)).into())
         }
         Message::Feedback { .. } => Some(PayloadContent::Hidden.into()),
         // Wasted calls become the story only once nodes lose interest.

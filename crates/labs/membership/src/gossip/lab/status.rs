@@ -147,7 +147,7 @@ fn spreading(world: &World) -> Status {
     let node = world.title(world.monitors.epidemic.update.map_or(FIRST, |update| update.origin));
     Status::new(
         Working,
-        t!("Spreading update #{number}, newly made at {node}.", number = number(world), node),
+        t!("New update #{number} is spreading from {node}.", number = number(world), node),
         detail,
     )
 }

@@ -67,7 +67,7 @@ fn a_fault_leaves_the_old_update_alone_and_is_followed_by_one_new_update() {
     assert_status(world, Partial, "8 of the 16");
     assert!(world.ongoing_work().is_empty());
     apply(world, &heal());
-    assert_status(world, Working, "Spreading update #2");
+    assert_status(world, Working, "update #2 is spreading");
     work_for(world, 3_000 * MS);
     assert_status(world, Finished, "has update #2");
 }

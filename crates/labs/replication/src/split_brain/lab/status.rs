@@ -33,7 +33,11 @@ pub fn status(world: &World) -> Status {
     let sides = world.sides().into_iter().map(|side| side_note(world, &served, side)).collect();
     let evidence = unserved.iter().next().map(|worker| {
         let why = obstacle(world, worker);
-        if can_get_lease(world, worker) { why } else { format!("{} {why}", t!("Every lease runs out.")) }
+        if can_get_lease(world, worker) {
+            why
+        } else {
+            format!("{} {why}", t!("A lease ends unless it is renewed."))
+        }
     });
     let evidence =
         evidence.or_else(|| served.iter().next().map(|worker| quorum(world, worker))).unwrap_or_default();
@@ -155,7 +159,7 @@ fn obstacle(world: &World, node: NodeId) -> String {
     } else if lacks_stonith(world, node) {
         t!("{worker} can't lead: STONITH needs the power switch, which is unavailable.", worker)
     } else {
-        t!("{worker} doesn't get the lease and finish a deposit in time.", worker)
+        t!("{worker} can't get the lease and finish a deposit in time.", worker)
     }
 }
 
@@ -225,7 +229,7 @@ fn side_note(world: &World, served: &NodeSet, nodes: NodeSet) -> SideNote {
     };
     let (count, all) = (reached_replicas(world, worker).count(), world.config.replicas);
     let text = if served.contains(worker) {
-        t!("{count} of {all}: can lead", count, all)
+        t!("{count} of {all}: quorum", count, all)
     } else if !can_get_lease(world, worker) {
         t!("{count} of {all}: no quorum", count, all)
     } else if reaches_bank(world, worker) && lacks_stonith(world, worker) {

@@ -84,7 +84,7 @@ fn connected(world: &World, running: &[NodeId]) -> Status {
         }
         () => t!("News of any event can reach every process.").to_owned(),
     };
-    Status::new(Working, if stopped.is_empty() { t!("Connected.") } else { t!("Still working.") }, detail)
+    Status::new(Working, t!("Connected."), detail)
 }
 
 fn divided(world: &World, running: &[NodeId], unserved: &NodeSet) -> Status {
@@ -102,7 +102,7 @@ fn divided(world: &World, running: &[NodeId], unserved: &NodeSet) -> Status {
     let is_heard = others().any(|other| sources(world, other).iter().any(|source| group.contains(source)));
     let (group, others) = (world.in_words(group.iter()), world.in_words(others()));
     let detail = if is_heard {
-        t!("{group} can get messages out but can't hear about new events on {others}.", group, others)
+        t!("{group} can send messages but can't learn of new events on {others}.", group, others)
     } else {
         t!(
             "Both sides keep running, but every new event on {group} is concurrent with every new event \
@@ -119,7 +119,7 @@ fn side_note(world: &World, nodes: NodeSet) -> SideNote {
     let known = member.map(|member| sources(world, member)).unwrap_or_default();
     let text = match known.len() {
         0 => t!("no running process").to_owned(),
-        1 => t!("hears no others").to_owned(),
+        1 => t!("{process} hears no others", process = world.in_words(known.iter())),
         _ => t!("hears {processes}", processes = world.in_words(known.iter())),
     };
     SideNote { nodes, text, is_working: known.len() > 1 }

@@ -1,7 +1,7 @@
 //! The transfers that keep the banks busy, and the changes that are worth trying on them.
 
 use super::forecast::{
-    World, banks, coordinators, has_majority, reached_banks, round_trip, transfer, undecided,
+    World, banks, coordinators, doubt, has_majority, reached_banks, round_trip, transfer, undecided,
 };
 use super::status::status;
 use crate::atomic_commit::Commit;
@@ -57,8 +57,12 @@ fn ongoing_work(world: &World) -> Vec<Input> {
     if world.now <= FIRST_TRANSFER || world.config.rate > SPARSE_RATE || is_paused && is_shown {
         return Vec::new();
     }
-    let idle = best_coordinator(world).filter(|node| undecided(world, *node).next().is_none());
-    idle.map(|node| next_transfer(world, node).input).into_iter().collect()
+    // A transfer that queued behind a lock would hide how the previous one ended.
+    let is_idle = |node: &NodeId| {
+        undecided(world, *node).next().is_none()
+            && reached_banks(world, *node).all(|bank| doubt(world, bank).is_none())
+    };
+    best_coordinator(world).filter(is_idle).map(|node| next_transfer(world, node).input).into_iter().collect()
 }
 
 fn splits(world: &World) -> Vec<Split> {

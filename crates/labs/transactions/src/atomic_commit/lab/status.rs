@@ -17,11 +17,11 @@ pub fn status(world: &World) -> Status {
         (None, _) => out_of_service(world, &forecast),
         (Some(_), Some(reason)) => Status::new(Partial, t!("Some transfers might abort."), reason),
         (Some(_), None) if !forecast.late.is_empty() => {
-            Status::new(Recovering, t!("In doubt."), late(world, &forecast))
+            let detail = format!("{} {}", late(world, &forecast), t!("New transfers can then commit."));
+            Status::new(Recovering, t!("In doubt."), detail)
         }
         (Some(_), None) if let Some(tx) = doomed(world) => {
-            let detail =
-                t!("{tx} is missing a Yes vote, so it has to abort. After that, transfers can commit.", tx);
+            let detail = t!("{tx} is missing a Yes vote, so it has to abort. New transfers can commit.", tx);
             Status::new(Recovering, t!("Recovering."), detail)
         }
         (Some(coordinator), None) => available(world, coordinator),
@@ -79,7 +79,7 @@ fn available(world: &World, coordinator: NodeId) -> Status {
     } else if config.replicated || !config.wait_in_doubt && among.len() == 1 {
         (Some(0), t!("If that coordinator crashes, commits stop.").to_owned())
     } else if config.wait_in_doubt {
-        ((among.len() == 1).then_some(0), t!("A crash mid-vote can block them.").to_owned())
+        ((among.len() == 1).then_some(0), t!("A crash mid-vote can block a bank.").to_owned())
     } else {
         (None, t!("A bank that doesn't hear the decision aborts on its own.").to_owned())
     };
@@ -146,11 +146,19 @@ fn out_of_service(world: &World, forecast: &Forecast) -> Status {
         } else {
             t!("{banks} can't vote.", banks)
         };
-        let locked = forecast.late.iter().find(|bank| doubt(world, *bank).is_some_and(|part| part.locked));
-        let effect = locked.filter(|_| world.config.wait_in_doubt).map_or_else(
-            || t!("A commit needs every vote.").to_owned(),
-            |bank| t!("{bank} stays locked until it learns the decision.", bank = world.title(bank)),
-        );
+        let is_locked = |bank: &NodeId| doubt(world, *bank).is_some_and(|part| part.locked);
+        let locked: Vec<_> = forecast.late.iter().filter(is_locked).collect();
+        let effect = if locked.is_empty() || !world.config.wait_in_doubt {
+            t!("A commit needs every vote.").to_owned()
+        } else {
+            let (count, banks) = (locked.len() as u64, world.in_words(locked));
+            tn!(
+                count,
+                "{banks} stays locked until it learns the decision.",
+                "{banks} stay locked until they learn the decision.",
+                banks
+            )
+        };
         format!("{cause} {effect}")
     };
     Status::new(
