@@ -31,13 +31,12 @@ pageTest("axe finds no violations in any tab of a lab with faults", { route: "#/
 
 pageTest("axe finds no violations in five dialogs", { route: "#/raft?seed=42" }, async ({ page }) => {
   await oneLeader(page);
-  const bar = await select(page, "n2");
   for (const [open, name] of [
     [button(page, "Split the network"), "Split the network"],
     [button(page, "Write"), "Write"],
     [button(page, "Share this moment"), "Share this moment"],
     [{ click: () => fromMenu(page, "Keyboard shortcuts") }, "Shortcuts"],
-    [bar.getByRole("button", { name: "Set clock…" }), "Set the clock"],
+    [{ click: async () => button(await select(page, "n2"), "Set clock…").click() }, "Set the clock"],
   ]) {
     await open.click();
     await dialog(page, name).waitFor();

@@ -106,3 +106,31 @@ fn work_that_has_run_out_resumes_after_an_action_and_still_fits_in_a_link() {
     }
     assert!(link::decode(&link::encode(&player.to_scenario())).is_ok());
 }
+
+#[test]
+fn work_adds_little_to_a_link() {
+    for id in ["raft", "pbft", "two-phase-commit", "quorum", "clocks"] {
+        let opening = preset::from_opening(lab(id)).expect("the lab has its opening scene");
+        let playback = Playback::open(lab(id), &opening).expect("the opening is valid");
+        let mut player = playback.player_mut();
+        let interval = player.world().work_interval().expect("the lab has work");
+        player.seek_time(200 * interval);
+        let scenario = player.to_scenario();
+        let (payload, count) = (link::encode(&scenario), scenario.inputs.len());
+        assert_eq!(link::decode(&payload).expect("the link is valid"), scenario);
+        // At this rate, a run's 10,000 requests fit into a link.
+        assert!(
+            count > 50 && payload.len() < 16 * count,
+            "{id}: {} characters for {count} inputs",
+            payload.len()
+        );
+    }
+}
+
+#[test]
+fn the_format_of_a_link_with_work_stays_readable() {
+    let payload = "BARyYWZ0AAEAAICfSeMBAZaZ-6UJAAAEABuAtRgAFgUFd3JpdGUCA2tleQF4BXZhbHVlATEBAAUAwAGaAgwFBhoyAQACBQUaMwEBARo0NHM";
+    let scenario = link::decode(payload).expect("the link is valid");
+    let (player, is_faithful) = Player::from_scenario(lab("raft"), &scenario).expect("the scenario is valid");
+    assert!(is_faithful && player.world().client_operations().len() == 4);
+}

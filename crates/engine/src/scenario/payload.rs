@@ -1,7 +1,7 @@
 //! Encodes a scenario as a link of a few dozen characters. The payload is a version byte, a postcard body and
 //! a checksum, in base64url. A playground link contains a whole program, so it is compressed.
 
-use super::Goal;
+use super::{Goal, repeats};
 use crate::lab::Compression;
 use crate::scenario::{EVENTS_MAX, Scenario};
 use base64::Engine;
@@ -11,7 +11,10 @@ use netsplit_text::t;
 use serde::{Deserialize, Serialize};
 use std::hash::Hasher;
 
-/// The latest format version. The rest of such a link is a link of an earlier version, compressed with
+/// The latest format version, for links with ongoing work. The body has no inputs. An optional [`Goal`] follows it,
+/// and then the inputs, as [packed](repeats) items.
+const WITH_WORK: u8 = 4;
+/// The rest of a link with this format version is a link of another version, compressed with
 /// DEFLATE (RFC 1951). Only the playground's code can read it.
 const COMPRESSED: u8 = 3;
 /// The format version for links that have a goal.
@@ -51,7 +54,7 @@ pub enum LinkError {
             "the link was made with a newer Netsplit (format {theirs}; this one reads up to {ours}). Reload \
              the page, or update Netsplit",
             theirs = .0,
-            ours = COMPRESSED
+            ours = WITH_WORK
         )
     )]
     Newer(u8),
@@ -83,7 +86,7 @@ pub fn encode(scenario: &Scenario, compression: Option<Compression>) -> String {
         last = When { at: stamped.when.at, events: if by_time { last.events } else { stamped.when.events } };
         (at, events, stamped.input.clone())
     });
-    let body = Body {
+    let mut body = Body {
         lab: scenario.lab.clone(),
         settings: scenario.settings.clone(),
         seed: scenario.seed,
@@ -93,9 +96,13 @@ pub fn encode(scenario: &Scenario, compression: Option<Compression>) -> String {
         digest: scenario.digest,
         caption: scenario.caption.clone(),
     };
-    let mut bytes = vec![if scenario.goal.is_some() { WITH_GOAL } else { PLAIN }];
-    bytes.extend(written(&body));
-    bytes.extend(scenario.goal.iter().flat_map(written));
+    let (version, rest) = if body.inputs.iter().any(|(.., input)| matches!(input, Input::Work { .. })) {
+        let inputs: Vec<_> = body.inputs.drain(..).map(|input| written(&input)).collect();
+        (WITH_WORK, written(&(&scenario.goal, repeats::pack(&inputs))))
+    } else {
+        scenario.goal.as_ref().map_or((PLAIN, Vec::new()), |goal| (WITH_GOAL, written(goal)))
+    };
+    let mut bytes = [vec![version], written(&body), rest].concat();
     if let Some(compression) = compression {
         bytes = (compression.compress)(&bytes);
         bytes.insert(0, COMPRESSED);
@@ -111,6 +118,10 @@ fn written(data: &impl Serialize) -> Vec<u8> {
 pub fn encode_with_checksum(mut content: Vec<u8>) -> String {
     content.extend(checksum(&content));
     URL_SAFE_NO_PAD.encode(content)
+}
+
+fn read<'a, T: Deserialize<'a>>(bytes: &'a [u8]) -> Result<T, LinkError> {
+    postcard::from_bytes(bytes).map_err(|_| LinkError::Damaged)
 }
 
 /// Decodes a payload to bytes, verifying its checksum and version.
@@ -134,7 +145,7 @@ pub fn decode_checked(payload: &str) -> Result<Vec<u8>, LinkError> {
     if *sum != checksum(content) {
         return Err(LinkError::Damaged);
     }
-    if !(PLAIN..=COMPRESSED).contains(&version) {
+    if !(PLAIN..=WITH_WORK).contains(&version) {
         return Err(LinkError::Newer(version));
     }
     Ok(content.to_vec())
@@ -149,13 +160,19 @@ pub fn decode(payload: &str, compression: Option<Compression>) -> Result<Scenari
     if content[0] == COMPRESSED {
         content = (compression.ok_or(LinkError::Damaged)?.decompress)(&content[1..]);
     }
-    let Some((version @ (&PLAIN | &WITH_GOAL), body)) = content.split_first() else {
+    let Some((version @ (&PLAIN | &WITH_GOAL | &WITH_WORK), body)) = content.split_first() else {
         return Err(LinkError::Damaged);
     };
-    let (body, rest) = postcard::take_from_bytes::<Body>(body).map_err(|_| LinkError::Damaged)?;
+    let (mut body, rest) = postcard::take_from_bytes::<Body>(body).map_err(|_| LinkError::Damaged)?;
     let goal: Option<Goal> = match *version {
         PLAIN => None,
-        _ => Some(postcard::from_bytes(rest).map_err(|_| LinkError::Damaged)?),
+        WITH_GOAL => Some(read(rest)?),
+        _ => {
+            let (goal, packed) = read(rest)?;
+            let inputs = repeats::unpack(packed).ok_or(LinkError::Damaged)?;
+            body.inputs = inputs.iter().map(|input| read(input)).collect::<Result<_, _>>()?;
+            goal
+        }
     };
     let mut last = When::default();
     let inputs = body.inputs.into_iter().map(|(at, events, input)| {
