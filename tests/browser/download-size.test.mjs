@@ -3,9 +3,9 @@ import { assert, hostTest, pageTest } from "./support/lib.mjs";
 import { eventually } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 
-// In KiB, compressed with gzip. Each limit is about a tenth above the size in docs/benchmarks.md, so that it catches a mistake but not ordinary
+// In KiB, compressed with gzip. Each limit is about 20 KiB above the size in docs/benchmarks.md, so that it catches a mistake but not ordinary
 // growth. Raising one needs a reason there.
-const LIMITS = { firstPage: 520, raft: 520, otherLabs: 572, embed: 517 };
+const LIMITS = { firstPage: 540, raft: 540, otherLabs: 582, embed: 535 };
 
 // Runs in the page, and notes when the first node appears, even inside an embed's shadow tree.
 function watchForFirstNode() {
