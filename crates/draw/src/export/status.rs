@@ -6,9 +6,10 @@ use crate::stage::shape::Shapes;
 use crate::stage::text::Font;
 use netsplit_sim::{ServiceState, Status};
 
-/// The band has room for two lines, so that all frames have the same size. Both lengths are in px.
+/// The band has room for two lines, so that all frames have the same size. In px.
 pub const HEIGHT: f64 = 60.0;
-const MARGIN: f64 = 24.0;
+/// The share of the width that a line may fill. An export can fall back on a wider font than the page's.
+const FILL: f64 = 0.8;
 
 pub fn band(status: &Status, width: f64) -> Part {
     let tone = match status.state {
@@ -20,7 +21,7 @@ pub fn band(status: &Status, width: f64) -> Part {
     };
     let (middle, mut shapes) = (Point::new(width / 2.0, HEIGHT / 2.0), Shapes::default());
     shapes.rect(Rect::around(middle, width, HEIGHT), 0.0, ("soft", tone));
-    let lines = Font::Large.two_lines(&status.text(), width - 2.0 * MARGIN);
+    let lines = Font::Large.two_lines(&status.text(), FILL * width);
     shapes.lines(&lines, middle, Font::Large, ("toned", tone));
     Part {
         class: "stage-view drawing",
