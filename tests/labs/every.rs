@@ -2,6 +2,7 @@
 //! `folders::paxos::stage::the_layout_does_not_shift_during_a_scene`.
 
 use crate::outside::judge::Judge;
+use crate::status::StatusTrial;
 use netsplit_draw::stage::layout::Detail;
 
 /// How the common checks treat one lab. Every `tests.rs` has one, called `PLAN`. In a folder with several labs,
@@ -9,6 +10,8 @@ use netsplit_draw::stage::layout::Detail;
 pub struct TestPlan {
     /// The outside judge, which every lab with clients should have.
     pub judge: Judge,
+    /// How the lab's status is checked against what goes on to happen.
+    pub status: Option<&'static StatusTrial>,
     /// The least detail at which a low embed still shows the lab's subject.
     pub low_embed_detail: Detail,
     /// The most events in a run with random settings, usually and in a thorough test.
@@ -18,6 +21,7 @@ pub struct TestPlan {
 impl TestPlan {
     pub const DEFAULT: TestPlan = TestPlan {
         judge: Judge::NONE,
+        status: None,
         low_embed_detail: Detail::Compact,
         events_with_random_settings: (30_000, 200_000),
     };
@@ -42,6 +46,7 @@ macro_rules! common_tests {
         tests_from! { stage, $id:
             quick the_layout_does_not_shift_during_a_scene,
             quick no_text_overlaps_other_text_or_leaves_the_stage,
+            slow text_and_cards_keep_their_places_under_faults_with_and_without_vector_clocks,
             quick the_lab_opens_in_full_detail_at_every_size,
             quick vector_clocks_are_shown_in_addition_to_the_state_even_on_a_phone,
             quick the_lab_keeps_its_figures_and_the_contents_of_its_cards_in_a_phones_embed,
@@ -50,6 +55,15 @@ macro_rules! common_tests {
             quick links_join_only_kinds_of_node_that_exchange_messages,
             quick the_button_that_heals_a_partition_covers_no_card_on_a_phone,
             quick an_instant_looks_the_same_whether_it_was_played_or_sought,
+        }
+        tests_from! { live, $id:
+            quick the_lab_has_a_status_a_main_button_and_splits_in_every_scene,
+            slow the_status_agrees_with_what_goes_on_to_happen,
+            slow left_alone_the_lab_stays_busy_or_says_why_it_does_not,
+            slow why_blames_the_fault_that_changed_the_status_and_no_harmless_action,
+        }
+        tests_from! { demonstrations, $id:
+            shipping the_five_demonstrations_go_as_written,
         }
         tests_from! { disks, $id:
             quick a_lab_that_tolerates_pauses_is_safe_when_disks_stall,
@@ -79,6 +93,7 @@ macro_rules! common_tests {
             quick every_lesson_matches_its_golden_transcript,
             quick every_lesson_is_in_the_table_of_contents,
             quick every_lesson_passes_the_lesson_checker,
+            quick every_lesson_asks_for_a_prediction_and_then_hands_over_the_controls,
             slow every_handout_has_all_steps_questions_and_answers_of_its_lesson,
             quick lessons_show_text_before_playing_and_new_text_at_least_every_5_seconds,
             quick every_lesson_has_its_terms_and_a_summary_in_every_language,

@@ -4,7 +4,7 @@ use netsplit_catalogue::{languages, lessons, route};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::player::Player;
 use netsplit_lab_folders::{folder_of, root};
-use netsplit_lesson_format::{Action as Told, Answers, Block, Inline, Lesson, Question};
+use netsplit_lesson_format::{Action as Told, Answers, Block, Inline, Lesson, Question, Step};
 use netsplit_lessons::{Guide, State, check, handout, transcript};
 use netsplit_test_support::golden_files;
 use netsplit_test_support::wordless::speak_without_words;
@@ -40,6 +40,7 @@ fn blanked(mut lesson: Lesson) -> Lesson {
                 Told::Say(Block::Paragraph(words)) => blank(words),
                 Told::Say(Block::List(items)) => items.iter_mut().for_each(blank),
                 Told::Say(Block::Code(text)) => text.clear(),
+                Told::Task(task) => blank(&mut task.text),
                 Told::Ask(Question { text, answers }) => {
                     blank(text);
                     match answers {
@@ -87,6 +88,17 @@ pub fn every_lesson_passes_the_lesson_checker(lab: &'static Lab) {
         let path = folder_of(lab.about.id).lessons().join(format!("{id}.md"));
         let text = std::fs::read_to_string(&path).expect("a lesson can be read");
         assert_eq!(check::findings(&text), [], "{id}");
+    }
+}
+
+pub fn every_lesson_asks_for_a_prediction_and_then_hands_over_the_controls(lab: &'static Lab) {
+    for id in lessons_of(lab) {
+        let lesson = lessons::find(id).expect("it was compiled");
+        let predicts_then_tries = |step: &Step| {
+            let mut after_question = step.moves.iter().skip_while(|one| !matches!(one.what, Told::Ask(_)));
+            after_question.any(|one| matches!(one.what, Told::Task(_)))
+        };
+        assert!(lesson.steps.iter().any(predicts_then_tries), "{id} has no step with `ask` and then `task`");
     }
 }
 

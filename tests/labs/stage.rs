@@ -1,6 +1,8 @@
 //! Tests of what the stage draws, for every lab and at every size.
 
-use crate::plan_of;
+use crate::live::{a_while, at_opening, wait};
+use crate::status::{Dice, random_fault};
+use crate::{frames, plan_of};
 use netsplit_catalogue::{labs, lessons, resolve};
 use netsplit_draw::stage::arrange::{LayoutRequest, Viewport};
 use netsplit_draw::stage::cut::Stroke;
@@ -13,12 +15,13 @@ use netsplit_draw::stage::look::Highlights;
 use netsplit_draw::stage::picture::staged;
 use netsplit_draw::stage::route::Route;
 use netsplit_draw::stage::shape::Shapes;
+use netsplit_engine::controls::splits::suggested_splits;
 use netsplit_engine::lab::Lab;
 use netsplit_engine::player::{Player, Setup};
 use netsplit_engine::scenario::preset;
 use netsplit_kit::lab::Scene;
 use netsplit_sim::{Input, MS, NodeId, NodeSet, When};
-use netsplit_test_support::effort::effort;
+use netsplit_test_support::effort::{effort, first_seed};
 use std::collections::BTreeSet;
 
 /// The stage's size in a laptop's window, on a projector and on a phone.
@@ -104,14 +107,58 @@ pub fn no_text_overlaps_other_text_or_leaves_the_stage(lab: &'static Lab) {
         let (layout, steps) = (request(&player, size, &light).arrange(), effort(5, 60));
         for step in 1..=steps {
             player.seek_time(scene.opens + scene.until.saturating_sub(scene.opens) * step / (steps + 1));
-            let texts = texts(&draw(&player, &layout, &light));
             let place = format!("{} {} on {size:?}", lab.about.id, scene.id);
-            for (nth, (text, bounds)) in texts.iter().enumerate() {
-                let hit = texts[..nth].iter().find(|(_, other)| bounds.inflated(-1.0).overlaps(other));
-                wrong.extend(hit.map(|(other, _)| format!("{place}: `{text}` overlaps `{other}`")));
-                if !bounds.inflated(-0.5).inside(layout.size) {
-                    wrong.insert(format!("{place}: `{text}` leaves the stage"));
-                }
+            wrong.extend(
+                misplaced_texts(&player, &layout, &light).iter().map(|why| format!("{place}: {why}")),
+            );
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+/// Describes each text that overlaps another or leaves the stage.
+fn misplaced_texts(player: &Player, layout: &Layout, light: &Highlights) -> Vec<String> {
+    let (texts, mut wrong) = (texts(&draw(player, layout, light)), Vec::new());
+    for (nth, (text, bounds)) in texts.iter().enumerate() {
+        let hit = texts[..nth].iter().find(|(_, other)| bounds.inflated(-1.0).overlaps(other));
+        wrong.extend(hit.map(|(other, _)| format!("`{text}` overlaps `{other}`")));
+        if !bounds.inflated(-0.5).inside(layout.size) {
+            wrong.push(format!("`{text}` leaves the stage"));
+        }
+    }
+    wrong
+}
+
+/// Each run waits for a random time, and then gets a kill, a split and two random faults or repairs.
+pub fn text_and_cards_keep_their_places_under_faults_with_and_without_vector_clocks(lab: &'static Lab) {
+    let mut wrong = BTreeSet::new();
+    for seed in first_seed()..first_seed() + effort(3, 30) {
+        let (mut player, mut dice) =
+            (at_opening(lab), Dice(lab.about.id.bytes().map(u64::from).sum::<u64>() << 32 ^ seed));
+        let (size, time) = (SIZES[seed as usize % 3], a_while(&player));
+        let first = request(&player, size, &Highlights::default());
+        let layout = first.arrange();
+        for step in 0..5 {
+            let splits = suggested_splits(&player);
+            let inputs = match step {
+                0 => Vec::new(),
+                1 => vec![Input::Crash(NodeId(dice.below(player.node_names().len() as u64) as u16))],
+                2 if !splits.is_empty() => splits[dice.below(splits.len() as u64) as usize].1.clone(),
+                _ => vec![random_fault(player.world(), &mut dice)],
+            };
+            for input in &inputs {
+                player.act(input).expect("the fault is valid");
+            }
+            wait(&mut player, dice.below(if step == 0 { 2 * time } else { time }));
+            frames::save(&player, &format!("seed-{seed}-faults-{step}"));
+            let place = format!("seed {seed}, {step} faults, on {size:?}");
+            if request(&player, size, &Highlights::default()) != first {
+                wrong.insert(format!("{place}: a card changes its size or its place"));
+            }
+            for (vector_clocks, clocks) in [(false, "without clocks"), (true, "with clocks")] {
+                let misplaced =
+                    misplaced_texts(&player, &layout, &Highlights { vector_clocks, ..Highlights::default() });
+                wrong.extend(misplaced.iter().map(|why| format!("{place}, {clocks}: {why}")));
             }
         }
     }

@@ -2,11 +2,14 @@
 //!
 //! The lab's judge must share no code with the status, send other requests, and wait for longer.
 
+use netsplit_engine::lab::Lab;
 use netsplit_kit::lab::{About, Settings};
 use netsplit_sim::{
     Factory, Health, Input, Margin, Micros, NodeId, NodeSet, Outcome, RunOutcome, ServiceState, Setting, Sim,
     Status, When, scramble_bits,
 };
+use netsplit_test_support::effort::effort;
+use netsplit_test_support::runs::schedules_or;
 
 /// What happened when a copy of the world was given work and left alone. A node that got only a part of the
 /// service is in both sets.
@@ -19,7 +22,6 @@ pub struct Experience {
 }
 
 pub struct StatusTrial {
-    pub factory: &'static Factory,
     /// The runs take turns with these settings.
     pub settings: &'static [Settings],
     /// The longest time between two faults, in µs.
@@ -27,26 +29,21 @@ pub struct StatusTrial {
     pub judge: fn(&mut dyn Sim) -> Experience,
     /// The states that the runs must reach, so that the trial can't pass by testing nothing.
     pub states: &'static [ServiceState],
+    /// Whether the status may withhold its verdict in this world.
+    pub can_depend_on_luck: fn(&dyn Sim) -> bool,
 }
 
 impl StatusTrial {
     /// Judges the status at the end of 60 random runs, or of as many as `NETSPLIT_SCHEDULES` says.
-    pub fn check(&self) {
-        self.check_allowing_unknown(|_| false);
-    }
-
-    /// Like `check`, but the status may withhold its verdict in a world whose outcome `can_depend_on_luck`.
-    pub fn check_allowing_unknown(&self, can_depend_on_luck: fn(&dyn Sim) -> bool) {
-        let usual = if std::env::var("NETSPLIT_THOROUGH").is_ok() { 1_000 } else { 60 };
-        let runs =
-            std::env::var("NETSPLIT_SCHEDULES").map_or(usual, |runs| runs.parse().expect("a number of runs"));
+    pub fn check(&self, lab: &Lab) {
+        let runs = schedules_or(effort(60, 1_000));
         let (mut states, mut complaints) = (Vec::new(), Vec::new());
         for seed in 0..runs {
             let mut dice = Dice(seed);
-            let (world, faults) = self.random_run(seed, &mut dice);
+            let (world, faults) = self.random_run(lab, seed, &mut dice);
             let status = world.status().expect("the lab has its own status");
             states.push(status.state);
-            if status.state == ServiceState::Unknown && can_depend_on_luck(&*world) {
+            if status.state == ServiceState::Unknown && (self.can_depend_on_luck)(&*world) {
                 continue;
             }
             if let Err(why) = self.compare(&*world, &status, &mut dice) {
@@ -66,10 +63,10 @@ impl StatusTrial {
         assert!(self.states.iter().all(|state| states.contains(state)), "the runs reached only {states:?}");
     }
 
-    fn random_run(&self, seed: u64, dice: &mut Dice) -> (Box<dyn Sim>, Vec<(Micros, Input)>) {
+    fn random_run(&self, lab: &Lab, seed: u64, dice: &mut Dice) -> (Box<dyn Sim>, Vec<(Micros, Input)>) {
         let settings: Vec<_> =
             self.settings[seed as usize % self.settings.len()].iter().map(Setting::to_pair).collect();
-        let mut world = (self.factory.build)(&settings, seed).expect("the settings are valid");
+        let mut world = lab.build(&settings, seed).expect("the settings are valid");
         let mut faults = Vec::new();
         work_for(&mut *world, self.gap);
         for _ in 0..dice.below(7) {
@@ -148,16 +145,16 @@ fn all_repairs(world: &dyn Sim) -> Vec<Input> {
     revivals.chain([Input::HealAll]).collect()
 }
 
-struct Dice(u64);
+pub struct Dice(pub u64);
 
 impl Dice {
-    fn below(&mut self, end: u64) -> u64 {
+    pub fn below(&mut self, end: u64) -> u64 {
         self.0 = scramble_bits(self.0.wrapping_add(0x9e37_79b9_7f4a_7c15));
         self.0 % end
     }
 }
 
-fn random_fault(world: &dyn Sim, dice: &mut Dice) -> Input {
+pub fn random_fault(world: &dyn Sim, dice: &mut Dice) -> Input {
     let count = world.node_names().len();
     let node = NodeId(dice.below(count as u64) as u16);
     match (world.frame().nodes[node.index()].health, dice.below(10)) {

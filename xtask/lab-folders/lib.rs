@@ -39,6 +39,11 @@ impl LabFolder {
         self.path.join(self.own("chapter.md"))
     }
 
+    /// Returns the path of the five things that a lecturer would do to the lab.
+    pub fn demonstrations(&self) -> PathBuf {
+        self.path.join(self.own("demonstrations.md"))
+    }
+
     /// Returns the path of a scene's golden transcript.
     pub fn transcript(&self, scene: &str) -> PathBuf {
         self.path.join("golden").join(self.own(&format!("{scene}.txt")))

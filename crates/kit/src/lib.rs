@@ -19,6 +19,7 @@ pub mod load;
 pub mod log;
 pub mod merkle;
 pub mod model;
+pub mod outlook;
 pub mod quorum;
 pub mod remedy;
 pub mod script;

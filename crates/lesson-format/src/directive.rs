@@ -3,14 +3,14 @@
 use crate::role::{self, Part as Split};
 use crate::{
     Action, Answers, Block, Choice, Move, Pace, Part, Phrase, Piece, Problem, ProblemKind, Question, Role,
-    SourcePos, front, prose,
+    SourcePos, Task, front, prose, task,
 };
 use netsplit_text::msg;
 
 /// The keywords that can start a line, as listed in error messages.
 const WORDS: &str = msg!(
-    "say, begin, do, wait, ask, show, hide, focus, ring, pace, note, call, name, answer, right, wrong or \
-     `-`"
+    "say, begin, do, wait, ask, task, show, hide, focus, ring, pace, note, call, name, answer, right, wrong, \
+     goal, solution or `-`"
 );
 
 /// The parts of the page that a lesson can show and hide. They all start out hidden, whereas the stage and
@@ -34,16 +34,19 @@ pub fn read(block: &str, first: u32, moves: &mut Vec<Move>, problems: &mut Vec<P
         }
         let indent = line.chars().take_while(|c| c.is_whitespace()).count() as u32;
         let place = SourcePos { line: number, column: indent + 1 };
-        let done = match answer(text, || moves[begun..].last_mut()) {
-            Some(done) => done,
-            None => what(text).map(|what| moves.push(Move { place, what })),
-        };
+        let done = answer(text, || moves[begun..].last_mut())
+            .or_else(|| task::add_line(text, moves[begun..].last_mut()))
+            .unwrap_or_else(|| what(text).map(|what| moves.push(Move { place, what })));
         problems.extend(done.err().map(|wrong| Problem { place, wrong }));
     }
-    let unanswered = moves[begun..]
-        .iter()
-        .filter(|one| matches!(&one.what, Action::Ask(asked) if !asked.can_be_answered()));
-    problems.extend(unanswered.map(|one| Problem { place: one.place, wrong: ProblemKind::Answers }));
+    for one in &moves[begun..] {
+        let wrong = match &one.what {
+            Action::Ask(asked) if !asked.can_be_answered() => ProblemKind::Answers,
+            Action::Task(task) if task.goals.is_empty() || task.solution.is_empty() => ProblemKind::Task,
+            _ => continue,
+        };
+        problems.push(Problem { place: one.place, wrong });
+    }
 }
 
 impl Question {
@@ -120,6 +123,8 @@ fn what(text: &str) -> Result<Action, ProblemKind> {
             Ok(Action::Ask(Question { text: prose::line(rest)?, answers: Answers::Choose(Vec::new()) }))
         }
         "ask" => Err(form(msg!("`ask` and the question"))),
+        "task" if !rest.is_empty() => Ok(Action::Task(Task { text: prose::line(rest)?, ..Task::default() })),
+        "task" => Err(form(msg!("`task` and what the reader should do"))),
         "show" => {
             page(rest, form("`show diagram`, `show {follower 2}`, `show everything`")).map(Action::Show)
         }

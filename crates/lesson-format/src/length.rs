@@ -6,6 +6,8 @@ use crate::{Action, Answers, Inline, Lesson, Move};
 const WORD: usize = 500;
 /// The time that it takes to answer a question, in ms.
 const ANSWER: usize = 15_000;
+/// The time that it takes to carry out a task, in ms.
+const TASK: usize = 25_000;
 /// The time that it takes to watch a `wait` directive, in ms. A wait lasts a second or two on screen,
 /// regardless of its simulated duration.
 const WAIT: usize = 2_000;
@@ -31,6 +33,7 @@ fn time(one: &Move) -> usize {
             };
             ANSWER + (words(&question.text) + answers) * WORD
         }
+        Action::Task(task) => TASK + words(&task.text) * WORD,
         Action::Wait(_) | Action::WaitFor { .. } => WAIT,
         _ => one.words() * WORD,
     }

@@ -16,15 +16,16 @@ mod prose;
 mod read;
 mod role;
 mod summary;
+mod task;
 mod terms;
 #[cfg(test)]
 mod tests;
 
 pub use chapter::{Chapter, Element, Figure, read_chapter};
-pub use directive::{EVERYTHING, PARTS, phrase};
+pub use directive::{EVERYTHING, PARTS, phrase, time};
 pub use model::{
-    Action, Answers, Block, Choice, Heading, Inline, Lesson, Move, Pace, Part, Phrase, Piece, Question, Role,
-    Section, SourcePos, Step,
+    Action, Answers, Block, Choice, Goal, Heading, Inline, Lesson, Move, Pace, Part, Phrase, Piece, Question,
+    Role, Section, SourcePos, Step, Task,
 };
 pub use problem::{Problem, ProblemKind};
 pub use read::read;

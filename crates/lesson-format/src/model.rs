@@ -133,6 +133,30 @@ pub enum Action {
     Name(Role, String),
     /// A note that only the teacher sees.
     Note(Vec<Inline>),
+    /// Hands the controls to the reader until they reach a goal.
+    Task(Task),
+}
+
+/// Something that the reader does to the run. Any actions that reach the goal count.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Task {
+    /// The instruction.
+    pub text: Vec<Inline>,
+    /// Reaching any one of these completes the task.
+    pub goals: Vec<Goal>,
+    /// How long the last action can take to reach a goal, in µs of simulated time.
+    pub within: u64,
+    /// The inputs that *Show me* applies, all at the same instant.
+    pub solution: Vec<Phrase>,
+}
+
+/// What a task asks for.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum Goal {
+    /// The status is in the state with this name, such as `blocked`.
+    Status(String),
+    /// Anything that `wait for` accepts: a milestone, a sentence or a violation.
+    Event(String),
 }
 
 /// Something that a lesson can show or hide.

@@ -130,4 +130,13 @@ pub enum ProblemKind {
         )
     )]
     Answers,
+    /// A `goal` or `solution` line doesn't follow a task.
+    #[error("{}", t!("`{line}` doesn't belong to a task. Put it below a `task` line", line = .0))]
+    OutsideTask(String),
+    /// A task has no goal or no solution.
+    #[error("{}", t!("this task is incomplete. Add a `goal` line and a `solution` line below it"))]
+    Task,
+    /// A step has something after its task that would have to be undone along with the reader's actions.
+    #[error("{}", t!("`task`, `ask` and `begin` can't follow a task in the same step. Start a new step here"))]
+    AfterTask,
 }

@@ -2,7 +2,7 @@
 
 use crate::prose::{self, Style};
 use crate::{Action, Block, Inline, Lesson, Move, Problem, ProblemKind, SourcePos, Step};
-use crate::{directive, front, summary};
+use crate::{directive, front, summary, task};
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Parser, Tag, TagEnd};
 
 /// The info string that marks a fenced code block as containing directives.
@@ -16,6 +16,7 @@ pub fn read(text: &str) -> (Lesson, Vec<Problem>) {
     if lesson.steps.is_empty() {
         problems.push(Problem { place: START, wrong: ProblemKind::NoSteps });
     }
+    problems.extend(lesson.steps.iter().filter_map(task::misplaced_move));
     problems.sort_by_key(|problem| problem.place);
     (lesson, problems)
 }

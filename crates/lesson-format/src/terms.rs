@@ -23,6 +23,7 @@ fn lines(what: &Action) -> Vec<&Vec<Inline>> {
             choices.iter().flat_map(|choice| [&choice.text, &choice.feedback]).chain([text]).collect()
         }
         Action::Ask(Question { text, answers: Answers::Node { yes, no, .. } }) => vec![text, yes, no],
+        Action::Task(task) => vec![&task.text],
         _ => Vec::new(),
     }
 }

@@ -3,15 +3,19 @@
 use super::guide::{Guide, State};
 use super::moves::aim;
 use super::said::plain;
-use super::{OpenError, open};
+use super::{OpenError, TaskProgress, open};
 use netsplit_engine::player::Player;
 use netsplit_engine::scenario::text::InputFormat;
 use netsplit_kit::lab::Aim;
-use netsplit_lesson_format::{Action, Lesson, Move, Phrase, Piece, SourcePos, Step, read};
+use netsplit_lesson_format::{Action, Goal, Lesson, Move, Phrase, Piece, SourcePos, Step, read};
+use netsplit_sim::ServiceState::{self, Blocked, Finished, Partial, Recovering, Working};
 use std::rc::Rc;
 
 /// The maximum number of words in a step. Longer text distracts the reader from the run.
 const WORDS_MAX: usize = 25;
+
+/// The states that a task can aim for. For a violation, it names the property instead.
+const GOAL_STATES: [ServiceState; 5] = [Working, Recovering, Partial, Blocked, Finished];
 
 /// An error or warning in a lesson.
 #[derive(Clone, Debug, PartialEq)]
@@ -59,6 +63,9 @@ pub fn findings(text: &str) -> Vec<Finding> {
 fn given(lesson: Lesson, mut player: Player) -> Option<(SourcePos, String)> {
     let mut guide = Guide::begin(Rc::new(lesson), &mut player);
     loop {
+        if let Some(why) = guide.flaw_of_task(&player) {
+            return Some((guide.place(), why.to_owned()));
+        }
         match guide.state() {
             State::Over => return None,
             State::Stuck(why) => {
@@ -71,6 +78,24 @@ fn given(lesson: Lesson, mut player: Player) -> Option<(SourcePos, String)> {
 }
 
 impl Guide {
+    /// Checks that the solution of the current task reaches the goal, and that doing nothing doesn't.
+    fn flaw_of_task(&self, player: &Player) -> Option<&'static str> {
+        match self.task_progress()? {
+            TaskProgress::Failed => {
+                Some("the solution doesn't reach the goal in time; change one of them, or allow more time")
+            }
+            TaskProgress::Waiting => {
+                let mut idle = player.clone_with_current_branch_only();
+                let is_reached_early = self.is_at_goal(&idle);
+                idle.seek_time(idle.current_instant().at + self.task()?.within);
+                (is_reached_early || self.is_at_goal(&idle)).then_some(
+                    "the run reaches this goal even if the reader does nothing; choose another goal",
+                )
+            }
+            _ => None,
+        }
+    }
+
     /// Returns the source position of the most recent move.
     fn place(&self) -> SourcePos {
         self.lesson().steps[self.current.step].moves[self.current.made - 1].place
@@ -99,37 +124,47 @@ fn in_step(step: &Step, player: &Player) -> Vec<Finding> {
 }
 
 fn in_move(one: &Move, player: &Player) -> Vec<Finding> {
-    let finding = |why: String, warning| Finding { place: one.place, why, warning };
-    let wrong = |why: String| vec![finding(why, false)];
-    match &one.what {
-        Action::Do(phrase) => {
-            let names = InputFormat { lab: player.lab(), nodes: player.node_names() };
-            let mut found = match names.parse(&example(phrase, player.node_names())) {
-                Err(why) => wrong(why.to_string()),
-                Ok(_) => Vec::new(),
-            };
-            found.extend(named(phrase, player.node_names()).map(|why| finding(why, true)));
-            found
+    let (phrases, errors): (&[Phrase], Vec<String>) = match &one.what {
+        Action::Do(phrase) => (std::slice::from_ref(phrase), Vec::new()),
+        Action::WaitFor { milestone, .. } => (&[], unknown_event(milestone, player).into_iter().collect()),
+        Action::Task(task) => {
+            (&task.solution, task.goals.iter().filter_map(|goal| unknown_goal(goal, player)).collect())
         }
-        Action::WaitFor { milestone, .. } => {
-            let (what, known): (_, Vec<&str>) = match aim(milestone) {
-                Aim::Reach(_) => {
-                    let ids = player.lab().about.sentences().map(|template| template.id);
-                    ("milestone or sentence", player.lab().milestones().into_iter().chain(ids).collect())
-                }
-                Aim::Violate(_) => {
-                    let verdicts = player.world().verdicts();
-                    ("property", verdicts.iter().map(|verdict| verdict.property.label.id()).collect())
-                }
-            };
-            if known.contains(&aim(milestone).name().as_str()) {
-                return Vec::new();
-            }
-            let name = aim(milestone).name().clone();
-            wrong(format!("this lab has no {what} `{name}`; it has {}", known.join(", ")))
+        _ => return Vec::new(),
+    };
+    let (format, nodes) =
+        (InputFormat { lab: player.lab(), nodes: player.node_names() }, player.node_names());
+    let unreadable = phrases.iter().filter_map(|phrase| format.parse(&example(phrase, nodes)).err());
+    let errors = unreadable.map(|why| why.to_string()).chain(errors).map(|why| (why, false));
+    let warnings = phrases.iter().filter_map(|phrase| named(phrase, nodes)).map(|why| (why, true));
+    errors.chain(warnings).map(|(why, warning)| Finding { place: one.place, why, warning }).collect()
+}
+
+fn unknown_goal(goal: &Goal, player: &Player) -> Option<String> {
+    match goal {
+        Goal::Event(name) => unknown_event(name, player),
+        Goal::Status(name) => {
+            let known = GOAL_STATES.map(ServiceState::as_str);
+            (!known.contains(&name.as_str()))
+                .then(|| format!("a goal can't be the status `{name}`; use one of {}", known.join(", ")))
         }
-        _ => Vec::new(),
     }
+}
+
+fn unknown_event(name: &str, player: &Player) -> Option<String> {
+    let aim = aim(name);
+    let (what, known): (_, Vec<&str>) = match aim {
+        Aim::Reach(_) => {
+            let ids = player.lab().about.sentences().map(|template| template.id);
+            ("milestone or sentence", player.lab().milestones().into_iter().chain(ids).collect())
+        }
+        Aim::Violate(_) => {
+            let verdicts = player.world().verdicts();
+            ("property", verdicts.iter().map(|verdict| verdict.property.label.id()).collect())
+        }
+    };
+    (!known.contains(&aim.name().as_str()))
+        .then(|| format!("this lab has no {what} `{}`; it has {}", aim.name(), known.join(", ")))
 }
 
 /// Substitutes an arbitrary node for each role in `phrase`, so that the input can be parsed.

@@ -3,6 +3,7 @@
 use super::pacing::Preview;
 use super::question::Outcome;
 use super::said::{self, Said, Speech};
+use super::task::Attempt;
 use netsplit_engine::player::{Checkpoint, Player, WaitCondition, is_slice_over};
 use netsplit_lesson_format::{Action, Inline, Lesson, Question, Section};
 use netsplit_sim::{NodeId, When};
@@ -16,6 +17,8 @@ pub enum State {
     Moving(WaitCondition),
     /// A question is waiting for an answer.
     Asking,
+    /// The reader has the controls until they reach the goal of a task.
+    Tasked,
     /// The step has finished, and another step follows.
     Resting,
     /// The step cannot continue, for the given reason.
@@ -66,6 +69,7 @@ pub(super) struct LessonState {
     pub answer: Option<Answer>,
     /// The precomputed outcome of the question.
     pub outcome: Option<Rc<Outcome>>,
+    pub attempt: Option<Attempt>,
     pub called: Vec<(String, NodeId)>,
     /// The plain names shown as labels on nodes.
     pub named: Vec<(NodeId, String)>,
@@ -118,6 +122,7 @@ impl Guide {
             question: None,
             answer: None,
             outcome: None,
+            attempt: None,
             called: Vec::new(),
             named: Vec::new(),
             focus: Vec::new(),
@@ -197,14 +202,15 @@ impl Guide {
         &self.current.rings
     }
 
-    /// Returns the hidden nodes.
+    /// Returns the hidden nodes. A task shows them all, because the status can name any of them.
     pub fn hidden(&self) -> &[NodeId] {
-        &self.current.hidden
+        if self.current.attempt.is_some() { &[] } else { &self.current.hidden }
     }
 
     /// Returns whether the named part of the page is visible.
     pub fn shows(&self, part: &str) -> bool {
         self.current.shown.iter().any(|shown| shown == part)
+            || part == "tools" && self.current.attempt.is_some()
     }
 
     /// Renders a line, replacing each role with the nodes that currently hold it.
@@ -214,11 +220,11 @@ impl Guide {
 
     /// Returns how the reader has left the lesson's script, or `None` if they haven't.
     pub fn off_script(&self, player: &Player) -> Option<OffScript> {
-        // Once the lesson is over, the reader is free to explore the run.
-        if self.current.state == State::Over {
+        let at_rest = !matches!(self.current.state, State::Moving(_));
+        // In a task and once the lesson is over, the reader is free to explore the run.
+        if self.current.state == State::Over || at_rest && self.current.attempt.is_some() {
             return None;
         }
-        let at_rest = !matches!(self.current.state, State::Moving(_));
         if player.current_branch_index() != self.current.branch {
             Some(OffScript::Branch)
         } else if at_rest && player.current_instant() != self.current.at {
@@ -283,6 +289,9 @@ impl Guide {
 
     /// Updates the lesson after the player has advanced.
     pub fn follow(&mut self, player: &mut Player) {
+        if self.current.state == State::Tasked {
+            return self.follow_task(player);
+        }
         let State::Moving(wait) = &self.current.state else { return };
         if player.current_branch_index() != self.current.branch {
             return;
@@ -301,13 +310,15 @@ impl Guide {
         }
     }
 
-    /// Handles the main button. Depending on the state, this reveals the answer, skips the current wait, or
-    /// moves to the next step or summary section.
+    /// Handles the main button. Depending on the state, this reveals the answer or the solution, skips the
+    /// current wait, or moves to the next step or summary section.
     pub fn press(&mut self, player: &mut Player) {
         match &self.current.state {
             State::Asking => self.reply(Answer::Shown, player),
             State::Moving(_) => _ = self.skip_wait(player),
+            State::Tasked => self.show_solution(player),
             State::Resting => {
+                self.leave_task(player);
                 let current = &mut self.current;
                 (current.step, current.made) = (current.step + 1, 0);
                 current.earlier = current.said.pop();
@@ -359,6 +370,7 @@ impl Guide {
     pub fn go_to_step(&mut self, step: usize, player: &mut Player) {
         let Some((current, moment)) = self.begun.get(step).cloned() else { return };
         self.begun.truncate(step + 1);
+        self.leave_task(player);
         self.current = current;
         player.restore_checkpoint(&moment);
         player.set_node_labels(&self.current.named);
@@ -403,7 +415,11 @@ impl Guide {
                 Err(hitch) => return self.stop_stuck(vec![Speech::Words(format!("{hitch}."))], player),
             }
         }
-        let last = self.current.step + 1 == lesson.steps.len();
+        self.end_step(player);
+    }
+
+    pub(super) fn end_step(&mut self, player: &mut Player) {
+        let last = self.current.step + 1 == self.lesson.steps.len();
         self.current.state = if last { State::Over } else { State::Resting };
         self.rest(player);
     }
@@ -423,6 +439,7 @@ impl Guide {
         // A lesson that ends by revealing the controls invites the reader to act, and actions have no effect
         // unless the run is playing.
         let handed_over = self.current.state == State::Over && (self.shows("panels") || self.shows("tools"));
-        player.set_playing(handed_over);
+        let has_tried = self.current.attempt.is_some() && self.current.state != State::Tasked;
+        player.set_playing(handed_over || has_tried);
     }
 }

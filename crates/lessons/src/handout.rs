@@ -77,7 +77,7 @@ impl<F> SheetMaker<F> {
             let guide = &mut self.guide;
             match guide.state() {
                 _ if self.is_step_done => self.is_step_done = false,
-                State::Moving(_) => {}
+                State::Moving(_) | State::Tasked => {}
                 State::Asking => self.asking = Some(draw(guide, player)),
                 state => {
                     let stuck =

@@ -13,6 +13,7 @@ pub mod progress;
 mod question;
 mod roles;
 mod said;
+mod task;
 pub mod transcript;
 
 pub use guide::{Answer, Guide, OffScript, State};
@@ -21,3 +22,4 @@ pub use open::{OpenError, player};
 pub use pacing::Preview;
 pub use roles::{RoleNotHeld, word};
 pub use said::{Said, Speech, plain, section_text};
+pub use task::TaskProgress;

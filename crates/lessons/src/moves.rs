@@ -2,14 +2,14 @@
 
 use super::guide::{Guide, State};
 use super::roles::{self, RoleNotHeld};
-use super::said;
+use super::said::{self, Said};
 use netsplit_engine::lab::RejectedInput;
 use netsplit_engine::player::{Player, Setup, SpeedMode, WaitCondition};
 use netsplit_engine::scenario::preset;
 use netsplit_engine::scenario::text::{InputFormat, TextError};
 use netsplit_kit::lab::Aim;
-use netsplit_lesson_format::{Action, EVERYTHING, PARTS, Pace as Written, Part, Role};
-use netsplit_sim::{NodeId, SettingError, When};
+use netsplit_lesson_format::{Action, EVERYTHING, PARTS, Pace as Written, Part, Phrase, Role};
+use netsplit_sim::{Input, NodeId, SettingError, When};
 
 /// The prefix that marks a wait for a property violation rather than for a milestone.
 const VIOLATION: &str = "violation of ";
@@ -46,9 +46,13 @@ impl Guide {
             }
             Action::Begin(settings) => self.begin_anew(settings, player)?,
             Action::Do(phrase) => {
-                let text = roles::fill(phrase, &player.frame(), player.node_names(), &self.current.called)?;
-                let input = InputFormat { lab: player.lab(), nodes: player.node_names() }.parse(&text)?;
+                let input = self.input(phrase, player)?;
                 player.act_without_undo(&input)?;
+            }
+            Action::Task(task) => {
+                self.current.said.push(Said::Paragraph(self.line(&task.text, player)));
+                self.set_task(player);
+                return Ok(Some(State::Tasked));
             }
             Action::Wait(time) => {
                 return Ok(Some(State::Moving(WaitCondition { aim: None, since, until: now + time })));
@@ -89,6 +93,12 @@ impl Guide {
             }
         }
         Ok(None)
+    }
+
+    /// Returns the input that a phrase stands for at the playhead.
+    pub(super) fn input(&self, phrase: &Phrase, player: &Player) -> Result<Input, ActionError> {
+        let text = roles::fill(phrase, &player.frame(), player.node_names(), &self.current.called)?;
+        Ok(InputFormat { lab: player.lab(), nodes: player.node_names() }.parse(&text)?)
     }
 
     /// Replaces the lesson's run with a fresh run, clearing all highlights, hidden nodes and assigned names.

@@ -41,7 +41,8 @@ impl Guide {
             step.is_some_and(|step| step.moves.iter().any(|one| matches!(one.what, Action::Ask(_))))
         };
         let is_open = asks(self.step()) && self.answer().is_none();
-        let is_exploring = player.current_branch_index() != self.current.branch;
+        let is_exploring =
+            player.current_branch_index() != self.current.branch || self.task_progress().is_some();
         is_open || !is_exploring && (asks(self.step() + 1) || !self.hidden().is_empty())
     }
 
@@ -88,11 +89,15 @@ impl Guide {
         self.current.outcome.as_ref().map_or(&[], |outcome| &outcome.right)
     }
 
+    fn revealed_outcome(&self) -> Option<&Outcome> {
+        self.current.outcome.as_deref().filter(|outcome| outcome.is_known && !self.is_answer_untested())
+    }
+
     /// Returns whether the answer was correct, along with the feedback for that answer. A reader who skipped
     /// the question or picked the wrong node is shown the correct answer.
     pub fn feedback(&self, player: &Player) -> Option<(bool, Vec<Speech>)> {
         let (question, answer) = (self.question()?, self.answer()?);
-        let outcome = self.current.outcome.as_ref().filter(|outcome| outcome.is_known)?;
+        let outcome = self.revealed_outcome()?;
         let (right, words) = match (&question.answers, answer) {
             (Answers::Choose(choices), Answer::Choice(place)) => {
                 let choice = choices.get(*place)?;
@@ -111,7 +116,7 @@ impl Guide {
     /// Returns the feedback for the correct choice if the reader picked a wrong choice.
     pub fn correction(&self, player: &Player) -> Option<Vec<Speech>> {
         let (question, Answer::Choice(place)) = (self.question()?, self.answer()?) else { return None };
-        let outcome = self.current.outcome.as_ref().filter(|outcome| outcome.is_known)?;
+        let outcome = self.revealed_outcome()?;
         let Answers::Choose(choices) = &question.answers else { return None };
         let right = choices.iter().find(|choice| choice.right).filter(|_| !choices[*place].right)?;
         Some(said::line_of(&right.feedback, &outcome.frame, Some(player), &outcome.called))

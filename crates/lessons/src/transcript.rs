@@ -2,6 +2,7 @@
 
 use super::guide::{Guide, State};
 use super::said::{Said, plain, section_text};
+use super::task::TaskProgress;
 use netsplit_engine::player::Player;
 use netsplit_engine::scenario::text::InputFormat;
 use netsplit_lesson_format::Lesson;
@@ -37,7 +38,11 @@ pub fn print(lesson: Lesson, mut player: Player) -> String {
                 break;
             }
             State::Over => break,
-            State::Moving(_) | State::Resting => {}
+            State::Tasked if guide.task_progress() == Some(TaskProgress::Waiting) => {
+                solution(&mut guide, &mut player, &mut out);
+                continue;
+            }
+            State::Moving(_) | State::Tasked | State::Resting => {}
         }
         guide.press(&mut player);
     }
@@ -59,6 +64,16 @@ fn ms(at: Micros) -> String {
 fn question(guide: &Guide, player: &Player, out: &mut String) {
     let Some(question) = guide.question() else { return };
     let _ = writeln!(out, "{:>11}  ? {}", clock(player), plain(&guide.line(&question.text, player)));
+}
+
+/// Presses *Show me*, and appends the inputs of the solution. They aren't on the lesson's own branch.
+fn solution(guide: &mut Guide, player: &mut Player, out: &mut String) {
+    let before = player.actions_so_far().count();
+    guide.press(player);
+    let names = InputFormat { lab: player.lab(), nodes: player.node_names() };
+    for timed in player.actions_so_far().skip(before) {
+        let _ = writeln!(out, "{:>11}  ! {}", ms(timed.when.at), names.print(&timed.input));
+    }
 }
 
 fn summary(lesson: &Lesson, out: &mut String) {

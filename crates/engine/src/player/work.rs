@@ -132,6 +132,20 @@ impl Player {
         self.keeps_new_runs_busy = true;
     }
 
+    /// Forks a branch on which the reader can experiment. It has ongoing work, but not the rest of the script.
+    pub fn fork_for_reader(&mut self) {
+        self.apply_change(t!("your turn"), None, true);
+        // Undoing the fork would put the reader back on a branch that isn't theirs.
+        self.undo.clear();
+        let now = self.current_instant().at;
+        self.branches[self.active].start_work(now);
+    }
+
+    /// Returns the inputs up to the playhead that aren't ongoing work.
+    pub fn actions_so_far(&self) -> impl Iterator<Item = &TimedInput> {
+        self.current_branch().inputs[..self.inputs_at_playhead].iter().filter(|timed| !is_work(timed))
+    }
+
     /// If the ongoing work has run out by the playhead, returns the explanation for the reader.
     pub fn work_limit(&self) -> Option<&'static str> {
         let branch = self.current_branch();

@@ -1,6 +1,7 @@
 //! What a lab can look at while it works out its status or its next piece of work.
 
-use crate::{Health, Input, Micros, Network, NodeId, NodeSet, PictureContext, ProtocolView, World};
+use crate::{Health, Input, Micros, Network, NodeId, NodeSet, PictureContext, ProtocolView, Split, World};
+use netsplit_text::t;
 use std::ops::Deref;
 
 /// The whole world, read-only: everything that a picture can see, plus the time, the network and the future.
@@ -46,6 +47,31 @@ impl<P: ProtocolView> LiveContext<'_, P> {
     /// Whether a node is neither crashed nor paused.
     pub fn is_up(&self, node: NodeId) -> bool {
         self.nodes[node.index()].health == Health::Up
+    }
+
+    /// Returns the nodes of one kind that are neither crashed nor paused.
+    pub fn running(&self, kind: P::Kind) -> impl Iterator<Item = NodeId>
+    where
+        P::Kind: PartialEq,
+    {
+        self.ids().filter(move |node| self.picture.kinds[node.index()] == kind && self.is_up(*node))
+    }
+
+    /// Returns the one of `clients` whose latest operation began first. Clients that are asked in this order take turns.
+    pub fn next_in_turn(&self, clients: impl Iterator<Item = NodeId>) -> Option<NodeId> {
+        clients.min_by_key(|client| self.latest_operation(*client).map(|latest| latest.invoked))
+    }
+
+    /// Whether a fault began or ended at least `calm` µs ago, and no command has been given since. A protocol that
+    /// runs once then runs again, to show what the change does.
+    pub fn is_rerun_due(&self, calm: Micros) -> bool {
+        self.last_change_at > self.last_command_at
+            && self.last_change_at.is_some_and(|at| self.now >= at + calm)
+    }
+
+    /// Returns the split that cuts one node off from all the others.
+    pub fn isolation_of(&self, node: NodeId) -> Split {
+        Split::new(t!("Isolate {node}", node = self.title(node)), [node])
     }
 
     pub fn is_disk_stalled(&self, node: NodeId) -> bool {

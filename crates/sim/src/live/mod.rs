@@ -9,7 +9,7 @@ mod status;
 pub use context::LiveContext;
 pub use status::{Margin, ServiceState, SideNote, Status};
 
-use crate::{Input, Micros, NodeSet, ProtocolView};
+use crate::{Input, Micros, NodeId, NodeSet, ProtocolView};
 
 /// A lab's answers. Start from [`Live::NONE`] and fill in what the lab has.
 pub struct Live<P: ProtocolView> {
@@ -58,6 +58,12 @@ pub struct Split {
     pub label: String,
     /// The nodes that are cut off from all the others.
     pub side: NodeSet,
+}
+
+impl Split {
+    pub fn new(label: impl Into<String>, side: impl IntoIterator<Item = NodeId>) -> Self {
+        Split { label: label.into(), side: side.into_iter().collect() }
+    }
 }
 
 /// How the number of nodes can change.

@@ -99,3 +99,9 @@ pub struct SideNote {
     pub text: String,
     pub is_working: bool,
 }
+
+impl SideNote {
+    pub fn new(nodes: NodeSet, is_working: bool, text: impl Into<String>) -> Self {
+        SideNote { nodes, text: text.into(), is_working }
+    }
+}

@@ -12,6 +12,7 @@ use netsplit_test_support::runs::{Played, lab, pairs, played, run, told_in_file,
 use std::collections::{BTreeMap, BTreeSet};
 
 pub const PLAN: TestPlan = TestPlan {
+    status: None,
     judge: judge::JUDGE,
     // A figure shows the subject.
     low_embed_detail: Detail::Header,

@@ -8,7 +8,8 @@ use crate::verdicts::{NOTHING, case};
 use netsplit_sim::{Part, PropertyStatus};
 use netsplit_test_support::runs::{Played, lab, measured, played, told_in_file};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("paxos"), id)

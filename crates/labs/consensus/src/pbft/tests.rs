@@ -18,6 +18,7 @@ use netsplit_test_support::runs::{
 
 pub const PLAN: TestPlan = TestPlan {
     judge: judge::JUDGE,
+    status: Some(&status::TRIAL),
     // A figure shows the subject.
     low_embed_detail: Detail::Header,
     events_with_random_settings: (8_000, 200_000),

@@ -14,6 +14,7 @@ use netsplit_sim::{Panel, Sim};
 use netsplit_test_support::runs::{Played, lab, measured, played, scripted, told_in_file};
 
 pub const PLAN: TestPlan = TestPlan {
+    status: None,
     judge: judge::JUDGE,
     // A figure shows the subject.
     low_embed_detail: Detail::Header,

@@ -17,7 +17,8 @@ use netsplit_kit::script::drift;
 use netsplit_sim::{Input, NodeId};
 use netsplit_test_support::runs::assert_says;
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 mod experiment_trials {
     use netsplit_consensus::raft::Config;

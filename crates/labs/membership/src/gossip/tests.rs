@@ -12,7 +12,8 @@ use crate::settings::standing;
 use netsplit_sim::PropertyStatus;
 use netsplit_test_support::runs::{assert_says, lab, scripted, set, world};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 /// With half of the calls wasted, 30 rounds of anti-entropy are too few for 500 running nodes.
 #[test]

@@ -15,7 +15,8 @@ use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, Micros, NodeId, Panel, PropertyStatus, RunOutcome, When};
 use netsplit_test_support::runs::{self, lab, world};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 const SECOND: Micros = 1_000 * MS;
 /// The first client in a cluster of five nodes. `C2` is the second.

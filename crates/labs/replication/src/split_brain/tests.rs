@@ -15,7 +15,8 @@ use netsplit_test_support::runs::{
     self, Played, lab, play_until, played, schedule, schedules_hold, scripted, set, world,
 };
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 const SECOND: Micros = 1_000 * MS;
 const BANK: u16 = 5;

@@ -14,7 +14,8 @@ use netsplit_sim::{Causality, EventRecord, LogicalClock, MS, Micros, NodeId, Pan
 use netsplit_test_support::runs::{self, Played, lab, plan, play_on, schedules_hold};
 use std::collections::BTreeSet;
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 const SECOND: Micros = 1_000 * MS;
 

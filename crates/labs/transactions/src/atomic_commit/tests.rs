@@ -17,7 +17,7 @@ use netsplit_test_support::runs::{
 };
 
 pub const TWO_PHASE_COMMIT_PLAN: TestPlan =
-    TestPlan { judge: judge::TWO_PHASE_COMMIT_JUDGE, ..TestPlan::DEFAULT };
+    TestPlan { judge: judge::TWO_PHASE_COMMIT_JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 pub const THREE_PHASE_COMMIT_PLAN: TestPlan = TestPlan {
     judge: judge::THREE_PHASE_COMMIT_JUDGE,

@@ -44,29 +44,25 @@ fn judge(world: &mut dyn Sim) -> Experience {
     experience
 }
 
-#[test]
-fn the_status_agrees_with_what_proposers_and_learners_experience() {
-    static TRIAL: StatusTrial = StatusTrial {
-        factory: &FACTORY,
-        settings: &[
-            &[],
-            &[param::acceptors.is(4), param::proposers.is(3), param::apart.ms(30)],
-            &[param::acceptors.is(1), param::proposers.is(1), param::learners.is(1)],
-            // The faults come before a value is chosen.
-            &[
-                param::acceptors.is(5),
-                param::delay_min.ms(90),
-                param::delay_max.ms(150),
-                param::timeout.ms(400),
-                param::backoff.ms(1_500),
-            ],
+pub static TRIAL: StatusTrial = StatusTrial {
+    settings: &[
+        &[],
+        &[param::acceptors.is(4), param::proposers.is(3), param::apart.ms(30)],
+        &[param::acceptors.is(1), param::proposers.is(1), param::learners.is(1)],
+        // The faults come before a value is chosen.
+        &[
+            param::acceptors.is(5),
+            param::delay_min.ms(90),
+            param::delay_max.ms(150),
+            param::timeout.ms(400),
+            param::backoff.ms(1_500),
         ],
-        gap: 300 * MS,
-        judge,
-        states: &[Working, Partial, Blocked, Finished],
-    };
-    TRIAL.check();
-}
+    ],
+    gap: 300 * MS,
+    judge,
+    states: &[Working, Partial, Blocked, Finished],
+    can_depend_on_luck: |_| false,
+};
 
 #[test]
 fn the_value_stays_chosen_while_a_cut_off_proposer_tries_in_vain() {

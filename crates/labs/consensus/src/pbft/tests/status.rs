@@ -4,6 +4,7 @@ use crate::status::{Experience, StatusTrial, after_scene, apply, ask_every_clien
 use netsplit_consensus::pbft::byzantine::{BYZANTINE_FAULTS, FORGED_REPLY, SILENT};
 use netsplit_consensus::pbft::lab::{ABOUT, FACTORY};
 use netsplit_consensus::pbft::param;
+use netsplit_engine::lab::Lab;
 use netsplit_kit::script::{byzantine, kill, restart, run_command, set};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Factory, Input, MS, NodeId, PropertyStatus, Sim};
@@ -11,8 +12,7 @@ use netsplit_sim::{Factory, Input, MS, NodeId, PropertyStatus, Sim};
 const R0: NodeId = NodeId(0);
 const R3: NodeId = NodeId(3);
 
-const TRIAL: StatusTrial = StatusTrial {
-    factory: &FACTORY,
+pub static TRIAL: StatusTrial = StatusTrial {
     settings: &[
         &[],
         &[param::rate.per_second(0)],
@@ -23,6 +23,7 @@ const TRIAL: StatusTrial = StatusTrial {
     gap: 700 * MS,
     judge,
     states: &[Working, Recovering, Partial, Blocked],
+    can_depend_on_luck: |_| false,
 };
 
 fn judge(world: &mut dyn Sim) -> Experience {
@@ -42,11 +43,6 @@ fn opening() -> Box<dyn Sim> {
 }
 
 #[test]
-fn the_status_agrees_with_what_clients_experience() {
-    TRIAL.check();
-}
-
-#[test]
 fn the_status_is_true_with_every_kind_of_liar() {
     static WITH_LIAR: Factory = Factory {
         build: |settings, seed| {
@@ -56,7 +52,7 @@ fn the_status_is_true_with_every_kind_of_liar() {
         },
         ..FACTORY
     };
-    StatusTrial { factory: &WITH_LIAR, ..TRIAL }.check();
+    TRIAL.check(&Lab::new(&ABOUT, &WITH_LIAR, &[]));
 }
 
 #[test]

@@ -6,23 +6,19 @@ use netsplit_kit::script::run_command;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Input, MS, NodeId, Part, Sim, Tone};
 
-#[test]
-fn the_status_agrees_with_what_clients_experience() {
-    static TRIAL: StatusTrial = StatusTrial {
-        factory: &FACTORY,
-        settings: &[
-            &[],
-            &[param::servers.is(3)],
-            &[param::servers.is(4), param::clients.is(3), param::prevote.on()],
-        ],
-        gap: 900 * MS,
-        judge: |world| {
-            ask_every_client(world, |client| run_command(client, "read", &[("key", "y")]), 40_000 * MS)
-        },
-        states: &[Working, Recovering, Partial, Blocked],
-    };
-    TRIAL.check();
-}
+pub static TRIAL: StatusTrial = StatusTrial {
+    settings: &[
+        &[],
+        &[param::servers.is(3)],
+        &[param::servers.is(4), param::clients.is(3), param::prevote.on()],
+    ],
+    gap: 900 * MS,
+    judge: |world| {
+        ask_every_client(world, |client| run_command(client, "read", &[("key", "y")]), 40_000 * MS)
+    },
+    states: &[Working, Recovering, Partial, Blocked],
+    can_depend_on_luck: |_| false,
+};
 
 const CLIENT: NodeId = NodeId(5);
 

@@ -36,25 +36,21 @@ fn judge(world: &mut dyn Sim) -> Experience {
     Experience { was_finished: served == before, served, unserved }
 }
 
-#[test]
-fn the_status_agrees_with_how_far_the_update_gets() {
-    static TRIAL: StatusTrial = StatusTrial {
-        factory: &FACTORY,
-        settings: &[
-            &[param::nodes.is(12), param::k.is(2)],
-            &[TEN, param::mode.is(Mode::Pull)],
-            &[TEN, param::spread.is(Spread::Both)],
-            &[TEN, param::spread.is(Spread::AntiEntropy), param::mode.is(Mode::PushPull)],
-        ],
-        gap: 500 * MS,
-        judge,
-        states: &[Working, Partial, Finished],
-    };
-    TRIAL.check_allowing_unknown(|world| {
+pub static TRIAL: StatusTrial = StatusTrial {
+    settings: &[
+        &[param::nodes.is(12), param::k.is(2)],
+        &[TEN, param::mode.is(Mode::Pull)],
+        &[TEN, param::spread.is(Spread::Both)],
+        &[TEN, param::spread.is(Spread::AntiEntropy), param::mode.is(Mode::PushPull)],
+    ],
+    gap: 500 * MS,
+    judge,
+    states: &[Working, Partial, Finished],
+    can_depend_on_luck: |world| {
         world.setting("spread") == Some(param::spread.is(Spread::Both).value)
             && world.frame().cuts.iter().any(|cut| cut.one_way)
-    });
-}
+    },
+};
 
 #[test]
 fn a_fault_leaves_the_old_update_alone_and_is_followed_by_one_new_update() {

@@ -30,24 +30,20 @@ fn judge(world: &mut dyn Sim) -> Experience {
     experience
 }
 
-#[test]
-fn the_status_agrees_with_what_clients_experience() {
-    static TRIAL: StatusTrial = StatusTrial {
-        factory: &FACTORY,
-        settings: &[
-            &[QUIET],
-            &[QUIET, param::r.is(1), param::w.is(1)],
-            &[QUIET, param::r.is(1), param::w.is(3), param::clients.is(3)],
-            &[QUIET, param::r.is(3), param::w.is(1), param::read_first.off()],
-            &[QUIET, param::sloppy.on()],
-            &[QUIET, param::nodes.is(3), param::session.on()],
-        ],
-        gap: 600 * MS,
-        judge,
-        states: &[Working, Partial, Blocked],
-    };
-    TRIAL.check();
-}
+pub static TRIAL: StatusTrial = StatusTrial {
+    settings: &[
+        &[QUIET],
+        &[QUIET, param::r.is(1), param::w.is(1)],
+        &[QUIET, param::r.is(1), param::w.is(3), param::clients.is(3)],
+        &[QUIET, param::r.is(3), param::w.is(1), param::read_first.off()],
+        &[QUIET, param::sloppy.on()],
+        &[QUIET, param::nodes.is(3), param::session.on()],
+    ],
+    gap: 600 * MS,
+    judge,
+    states: &[Working, Partial, Blocked],
+    can_depend_on_luck: |_| false,
+};
 
 #[test]
 fn reads_can_outlast_writes() {

@@ -57,22 +57,18 @@ fn is_power_switch_lost(world: &dyn Sim) -> bool {
     power.health != Health::Up || frame.cuts.iter().any(|cut| cut.blocks(power.id, bank.id))
 }
 
-#[test]
-fn the_status_agrees_with_what_workers_experience() {
-    static TRIAL: StatusTrial = StatusTrial {
-        factory: &FACTORY,
-        settings: &[
-            &[],
-            OPENING,
-            &[param::asks.off(), param::fencing.off()],
-            &[param::replicas.is(5), param::workers.is(3), param::stonith.off()],
-        ],
-        gap: 1_500 * MS,
-        judge: watch_deposits,
-        states: &[Working, Partial, Blocked],
-    };
-    TRIAL.check_allowing_unknown(is_power_switch_lost);
-}
+pub static TRIAL: StatusTrial = StatusTrial {
+    settings: &[
+        &[],
+        OPENING,
+        &[param::asks.off(), param::fencing.off()],
+        &[param::replicas.is(5), param::workers.is(3), param::stonith.off()],
+    ],
+    gap: 1_500 * MS,
+    judge: watch_deposits,
+    states: &[Working, Partial, Blocked],
+    can_depend_on_luck: is_power_switch_lost,
+};
 
 /// Returns a world that has been kept busy for `time` µs.
 fn busy(time: Micros) -> Box<dyn Sim> {

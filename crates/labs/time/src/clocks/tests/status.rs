@@ -34,17 +34,13 @@ fn judge(world: &mut dyn Sim) -> Experience {
     }
 }
 
-#[test]
-fn the_status_agrees_with_what_processes_learn() {
-    static TRIAL: StatusTrial = StatusTrial {
-        factory: &FACTORY,
-        settings: &[&[], &[param::processes.is(2)], &[param::processes.is(5), param::rate.per_second(0)]],
-        gap: 300 * MS,
-        judge,
-        states: &[Working, Partial, Blocked],
-    };
-    TRIAL.check();
-}
+pub static TRIAL: StatusTrial = StatusTrial {
+    settings: &[&[], &[param::processes.is(2)], &[param::processes.is(5), param::rate.per_second(0)]],
+    gap: 300 * MS,
+    judge,
+    states: &[Working, Partial, Blocked],
+    can_depend_on_luck: |_| false,
+};
 
 #[test]
 fn events_must_be_concurrent_only_if_no_chain_of_messages_is_left() {

@@ -38,23 +38,19 @@ fn try_every_transfer(world: &mut dyn Sim) -> Experience {
     Experience { served, unserved, was_finished: false }
 }
 
-#[test]
-fn the_status_agrees_with_what_clients_experience() {
-    static TRIAL: StatusTrial = StatusTrial {
-        factory: &FACTORY,
-        settings: &[
-            &[],
-            OPENING,
-            &[param::participants.is(4), param::coordinators.is(2)],
-            &[param::participants.is(3), param::presumed_abort.on(), param::cooperative.off()],
-            &[param::coordinators.is(3), param::replicated.on()],
-        ],
-        gap: 820 * MS,
-        judge: try_every_transfer,
-        states: &[Working, Partial, Blocked],
-    };
-    TRIAL.check();
-}
+pub static TRIAL: StatusTrial = StatusTrial {
+    settings: &[
+        &[],
+        OPENING,
+        &[param::participants.is(4), param::coordinators.is(2)],
+        &[param::participants.is(3), param::presumed_abort.on(), param::cooperative.off()],
+        &[param::coordinators.is(3), param::replicated.on()],
+    ],
+    gap: 820 * MS,
+    judge: try_every_transfer,
+    states: &[Working, Partial, Blocked],
+    can_depend_on_luck: |_| false,
+};
 
 /// Returns a world that has been kept busy for `time` µs.
 fn busy(time: Micros) -> Box<dyn Sim> {

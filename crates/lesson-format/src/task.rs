@@ -1,0 +1,41 @@
+//! Parses the lines below `task`.
+
+use crate::directive::{phrase, time};
+use crate::{Action, Goal, Move, Problem, ProblemKind, Step, Task};
+use netsplit_text::msg;
+
+/// Adds a `goal` or `solution` line to the task before it. Returns `None` for any other kind of line.
+pub fn add_line(text: &str, last: Option<&mut Move>) -> Option<Result<(), ProblemKind>> {
+    let (word, rest) = text.split_once(' ').unwrap_or((text, ""));
+    if !matches!(word, "goal" | "solution") {
+        return None;
+    }
+    let Some(Move { what: Action::Task(task), .. }) = last else {
+        return Some(Err(ProblemKind::OutsideTask(text.to_owned())));
+    };
+    let form = |form| ProblemKind::Form(text.to_owned(), form);
+    Some(match (word, rest.trim()) {
+        ("goal", rest) => add_goal(task, rest).ok_or_else(|| {
+            form(msg!("`goal status blocked within 1 s` or `goal leader elected within 5 s`"))
+        }),
+        (_, "") => Err(form(msg!("`solution` and an action: `solution kill {leader}`"))),
+        (_, rest) => phrase(rest).map(|input| task.solution.push(input)),
+    })
+}
+
+fn add_goal(task: &mut Task, text: &str) -> Option<()> {
+    let (goal, within) = text.split_once(" within ")?;
+    task.within = task.within.max(time(within)?);
+    task.goals.push(match goal.strip_prefix("status ") {
+        Some(state) => Goal::Status(state.trim().to_owned()),
+        None => Goal::Event(goal.trim().to_owned()),
+    });
+    Some(())
+}
+
+/// The rest of a task's step plays on the reader's own run, which ends with the step.
+pub fn misplaced_move(step: &Step) -> Option<Problem> {
+    let mut later = step.moves.iter().skip_while(|one| !matches!(one.what, Action::Task(_))).skip(1);
+    let one = later.find(|one| matches!(one.what, Action::Task(_) | Action::Ask(_) | Action::Begin(_)))?;
+    Some(Problem { place: one.place, wrong: ProblemKind::AfterTask })
+}

@@ -1,0 +1,196 @@
+//! Tasks, in which the reader takes the controls.
+//!
+//! The reader works on a branch of their own, and the next step returns to the lesson's branch. The rest of a
+//! lesson therefore doesn't depend on how its task was solved.
+
+use super::guide::{Guide, State};
+use super::moves::{ActionError, aim};
+use super::said::{Said, Speech};
+use netsplit_engine::player::{Player, SpeedMode, WaitCondition};
+use netsplit_engine::status::service_status;
+use netsplit_lesson_format::{Action, Goal, Task};
+use netsplit_sim::When;
+use netsplit_text::t;
+
+/// How often a skipped solution is checked. A state that comes and goes between two checks is missed.
+const CHECKS_PER_SOLUTION: u64 = 20;
+
+/// How far the reader has got with a task.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TaskProgress {
+    /// The reader hasn't acted yet.
+    Waiting,
+    /// The reader's latest action might still reach the goal.
+    Trying,
+    /// The reader's actions haven't reached the goal in time.
+    Missed,
+    /// The lesson is playing its own solution.
+    Showing,
+    /// The reader has reached the goal.
+    Solved,
+    /// The lesson's solution has reached the goal.
+    Shown,
+    /// The lesson's solution doesn't work in this run, which can happen after *Continue from here*.
+    Failed,
+}
+
+/// The current step's task, once it has been set.
+#[derive(Clone)]
+pub(super) struct Attempt {
+    pub progress: TaskProgress,
+    /// The place of the instruction among the step's blocks of text.
+    said: usize,
+    /// The lesson's own branch, and the instant and the pace at which the task left it.
+    left: (usize, When, SpeedMode),
+    /// How many actions and lines of the story came before the task.
+    actions_before: usize,
+    lines_before: usize,
+    /// How many actions the reader had taken when the lesson last looked.
+    actions_seen: usize,
+}
+
+impl Guide {
+    /// Returns the current step's task, even if the step hasn't reached it yet.
+    pub(super) fn task(&self) -> Option<&Task> {
+        let mut moves = self.lesson().steps[self.step()].moves.iter();
+        moves.find_map(|one| if let Action::Task(task) = &one.what { Some(task) } else { None })
+    }
+
+    /// Returns `None` unless the current step has set a task.
+    pub fn task_progress(&self) -> Option<TaskProgress> {
+        self.current.attempt.as_ref().map(|attempt| attempt.progress)
+    }
+
+    /// Returns the instruction of the task that the current step has set. It is one of the blocks of [`Guide::said`].
+    pub fn instruction(&self) -> Option<&Said> {
+        self.said().get(self.current.attempt.as_ref()?.said)
+    }
+
+    /// Whether the reader has yet to find out by experiment if their answer was right.
+    pub fn is_answer_untested(&self) -> bool {
+        self.task().is_some() && (self.current.attempt.is_none() || *self.state() == State::Tasked)
+    }
+
+    /// Sets the task whose instruction has just been said. The run waits for the reader's first action.
+    pub(super) fn set_task(&mut self, player: &mut Player) {
+        self.current.attempt = Some(Attempt {
+            progress: TaskProgress::Waiting,
+            said: self.said().len() - 1,
+            left: (player.current_branch_index(), player.current_instant(), player.pace()),
+            actions_before: player.actions_so_far().count(),
+            lines_before: player.story_line_count_at_playhead(),
+            actions_seen: 0,
+        });
+        player.fork_for_reader();
+        player.set_pace(SpeedMode::Automatic);
+        self.current.branch = player.current_branch_index();
+    }
+
+    /// Returns to the lesson's own run, if a task has left it.
+    pub(super) fn leave_task(&mut self, player: &mut Player) {
+        let Some(Attempt { left: (branch, at, pace), .. }) = self.current.attempt.take() else { return };
+        player.switch_branch(branch);
+        player.seek(at);
+        player.set_pace(pace);
+        player.make_branch_read_only();
+        self.current.branch = player.current_branch_index();
+    }
+
+    /// Takes back everything that the reader has done in the open task.
+    pub fn restart_task(&mut self, player: &mut Player) {
+        if *self.state() == State::Tasked {
+            self.leave_task(player);
+            self.set_task(player);
+            player.set_playing(false);
+        }
+    }
+
+    /// Whether the run is at one of the task's goals, whoever brought it there.
+    pub(super) fn is_at_goal(&self, player: &Player) -> bool {
+        let (Some(task), Some(attempt)) = (self.task(), &self.current.attempt) else { return false };
+        // The report is cached, which matters because this is asked for every frame.
+        let state = || match player.status_report() {
+            Some(report) => report.service.state,
+            None => service_status(player.lab(), player.world()).state,
+        };
+        task.goals.iter().any(|goal| match goal {
+            Goal::Status(name) => state().as_str() == name,
+            Goal::Event(name) => {
+                let wait = WaitCondition { aim: Some(aim(name)), since: attempt.lines_before, until: 0 };
+                player.is_wait_condition_met(&wait)
+            }
+        })
+    }
+
+    pub(super) fn follow_task(&mut self, player: &mut Player) {
+        let (is_at_goal, within) = (self.is_at_goal(player), self.task().map_or(0, |task| task.within));
+        let Some(attempt) = &mut self.current.attempt else { return };
+        let actions: Vec<When> =
+            player.actions_so_far().skip(attempt.actions_before).map(|it| it.when).collect();
+        if actions.len() > std::mem::replace(&mut attempt.actions_seen, actions.len()) {
+            player.set_playing(true);
+        }
+        let is_late = actions.last().is_some_and(|last| player.current_instant().at >= last.at + within);
+        attempt.progress = match attempt.progress {
+            _ if actions.is_empty() => TaskProgress::Waiting,
+            TaskProgress::Showing if is_at_goal => TaskProgress::Shown,
+            TaskProgress::Showing if is_late => return self.give_up_task(player),
+            TaskProgress::Showing => TaskProgress::Showing,
+            _ if is_at_goal => TaskProgress::Solved,
+            _ if is_late => TaskProgress::Missed,
+            _ => TaskProgress::Trying,
+        };
+        if matches!(attempt.progress, TaskProgress::Solved | TaskProgress::Shown) {
+            self.current.branch = player.current_branch_index();
+            self.advance(player);
+        }
+    }
+
+    /// Starts to play the solution or, if it is already playing, skips to its result.
+    pub(super) fn show_solution(&mut self, player: &mut Player) {
+        if self.task_progress() == Some(TaskProgress::Showing) {
+            let step = self.task().map_or(0, |task| task.within).div_ceil(CHECKS_PER_SOLUTION);
+            for _ in 0..=CHECKS_PER_SOLUTION {
+                if self.task_progress() == Some(TaskProgress::Showing) {
+                    player.seek_time(player.current_instant().at + step);
+                    self.follow_task(player);
+                }
+            }
+            if self.task_progress() == Some(TaskProgress::Showing) {
+                self.give_up_task(player);
+            }
+            return;
+        }
+        if self.task_progress() != Some(TaskProgress::Waiting) || player.current_instant() != self.current.at
+        {
+            self.restart_task(player);
+        }
+        if self.apply_solution(player).is_err() {
+            return self.give_up_task(player);
+        }
+        self.set_task_progress(TaskProgress::Showing);
+        self.follow_task(player);
+    }
+
+    /// Each role is looked up after the inputs before it, as it is in a row of `do` lines.
+    fn apply_solution(&self, player: &mut Player) -> Result<(), ActionError> {
+        for phrase in self.task().into_iter().flat_map(|task| &task.solution) {
+            player.act_without_undo(&self.input(phrase, player)?)?;
+        }
+        Ok(())
+    }
+
+    /// Skips the rest of the step, whose text assumes that the goal has been reached.
+    fn give_up_task(&mut self, player: &mut Player) {
+        self.set_task_progress(TaskProgress::Failed);
+        let words = t!("The lesson's solution doesn't reach the goal in this run.").to_owned();
+        self.current.said.push(Said::Paragraph(vec![Speech::Words(words)]));
+        self.end_step(player);
+    }
+
+    fn set_task_progress(&mut self, progress: TaskProgress) {
+        if let Some(attempt) = &mut self.current.attempt {
+            attempt.progress = progress;
+        }
+    }
+}

@@ -1,0 +1,36 @@
+//! Saves the frames that tests visit, for people to look at. `NETSPLIT_FRAMES` names the folder.
+
+use netsplit_draw::export::{FigureContent, FigureOptions, animation_frame};
+use netsplit_engine::player::Player;
+use std::path::Path;
+
+/// The size of the status and the stage in a laptop's window and on a phone.
+const SIZES: [(&str, (f64, f64)); 2] = [("laptop", (1108.0, 640.0)), ("phone", (390.0, 554.0))];
+
+/// Returns the sentence below the stage, or nothing if none is shown.
+pub fn sentence(player: &Player) -> String {
+    player.sentence().map(|told| told.line.plain_text(player.node_titles())).unwrap_or_default()
+}
+
+/// Saves the status and the stage as SVG, and the sentence as text.
+pub fn save(player: &Player, name: &str) {
+    let Some(folder) = std::env::var_os("NETSPLIT_FRAMES") else { return };
+    let write = |ending: &str, text: &str| {
+        let file = Path::new(&folder).join(format!("{}-{name}{ending}", player.lab().about.id));
+        std::fs::create_dir_all(&folder)
+            .and_then(|()| std::fs::write(file, text))
+            .expect("a writable folder");
+    };
+    for (device, size) in SIZES {
+        let how = FigureOptions {
+            what: FigureContent::Stage,
+            size,
+            scale: 1.0,
+            dark: false,
+            big: false,
+            span: None,
+        };
+        write(&format!("-{device}.svg"), &animation_frame(player, &how).expect("a stage can be drawn").svg);
+    }
+    write(".txt", &sentence(player));
+}

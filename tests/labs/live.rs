@@ -1,0 +1,163 @@
+//! Checks that a lab answers people who leave its script.
+
+use crate::{frames, plan_of};
+use netsplit_catalogue::resolve;
+use netsplit_engine::controls::Question;
+use netsplit_engine::controls::splits::suggested_splits;
+use netsplit_engine::lab::Lab;
+use netsplit_engine::player::{Cues, Player};
+use netsplit_engine::scenario::{Scenario, preset};
+use netsplit_engine::why::explain;
+use netsplit_kit::script::{drift, kill};
+use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering, Unknown, Working};
+use netsplit_sim::{Health, Input, MS, Micros, NodeId};
+use netsplit_test_support::effort::effort;
+
+/// Opens a scenario as the page does, with ongoing work after its script.
+fn open(scenario: &Scenario) -> Player {
+    let (mut player, _) = resolve::player(scenario).expect("the scenario is the lab's own");
+    player.set_cues(Cues::Pace);
+    player.start_work();
+    player
+}
+
+pub fn at_opening(lab: &'static Lab) -> Player {
+    open(&preset::from_opening(lab).expect("the lab has its opening scene"))
+}
+
+/// Returns the run that the page opens on, at the end of its script.
+pub fn after_opening(lab: &'static Lab) -> Player {
+    let mut player = at_opening(lab);
+    let scene = lab.about.opening.scene.and_then(|id| lab.scene(id));
+    player.seek_time(scene.map_or(1_000 * MS, |scene| scene.until));
+    player
+}
+
+pub fn after_scene(lab: &'static Lab, id: &str) -> Player {
+    let mut player = open(&preset::from_scene(lab, id).expect("the lab has this scene"));
+    player.seek_time(lab.scene(id).expect("the lab has this scene").until);
+    player
+}
+
+/// Returns a stretch of time in which a busy lab does several things.
+pub fn a_while(player: &Player) -> Micros {
+    (4 * player.world().work_interval().unwrap_or(0)).max(player.lab().about.fault_model.length / 2)
+}
+
+pub fn wait(player: &mut Player, time: Micros) {
+    player.seek_time(player.current_instant().at + time);
+}
+
+pub fn the_lab_has_a_status_a_main_button_and_splits_in_every_scene(lab: &'static Lab) {
+    for scene in lab.about.scenes {
+        let (player, _) =
+            resolve::player(&preset::from_scene(lab, scene.id).expect("it is listed")).expect("valid");
+        let world = player.world();
+        assert!(world.status().is_some(), "{}: no status", scene.id);
+        let is_whole = player.frame().nodes.iter().all(|node| node.health == Health::Up);
+        match world.work() {
+            Some(work) => assert_eq!(lab.check(world, &work.input).err().map(|why| why.to_string()), None),
+            None => assert!(!is_whole, "{}: no main button", scene.id),
+        }
+        assert!(
+            !world.splits().is_empty() || !is_whole || player.node_names().len() < 4,
+            "{}: no splits",
+            scene.id
+        );
+    }
+    let player = after_opening(lab);
+    let splits = player.world().splits().len();
+    assert!(splits > 0 && suggested_splits(&player).len() == splits, "a split is missing or invalid");
+}
+
+pub fn the_status_agrees_with_what_goes_on_to_happen(lab: &'static Lab) {
+    plan_of(lab).status.expect("the lab's PLAN names a StatusTrial").check(lab);
+}
+
+/// Whether the story goes on, or else the status says that nothing more is going to happen by itself.
+fn is_silence_explained(player: &mut Player) -> bool {
+    let time = a_while(player);
+    wait(player, time);
+    let lines = player.story_line_count_at_playhead();
+    let goes_on = (0..4).any(|_| {
+        wait(player, time);
+        player.story_line_count_at_playhead() > lines
+    });
+    goes_on
+        || player.status_report().is_some_and(|it| matches!(it.service.state, Finished | Blocked | Partial))
+}
+
+pub fn left_alone_the_lab_stays_busy_or_says_why_it_does_not(lab: &'static Lab) {
+    let mut player = after_opening(lab);
+    let (time, start) = (a_while(&player), player.current_instant().at);
+    wait(&mut player, effort(10, 100) * time);
+    let is_explained = is_silence_explained(&mut player);
+    println!("after {} ms alone: {}", (player.current_instant().at - start) / MS, player.status().text());
+    frames::save(&player, "left-alone");
+    assert!(is_explained, "the opening falls silent: {}", player.status().text());
+    let mut silent = Vec::new();
+    for scene in lab.about.scenes {
+        let (start, _) =
+            resolve::player(&preset::from_scene(lab, scene.id).expect("it is listed")).expect("valid");
+        if start.frame().is_swarm() {
+            continue;
+        }
+        let mut player = after_scene(lab, scene.id);
+        let is_explained = is_silence_explained(&mut player);
+        println!("{}: [{}] {}", scene.id, player.status().state.as_str(), player.status().text());
+        silent.extend((!is_explained).then_some(scene.id));
+    }
+    assert!(silent.is_empty(), "these scenes fall silent without saying so: {silent:?}");
+}
+
+/// Returns the faults to plant: each suggested split, and crashes of more and more nodes from either end.
+fn faults_to_plant(player: &Player) -> Vec<Vec<Input>> {
+    let running = player
+        .frame()
+        .nodes
+        .iter()
+        .filter(|node| node.health == Health::Up)
+        .map(|node| kill(node.id))
+        .collect::<Vec<_>>();
+    let counts = 1..running.len().min(4);
+    let first = counts.clone().map(|count| running[..count].to_vec());
+    let last = counts.map(|count| running[running.len() - count..].to_vec());
+    suggested_splits(player).into_iter().map(|(_, inputs)| inputs).chain(first).chain(last).collect()
+}
+
+pub fn why_blames_the_fault_that_changed_the_status_and_no_harmless_action(lab: &'static Lab) {
+    let mut start = after_opening(lab);
+    // The opening can end with faults in place, and they would share the blame.
+    let frame = start.frame();
+    let revivals = frame.nodes.iter().filter_map(|node| match node.health {
+        Health::Up => None,
+        Health::Crashed => Some(Input::Restart(node.id)),
+        Health::Paused => Some(Input::Resume(node.id)),
+    });
+    for repair in revivals.chain(start.inputs_that_heal()) {
+        start.act(&repair).expect("a repair is valid");
+    }
+    let time = a_while(&start);
+    wait(&mut start, time);
+    let (mut wrong, mut asked) = (Vec::new(), 0);
+    for fault in faults_to_plant(&start) {
+        let mut player = start.clone_with_current_branch_only();
+        let harmless = drift(NodeId(0), 1);
+        for input in fault.iter().chain([&harmless]) {
+            player.act(input).expect("the fault is valid");
+        }
+        wait(&mut player, time / 2);
+        let service = player.status_report().expect("the status isn't hidden").service.clone();
+        if matches!(service.state, Working | Recovering | Finished | Unknown) {
+            continue;
+        }
+        asked += 1;
+        let answer = explain(&player, Question::Service).expect("the status can be asked about");
+        let causes = answer.causes.concat();
+        if causes.contains(&harmless) || !fault.iter().any(|input| causes.contains(input)) {
+            wrong.push(format!("{fault:?}: “{}” is explained with “{}”", service.text(), answer.text()));
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+    assert!(asked > 0, "no split and no crash makes the status partial or blocked");
+}
