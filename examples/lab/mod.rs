@@ -103,5 +103,9 @@ impl Protocol for Station {
         }
     }
 
-    fn on_command(&mut self, (): (), _: &mut Context) {}
+    fn on_command(&mut self, (): (), cx: &mut Context) {
+        if let Station::Sender(sender) = self {
+            sender.send_now(cx);
+        }
+    }
 }

@@ -33,6 +33,16 @@ impl Sender {
         narrate!(cx, story::SENDS, cx.disk.number, cx.disk.bit);
     }
 
+    /// Does what the running timer would have done later.
+    pub fn send_now(&mut self, cx: &mut Context) {
+        if self.waits {
+            on_timeout(cx);
+        } else {
+            cx.cancel_timer(Timer::Next);
+            self.on_next(cx);
+        }
+    }
+
     /// Handles an acknowledgement, which only counts if its bit matches that of the current message.
     pub fn on_ack(&mut self, bit: u32, cx: &mut Context) {
         if self.waits && (bit == cx.disk.bit || !cx.config.check_ack) {

@@ -1,9 +1,11 @@
 //! Tests that each scenario of the alternating bit protocol shows what its description says.
 
+mod status;
+
 use crate::every::TestPlan;
 use netsplit_test_support::runs::{Played, lab, played};
 
-pub const PLAN: TestPlan = TestPlan::DEFAULT;
+pub const PLAN: TestPlan = TestPlan { status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("alternating-bit"), id)

@@ -4,8 +4,10 @@
 mod challenges;
 mod fault_model;
 mod glossary;
+mod live;
 mod messages;
 mod scenes;
+mod status;
 mod variants;
 mod view;
 

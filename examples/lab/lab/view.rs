@@ -2,13 +2,24 @@
 
 use crate::alternating_bit::{Kind, Station, Timer};
 use netsplit_sim::{
-    CommandParser, CommandSpec, Epoch, Glyph, GlyphShape, NodeContext, NodeView, ProtocolView, Tone, Value,
-    label,
+    CommandIssuer, CommandParser, CommandSpec, Epoch, Glyph, GlyphShape, Live, NodeContext, NodeView,
+    ProtocolView, Tone, Value, label,
 };
 use netsplit_text::msg;
 
 impl ProtocolView for Station {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = &[];
+    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = &[(
+        CommandSpec {
+            name: "send",
+            label: msg!("Send now"),
+            about: msg!("The sender sends its next message, or repeats the one that is unacknowledged."),
+            at: &["sender"],
+            issuer: CommandIssuer::User,
+            arguments: &[],
+        },
+        |_, _| Ok(()),
+    )];
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
