@@ -66,7 +66,7 @@ async function clickThrough() {
       // The stage picks up its new size on the next frame.
       await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
       misfits.push(...[...misfitsNow(state)].map((what) => `step ${step}, ${state}: ${what}`));
-      const texts = document.querySelectorAll(".lesson-text > p, .lesson-text > ul, .lesson-text .question strong");
+      const texts = document.querySelectorAll(".lesson-text > p, .lesson-text > ul, .lesson-text .question strong, .lesson-text .task > p");
       heard.push(...[...texts].map(({ innerText }) => innerText.replaceAll("\n", " ").trim()));
     }
     if (state === "over" || state === "stuck") break;
@@ -80,7 +80,7 @@ async function clickThrough() {
 for (const id of sample(lessons, 3)) {
   const options = { route: `#/lesson/${id}`, size: "phone", still: true, reducedMotion: true };
   pageTest(`PageDown plays the lesson ${id} to its end, the text matches the command line, and each step fits`, options, async ({ page, url }) => {
-    const words = [...transcript(id)].filter((line) => !line.startsWith("* "));
+    const words = [...transcript(id)].filter((line) => !/^[*!] /.test(line));
     const misfits = [];
     // A laptop has the most room, so only a thorough run checks it.
     for (const size of THOROUGH ? ["phone", "laptop", "projector"] : ["phone", "projector"]) {

@@ -13,6 +13,7 @@ mod histories;
 mod judge;
 mod judge_command;
 mod lesson_guide;
+mod lesson_tasks;
 mod long_runs;
 mod ongoing_work;
 mod own_runs;

@@ -83,6 +83,7 @@ impl Guide {
         });
         player.fork_for_reader();
         player.set_pace(SpeedMode::Automatic);
+        player.set_follows_reader(true);
         self.current.branch = player.current_branch_index();
     }
 
@@ -92,6 +93,7 @@ impl Guide {
         player.switch_branch(branch);
         player.seek(at);
         player.set_pace(pace);
+        player.set_follows_reader(false);
         player.make_branch_read_only();
         self.current.branch = player.current_branch_index();
     }
@@ -111,7 +113,7 @@ impl Guide {
         // The report is cached, which matters because this is asked for every frame.
         let state = || match player.status_report() {
             Some(report) => report.service.state,
-            None => service_status(player.lab(), player.world()).state,
+            None => service_status(player.world()).state,
         };
         task.goals.iter().any(|goal| match goal {
             Goal::Status(name) => state().as_str() == name,
@@ -142,6 +144,8 @@ impl Guide {
         };
         if matches!(attempt.progress, TaskProgress::Solved | TaskProgress::Shown) {
             self.current.branch = player.current_branch_index();
+            // The rest of the step has the lesson's timing.
+            player.set_follows_reader(false);
             self.advance(player);
         }
     }

@@ -119,11 +119,15 @@ impl LabPage {
         (has_room && is_due).then(|| html! { <p class="kill-hint">{ hint }</p> })
     }
 
+    fn has_all_controls(&self) -> bool {
+        self.active_lesson.as_ref().is_none_or(|lesson| lesson.has_all_controls())
+    }
+
     /// Returns the notice for a banner. A dialog shows its own errors, and a lesson explains its own
     /// violations.
     fn shown_notice(&self) -> Option<&Notice> {
         let is_explained =
-            |notice: &Notice| self.is_lesson_without_tools() && matches!(notice, Notice::Violation { .. });
+            |notice: &Notice| !self.has_all_controls() && matches!(notice, Notice::Violation { .. });
         self.playback.notice.as_ref().filter(|notice| self.problem().is_none() && !is_explained(notice))
     }
 
@@ -194,6 +198,8 @@ impl LabPage {
                 }
                 if !self.is_lesson_without_tools() {
                     <button class="btn small" aria-label={t!("Undo")} title={t!("Undo")} disabled={!undoable} onclick={ask(Msg::Undo)}>{ icon(icons::UNDO) }</button>
+                }
+                if self.has_all_controls() {
                     <button class="btn small" aria-label={t!("Start over")} title={t!("Start over")} onclick={ask(Msg::StartOver)}>{ icon(icons::RESTART) }</button>
                 }
                 <a class="btn ghost small" target="_blank" rel="noopener" href={platform::full_address(&embedding.address)}

@@ -9,7 +9,12 @@ impl LabPage {
     /// Forwards the reader's action to the active lesson.
     pub(super) fn handle_lesson_msg(&mut self, turn: LessonAction) {
         if let Some(active_lesson) = &mut self.active_lesson {
+            let had_tools = active_lesson.has_tools();
             active_lesson.handle_msg(turn, &mut self.playback.player_mut());
+            // A tool whose button has gone must not stay armed.
+            if had_tools && !active_lesson.has_tools() {
+                (self.playback.tool, self.playback.selection) = (self.playback.default_tool, None);
+            }
             self.playback.notice = None;
         }
     }

@@ -26,8 +26,10 @@ pub trait ActiveLesson {
     fn stage_highlights(&self) -> Rc<Highlights>;
     /// Returns the CSS classes that determine which parts of the page are shown.
     fn css_classes(&self) -> String;
-    /// Returns whether the stage tools and all other controls are shown.
+    /// Returns whether the stage tools are shown.
     fn has_tools(&self) -> bool;
+    /// Returns whether the other controls are shown too. A task needs only the tools.
+    fn has_all_controls(&self) -> bool;
     /// Returns whether the space-time diagram is shown.
     fn has_diagram(&self) -> bool;
     /// Handles the reader's action, such as continuing or choosing an answer.
@@ -155,11 +157,18 @@ impl GuidedLesson {
         !self.guide.summary().is_empty()
     }
 
+    /// Returns whether the page is laid out for a task.
+    fn is_in_task(&self) -> bool {
+        let ends_with_panels = *self.guide.state() == State::Over && self.guide.shows("panels");
+        self.guide.task_progress().is_some() && self.controls != Some(true) && !ends_with_panels
+    }
+
     /// Returns whether the named part of the page is shown.
     fn shows(&self, part: &str) -> bool {
         match self.controls {
             _ if self.is_summing_up() => false,
             Some(true) => true,
+            _ if self.is_in_task() => part == "tools",
             // If the lesson hides its tools, keep the parts that it does show, since the diagram might be its
             // main picture.
             Some(false) => self.guide.shows(part) && !self.guide.shows("tools"),
@@ -208,11 +217,18 @@ impl ActiveLesson for GuidedLesson {
             classes += " with-";
             classes += part;
         }
+        if self.is_in_task() && !self.is_summing_up() {
+            classes += " with-task";
+        }
         classes
     }
 
     fn has_tools(&self) -> bool {
         self.shows("tools")
+    }
+
+    fn has_all_controls(&self) -> bool {
+        self.has_tools() && !self.is_in_task()
     }
 
     fn has_diagram(&self) -> bool {
@@ -237,10 +253,11 @@ impl ActiveLesson for GuidedLesson {
             LessonAction::Back => self.guide().back(player),
             LessonAction::Start => self.guide().go_to_step(0, player),
             LessonAction::Choose(place) => self.guide().reply(Answer::Choice(place), player),
+            LessonAction::RestartTask => self.guide().restart_task(player),
             LessonAction::ReturnToLesson => self.guide().return_to_lesson(player),
             LessonAction::ContinueFromHere => self.continue_from_here(player),
             LessonAction::ToggleControls => {
-                self.controls = Some(!self.has_tools());
+                self.controls = Some(!self.has_all_controls());
                 self.guide().close_summary(player);
             }
         }
@@ -275,7 +292,7 @@ impl ActiveLesson for GuidedLesson {
         };
         self.skip.take_if(|_| has_arrived);
         // With all controls shown, the reader sets the speed.
-        if self.has_tools() || self.is_skipping() {
+        if self.has_all_controls() || self.is_skipping() {
             player.set_haste(1.0);
         } else {
             self.guide().fit_pace(player);

@@ -2,7 +2,7 @@
 
 use super::auto_scroll::ScrollToNewestText;
 use super::rich_text::{inline_text_view, text_block_view};
-use super::summaries;
+use super::{summaries, task};
 use crate::platform;
 use netsplit_catalogue::{labs, route};
 use netsplit_draw::class::class;
@@ -10,7 +10,7 @@ use netsplit_draw::words::Glossary;
 use netsplit_engine::controls::{LessonAction, Msg};
 use netsplit_engine::player::Player;
 use netsplit_lesson_format::{Answers, Choice, Question, Section};
-use netsplit_lessons::{Answer, Guide, OffScript, Preview, State, section_text};
+use netsplit_lessons::{Answer, Guide, OffScript, Preview, State, TaskProgress, section_text};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
@@ -45,6 +45,7 @@ impl LessonCardProps<'_> {
             (Some(_), _) => "stray",
             (None, State::Moving(_)) => "moving",
             (None, State::Asking) => "asking",
+            (None, State::Tasked) => "task",
             (None, State::Resting) => "resting",
             (None, State::Stuck(_)) => "stuck",
             (None, State::Over) => "over",
@@ -77,6 +78,12 @@ pub fn lesson_card_view(lesson: &LessonCardProps, dispatch: &Callback<Msg>) -> H
 /// Renders the text and question that the current step has revealed so far.
 fn step(lesson: &LessonCardProps, dispatch: &Callback<Msg>) -> Html {
     let (guide, glossary) = (lesson.guide, lesson.glossary());
+    let heading = html! { <h2>{ guide.heading().unwrap_or(&guide.lesson().title).to_owned() }</h2> };
+    if *guide.state() == State::Tasked {
+        return html! { <>{ heading }{ task::open_task_view(guide, lesson.player, glossary) }</> };
+    }
+    // Once a task is done, its instruction would only take up room.
+    let text = |block| (Some(block) != guide.instruction()).then(|| text_block_view(block, glossary));
     let (before, after) = guide.around_question();
     let (first, question) = match guide.preview() {
         Some(Preview::Said(said)) => (Some(said), None),
@@ -92,11 +99,12 @@ fn step(lesson: &LessonCardProps, dispatch: &Callback<Msg>) -> Html {
     html! {
         <>
             <div class="earlier">{ for earlier.map(|words| text_block_view(words, glossary)) }</div>
-            <h2>{ guide.heading().unwrap_or(&guide.lesson().title).to_owned() }</h2>
-            { for before.iter().chain(first).map(|block| text_block_view(block, glossary)) }
+            { heading }
+            { for before.iter().chain(first).filter_map(text) }
+            { task::progress_view(guide) }
             { question }
             { feedback(lesson) }
-            { for after.iter().map(|block| text_block_view(block, glossary)) }
+            { for after.iter().filter_map(text) }
             if let State::Stuck(why) = guide.state() { <p class="stuck">{ inline_text_view(why, glossary) }</p> }
             { stray_words(lesson) }
             if lesson.is_skipping { <p class="hint">{ t!("Computing the run…") }</p> }
@@ -160,7 +168,8 @@ pub fn answer_letter(place: usize) -> char {
 fn option(i: usize, choice: &Choice, open: bool, lesson: &LessonCardProps, dispatch: &Callback<Msg>) -> Html {
     let (guide, player) = (lesson.guide, lesson.player);
     let chosen = guide.answer() == Some(&Answer::Choice(i));
-    let mark = guide.answer().filter(|_| chosen || choice.right).map(|_| choice.right);
+    let is_revealed = guide.answer().is_some() && !guide.is_answer_untested();
+    let mark = (is_revealed && (chosen || choice.right)).then_some(choice.right);
     let onclick = dispatch.reform(move |_: MouseEvent| Msg::Lesson(LessonAction::Choose(i)));
     html! {
         <button key={i} class="btn" data-letter={answer_letter(i).to_string()} aria-pressed={chosen.to_string()} data-answer={mark.map(mark_of)} disabled={!open} {onclick}>
@@ -247,8 +256,10 @@ fn onwards(lesson: &LessonCardProps) -> Html {
 pub fn continue_button_label_and_disabled(guide: &Guide) -> (&str, bool) {
     match (guide.state(), guide.next_section()) {
         (State::Over, Some(section)) => (&section.heading, false),
+        (State::Asking, _) if guide.is_answer_untested() => (t!("Find out"), false),
         (State::Asking, _) => (t!("Show answer"), false),
-        (State::Moving(_), _) => (t!("Skip ahead"), false),
+        (State::Tasked, _) if guide.task_progress() != Some(TaskProgress::Showing) => (t!("Show me"), false),
+        (State::Moving(_) | State::Tasked, _) => (t!("Skip ahead"), false),
         (State::Resting, _) => (t!("Continue"), false),
         (State::Stuck(_) | State::Over, _) => (t!("Continue"), true),
     }
@@ -274,9 +285,15 @@ fn buttons(lesson: &LessonCardProps, dispatch: &Callback<Msg>) -> Html {
     };
     let onclick = dispatch.reform(|_: MouseEvent| Msg::Lesson(LessonAction::Continue));
     let finished = *lesson.guide.state() == State::Over && lesson.guide.next_section().is_none();
+    let back = if matches!(lesson.guide.task_progress(), Some(TaskProgress::Trying | TaskProgress::Missed)) {
+        button(t!("Try again"), "", LessonAction::RestartTask, false)
+    } else {
+        let is_at_start = lesson.guide.step() == 0 && lesson.guide.summary().is_empty();
+        button(t!("Back"), "ghost", LessonAction::Back, is_at_start)
+    };
     html! {
         <>
-            { button(t!("Back"), "ghost", LessonAction::Back, lesson.guide.step() == 0 && lesson.guide.summary().is_empty()) }
+            { back }
             // Keep the same element when the label changes, so that keyboard users don't lose focus.
             if !finished { <button key="on" class="btn primary" disabled={off} {onclick}>{ label.to_owned() }</button> }
             if finished { { onwards(lesson) } }

@@ -9,6 +9,7 @@ pub mod progress;
 mod rich_text;
 mod speaker;
 mod summaries;
+mod task;
 mod watch;
 
 pub use active_lesson::{ActiveLesson, OPEN_LESSON};

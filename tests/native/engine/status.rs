@@ -1,4 +1,4 @@
-//! Tests the general status, the player's cache of the status, and the timeline.
+//! Tests the player's cache of the status, and the timeline.
 
 use netsplit_catalogue::labs;
 use netsplit_engine::controls::host_events::{EmbedHostEvent, EmbedHostReporter};
@@ -38,18 +38,6 @@ fn outage() -> Player {
     to_majority(&mut player, Input::Restart);
     player.seek_time(4_000 * MS);
     player
-}
-
-#[test]
-fn the_general_status_names_the_faults_and_a_remedy_that_it_has_tried() {
-    let mut player = player("multi-paxos");
-    assert_eq!(player.status().state, Working);
-    to_majority(&mut player, Input::Crash);
-    let status = player.status();
-    assert_eq!((status.state, status.remedy.len()), (Blocked, 3));
-    assert!(status.detail.contains(" are down."), "{}", status.detail);
-    player.undo();
-    assert_ne!(player.status().state, Blocked);
 }
 
 #[test]
@@ -121,18 +109,6 @@ fn the_host_page_gets_each_status_once() {
     assert_eq!((heard(&player), heard(&player)), (1, 0));
     to_majority(&mut player, Input::Crash);
     assert_eq!((heard(&player), heard(&player)), (1, 0));
-}
-
-#[test]
-fn the_general_status_is_not_green_until_a_restarted_majority_serves_again() {
-    let mut player = player("zab");
-    to_majority(&mut player, Input::Crash);
-    player.seek_time(5_000 * MS);
-    to_majority(&mut player, Input::Restart);
-    player.seek_time(5_001 * MS);
-    assert_eq!(player.status().state, Recovering);
-    player.seek_time(9_000 * MS);
-    assert_eq!(player.status().state, Working);
 }
 
 #[test]

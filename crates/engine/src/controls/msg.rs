@@ -90,6 +90,8 @@ pub enum LessonAction {
     ContinueFromHere,
     /// Switch between showing all controls and showing only those that the lesson needs.
     ToggleControls,
+    /// Take back the reader's actions in the open task.
+    RestartTask,
 }
 
 /// What *Why?* is asked about.

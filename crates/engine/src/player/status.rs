@@ -123,7 +123,7 @@ impl Player {
 
     fn new_status_report(&self) -> StatusReport {
         let (world, branch) = (self.world(), self.current_branch());
-        let service = Rc::new(service_status(self.lab(), world));
+        let service = Rc::new(service_status(world));
         let violation = ViolationSummary::of(self.lab(), world);
         let is_news = |violation: &ViolationSummary| {
             // Playback pauses at a violation, so the reader's next action has the very same instant.

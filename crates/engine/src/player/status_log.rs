@@ -118,7 +118,7 @@ impl Branch {
         replay_inputs_until(&mut *world, &mut seen, &self.inputs[..self.head_inputs], until, None);
         world.prune_operations(self.client_operations_max());
         if world.when().events < pause {
-            let (state, precision) = (service_status(self.setup.lab, &*world).state, self.sample_precision());
+            let (state, precision) = (service_status(&*world).state, self.sample_precision());
             self.status_log.add(at, state, precision);
         }
         self.status_log.replay = Some((world, seen));

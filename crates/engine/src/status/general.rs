@@ -1,49 +1,31 @@
-//! The status of a lab or a program that has none of its own. It claims only what it has seen or tried.
+//! The status of a program that has none of its own. It claims only what can be seen without knowing the protocol.
 
-use super::faults::{Fault, current_faults, in_words};
 use super::sentences;
-use super::trial::Trial;
-use crate::lab::Lab;
-use netsplit_sim::{Health, Input, NodeId, NodeSet, Outcome, ServiceState, Sim, Status};
-use netsplit_text::t;
+use netsplit_sim::{Frame, Health, NodeFrame, Outcome, ServiceState, Sim, Status, names_in_words};
+use netsplit_text::{t, tn};
 
 /// A few operations can fail for ordinary reasons, such as conflicts. This many in a row are worth reporting.
 const FAILURES_IN_A_ROW: usize = 8;
 
-pub fn status(lab: &Lab, world: &dyn Sim) -> Status {
+pub fn status(world: &dyn Sim) -> Status {
     let frame = world.frame();
-    let faults = current_faults(world, &frame);
-    let listed = |part: fn(&Fault) -> &str| faults.iter().map(part).collect::<Vec<_>>().join(" ");
-    let facts = listed(|fault| &fault.description);
+    let faults = describe_faults(world, &frame);
     if frame.nodes.iter().all(|node| node.health != Health::Up) {
-        return Status::new(ServiceState::Blocked, t!("No node is running."), facts);
+        return Status::new(ServiceState::Blocked, t!("No node is running."), faults);
     }
     if let Some(late) = world.verdicts().iter().find(|verdict| verdict.missed_deadline.is_some()) {
         let missed =
             t!("“{property}” wasn't satisfied by its deadline.", property = late.property.label.text());
-        return Status::new(ServiceState::Partial, t!("Overdue."), sentences([&missed, &facts]));
+        return Status::new(ServiceState::Partial, t!("Overdue."), sentences([&missed, &faults]));
     }
     if faults.is_empty() {
-        return without_faults(lab, world);
+        return without_faults(world);
     }
-    let repairs: Vec<Input> = faults.iter().flat_map(|fault| fault.repairs.clone()).collect();
-    let Some(trial) = Trial::run(lab, world, &repairs) else {
-        return Status::new(ServiceState::Unknown, facts, t!("Watch the stage to see what still works."));
-    };
-    let (state, headline, finding) = describe_trial(&trial, world);
-    if trial.failed.is_empty() {
-        return Status::new(state, headline, sentences([&facts, &finding]));
-    }
-    let detail = sentences([&facts, &finding, &listed(|fault| &fault.remedy)]);
-    Status { unserved: unserved(&trial), remedy: repairs, ..Status::new(state, headline, detail) }
+    Status::new(ServiceState::Unknown, faults, t!("Watch the stage to see what still works."))
 }
 
-fn without_faults(lab: &Lab, world: &dyn Sim) -> Status {
+fn without_faults(world: &dyn Sim) -> Status {
     let facts = t!("Every node is running, and there is no partition.");
-    if Trial::finds_delay(lab, world) {
-        let detail = sentences([facts, t!("Test requests are still slow.")]);
-        return Status::new(ServiceState::Recovering, t!("Slow for now."), detail);
-    }
     let ended = world.client_operations().iter().rev().filter_map(|operation| operation.ended.as_ref());
     let failures = ended.take(FAILURES_IN_A_ROW).filter(|(_, outcome)| !matches!(outcome, Outcome::Ok(_)));
     if failures.count() == FAILURES_IN_A_ROW {
@@ -55,29 +37,32 @@ fn without_faults(lab: &Lab, world: &dyn Sim) -> Status {
     Status::new(state, t!("Running."), facts)
 }
 
-fn unserved(trial: &Trial) -> NodeSet {
-    trial.failed.iter().filter(|client| !trial.served.contains(*client)).collect()
-}
-
-/// Returns the state, the headline, and a sentence about the trial.
-fn describe_trial(trial: &Trial, world: &dyn Sim) -> (ServiceState, &'static str, String) {
-    if trial.served.is_empty() {
-        (ServiceState::Blocked, t!("Unavailable."), t!("No test request succeeds.").to_owned())
-    } else if !trial.failed.is_empty() {
-        let clients: Vec<NodeId> = unserved(trial).iter().collect();
-        let finding = if clients.is_empty() {
-            t!("Only some test requests succeed.").to_owned()
-        } else {
-            t!("Test requests from {clients} don't succeed.", clients = in_words(world, &clients))
-        };
-        (ServiceState::Partial, t!("Partly available."), finding)
-    } else if trial.is_delayed {
-        (
-            ServiceState::Recovering,
-            t!("Recovering."),
-            t!("Test requests succeed, but only after a delay.").to_owned(),
-        )
-    } else {
-        (ServiceState::Working, t!("Still serving."), t!("Test requests succeed anyway.").to_owned())
-    }
+/// Returns a sentence for each kind of fault that is in place.
+fn describe_faults(world: &dyn Sim, frame: &Frame) -> String {
+    let titles = world.node_titles();
+    let on_nodes = |has_fault: fn(&NodeFrame) -> bool, words: fn(u64, &str) -> String| {
+        let faulty = frame.nodes.iter().filter(|node| has_fault(node));
+        let names: Vec<String> = faulty.map(|node| titles[node.id.index()].clone()).collect();
+        if names.is_empty() { String::new() } else { words(names.len() as u64, &names_in_words(&names)) }
+    };
+    sentences([
+        &on_nodes(
+            |node| node.health == Health::Crashed,
+            |count, nodes| tn!(count, "{nodes} is down.", "{nodes} are down.", nodes),
+        ),
+        if frame.cuts.is_empty() { "" } else { t!("The network is partitioned.") },
+        &on_nodes(
+            |node| node.is_disk_stalled,
+            |count, nodes| tn!(count, "{nodes} has a stalled disk.", "{nodes} have stalled disks.", nodes),
+        ),
+        &on_nodes(
+            |node| node.health == Health::Paused && !node.is_blocked,
+            |count, nodes| tn!(count, "{nodes} is paused.", "{nodes} are paused.", nodes),
+        ),
+        &on_nodes(
+            |node| node.fault.is_some(),
+            |count, nodes| tn!(count, "{nodes} is Byzantine.", "{nodes} are Byzantine.", nodes),
+        ),
+        if world.network_config().loss == 0 { "" } else { t!("Message loss is switched on.") },
+    ])
 }

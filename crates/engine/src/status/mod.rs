@@ -1,8 +1,6 @@
 //! The status of a run: a violation if there is one, followed by the lab's own answer or else a general one.
 
-mod faults;
 mod general;
-mod trial;
 
 use crate::lab::Lab;
 use netsplit_sim::{ServiceState, Sim, Status, When};
@@ -42,7 +40,7 @@ impl ViolationSummary {
 
 /// Returns the status of `world`. This can run a copy of the world, so don't call it for every event.
 pub fn status_of(lab: &Lab, world: &dyn Sim) -> Status {
-    let service = service_status(lab, world);
+    let service = service_status(world);
     match ViolationSummary::of(lab, world) {
         Some(violation) => violation.followed_by(&service),
         None => service,
@@ -50,7 +48,7 @@ pub fn status_of(lab: &Lab, world: &dyn Sim) -> Status {
 }
 
 /// Like [`status_of`], but ignores violations.
-pub fn service_status(lab: &Lab, world: &dyn Sim) -> Status {
+pub fn service_status(world: &dyn Sim) -> Status {
     if world.is_stuck() {
         return Status::new(
             ServiceState::Blocked,
@@ -58,7 +56,7 @@ pub fn service_status(lab: &Lab, world: &dyn Sim) -> Status {
             t!("The simulation can't go past this point."),
         );
     }
-    world.status().unwrap_or_else(|| general::status(lab, world))
+    world.status().unwrap_or_else(|| general::status(world))
 }
 
 /// Joins the sentences that aren't empty.

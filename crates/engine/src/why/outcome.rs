@@ -131,7 +131,7 @@ impl Subject {
     }
 
     fn service(player: &Player) -> Self {
-        let status = service_status(player.lab(), player.world());
+        let status = service_status(player.world());
         let title = t!("Why is the status “{status}”?", status = status.headline.trim_end_matches('.'));
         let conclusion = if status.evidence.is_empty() { status.text() } else { status.evidence.clone() };
         let outcome = Outcome::State(status.state, status.unserved.clone());
@@ -147,7 +147,7 @@ impl Subject {
 
     fn waiting(player: &Player, client: NodeId) -> Option<Self> {
         let (since, name) = (player.waiting_since(client)?, &player.node_titles()[client.index()]);
-        let status = service_status(player.lab(), player.world());
+        let status = service_status(player.world());
         let outcome = Outcome::Waiting { client, since, is_stranded: status.unserved.contains(client) };
         let title = t!("Why is {client} still waiting?", client = name);
         let wait = t!("{client} still has no answer.", client = name);

@@ -113,7 +113,7 @@ impl<'a> Replay<'a> {
     }
 
     fn status(&self) -> Status {
-        service_status(self.case.setup.lab, &*self.world)
+        service_status(&*self.world)
     }
 
     fn is_violated(&self, property: &str) -> bool {

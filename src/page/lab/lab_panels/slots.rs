@@ -53,7 +53,7 @@ impl LoadedLabPanels {
         let title = lesson.map_or(tr(player.get().lab().about.title), |lesson| lesson.title()).to_owned();
         let page = match lesson {
             None => RunPage::Lab,
-            Some(lesson) if lesson.has_tools() => RunPage::Lesson,
+            Some(lesson) if lesson.has_all_controls() => RunPage::Lesson,
             Some(_) => RunPage::GuidedLesson,
         };
         let (notes, dispatch, happens) =

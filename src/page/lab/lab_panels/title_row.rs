@@ -32,7 +32,7 @@ impl TitleRow {
                 run.current_branch_index(),
                 run.current_branch().is_readers_own(),
             ),
-            lesson: lesson.map(|lesson| (lesson.title().to_owned(), lesson.has_tools())),
+            lesson: lesson.map(|lesson| (lesson.title().to_owned(), lesson.has_all_controls())),
             dispatch: dispatch.clone(),
         }
     }

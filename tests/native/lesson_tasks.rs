@@ -1,0 +1,91 @@
+//! Tests the tasks in which a lesson hands over the controls.
+
+use netsplit_engine::player::Player;
+use netsplit_lessons::{Answer, Guide, State, TaskProgress, check, line};
+use std::rc::Rc;
+
+const LESSON: &str = "---\nlab: raft\ntopic: T\nabout: A.\nsettings: servers=3\n---\n# T\n\
+    ```netsplit\nwait for leader elected within 3 s\nask How many?\n- [ ] One | No.\n- [x] Two | Yes.\n\
+    task Stop it.\ngoal status blocked within 300 ms\nsolution kill {follower}\nsolution kill {follower}\n```\n\
+    Stopped.\n\n---\n{leader} leads.\n";
+
+/// Returns the lesson at its open task, after a wrong prediction.
+fn at_task() -> (Guide, Player) {
+    let lesson = netsplit_lesson_format::read(LESSON).0;
+    let mut player = netsplit_lessons::player(&lesson).expect("the lab exists");
+    let mut guide = Guide::begin(Rc::new(lesson), &mut player);
+    guide.press(&mut player);
+    guide.reply(Answer::Choice(0), &mut player);
+    assert_eq!((guide.state(), player.is_playing()), (&State::Tasked, false));
+    (guide, player)
+}
+
+/// Acts, and plays until the lesson has a verdict or twenty seconds have passed.
+fn attempt(action: &str, guide: &mut Guide, player: &mut Player) -> Option<TaskProgress> {
+    player.act(&line::read(action, player).expect("it is an action")).expect("the action is valid");
+    for _ in 0..200 {
+        guide.follow(player);
+        if guide.task_progress() != Some(TaskProgress::Trying) {
+            break;
+        }
+        player.advance_by_real_seconds(0.1);
+    }
+    guide.task_progress()
+}
+
+#[test]
+fn another_way_to_the_goal_counts_and_only_then_is_the_prediction_judged() {
+    let (mut guide, mut player) = at_task();
+    assert!(guide.feedback(&player).is_none() && !guide.hides_status(&player));
+    assert_eq!(attempt("cut n1 | n2 | n3", &mut guide, &mut player), Some(TaskProgress::Solved));
+    assert_eq!(guide.feedback(&player).map(|(is_right, _)| is_right), Some(false));
+}
+
+#[test]
+fn after_a_miss_the_reader_can_carry_on_or_start_again() {
+    let (mut guide, mut player) = at_task();
+    let start = player.digest();
+    assert_eq!(attempt("kill {follower}", &mut guide, &mut player), Some(TaskProgress::Missed));
+    guide.restart_task(&mut player);
+    assert_eq!((guide.task_progress(), player.digest()), (Some(TaskProgress::Waiting), start));
+    assert_eq!(attempt("kill {follower}", &mut guide, &mut player), Some(TaskProgress::Missed));
+    assert_eq!(attempt("kill {leader}", &mut guide, &mut player), Some(TaskProgress::Solved));
+}
+
+#[test]
+fn the_solution_and_the_next_step_start_from_the_lessons_own_run() {
+    let (mut guide, mut player) = at_task();
+    let start = player.digest();
+    attempt("kill {follower}", &mut guide, &mut player);
+    guide.press(&mut player);
+    assert_eq!((guide.task_progress(), player.actions_so_far().count()), (Some(TaskProgress::Shown), 2));
+    guide.press(&mut player);
+    assert_eq!((guide.state(), player.digest()), (&State::Over, start));
+}
+
+#[test]
+fn a_task_can_be_tried_any_number_of_times() {
+    let (mut guide, mut player) = at_task();
+    let start = player.digest();
+    for _ in 0..100 {
+        player.act(&line::read("kill n1", &player).expect("n1 exists")).expect("n1 is up");
+        guide.restart_task(&mut player);
+    }
+    assert_eq!(player.digest(), start);
+}
+
+#[test]
+fn the_checker_explains_what_is_wrong_with_a_task() {
+    assert_eq!(check::findings(LESSON), []);
+    let mistakes = [
+        ("solution kill {follower}\n", "", "doesn't reach the goal"),
+        ("status blocked", "status working", "does nothing"),
+        ("status blocked", "status stuck", "use one of working"),
+        (" within 300 ms", "", "goal status blocked within 1 s"),
+        ("task Stop it.\n", "", "task"),
+    ];
+    for (right, wrong, advice) in mistakes {
+        let findings = check::findings(&LESSON.replacen(right, wrong, 1));
+        assert!(findings.iter().any(|finding| finding.why.contains(advice)), "{advice}: {findings:?}");
+    }
+}
