@@ -14,7 +14,7 @@ pageTest("axe finds no violations in a running lab", { route: "#/raft?seed=42", 
 pageTest("axe finds no violations in any tab of a lab with faults", { route: "#/raft?seed=42" }, async ({ page }) => {
   const leader = await oneLeader(page);
   await write(page, { value: "5" });
-  await split(page, { n1: "A", n2: "A", n3: "B", n4: "B", n5: "B", c1: "A", c2: "B" });
+  await split(page, { n1: "A", n2: "A", n3: "B", n4: "B", n5: "B", Ann: "A", Ben: "B" });
   await tool(page, "Kill");
   await node(page, "n4").click();
   await button(page, "Kill nodes").click();

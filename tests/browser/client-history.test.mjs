@@ -49,7 +49,7 @@ pageTest("a lost write violates linearizability, and the unexplained read is mar
   const panel = await tab(page, "Clients");
   await eventually("it is violated", async () => (await verdict(panel, "Linearizability")) === "violated");
   await check(panel, "Linearizability")
-    .getByText(/Not linearizable: no order explains read\(x\) .* by c\d\./)
+    .getByText(/Not linearizable: no order explains read\(x\) .* by (Ann|Ben)\./)
     .waitFor();
   assert.ok((await panel.locator('[data-unplaced="true"]').count()) >= 1);
   await panel.getByRole("table").getByText("fits nowhere").first().waitFor();

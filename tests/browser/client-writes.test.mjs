@@ -85,7 +85,7 @@ pageTest("after writes on both sides of a partition, healing makes the logs conv
   const old = await oneLeader(page);
   const friend = SERVERS.find((name) => name !== old.name);
   const rest = SERVERS.filter((name) => ![old.name, friend].includes(name));
-  const groups = Object.fromEntries([[old.name, "A"], [friend, "A"], ["c1", "A"], ["c2", "B"], ...rest.map((name) => [name, "B"])]);
+  const groups = Object.fromEntries([[old.name, "A"], [friend, "A"], ["Ann", "A"], ["Ben", "B"], ...rest.map((name) => [name, "B"])]);
   await split(page, groups);
   await write(page, { to: old.name, value: "old" });
   const next = await seekUntil(page, "a leader on the other side", async () => (await leaders(page)).find(({ name }) => rest.includes(name)));

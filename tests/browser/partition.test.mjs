@@ -56,7 +56,7 @@ pageTest("the Split dialog partitions nodes into groups, and one button heals al
   await oneLeader(page);
   await button(page, "Split the network").click();
   const list = dialog(page, "Split the network");
-  for (const name of ["n1", "n2", "n3", "n4", "n5", "c1", "c2"]) {
+  for (const name of ["n1", "n2", "n3", "n4", "n5", "Ann", "Ben"]) {
     await list.getByRole("radio", { name: `${name} in group A`, exact: true }).check({ force: true });
   }
   await list.getByRole("status").getByText("All nodes are in one group").waitFor();
@@ -64,10 +64,10 @@ pageTest("the Split dialog partitions nodes into groups, and one button heals al
   await page.keyboard.press("Escape");
   await noDialog(page);
 
-  await split(page, { n1: "A", n2: "A", c1: "A", n3: "B", n4: "B", n5: "B", c2: "B" });
+  await split(page, { n1: "A", n2: "A", Ann: "A", n3: "B", n4: "B", n5: "B", Ben: "B" });
   await count(page, 1);
   assert.match(await pill(page).getAttribute("aria-label"), / between n1 n2 c1 and n3 n4 n5 c2$/);
-  await split(page, { n1: "A", n2: "A", c1: "A", n3: "B", n4: "B", n5: "C", c2: "D" }, { oneWay: true });
+  await split(page, { n1: "A", n2: "A", Ann: "A", n3: "B", n4: "B", n5: "C", Ben: "D" }, { oneWay: true });
   await count(page, 2);
   await seekUntil(page, "a side without majority keeps no new leader", async () => {
     const terms = (await leaders(page)).map(({ epoch }) => epoch);
@@ -86,7 +86,7 @@ pageTest("the links tool cuts and restores a single link", { route: "#/raft?seed
     return [box.x + box.width / 2, box.y + box.height / 2];
   };
   const [[ax, ay], [bx, by]] = [await middle("n3"), await middle("n4")];
-  const click = () => page.mouse.click(ax + (bx - ax) * 0.4, ay + (by - ay) * 0.4);
+  const click = () => page.mouse.click((ax + bx) / 2, (ay + by) / 2);
   await click();
   await count(page, 1);
   await click();

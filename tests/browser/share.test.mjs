@@ -9,7 +9,7 @@ async function story(page) {
   await bar.getByRole("button", { name: "Kill", exact: true }).click();
   await status(page, leader.name, "crashed");
   await seek(page, (await state(page)).time + 300);
-  await split(page, { n1: "A", n2: "B", n3: "B", n4: "B", n5: "B", c1: "A", c2: "B" });
+  await split(page, { n1: "A", n2: "B", n3: "B", n4: "B", n5: "B", Ann: "A", Ben: "B" });
   await write(page, { key: "k", value: "v" });
   await seek(page, (await state(page)).time + 400);
   await button(page, "Step back").click();

@@ -56,18 +56,18 @@ pageTest(
   { route: "#/raft?seed=42", quick: true },
   async ({ page }) => {
     await oneLeader(page);
-    const [all, top, below] = await Promise.all([stage(page), node(page, "n1"), node(page, "n2")].map(boxOf));
-    const y = (top.y + top.height + below.y) / 2;
+    const [all, left, right] = await Promise.all([stage(page), node(page, "n1"), node(page, "n3")].map(boxOf));
+    const x = (left.x + left.width + right.x) / 2;
     await stroke(page, [
-      [0.05, (y - all.y) / all.height],
-      [0.6, (y - all.y) / all.height],
+      [(x - all.x) / all.width, 0.05],
+      [(x - all.x) / all.width, 0.6],
     ]);
-    await page.getByRole("button", { name: /^Heal partition between (n1 and|.* and n1$)/ }).waitFor();
+    await page.getByRole("button", { name: /^Heal partition between (n1 n2 c2 and|.* and n1 n2 c2$)/ }).waitFor();
     const line = await boxOf(cuts(page));
-    assert.ok(line.height < 16 && Math.abs(line.y + line.height / 2 - y) < 3 && line.width > 0.95 * all.width, JSON.stringify(line));
+    assert.ok(line.width < 16 && Math.abs(line.x + line.width / 2 - x) < 3 && line.height > 0.95 * all.height, JSON.stringify(line));
     await stage(page)
       .locator("[data-side-works=true]")
-      .filter({ hasText: /4 of 5: ?a majority/ })
+      .filter({ hasText: /3 of 5: ?a majority/ })
       .waitFor();
   },
 );

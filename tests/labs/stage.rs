@@ -267,7 +267,7 @@ fn lanes_are_divided_where_the_stroke_is() {
 fn each_of_three_sides_has_a_note_and_a_stale_leader_is_marked() {
     let mut player = raft(&[]);
     cut(&mut player, |node| node == 1);
-    cut(&mut player, |node| node == 3);
+    cut(&mut player, |node| node == 4);
     player.seek_time(2_000 * MS);
     let drawn = draw(&player, &layout(&player, SIZES[0]), &Highlights::default());
     assert_eq!(drawn.1.notes.len(), 3);
@@ -472,15 +472,15 @@ fn majorities_are_not_counted_if_a_voter_reaches_both_sides() {
 fn the_line_that_was_drawn_is_shown_and_each_side_says_whether_it_has_a_majority() {
     let mut player = raft(&[]);
     let layout = layout(&player, SIZES[0]);
-    let y = f64::midpoint(layout.spots[0].body.bottom(), layout.spots[1].body.at.y);
-    player.remember_cut_stroke(vec![(0.3, y / layout.size.1), (0.7, y / layout.size.1)]);
-    cut(&mut player, |node| node == 0);
+    let x = f64::midpoint(layout.spots[0].middle().x, layout.spots[2].middle().x);
+    player.remember_cut_stroke(vec![(x / layout.size.0, 0.3), (x / layout.size.0, 0.7)]);
+    cut(&mut player, |node| [0, 1, 6].contains(&node));
     let drawn = draw(&player, &layout, &Highlights::default());
-    assert!(drawn.1.lines[0].lines.concat().iter().all(|point| (point.y - y).abs() < 1e-6));
+    assert!(drawn.1.lines[0].lines.concat().iter().all(|point| (point.x - x).abs() < 1e-6));
     let words: Vec<String> = texts(&drawn).into_iter().map(|(text, _)| text).collect();
     let words = words.join(" ");
     assert!(
-        ["1 of 5: can't commit", "4 of 5: a majority"].iter().all(|side| words.contains(side)),
+        ["2 of 5: can't commit", "3 of 5: a majority"].iter().all(|side| words.contains(side)),
         "{words}"
     );
 }

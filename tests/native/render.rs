@@ -192,7 +192,7 @@ fn a_diagram_is_self_contained_in_both_themes() {
                 assert!(node.has_attribute(needed), "{theme}: {needed} of {:?}", node.text());
             }
         }
-        for name in ["n1", "n5", "c1", "3100 ms"] {
+        for name in ["n1", "n5", "Ann", "3100 ms"] {
             assert!(texts.iter().any(|node| node.text() == Some(name)), "{theme}: {name}");
         }
         // Every referenced ID must be defined.

@@ -1,5 +1,6 @@
 //! Consensus protocols, which make nodes agree on a value or on an order of operations.
 
+mod absent_clients;
 mod committed;
 pub mod flp;
 pub mod generals;

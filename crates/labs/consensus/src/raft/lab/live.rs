@@ -21,7 +21,7 @@ pub const LIVE: Live<Raft> = Live {
 
 /// Returns the clients that are running.
 pub fn clients(world: &World) -> impl Iterator<Item = NodeId> {
-    world.ids().filter(|node| world.node(*node).kind == NodeKind::Client && world.is_up(*node))
+    world.running(NodeKind::Client)
 }
 
 fn is_idle(world: &World, client: NodeId) -> bool {
@@ -30,9 +30,7 @@ fn is_idle(world: &World, client: NodeId) -> bool {
 
 /// Returns the client that has been without a request for longest.
 fn idle_client(world: &World) -> Option<NodeId> {
-    clients(world)
-        .filter(|client| is_idle(world, *client))
-        .min_by_key(|client| world.latest_operation(*client).map(|latest| latest.invoked))
+    world.next_in_turn(clients(world).filter(|client| is_idle(world, *client)))
 }
 
 pub fn write(world: &World, client: NodeId) -> Work {
@@ -65,25 +63,25 @@ fn splits(world: &World) -> Vec<Split> {
     let members: Vec<NodeId> = members.all_members().iter().collect();
     // A suggestion replaces the present partition, so a leader that is cut off still counts.
     let leader = leader.or_else(|| newest_leader(world, members.iter().copied()));
-    // Neighbours on the ring can be separated from the rest by one line.
-    let first = members.iter().position(|member| Some(*member) == leader).unwrap_or(0);
-    let minority =
-        |from: usize| members.iter().copied().cycle().skip(from).take(members.len().saturating_sub(1) / 2);
-    let with_client = |from: usize| {
-        // The first client stands to the left of the ring, and the second to its right.
-        let is_on_the_right = from % members.len() <= members.len() / 2;
-        minority(from).chain(clients(world).nth(usize::from(is_on_the_right))).collect()
-    };
-    let split = |label: &str, side| Split { label: label.to_owned(), side };
-    match leader {
-        _ if members.len() < 3 => Vec::new(),
-        None => vec![split(t!("Cut off a minority and a client"), with_client(0))],
-        Some(leader) => vec![
-            split(t!("Leave the leader in the minority"), with_client(first)),
-            split(t!("Isolate the leader"), vec![leader].into()),
-            split(t!("Cut off a minority of followers"), minority(first + 1).collect()),
-        ],
+    if members.len() < 3 {
+        return Vec::new();
     }
+    // Each minority stays within one column of the picture, so that one line cuts it off.
+    let (left, right) = members.split_at(members.len() / 2);
+    let is_on_the_left = leader.is_none_or(|leader| left.contains(&leader));
+    let (near, far) = if is_on_the_left { (left, right) } else { (right, left) };
+    let size = (members.len() - 1) / 2;
+    let minority = near.windows(size).rfind(|nodes| leader.is_none_or(|leader| nodes.contains(&leader)));
+    let client = clients(world).nth(usize::from(is_on_the_left));
+    let with_client = minority.into_iter().flatten().copied().chain(leader).chain(client);
+    let Some(leader) = leader else {
+        return vec![Split::new(t!("Cut off a minority and a client"), with_client)];
+    };
+    vec![
+        Split::new(t!("Leave the leader in the minority"), with_client),
+        Split::new(t!("Isolate the leader"), [leader]),
+        Split::new(t!("Cut off a minority of followers"), far[..size].iter().copied()),
+    ]
 }
 
 /// Only a spare can join a running cluster, because the number of nodes in a run is fixed.

@@ -46,7 +46,7 @@ pub static ABOUT: About = About {
         msg!("A snapshot is sent in a single message. The Raft paper splits it into chunks."),
         msg!("Client sessions never expire, so servers remember every client's last request for ever."),
     ],
-    opening: Opening::scene("replication", "leader elected"),
+    opening: Opening::scene("replication", "committed"),
     scenes: scenes::SCENES,
     family: Some("consensus"),
     comparisons: challenges::COMPARISONS,

@@ -1,4 +1,4 @@
-//! Raft's picture: a ring of servers, each with its log. As in the paper's Figure 6, an entry shows its term
+//! Raft's picture: the servers, each with its log. As in the paper's Figure 6, an entry shows its term
 //! above its command, in a colour for that term.
 
 use super::view::server_of;
@@ -17,21 +17,16 @@ use netsplit_text::t;
 
 type World<'a> = PictureContext<'a, Raft>;
 
+/// With more servers, too many messages would have to go around the cards in a column.
+const SERVERS_IN_COLUMNS_MAX: usize = 7;
+
 pub fn picture(world: &World) -> Picture {
     let is_server = |node: &NodeId| world.node(*node).kind != NodeKind::Client;
     let card = |node| if is_server(&node) { server_card(world, node) } else { client_card(world, node) };
     let mut picture = Picture::new(world.ids().map(card).collect());
     let (servers, clients): (Vec<NodeId>, Vec<NodeId>) = world.ids().partition(is_server);
     let clients: Vec<CardId> = clients.into_iter().map(CardId::from).collect();
-    let ring = Block::ring(servers.iter().copied());
-    picture.arrangements = ring.clone().with_clients(&clients);
-    // The room for a speech bubble already keeps a client away from the servers.
-    picture.arrangements[0] = picture.arrangements[0].clone().tight();
-    // On a phone, a few clients keep to their sides, so that a cut can pass between them and the top server.
-    if (2..=4).contains(&clients.len()) {
-        let side = |first: usize| Block::row(clients.iter().copied().skip(first).step_by(2)).tight();
-        picture.arrangements.insert(1, Block::column([Block::row([side(0), side(1)]), ring]).tight());
-    }
+    picture.arrangements = arrangements(&servers, &clients);
     for node in servers.iter().copied() {
         let leader = server_of(&world.nodes[node.index()]).and_then(|server| server.leader_id);
         if let Some(leader) = leader.filter(|leader| *leader != node) {
@@ -47,6 +42,33 @@ pub fn picture(world: &World) -> Picture {
         }
     }
     picture
+}
+
+fn arrangements(servers: &[NodeId], clients: &[CardId]) -> Vec<Block> {
+    let side = |first: usize| clients.iter().copied().skip(first).step_by(2);
+    let ring = Block::ring(servers.iter().copied());
+    let mut all = ring.clone().with_clients(clients);
+    // The room for a speech bubble already keeps a client away from the servers.
+    all[0] = all[0].clone().tight();
+    // On a phone, a few clients keep to their sides, so that a cut can pass between them and the top server.
+    if (2..=4).contains(&clients.len()) {
+        let people = Block::row([0, 1].map(|first| Block::row(side(first)).tight()));
+        all.insert(1, Block::column([people, ring]).tight());
+    }
+    if (3..=SERVERS_IN_COLUMNS_MAX).contains(&servers.len()) {
+        // The scenes leave the second client with the first servers.
+        let [left, right] = [1, 0].map(|first| Block::column(side(first)).tight());
+        all.insert(0, Block::row([left, columns(servers), right]).tight());
+    }
+    all
+}
+
+/// Stacks the logs in two columns, so that their entries line up and a straight cut divides the cluster.
+fn columns(servers: &[NodeId]) -> Block {
+    // A column of bare cards could wrap.
+    let column = |nodes: &[NodeId]| Block::column(nodes.iter().map(|node| Block::row([*node])));
+    let (left, right) = servers.split_at(servers.len() / 2);
+    Block::row([column(left), column(right)])
 }
 
 fn client_card(world: &World, node: NodeId) -> Card {

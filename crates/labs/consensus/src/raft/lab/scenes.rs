@@ -32,14 +32,14 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "replication",
         title: "A leader copies its log",
-        about: "The servers elect a leader, and two clients write. Each write is committed once a majority of \
+        about: "n1 has been elected leader, and two clients write. Each write is committed once a majority of \
             the servers has stored it.",
         settings: &[],
         seed: 22,
         script: replication,
         until: 600 * MS,
         point: Aim::Reach("committed"),
-        opens: 148 * MS,
+        opens: 390 * MS,
     },
     Scene {
         id: "leader-dies",

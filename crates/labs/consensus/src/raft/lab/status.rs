@@ -2,9 +2,10 @@
 
 use super::live::{World, clients, write};
 use super::view::server_of;
-use crate::raft::Raft;
+use crate::absent_clients::mention_absent_clients;
 use crate::raft::configuration::Configuration;
 use crate::raft::server::Role;
+use crate::raft::{NodeKind, Raft};
 use netsplit_kit::forecast::served_clients;
 use netsplit_kit::quorum::{Tally, majority};
 use netsplit_kit::remedy::find_remedy;
@@ -37,6 +38,7 @@ pub fn status(world: &World) -> Status {
         let remedy = find_remedy(world, cluster.members.all_members().iter(), &is_better);
         remedy.add_to(&mut status);
     }
+    mention_absent_clients(&mut status, world, NodeKind::Client);
     let sides = world.sides().into_iter().map(|side| cluster.side_note(world, side)).collect();
     Status { evidence: cluster.evidence(world, &unserved), unserved, sides, ..status }
 }
@@ -96,7 +98,7 @@ fn delay(world: &World, served: impl Iterator<Item = NodeId>) -> Option<String> 
     (count > 0).then(|| {
         tn!(
             count,
-            "{clients} retries until it gets its reply.",
+            "{clients} retries until a reply arrives.",
             "{clients} retry until they get their replies.",
             clients
         )

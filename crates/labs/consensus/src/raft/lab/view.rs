@@ -11,6 +11,7 @@ use crate::raft::message::Message;
 use crate::raft::reads::LeaderReadState;
 use crate::raft::server::{FollowerProgress, LeaderState, Role, Server};
 use crate::raft::{Config, NodeKind, PropertyMonitors, Raft, Timer};
+use netsplit_kit::store_picture::person;
 use netsplit_sim::{
     CommandParser, CommandSpec, Glyph, GlyphShape, Live, LogCell, LogGridRow, LogIndexMarker, NetworkConfig,
     NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone,
@@ -74,6 +75,10 @@ impl ProtocolView for Raft {
             None if disk.current_term == 0 && disk.log.last_index() == 0 => {}
             None => view_disk(disk, out),
         }
+    }
+
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        person(node.me.index().checked_sub(node.config.total_servers() as usize)?)
     }
 
     fn picture(world: &PictureContext<Self>) -> Option<Picture> {

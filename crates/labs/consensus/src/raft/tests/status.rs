@@ -42,10 +42,19 @@ fn a_request_to_a_crashed_server_is_explained_and_the_next_one_is_shown() {
     let to = format!("n{}", followers[0].0 + 1);
     apply(&mut *world, &run_command(CLIENT, "write", &[("key", "x"), ("value", "1"), ("to", &to)]));
     apply(&mut *world, &run_command(CLIENT, "write", &[("key", "x"), ("value", "2")]));
-    assert_status(&*world, Recovering, "c1 retries");
+    assert_status(&*world, Recovering, "Ann retries");
     assert!(matches!(last_part(&*world, CLIENT), Part::Note(note) if note.text == "next: x←2"));
     run_for(&mut *world, 2_000 * MS);
     assert_status(&*world, Working, "can survive 1 crash");
+}
+
+#[test]
+fn the_crash_of_a_client_is_acknowledged() {
+    let (mut world, ..) = idle_cluster();
+    apply(&mut *world, &Input::Crash(CLIENT));
+    assert_status(&*world, Working, "Ann is out of action.");
+    apply(&mut *world, &Input::Crash(NodeId(6)));
+    assert_status(&*world, Working, "No client is running.");
 }
 
 #[test]

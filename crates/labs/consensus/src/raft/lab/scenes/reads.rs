@@ -62,8 +62,8 @@ pub(super) const LEASE_DRIFT: Scene = Scene {
     id: "lease-drift",
     title: "A lease with drifting clocks",
     about: "n1's clock runs 20% slow, and the other servers' clocks run 20% fast. n1's lease allows for \
-        that, so it expires before n2 can become leader. When c2 then reads from n1, it has to wait, but it \
-        doesn't get stale data.",
+        that, so it expires before n2 can become leader. When c2 then reads from n1, the read has to wait, \
+        so c2 doesn't get stale data.",
     settings: &LEASES,
     seed: 1,
     script: lease_drift,
