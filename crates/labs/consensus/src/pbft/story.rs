@@ -2,7 +2,7 @@
 
 netsplit_sim::story! {
     all STORY;
-    ASKS_ALL "pbft.asks-all" "{0} has waited {1} for a result, so it sends {2} to all replicas.";
+    ASKS_ALL "pbft.asks-all" "{0} has waited {1} for a result, and now sends {2} to all replicas.";
     ACCEPTED "pbft.accepted" "{0} accepts the result of {2}. Matching replies: {1}." => "client answered" => "request completed";
     READ "pbft.read" "{0} reads {2} = {3}. Matching replies: {1}." => "client answered" => "request completed";
     OUTVOTED "pbft.outvoted" "{1} sent {0} a different result, but was outvoted by {2} matching replies." => "lie outvoted";

@@ -3,7 +3,7 @@
 use super::outlook::{can_finish, is_done, proposers};
 use super::picture::step;
 use super::status::status;
-use crate::paxos::{Paxos, Step};
+use crate::paxos::{Kind, Paxos, Step};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, Live, LiveContext, MS, Micros, NodeId, Resizing, Split, Work};
 use netsplit_text::t;
@@ -41,18 +41,16 @@ pub fn is_busy(world: &World, proposer: NodeId) -> bool {
 
 /// Picking the lowest proposal number makes the proposers take turns.
 fn work(world: &World) -> Option<Work> {
-    let running = world.config.proposers().filter(|node| world.is_up(*node));
+    let running = world.running(Kind::Proposer);
     let next = running.min_by_key(|node| (is_busy(world, *node), world.node(*node).disk.highest))?;
     Some(propose(world, next, 0))
 }
 
 /// After a fault, asks for one proposal that can finish and one that can't, unless such a proposal is under way.
 fn ongoing_work(world: &World) -> Vec<Input> {
-    let is_due = world.last_change_at > world.last_command_at
-        && world.last_change_at.is_some_and(|at| world.now >= at + interval(world));
     // A new proposal would hide what happens to a learner that doesn't ask for one.
     let would_hide_bug = !world.config.query && world.config.learners().any(|node| !is_done(world, node));
-    if !is_due || would_hide_bug {
+    if !world.is_rerun_due(interval(world)) || would_hide_bug {
         return Vec::new();
     }
     let next = |is_able: bool| {
@@ -71,14 +69,13 @@ fn ongoing_work(world: &World) -> Vec<Input> {
 
 fn splits(world: &World) -> Vec<Split> {
     let config = world.config;
-    let split = |label: &str, side| Split { label: label.to_owned(), side };
     let mut splits = Vec::new();
     if config.acceptors >= 3 {
         let minority = || config.acceptors().take((config.acceptors as usize - 1) / 2);
         let side = config.proposers().take(1).chain(minority()).chain(config.learners().take(1));
-        splits.push(split(t!("Cut off a proposer with a minority"), side.collect()));
-        splits.push(split(t!("Cut off a minority of the acceptors"), minority().collect()));
+        splits.push(Split::new(t!("Cut off a proposer with a minority"), side));
+        splits.push(Split::new(t!("Cut off a minority of the acceptors"), minority()));
     }
-    splits.push(split(t!("Cut off the proposers"), config.proposers().collect()));
+    splits.push(Split::new(t!("Cut off the proposers"), config.proposers()));
     splits
 }

@@ -142,13 +142,16 @@ fn learner_card(world: &World, node: NodeId) -> Card {
         icon: Icon::Eye,
         status: String::new(),
         tone: Some(Tone::Good),
-        width: 136,
-        parts: vec![Part::Row(Row::new(t!("learned"), learned.unwrap_or(t!("not yet"))))],
+        width: 148,
+        parts: vec![match learned {
+            Some(value) => value_row(t!("learned"), cell(world, value)),
+            None => Part::Row(Row::new(t!("learned"), t!("not yet"))),
+        }],
         ..world.card(node)
     }
 }
 
-pub fn payload(message: &Message, to: NodeId, world: &World) -> Option<Payload> {
+pub fn payload(message: &Message, world: &World) -> Option<Payload> {
     let content = match message {
         Message::Promise { n, accepted: Some(reported) } => PayloadContent::Cells(vec![Cell {
             text: t!("had {value}", value = &*reported.v),
@@ -159,8 +162,6 @@ pub fn payload(message: &Message, to: NodeId, world: &World) -> Option<Payload> 
             above: format!("Accept #{}", proposal.n),
             ..cell(world, &proposal.v)
         }]),
-        // These are the most numerous messages, and the acceptor's card shows their value.
-        Message::Accepted(_) if world.node(to).kind == Kind::Learner => PayloadContent::Minor,
         Message::Accepted(proposal) => PayloadContent::Text(format!("Accepted #{}", proposal.n)),
         _ => return None,
     };

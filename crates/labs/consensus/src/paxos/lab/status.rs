@@ -107,6 +107,12 @@ fn reserve(world: &World, outlook: &Outlook) -> (String, Option<Margin>) {
         return (t!("{proposers} can reach enough acceptors.", proposers), None);
     }
     let (count, all) = (among.len() as u64, world.config.acceptors);
+    let absent: NodeSet = world.ids().filter(|node| !world.is_up(*node)).collect();
+    // The count of acceptors wouldn't acknowledge the crash of a proposer or a learner.
+    if count == all && !absent.is_empty() {
+        let (count, nodes) = (absent.len() as u64, world.in_words(absent.iter()));
+        return (tn!(count, "{nodes} is out of action.", "{nodes} are out of action.", nodes), None);
+    }
     let needed = world.config.quorum_size();
     let reach = t!("Proposals reach {count} of the {all} acceptors and need {needed}.", count, all, needed);
     (reach, Some(Margin { crashes: count - needed, among }))

@@ -60,12 +60,8 @@ impl ProtocolView for Paxos {
         Some(picture::picture(world))
     }
 
-    fn payload(
-        message: &Message,
-        (_, to): (NodeId, NodeId),
-        world: &PictureContext<Self>,
-    ) -> Option<Payload> {
-        picture::payload(message, to, world)
+    fn payload(message: &Message, _: (NodeId, NodeId), world: &PictureContext<Self>) -> Option<Payload> {
+        picture::payload(message, world)
     }
 
     fn panels(_: &[NodeState<Self>], monitors: &Monitors, config: &Config) -> Vec<Panel> {

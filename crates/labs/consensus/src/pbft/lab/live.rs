@@ -26,9 +26,7 @@ fn idle_client(world: &World) -> Option<NodeId> {
         Some(Pbft::Client(client)) => client.requests.outstanding().is_none(),
         _ => false,
     };
-    clients(world)
-        .filter(is_idle)
-        .min_by_key(|client| world.latest_operation(*client).map(|latest| latest.invoked))
+    world.next_in_turn(clients(world).filter(is_idle))
 }
 
 fn write(world: &World, client: NodeId) -> Work {
@@ -47,18 +45,17 @@ fn ongoing_work(world: &World) -> Vec<Input> {
 fn splits(world: &World) -> Vec<Split> {
     let (config, primary) = (world.config, world.config.primary(Group::largest(world).view(world)));
     let replicas = || (0..config.replicas() as usize).map(NodeId::from);
-    let split = |label: &str, side| Split { label: label.to_owned(), side };
     // Every second client has its lane below the replicas.
     let lower_clients = world.ids().skip(config.replicas() as usize + 1).step_by(2);
     let lower_half = replicas().skip(config.replicas() as usize / 2).chain(lower_clients);
     let backups = || replicas().filter(|node| *node != primary && world.is_up(*node));
     let backup = match backups().rfind(|node| !is_honest(world, *node)) {
-        Some(liar) => split(t!("Isolate a Byzantine replica"), vec![liar].into()),
-        None => split(t!("Isolate a backup"), backups().next_back().into_iter().collect()),
+        Some(liar) => Split::new(t!("Isolate a Byzantine replica"), [liar]),
+        None => Split::new(t!("Isolate a backup"), backups().next_back()),
     };
     vec![
-        split(t!("Isolate the primary"), vec![primary].into()),
-        split(t!("Split the replicas into two halves"), lower_half.collect()),
+        Split::new(t!("Isolate the primary"), [primary]),
+        Split::new(t!("Split the replicas into two halves"), lower_half),
         backup,
     ]
 }

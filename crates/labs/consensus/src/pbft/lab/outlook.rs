@@ -13,7 +13,7 @@ const OVERDUE_DELAYS: u64 = 8;
 
 /// Returns the clients that are running.
 pub fn clients(world: &World) -> impl Iterator<Item = NodeId> {
-    world.ids().filter(|node| world.node(*node).kind == Kind::Client && world.is_up(*node))
+    world.running(Kind::Client)
 }
 
 /// Returns the replica that a client takes for the primary, while the client waits for a result.

@@ -149,7 +149,8 @@ fn client_card(world: &World, node: NodeId) -> Card {
         Some(value) => format!("{}←{value}", operation.key),
         None => t!("read {key}", key = operation.key),
     });
-    card(world, node, [note, Note::new(asked.unwrap_or_else(|| "–".to_owned()))])
+    let notes = [note, Note::new(asked.unwrap_or_else(|| "–".to_owned()))];
+    Card { status: t!("client").to_owned(), ..card(world, node, notes) }
 }
 
 fn replica_card(world: &World, node: NodeId) -> Card {

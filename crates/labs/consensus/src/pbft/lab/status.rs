@@ -4,6 +4,8 @@ use super::live::World;
 use super::outlook::{
     Group, clients, has_fault, is_held_up, is_honest, is_working, presumed_primary, replicas_where, served,
 };
+use crate::absent_clients::mention_absent_clients;
+use crate::pbft::Kind;
 use crate::pbft::byzantine::SLOW;
 use netsplit_kit::quorum::Tally;
 use netsplit_kit::remedy::{Remedy, after, find_remedy};
@@ -26,8 +28,9 @@ pub fn status(world: &World) -> Status {
         let remedy = remedy(world, &|after| {
             if unserved.is_empty() { can_serve(after) } else { self::served(after).len() > served.len() }
         });
-        (status.detail, status.remedy) = (sentences([status.detail, remedy.text]), remedy.inputs);
+        remedy.add_to(&mut status);
     }
+    mention_absent_clients(&mut status, world, Kind::Client);
     let sides = world.sides().into_iter().map(|side| side_note(world, side)).collect();
     Status { evidence: evidence(world, group, &unserved), unserved, sides, ..status }
 }
@@ -121,8 +124,8 @@ fn delayed(world: &World, group: Group) -> Option<Status> {
     }
     let wait = tn!(
         waiting.len() as u64,
-        "{clients} is still waiting, but enough replicas can vote to serve it.",
-        "{clients} are still waiting, but enough replicas can vote to serve them.",
+        "{clients} is still waiting, but enough replicas can vote on the request.",
+        "{clients} are still waiting, but enough replicas can vote on the requests.",
         clients = world.in_words(waiting.iter())
     );
     let faults = faults(world, group, Tally::first(world.config.replicas()).except(group.members));
@@ -224,7 +227,7 @@ fn evidence(world: &World, group: Group, unserved: &NodeSet) -> String {
         let count = Group::around(world, client).members.among(group.members).count();
         let (client, needed) = (world.title(client), world.config.replies());
         return t!(
-            "{client} can reach {count} of the replicas in the quorum. It needs matching replies from \
+            "{client} can reach {count} of the replicas in the quorum, and needs matching replies from \
              {needed}.",
             client,
             count,

@@ -4,6 +4,7 @@ use super::commands::COMMANDS;
 use super::messages::view_epoch;
 use super::{picture, votes};
 use crate::pbft::{Client, Config, Disk, Kind, Message, Monitors, Pbft, Replica, Timer};
+use netsplit_kit::store_picture::person;
 use netsplit_sim::{
     CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, Live, LogCell, NetworkConfig, NodeContext,
     NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
@@ -57,11 +58,10 @@ impl ProtocolView for Pbft {
     }
 
     fn title(node: &NodeContext<Self>, name: &str) -> Option<String> {
-        let number = &name[1..];
-        Some(match node.kind {
-            Kind::Replica => t!("Replica {number}", number),
-            Kind::Client => t!("Client {number}", number),
-        })
+        match node.kind {
+            Kind::Replica => Some(t!("Replica {number}", number = &name[1..])),
+            Kind::Client => person(node.me.index() - node.config.replicas() as usize),
+        }
     }
 
     fn picture(world: &PictureContext<Self>) -> Option<Picture> {
