@@ -2,6 +2,7 @@
 
 pub mod acid;
 pub mod atomic_commit;
+mod availability;
 pub mod optimistic;
 pub mod saga;
 pub mod spanner;

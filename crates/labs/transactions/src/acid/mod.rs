@@ -50,7 +50,7 @@ pub use parameters::{Config, param};
 pub use phenomena::{Occurrence, Phenomenon, PhenomenonDetector, Variant};
 pub use properties::Monitors;
 pub use statement::{Datum, Row, Statement, Tx};
-pub use terminal::{ScreenLine, SentStatement, Terminal};
+pub use terminal::{Command, ScreenLine, SentStatement, Terminal};
 pub use write_ahead_log::Record;
 
 use netsplit_sim::{LinkKind, NodeId, NodeSpec, Protocol, StagePosition};
@@ -86,7 +86,7 @@ impl Protocol for Acid {
     type Kind = Kind;
     type Message = Message;
     type Timer = Timer;
-    type Command = Statement;
+    type Command = Command;
     type Config = Config;
     type Disk = Disk;
 
@@ -142,9 +142,9 @@ impl Protocol for Acid {
         }
     }
 
-    fn on_command(&mut self, statement: Statement, cx: &mut Context) {
+    fn on_command(&mut self, command: Command, cx: &mut Context) {
         if let Acid::Terminal(terminal) = self {
-            terminal.enter(statement, cx);
+            terminal.on_command(command, cx);
         }
     }
 

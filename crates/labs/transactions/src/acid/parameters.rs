@@ -24,7 +24,8 @@ netsplit_sim::config! {
         balance: u64 = 100, 0..=1_000_000, Unit::Count, restart, "Initial balance",
             "How many euros alice and bob each have at the start.";
         rate: u64 = 100, 0..=10_000, Unit::PerSecond, live, "Transactions per client",
-            "Average rate of random transactions. At 0, you type every statement yourself.";
+            "Average rate of random transactions. At 0, the clients take turns, but not while you \
+             have a transaction open.";
         write_after: u64 = 100_000, 1_000..=60_000_000, Unit::Ms, live, "Delay before writing to disk",
             "How long the database waits after a change before it writes the log and the changed rows to \
              disk.";

@@ -19,6 +19,17 @@ const FIRST_CLIENT: NodeId = NodeId(1);
 /// The number of lines on a client's screen.
 const LINES: usize = 8;
 
+/// What can be entered at a terminal.
+#[derive(Clone, Copy, Debug, Serialize)]
+pub enum Command {
+    Type(Statement),
+    /// A whole transaction, which moves euros or the shift to another row.
+    Transfer {
+        from: Row,
+        amount: i64,
+    },
+}
+
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Terminal {
     /// The latest statement that was sent.
@@ -60,7 +71,18 @@ impl Terminal {
         Terminal::default()
     }
 
-    pub(super) fn enter(&mut self, statement: Statement, cx: &mut Context) {
+    pub(super) fn on_command(&mut self, command: Command, cx: &mut Context) {
+        match command {
+            Command::Type(statement) => self.enter(statement, cx),
+            Command::Transfer { from, amount } => {
+                for statement in transfer(from, amount, cx.config.keeps) {
+                    self.enter(statement, cx);
+                }
+            }
+        }
+    }
+
+    fn enter(&mut self, statement: Statement, cx: &mut Context) {
         self.typed.push_back(match statement {
             Statement::Write(row, value) => Statement::Write(row, cx.config.stored(value)),
             other => other,
@@ -160,6 +182,17 @@ impl Terminal {
         }
         set_wake_timer(cx.config.rate, Timer::Work, cx);
     }
+}
+
+fn transfer(from: Row, amount: i64, dataset: Dataset) -> [Statement; 4] {
+    let to = if from == Row::ALICE { Row::BOB } else { Row::ALICE };
+    let [give, take] = match dataset {
+        Dataset::Accounts => [Statement::Add(from, -amount), Statement::Add(to, amount)],
+        Dataset::Doctors => {
+            [(from, false), (to, true)].map(|(row, on)| Statement::Write(row, Datum::OnCall(on)))
+        }
+    };
+    [Statement::Begin, give, take, Statement::Commit]
 }
 
 /// Generates a random transaction. Most transactions either transfer money between accounts, or count the

@@ -2,6 +2,7 @@
 //! level.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::replay::{all_causes, broken, scripted, typed};
@@ -18,6 +19,7 @@ use std::collections::BTreeSet;
 
 pub const PLAN: TestPlan = TestPlan {
     judge: judge::JUDGE,
+    status: Some(&status::TRIAL),
     // The subject needs more than the first part of each card.
     low_embed_detail: Detail::Full,
     ..TestPlan::DEFAULT

@@ -37,6 +37,7 @@ fn queued_rows(job: Job, cx: &Context) -> impl Iterator<Item = NodeId> + use<> {
 
 pub fn on_reply(open: &mut Option<Transaction>, reply: Reply, cx: &mut Context) {
     let Some(txn) = open else { return };
+    txn.unanswered = 0;
     let primary = txn.lock().primary;
     let next = match (txn.step, reply) {
         (_, Reply::Conflict(_)) => return abort(txn, cx),
@@ -108,8 +109,12 @@ fn pause(time: Micros, cx: &mut Context) {
     cx.set_timer(Timer::Retry, time);
 }
 
-pub fn send_request(txn: &Transaction, cx: &mut Context) {
+pub fn send_request(txn: &mut Transaction, cx: &mut Context) {
     let (to, request) = txn.request();
+    if txn.unanswered == 1 && !matches!(txn.step, Step::Acquire(_)) {
+        narrate!(cx, story::OVERDUE, to);
+    }
+    txn.unanswered = txn.unanswered.saturating_add(1);
     cx.send(to, Message::Request(cx.disk.requests, request));
     cx.set_timer(Timer::Retry, RESEND);
 }

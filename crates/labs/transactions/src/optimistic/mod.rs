@@ -139,7 +139,7 @@ impl Protocol for Node {
     fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         match timer {
             Timer::NextTransaction => client::begin_at_random(&mut self.open, cx),
-            Timer::Retry => self.open.iter().for_each(|txn| client::send_request(txn, cx)),
+            Timer::Retry => self.open.iter_mut().for_each(|txn| client::send_request(txn, cx)),
         }
     }
 

@@ -125,6 +125,11 @@ fn check_atomicity(rows: [&Row; 2], report: &mut PropertyReport) {
 }
 
 impl Monitors {
+    /// Returns the true time at which a client's open transaction began.
+    pub fn open_since(&self, client: NodeId) -> Option<Micros> {
+        self.open.get(&client).map(|(began, _)| *began)
+    }
+
     /// A transfer counts for both rows as soon as its primary has committed.
     fn observe_commit(&mut self, row: NodeId, stored: &Row, report: &mut PropertyReport) {
         let newest = stored.receipts.last().copied();
@@ -217,7 +222,7 @@ impl Monitors {
         report: &mut PropertyReport,
     ) {
         report.add_violation(property, &[txn.client, other], line);
-        self.wrong = Some(*txn);
+        self.wrong = Some(Transaction { unanswered: 0, ..*txn });
     }
 }
 

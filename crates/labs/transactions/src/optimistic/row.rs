@@ -67,7 +67,7 @@ impl Row {
         self.lock.map(|(lock, _)| lock)
     }
 
-    fn commit_of(&self, lock: Lock) -> Option<Timestamp> {
+    pub fn commit_of(&self, lock: Lock) -> Option<Timestamp> {
         self.receipts.iter().find(|(known, _)| *known == lock).map(|(_, commit)| *commit)
     }
 

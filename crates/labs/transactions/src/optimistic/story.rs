@@ -32,6 +32,7 @@ netsplit_sim::story! {
     COMMITTED "optimistic.committed" "{0} learns that the transaction has committed at timestamp {1}." => "commit acknowledged";
     SEES "optimistic.sees" "{0} sees that Bob has {1} and Joe has {2}." => "snapshot read";
     DECLINES "optimistic.declines" "{0} finds that there isn't enough money, so it writes nothing.";
+    OVERDUE "optimistic.overdue" "{0} is still waiting for {1}, and keeps repeating the request." => "no reply";
 }
 
 // Property violations.

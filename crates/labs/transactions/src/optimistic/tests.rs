@@ -1,6 +1,7 @@
 //! Tests for the optimistic transactions lab: Percolator's Figure 4, the cost of contention, and the scenes.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::replay;
@@ -13,7 +14,8 @@ use netsplit_sim::{Input, MS, MessageId};
 use netsplit_test_support::runs::{Played, lab, measured, play_on, played, scripted, told_in_file};
 use netsplit_transactions::optimistic::{BOB, JOE, client_id};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 const QUIET: &[(&str, i64)] =
     &[("rate", 0), ("delay_min", 10_000), ("delay_max", 10_000), ("lifetime", 100_000)];

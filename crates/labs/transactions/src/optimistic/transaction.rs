@@ -51,6 +51,9 @@ pub struct Transaction {
     pub start: Timestamp,
     pub commit: Option<Timestamp>,
     pub read: [Option<Version>; 2],
+    /// How many requests have been sent since the last reply. Only the story and the picture use this.
+    #[serde(skip)]
+    pub unanswered: u8,
 }
 
 impl Job {
@@ -72,7 +75,7 @@ impl Job {
 
 impl Transaction {
     pub fn new(client: NodeId, job: Job, step: Step) -> Self {
-        Transaction { client, job, step, aborts: 0, start: 0, commit: None, read: [None; 2] }
+        Transaction { client, job, step, aborts: 0, start: 0, commit: None, read: [None; 2], unanswered: 0 }
     }
 
     pub fn balance(&self, row: NodeId) -> i64 {

@@ -24,6 +24,9 @@ pub struct Running {
     pub began: Interval,
     /// What has been read from each shard.
     pub read: [Option<Version>; 2],
+    /// Whether the current phase's requests have had to be repeated. Only the story and the picture use this.
+    #[serde(skip)]
+    pub is_overdue: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -51,6 +54,22 @@ impl Running {
         self.job.shards().all(|shard| self.read[shard.index()].is_some())
     }
 
+    /// Returns the first shard whose reply is missing.
+    pub fn awaited(&self) -> NodeId {
+        let unread = self.job.shards().find(|shard| self.read[shard.index()].is_none());
+        unread.unwrap_or(match self.job {
+            Job::Transfer { from: coordinator, .. } | Job::Deposit { into: coordinator, .. } => coordinator,
+            Job::ReadOnly => SHARDS[0],
+        })
+    }
+
+    pub fn resend(&mut self, cx: &mut Context) {
+        if !std::mem::replace(&mut self.is_overdue, true) {
+            narrate!(cx, story::OVERDUE, self.awaited());
+        }
+        self.send_requests(cx);
+    }
+
     fn request(&self, shard: NodeId) -> Message {
         let txn = self.txn;
         let balance = |shard: NodeId| self.read[shard.index()].map_or(0, |version| version.euros);
@@ -67,7 +86,7 @@ impl Running {
     }
 
     /// Sends the requests of the current phase. Repeating them makes up for losses and keeps the locks alive.
-    pub fn send_requests(&self, cx: &mut Context) {
+    fn send_requests(&self, cx: &mut Context) {
         for shard in self.job.shards() {
             cx.send(shard, self.request(shard));
         }
@@ -93,7 +112,7 @@ pub fn begin(running: &mut Option<Running>, job: Job, cx: &mut Context) {
 fn attempt(job: Job, born: Timestamp, cx: &mut Context) -> Running {
     cx.disk.attempts += 1;
     let txn = Txn { born, client: cx.me, number: cx.disk.attempts };
-    let running = Running { job, txn, began: true_time::now(cx), read: [None; 2] };
+    let running = Running { job, txn, began: true_time::now(cx), read: [None; 2], is_overdue: false };
     running.send_requests(cx);
     running
 }
@@ -112,6 +131,7 @@ pub fn on_value(running: &mut Option<Running>, shard: NodeId, txn: Txn, version:
         (Job::Transfer { from: coordinator, .. } | Job::Deposit { into: coordinator, .. }, _)
             if open.has_read_everything() =>
         {
+            open.is_overdue = false;
             open.send_requests(cx);
             narrate!(cx, story::ASKS_TO_COMMIT, coordinator);
         }

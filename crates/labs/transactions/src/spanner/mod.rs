@@ -149,7 +149,7 @@ impl Protocol for Node {
             Timer::Poll => true_time::poll(cx),
             Timer::NextTransaction => client::begin_at_random(&mut self.running, cx),
             Timer::Resend if self.kind == Kind::Shard => commit::on_silence(cx),
-            Timer::Resend => self.running.iter().for_each(|running| running.send_requests(cx)),
+            Timer::Resend => self.running.iter_mut().for_each(|running| running.resend(cx)),
             Timer::CommitWait => commit::check_commit_wait(cx),
         }
         self.serve_waiting_requests(cx);

@@ -122,6 +122,11 @@ impl Properties for Node {
 }
 
 impl Monitors {
+    /// Returns the true time at which a client's open transaction began.
+    pub fn open_since(&self, node: NodeId) -> Option<Micros> {
+        self.open[client_index(node)].filter(|_| CLIENTS.contains(&node)).map(|(began, _)| began)
+    }
+
     fn longest_open(&self) -> Option<(Micros, NodeId)> {
         self.open.iter().zip(CLIENTS).filter_map(|(open, client)| Some((open.as_ref()?.0, client))).min()
     }

@@ -14,7 +14,7 @@ netsplit_sim::story! {
     WAITS_FOR_LOCK "spanner.waits-for-lock" "{0} makes {1} wait for a lock that {2} holds.";
     WOUNDS "spanner.wounds" "{0} aborts {1}'s transaction, because {2}'s transaction is older and needs the lock." => "transaction wounded";
     WOUNDS_PREPARED "spanner.wounds-prepared" "{0} aborts {1}'s transaction, which is blocking an older transaction at the other shard." => "transaction wounded";
-    TIMES_OUT "spanner.times-out" "{0} hasn't heard from {1} for too long, so it aborts the transaction and releases the lock.";
+    TIMES_OUT "spanner.times-out" "{0} hasn't heard from {1} for too long, so it aborts the transaction and releases the lock." => "lock timed out";
     RETRIES "spanner.retries" "{0} learns that the transaction was aborted, and tries again.";
     ASKS_TO_COMMIT "spanner.asks-to-commit" "{0} asks to commit, with {1} as the coordinator.";
     PREPARES "spanner.prepares" "{0} takes the write lock and prepares {1}'s transaction at timestamp {2}." => "participant prepared";
@@ -27,6 +27,8 @@ netsplit_sim::story! {
     NOT_SAFE "spanner.not-safe" "{0} delays {1}'s read: a transaction is still committing, so timestamp {2} is later than the shard's safe time." => "read waits for safe time";
     SERVES "spanner.serves" "{0} serves the read at timestamp {1} without taking a lock. It returns {2}, which was written at timestamp {3}.";
     SEES "spanner.sees" "{0} sees x = {1} and y = {2} at timestamp {3}." => "snapshot read";
+    OVERDUE "spanner.overdue" "{0} is still waiting for {1}, and keeps repeating the request." => "no reply";
+    UNSYNCHRONISED "spanner.unsynchronised" "{0} has missed a correction from the time master, so the uncertainty ε is {1} ms and still growing." => "poll missed";
 }
 
 // Property violations and broken assumptions.

@@ -1,6 +1,7 @@
 //! Tests for the Spanner lab: the paper's figures for ε and commit wait, and what the scenes show.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::replay;
@@ -13,6 +14,7 @@ use netsplit_transactions::spanner::{CLIENTS, SHARDS};
 
 pub const PLAN: TestPlan = TestPlan {
     judge: judge::JUDGE,
+    status: Some(&status::TRIAL),
     // The subject needs more than the first part of each card.
     low_embed_detail: Detail::Full,
     ..TestPlan::DEFAULT

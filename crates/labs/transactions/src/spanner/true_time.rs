@@ -77,6 +77,10 @@ pub fn now(cx: &Context) -> Interval {
 }
 
 pub fn poll(cx: &mut Context) {
+    let is_growing = cx.config.uncertainty && cx.config.drift_bound > 0;
+    if is_growing && cx.now > cx.disk.daemon.polled + cx.config.poll {
+        narrate!(cx, story::UNSYNCHRONISED, timestamp(now(cx).epsilon()));
+    }
     cx.set_timer(Timer::Poll, cx.config.poll);
     cx.send(TIME_MASTER, Message::Poll { sent: cx.now });
 }

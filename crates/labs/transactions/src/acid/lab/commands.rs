@@ -1,4 +1,4 @@
-use crate::acid::{Acid, Datum, Row, Statement};
+use crate::acid::{Acid, Command, Datum, Row, Statement};
 use netsplit_sim::{
     ArgumentKind, ArgumentSpec, CommandCall, CommandError, CommandIssuer, CommandParser, CommandSpec,
 };
@@ -13,6 +13,8 @@ const VALUE: ArgumentSpec =
     ArgumentSpec { name: msg!("value"), default: "50", kind: ArgumentKind::Text(TEXT_MAX) };
 const MORE: ArgumentSpec =
     ArgumentSpec { name: msg!("more"), default: "-50", kind: ArgumentKind::Text(TEXT_MAX) };
+const AMOUNT: ArgumentSpec =
+    ArgumentSpec { name: msg!("amount"), default: "10", kind: ArgumentKind::Text(TEXT_MAX) };
 
 const fn typed(
     name: &'static str,
@@ -31,11 +33,11 @@ pub const COMMANDS: &[(CommandSpec, CommandParser<Acid>)] = &[
             msg!("Starts a transaction. If the client already has one open, that one is rolled back."),
             &[],
         ),
-        |_, _| Ok(Statement::Begin),
+        |_, _| Ok(Command::Type(Statement::Begin)),
     ),
     (
         typed("read", msg!("Read"), msg!("Reads a row. If no transaction is open, this starts one."), &[ROW]),
-        |line, _| Ok(Statement::Read(row(line)?)),
+        |line, _| Ok(Command::Type(Statement::Read(row(line)?))),
     ),
     (
         typed(
@@ -47,7 +49,7 @@ pub const COMMANDS: &[(CommandSpec, CommandParser<Acid>)] = &[
             ),
             &[ROW, VALUE],
         ),
-        |line, _| Ok(Statement::Write(row(line)?, value(line)?)),
+        |line, _| Ok(Command::Type(Statement::Write(row(line)?, value(line)?))),
     ),
     (
         typed(
@@ -59,11 +61,11 @@ pub const COMMANDS: &[(CommandSpec, CommandParser<Acid>)] = &[
             ),
             &[ROW, MORE],
         ),
-        |line, _| Ok(Statement::Add(row(line)?, number(line, "more")?)),
+        |line, _| Ok(Command::Type(Statement::Add(row(line)?, number(line, "more")?))),
     ),
     (
         typed("sum", msg!("Sum"), msg!("Adds up all balances, or counts the doctors who are on call."), &[]),
-        |_, _| Ok(Statement::Sum),
+        |_, _| Ok(Command::Type(Statement::Sum)),
     ),
     (
         typed(
@@ -72,14 +74,14 @@ pub const COMMANDS: &[(CommandSpec, CommandParser<Acid>)] = &[
             msg!("Reads a row through a cursor, which stays on that row until the next fetch."),
             &[ROW],
         ),
-        |line, _| Ok(Statement::Fetch(row(line)?)),
+        |line, _| Ok(Command::Type(Statement::Fetch(row(line)?))),
     ),
     (
         typed("commit", msg!("Commit"), msg!("Ends the transaction and makes its changes permanent."), &[]),
-        |_, _| Ok(Statement::Commit),
+        |_, _| Ok(Command::Type(Statement::Commit)),
     ),
     (typed("abort", msg!("Abort"), msg!("Ends the transaction and rolls back its changes."), &[]), |_, _| {
-        Ok(Statement::Abort)
+        Ok(Command::Type(Statement::Abort))
     }),
     (
         typed(
@@ -91,7 +93,16 @@ pub const COMMANDS: &[(CommandSpec, CommandParser<Acid>)] = &[
             ),
             &[ROW],
         ),
-        |line, _| Ok(Statement::ReadForUpdate(row(line)?)),
+        |line, _| Ok(Command::Type(Statement::ReadForUpdate(row(line)?))),
+    ),
+    (
+        typed(
+            "transfer",
+            msg!("Transfer"),
+            msg!("Runs a whole transaction that moves money, or a doctor's shift, from this row to another."),
+            &[ROW, AMOUNT],
+        ),
+        |line, _| Ok(Command::Transfer { from: row(line)?, amount: number(line, "amount")? }),
     ),
 ];
 

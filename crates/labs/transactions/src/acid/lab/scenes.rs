@@ -50,8 +50,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "transfer",
         title: "Bank transfer",
-        about: "c1 moves €50 from alice to bob in one transaction. The balances stay red until it commits, \
-            because both changes can still be rolled back.",
+        about: "Client 1 moves €50 from alice to bob in one transaction. The balances stay red until it \
+            commits, because both changes can still be rolled back.",
         settings: &EVEN,
         seed: 1,
         script: transfer,
@@ -62,8 +62,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "reader-waits",
         title: "A reader waits for a lock",
-        about: "c1 moves €50 from alice to bob and locks both rows. c2 wants the sum of the balances, so it \
-            has to wait until c1 commits. It never sees half a transfer.",
+        about: "Client 1 moves €50 from alice to bob and locks both rows. Client 2 wants the sum of the \
+            balances, so it has to wait until Client 1 commits. It never sees half a transfer.",
         settings: &EVEN,
         seed: 1,
         script: reader_waits,
@@ -74,8 +74,9 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "crash",
         title: "A crash mid-transfer",
-        about: "When the database crashes, c1's uncommitted change is already in the rows on disk, but c2's \
-            committed change is only in the log. Watch recovery redo c2's change and undo c1's.",
+        about: "When the database crashes, Client 1's uncommitted change is already in the rows on disk, but \
+            Client 2's committed change is only in the log. Watch recovery redo Client 2's change and undo \
+            Client 1's.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], param::write_after.ms(70)],
         seed: 1,
         script: crash,
@@ -87,8 +88,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "power-goes",
         title: "Committed, then lost in a crash",
-        about: "c1 is told that its transfer has committed, but the log isn't on disk yet. The database \
-            crashes, and the transfer is lost.",
+        about: "Client 1 is told that its transfer has committed, but the log isn't on disk yet. The \
+            database crashes, and the transfer is lost.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], param::force_log.off(), param::write_after.ms(1_000)],
         seed: 1,
         script: power_goes,
@@ -100,8 +101,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "dirty-read",
         title: "Dirty read",
-        about: "c1 adds €900 to alice's balance, c2 reads it, and c1 aborts. c2 has seen a balance of \
-            €1,000, which alice never had.",
+        about: "Client 1 adds €900 to alice's balance, Client 2 reads it, and Client 1 aborts. Client 2 has \
+            seen a balance of €1,000, which alice never had.",
         settings: &READ_UNCOMMITTED,
         seed: 1,
         script: || {
@@ -119,8 +120,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "non-repeatable-read",
         title: "Non-repeatable read",
-        about: "c1 reads alice's balance twice in one transaction. c2 commits a change in between, so the \
-            second read returns a different value: a non-repeatable (or fuzzy) read.",
+        about: "Client 1 reads alice's balance twice in one transaction. Client 2 commits a change in \
+            between, so the second read returns a different value: a non-repeatable (or fuzzy) read.",
         settings: &READ_COMMITTED,
         seed: 1,
         script: || {
@@ -139,8 +140,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "lost-update",
         title: "Lost update",
-        about: "Both clients read a balance of €100. c1 adds €30 and writes €130; c2 adds €20 and writes \
-            €120. Both commit, but c1's update is lost: the balance should be €150.",
+        about: "Both clients read a balance of €100. Client 1 adds €30 and writes €130; Client 2 adds €20 \
+            and writes €120. Both commit, but Client 1's update is lost: the balance should be €150.",
         settings: &READ_COMMITTED,
         seed: 1,
         script: || {
@@ -161,8 +162,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "read-skew",
         title: "Read skew",
-        about: "c1 reads alice's balance. Then c2 moves €50 from alice to bob, and c1 reads bob's balance. \
-            c1 gets a total of €250, although the real total was always €200.",
+        about: "Client 1 reads alice's balance. Then Client 2 moves €50 from alice to bob, and Client 1 \
+            reads bob's balance. Client 1 gets a total of €250, although the real total was always €200.",
         settings: &READ_COMMITTED,
         seed: 1,
         script: || {
@@ -182,8 +183,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "phantom",
         title: "Phantom",
-        about: "c1 adds up all balances twice. Repeatable read locks the rows that c1 has read, but c2 can \
-            still open a new account. The new row turns up in the second sum: a phantom.",
+        about: "Client 1 adds up all balances twice. Repeatable read locks the rows that Client 1 has read, \
+            but Client 2 can still open a new account. The new row turns up in the second sum: a phantom.",
         settings: &REPEATABLE_READ,
         seed: 1,
         script: || {
@@ -228,8 +229,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "deadlock",
         title: "Deadlock",
-        about: "c1 has locked alice's row and waits for bob's; c2 has locked bob's and waits for alice's. \
-            The database detects the deadlock and rolls back the younger transaction.",
+        about: "Client 1 has locked alice's row and waits for bob's; Client 2 has locked bob's and waits for \
+            alice's. The database detects the deadlock and rolls back the younger transaction.",
         settings: &EVEN,
         seed: 1,
         script: || {
@@ -249,8 +250,8 @@ pub static SCENES: &[Scene] = &[
         id: "for-update",
         title: "SELECT … FOR UPDATE",
         about: "The level is read committed. Both clients want to add to alice's €100, and each locks the \
-            row when reading it. c2 waits until c1 commits, then reads €130 and writes €150. No update is \
-            lost.",
+            row when reading it. Client 2 waits until Client 1 commits, then reads €130 and writes €150. No \
+            update is lost.",
         settings: &READ_COMMITTED,
         seed: 1,
         script: || {
@@ -270,9 +271,9 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "retry",
         title: "Aborted, then retried",
-        about: "Under snapshot isolation, both doctors lock alice's row. c2 waits until c1 commits. By then, \
-            c2's snapshot is stale, so its transaction is aborted. On retrying, c2 finds alice off call, so \
-            bob stays on call.",
+        about: "Under snapshot isolation, both doctors lock alice's row. Client 2 waits until Client 1 \
+            commits. By then, Client 2's snapshot is stale, so its transaction is aborted. On retrying, \
+            Client 2 finds alice off call, so bob stays on call.",
         settings: &DOCTORS,
         seed: 1,
         script: || {
@@ -293,9 +294,10 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "read-only-anomaly",
         title: "Read-only anomaly",
-        about: "Taking the total below €200 costs a €1 fee. c2 sees €200, withdraws €10 and pays the fee, \
-            while c1 deposits €20. c3 sees the deposit but not the withdrawal. In a serial order, the \
-            deposit would come first and c2 would pay no fee. Yet snapshot isolation allows this run.",
+        about: "Taking the total below €200 costs a €1 fee. Client 2 sees €200, withdraws €10 and pays the \
+            fee, while Client 1 deposits €20. Client 3 sees the deposit but not the withdrawal. In a serial \
+            order, the deposit would come first and Client 2 would pay no fee. Yet snapshot isolation allows \
+            this run.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], param::isolation.is(Level::Snapshot), param::clients.is(3)],
         seed: 1,
         script: || {

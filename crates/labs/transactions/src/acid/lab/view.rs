@@ -5,13 +5,14 @@ use crate::acid::{
     Acid, Config, Database, Disk, Kind, Message, Monitors, Row, SentStatement, Terminal, Timer,
 };
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, NodeContext, NodeId, NodeState, NodeView, Panel, Payload,
-    Picture, PictureContext, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, Glyph, GlyphShape, Live, NodeContext, NodeId, NodeState, NodeView, Panel,
+    Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
 impl ProtocolView for Acid {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {

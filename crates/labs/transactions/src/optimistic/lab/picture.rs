@@ -21,14 +21,14 @@ const LINES: usize = 4;
 pub fn picture(world: &World) -> Picture {
     let clients: Vec<NodeId> = world.ids().filter(|node| *node > ORACLE).collect();
     let (is_crowded, issued) = (clients.len() > 2, stamp(world.node(ORACLE).disk.issued));
-    let oracle = Card { icon: Icon::Clock, title: t!("Timestamp oracle").to_owned(), ..world.card(ORACLE) };
+    let oracle = Card { icon: Icon::Clock, ..world.card(ORACLE) };
     let oracle = if is_crowded {
         Card { status: issued, width: 200, ..oracle }
     } else {
         Card {
             status: String::new(),
-            width: 150,
-            parts: vec![Part::Row(Row::new(t!("latest"), issued))],
+            width: 132,
+            parts: vec![Part::Row(Row::new(t!("timestamp"), issued))],
             ..oracle
         }
     };
@@ -43,8 +43,7 @@ pub fn picture(world: &World) -> Picture {
     });
     let shards = ROWS.map(|row| Card {
         icon: Icon::Database,
-        title: t!("{account}'s account", account = account(row)),
-        status: world.title(row),
+        status: t!("{account}'s account", account = account(row)),
         tone: Some(Tone::Follow),
         width: 348,
         parts: vec![Part::Table(table(row, &world.node(row).disk.row))],
@@ -115,7 +114,7 @@ fn table(me: NodeId, row: &crate::optimistic::Row) -> Table {
 fn bubble(world: &World, client: NodeId) -> Option<Bubble> {
     let node = world.node(client);
     if let Some(txn) = node.state?.open {
-        return Some(Bubble::new(activity(&txn)));
+        return Some(Bubble::new(activity(world, &txn)));
     }
     let txn = node.disk.finished?;
     let text = match txn.commit {
@@ -128,9 +127,10 @@ fn bubble(world: &World, client: NodeId) -> Option<Bubble> {
     Some(Bubble { text, is_bad: world.monitors.wrong == Some(txn) })
 }
 
-fn activity(txn: &Transaction) -> String {
+fn activity(world: &World, txn: &Transaction) -> String {
     match (txn.step, txn.job) {
         (Step::Acquire(_), _) => t!("Waiting for a lock").to_owned(),
+        _ if txn.unanswered > 1 => t!("Waiting for {node}", node = world.title(txn.request().0)),
         (Step::Start, _) if txn.aborts > 0 => t!("Aborted, trying again").to_owned(),
         (Step::AskPrimary(..) | Step::Repair(..), _) => t!("Cleaning up a lock").to_owned(),
         (_, Job::Transfer { from, amount }) => {

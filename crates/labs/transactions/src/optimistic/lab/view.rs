@@ -3,13 +3,14 @@ use super::messages::{COMMIT, START};
 use super::picture::{self, COLUMNS};
 use crate::optimistic::{Kind, Node, ORACLE, Timer};
 use netsplit_sim::{
-    CommandGestures, CommandParser, CommandSpec, Glyph, GlyphShape, NodeContext, NodeView, Picture,
+    CommandGestures, CommandParser, CommandSpec, Glyph, GlyphShape, Live, NodeContext, NodeView, Picture,
     PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
 impl ProtocolView for Node {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const LIVE: Live<Self> = super::live::LIVE;
     const GESTURES: CommandGestures = CommandGestures { drag: None, key: Some("read") };
 
     fn timer_name(timer: Timer) -> &'static str {

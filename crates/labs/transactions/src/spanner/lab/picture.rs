@@ -32,26 +32,18 @@ pub fn picture(world: &World) -> Picture {
     // A line of bare cards could wrap.
     let [alice, a, b] = [CLIENTS[0], SHARDS[0], SHARDS[1]].map(|node| Block::column([node]));
     let corner = Block::column([Block::row([CLIENTS[1]]), TIME_MASTER.into()]).tight();
-    let chain = Block::row([alice.clone(), a.clone(), b.clone()]);
     let square = Block::column([Block::row([alice, a]), Block::row([corner, b])]);
-    picture.arrangements = vec![
-        Block::column([
-            Block::row([Block::row([CLIENTS[1]]), axis.clone(), TIME_MASTER.into()]).tight(),
-            chain,
-        ])
-        .tight(),
-        Block::column([axis.clone(), square.clone()]).tight(),
-        Block::row([square, axis]).tight(),
-    ];
+    picture.arrangements =
+        vec![Block::column([axis.clone(), square.clone()]).tight(), Block::row([square, axis]).tight()];
     picture
 }
 
-/// Adds arrows from each committing client to its coordinator, and from there to the participant.
+/// Links each committing client to its coordinator, and the coordinator to the participant.
 fn add_commit_paths(picture: &mut Picture, world: &World) {
-    for shard in SHARDS {
+    for shard in SHARDS.into_iter().filter(|shard| world.node(*shard).state.is_some()) {
         for entry in &world.node(shard).disk.shard.entries {
             if let Some(write) = entry.stage.write() {
-                picture.add_arrow(
+                picture.add_link(
                     if write.coordinator == shard { entry.txn.client } else { write.coordinator },
                     shard,
                 );
@@ -61,7 +53,9 @@ fn add_commit_paths(picture: &mut Picture, world: &World) {
 }
 
 fn is_waiting(world: &World, shard: NodeId) -> bool {
-    world.node(shard).disk.shard.entries.iter().any(|entry| matches!(entry.stage, Stage::CommitWait(..)))
+    let node = world.node(shard);
+    node.state.is_some()
+        && node.disk.shard.entries.iter().any(|entry| matches!(entry.stage, Stage::CommitWait(..)))
 }
 
 fn shard_card(world: &World, me: NodeId) -> Card {
@@ -115,6 +109,7 @@ fn bubble(world: &World, client: NodeId) -> Option<Bubble> {
             _ if SHARDS.iter().any(|shard| world.node(*shard).disk.shard.entries.iter().any(is_blocked)) => {
                 t!("Waiting for a lock").to_owned()
             }
+            _ if running.is_overdue => t!("Waiting for {node}", node = world.title(running.awaited())),
             Job::Transfer { from, amount } => {
                 let to = SHARDS[usize::from(from == SHARDS[0])];
                 t!(

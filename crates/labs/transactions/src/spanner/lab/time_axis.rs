@@ -5,11 +5,18 @@ use super::picture::World;
 use crate::spanner::properties::ObservedWait;
 use crate::spanner::story::ms;
 use crate::spanner::{CLIENTS, Interval, SHARDS, Timestamp};
-use netsplit_sim::{ClockDial, IntervalBar, IntervalChart, NodeId, Tone};
+use netsplit_sim::{ClockDial, IntervalBar, IntervalChart, Micros, NodeId, Tone};
 use netsplit_text::t;
 
 pub fn chart(world: &World) -> IntervalChart {
-    world.monitors.wait.map_or_else(|| clocks(world), |observed| commit_wait(world, observed))
+    let wait = world.monitors.wait.filter(|observed| world.node(observed.shard).state.is_some());
+    wait.map_or_else(|| clocks(world), |observed| commit_wait(world, observed))
+}
+
+/// Returns what `TT.now()` gives a node at the true time `now`.
+pub fn reading_at(world: &World, node: NodeId, now: Micros) -> Interval {
+    let local = world.true_dial(node, ClockDial { at: 0, shows: 0, rate: 0 }).reading_at(now);
+    world.node(node).disk.daemon.interval(local.max(0) as u64, world.config)
 }
 
 /// The time in the middle of the chart, and how far the axis reaches to each side.
@@ -45,18 +52,21 @@ impl Axis {
 fn clocks(world: &World) -> IntervalChart {
     let now = world.monitors.now;
     let reading = |node: NodeId| {
-        let local = world.true_dial(node, ClockDial { at: 0, shows: 0, rate: 0 }).reading_at(now);
-        let Interval { earliest, latest } =
-            world.node(node).disk.daemon.interval(local.max(0) as u64, world.config);
+        let Interval { earliest, latest } = reading_at(world, node, now);
         (node, Interval { earliest: earliest - now as i64, latest: latest - now as i64 })
     };
     let readings = [SHARDS[0], SHARDS[1], CLIENTS[0], CLIENTS[1]].map(reading);
     let reach = readings.iter().map(|(_, now)| now.latest.max(-now.earliest)).fold(8_000, i64::max);
     let axis = Axis { middle: 0, reach };
-    let bars = readings.map(|(node, now)| {
-        axis.reading(now, format!("{}: ε = {} ms", world.title(node), ms(now.epsilon())), Tone::Follow)
-    });
-    axis.chart(t!("TrueTime: TT.now() on each machine").to_owned(), t!("true time").to_owned(), bars.to_vec())
+    let bars =
+        readings.into_iter().filter(|(node, _)| world.node(*node).state.is_some()).map(|(node, now)| {
+            axis.reading(now, format!("{}: ε = {} ms", world.title(node), ms(now.epsilon())), Tone::Follow)
+        });
+    axis.chart(
+        t!("TrueTime: TT.now() on each machine").to_owned(),
+        t!("true time").to_owned(),
+        bars.collect(),
+    )
 }
 
 /// Shows the coordinator's interval sliding past s, and then the interval of the next reader.

@@ -1,0 +1,59 @@
+//! The transactions that keep the database busy, and the partitions that are worth trying.
+
+use super::scenes::C1;
+use super::status::status;
+use crate::acid::parameters::Dataset;
+use crate::acid::{Acid, DATABASE, Database, Datum, Kind, Row, param};
+use netsplit_kit::script::run_command;
+use netsplit_sim::{Input, Live, LiveContext, MS, NodeId, Resizing, Split, Work};
+use netsplit_text::t;
+
+pub type World<'a> = LiveContext<'a, Acid>;
+
+pub const LIVE: Live<Acid> = Live {
+    status: |world| Some(status(world)),
+    work: |world| Some(transfer(world, idle_client(world).or_else(|| world.running(Kind::Terminal).next())?)),
+    // A transfer takes eight message delays.
+    work_interval: |world| Some((20 * world.network.config.delay_max).max(200 * MS)),
+    ongoing_work: |world| next_transaction(world).into_iter().collect(),
+    splits: |world| vec![world.isolation_of(C1), Split::new(t!("Isolate the database"), [DATABASE])],
+    resizing: |_| Some(Resizing::by_new_run(param::clients.key)),
+    ..Live::NONE
+};
+
+pub fn database<'a>(world: &'a World) -> Option<&'a Database> {
+    match &world.nodes[DATABASE.index()].state {
+        Some(Acid::Database(database)) => Some(database),
+        _ => None,
+    }
+}
+
+fn is_idle(world: &World, client: NodeId) -> bool {
+    matches!(world.node(client).state, Some(Acid::Terminal(terminal)) if terminal.sent.is_none())
+        && database(world).is_none_or(|database| database.open.iter().all(|open| open.client != client))
+}
+
+fn idle_client(world: &World) -> Option<NodeId> {
+    world.next_in_turn(world.running(Kind::Terminal).filter(|client| is_idle(world, *client)))
+}
+
+/// The row with the higher value gives, so that the constraint holds.
+fn transfer(world: &World, client: NodeId) -> Work {
+    let value = |row: Row| database(world)?.rows[row.index()].image.value.map(Datum::number);
+    let from = if value(Row::ALICE) < value(Row::BOB) { Row::BOB } else { Row::ALICE };
+    let amount = 5 + 5 * (world.commands_given % 7) as i64;
+    let label = match world.config.keeps {
+        Dataset::Accounts => t!("Transfer {amount}", amount = Datum::Euros(amount)),
+        Dataset::Doctors => t!("Hand over the shift").to_owned(),
+    };
+    Work {
+        label,
+        input: run_command(client, "transfer", &[("row", from.name()), ("amount", &amount.to_string())]),
+    }
+}
+
+/// No work comes while a transaction is open, because the reader might be typing it.
+fn next_transaction(world: &World) -> Option<Input> {
+    let is_due = world.config.rate == 0 && world.running(Kind::Terminal).all(|client| is_idle(world, client));
+    idle_client(world).filter(|_| is_due).map(|client| transfer(world, client).input)
+}

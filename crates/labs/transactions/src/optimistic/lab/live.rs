@@ -1,0 +1,57 @@
+//! The transactions that keep the table busy, and the partitions that are worth trying.
+
+use super::scenes::{FIRST, order, read};
+use super::status::{reaches_servers, status};
+use crate::availability::in_turn;
+use crate::optimistic::story::euros;
+use crate::optimistic::{BOB, JOE, Kind, Node, ORACLE, Timestamp, Transaction, param};
+use netsplit_sim::{Input, Live, LiveContext, MS, NodeId, Resizing, Split, Work};
+use netsplit_text::t;
+
+pub type World<'a> = LiveContext<'a, Node>;
+
+pub const LIVE: Live<Node> = Live {
+    status: |world| Some(status(world)),
+    work: |world| Some(payment(world, idle_client(world).or_else(|| world.running(Kind::Client).next())?)),
+    // A transfer takes 15 message delays.
+    work_interval: |world| Some((20 * world.network.config.delay_max).max(200 * MS)),
+    ongoing_work: |world| next_transaction(world).into_iter().collect(),
+    times_each_request: true,
+    splits: |world| {
+        vec![
+            world.isolation_of(FIRST),
+            Split::new(t!("Separate the shards"), [FIRST, BOB]),
+            Split::new(t!("Isolate the oracle"), [ORACLE]),
+        ]
+    },
+    resizing: |_| Some(Resizing::by_new_run(param::clients.key)),
+};
+
+pub fn open_transaction(world: &World, client: NodeId) -> Option<Transaction> {
+    world.node(client).state?.open
+}
+
+fn idle_client(world: &World) -> Option<NodeId> {
+    in_turn(world, &world.running(Kind::Client).filter(|it| open_transaction(world, *it).is_none()).collect())
+}
+
+/// Transfers money from the richer account, or deposits some if even that account can't pay.
+fn payment(world: &World, client: NodeId) -> Work {
+    let balance = |row| world.node(row).disk.row.version_at(Timestamp::MAX).map_or(0, |it| it.euros);
+    let (row, sum) = (if balance(BOB) < balance(JOE) { JOE } else { BOB }, 1 + world.commands_given % 5);
+    let amount = euros(sum as i64);
+    if balance(row) < sum as i64 {
+        Work { label: t!("Deposit {amount}", amount), input: order(client, "deposit", row, sum) }
+    } else {
+        Work { label: t!("Transfer {amount}", amount), input: order(client, "transfer", row, sum) }
+    }
+}
+
+fn next_transaction(world: &World) -> Option<Input> {
+    let is_busy = |client| open_transaction(world, client).is_some() && reaches_servers(world, client);
+    if world.config.rate > 0 || world.running(Kind::Client).any(is_busy) {
+        return None;
+    }
+    let client = idle_client(world)?;
+    Some(if world.commands_given % 5 == 4 { read(client) } else { payment(world, client).input })
+}

@@ -1,0 +1,142 @@
+//! Percolator's status: who can commit across both rows, and what becomes of the locks that a client leaves behind.
+
+use super::live::{World, open_transaction};
+use crate::availability::{
+    available, can_talk, change, delayed, impaired, later, obstacle, recovering, side_notes,
+};
+use crate::optimistic::{BOB, Config, JOE, Kind, Lock, ORACLE, ROWS, param};
+use netsplit_kit::outlook::Outlook;
+use netsplit_kit::remedy::after;
+use netsplit_sim::ServiceState::{Blocked, Working};
+use netsplit_sim::{NodeId, NodeSet, Status};
+use netsplit_text::t;
+
+const SERVERS: [NodeId; 3] = [BOB, JOE, ORACLE];
+
+/// A lock that its owner isn't going to remove.
+#[derive(Clone, Copy)]
+struct StrandedLock {
+    owner: NodeId,
+    is_committed: bool,
+}
+
+pub fn status(world: &World) -> Status {
+    let (mut outlook, stranded) = (outlook_of(world), stranded_lock(world));
+    let can_clean_up = world.config.clean_up && world.config.respect_locks;
+    let mut status = match stranded {
+        Some(lock) if !can_clean_up && !outlook.served.is_empty() => {
+            outlook = Outlook::new(world.running(Kind::Client), |_| false);
+            let why = t!(
+                "{client} has left a lock behind, and no reader removes it.",
+                client = world.title(lock.owner)
+            );
+            Status::new(Blocked, t!("Transfers are blocked."), why)
+        }
+        _ if outlook.state() != Working => unreachable_server(world, &outlook, stranded),
+        Some(lock) => recovering(world, &fate(world, lock)),
+        None => serving(world),
+    };
+    if !can_clean_up && stranded_lock(&after(world, &status.remedy).live_context()).is_some() {
+        restore_clean_up(world.config, &mut status);
+    }
+    let lack = |side: &NodeSet| match SERVERS.map(|server| side.contains(server)) {
+        [_, _, false] => t!("no oracle: no timestamps"),
+        [false, false, _] => t!("no shard: can't commit"),
+        [true, true, _] => t!("can't commit"),
+        _ => t!("one shard: no transfers"),
+    };
+    if !outlook.unserved.is_empty() {
+        t!("A transfer needs two timestamps from the oracle and a lock in each row.")
+            .clone_into(&mut status.evidence);
+    }
+    Status { sides: side_notes(world, &outlook, &lack), unserved: outlook.unserved, ..status }
+}
+
+pub fn reaches_servers(world: &World, client: NodeId) -> bool {
+    SERVERS.iter().all(|server| can_talk(world, client, *server))
+}
+
+fn outlook_of(world: &World) -> Outlook {
+    Outlook::new(world.running(Kind::Client), |client| reaches_servers(world, client))
+}
+
+/// Looks one message delay ahead, because a client's last prewrite or commit can still be on its way.
+fn stranded_lock(world: &World) -> Option<StrandedLock> {
+    let is_tended = |world: &World, lock: Lock| {
+        reaches_servers(world, lock.owner)
+            && open_transaction(world, lock.owner).is_some_and(|txn| txn.lock() == lock)
+    };
+    let future = later(world, world.network.config.delay_max + 1);
+    let then = future.live_context();
+    let mut locks = ROWS.into_iter().filter_map(|row| then.node(row).disk.row.held());
+    let lock = locks.find(|lock| !is_tended(world, *lock) && !is_tended(&then, *lock))?;
+    Some(StrandedLock {
+        owner: lock.owner,
+        is_committed: then.node(lock.primary).disk.row.commit_of(lock).is_some(),
+    })
+}
+
+fn fate(world: &World, lock: StrandedLock) -> String {
+    let client = world.title(lock.owner);
+    if lock.is_committed && world.config.ask_primary {
+        t!("Once {client}'s lock expires, a reader rolls its transaction forward.", client)
+    } else {
+        t!("Once {client}'s lock expires, a reader rolls its transaction back.", client)
+    }
+}
+
+fn unreachable_server(world: &World, outlook: &Outlook, stranded: Option<StrandedLock>) -> Status {
+    let has_timestamps = outlook.unserved.iter().any(|client| can_talk(world, client, ORACLE));
+    let consequence = match stranded {
+        Some(_) if !outlook.served.is_empty() => t!("Readers clean up abandoned locks."),
+        _ if !outlook.served.is_empty() => "",
+        _ if has_timestamps => t!("A transfer must lock both rows."),
+        _ => t!("Even a read needs a timestamp."),
+    };
+    let headline = if has_timestamps { t!("Transfers are blocked.") } else { t!("Unavailable.") };
+    let why = format!("{} {consequence}", obstacle(world, &outlook.unserved, &SERVERS));
+    outlook.complete(impaired(world, outlook, headline, why.trim()), world, world.ids(), &outlook_of)
+}
+
+/// A reader that ignores locks never finds an expired one, so clean-up takes two rules.
+fn restore_clean_up(config: &Config, status: &mut Status) {
+    if !config.clean_up {
+        change(param::clean_up.on(), t!("Switch on “Clean up expired locks”.")).add_to(status);
+    }
+    if !config.respect_locks {
+        change(param::respect_locks.on(), t!("Switch on “Wait for earlier locks”.")).add_to(status);
+    }
+}
+
+fn serving(world: &World) -> Status {
+    let issued = world.node(ORACLE).disk.issued;
+    if ROWS.iter().any(|row| world.node(*row).disk.row.writes.last().is_some_and(|it| it.commit > issued)) {
+        return recovering(
+            world,
+            t!("The oracle is repeating old timestamps, so writes abort until it catches up."),
+        );
+    }
+    let usual = 16 * world.network.config.delay_max;
+    delayed(world, usual, &|client| world.monitors.open_since(client))
+        .unwrap_or_else(|| available(world, guarantee(world)))
+}
+
+fn guarantee(world: &World) -> &'static str {
+    let config = world.config;
+    match () {
+        () if !config.write_check => t!("Prewrites ignore newer writes, so an update can be lost."),
+        () if !config.respect_locks => t!("Reads ignore locks, so a snapshot can miss a commit."),
+        () if !config.ask_primary => {
+            t!("Clean-up ignores the primary, so a crash can leave half of a transfer.")
+        }
+        () if !config.clean_up => {
+            t!("Without clean-up, a client that crashes can leave a row locked for ever.")
+        }
+        () if config.lifetime < 6 * world.network.config.delay_max => {
+            t!("Locks can expire during a commit, so clients might keep rolling each other back.")
+        }
+        () if config.pessimistic => t!("Writers queue for their rows, so they wait instead of aborting."),
+        () if !config.validate => t!("Only writes are checked for conflicts, which is snapshot isolation."),
+        () => t!("Transactions check for conflicts when they commit, and the loser retries."),
+    }
+}

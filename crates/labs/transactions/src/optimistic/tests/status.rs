@@ -1,0 +1,77 @@
+//! Tests the status against what becomes of new transactions.
+
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
+use netsplit_kit::script::{kill, run_command};
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
+use netsplit_sim::{Health, MS, NodeId, Setting, Sim, Value};
+use netsplit_transactions::optimistic::lab::{ABOUT, FACTORY};
+use netsplit_transactions::optimistic::{client_id, param};
+
+const QUIET: Setting = param::rate.per_second(0);
+
+/// Whether a client finishes a deposit into each account.
+fn is_served(world: &mut dyn Sim, client: NodeId) -> bool {
+    let is_idle = |world: &dyn Sim| {
+        let fields = world.inspect_node(client).fields;
+        fields.iter().any(|field| field.name == "aborts" && field.value == Value::from(None::<u32>))
+    };
+    let finishes = |world: &mut dyn Sim| {
+        (0..80).any(|_| {
+            run_for(world, 50 * MS);
+            is_idle(world)
+        })
+    };
+    finishes(world)
+        && ["Bob", "Joe"].into_iter().all(|account| {
+            apply(world, &run_command(client, "deposit", &[("account", account)]));
+            finishes(world)
+        })
+}
+
+fn judge(world: &mut dyn Sim) -> Experience {
+    run_for(world, 3_000 * MS);
+    let clients = world.frame().nodes.into_iter().filter(|it| it.kind == "client" && it.health == Health::Up);
+    let (served, unserved): (Vec<_>, Vec<_>) =
+        clients.map(|it| it.id).partition(|client| is_served(&mut *world.fork(), *client));
+    Experience { served: served.into(), unserved: unserved.into(), was_finished: false }
+}
+
+pub static TRIAL: StatusTrial = StatusTrial {
+    settings: &[
+        &[],
+        &[QUIET],
+        &[QUIET, param::clients.is(4), param::validate.off()],
+        &[QUIET, param::pessimistic.on()],
+        &[QUIET, param::clean_up.off()],
+        &[QUIET, param::respect_locks.off()],
+        &[QUIET, param::ask_primary.off(), param::write_check.off()],
+    ],
+    gap: 540 * MS,
+    judge,
+    states: &[Working, Partial, Blocked],
+    can_depend_on_luck: |_| false,
+};
+
+#[test]
+fn ongoing_work_never_changes_the_state() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "conflict");
+    for _ in 0..500 {
+        work_for(world, 13 * MS);
+        assert_status(world, Working, "Available.");
+    }
+    assert_eq!(world.violation_count(), 0);
+}
+
+#[test]
+fn the_commit_point_decides_what_becomes_of_a_lock() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "conflict");
+    apply(world, &run_command(client_id(0), "transfer", &[]));
+    for (ms, fate) in [(95, "back"), (125, "forward"), (135, "forward")] {
+        let world = &mut *world.fork();
+        run_for(world, ms * MS);
+        apply(world, &kill(client_id(0)));
+        assert_status(world, Recovering, fate);
+        work_for(world, 1_000 * MS);
+        assert_status(world, Working, "Client 1 is down.");
+    }
+}

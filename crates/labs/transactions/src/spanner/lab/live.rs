@@ -1,0 +1,59 @@
+//! The transactions that keep the shards busy, and the partitions that are worth trying.
+
+use super::scenes::{A, ALICE, B, BOB, read};
+use super::status::{reaches_shards, status};
+use crate::availability::in_turn;
+use crate::spanner::story::euros;
+use crate::spanner::{Kind, Node, Running, TIME_MASTER, account};
+use netsplit_kit::script::run_command;
+use netsplit_sim::{Input, Live, LiveContext, MS, NodeId, Split, Work};
+use netsplit_text::t;
+
+pub type World<'a> = LiveContext<'a, Node>;
+
+pub const LIVE: Live<Node> = Live {
+    status: |world| Some(status(world)),
+    work: |world| Some(transfer(world, idle_client(world).or_else(|| world.running(Kind::Client).next())?)),
+    work_interval: |world| Some((10 * world.network.config.delay_max).max(200 * MS)),
+    ongoing_work: |world| next_transaction(world).into_iter().collect(),
+    times_each_request: true,
+    splits: |world| {
+        vec![
+            Split::new(t!("Separate the shards"), [ALICE, A]),
+            Split::new(t!("Isolate the time master"), [TIME_MASTER]),
+            world.isolation_of(BOB),
+        ]
+    },
+    ..Live::NONE
+};
+
+pub fn open_transaction(world: &World, client: NodeId) -> Option<Running> {
+    world.node(client).state?.running
+}
+
+fn idle_client(world: &World) -> Option<NodeId> {
+    in_turn(world, &world.running(Kind::Client).filter(|it| open_transaction(world, *it).is_none()).collect())
+}
+
+/// The richer account pays, so the money never runs out.
+fn transfer(world: &World, client: NodeId) -> Work {
+    let balance = |shard| world.node(shard).disk.shard.newest().euros;
+    let (from, amount) = (if balance(A) < balance(B) { B } else { A }, 5 + 5 * (world.commands_given % 7));
+    Work {
+        label: t!("Transfer {amount}", amount = euros(amount)),
+        input: run_command(
+            client,
+            "transfer",
+            &[("account", account(from)), ("amount", &amount.to_string())],
+        ),
+    }
+}
+
+fn next_transaction(world: &World) -> Option<Input> {
+    let is_busy = |client| open_transaction(world, client).is_some() && reaches_shards(world, client);
+    if world.config.rate > 0 || world.running(Kind::Client).any(is_busy) {
+        return None;
+    }
+    let client = idle_client(world)?;
+    Some(if world.commands_given % 3 == 2 { read(client) } else { transfer(world, client).input })
+}
