@@ -6,13 +6,15 @@ use netsplit_kit::remedy::Remedy;
 use netsplit_kit::script::set;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{
-    Health, LiveContext, Micros, NodeId, NodeSet, ProtocolView, Setting, SideNote, Status, World,
+    Health, LinkKind, LiveContext, Micros, NodeId, NodeSet, ProtocolView, Setting, SideNote, Status, World,
     network_param,
 };
 use netsplit_text::{t, tn};
 
 /// A loss of 100%, in the setting's unit.
 const TOTAL_LOSS: u64 = 10_000;
+/// The most characters that leave room in a status for the headline and the remedy.
+const EXPLANATION_MAX: usize = 96;
 
 /// Whether two nodes that both write to their disks can exchange messages.
 pub fn can_talk<P: ProtocolView>(world: &LiveContext<P>, a: NodeId, b: NodeId) -> bool {
@@ -34,47 +36,78 @@ pub fn in_turn<P: ProtocolView>(world: &LiveContext<P>, clients: &NodeSet) -> Op
     clients.iter().nth((world.commands_given as usize).checked_rem(clients.len())?)
 }
 
-/// Names up to three nodes. Only clients come in greater numbers.
-pub fn names<P: ProtocolView>(world: &LiveContext<P>, nodes: &NodeSet) -> String {
+/// Names up to three nodes, and counts more than that.
+fn names<P: ProtocolView>(world: &LiveContext<P>, nodes: &NodeSet) -> String {
     match nodes.len() {
         ..=3 => world.in_words(nodes.iter()),
-        count => tn!(count as u64, "{n} client", "{n} clients"),
+        count => tn!(count as u64, "{n} node", "{n} nodes"),
     }
 }
 
-/// Says which of `nodes` are down or, failing that, stalled or paused.
-pub fn outage<P: ProtocolView>(world: &LiveContext<P>, nodes: &[NodeId]) -> Option<String> {
-    let those = |is_wanted: &dyn Fn(NodeId) -> bool| {
-        let found: NodeSet = nodes.iter().copied().filter(|node| is_wanted(*node)).collect();
+/// Says which nodes are down, stalled or paused. The text is empty if none is.
+pub fn outages<P: ProtocolView>(world: &LiveContext<P>) -> String {
+    let those = |is_wanted: &dyn Fn(Health, bool) -> bool| {
+        let is_wanted =
+            |node: &NodeId| is_wanted(world.nodes[node.index()].health, world.is_disk_stalled(*node));
+        let found: NodeSet = world.ids().filter(is_wanted).collect();
         (!found.is_empty()).then(|| (found.len() as u64, names(world, &found)))
     };
-    if let Some((count, nodes)) = those(&|node| world.nodes[node.index()].health == Health::Crashed) {
-        return Some(tn!(count, "{nodes} is down.", "{nodes} are down.", nodes));
-    }
-    if let Some((_, nodes)) = those(&|node| world.is_disk_stalled(node)) {
-        return Some(t!("{nodes} can't write to disk.", nodes));
-    }
-    let (count, nodes) = those(&|node| !world.is_up(node))?;
-    Some(tn!(count, "{nodes} is paused.", "{nodes} are paused.", nodes))
+    let sentences = [
+        those(&|health, _| health == Health::Crashed)
+            .map(|(count, nodes)| tn!(count, "{nodes} is down.", "{nodes} are down.", nodes)),
+        those(&|health, is_stalled| health == Health::Paused && !is_stalled)
+            .map(|(count, nodes)| tn!(count, "{nodes} is paused.", "{nodes} are paused.", nodes)),
+        those(&|_, is_stalled| is_stalled).map(|(_, nodes)| t!("Disk writes are stalled on {nodes}.", nodes)),
+    ];
+    sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
 }
 
-/// Says what keeps the first of `clients`, and any others like it, from some of the `servers`.
-pub fn obstacle<P: ProtocolView>(world: &LiveContext<P>, clients: &NodeSet, servers: &[NodeId]) -> String {
-    let missing = |client| -> NodeSet {
-        servers.iter().copied().filter(|server| !world.are_connected(client, *server)).collect()
-    };
-    let partition = || {
-        let servers = clients.iter().map(missing).find(|servers| !servers.is_empty())?;
-        let clients = names(world, &clients.iter().filter(|client| missing(*client) == servers).collect());
-        Some(match servers.len() {
-            1 => t!("{clients} can't reach {server}.", clients, server = names(world, &servers)),
-            count => t!("{clients} can't reach {count} of the servers.", clients, count),
-        })
-    };
-    outage(world, servers)
-        .or_else(partition)
-        .or_else(|| outage(world, &clients.iter().collect::<Vec<_>>()))
-        .unwrap_or_else(|| t!("The network loses every message.").to_owned())
+pub fn are_separated<P: ProtocolView>(world: &LiveContext<P>, a: NodeId, b: NodeId) -> bool {
+    world.network.blocks(a, b) || world.network.blocks(b, a)
+}
+
+/// Says how the network keeps running clients from the `servers`. The text is empty if it doesn't.
+pub fn network_fault<P: ProtocolView>(
+    world: &LiveContext<P>,
+    outlook: &Outlook,
+    servers: &[NodeId],
+) -> String {
+    let clients: NodeSet = outlook
+        .unserved
+        .iter()
+        .filter(|client| servers.iter().any(|it| are_separated(world, *client, *it)))
+        .collect();
+    let missing: NodeSet = servers
+        .iter()
+        .copied()
+        .filter(|server| clients.iter().all(|it| are_separated(world, it, *server)))
+        .collect();
+    let (count, nodes) = (clients.len() as u64, names(world, &clients));
+    match () {
+        () if count == 0 && world.network.config.loss == TOTAL_LOSS && P::LINK_KIND == LinkKind::Datagram => {
+            t!("The network loses every message.").to_owned()
+        }
+        () if count == 0 => String::new(),
+        () if missing.is_empty() => t!("The servers are separated.").to_owned(),
+        () => tn!(
+            count,
+            "{nodes} is cut off from {servers}.",
+            "{nodes} are cut off from {servers}.",
+            nodes,
+            servers = names(world, &missing)
+        ),
+    }
+}
+
+/// Names every fault, and then their `consequence` if there is room for it.
+pub fn explanation<P: ProtocolView>(
+    world: &LiveContext<P>,
+    network_fault: &str,
+    consequence: &str,
+) -> String {
+    let faults = format!("{} {network_fault}", outages(world));
+    let has_room = faults.chars().chain(consequence.chars()).count() <= EXPLANATION_MAX;
+    format!("{} {}", faults.trim(), if has_room { consequence } else { "" }).trim().to_owned()
 }
 
 /// Starts a status for an outlook in which not all is well.
@@ -85,7 +118,11 @@ pub fn impaired<P: ProtocolView>(
     why: &str,
 ) -> Status {
     if !outlook.served.is_empty() {
-        Status::new(Partial, t!("Only {clients} can commit.", clients = names(world, &outlook.served)), why)
+        let headline = match outlook.served.len() {
+            1 => t!("Only {client} can commit.", client = names(world, &outlook.served)),
+            _ => t!("Partly available.").to_owned(),
+        };
+        Status::new(Partial, headline, why)
     } else if outlook.unserved.is_empty() {
         Status::new(Blocked, t!("No client is running."), "")
     } else {
@@ -96,9 +133,8 @@ pub fn impaired<P: ProtocolView>(
 /// Mentions the faults that do no harm, and then the lab's own `remark`.
 pub fn available<P: ProtocolView>(world: &LiveContext<P>, remark: &str) -> Status {
     let partition =
-        || (!world.network.cuts.is_empty()).then(|| t!("The partition blocks no transaction.").to_owned());
-    let fault = outage(world, &world.ids().collect::<Vec<_>>()).or_else(partition).unwrap_or_default();
-    Status::new(Working, t!("Available."), format!("{fault} {remark}").trim())
+        if world.network.cuts.is_empty() { "" } else { t!("The partition blocks no transaction.") };
+    Status::new(Working, t!("Available."), explanation(world, partition, remark))
 }
 
 /// Reports message loss, or else the transactions that began before the latest fault or repair and have taken more
@@ -110,7 +146,7 @@ pub fn delayed<P: ProtocolView>(
 ) -> Option<Status> {
     if world.network.config.loss > 0 {
         let why = t!("Lost messages are sent again after a timeout, so transactions take longer.");
-        let mut status = Status { state: Partial, headline: t!("Slow.").to_owned(), ..available(world, why) };
+        let mut status = Status::new(Partial, t!("Slow."), explanation(world, "", why));
         change(network_param::loss.percent(0), t!("Set the loss to 0%.")).add_to(&mut status);
         return Some(status);
     }
@@ -121,7 +157,7 @@ pub fn delayed<P: ProtocolView>(
 }
 
 pub fn recovering<P: ProtocolView>(world: &LiveContext<P>, why: &str) -> Status {
-    Status { state: Recovering, headline: t!("Recovering.").to_owned(), ..available(world, why) }
+    Status::new(Recovering, t!("Recovering."), format!("{} {why}", outages(world)).trim())
 }
 
 pub fn change(setting: Setting, instruction: &str) -> Remedy {

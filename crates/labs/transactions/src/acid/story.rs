@@ -40,6 +40,7 @@ netsplit_sim::story! {
     NOT_ISOLATED "acid.not-isolated" "Isolation level {0} should prevent this: {1}";
     CIRCLE "acid.circle" "{0}: each of these transactions waits for the next, so none can continue.";
     INTERRUPTED "acid.interrupted" "{0} gets an error for “{1}”: its transaction was rolled back when the connection broke.";
+    UNREACHABLE "acid.unreachable" "{0} can't begin a transaction, because it has no connection to the database." => "no reply";
 }
 
 /// Returns the story template for a phenomenon. The template's arguments are T1, T2 and the row.

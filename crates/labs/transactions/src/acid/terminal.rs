@@ -162,7 +162,11 @@ impl Terminal {
         self.start_over();
         if let Some(SentStatement { statement, operation, .. }) = self.sent {
             cx.end_operation(operation, Outcome::Unknown);
-            narrate!(cx, story::CUT_OFF, statement);
+            if statement == Statement::Begin {
+                narrate!(cx, story::UNREACHABLE);
+            } else {
+                narrate!(cx, story::CUT_OFF, statement);
+            }
             self.show(statement, None);
         }
         let latest = self.screen.back().and_then(|line| line.answer);

@@ -1,11 +1,11 @@
 //! The transactions that keep the database busy, and the partitions that are worth trying.
 
 use super::scenes::C1;
-use super::status::status;
+use super::status::{is_connected, status};
 use crate::acid::parameters::Dataset;
 use crate::acid::{Acid, DATABASE, Database, Datum, Kind, Row, param};
 use netsplit_kit::script::run_command;
-use netsplit_sim::{Input, Live, LiveContext, MS, NodeId, Resizing, Split, Work};
+use netsplit_sim::{Input, Live, LiveContext, MS, NodeId, Outcome, Resizing, Split, Work};
 use netsplit_text::t;
 
 pub type World<'a> = LiveContext<'a, Acid>;
@@ -54,6 +54,15 @@ fn transfer(world: &World, client: NodeId) -> Work {
 
 /// No work comes while a transaction is open, because the reader might be typing it.
 fn next_transaction(world: &World) -> Option<Input> {
-    let is_due = world.config.rate == 0 && world.running(Kind::Terminal).all(|client| is_idle(world, client));
-    idle_client(world).filter(|_| is_due).map(|client| transfer(world, client).input)
+    let clients = || world.running(Kind::Terminal);
+    // Random transactions are too rare to show promptly that a connection is back.
+    let has_reconnected = |client: NodeId| {
+        is_connected(world, client)
+            && world
+                .latest_operation(client)
+                .is_some_and(|it| matches!(it.ended, Some((_, Outcome::Unknown))))
+    };
+    let client =
+        world.next_in_turn(clients().filter(|client| world.config.rate == 0 || has_reconnected(*client)))?;
+    clients().all(|client| is_idle(world, client)).then(|| transfer(world, client).input)
 }

@@ -2,7 +2,7 @@
 
 use super::live::{World, database};
 use crate::acid::{Config, DATABASE, Kind, Level, Row, Target, Transaction, Tx};
-use crate::availability::{available, impaired, later, obstacle, side_notes};
+use crate::availability::{available, explanation, impaired, later, network_fault, side_notes};
 use netsplit_kit::outlook::Outlook;
 use netsplit_kit::remedy::Remedy;
 use netsplit_kit::script::{kill, run_command};
@@ -44,7 +44,7 @@ pub fn status(world: &World) -> Status {
     }
 }
 
-fn is_connected(world: &World, client: NodeId) -> bool {
+pub fn is_connected(world: &World, client: NodeId) -> bool {
     world.are_connected(client, DATABASE) && !world.is_disk_stalled(DATABASE)
 }
 
@@ -112,15 +112,15 @@ fn locked_out(world: &World, outlook: &Outlook, Blocker { tx, client: node, caus
 fn disconnected(world: &World, outlook: &Outlook) -> Status {
     let config = world.config;
     let consequence = match database(world) {
-        Some(_) if !world.is_up(DATABASE) || world.is_disk_stalled(DATABASE) => "",
-        Some(_) => t!("A lost connection rolls back its transaction."),
+        Some(_) if outlook.served.is_empty() => "",
+        Some(_) => t!("A disconnect undoes uncommitted work."),
         None if config.undo && config.redo && config.write_ahead && config.force_log => {
             t!("Recovery will keep the commits in its log and undo all other changes.")
         }
         None => t!("With a logging rule off, recovery might leave the rows damaged."),
     };
-    let why = format!("{} {consequence}", obstacle(world, &outlook.unserved, &[DATABASE]));
-    let mut status = impaired(world, outlook, t!("Unavailable."), why.trim());
+    let why = explanation(world, &network_fault(world, outlook, &[DATABASE]), consequence);
+    let mut status = impaired(world, outlook, t!("Unavailable."), &why);
     t!("Every statement needs a connection to the database, which has no replica.")
         .clone_into(&mut status.evidence);
     outlook.complete(status, world, world.ids(), &outlook_of)

@@ -2,7 +2,7 @@
 
 use super::live::{World, open_transaction};
 use crate::availability::{
-    available, can_talk, change, delayed, impaired, later, obstacle, recovering, side_notes,
+    available, can_talk, change, delayed, explanation, impaired, later, network_fault, recovering, side_notes,
 };
 use crate::optimistic::{BOB, Config, JOE, Kind, Lock, ORACLE, ROWS, param};
 use netsplit_kit::outlook::Outlook;
@@ -32,7 +32,7 @@ pub fn status(world: &World) -> Status {
             );
             Status::new(Blocked, t!("Transfers are blocked."), why)
         }
-        _ if outlook.state() != Working => unreachable_server(world, &outlook, stranded),
+        _ if outlook.state() != Working => unreachable_server(world, &outlook),
         Some(lock) => recovering(world, &fate(world, lock)),
         None => serving(world),
     };
@@ -85,17 +85,16 @@ fn fate(world: &World, lock: StrandedLock) -> String {
     }
 }
 
-fn unreachable_server(world: &World, outlook: &Outlook, stranded: Option<StrandedLock>) -> Status {
+fn unreachable_server(world: &World, outlook: &Outlook) -> Status {
     let has_timestamps = outlook.unserved.iter().any(|client| can_talk(world, client, ORACLE));
-    let consequence = match stranded {
-        Some(_) if !outlook.served.is_empty() => t!("Readers clean up abandoned locks."),
-        _ if !outlook.served.is_empty() => "",
-        _ if has_timestamps => t!("A transfer must lock both rows."),
-        _ => t!("Even a read needs a timestamp."),
+    let consequence = match () {
+        () if !outlook.served.is_empty() => "",
+        () if has_timestamps => t!("A transfer must lock both rows."),
+        () => t!("Even a read needs a timestamp."),
     };
     let headline = if has_timestamps { t!("Transfers are blocked.") } else { t!("Unavailable.") };
-    let why = format!("{} {consequence}", obstacle(world, &outlook.unserved, &SERVERS));
-    outlook.complete(impaired(world, outlook, headline, why.trim()), world, world.ids(), &outlook_of)
+    let why = explanation(world, &network_fault(world, outlook, &SERVERS), consequence);
+    outlook.complete(impaired(world, outlook, headline, &why), world, world.ids(), &outlook_of)
 }
 
 /// A reader that ignores locks never finds an expired one, so clean-up takes two rules.

@@ -17,14 +17,12 @@ pub type World<'a> = PictureContext<'a, Node>;
 const ROWS: usize = 2;
 
 pub fn picture(world: &World) -> Picture {
-    let is_bystander = SHARDS.iter().any(|shard| is_waiting(world, *shard));
     let master = world.card(TIME_MASTER);
-    let master =
-        Card { icon: Icon::Clock, status: String::new(), tone: None, is_bystander, width: 116, ..master };
+    let master = Card { icon: Icon::Clock, status: String::new(), tone: None, width: 116, ..master };
     let shards = SHARDS.map(|shard| shard_card(world, shard));
     let clients = CLIENTS.map(|client| {
         let (card, bubble) = (world.card(client), bubble(world, client));
-        Card { tone: card.tone.filter(|_| bubble.is_some()), is_bystander, bubble, width: 116, ..card }
+        Card { tone: card.tone.filter(|_| bubble.is_some()), bubble, width: 116, ..card }
     });
     let mut picture = Picture::new(shards.into_iter().chain(clients).chain([master]).collect());
     let axis = Block::Figure(picture.add_figure(Figure::Intervals(time_axis::chart(world))));
@@ -72,7 +70,8 @@ fn shard_card(world: &World, me: NodeId) -> Card {
     let versions = shard.versions.iter().rev().map(|version| row(version.at, version.euros));
     let rows = pending.chain(versions).chain(std::iter::repeat(Row::default())).take(ROWS);
     let mut parts: Vec<Part> = rows.map(Part::Row).collect();
-    parts.insert(0, Part::Note(locks(world, &shard.entries)));
+    let note = world.node(me).state.map(|_| locks(world, &shard.entries));
+    parts.insert(0, Part::Note(note.unwrap_or_default()));
     let writes = || shard.entries.iter().filter_map(|entry| entry.stage.write());
     let status = match writes().map(|write| write.coordinator == me).max() {
         Some(true) => t!("coordinator"),

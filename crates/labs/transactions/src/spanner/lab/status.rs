@@ -4,7 +4,8 @@ use super::live::{World, open_transaction};
 use super::scenes::{A, B};
 use super::time_axis::reading_at;
 use crate::availability::{
-    available, can_talk, change, delayed, impaired, later, obstacle, outage, recovering, side_notes,
+    are_separated, available, can_talk, change, delayed, explanation, impaired, later, network_fault,
+    outages, recovering, side_notes,
 };
 use crate::spanner::{CLIENTS, Entry, Kind, RESEND, SHARDS, Stage, TIME_MASTER, account, other_shard, param};
 use netsplit_kit::forecast::eventually;
@@ -23,7 +24,7 @@ pub fn status(world: &World) -> Status {
         outlook = Outlook::new(CLIENTS, |_| false);
         Status::new(
             Blocked,
-            t!("Deadlock."),
+            if is_a_writer_waiting(world) { t!("Deadlock.") } else { t!("Heading for a deadlock.") },
             t!("Each transaction needs a lock that the other won't release."),
         )
     } else {
@@ -75,14 +76,17 @@ fn will_deadlock(world: &World) -> bool {
     let open =
         |world: &World| CLIENTS.map(|client| open_transaction(world, client).map(|open| open.txn.born));
     let (now, horizon) = (open(world), 7 * RESEND + usual_duration(world));
-    let waits = |entry: &Entry| matches!(entry.stage, Stage::WantsWriteLock(_));
     if world.config.wound_wait || now.contains(&None) || !CLIENTS.iter().all(|it| reaches_shards(world, *it))
     {
         return false;
     }
     let mut future = world.future();
     !eventually(&mut future, horizon, |future| open(&future.live_context()) != now)
-        && SHARDS.iter().any(|shard| entries(&future.live_context(), *shard).any(waits))
+        && is_a_writer_waiting(&future.live_context())
+}
+
+fn is_a_writer_waiting(world: &World) -> bool {
+    SHARDS.iter().any(|shard| entries(world, *shard).any(|it| matches!(it.stage, Stage::WantsWriteLock(_))))
 }
 
 fn reason(world: &World, outlook: &Outlook) -> String {
@@ -95,9 +99,13 @@ fn reason(world: &World, outlook: &Outlook) -> String {
         );
     }
     if world.are_connected(A, B) {
-        return obstacle(world, &outlook.unserved, &SHARDS);
+        return explanation(world, &network_fault(world, outlook, &SHARDS), "");
     }
-    let fault = outage(world, &SHARDS).unwrap_or_else(|| t!("The shards are separated.").to_owned());
+    let fault = if are_separated(world, A, B) {
+        t!("The shards are separated.").to_owned()
+    } else {
+        network_fault(world, outlook, &SHARDS)
+    };
     let is_prepared =
         |shard: &NodeId| entries(world, *shard).any(|it| matches!(it.stage, Stage::Prepared(..)));
     let consequence = match world.running(Kind::Shard).find(is_prepared) {
@@ -109,7 +117,7 @@ fn reason(world: &World, outlook: &Outlook) -> String {
         ),
         None => t!("Two-phase commit needs both shards.").to_owned(),
     };
-    format!("{fault} {consequence}")
+    explanation(world, &fault, &consequence)
 }
 
 /// Describes a system in which every running client will be served.
@@ -125,6 +133,7 @@ fn serving(world: &World) -> Status {
         recovering(world, &t!("{client}'s unfinished transaction keeps its locks until a timeout.", client))
     };
     growing_uncertainty(world)
+        .or_else(|| future_timestamp(world))
         .or_else(|| abandoned.map(recovery))
         .or_else(|| delayed(world, usual_duration(world), &|client| world.monitors.open_since(client)))
         .unwrap_or_else(|| available(world, &guarantee(world)))
@@ -136,15 +145,32 @@ fn growing_uncertainty(world: &World) -> Option<Status> {
     if can_poll(world) || !config.commit_wait || !config.uncertainty || config.drift_bound == 0 {
         return None;
     }
-    let fault = outage(world, &[CLIENTS[0], CLIENTS[1], TIME_MASTER]).unwrap_or_default();
+    let cut = if world.is_up(TIME_MASTER) { t!("The time master is cut off.") } else { "" };
+    let fault = format!("{} {cut}", outages(world));
     let why = t!(
-        "Without time polls, ε and the commit wait (now {wait} ms) keep growing.",
+        "Without polls, ε and the commit wait (about {wait} ms) keep growing.",
         wait = 2 * epsilon_ms(world)
     );
-    let mut status = Status::new(Partial, t!("Available, but slowing."), format!("{fault} {why}"));
+    let mut status = Status::new(Partial, t!("Available, but slowing."), format!("{} {why}", fault.trim()));
     status.evidence = t!("Between polls, ε grows by {drift} µs per second.", drift = config.drift_bound);
     find_remedy(world, [TIME_MASTER], &can_poll).add_to(&mut status);
     Some(status)
+}
+
+/// A clock that is far outside its bound can leave a shard with a timestamp that every later commit must wait out.
+fn future_timestamp(world: &World) -> Option<Status> {
+    let is_ahead = |shard: NodeId| {
+        let now = reading_at(world, shard, world.now);
+        world.node(shard).disk.shard.s_max > now.latest + usual_duration(world) as i64
+    };
+    let shard = world.title(
+        SHARDS
+            .into_iter()
+            .find(|shard| world.config.commit_wait && world.config.uncertainty && is_ahead(*shard))?,
+    );
+    let why =
+        t!("{shard} has seen a timestamp far ahead of its clock, and its commits must wait that out.", shard);
+    Some(Status::new(Partial, t!("Slow."), explanation(world, "", &why)))
 }
 
 fn guarantee(world: &World) -> String {

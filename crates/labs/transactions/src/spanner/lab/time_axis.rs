@@ -9,7 +9,11 @@ use netsplit_sim::{ClockDial, IntervalBar, IntervalChart, Micros, NodeId, Tone};
 use netsplit_text::t;
 
 pub fn chart(world: &World) -> IntervalChart {
-    let wait = world.monitors.wait.filter(|observed| world.node(observed.shard).state.is_some());
+    // A wait that a crash or a pause has interrupted ends far beyond the axis.
+    let fits = |ObservedWait { wait, .. }: &ObservedWait| {
+        wait.last.earliest - wait.s <= 2 * world.config.epsilon as i64
+    };
+    let wait = world.monitors.wait.filter(|it| world.node(it.shard).state.is_some() && fits(it));
     wait.map_or_else(|| clocks(world), |observed| commit_wait(world, observed))
 }
 
