@@ -17,14 +17,12 @@ pub type World<'a> = PictureContext<'a, Node>;
 const ROWS: usize = 2;
 
 pub fn picture(world: &World) -> Picture {
-    let is_bystander = SHARDS.iter().any(|shard| is_waiting(world, *shard));
     let master = world.card(TIME_MASTER);
-    let master =
-        Card { icon: Icon::Clock, status: String::new(), tone: None, is_bystander, width: 116, ..master };
+    let master = Card { icon: Icon::Clock, status: String::new(), tone: None, width: 116, ..master };
     let shards = SHARDS.map(|shard| shard_card(world, shard));
     let clients = CLIENTS.map(|client| {
         let (card, bubble) = (world.card(client), bubble(world, client));
-        Card { tone: card.tone.filter(|_| bubble.is_some()), is_bystander, bubble, width: 116, ..card }
+        Card { tone: card.tone.filter(|_| bubble.is_some()), bubble, width: 116, ..card }
     });
     let mut picture = Picture::new(shards.into_iter().chain(clients).chain([master]).collect());
     let axis = Block::Figure(picture.add_figure(Figure::Intervals(time_axis::chart(world))));
@@ -32,26 +30,18 @@ pub fn picture(world: &World) -> Picture {
     // A line of bare cards could wrap.
     let [alice, a, b] = [CLIENTS[0], SHARDS[0], SHARDS[1]].map(|node| Block::column([node]));
     let corner = Block::column([Block::row([CLIENTS[1]]), TIME_MASTER.into()]).tight();
-    let chain = Block::row([alice.clone(), a.clone(), b.clone()]);
     let square = Block::column([Block::row([alice, a]), Block::row([corner, b])]);
-    picture.arrangements = vec![
-        Block::column([
-            Block::row([Block::row([CLIENTS[1]]), axis.clone(), TIME_MASTER.into()]).tight(),
-            chain,
-        ])
-        .tight(),
-        Block::column([axis.clone(), square.clone()]).tight(),
-        Block::row([square, axis]).tight(),
-    ];
+    picture.arrangements =
+        vec![Block::column([axis.clone(), square.clone()]).tight(), Block::row([square, axis]).tight()];
     picture
 }
 
-/// Adds arrows from each committing client to its coordinator, and from there to the participant.
+/// Links each committing client to its coordinator, and the coordinator to the participant.
 fn add_commit_paths(picture: &mut Picture, world: &World) {
-    for shard in SHARDS {
+    for shard in SHARDS.into_iter().filter(|shard| world.node(*shard).state.is_some()) {
         for entry in &world.node(shard).disk.shard.entries {
             if let Some(write) = entry.stage.write() {
-                picture.add_arrow(
+                picture.add_link(
                     if write.coordinator == shard { entry.txn.client } else { write.coordinator },
                     shard,
                 );
@@ -61,7 +51,9 @@ fn add_commit_paths(picture: &mut Picture, world: &World) {
 }
 
 fn is_waiting(world: &World, shard: NodeId) -> bool {
-    world.node(shard).disk.shard.entries.iter().any(|entry| matches!(entry.stage, Stage::CommitWait(..)))
+    let node = world.node(shard);
+    node.state.is_some()
+        && node.disk.shard.entries.iter().any(|entry| matches!(entry.stage, Stage::CommitWait(..)))
 }
 
 fn shard_card(world: &World, me: NodeId) -> Card {
@@ -78,7 +70,8 @@ fn shard_card(world: &World, me: NodeId) -> Card {
     let versions = shard.versions.iter().rev().map(|version| row(version.at, version.euros));
     let rows = pending.chain(versions).chain(std::iter::repeat(Row::default())).take(ROWS);
     let mut parts: Vec<Part> = rows.map(Part::Row).collect();
-    parts.insert(0, Part::Note(locks(world, &shard.entries)));
+    let note = world.node(me).state.map(|_| locks(world, &shard.entries));
+    parts.insert(0, Part::Note(note.unwrap_or_default()));
     let writes = || shard.entries.iter().filter_map(|entry| entry.stage.write());
     let status = match writes().map(|write| write.coordinator == me).max() {
         Some(true) => t!("coordinator"),
@@ -115,6 +108,7 @@ fn bubble(world: &World, client: NodeId) -> Option<Bubble> {
             _ if SHARDS.iter().any(|shard| world.node(*shard).disk.shard.entries.iter().any(is_blocked)) => {
                 t!("Waiting for a lock").to_owned()
             }
+            _ if running.is_overdue => t!("Waiting for {node}", node = world.title(running.awaited())),
             Job::Transfer { from, amount } => {
                 let to = SHARDS[usize::from(from == SHARDS[0])];
                 t!(
