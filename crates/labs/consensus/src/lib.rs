@@ -3,6 +3,8 @@
 mod committed;
 pub mod flp;
 pub mod generals;
+mod log_service;
+mod log_status;
 pub mod multi_paxos;
 pub mod paxos;
 pub mod pbft;

@@ -1,13 +1,15 @@
 //! Tests for the scenes of the Multi-Paxos lab.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::leaders::case;
 use crate::replay::{replay_until, scripted};
 use netsplit_test_support::runs::{Played, lab, play, played};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("multi-paxos"), id)

@@ -2,6 +2,7 @@
 
 mod judge;
 mod leaders;
+mod status;
 
 use crate::consensus::lost_at_ms;
 use crate::every::TestPlan;
@@ -10,7 +11,8 @@ use crate::verdicts::case;
 use netsplit_sim::Outcome;
 use netsplit_test_support::runs::{Played, lab, played, told_in_file};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("zab"), id)

@@ -1,6 +1,7 @@
 //! Tests for the lab on ZooKeeper's recipes: the published wake-up counts, the scenes, and outages of the service.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::replay::{broken, replay_file, typed};
@@ -8,7 +9,8 @@ use netsplit_kit::script::{cut, heal, kill, restart, run_command};
 use netsplit_sim::{Input, NodeId};
 use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 const C1: NodeId = NodeId(0);
 const C2: NodeId = NodeId(1);

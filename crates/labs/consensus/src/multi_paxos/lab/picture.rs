@@ -3,11 +3,10 @@
 
 use super::view::last_slot;
 use crate::multi_paxos::server::Role;
-use crate::multi_paxos::{Disk, Entry, Kind, Message, MultiPaxos, Server};
+use crate::multi_paxos::{Disk, Kind, Message, MultiPaxos, Server};
 use netsplit_kit::client;
 use netsplit_sim::{
-    Block, Card, Cell, CellState, Figure, Log, NodeId, Note, Part, PayloadContent, Picture, PictureContext,
-    Tone,
+    Block, Card, Cell, CellState, Figure, Log, NodeId, Part, PayloadContent, Picture, PictureContext,
 };
 use netsplit_text::t;
 
@@ -17,7 +16,7 @@ type World<'a> = PictureContext<'a, MultiPaxos>;
 const AMBER: u64 = 2;
 const GREEN: u64 = 4;
 
-fn server<'a>(world: &World<'a>, node: NodeId) -> Option<&'a Server> {
+pub fn server<'a>(world: &World<'a>, node: NodeId) -> Option<&'a Server> {
     match world.node(node).state {
         Some(MultiPaxos::Server(server)) => Some(server),
         _ => None,
@@ -41,22 +40,20 @@ pub fn picture(world: &World) -> Picture {
     let card = |node| if is_server(&node) { server_card(world, node) } else { client::card(world, node) };
     let mut picture = Picture::new(world.ids().map(card).collect());
     let (servers, clients): (Vec<NodeId>, Vec<NodeId>) = world.ids().partition(is_server);
-    let remark = Block::Figure(picture.add_figure(Figure::Note(remark(world))));
     // A column of bare cards could be wrapped, and then the slots would no longer line up.
     let aligned = Block::column(servers.iter().map(|node| Block::row([*node])));
     let axis = Block::Figure(picture.add_figure(Figure::LogAxis { name: t!("slot").to_owned(), first: 1 }));
-    let numbered = |cards: Block| Block::column([axis.clone(), cards, remark.clone()]).tight();
-    let logs = |cards: Block| Block::column([cards, remark.clone()]).tight();
+    let numbered = |cards: Block| Block::column([axis.clone(), cards]).tight();
     let (beside, above) = (Block::column(clients.clone()).tight(), Block::row(clients.clone()).tight());
     picture.arrangements = vec![
         Block::row([beside.clone(), numbered(aligned.clone())]),
         // The clients' lines would cross an axis at the top.
-        Block::column([above.clone(), logs(Block::column([aligned.clone(), axis.clone()]).tight())]),
+        Block::column([above.clone(), Block::column([aligned.clone(), axis.clone()]).tight()]),
         Block::row([beside.clone(), numbered(aligned.tight())]),
-        Block::column([above.clone(), logs(Block::column(servers.clone()).tight())]).tight(),
+        Block::column([above.clone(), Block::column(servers.clone()).tight()]).tight(),
     ];
     if is_crowded(world) {
-        let crowd = logs(Block::row(servers.clone()).tight());
+        let crowd = Block::row(servers.clone()).tight();
         picture.arrangements = vec![Block::row([beside, crowd.clone()]), Block::column([above, crowd])];
     }
     for node in clients {
@@ -67,33 +64,7 @@ pub fn picture(world: &World) -> Picture {
         }
     }
     picture.has_curved_links = true;
-    // Once the members can change, one count can't say whether a side has a majority.
-    let has_all = |server: &Server| server.members.at(u64::MAX).count() == world.config.servers;
-    let is_fixed =
-        world.config.spares == 0 && servers.iter().filter_map(|node| server(world, *node)).all(has_all);
-    picture.voters = is_fixed.then(|| servers.into_iter().collect());
     picture
-}
-
-/// Says what the newest proposer is waiting for.
-fn remark(world: &World) -> Note {
-    let Some(Server { me, role: Role::Leader(leader), members, .. }) = proposer(world) else {
-        return Note::new(t!("no leader"));
-    };
-    let disk = world.node(*me).disk;
-    let slot = disk.first_unknown_slot();
-    if !leader.leads {
-        let members = members.at(slot);
-        let (count, all) = (leader.promises.among(members).count(), members.count());
-        let text = t!("Phase 1, once for all slots: {count} of {all} promised", count, all);
-        return Note::toned(text, Tone::Candidate);
-    }
-    match disk.beyond.iter().next() {
-        Some((later, _)) if world.config.in_order => {
-            Note::toned(t!("Slot {later} is chosen, but slot {slot} is still open", later, slot), Tone::Bad)
-        }
-        _ => Note::new(t!("Phase 2: the leader proposes a command per slot")),
-    }
 }
 
 fn server_card(world: &World, node: NodeId) -> Card {
@@ -154,17 +125,17 @@ fn slot_cell(disk: &Disk, slot: u64, is_executed: bool) -> Cell {
         hue,
         state: if hue.is_some() { CellState::Solid } else { CellState::Pending },
         details: format!("{}: {word}", t!("slot {slot}", slot)),
-        ..cell(entry, slot)
+        text: entry.command.to_string(),
+        index: Some(slot),
+        ..Cell::default()
     }
-}
-
-fn cell(entry: &Entry, slot: u64) -> Cell {
-    Cell { text: entry.command.to_string(), index: Some(slot), ..Cell::default() }
 }
 
 pub fn payload(message: &Message) -> PayloadContent {
     match message {
-        Message::Accept { slot, entry } => PayloadContent::Cells(vec![cell(entry, *slot)]),
+        Message::Accept { slot, entry } => {
+            PayloadContent::Text(t!("Accept {command} in slot {slot}", command = entry.command, slot))
+        }
         Message::Accepted { slot, .. } => PayloadContent::Text(t!("Accepted slot {slot}", slot)),
         Message::Decision { slot, entries } if entries.len() == 1 => {
             PayloadContent::Text(t!("Slot {slot} is chosen", slot))

@@ -3,12 +3,12 @@
 use super::commands::COMMANDS;
 use super::messages::accepted;
 use super::picture::{payload, picture};
+use crate::log_service;
 use crate::multi_paxos::server::Role;
 use crate::multi_paxos::{Config, Disk, Entry, Kind, Message, Monitors, MultiPaxos, Server, Timer};
 use netsplit_kit::ballot::number;
-use netsplit_kit::client;
 use netsplit_sim::{
-    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, LogCell, LogGridRow, LogIndexMarker,
+    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, Live, LogCell, LogGridRow, LogIndexMarker,
     NetworkConfig, NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext,
     ProtocolView, Tone, Value, label,
 };
@@ -18,6 +18,7 @@ use netsplit_text::{msg, t};
 const COLUMNS: u64 = 60;
 
 impl ProtocolView for MultiPaxos {
+    const LIVE: Live<Self> = super::live::LIVE;
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -65,7 +66,7 @@ impl ProtocolView for MultiPaxos {
     }
 
     fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
-        Some(client::title(node.me, node.config.total_servers()))
+        log_service::title(node.me, node.config.total_servers())
     }
 
     fn picture(world: &PictureContext<Self>) -> Option<Picture> {

@@ -1,12 +1,12 @@
-//! Zab's picture: the ensemble in one box, which names the current phase, and the clients that are connected
+//! Zab's picture: the ensemble in one box, and the clients that are connected
 //! to its servers. Every transaction in a history shows its zxid, in a colour for its epoch.
 
 use crate::zab::{Kind, LeaderState, Message, Phase, Server, Step, Transaction, Zab, zxid};
 use netsplit_kit::client;
 use netsplit_kit::quorum::majority;
 use netsplit_sim::{
-    Block, Card, Cell, CellState, Figure, Group, Log, Message as _, NodeId, Note, Part, PayloadContent,
-    Picture, PictureContext, Row, Tone,
+    Block, Card, Cell, CellState, Group, Log, Message as _, NodeId, Part, PayloadContent, Picture,
+    PictureContext, Row, Tone,
 };
 use netsplit_text::t;
 
@@ -28,15 +28,11 @@ pub fn picture(world: &World) -> Picture {
     let group = picture.add_group(Group::new(t!("ZooKeeper ensemble")));
     // The last server wins the first election.
     let top = Block::row(servers.pop());
-    let remark = Block::Figure(picture.add_figure(Figure::Note(remark(world))));
-    let ensemble = |cards: Block| Block::column([remark.clone(), cards]).tight().in_group(group);
-    // An empty note lengthens the wires, so that a message doesn't cover the head of its arrow.
-    let gap = Block::Figure(picture.add_figure(Figure::Note(Note::default())));
-    let wide = ensemble(Block::row([top.clone(), gap, Block::column(servers.clone()).tight()]));
-    let tall = ensemble(Block::column([top, Block::row(servers).tight()]));
+    let wide = Block::column([top.clone(), Block::row(servers.clone())]).in_group(group);
+    let tall = Block::column([top, Block::row(servers).tight()]).in_group(group);
     let (beside, below) = (Block::column(clients.clone()).tight(), Block::row(clients));
     picture.arrangements = vec![
-        Block::row([wide, beside.clone()]),
+        Block::column([wide, below.clone()]),
         Block::column([tall.clone(), below.clone()]),
         Block::column([tall.clone(), below.tight()]).tight(),
         Block::row([beside, tall]),
@@ -52,35 +48,6 @@ pub fn picture(world: &World) -> Picture {
         }
     }
     picture
-}
-
-/// Names the phase that the newest leader has reached, and says what it is doing.
-fn remark(world: &World) -> Note {
-    let leaders = world.ids().filter_map(|node| match &server(world, node)?.phase {
-        Phase::Leading(leader) => Some((leader.step, server(world, node)?)),
-        _ => None,
-    });
-    let newest = leaders.max_by_key(|(step, server)| (*step, world.node(server.me).disk.last_zxid()));
-    let (text, tone) = match newest {
-        Some((Step::Discovery, _)) => {
-            (t!("Discovery: the leader proposes a new epoch").to_owned(), Tone::Candidate)
-        }
-        Some((Step::Synchronization, _)) => {
-            (t!("Synchronization: the followers copy the leader's history").to_owned(), Tone::Candidate)
-        }
-        Some((Step::Broadcast, server)) => {
-            let disk = world.node(server.me).disk;
-            match (disk.history.last_index(), disk.last_zxid()) {
-                (0, _) => (t!("Broadcast: the leader waits for a write").to_owned(), Tone::Lead),
-                (last, zxid) if last > server.delivered => {
-                    (t!("Broadcast: the leader proposes zxid {zxid}", zxid), Tone::Lead)
-                }
-                (_, zxid) => (t!("Broadcast: a quorum has zxid {zxid}, so it's committed", zxid), Tone::Good),
-            }
-        }
-        Some((Step::Lost, _)) | None => (t!("Election: there is no leader").to_owned(), Tone::Bad),
-    };
-    Note::toned(text, tone)
 }
 
 fn server_card(world: &World, node: NodeId) -> Card {
@@ -134,6 +101,10 @@ fn quorum(world: &World, server: &Server, leader: &LeaderState) -> Part {
             (backups.filter(|backup| backup.accepted.is_some()).count(), t!("in sync").to_owned())
         }
         Step::Broadcast if last == 0 => return Part::Row(Row::default()),
+        // Old ACKs would suggest a quorum that the leader might no longer have.
+        Step::Broadcast if last == server.delivered => {
+            return Part::Row(Row::new(t!("committed"), disk.last_zxid().to_string()));
+        }
         Step::Broadcast => {
             (backups.filter(|backup| backup.accepted >= Some(last)).count(), t!("ACKs").to_owned())
         }

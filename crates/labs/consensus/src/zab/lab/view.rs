@@ -3,13 +3,13 @@
 use super::commands::COMMANDS;
 use super::messages::epoch;
 use super::picture::{payload, picture};
+use crate::log_service;
 use crate::zab::{
     Config, Disk, History, Kind, LeaderState, Message, Monitors, Phase, Server, Step, Timer, Transaction,
     Zab, zxid,
 };
-use netsplit_kit::client;
 use netsplit_sim::{
-    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, LogCell, LogGridRow, LogIndexMarker,
+    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, Live, LogCell, LogGridRow, LogIndexMarker,
     NetworkConfig, NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext,
     ProtocolView, Tone, Value, label,
 };
@@ -19,6 +19,7 @@ use netsplit_text::{msg, t, tr};
 const COLUMNS: u64 = 60;
 
 impl ProtocolView for Zab {
+    const LIVE: Live<Self> = super::live::LIVE;
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
 
     fn timer_name(timer: Timer) -> &'static str {
@@ -77,7 +78,7 @@ impl ProtocolView for Zab {
     }
 
     fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
-        Some(client::title(node.me, node.config.servers))
+        log_service::title(node.me, node.config.servers)
     }
 
     fn picture(world: &PictureContext<Self>) -> Option<Picture> {

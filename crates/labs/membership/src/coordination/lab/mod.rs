@@ -3,10 +3,13 @@
 mod challenges;
 mod experiments;
 mod fault_model;
+mod forecast;
 mod glossary;
+mod live;
 mod messages;
 mod picture;
 mod scenes;
+mod status;
 mod variants;
 mod view;
 

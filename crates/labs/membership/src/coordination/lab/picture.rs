@@ -5,7 +5,7 @@
 use crate::coordination::configuration::address;
 use crate::coordination::{Answer, Body, Call, Message, Node, Path, Phase, Recipe, Tree, Znode};
 use netsplit_sim::{
-    Axis, Block, Card, CardForm, CardId, Countdown, Figure, Group, Icon, LabelledArrow, Link, NodeId, Note,
+    Axis, Block, Card, CardForm, CardId, Countdown, Figure, Group, Health, Icon, LabelledArrow, NodeId, Note,
     Part, Payload, PayloadContent, Picture, PictureContext, Spacing, Tone,
 };
 use netsplit_text::t;
@@ -33,7 +33,7 @@ pub fn picture(world: &World) -> Picture {
         if let Some((path, znode)) = here.first() {
             picture.add_link(config.service(), place);
             if let Some((owner, _)) = znode.creator.filter(|_| *path != Path::Ready) {
-                picture.links.push(Link { hue: Some(u64::from(owner.0) + 1), ..Link::new(place, owner) });
+                picture.add_link(place, owner);
             }
         }
     }
@@ -80,7 +80,7 @@ fn path_of(call: Call) -> Option<Path> {
     }
 }
 
-fn tree<'a>(world: &World<'a>) -> &'a Tree {
+pub fn tree<'a>(world: &World<'a>) -> &'a Tree {
     &world.node(world.config.service()).disk.tree
 }
 
@@ -146,7 +146,7 @@ fn znode_card(world: &World, znodes: &[&(Path, Znode)]) -> Card {
     let is_lowest = tree(world).znodes.iter().next().is_some_and(|(lowest, _)| lowest == path);
     let owner = znode.creator.map(|(client, id)| session_note(world, client, id)).unwrap_or_default();
     let parts = vec![value(path.to_string()), Part::Note(Note::new(kind)), Part::Note(owner)];
-    sheet(Some(if is_lowest { Tone::Good } else { Tone::Lead }), parts)
+    sheet(Some(if is_lowest { Tone::Good } else { Tone::Candidate }), parts)
 }
 
 fn session_note(world: &World, client: NodeId, id: u64) -> Note {
@@ -176,7 +176,8 @@ fn client_card(world: &World, me: NodeId) -> Card {
     let session = tree(world).sessions.iter().rfind(|(_, session)| session.client == me);
     let id = client.map(|client| client.session).or(session.map(|(id, _)| *id));
     let session_note = id.map_or_else(|| Note::new(t!("no session")), |id| session_note(world, me, id));
-    let timeout = session.map(|(_, session)| Countdown {
+    let is_timed = world.nodes[world.config.service().index()].health == Health::Up;
+    let timeout = session.filter(|_| is_timed).map(|(_, session)| Countdown {
         due: world.true_time(world.config.service(), session.deadline),
         whole: world.config.timeout,
     });

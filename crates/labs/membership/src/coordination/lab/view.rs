@@ -5,12 +5,13 @@ use crate::coordination::configuration::address;
 use crate::coordination::{Command, Config, Kind, Message, Node, Phase, Recipe, Timer};
 use netsplit_sim::{
     ArgumentKind, ArgumentSpec, CommandCall, CommandError, CommandIssuer, CommandParser, CommandSpec, Glyph,
-    GlyphShape, MS, NetworkConfig, NodeContext, NodeId, NodeView, Payload, Picture, PictureContext,
+    GlyphShape, Live, MS, NetworkConfig, NodeContext, NodeId, NodeView, Payload, Picture, PictureContext,
     ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
 impl ProtocolView for Node {
+    const LIVE: Live<Self> = super::live::LIVE;
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = &[
         (
             CommandSpec {

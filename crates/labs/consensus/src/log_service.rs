@@ -1,0 +1,136 @@
+//! What the labs on Multi-Paxos and Zab have in common: a leader, a majority, and clients that keep writing.
+
+use netsplit_kit::client::{self, Client, ClientBehaviour};
+use netsplit_kit::quorum::Tally;
+use netsplit_kit::script::run_command;
+use netsplit_kit::store_picture::person;
+use netsplit_sim::{
+    Health, Input, Live, LiveContext, MS, Micros, NodeId, ProtocolView, Resizing, Split, Status, Work,
+};
+use netsplit_text::t;
+
+/// The facts and words that a replicated log supplies.
+pub trait LogService: ProtocolView + ClientBehaviour {
+    fn as_client(&self) -> Option<&Client<Self>>;
+    /// Whether this node regards itself as an established leader.
+    fn leads(&self) -> bool;
+    /// Returns the highest proposal number or epoch that a server has promised.
+    fn promised(disk: &Self::Disk) -> u64;
+    fn election_timeout(config: &Self::Config) -> Micros;
+    /// Returns the servers among which a write needs a majority.
+    fn members(world: &LiveContext<Self>) -> Tally;
+    /// Whether even a well-connected majority might fail to serve its clients.
+    fn needs_forecast(world: &LiveContext<Self>) -> bool;
+    /// Says that `leader` can reach `count` of `all` members.
+    fn describe_leader(world: &LiveContext<Self>, leader: NodeId, count: u64, all: u64) -> String;
+    /// Says what clients notice when some links are slower than the others.
+    fn describe_slow_links(_config: &Self::Config) -> &'static str {
+        t!("Some links have unusual delays.")
+    }
+    /// Says how far the servers in `majority` have got in replacing the leader.
+    fn failover(world: &LiveContext<Self>, majority: Tally) -> Status;
+}
+
+/// Returns everything except the status, to which each lab adds its own cases.
+pub const fn live<P: LogService>() -> Live<P> {
+    Live {
+        work: |world| Some(write(world, idle_client(world).or_else(|| clients(world).next())?)),
+        // A write takes up to six message delays, so each one is over before the next begins.
+        work_interval: |world| Some((10 * world.network.config.delay_max).max(200 * MS)),
+        ongoing_work,
+        times_each_request: true,
+        splits,
+        resizing: |_| Some(Resizing::by_new_run("servers")),
+        ..Live::NONE
+    }
+}
+
+/// Returns `Server 1` or `Ann`. The clients come after the `servers`.
+pub fn title(node: NodeId, servers: u64) -> Option<String> {
+    node.index().checked_sub(servers as usize).map_or_else(|| Some(client::title(node, servers)), person)
+}
+
+pub fn servers<P: LogService>(world: &LiveContext<P>) -> Tally {
+    Tally::first(P::workload(world.config).servers)
+}
+
+pub fn all_clients<P: LogService>(world: &LiveContext<P>) -> impl Iterator<Item = NodeId> {
+    world.ids().skip(servers(world).count() as usize)
+}
+
+/// Returns the clients that are running.
+pub fn clients<P: LogService>(world: &LiveContext<P>) -> impl Iterator<Item = NodeId> {
+    all_clients(world).filter(|client| world.is_up(*client))
+}
+
+/// Returns the `members` that `node` can exchange messages with, and that can write to their disks.
+pub fn reached_by<P: LogService>(world: &LiveContext<P>, node: NodeId, members: Tally) -> Tally {
+    let reached =
+        members.iter().filter(|other| world.are_connected(node, *other) && !world.is_disk_stalled(*other));
+    reached.fold(Tally::default(), Tally::with)
+}
+
+/// Returns the running leader with the highest number among `those`.
+pub fn newest_leader<P: LogService>(world: &LiveContext<P>, those: Tally) -> Option<NodeId> {
+    let leaders =
+        those.iter().filter(|node| world.is_up(*node) && world.node(*node).state.is_some_and(P::leads));
+    leaders.max_by_key(|node| P::promised(world.node(*node).disk))
+}
+
+/// Returns how long a client has been waiting for a reply, in µs, or `None` if it is idle.
+pub fn waiting_time<P: LogService>(world: &LiveContext<P>, client: NodeId) -> Option<Micros> {
+    world.node(client).state?.as_client()?.requests.outstanding()?;
+    Some(world.now.saturating_sub(world.latest_operation(client)?.invoked))
+}
+
+fn idle_client<P: LogService>(world: &LiveContext<P>) -> Option<NodeId> {
+    world.next_in_turn(clients(world).filter(|client| waiting_time(world, *client).is_none()))
+}
+
+pub fn write<P: LogService>(world: &LiveContext<P>, client: NodeId) -> Work {
+    let value = (world.commands_given + 1).to_string();
+    let mut arguments = vec![("key", "x"), ("value", value.as_str())];
+    arguments.extend(substitute_server(world, client).map(|server| ("to", world.name(server))));
+    Work { input: run_command(client, "write", &arguments), label: t!("Write x←{value}", value) }
+}
+
+/// Steers an idle client past crashed servers, which would refuse a real client's connection.
+fn substitute_server<P: LogService>(world: &LiveContext<P>, client: NodeId) -> Option<NodeId> {
+    let (client, members) = (world.node(client).state?.as_client()?, P::members(world));
+    let has_crashed = |server: NodeId| world.nodes[server.index()].health == Health::Crashed;
+    let is_needed = client.requests.outstanding().is_none()
+        && P::prefers(client).map_or_else(|| members.iter().any(has_crashed), has_crashed);
+    members.iter().find(|server| is_needed && !has_crashed(*server))
+}
+
+fn ongoing_work<P: LogService>(world: &LiveContext<P>) -> Vec<Input> {
+    // One waiting client is enough to show an outage. The others stay free to show its end without a timeout.
+    let is_shown = newest_leader(world, servers(world)).is_none()
+        && clients(world).any(|client| waiting_time(world, client).is_some());
+    let client = idle_client(world).filter(|_| P::workload(world.config).rate == 0 && !is_shown);
+    client.map(|client| write(world, client).input).into_iter().collect()
+}
+
+fn splits<P: LogService>(world: &LiveContext<P>) -> Vec<Split> {
+    let members: Vec<NodeId> = P::members(world).iter().collect();
+    if members.len() < 3 {
+        return members.iter().map(|member| world.isolation_of(*member)).collect();
+    }
+    let size = (members.len() - 1) / 2;
+    let (first, last) = (&members[..size], &members[members.len() - size..]);
+    let with = |servers: &[NodeId], client: Option<NodeId>| [servers, client.as_slice()].concat();
+    let Some(leader) = newest_leader(world, P::members(world)) else {
+        return vec![Split::new(t!("Cut off a minority and a client"), with(first, clients(world).next()))];
+    };
+    let (near, far) = if first.contains(&leader) {
+        (with(first, clients(world).next()), last)
+    } else {
+        let neighbours = members.windows(size).rfind(|some| some.contains(&leader)).unwrap_or(last);
+        (with(neighbours, clients(world).last()), first)
+    };
+    vec![
+        Split::new(t!("Leave the leader in the minority"), near),
+        Split::new(t!("Isolate the leader"), [leader]),
+        Split::new(t!("Cut off a minority of followers"), far.to_vec()),
+    ]
+}

@@ -1,0 +1,29 @@
+//! The writes that keep Multi-Paxos busy, and the reconfigurations that resize it.
+
+use super::status::status;
+use crate::log_service::{live, servers};
+use crate::log_status::Cluster;
+use crate::multi_paxos::MultiPaxos;
+use netsplit_kit::quorum::Tally;
+use netsplit_kit::script::run_command;
+use netsplit_sim::{Live, LiveContext, Resizing};
+
+pub const LIVE: Live<MultiPaxos> =
+    Live { status: |world| Some(status(world)), resizing: |world| Some(resizing(world)), ..live() };
+
+/// Only a spare can join a running cluster, because the number of nodes in a run is fixed.
+fn resizing(world: &LiveContext<MultiPaxos>) -> Resizing {
+    let Cluster { members, leader, .. } = Cluster::of(world);
+    let change_to = |members: Tally| {
+        let names: Vec<&str> = members.iter().map(|member| world.name(member)).collect();
+        Some(run_command(leader?, "reconfigure", &[("members", &names.join(","))]))
+    };
+    let spare = servers(world).except(members).iter().next();
+    let follower =
+        members.iter().filter(|member| Some(*member) != leader).max_by_key(|member| !world.is_up(*member));
+    Resizing {
+        setting: "servers",
+        join: spare.and_then(|spare| change_to(members.with(spare))),
+        leave: follower.and_then(|follower| change_to(members.without(follower))),
+    }
+}

@@ -1,0 +1,47 @@
+//! Tests the status of Multi-Paxos.
+
+use crate::status::{StatusTrial, after_scene, apply, ask_every_client, assert_status, work_for};
+use netsplit_consensus::multi_paxos::lab::{ABOUT, FACTORY};
+use netsplit_consensus::multi_paxos::{param, parameters::Preset};
+use netsplit_kit::script::{kill, run_command};
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
+use netsplit_sim::{MS, NodeId, Setting};
+
+const QUIET: Setting = param::rate.per_second(0);
+
+pub static TRIAL: StatusTrial = StatusTrial {
+    settings: &[
+        &[QUIET],
+        &[QUIET, param::servers.is(3), param::clients.is(3)],
+        &[QUIET, param::servers.is(3), param::spares.is(1), param::window.is(1)],
+        &[QUIET, param::servers.is(4), param::preset.is(Preset::WithGaps), param::fill.off()],
+        &[QUIET, param::servers.is(3), param::in_order.off(), param::stable.off()],
+    ],
+    gap: 900 * MS,
+    judge: |world| {
+        ask_every_client(world, |client| run_command(client, "read", &[("key", "y")]), 25_000 * MS)
+    },
+    states: &[Working, Recovering, Partial, Blocked],
+    can_depend_on_luck: |_| false,
+};
+
+#[test]
+fn the_status_stays_the_same_in_a_healthy_run_and_during_a_duel() {
+    for (scene, state, words) in [("hole", Working, "3 of 3"), ("one-link", Partial, "Duelling")] {
+        let mut world = after_scene(&FACTORY, &ABOUT, scene);
+        for _ in 0..100 {
+            work_for(&mut *world, 30 * MS);
+            assert_status(&*world, state, words);
+        }
+    }
+}
+
+#[test]
+fn only_the_current_members_count_towards_a_majority() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "members");
+    apply(&mut *world, &kill(NodeId(1)));
+    assert_status(&*world, Working, "3 of 3 acceptors. Server 2 isn't running.");
+    apply(&mut *world, &kill(NodeId(3)));
+    apply(&mut *world, &kill(NodeId(4)));
+    assert_status(&*world, Blocked, "Restart Server 4.");
+}

@@ -1,0 +1,47 @@
+//! Tests Zab's status.
+
+use crate::status::{StatusTrial, after_scene, apply, ask_every_client, assert_status, run_for};
+use netsplit_consensus::zab::lab::{ABOUT, FACTORY};
+use netsplit_consensus::zab::param;
+use netsplit_kit::script::{kill, run_command};
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
+use netsplit_sim::{MS, NodeId, Setting};
+
+const QUIET: Setting = param::rate.per_second(0);
+
+pub static TRIAL: StatusTrial = StatusTrial {
+    settings: &[
+        &[QUIET],
+        &[QUIET, param::servers.is(3), param::sync.on()],
+        &[QUIET, param::servers.is(4), param::clients.is(3)],
+        &[QUIET, param::servers.is(3), param::quorum.off(), param::newest.off()],
+    ],
+    gap: 900 * MS,
+    judge: |world| {
+        // A leader that commits on its own needs this long to step down.
+        run_for(world, 700 * MS);
+        let write = |client| run_command(client, "write", &[("key", "y"), ("value", "1")]);
+        ask_every_client(world, write, 20_000 * MS)
+    },
+    states: &[Working, Recovering, Partial, Blocked],
+    can_depend_on_luck: |_| false,
+};
+
+#[test]
+fn a_failover_names_the_phases_in_order() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "new-epoch");
+    apply(&mut *world, &kill(NodeId(2)));
+    for words in ["will elect", "Discovery", "Synchronization", "leads epoch 3 and can reach 2 of 3"] {
+        let is_said = (0..200).any(|_| {
+            run_for(&mut *world, 5 * MS);
+            world.status().is_some_and(|status| status.detail.contains(words))
+        });
+        assert!(is_said, "{words}");
+    }
+}
+
+#[test]
+fn a_slow_link_makes_reads_either_stale_or_slow() {
+    assert_status(&*after_scene(&FACTORY, &ABOUT, "past"), Working, "can be stale");
+    assert_status(&*after_scene(&FACTORY, &ABOUT, "sync"), Working, "wait for a sync");
+}
