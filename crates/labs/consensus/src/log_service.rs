@@ -126,7 +126,9 @@ fn splits<P: LogService>(world: &LiveContext<P>) -> Vec<Split> {
         (with(first, clients(world).next()), last)
     } else {
         let neighbours = members.windows(size).rfind(|some| some.contains(&leader)).unwrap_or(last);
-        (with(neighbours, clients(world).last()), first)
+        let is_last = last.contains(&leader);
+        let client = clients(world).take(if is_last { usize::MAX } else { 2 }).last();
+        (with(neighbours, client), first)
     };
     vec![
         Split::new(t!("Leave the leader in the minority"), near),

@@ -2,11 +2,11 @@
 //! regular takes a forecast.
 
 use crate::log_service::{LogService, all_clients, clients, newest_leader, reached_by, waiting_time, write};
-use netsplit_kit::forecast::served_clients;
+use netsplit_kit::forecast::{eventually, served_clients};
 use netsplit_kit::outlook::Outlook;
 use netsplit_kit::quorum::{Tally, majority};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
-use netsplit_sim::{Cut, LiveContext, MS, Margin, NodeId, NodeSet, SideNote, Status};
+use netsplit_sim::{Cut, LiveContext, MS, Margin, Micros, NodeId, NodeSet, SideNote, Status};
 use netsplit_text::{t, tn};
 
 /// A client tries servers at random, so it can take many timeouts to find one that serves it.
@@ -40,12 +40,18 @@ impl<'a, P: LogService> Cluster<'a, P> {
 
     pub fn status(&self) -> Status {
         let (world, outlook) = (self.world, self.outlook());
-        let status = match (outlook.state(), self.leader) {
+        let mut status = match (outlook.state(), self.leader) {
             (Blocked, _) => Status::new(Blocked, t!("Unavailable."), self.obstacle()),
             (_, None) => P::failover(world, self.electable),
             (Working, Some(leader)) => self.available(leader),
             (_, Some(leader)) => self.partial(leader, &outlook),
         };
+        if matches!(status.state, Blocked | Recovering)
+            && clients(world).next().is_some()
+            && let Some(absence) = self.absence()
+        {
+            status.detail = format!("{} {absence}", status.detail);
+        }
         let mut status = match status.state {
             Blocked | Partial => {
                 outlook.complete(status, world, world.ids(), &|after| Cluster::of(after).outlook())
@@ -97,8 +103,8 @@ impl<'a, P: LogService> Cluster<'a, P> {
         }
         let hopeful = clients(world).filter(|client| self.has_hope(*client));
         let requests: Vec<_> = hopeful.map(|client| write(world, client).input).collect();
-        let timeout = P::workload(world.config).patience.max(P::election_timeout(world.config));
-        let horizon = TIMEOUTS_PER_FORECAST * timeout.max(world.network.config.delay_max);
+        let retry = P::workload(world.config).patience.max(world.network.config.delay_max);
+        let horizon = 2 * P::election_timeout(world.config) + TIMEOUTS_PER_FORECAST * retry;
         let served = served_clients(&mut world.future(), &requests, horizon);
         Outlook::new(clients(world), |client| served.contains(client))
     }
@@ -109,12 +115,23 @@ impl<'a, P: LogService> Cluster<'a, P> {
         let asked = world.node(client).state.and_then(|node| node.as_client()?.asked);
         let is_astray =
             asked.is_some_and(|server| !reached_by(world, client, self.electable).contains(server));
-        let usual = (OVERDUE_DELAYS * world.network.config.delay_max).max(100 * MS);
         match waiting_time(world, client) {
             // On lossy or slow links, some request is late every few moments, and the status would flicker.
-            Some(waited) => is_astray || waited > usual && self.has_usual_links(),
+            Some(waited) => is_astray || self.has_usual_links() && self.will_be_late(client, waited),
             None => is_astray && P::workload(world.config).rate > 0,
         }
+    }
+
+    /// A request that is older than the latest fault or repair might have been lost, which only a forecast shows.
+    fn will_be_late(&self, client: NodeId, waited: Micros) -> bool {
+        let usual = (OVERDUE_DELAYS * self.world.network.config.delay_max).max(100 * MS);
+        let Some(time_left) = usual.checked_sub(waited) else { return true };
+        let sent = self.world.now - waited;
+        self.world.last_change_at >= Some(sent)
+            && !eventually(&mut self.world.future(), time_left, |future| {
+                let later = future.live_context();
+                waiting_time(&later, client) != Some(later.now - sent)
+            })
     }
 
     fn names(&self, clients: &NodeSet) -> String {
@@ -128,7 +145,7 @@ impl<'a, P: LogService> Cluster<'a, P> {
         let (world, count, all) = (self.world, self.reach(leader), self.members.count());
         let lead = P::describe_leader(world, leader, count, all);
         if clients(world).any(|client| self.is_held_up(client)) {
-            let delay = self.absence().unwrap_or_else(|| t!("Some requests need a retry.").to_owned());
+            let delay = t!("Some requests need a retry.");
             return Status::new(Recovering, t!("Writes are resuming."), format!("{lead} {delay}"));
         }
         let working =
@@ -136,7 +153,7 @@ impl<'a, P: LogService> Cluster<'a, P> {
         let crashes = count - majority(all);
         match self.absence().as_deref().or_else(|| self.network_trouble()) {
             Some(remark) => working(remark),
-            None if !self.is_regular() => working(""),
+            None if crashes > 0 && !self.is_regular() => working(""),
             None => Status {
                 margin: Some(Margin { crashes, among: self.electable.iter().collect() }),
                 ..match crashes {

@@ -2,7 +2,7 @@
 
 use super::{Answer, Body, Call, Config, Context, Message, Path, Recipe, Timer, story};
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{MS, Micros, NodeId, SortedMap, narrate};
+use netsplit_sim::{ArityCheckedTemplate, MS, Micros, NodeId, SortedMap, narrate};
 use serde::Serialize;
 
 /// How long notifications are held back if they needn't precede new data, in µs.
@@ -121,7 +121,7 @@ impl Service {
             Call::Delete(path) => {
                 if tree.znodes.remove(&path).is_some() {
                     narrate!(cx, story::DELETES; client, path);
-                    self.fire_watches(path, cx);
+                    self.fire_watches(path, &story::FIRES, cx);
                 }
                 Answer::Done
             }
@@ -141,7 +141,7 @@ impl Service {
                 // This also creates the znode if a wipe has removed it.
                 tree.znodes.insert(path, Znode { data, creator: None, is_ephemeral: false });
                 narrate!(cx, story::SETS; client, path, path.content(data));
-                self.fire_watches(path, cx);
+                self.fire_watches(path, &story::FIRES, cx);
                 Answer::Done
             }
         }
@@ -155,12 +155,12 @@ impl Service {
         } else {
             narrate!(cx, story::CREATES; creator.0, path);
         }
-        self.fire_watches(path, cx);
+        self.fire_watches(path, &story::FIRES, cx);
         Answer::Created(path)
     }
 
     /// A watch fires once. Its notification enters the session's channel ahead of any later reply (§2.3).
-    fn fire_watches(&mut self, path: Path, cx: &mut Context) {
+    fn fire_watches(&mut self, path: Path, sentence: &'static ArityCheckedTemplate<2>, cx: &mut Context) {
         let body = Body::Notification { path, was_deleted: !cx.disk.tree.znodes.contains(&path) };
         let sessions = cx.disk.tree.sessions.iter().filter(|(_, session)| session.watches.contains(&path));
         let watchers: Vec<(u64, NodeId)> = sessions.map(|(id, session)| (*id, session.client)).collect();
@@ -181,7 +181,7 @@ impl Service {
             self.held_back.push((client, message));
         }
         if woken.count() > 0 {
-            narrate!(cx, story::FIRES; path, woken);
+            narrate!(cx, sentence; path, woken);
             self.woken.push((path, woken));
         }
     }
@@ -212,7 +212,7 @@ impl Service {
                 Some((path, znode)) if znode.is_ephemeral => {
                     cx.disk.tree.znodes.remove(&path);
                     narrate!(cx, story::EXPIRES_WITH_ZNODE; client, path);
-                    self.fire_watches(path, cx);
+                    self.fire_watches(path, &story::FIRES_ON_EXPIRY, cx);
                 }
                 Some((path, _)) => narrate!(cx, story::LEAVES_ZNODE; client, path),
             }

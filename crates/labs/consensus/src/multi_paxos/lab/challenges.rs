@@ -10,8 +10,8 @@ pub static CHALLENGES: &[Challenge] = &[
     Challenge {
         id: "gap",
         title: "The second overtakes the first",
-        caption: "n1 is about to propose commands for slots 1 and 2. Get the command for slot 2 chosen \
-            first, so that slot 1 becomes a gap.",
+        caption: "Server 1 is about to propose commands for slots 1 and 2. Get the command for slot 2 \
+            chosen first, so that slot 1 becomes a gap.",
         settings: &[QUIET, param::servers.is(3), EVEN[0], EVEN[1], PATIENT[0], PATIENT[1]],
         seed: 1,
         script: || {

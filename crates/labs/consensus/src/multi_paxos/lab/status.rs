@@ -1,13 +1,14 @@
 //! What Multi-Paxos adds to the status of a replicated log: phase 1, gaps and duelling proposers.
 
+use super::picture::server;
 use crate::log_service::{LogService, clients, servers, waiting_time};
 use crate::log_status::Cluster;
 use crate::multi_paxos::server::Role;
-use crate::multi_paxos::{Client, Config, Disk, Leader, MultiPaxos, Server};
+use crate::multi_paxos::{Client, Command, Config, Disk, Leader, MultiPaxos, Server};
 use netsplit_kit::quorum::Tally;
 use netsplit_kit::remedy::find_remedy;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering};
-use netsplit_sim::{LiveContext, Micros, NodeId, Status};
+use netsplit_sim::{LiveContext, Micros, NodeId, ServiceState, Status};
 use netsplit_text::t;
 
 type World<'a> = LiveContext<'a, MultiPaxos>;
@@ -16,7 +17,10 @@ pub fn status(world: &World) -> Status {
     let cluster = Cluster::of(world);
     let usual = cluster.status();
     let is_serving = usual.state != Blocked && usual.unserved.is_empty();
-    match duel(world, &cluster).or_else(|| gap(world, cluster.leader?)).filter(|_| is_serving) {
+    let special = duel(world, &cluster)
+        .or_else(|| gap(world, cluster.leader?))
+        .or_else(|| reconfiguration(world, &cluster, usual.state));
+    match special.filter(|_| is_serving) {
         Some(special) => Status { sides: usual.sides, ..special },
         None => usual,
     }
@@ -63,9 +67,24 @@ fn gap(world: &World, leader: NodeId) -> Option<Status> {
     })
 }
 
+/// Reports a change of members that has been proposed, but hasn't taken effect.
+fn reconfiguration(world: &World, cluster: &Cluster<MultiPaxos>, state: ServiceState) -> Option<Status> {
+    let leader = server(world, cluster.leader?)?;
+    let mut accepted = world.node(leader.me).disk.accepted.iter();
+    let slot = leader.members.newest_from_slot();
+    let detail = if accepted.any(|(_, entry)| matches!(entry.command, Command::Members(_))) {
+        t!("The new membership has to be chosen for a slot, like any other command.").to_owned()
+    } else if slot > leader.executed + 1 {
+        t!("The new membership is chosen, and takes effect in slot {slot}.", slot)
+    } else {
+        return None;
+    };
+    Some(Status::new(state, t!("Reconfiguring."), detail))
+}
+
 /// Returns the servers that haven't crashed.
 fn replicas<'a>(world: &'a World) -> impl Iterator<Item = &'a Server> {
-    servers(world).iter().filter_map(|node| super::picture::server(world, node))
+    servers(world).iter().filter_map(|node| server(world, node))
 }
 
 impl LogService for MultiPaxos {

@@ -10,8 +10,8 @@ pub static CHALLENGES: &[Challenge] = &[
     Challenge {
         id: "old-news",
         title: "Old news",
-        caption: "c1 writes x = 1, then x = 2. After both writes have been acknowledged, get c2 to read x = \
-            1.",
+        caption: "Ann writes x = 1, then x = 2. After both writes have been acknowledged, get Ben to \
+            read x = 1.",
         settings: &[QUIET, THREE, EVEN[0], EVEN[1]],
         seed: 1,
         script: || vec![(300 * MS, write(C1, "n2", "1")), (500 * MS, write(C1, "n2", "2"))],
@@ -25,8 +25,9 @@ pub static CHALLENGES: &[Challenge] = &[
     Challenge {
         id: "undone",
         title: "Undo a commit",
-        caption: "x = 1 is committed while n3 is down, and the rule “Start from the newest history” is off. \
-            Break Primary Integrity: make a leader propose a write without ever having seen x = 1.",
+        caption: "x = 1 is committed while Server 3 is down, and the rule “Start from the newest \
+            history” is off. Break Primary Integrity: make a leader propose a write without ever having \
+            seen x = 1.",
         settings: &[QUIET, EVEN[0], EVEN[1], param::newest.off(), THREE],
         seed: 1,
         script: || vec![(10 * MS, kill(N3)), (600 * MS, write(C1, "n1", "1"))],
@@ -41,8 +42,8 @@ pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "sync",
         title: "Read now, or sync first?",
-        about: "c2 reads x from n1. On the left, n1 answers from its own data, which is stale. On the right, \
-            it first catches up with the leader.",
+        about: "Ben reads x from Server 1. On the left, Server 1 answers from its own data, which is \
+            stale. On the right, it first catches up with the leader.",
         scene: "past",
         with: None,
         right: &[param::sync.on()],
@@ -59,8 +60,8 @@ pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "minority",
         title: "An uncommitted write in Zab and Raft",
-        about: "A network partition cuts n3 and c1 off from the majority. Neither protocol can commit the \
-            write that c1 sends next. Watch what becomes of it.",
+        about: "A network partition cuts Server 3 and Ann off from the majority. Neither protocol can \
+            commit the write that Ann sends next. Watch what becomes of it.",
         scene: "given-up",
         with: Some("raft"),
         right: &[],
@@ -68,8 +69,9 @@ pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "session",
         title: "Does a client see its own write?",
-        about: "c1 writes at n3, then reads from n1, which has fallen behind. On the left, n1 answers \
-            immediately with the old value. On the right, c1's last zxid tells n1 to catch up first.",
+        about: "Ann writes at Server 3, then reads from Server 1, which has fallen behind. On the left, \
+            Server 1 answers immediately with the old value. On the right, Ann's last zxid tells Server 1 \
+            to catch up first.",
         scene: "own-write-bug",
         with: None,
         right: &[param::session_zxid.on()],
@@ -77,8 +79,9 @@ pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "confirm-sync",
         title: "Is the leader still the leader?",
-        about: "c2 syncs with n3, which has been deposed. On the left, n3 answers with stale data. On the right, \
-            n3 first tries to commit a no-op. That fails, so c2 has to ask another server.",
+        about: "Ben syncs with Server 3, which has been deposed. On the left, Server 3 answers with \
+            stale data. On the right, Server 3 first tries to commit a no-op. That fails, so Ben has to ask \
+            another server.",
         scene: "stale-sync-bug",
         with: None,
         right: &[param::confirm_sync.on()],

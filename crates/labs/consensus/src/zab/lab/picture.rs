@@ -5,8 +5,8 @@ use crate::zab::{Kind, LeaderState, Message, Phase, Server, Step, Transaction, Z
 use netsplit_kit::client;
 use netsplit_kit::quorum::majority;
 use netsplit_sim::{
-    Block, Card, Cell, CellState, Group, Log, Message as _, NodeId, Part, PayloadContent, Picture,
-    PictureContext, Row, Tone,
+    Block, Card, Cell, CellState, Figure, Group, Log, Message as _, NodeId, Note, Part, PayloadContent,
+    Picture, PictureContext, Row, Tone,
 };
 use netsplit_text::t;
 
@@ -28,11 +28,17 @@ pub fn picture(world: &World) -> Picture {
     let group = picture.add_group(Group::new(t!("ZooKeeper ensemble")));
     // The last server wins the first election.
     let top = Block::row(servers.pop());
-    let wide = Block::column([top.clone(), Block::row(servers.clone())]).in_group(group);
+    // An empty note lengthens the wires, so that a message doesn't cover the head of its arrow.
+    let gap = Block::Figure(picture.add_figure(Figure::Note(Note::default())));
+    let wide = Block::column([top.clone(), gap, Block::row(servers.clone())]).in_group(group);
     let tall = Block::column([top, Block::row(servers).tight()]).in_group(group);
+    // With clients on both flanks, one line can cut off any server together with a client.
+    let (left, right) = clients.split_at(clients.len().div_ceil(2));
+    let flank = |clients: &[NodeId]| Block::column(clients.to_vec()).tight();
+    let flanked = Block::row([flank(left), wide, flank(right)]);
     let (beside, below) = (Block::column(clients.clone()).tight(), Block::row(clients));
     picture.arrangements = vec![
-        Block::column([wide, below.clone()]),
+        flanked,
         Block::column([tall.clone(), below.clone()]),
         Block::column([tall.clone(), below.tight()]).tight(),
         Block::row([beside, tall]),
@@ -75,17 +81,21 @@ fn cell(transaction: &Transaction, index: u64) -> Cell {
     }
 }
 
-/// Returns a server's vote, a leader's quorum, or the data from which a follower answers reads.
+/// Returns a server's vote, a leader's quorum, or a follower's latest write.
 fn progress(world: &World, server: &Server) -> Part {
     Part::Row(match &server.phase {
         Phase::Election(election) => Row::new(t!("votes for"), world.title(election.vote.leader)),
         Phase::Leading(leader) => return quorum(world, server, leader),
         Phase::Following { step: Step::Lost, .. } => Row::new(t!("connection lost"), ""),
-        Phase::Following { .. } => match server.store.summary() {
-            data if data.is_empty() => Row::default(),
-            data => Row::new(t!("data"), data),
-        },
+        Phase::Following { .. } => latest_write(world, server).unwrap_or_default(),
     })
+}
+
+/// Returns the key that a server changed last, because a card has no room for all keys.
+fn latest_write(world: &World, server: &Server) -> Option<Row> {
+    let history = &world.node(server.me).disk.history;
+    let write = (1..=server.delivered).rev().find_map(|index| history.get(index)?.command.op.as_ref())?;
+    Some(Row::new(t!("delivered"), format!("{} = {}", write.key, write.value.as_deref()?)))
 }
 
 /// Returns the replies that a leader is counting in its current phase.
@@ -103,7 +113,7 @@ fn quorum(world: &World, server: &Server, leader: &LeaderState) -> Part {
         Step::Broadcast if last == 0 => return Part::Row(Row::default()),
         // Old ACKs would suggest a quorum that the leader might no longer have.
         Step::Broadcast if last == server.delivered => {
-            return Part::Row(Row::new(t!("committed"), disk.last_zxid().to_string()));
+            return Part::Row(Row::new(t!("committed zxid"), disk.last_zxid().to_string()));
         }
         Step::Broadcast => {
             (backups.filter(|backup| backup.accepted >= Some(last)).count(), t!("ACKs").to_owned())

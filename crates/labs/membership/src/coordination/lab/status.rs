@@ -23,7 +23,9 @@ pub fn status(world: &World) -> Status {
     if status.state == Blocked && status.remedy.is_empty() {
         status.detail = format!("{} {}", status.detail, t!("Start a new run."));
     }
-    Status { sides, evidence: evidence(world), ..status }
+    let is_jammed =
+        outlook.served.is_empty() && outage(world).is_none() && world.config.recipe != Recipe::Configuration;
+    Status { sides, evidence: if is_jammed { jam(world) } else { connections(world) }, ..status }
 }
 
 /// Explains why no client can use ZooKeeper at all.
@@ -50,6 +52,10 @@ fn uncertainty(world: &World) -> Option<&'static str> {
     } else {
         None
     }
+}
+
+fn has_expired(world: &World, node: NodeId) -> bool {
+    client(world, node).is_some_and(|it| tree(world).has_expired(node, it.session))
 }
 
 fn connected_count(world: &World) -> u64 {
@@ -96,12 +102,11 @@ fn lock(world: &World, outlook: &Outlook) -> Status {
         return status;
     }
     if let Some(owner) = absent_owner(world, true) {
-        let state = if outlook.unserved.is_empty() { Recovering } else { Partial };
         let detail = t!(
             "{owner}'s session is silent. Its znode holds up later requests until the session expires.",
             owner
         );
-        return Status::new(state, t!("Waiting for a timeout."), detail);
+        return Status::new(Recovering, t!("Waiting for a timeout."), detail);
     }
     if !outlook.unserved.is_empty() {
         let service = t!("{served} can take the lock.", served = names(world, &outlook.served));
@@ -135,8 +140,7 @@ fn jam(world: &World) -> String {
 /// Reports a client that believes that it holds the lock, although its session has expired.
 fn stale_holder(world: &World, outlook: &Outlook) -> Option<Status> {
     let holder = world.config.all_clients().find(|node| {
-        client(world, *node)
-            .is_some_and(|it| it.phase == Phase::Holding && tree(world).has_expired(*node, it.session))
+        client(world, *node).is_some_and(|it| it.phase == Phase::Holding) && has_expired(world, *node)
     })?;
     let will_learn = is_connected(world, holder) && outlook.unserved.is_empty();
     let name = world.title(holder);
@@ -188,15 +192,20 @@ fn partial(world: &World, service: &str, unserved: &NodeSet) -> Status {
 }
 
 fn working(world: &World, headline: &str, manner: &str) -> Status {
+    if let Some(late) = world.running(Kind::Client).find(|node| has_expired(world, *node)) {
+        let detail =
+            t!("{client}'s session has expired, so it has to open a new one.", client = world.title(late));
+        return Status::new(Recovering, t!("Reconnecting."), detail);
+    }
     let remark = if world.network.cuts.is_empty() {
         manner
     } else {
         t!("The cut affects no running client's session.")
     };
-    Status::new(Working, headline, format!("{} {remark}", evidence(world)))
+    Status::new(Working, headline, format!("{} {remark}", connections(world)))
 }
 
-fn evidence(world: &World) -> String {
+fn connections(world: &World) -> String {
     tn!(
         connected_count(world),
         "{n} of {all} clients is connected to ZooKeeper.",
