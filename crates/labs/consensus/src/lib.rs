@@ -4,6 +4,8 @@ mod absent_clients;
 mod committed;
 pub mod flp;
 pub mod generals;
+mod log_service;
+mod log_status;
 pub mod multi_paxos;
 pub mod paxos;
 pub mod pbft;

@@ -1,4 +1,4 @@
-//! Zab's picture: the ensemble in one box, which names the current phase, and the clients that are connected
+//! Zab's picture: the ensemble in one box, and the clients that are connected
 //! to its servers. Every transaction in a history shows its zxid, in a colour for its epoch.
 
 use crate::zab::{Kind, LeaderState, Message, Phase, Server, Step, Transaction, Zab, zxid};
@@ -28,15 +28,17 @@ pub fn picture(world: &World) -> Picture {
     let group = picture.add_group(Group::new(t!("ZooKeeper ensemble")));
     // The last server wins the first election.
     let top = Block::row(servers.pop());
-    let remark = Block::Figure(picture.add_figure(Figure::Note(remark(world))));
-    let ensemble = |cards: Block| Block::column([remark.clone(), cards]).tight().in_group(group);
     // An empty note lengthens the wires, so that a message doesn't cover the head of its arrow.
     let gap = Block::Figure(picture.add_figure(Figure::Note(Note::default())));
-    let wide = ensemble(Block::row([top.clone(), gap, Block::column(servers.clone()).tight()]));
-    let tall = ensemble(Block::column([top, Block::row(servers).tight()]));
+    let wide = Block::column([top.clone(), gap, Block::row(servers.clone())]).in_group(group);
+    let tall = Block::column([top, Block::row(servers).tight()]).in_group(group);
+    // With clients on both flanks, one line can cut off any server together with a client.
+    let (left, right) = clients.split_at(clients.len().div_ceil(2));
+    let flank = |clients: &[NodeId]| Block::column(clients.to_vec()).tight();
+    let flanked = Block::row([flank(left), wide, flank(right)]);
     let (beside, below) = (Block::column(clients.clone()).tight(), Block::row(clients));
     picture.arrangements = vec![
-        Block::row([wide, beside.clone()]),
+        flanked,
         Block::column([tall.clone(), below.clone()]),
         Block::column([tall.clone(), below.tight()]).tight(),
         Block::row([beside, tall]),
@@ -52,35 +54,6 @@ pub fn picture(world: &World) -> Picture {
         }
     }
     picture
-}
-
-/// Names the phase that the newest leader has reached, and says what it is doing.
-fn remark(world: &World) -> Note {
-    let leaders = world.ids().filter_map(|node| match &server(world, node)?.phase {
-        Phase::Leading(leader) => Some((leader.step, server(world, node)?)),
-        _ => None,
-    });
-    let newest = leaders.max_by_key(|(step, server)| (*step, world.node(server.me).disk.last_zxid()));
-    let (text, tone) = match newest {
-        Some((Step::Discovery, _)) => {
-            (t!("Discovery: the leader proposes a new epoch").to_owned(), Tone::Candidate)
-        }
-        Some((Step::Synchronization, _)) => {
-            (t!("Synchronization: the followers copy the leader's history").to_owned(), Tone::Candidate)
-        }
-        Some((Step::Broadcast, server)) => {
-            let disk = world.node(server.me).disk;
-            match (disk.history.last_index(), disk.last_zxid()) {
-                (0, _) => (t!("Broadcast: the leader waits for a write").to_owned(), Tone::Lead),
-                (last, zxid) if last > server.delivered => {
-                    (t!("Broadcast: the leader proposes zxid {zxid}", zxid), Tone::Lead)
-                }
-                (_, zxid) => (t!("Broadcast: a quorum has zxid {zxid}, so it's committed", zxid), Tone::Good),
-            }
-        }
-        Some((Step::Lost, _)) | None => (t!("Election: there is no leader").to_owned(), Tone::Bad),
-    };
-    Note::toned(text, tone)
 }
 
 fn server_card(world: &World, node: NodeId) -> Card {
@@ -108,17 +81,21 @@ fn cell(transaction: &Transaction, index: u64) -> Cell {
     }
 }
 
-/// Returns a server's vote, a leader's quorum, or the data from which a follower answers reads.
+/// Returns a server's vote, a leader's quorum, or a follower's latest write.
 fn progress(world: &World, server: &Server) -> Part {
     Part::Row(match &server.phase {
         Phase::Election(election) => Row::new(t!("votes for"), world.title(election.vote.leader)),
         Phase::Leading(leader) => return quorum(world, server, leader),
         Phase::Following { step: Step::Lost, .. } => Row::new(t!("connection lost"), ""),
-        Phase::Following { .. } => match server.store.summary() {
-            data if data.is_empty() => Row::default(),
-            data => Row::new(t!("data"), data),
-        },
+        Phase::Following { .. } => latest_write(world, server).unwrap_or_default(),
     })
+}
+
+/// Returns the key that a server changed last, because a card has no room for all keys.
+fn latest_write(world: &World, server: &Server) -> Option<Row> {
+    let history = &world.node(server.me).disk.history;
+    let write = (1..=server.delivered).rev().find_map(|index| history.get(index)?.command.op.as_ref())?;
+    Some(Row::new(t!("delivered"), format!("{} = {}", write.key, write.value.as_deref()?)))
 }
 
 /// Returns the replies that a leader is counting in its current phase.
@@ -134,6 +111,10 @@ fn quorum(world: &World, server: &Server, leader: &LeaderState) -> Part {
             (backups.filter(|backup| backup.accepted.is_some()).count(), t!("in sync").to_owned())
         }
         Step::Broadcast if last == 0 => return Part::Row(Row::default()),
+        // Old ACKs would suggest a quorum that the leader might no longer have.
+        Step::Broadcast if last == server.delivered => {
+            return Part::Row(Row::new(t!("committed zxid"), disk.last_zxid().to_string()));
+        }
         Step::Broadcast => {
             (backups.filter(|backup| backup.accepted >= Some(last)).count(), t!("ACKs").to_owned())
         }
