@@ -1,7 +1,9 @@
 //! Finds out what is going to happen by running a copy of the world, so that a status is right under any faults
 //! and settings.
 
-use netsplit_sim::{Input, Micros, NodeId, NodeSet, Outcome, RunOutcome, Sim, When};
+use netsplit_sim::{
+    Input, LiveContext, Micros, NodeId, NodeSet, Outcome, ProtocolView, RunOutcome, Sim, When, World,
+};
 
 /// The most events in one forecast. The page makes forecasts between two frames.
 const EVENTS_MAX: u64 = 20_000;
@@ -23,6 +25,13 @@ pub fn eventually<S: Sim + ?Sized>(
         }
     }
     true
+}
+
+/// Returns a copy of the world that has run for another `time` µs.
+pub fn later<P: ProtocolView>(world: &LiveContext<P>, time: Micros) -> World<P> {
+    let mut future = world.future();
+    eventually(&mut future, time, |_| false);
+    future
 }
 
 /// Gives each client its request, and returns the clients that complete a new operation within `horizon` µs.

@@ -9,7 +9,7 @@ use netsplit_text::msg;
 
 netsplit_sim::story! {
     NO_LEADER "kit.no-leader" "No server has been the leader since {0}.";
-    UNANSWERED "kit.unanswered" "{0} is still waiting for the reply to a request that it sent at {1}.";
+    UNANSWERED "kit.unanswered" "{0} is still waiting for the reply to a request sent at {1}.";
 }
 
 /// Once the faults are over, how long the servers may go without a leader, or a client without its reply.

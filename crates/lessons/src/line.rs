@@ -34,6 +34,9 @@ pub fn read(line: &str, player: &Player) -> Result<Input, ActionError> {
     // A cut with only one side separates those nodes from all the others.
     let alone = line.trim().starts_with("cut") && !line.contains('|');
     let line = if alone { format!("{line} | others") } else { line.to_owned() };
+    // The last word of `byzantine r0 silent` is a behaviour, not a role.
+    let with_behaviour = line.trim().rsplit_once(' ').filter(|(start, _)| start.starts_with("byzantine "));
+    let (line, behaviour) = with_behaviour.filter(|(_, word)| may_be_role(word)).unwrap_or((&line, ""));
     let mut whole = Phrase::new();
     for piece in phrase(line.trim())? {
         match piece {
@@ -42,7 +45,7 @@ pub fn read(line: &str, player: &Player) -> Result<Input, ActionError> {
         }
     }
     let text = roles::fill(&whole, &player.frame(), names, &[])?;
-    Ok(InputFormat { lab: player.lab(), nodes: names }.parse(&text)?)
+    Ok(InputFormat { lab: player.lab(), nodes: names }.parse(format!("{text} {behaviour}").trim())?)
 }
 
 /// Finds roles written without braces. Any alphabetic word that isn't an action or a node's name is treated
@@ -78,6 +81,13 @@ mod tests {
     use netsplit_catalogue::labs;
     use netsplit_engine::player::{Player, Setup};
     use netsplit_sim::{Input, NodeId};
+
+    #[test]
+    fn a_byzantine_behaviour_is_not_taken_for_a_role() {
+        let lab = labs::find("pbft").expect("it exists"); // tidy-ok: a test
+        let player = Player::new(Setup::new(lab, Vec::new(), 1)).expect("the lab as it is");
+        assert!(matches!(read("byzantine r0 silent", &player), Ok(Input::Byzantine(NodeId(0), _))));
+    }
 
     #[test]
     fn a_role_resolves_to_the_node_that_has_it() {

@@ -1,14 +1,13 @@
 //! What a lab can look at while it works out its status or its next piece of work.
 
-use crate::{Health, Input, Micros, Network, NodeId, NodeSet, PictureContext, ProtocolView, Split, World};
+use crate::{Health, Input, Micros, NodeId, NodeSet, PictureContext, ProtocolView, Split, World};
 use netsplit_text::t;
 use std::ops::Deref;
 
-/// The whole world, read-only: everything that a picture can see, plus the time, the network and the future.
+/// The whole world, read-only: everything that a picture can see, plus the time and the future.
 pub struct LiveContext<'a, P: ProtocolView> {
     /// True time, in µs.
     pub now: Micros,
-    pub network: &'a Network,
     /// How many commands have been given so far. It is a source of fresh values.
     pub commands_given: u64,
     /// When a node last received a command, in µs.
@@ -83,7 +82,7 @@ impl<P: ProtocolView> LiveContext<'_, P> {
         self.is_up(a) && self.is_up(b) && !self.network.blocks(a, b) && !self.network.blocks(b, a)
     }
 
-    /// See [`Network::sides`].
+    /// See [`crate::Network::sides`].
     pub fn sides(&self) -> Vec<NodeSet> {
         self.network.sides(self.nodes.len())
     }

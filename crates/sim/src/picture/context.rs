@@ -2,7 +2,7 @@
 
 use super::{Card, CardForm};
 use crate::{
-    ClockDial, Countdown, Micros, NodeContext, NodeId, NodeState, Operation, ProtocolView, SharedVec,
+    ClockDial, Countdown, Micros, Network, NodeContext, NodeId, NodeState, Operation, ProtocolView, SharedVec,
 };
 
 /// The facts that the simulator keeps about the nodes, apart from the protocol's own state.
@@ -23,6 +23,7 @@ pub struct PictureContext<'a, P: ProtocolView> {
     pub nodes: &'a [NodeState<P>],
     pub monitors: &'a P::Monitors,
     pub config: &'a P::Config,
+    pub network: &'a Network,
     pub(crate) kinds: &'a [P::Kind],
     pub(crate) timers: &'a [Vec<P::Timer>],
     pub(crate) engine: &'a dyn EngineFacts,

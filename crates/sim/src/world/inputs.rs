@@ -25,8 +25,8 @@ macro_rules! templates {
 pub(super) use templates;
 
 templates! {
-    CRASHED "world.crashed" "A crash takes down {0}. Its memory is lost, but its disk survives.";
-    RESTARTED "world.restarted" "After the crash, {0} restarts with what is on its disk.";
+    CRASHED "world.crashed" "A crash takes down {0}. Whatever was in memory is lost, but the disk survives.";
+    RESTARTED "world.restarted" "After the crash, {0} restarts with what was saved to disk.";
     PAUSED "world.paused" "A process pause freezes {0}: messages and timers have to wait.";
     RESUMED "world.resumed" "After the pause, {0} handles the messages and timers that have been waiting.";
     CUT "world.cut" "A partition separates {0} from {1}.";

@@ -40,7 +40,6 @@ impl<P: ProtocolView> World<P> {
         let InputTimes { commands_given, last_command_at, last_change_at } = self.0.input_times;
         LiveContext {
             now: self.0.now,
-            network: &self.0.network,
             commands_given,
             last_command_at,
             last_change_at,

@@ -51,6 +51,7 @@ impl<P: ProtocolView> World<P> {
             nodes: &protocol.slots,
             monitors: &protocol.monitors,
             config: &protocol.config,
+            network: &self.0.network,
             kinds: &protocol.kinds,
             timers: &protocol.timers,
             engine: &self.0,
