@@ -10,9 +10,12 @@ pub mod primary_backup;
 pub mod quorum;
 pub mod split_brain;
 
+mod client_work;
 mod delivery;
 mod held_back;
 mod leases;
 mod losses;
+mod probe;
 mod replica_ids;
+mod status_words;
 mod write_order;

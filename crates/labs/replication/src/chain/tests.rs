@@ -1,6 +1,7 @@
 //! Tests for the scenes of the chain replication lab.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::replay::{broken, replay, replay_file, violated_at};
@@ -9,7 +10,8 @@ use netsplit_kit::script::{cut, drift, heal, run_command};
 use netsplit_sim::{MS, NodeId, PropertyStatus};
 use netsplit_test_support::runs::{Played, lab, play_on, played, scripted, set, told_in_file, world};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("chain"), id)

@@ -1,6 +1,7 @@
 //! In-sync replicas: Kafka's replication of one partition.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::replay::{broken, causes, replay, replay_file, typed, violated_at};
@@ -15,7 +16,8 @@ use netsplit_test_support::runs::{
     self, Measured, Played, lab, measured, pairs, played, schedule, set, told_in_file, world,
 };
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 const SECOND: Micros = 1_000 * MS;
 const LOST: &str = "No Committed Record Lost";

@@ -1,6 +1,7 @@
 //! Tests for the scenes of the primary-backup lab.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::replay::{broken, replay, replay_file, violated_at};
@@ -8,7 +9,8 @@ use netsplit_kit::script::{cut, heal, kill, run_command};
 use netsplit_sim::{MS, NodeId, Outcome, Trace};
 use netsplit_test_support::runs::{Played, lab, play_on, played, run, told_in_file, world};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("primary-backup"), id)

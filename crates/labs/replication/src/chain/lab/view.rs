@@ -3,16 +3,17 @@
 use super::commands::COMMANDS;
 use super::picture::{payload, picture};
 use crate::chain::{ChainEnds, ChainReplication, Config, Disk, Kind, Message, Monitors, Server, Timer};
-use netsplit_kit::client;
+use crate::client_work;
 use netsplit_kit::updates::{LogDisplay, panel};
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, Label, NodeContext, NodeId, NodeState, NodeView, Panel,
-    Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, Glyph, GlyphShape, Label, Live, NodeContext, NodeId, NodeState, NodeView,
+    Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
 impl ProtocolView for ChainReplication {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
@@ -57,7 +58,7 @@ impl ProtocolView for ChainReplication {
         Some(if node.kind == Kind::Master {
             t!("Master").to_owned()
         } else {
-            client::title(node.me, node.config.servers)
+            client_work::title(node.me, node.config.servers)
         })
     }
 

@@ -97,11 +97,12 @@ fn arrange(picture: &mut Picture, world: &World) {
 
 fn controller_card(world: &World, node: NodeId) -> Card {
     let note = match partition(world).leader {
-        Some(leader) => Note::new(t!("{broker} leads", broker = world.title(leader))),
+        _ if world.node(node).state.is_none() => Note::default(),
+        Some(leader) => Note::new(t!("elected {broker}", broker = world.title(leader))),
         None => Note::toned(t!("no leader"), Tone::Bad),
     };
     let parts = vec![Part::Note(note)];
-    Card { icon: Icon::Eye, status: String::new(), width: 112, parts, ..world.card(node) }
+    Card { icon: Icon::Eye, status: String::new(), width: 124, parts, ..world.card(node) }
 }
 
 fn broker_card(world: &World, node: NodeId) -> Card {
@@ -127,7 +128,12 @@ fn status(world: &World, node: NodeId) -> String {
     let (me, truth) = (world.node(node), partition(world));
     let role = match me.state {
         Some(Isr::Broker(Broker { role: Role::Leader(_), partition })) => {
-            return t!("leader · epoch {number}", number = partition.leader_epoch);
+            let number = partition.leader_epoch;
+            return if number < truth.leader_epoch {
+                t!("stale leader · epoch {number}", number)
+            } else {
+                t!("leader · epoch {number}", number)
+            };
         }
         Some(Isr::Broker(Broker { role: Role::Follower(fetcher), .. })) => {
             if fetcher.step == Step::Truncating {

@@ -8,7 +8,7 @@ use crate::isr::{
     Broker, Config, Entry, Isr, Kind, Leader, Message, Monitors, Partition, Producer, Role, Timer,
 };
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, LogCell, LogGridRow, LogIndexMarker, NetworkConfig,
+    CommandParser, CommandSpec, Glyph, GlyphShape, Live, LogCell, LogGridRow, LogIndexMarker, NetworkConfig,
     NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone,
     Value, label,
 };
@@ -25,6 +25,7 @@ const LETTERS: [&str; 26] = [
 
 impl ProtocolView for Isr {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {

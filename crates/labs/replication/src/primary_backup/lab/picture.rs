@@ -10,7 +10,7 @@ use netsplit_text::{t, tn};
 
 type World<'a> = PictureContext<'a, PrimaryBackup>;
 
-fn server<'a>(world: &World<'a>, node: NodeId) -> Option<&'a Server> {
+pub fn server<'a>(world: &World<'a>, node: NodeId) -> Option<&'a Server> {
     match world.node(node).state {
         Some(PrimaryBackup::Server(server)) => Some(server),
         _ => None,

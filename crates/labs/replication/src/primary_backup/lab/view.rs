@@ -2,19 +2,20 @@
 
 use super::commands::COMMANDS;
 use super::picture::{payload, picture};
+use crate::client_work;
 use crate::primary_backup::{
     Config, Disk, Kind, Message, Monitors, PrimaryBackup, Role, Server, Timer, view,
 };
-use netsplit_kit::client;
 use netsplit_kit::updates::{LogDisplay, panel};
 use netsplit_sim::{
-    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId,
+    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId,
     NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
 impl ProtocolView for PrimaryBackup {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
@@ -60,7 +61,7 @@ impl ProtocolView for PrimaryBackup {
     }
 
     fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
-        Some(client::title(node.me, node.config.servers))
+        Some(client_work::title(node.me, node.config.servers))
     }
 
     fn picture(world: &PictureContext<Self>) -> Option<Picture> {

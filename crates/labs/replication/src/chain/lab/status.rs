@@ -1,0 +1,241 @@
+//! The status: which servers form the chain, and whether writes get through it and reads are answered.
+
+use super::live::{World, request_time_max};
+use crate::chain::{ChainReplication, Kind, Server, master, param};
+use crate::client_work::{read, waiting_time, write};
+use crate::probe::{Access, completing, settled};
+use crate::status_words::{
+    append, available, mention_stopped, names, not_running, side_notes, timing_out, without_clients,
+};
+use netsplit_kit::remedy::find_remedy;
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering};
+use netsplit_sim::{Margin, NodeId, NodeSet, Status};
+use netsplit_text::t;
+
+/// A client asks the master for the way, so it needs few attempts unless messages are lost.
+const TIMEOUTS_PER_FORECAST: u64 = 5;
+const TIMEOUTS_WITH_LOSS: u64 = 40;
+
+pub fn status(world: &World) -> Status {
+    let forecast = Forecast::of(world);
+    let sides = side_notes(world, world.config.servers, &|server| forecast.committing.contains(server));
+    if world.running(Kind::Client).next().is_none() {
+        return Status { sides, ..without_clients(world, Kind::Client, t!("No client is running.")) };
+    }
+    let unserved: NodeSet =
+        world.running(Kind::Client).filter(|client| !forecast.readers.contains(*client)).collect();
+    let mut status = forecast.describe(world, &unserved);
+    mention_stopped(&mut status, world, |kind| kind == Kind::Client);
+    if !unserved.is_empty() {
+        let repairable =
+            world.config.master.then_some(master(world.config)).into_iter().chain(servers(world));
+        find_remedy(world, repairable, &|after| Forecast::of(after).service() > forecast.service())
+            .add_to(&mut status);
+    }
+    let evidence = t!(
+        "A write has to pass through every server in the chain: {servers}.",
+        servers = world.in_words(members(world))
+    );
+    Status { evidence, unserved, sides, ..status }
+}
+
+fn servers(world: &World) -> impl Iterator<Item = NodeId> + use<> {
+    (0..world.config.servers as usize).map(NodeId::from)
+}
+
+fn server<'a>(world: &World<'a>, node: NodeId) -> Option<&'a Server> {
+    match world.node(node).state {
+        Some(ChainReplication::Server(server)) => Some(server),
+        _ => None,
+    }
+}
+
+fn has_master(world: &World, node: NodeId) -> bool {
+    world.config.master && world.are_connected(node, master(world.config))
+}
+
+/// Returns the servers that a write passes through, according to their own links.
+fn path_from(world: &World, head: NodeId) -> Vec<NodeId> {
+    let path = std::iter::successors(Some(head), |node| server(world, *node)?.successor.node);
+    path.take(world.config.servers as usize).collect()
+}
+
+/// Returns the chain from head to tail. The master's configuration only counts if some server can learn of it.
+pub fn members(world: &World) -> Vec<NodeId> {
+    let heads = world
+        .running(Kind::Server)
+        .filter_map(|node| Some((node, server(world, node).filter(|it| it.is_head())?.link)));
+    match heads.max_by_key(|(_, link)| *link) {
+        Some((head, _)) if !servers(world).any(|node| has_master(world, node)) => path_from(world, head),
+        _ => world.node(master(world.config)).disk.chain.members.iter().map(|member| member.node).collect(),
+    }
+}
+
+fn broken_link(world: &World, chain: &[NodeId]) -> Option<(NodeId, NodeId)> {
+    chain.windows(2).map(|pair| (pair[0], pair[1])).find(|(from, to)| world.network.blocks(*from, *to))
+}
+
+/// Whether a server is the head of an unbroken chain.
+fn can_commit(world: &World, head: NodeId) -> bool {
+    let path = path_from(world, head);
+    server(world, head).is_some_and(Server::is_head)
+        && path.iter().all(|node| world.is_up(*node))
+        && broken_link(world, &path).is_none()
+}
+
+/// What is going to happen if nothing is repaired.
+struct Forecast {
+    writers: NodeSet,
+    /// The writers that can also read.
+    readers: NodeSet,
+    chain: Vec<NodeId>,
+    /// The heads of unbroken chains.
+    committing: NodeSet,
+}
+
+impl Forecast {
+    fn of(world: &World) -> Self {
+        let config = world.config;
+        let mut future = settled(world, param::rate.per_second(0), 2 * config.patience);
+        let timeouts = if world.network.config.loss > 0 { TIMEOUTS_WITH_LOSS } else { TIMEOUTS_PER_FORECAST };
+        let horizon = timeouts * config.client_timeout.max(config.patience).max(request_time_max(world));
+        let writes: Vec<_> = world.running(Kind::Client).map(|client| write(world, client).input).collect();
+        let writers = completing(&mut future, Access::Write, &writes, horizon);
+        let reads: Vec<_> = writers.iter().map(read).collect();
+        let readers = completing(&mut future, Access::Read, &reads, horizon);
+        let later = future.live_context();
+        let committing = servers(world).filter(|head| can_commit(&later, *head)).collect();
+        Forecast { writers, readers, chain: members(&later), committing }
+    }
+
+    fn service(&self) -> usize {
+        self.writers.len() + self.readers.len()
+    }
+
+    fn describe(&self, world: &World, unserved: &NodeSet) -> Status {
+        let obstacle = || self.chain_fault(world).unwrap_or_else(|| self.client_fault(world, unserved));
+        if self.writers.is_empty() {
+            Status::new(Blocked, t!("Requests are stuck."), obstacle())
+        } else if self.readers.is_empty() {
+            Status::new(Partial, t!("Writes only."), obstacle())
+        } else if let Some(change) = self.reconfiguration(world) {
+            let mut status = Status::new(Recovering, t!("Repairing the chain."), change);
+            if !unserved.is_empty() {
+                append(&mut status, &t!("{clients} will stay cut off.", clients = names(world, unserved)));
+            }
+            status
+        } else if unserved.is_empty() {
+            serving(world)
+        } else {
+            let served = t!("{clients} can read and write.", clients = names(world, &self.readers));
+            Status::new(
+                Partial,
+                t!("Partly available."),
+                format!("{served} {}", self.client_fault(world, unserved)),
+            )
+        }
+    }
+
+    /// Describes the change to the chain that is under way.
+    fn reconfiguration(&self, world: &World) -> Option<String> {
+        let chain = members(world);
+        let leaving: NodeSet = chain
+            .iter()
+            .copied()
+            .filter(|node| !self.chain.contains(node) && !has_master(world, *node))
+            .collect();
+        if !leaving.is_empty() {
+            let servers = names(world, &leaving);
+            return Some(if world.config.master {
+                t!("The master will remove {servers}, whose heartbeats are missing.", servers)
+            } else {
+                t!("After a timeout, writes will carry on without {servers}.", servers)
+            });
+        }
+        let is_in_place = |node| chain.contains(&node) && server(world, node).is_some_and(|it| it.current);
+        let joining = servers(world).find(|node| has_master(world, *node) && !is_in_place(*node))?;
+        Some(t!(
+            "{server} is rejoining, and will be the tail once it has every update.",
+            server = world.title(joining)
+        ))
+    }
+
+    fn chain_fault(&self, world: &World) -> Option<String> {
+        let stopped: NodeSet = self.chain.iter().copied().filter(|node| !world.is_up(*node)).collect();
+        Some(if world.running(Kind::Server).next().is_none() {
+            t!("No server is working.").to_owned()
+        } else if !stopped.is_empty() {
+            let reason = if servers(world).any(|node| has_master(world, node)) {
+                t!("No other server is sure to have every update.")
+            } else {
+                t!("Without the master, the chain can't be repaired.")
+            };
+            format!("{} {reason}", not_running(world, &stopped))
+        } else {
+            let (from, to) = broken_link(world, &self.chain)?;
+            t!(
+                "Writes stop at {from}, which can't reach its successor, {to}.",
+                from = world.title(from),
+                to = world.title(to)
+            )
+        })
+    }
+
+    fn client_fault(&self, world: &World, unserved: &NodeSet) -> String {
+        let is_out_of_reach =
+            |node: &&NodeId| unserved.iter().all(|client| !world.are_connected(client, **node));
+        let (head, tail, clients) = (self.chain.first(), self.chain.last(), names(world, unserved));
+        let needs_lease = world.config.leased && world.config.master;
+        if let Some(end) = head.into_iter().chain(tail).find(is_out_of_reach) {
+            t!(
+                "{clients} can't reach {server}, and a client needs both ends of the chain.",
+                clients,
+                server = world.title(*end)
+            )
+        } else if needs_lease && tail.is_some_and(|tail| !has_master(world, *tail)) {
+            t!("The tail can't renew its lease without the master, so a client that reads has to wait.")
+                .to_owned()
+        } else if unserved.iter().all(|client| !has_master(world, client)) {
+            t!("{clients} can't ask the master where to send a retry.", clients)
+        } else {
+            timing_out(world, unserved)
+        }
+    }
+}
+
+fn serving(world: &World) -> Status {
+    let chain = members(world);
+    let name = |end: Option<&NodeId>| end.map(|node| world.title(*node)).unwrap_or_default();
+    let (head, tail, all) = (name(chain.first()), name(chain.last()), world.config.servers);
+    let is_rival = |node: &NodeId| !chain.contains(node) && server(world, *node).is_some_and(Server::is_tail);
+    if let Some(old) =
+        world.running(Kind::Server).find(is_rival).filter(|_| !(world.config.leased && world.config.master))
+    {
+        let detail = t!(
+            "{tail} has replaced {old}, which still answers reads from its old data.",
+            tail,
+            old = world.title(old)
+        );
+        return Status::new(Partial, t!("Two tails."), detail);
+    }
+    let mut summary = if chain.len() == 1 {
+        t!("{head} is both head and tail, so new writes have only one copy.", head)
+    } else {
+        t!(
+            "{count} of {all} servers form the chain, from {head} to {tail}.",
+            count = chain.len(),
+            all,
+            head,
+            tail
+        )
+    };
+    let is_watched = chain.iter().all(|node| has_master(world, *node));
+    if !is_watched {
+        summary = format!("{summary} {}", t!("No master is in charge."));
+    }
+    let is_late = |client: &NodeId| waiting_time(world, *client) > Some(request_time_max(world));
+    let crashes = (chain.len() as u64).saturating_sub(1);
+    let margin = (is_watched && world.network.cuts.is_empty())
+        .then(|| Margin { crashes, among: chain.into_iter().collect() });
+    available(world, summary, &world.running(Kind::Client).filter(is_late).collect(), margin)
+}

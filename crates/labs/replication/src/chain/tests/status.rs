@@ -1,0 +1,61 @@
+//! Tests the status of chain replication.
+
+use crate::status::{
+    Experience, StatusTrial, after_scene, apply, ask_every_client, assert_status, run_for, work_for,
+};
+use netsplit_kit::script::{cut, kill, run_command, set};
+use netsplit_replication::chain::lab::{ABOUT, FACTORY};
+use netsplit_replication::chain::param;
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
+use netsplit_sim::{MS, NodeId, Sim};
+
+pub static TRIAL: StatusTrial = StatusTrial {
+    settings: &[
+        &[],
+        &[param::rate.per_second(0)],
+        &[param::servers.is(2), param::leased.off()],
+        &[param::rate.per_second(0), param::master.off()],
+        &[param::rate.per_second(0), param::servers.is(4), param::tail_answers.off()],
+    ],
+    gap: 900 * MS,
+    judge,
+    states: &[Working, Recovering, Partial, Blocked],
+    can_depend_on_luck: |_| false,
+};
+
+fn judge(world: &mut dyn Sim) -> Experience {
+    apply(world, &set(param::rate.per_second(0)));
+    run_for(world, 2_000 * MS);
+    let writes = ask_every_client(
+        world,
+        |client| run_command(client, "write", &[("key", "y"), ("value", "j")]),
+        5_000 * MS,
+    );
+    let reads = ask_every_client(world, |client| run_command(client, "read", &[("key", "y")]), 4_000 * MS);
+    Experience { unserved: reads.unserved, ..writes }
+}
+
+#[test]
+fn a_healthy_run_keeps_its_status() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "down-the-chain");
+    for _ in 0..50 {
+        work_for(&mut *world, 37 * MS);
+        assert_status(&*world, Working, "can survive 2 crashes");
+    }
+}
+
+#[test]
+fn the_status_follows_the_chain_as_it_shrinks() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "down-the-chain");
+    apply(&mut *world, &kill(NodeId(0)));
+    assert_status(&*world, Recovering, "will remove Server 1");
+    work_for(&mut *world, 2_000 * MS);
+    assert_status(&*world, Working, "2 of 3 servers form the chain, from Server 2 to Server 3");
+}
+
+#[test]
+fn a_broken_link_is_named() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "down-the-chain");
+    apply(&mut *world, &cut(&[&[NodeId(1)], &[NodeId(2)]]));
+    assert_status(&*world, Blocked, "Writes stop at Server 2");
+}

@@ -1,0 +1,95 @@
+//! Which broker leads, and what keeps it from committing records.
+
+use super::live::World;
+use crate::isr::{Acks, Broker, Isr, Kind, Role};
+use crate::status_words::names;
+use netsplit_kit::quorum::Tally;
+use netsplit_sim::{NodeId, NodeSet};
+use netsplit_text::{t, tn};
+
+/// Returns the brokers that `node` can exchange messages with, and that can write to their disks.
+pub fn reached_by(world: &World, node: NodeId) -> Tally {
+    let reached = world
+        .config
+        .broker_ids()
+        .filter(|broker| world.are_connected(node, *broker) && !world.is_disk_stalled(*broker));
+    reached.fold(Tally::default(), Tally::with)
+}
+
+pub fn has_controller(world: &World, broker: NodeId) -> bool {
+    world.are_connected(broker, world.config.controller())
+}
+
+/// A running leader's own view of the partition. It acts on that view, even if the controller has moved on.
+#[derive(Clone, Copy)]
+pub struct Leadership {
+    pub leader: NodeId,
+    pub epoch: u64,
+    pub isr: Tally,
+}
+
+impl Leadership {
+    pub fn of(world: &World, leader: NodeId) -> Option<Self> {
+        match world.node(leader).state {
+            Some(Isr::Broker(Broker { role: Role::Leader(_), partition })) if world.is_up(leader) => {
+                Some(Leadership { leader, epoch: partition.leader_epoch, isr: partition.isr })
+            }
+            _ => None,
+        }
+    }
+
+    pub fn newest(world: &World) -> Option<Self> {
+        world.config.broker_ids().filter_map(|broker| Self::of(world, broker)).max_by_key(|it| it.epoch)
+    }
+
+    /// Returns the members of the ISR that can't fetch from the leader.
+    pub fn silent(self, world: &World) -> NodeSet {
+        self.isr.except(reached_by(world, self.leader)).iter().collect()
+    }
+
+    /// Explains why this leader won't commit anything until a fault ends.
+    pub fn obstacle(self, world: &World) -> Option<String> {
+        let (config, silent, leader) = (world.config, self.silent(world), world.title(self.leader));
+        let needed =
+            if config.eligible_leaders || config.acks == Acks::All { config.effective_min_isr() } else { 1 };
+        if has_controller(world, self.leader) {
+            let count = reached_by(world, self.leader)
+                .among(reached_by(world, config.controller()).union(self.isr))
+                .count();
+            (count < needed).then(|| {
+                tn!(
+                    count,
+                    "Only {n} replica can stay in sync, and min.insync.replicas requires {needed}.",
+                    "Only {n} replicas can stay in sync, and min.insync.replicas requires {needed}.",
+                    needed
+                )
+            })
+        } else if !silent.is_empty() && config.wait_for_isr {
+            Some(t!(
+                "{leader} waits for {followers}, and can't shrink the ISR without the controller.",
+                leader,
+                followers = names(world, &silent)
+            ))
+        } else {
+            (self.isr.count() < needed).then(|| {
+                t!("The ISR is below min.insync.replicas, and can't grow without the controller.").to_owned()
+            })
+        }
+    }
+}
+
+/// Explains why no leader gets elected.
+pub fn election_obstacle(world: &World) -> String {
+    let controller = world.config.controller();
+    if world.running(Kind::Broker).next().is_none() {
+        t!("No broker is running.").to_owned()
+    } else if reached_by(world, controller).count() == 0 {
+        t!("There is no leader, and none can be elected without the controller.").to_owned()
+    } else {
+        let candidates = world.node(controller).disk.cluster.candidates().0.iter().collect();
+        t!(
+            "Only {brokers} can be elected leader. Any other broker might lack committed records.",
+            brokers = names(world, &candidates)
+        )
+    }
+}

@@ -1,0 +1,234 @@
+//! The status: whether records are committed and read, and on how many replicas.
+
+use super::live::{World, produce, request_time_max};
+use super::replicas::{Leadership, election_obstacle, has_controller, reached_by};
+use crate::client_work::waiting_time;
+use crate::isr::{Acks, Isr, Kind, param};
+use crate::probe::{Access, completing, settled};
+use crate::status_words::{
+    append, available, mention_stopped, names, side_notes, timing_out, without_clients,
+};
+use netsplit_kit::forecast::eventually;
+use netsplit_kit::outlook::Outlook;
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering};
+use netsplit_sim::{Margin, NodeId, NodeSet, Status};
+use netsplit_text::{t, tn};
+
+/// A client asks brokers at random, so it can take many timeouts to find one that knows the leader.
+const TIMEOUTS_PER_BROKER: u64 = 6;
+
+pub fn status(world: &World) -> Status {
+    let (outlook, future) = forecast(world);
+    let later = future.live_context();
+    let sides = side_notes(world, world.config.brokers, &|broker| can_commit(&later, broker));
+    if world.running(Kind::Producer).next().is_none() {
+        return Status { sides, ..without_clients(world, Kind::Producer, t!("No producer is running.")) };
+    }
+    let mut status = describe(world, &later, &outlook);
+    mention_stopped(&mut status, world, |kind| matches!(kind, Kind::Producer | Kind::Consumer));
+    let repairable = [world.config.controller()].into_iter().chain(world.config.broker_ids());
+    let status = Status { sides, evidence: evidence(world, &outlook), ..status };
+    outlook.complete(status, world, repairable, &|after| forecast(after).0)
+}
+
+fn clients(world: &World) -> impl Iterator<Item = NodeId> {
+    world.running(Kind::Producer).chain(world.running(Kind::Consumer))
+}
+
+fn can_commit(world: &World, broker: NodeId) -> bool {
+    Leadership::of(world, broker).is_some_and(|it| it.obstacle(world).is_none())
+}
+
+/// Whether a client can reach a leader that commits, or might do so after an election. This saves futile forecasts.
+fn has_hope(world: &World, client: NodeId) -> bool {
+    let controller = world.config.controller();
+    let candidates = world.node(controller).disk.cluster.candidates().0.among(reached_by(world, controller));
+    let is_undecided = !world
+        .config
+        .broker_ids()
+        .any(|broker| has_controller(world, broker) && Leadership::of(world, broker).is_some());
+    let is_election_due = is_undecided && (candidates.count() > 0 || !world.config.clean_election);
+    is_election_due || reached_by(world, client).iter().any(|broker| can_commit(world, broker))
+}
+
+/// A producer is served if it regards a new record as stored, and a consumer if it gets to read one.
+fn forecast(world: &World) -> (Outlook, netsplit_sim::World<Isr>) {
+    let config = world.config;
+    let mut future =
+        settled(world, param::rate.per_second(0), config.session_timeout + request_time_max(world));
+    let timeout = config.request_timeout.max(request_time_max(world));
+    let horizon = TIMEOUTS_PER_BROKER * config.brokers * timeout + 2 * config.lag_time_max;
+    let later = future.live_context();
+    let end = Leadership::newest(&later).map_or(0, |it| later.node(it.leader).disk.log_end_offset());
+    let hopeful = world
+        .running(Kind::Producer)
+        .filter(|producer| config.acks != Acks::All || has_hope(&later, *producer));
+    let requests: Vec<_> = hopeful.map(|producer| produce(world, producer).input).collect();
+    let producers = completing(&mut future, Access::Write, &requests, horizon);
+    let later = future.live_context();
+    let is_fed = producers.iter().any(|producer| has_hope(&later, producer));
+    let consumers: NodeSet =
+        world.running(Kind::Consumer).filter(|consumer| is_fed && has_hope(&later, *consumer)).collect();
+    let has_read = |future: &netsplit_sim::World<Isr>, consumer| {
+        future.live_context().node(consumer).disk.log_end_offset() > end
+    };
+    // With acks=0, one record can go missing although the next ones arrive.
+    let is_assumed = config.acks == Acks::Zero;
+    eventually(&mut future, horizon, |future| {
+        is_assumed || consumers.iter().all(|consumer| has_read(future, consumer))
+    });
+    let is_served = |client| {
+        producers.contains(client) || consumers.contains(client) && (is_assumed || has_read(&future, client))
+    };
+    (Outlook::new(clients(world), is_served), future)
+}
+
+/// `later` is the world after the controller has reacted to the faults.
+fn describe(world: &World, later: &World, outlook: &Outlook) -> Status {
+    let next = Leadership::newest(later);
+    let obstacle = match next {
+        Some(next) => next.obstacle(later),
+        None => (!outlook.unserved.is_empty()).then(|| election_obstacle(later)),
+    };
+    if outlook.served.is_empty() {
+        let detail =
+            obstacle.unwrap_or_else(|| cut_off(world, next, &world.running(Kind::Producer).collect()));
+        return Status::new(Blocked, t!("No writes."), detail);
+    }
+    if let Some(obstacle) = obstacle {
+        return Status::new(Partial, t!("Sent, but not committed."), obstacle);
+    }
+    let current = Leadership::newest(world).filter(|now| next.is_none_or(|next| next.leader == now.leader));
+    match current {
+        Some(current) if let Some(detail) = stale_leader(world, current) => {
+            Status::new(Partial, t!("Two leaders."), detail)
+        }
+        Some(current) if outlook.unserved.is_empty() => serving(world, current),
+        Some(_) => Status::new(Partial, t!("Partly available."), cut_off(world, next, &outlook.unserved)),
+        None => election(world, &outlook.unserved),
+    }
+}
+
+fn election(world: &World, unserved: &NodeSet) -> Status {
+    let detail = match Leadership::newest(world) {
+        Some(old) => t!("The controller is going to replace {leader}.", leader = world.title(old.leader)),
+        None => t!("No broker leads, so records wait until the controller has appointed one.").to_owned(),
+    };
+    let mut status = Status::new(Recovering, t!("Electing a leader."), detail);
+    if !unserved.is_empty() {
+        append(&mut status, &t!("{clients} won't be served.", clients = names(world, unserved)));
+    }
+    status
+}
+
+fn cut_off(world: &World, next: Option<Leadership>, clients: &NodeSet) -> String {
+    let Some(Leadership { leader, .. }) =
+        next.filter(|it| clients.iter().all(|client| !world.are_connected(client, it.leader)))
+    else {
+        return timing_out(world, clients);
+    };
+    let (leads, unserved, leader) =
+        (Leadership::of(world, leader).is_some(), names(world, clients), world.title(leader));
+    if leads {
+        t!("{unserved} can't reach the leader, {leader}.", unserved, leader)
+    } else {
+        t!("{unserved} can't reach {leader}, which the controller is going to elect.", unserved, leader)
+    }
+}
+
+/// Describes a replaced leader whose producers don't notice anything, because it doesn't wait for its followers.
+fn stale_leader(world: &World, current: Leadership) -> Option<String> {
+    let has_producer =
+        |broker| world.running(Kind::Producer).any(|producer| world.are_connected(producer, broker));
+    let is_stale = |broker: &NodeId| {
+        *broker != current.leader && Leadership::of(world, *broker).is_some() && has_producer(*broker)
+    };
+    let old = world
+        .config
+        .broker_ids()
+        .find(is_stale)
+        .filter(|_| world.config.acks != Acks::All || !world.config.wait_for_isr)?;
+    Some(t!(
+        "{leader} has replaced {old}, which still accepts records. Those records will be lost.",
+        leader = world.title(current.leader),
+        old = world.title(old)
+    ))
+}
+
+fn serving(world: &World, current: Leadership) -> Status {
+    let (config, Leadership { leader, isr, .. }) = (world.config, current);
+    let silent = current.silent(world);
+    if !silent.is_empty() && config.wait_for_isr {
+        let detail = t!(
+            "The high watermark waits for {followers} until the controller has shrunk the ISR.",
+            followers = names(world, &silent)
+        );
+        return Status::new(Recovering, t!("Commits are on hold."), detail);
+    }
+    let summary = tn!(
+        isr.count(),
+        "{leader} leads, and {n} of {all} replicas is in sync.",
+        "{leader} leads, and {n} of {all} replicas are in sync.",
+        leader = world.title(leader),
+        all = config.brokers
+    );
+    let late: NodeSet = clients(world).filter(|client| is_held_up(world, *client, leader)).collect();
+    match remark(world, current) {
+        Some(remark) if isr.count() < config.effective_min_isr() && config.eligible_leaders => {
+            Status::new(Recovering, t!("Commits are on hold."), format!("{summary} {remark}"))
+        }
+        Some(remark) if late.is_empty() => available(world, format!("{summary} {remark}"), &late, None),
+        _ => {
+            let margin = Margin {
+                crashes: isr.count().saturating_sub(config.effective_min_isr()),
+                among: isr.iter().collect(),
+            };
+            available(
+                world,
+                summary,
+                &late,
+                Some(margin).filter(|_| world.network.cuts.is_empty() && silent.is_empty()),
+            )
+        }
+    }
+}
+
+/// Returns anything that matters more than the number of crashes that the brokers can survive.
+fn remark(world: &World, Leadership { leader, isr, .. }: Leadership) -> Option<String> {
+    let behind = reached_by(world, leader).except(isr).iter().find(|broker| has_controller(world, *broker));
+    Some(if !has_controller(world, leader) {
+        t!("Without the controller, a failed broker can't be replaced.").to_owned()
+    } else if let Some(broker) = behind {
+        t!("{broker} has yet to rejoin the ISR.", broker = world.title(broker))
+    } else if isr.count() == 1 {
+        t!("New records have no second copy.").to_owned()
+    } else if world.config.acks != Acks::All || !world.config.wait_for_isr {
+        t!("Producers don't wait for them, so a crash can lose records.").to_owned()
+    } else {
+        return None;
+    })
+}
+
+/// Whether a client's request is overdue, or it has yet to learn of a new leader.
+fn is_held_up(world: &World, client: NodeId, leader: NodeId) -> bool {
+    let is_astray = match world.node(client).state {
+        Some(Isr::Producer(producer)) => producer.metadata.leader.is_some_and(|known| known != leader),
+        Some(Isr::Consumer(consumer)) => consumer.metadata.leader != Some(leader),
+        _ => false,
+    };
+    is_astray || waiting_time(world, client) > Some(request_time_max(world))
+}
+
+fn evidence(world: &World, outlook: &Outlook) -> String {
+    let node = outlook.unserved.iter().next().or_else(|| Some(Leadership::newest(world)?.leader));
+    node.map_or_else(String::new, |node| {
+        let (count, node) = (reached_by(world, node).count(), world.title(node));
+        t!(
+            "{node} can reach {count} of the {all} brokers, and min.insync.replicas is {needed}.",
+            node,
+            count,
+            all = world.config.brokers,
+            needed = world.config.min_insync_replicas
+        )
+    })
+}

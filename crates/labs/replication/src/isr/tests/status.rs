@@ -1,0 +1,82 @@
+//! Tests the status of the in-sync replicas.
+
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
+use netsplit_kit::script::{cut, kill, run_command, set};
+use netsplit_replication::isr::lab::{ABOUT, FACTORY};
+use netsplit_replication::isr::{Acks, param};
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
+use netsplit_sim::{Health, MS, NodeId, Sim};
+use netsplit_test_support::runs::log_cells;
+
+pub static TRIAL: StatusTrial = StatusTrial {
+    settings: &[
+        &[],
+        &[param::rate.per_second(0), param::min_insync_replicas.is(2)],
+        &[param::rate.per_second(0), param::acks.is(Acks::One), param::min_insync_replicas.is(2)],
+        &[param::rate.per_second(0), param::acks.is(Acks::Zero)],
+        &[
+            param::rate.per_second(0),
+            param::brokers.is(2),
+            param::clean_election.off(),
+            param::eligible_leaders.off(),
+        ],
+    ],
+    gap: 900 * MS,
+    judge,
+    states: &[Working, Recovering, Partial, Blocked],
+    can_depend_on_luck: |_| false,
+};
+
+fn judge(world: &mut dyn Sim) -> Experience {
+    apply(world, &set(param::rate.per_second(0)));
+    run_for(world, 2_000 * MS);
+    let nodes = world.frame().nodes;
+    let running = |kind: &'static str| {
+        nodes.iter().filter(move |node| node.kind == kind && node.health == Health::Up).map(|node| node.id)
+    };
+    for producer in running("producer") {
+        apply(world, &run_command(producer, "produce", &[("value", "kiwi")]));
+    }
+    run_for(world, 10_000 * MS);
+    let is_served = |client: &NodeId| match world
+        .client_operations()
+        .iter()
+        .rev()
+        .find(|operation| operation.client == *client)
+    {
+        Some(latest) => latest.ended.is_some(),
+        None => log_cells(world, *client).iter().any(|cell| cell.value == "kiwi"),
+    };
+    let (served, unserved): (Vec<_>, Vec<_>) =
+        running("producer").chain(running("consumer")).partition(is_served);
+    Experience { served: served.into(), unserved: unserved.into(), was_finished: false }
+}
+
+#[test]
+fn a_healthy_run_keeps_its_status() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "record");
+    for _ in 0..50 {
+        work_for(&mut *world, 37 * MS);
+        assert_status(&*world, Working, "can survive 2 crashes");
+    }
+}
+
+#[test]
+fn the_status_counts_the_replicas_in_sync() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "follower-cut-off");
+    apply(&mut *world, &kill(NodeId(2)));
+    assert_status(&*world, Recovering, "waits for Broker 3");
+    work_for(&mut *world, 2_000 * MS);
+    assert_status(&*world, Working, "2 of 3 replicas are in sync");
+    apply(&mut *world, &kill(NodeId(1)));
+    assert_status(&*world, Blocked, "min.insync.replicas requires 2");
+}
+
+#[test]
+fn a_replaced_leader_that_acknowledges_records_is_named() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "record");
+    apply(&mut *world, &set(param::acks.is(Acks::One)));
+    apply(&mut *world, &cut(&[&[0, 3].map(NodeId), &[1, 2, 4, 5].map(NodeId)]));
+    work_for(&mut *world, 2_000 * MS);
+    assert_status(&*world, Partial, "Broker 2 has replaced Broker 1");
+}

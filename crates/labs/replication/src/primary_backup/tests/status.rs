@@ -1,0 +1,65 @@
+//! Tests the status of primary-backup replication.
+
+use crate::status::{
+    Experience, StatusTrial, after_scene, apply, ask_every_client, assert_status, run_for, work_for,
+};
+use netsplit_kit::script::{cut, kill, run_command, set};
+use netsplit_replication::primary_backup::lab::{ABOUT, FACTORY};
+use netsplit_replication::primary_backup::param;
+use netsplit_replication::primary_backup::parameters::{Readers, Synchrony};
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
+use netsplit_sim::{MS, NodeId, Sim};
+
+pub static TRIAL: StatusTrial = StatusTrial {
+    settings: &[
+        &[],
+        &[param::rate.per_second(0), param::copies.is(Synchrony::AllBackups)],
+        &[param::rate.per_second(0), param::copies_first.off()],
+        &[param::servers.is(5), param::reads.is(Readers::AnyServer)],
+        &[param::servers.is(2), param::fallback.ms(150)],
+        &[param::rate.per_second(0), param::overlap.off()],
+    ],
+    gap: 900 * MS,
+    judge,
+    states: &[Working, Recovering, Partial, Blocked],
+    can_depend_on_luck: |_| false,
+};
+
+fn judge(world: &mut dyn Sim) -> Experience {
+    apply(world, &set(param::rate.per_second(0)));
+    run_for(world, 2_000 * MS);
+    ask_every_client(
+        world,
+        |client| run_command(client, "write", &[("key", "y"), ("value", "j")]),
+        25_000 * MS,
+    )
+}
+
+#[test]
+fn a_healthy_run_keeps_its_status() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "copied");
+    for _ in 0..50 {
+        work_for(&mut *world, 37 * MS);
+        assert_status(&*world, Working, "can survive 1 crash");
+    }
+}
+
+#[test]
+fn the_status_counts_the_backups_that_are_left() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "copied");
+    apply(&mut *world, &kill(NodeId(2)));
+    assert_status(&*world, Working, "1 of 2 backups");
+    apply(&mut *world, &kill(NodeId(1)));
+    assert_status(&*world, Blocked, "no backup can be reached");
+    apply(&mut *world, &set(param::copies_first.off()));
+    assert_status(&*world, Partial, "Not replicated");
+}
+
+#[test]
+fn two_asynchronous_primaries_are_a_split_brain() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "copied");
+    apply(&mut *world, &set(param::copies_first.off()));
+    apply(&mut *world, &cut(&[&[0, 3].map(NodeId), &[1, 2, 4].map(NodeId)]));
+    work_for(&mut *world, 2_000 * MS);
+    assert_status(&*world, Partial, "Split brain");
+}

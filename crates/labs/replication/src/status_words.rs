@@ -1,0 +1,97 @@
+//! The sentences that the statuses of the replicated logs have in common.
+
+use netsplit_kit::remedy::find_remedy;
+use netsplit_sim::{LiveContext, Margin, NodeId, NodeSet, ProtocolView, ServiceState, SideNote, Status};
+use netsplit_text::{t, tn};
+
+/// Names up to three nodes, and counts beyond that.
+pub fn names<P: ProtocolView>(world: &LiveContext<P>, nodes: &NodeSet) -> String {
+    match nodes.iter().next() {
+        Some(first) if nodes.len() > 3 => {
+            t!("{first} and {count} others", first = world.title(first), count = nodes.len() - 1)
+        }
+        _ => world.in_words(nodes.iter()),
+    }
+}
+
+pub fn append(status: &mut Status, sentence: &str) {
+    status.detail = format!("{} {sentence}", status.detail);
+}
+
+pub fn not_running<P: ProtocolView>(world: &LiveContext<P>, nodes: &NodeSet) -> String {
+    tn!(nodes.len() as u64, "{nodes} isn't running.", "{nodes} aren't running.", nodes = names(world, nodes))
+}
+
+pub fn timing_out<P: ProtocolView>(world: &LiveContext<P>, clients: &NodeSet) -> String {
+    t!("Requests from {unserved} keep timing out.", unserved = names(world, clients))
+}
+
+/// Acknowledges the clients that are crashed or paused.
+pub fn mention_stopped<P: ProtocolView>(
+    status: &mut Status,
+    world: &LiveContext<P>,
+    is_client: fn(P::Kind) -> bool,
+) {
+    let stopped: NodeSet =
+        world.ids().filter(|node| is_client(world.node(*node).kind) && !world.is_up(*node)).collect();
+    if !stopped.is_empty() {
+        append(status, &not_running(world, &stopped));
+    }
+}
+
+/// Returns the status of a service that has no running node of the `kind` that gives it work.
+pub fn without_clients<P: ProtocolView<Kind: PartialEq>>(
+    world: &LiveContext<P>,
+    kind: P::Kind,
+    detail: &str,
+) -> Status {
+    let mut status = Status::new(ServiceState::Blocked, t!("No requests."), detail);
+    let clients = world.ids().filter(|node| world.node(*node).kind == kind);
+    find_remedy(world, clients, &|after| after.running(kind).next().is_some()).add_to(&mut status);
+    status
+}
+
+/// Returns the status of a service that works. `summary` describes its replicas, and `late` are the clients that
+/// are still held up by an outage.
+pub fn available<P: ProtocolView>(
+    world: &LiveContext<P>,
+    summary: String,
+    late: &NodeSet,
+    margin: Option<Margin>,
+) -> Status {
+    let mut status = Status::new(ServiceState::Working, t!("Available."), summary);
+    // With message loss, some request is late every few moments, and the status would flicker.
+    if world.network.config.loss > 0 {
+        append(&mut status, t!("Lost messages delay some writes."));
+    } else if !late.is_empty() {
+        status = Status::new(ServiceState::Recovering, t!("Recovering."), status.detail);
+        append(&mut status, &t!("Requests from {clients} are still delayed.", clients = names(world, late)));
+    } else if let Some(margin) = margin {
+        let sentence = match margin.crashes {
+            0 => t!("The next crash can stop writes.").to_owned(),
+            crashes => tn!(crashes, "They can survive {n} crash.", "They can survive {n} crashes."),
+        };
+        append(&mut status, &sentence);
+        status.margin = Some(margin);
+    }
+    status
+}
+
+/// Captions each side of a partition. The first `servers` nodes hold the replicas.
+pub fn side_notes<P: ProtocolView>(
+    world: &LiveContext<P>,
+    servers: u64,
+    can_commit: &dyn Fn(NodeId) -> bool,
+) -> Vec<SideNote> {
+    let note = |side: NodeSet| {
+        let working = || side.iter().filter(|node| u64::from(node.0) < servers && world.is_up(*node));
+        let is_working = working().any(can_commit);
+        let text = match working().next() {
+            None => t!("no working replica"),
+            Some(_) if is_working => t!("can commit writes"),
+            Some(_) => t!("can't commit writes"),
+        };
+        SideNote::new(side, is_working, text)
+    };
+    world.sides().into_iter().map(note).collect()
+}
