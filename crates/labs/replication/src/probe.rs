@@ -9,7 +9,7 @@ use netsplit_sim::{Input, LiveContext, Micros, NodeId, NodeSet, Outcome, Protoco
 /// another `reaction_time` µs.
 pub fn settled<P: ProtocolView>(world: &LiveContext<P>, quiet: Setting, reaction_time: Micros) -> World<P> {
     let mut future = after(world, &[set(quiet)]);
-    if !world.network.cuts.is_empty() || world.ids().any(|node| !world.is_up(node)) {
+    if !world.network.cuts.is_empty() || world.ids().any(|node| !world.inputs_that_revive(node).is_empty()) {
         eventually::<dyn Sim>(&mut future, reaction_time, |_| false);
     }
     future

@@ -40,12 +40,8 @@ pub fn mention_stopped<P: ProtocolView>(
 }
 
 /// Returns the status of a service that has no running node of the `kind` that gives it work.
-pub fn without_clients<P: ProtocolView<Kind: PartialEq>>(
-    world: &LiveContext<P>,
-    kind: P::Kind,
-    detail: &str,
-) -> Status {
-    let mut status = Status::new(ServiceState::Blocked, t!("No requests."), detail);
+pub fn without_clients<P: ProtocolView<Kind: PartialEq>>(world: &LiveContext<P>, kind: P::Kind) -> Status {
+    let mut status = Status::new(ServiceState::Blocked, t!("No requests."), t!("No client is running."));
     let clients = world.ids().filter(|node| world.node(*node).kind == kind);
     find_remedy(world, clients, &|after| after.running(kind).next().is_some()).add_to(&mut status);
     status
@@ -69,10 +65,27 @@ pub fn available<P: ProtocolView>(
     } else if let Some(margin) = margin {
         let sentence = match margin.crashes {
             0 => t!("The next crash can stop writes.").to_owned(),
-            crashes => tn!(crashes, "They can survive {n} crash.", "They can survive {n} crashes."),
+            crashes => {
+                tn!(crashes, "The service can survive {n} crash.", "The service can survive {n} crashes.")
+            }
         };
         append(&mut status, &sentence);
         status.margin = Some(margin);
+    }
+    status
+}
+
+/// Returns the status of a service that has two servers in a role that is meant for one.
+pub fn split_brain<P: ProtocolView>(world: &LiveContext<P>, headline: &str, detail: String) -> Status {
+    let mut status = Status::new(ServiceState::Partial, headline, detail);
+    find_remedy(world, [], &|after| after.network.cuts.len() < world.network.cuts.len()).add_to(&mut status);
+    status
+}
+
+/// Says what is left to do if the service is blocked and no repair helps.
+pub fn with_last_resort(mut status: Status) -> Status {
+    if status.state == ServiceState::Blocked && status.remedy.is_empty() {
+        append(&mut status, t!("Change the settings or start a new run."));
     }
     status
 }

@@ -22,7 +22,7 @@ netsplit_sim::story! {
     CAUGHT_UP "chain.caught-up" "{0} has caught up: it now has all updates up to number {1}." => "caught up";
     DECLARES_DEAD "chain.taken-for-dead" "{0} has had no heartbeat from {1} for too long, so it declares {1} dead." => "taken out" => "removed";
     ADMITS "chain.is-let-in"
-        "{1} has caught up, so the master, {0}, makes it the tail and tells the \
+        "{1} has caught up, so {0} makes it the tail and tells the \
          clients." => "let in" => "rejoined";
     DECIDES_ALONE "chain.decides-alone" "With no master to ask, {0} declares {1} dead and becomes the tail itself." => "decided alone";
     LINK_IS_SILENT "chain.link-is-silent"

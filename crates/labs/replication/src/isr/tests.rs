@@ -429,13 +429,13 @@ fn a_crash_that_destroys_the_only_unflushed_copy_is_reported_immediately() {
 }
 
 #[test]
-fn a_cut_says_what_it_is_in_a_lab_without_majorities() {
-    let opening = preset::from_opening(labs::find("isr").expect("a lab")).expect("it has one");
-    let (mut player, _) = resolve::player(&opening).expect("valid");
+fn a_cut_says_which_side_can_commit() {
+    let scene = preset::from_scene(labs::find("isr").expect("a lab"), "follower-cut-off").expect("it exists");
+    let (mut player, _) = resolve::player(&scene).expect("valid");
     player.seek_time(580 * MS);
     for size in SIZES {
         let texts = texts(&draw(&player, &layout(&player, size), &Highlights::default()));
-        assert!(texts.iter().any(|(text, _)| text == "network partition"), "on {size:?}");
+        assert!(texts.iter().any(|(text, _)| text.ends_with("commit writes")), "on {size:?}");
     }
 }
 

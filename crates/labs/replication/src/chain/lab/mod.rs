@@ -58,7 +58,7 @@ pub static ABOUT: About = About {
         ),
         msg!("Only the tail answers reads. CRAQ, a later variant, lets every server answer them."),
     ],
-    opening: Opening::scene("writes-and-reads", "answered"),
+    opening: Opening::scene("two-writers", "answered"),
     scenes: scenes::SCENES,
     family: Some("consensus"),
     comparisons: challenges::COMPARISONS,

@@ -2,7 +2,7 @@
 //! its colour as it travels from the head to the tail.
 
 use super::view::updates;
-use crate::chain::{ChainReplication, Kind, Message, Server, master};
+use crate::chain::{ChainReplication, Kind, Message, Server, Timer, master};
 use netsplit_kit::{client, updates};
 use netsplit_sim::{
     Block, Card, Icon, Link, NodeId, Note, Part, PayloadContent, Picture, PictureContext, Tone,
@@ -98,6 +98,8 @@ fn duty(world: &World, node: NodeId, server: &Server) -> Note {
         Note::toned(t!("thinks it's still the tail"), Tone::Bad)
     } else if members.iter().all(|member| member.node != node) {
         Note::toned(t!("declared dead"), Tone::Bad)
+    } else if server.is_tail() && has_lease_expired(world, node, server) {
+        Note::toned(t!("lease expired: no reads"), Tone::Bad)
     } else if server.is_tail() {
         Note::toned(t!("Tail: answers all reads"), Tone::Good)
     } else if server.is_head() {
@@ -107,6 +109,15 @@ fn duty(world: &World, node: NodeId, server: &Server) -> Note {
     } else {
         Note::new(t!("catching up"))
     }
+}
+
+/// A picture doesn't know the time, so this goes by the server's latest heartbeat. A new member has no lease yet.
+fn has_lease_expired(world: &World, node: NodeId, server: &Server) -> bool {
+    let latest = world.countdown(node, Timer::Heartbeat).map(|timer| timer.due.saturating_sub(timer.whole));
+    world.config.leased
+        && world.config.master
+        && server.lease_end > 0
+        && latest >= Some(world.true_time(node, server.lease_end))
 }
 
 pub fn payload(message: &Message, (from, _): (NodeId, NodeId), world: &World) -> PayloadContent {

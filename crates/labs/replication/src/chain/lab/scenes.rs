@@ -36,7 +36,6 @@ pub static SCENES: &[Scene] = &[
                 (180 * MS, write("3")),
                 (255 * MS, read(C2)),
                 (300 * MS, write("4")),
-                // The lab opens on this scene, so the clients carry on afterwards.
                 (410 * MS, set(param::rate.per_second(2))),
             ]
         },
@@ -196,6 +195,21 @@ pub static SCENES: &[Scene] = &[
         until: 240 * MS,
         point: Aim::Reach("read"),
         opens: 111 * MS,
+    },
+    Scene {
+        id: "two-writers",
+        title: "Two writers, one order",
+        about: "c1 and c2 both write x. The head puts their updates in order, and every server applies them \
+            in that order. A read at the tail returns the latest update that all servers have.",
+        settings: &[QUIET, EVEN[0], EVEN[1]],
+        seed: 1,
+        script: || {
+            let rival = run_command(C2, "write", &[("key", "x"), ("value", "2")]);
+            vec![(5 * MS, write("1")), (15 * MS, rival), (130 * MS, write("3")), (205 * MS, read(C2))]
+        },
+        until: 280 * MS,
+        point: Aim::Reach("answered"),
+        opens: 125 * MS,
     },
 ];
 

@@ -5,7 +5,8 @@ use crate::chain::{ChainReplication, Kind, Server, master, param};
 use crate::client_work::{read, waiting_time, write};
 use crate::probe::{Access, completing, settled};
 use crate::status_words::{
-    append, available, mention_stopped, names, not_running, side_notes, timing_out, without_clients,
+    append, available, mention_stopped, names, not_running, side_notes, split_brain, timing_out,
+    with_last_resort, without_clients,
 };
 use netsplit_kit::remedy::find_remedy;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering};
@@ -20,7 +21,7 @@ pub fn status(world: &World) -> Status {
     let forecast = Forecast::of(world);
     let sides = side_notes(world, world.config.servers, &|server| forecast.committing.contains(server));
     if world.running(Kind::Client).next().is_none() {
-        return Status { sides, ..without_clients(world, Kind::Client, t!("No client is running.")) };
+        return Status { sides, ..without_clients(world, Kind::Client) };
     }
     let unserved: NodeSet =
         world.running(Kind::Client).filter(|client| !forecast.readers.contains(*client)).collect();
@@ -32,11 +33,18 @@ pub fn status(world: &World) -> Status {
         find_remedy(world, repairable, &|after| Forecast::of(after).service() > forecast.service())
             .add_to(&mut status);
     }
-    let evidence = t!(
-        "A write has to pass through every server in the chain: {servers}.",
-        servers = world.in_words(members(world))
-    );
-    Status { evidence, unserved, sides, ..status }
+    with_last_resort(Status { evidence: evidence(world), unserved, sides, ..status })
+}
+
+fn evidence(world: &World) -> String {
+    let chain = members(world);
+    if world.config.master && !chain.iter().any(|node| has_master(world, *node)) {
+        return t!(
+            "No server in the chain is in touch with the master, which grants leases and repairs the chain."
+        )
+        .to_owned();
+    }
+    t!("A write has to pass through every server in the chain: {servers}.", servers = world.in_words(chain))
 }
 
 fn servers(world: &World) -> impl Iterator<Item = NodeId> + use<> {
@@ -51,7 +59,7 @@ fn server<'a>(world: &World<'a>, node: NodeId) -> Option<&'a Server> {
 }
 
 fn has_master(world: &World, node: NodeId) -> bool {
-    world.config.master && world.are_connected(node, master(world.config))
+    world.config.master && world.are_connected(node, master(world.config)) && !world.is_disk_stalled(node)
 }
 
 /// Returns the servers that a write passes through, according to their own links.
@@ -117,7 +125,7 @@ impl Forecast {
         if self.writers.is_empty() {
             Status::new(Blocked, t!("Requests are stuck."), obstacle())
         } else if self.readers.is_empty() {
-            Status::new(Partial, t!("Writes only."), obstacle())
+            Status::new(Partial, t!("Partly available."), obstacle())
         } else if let Some(change) = self.reconfiguration(world) {
             let mut status = Status::new(Recovering, t!("Repairing the chain."), change);
             if !unserved.is_empty() {
@@ -152,10 +160,14 @@ impl Forecast {
                 t!("After a timeout, writes will carry on without {servers}.", servers)
             });
         }
-        let is_in_place = |node| chain.contains(&node) && server(world, node).is_some_and(|it| it.current);
+        let admitted = &world.node(master(world.config)).disk.chain.members;
+        let is_in_place = |node| {
+            admitted.iter().any(|member| member.node == node && member.current)
+                && server(world, node).is_some_and(|it| it.current)
+        };
         let joining = servers(world).find(|node| has_master(world, *node) && !is_in_place(*node))?;
         Some(t!(
-            "{server} is rejoining, and will be the tail once it has every update.",
+            "{server} is rejoining at the end, and has to copy every update before it counts.",
             server = world.title(joining)
         ))
     }
@@ -216,7 +228,13 @@ fn serving(world: &World) -> Status {
             tail,
             old = world.title(old)
         );
-        return Status::new(Partial, t!("Two tails."), detail);
+        // Only the master can bring the old tail back into the chain.
+        let headline = t!("Two tails.");
+        return if world.config.master {
+            split_brain(world, headline, detail)
+        } else {
+            Status::new(Partial, headline, detail)
+        };
     }
     let mut summary = if chain.len() == 1 {
         t!("{head} is both head and tail, so new writes have only one copy.", head)

@@ -66,7 +66,7 @@ pub static ABOUT: About = About {
              transactions are left out."
         ),
     ],
-    opening: Opening::scene("follower-cut-off", "in-sync set shrinks"),
+    opening: Opening::scene("follower-restarts", "in-sync set shrinks"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

@@ -188,6 +188,18 @@ pub static SCENES: &[Scene] = &[
     },
     kip_966::WATERMARK_STOPS,
     kip_966::ELIGIBLE,
+    Scene {
+        id: "follower-restarts",
+        title: "A follower crashes and catches up",
+        about: "b3 crashes, so e can't be committed until the controller has removed b3 from the ISR. After \
+            its restart, b3 fetches what it has missed and rejoins.",
+        settings: &[QUIET[0], QUIET[1], EVEN[0], EVEN[1], SHORT_SESSION, TWO_IN_SYNC],
+        seed: 1,
+        script: follower_restarts,
+        until: 780 * MS,
+        point: Aim::Reach("in-sync set shrinks"),
+        opens: 440 * MS,
+    },
 ];
 
 /// Makes a producer send a record.
@@ -206,10 +218,15 @@ fn follower_cut_off() -> Vec<(Micros, Input)> {
         &[(60, "a"), (150, "b"), (240, "c"), (330, "d")].map(record)[..],
         &[(450 * MS, cut(&[&[B3], &[B1, B2, P1, consumer, controller]]))],
         &[(455, "e"), (640, "f"), (740, "g")].map(record),
-        // The lab opens on this scene, so the producer carries on afterwards.
         &[(900 * MS, heal()), (1_300 * MS, set(param::rate.per_second(2)))],
     ]
     .concat()
+}
+
+fn follower_restarts() -> Vec<(Micros, Input)> {
+    let earlier =
+        [(60, "a"), (150, "b"), (240, "c"), (330, "d")].map(|(ms, value)| (ms * MS, produce(P1, value)));
+    [&earlier[..], &[(450 * MS, kill(B3)), (455 * MS, produce(P1, "e")), (590 * MS, restart(B3))]].concat()
 }
 
 fn one_crash_at_a_time() -> Vec<(Micros, Input)> {

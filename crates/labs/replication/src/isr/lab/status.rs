@@ -6,7 +6,7 @@ use crate::client_work::waiting_time;
 use crate::isr::{Acks, Isr, Kind, param};
 use crate::probe::{Access, completing, settled};
 use crate::status_words::{
-    append, available, mention_stopped, names, side_notes, timing_out, without_clients,
+    append, available, mention_stopped, names, side_notes, split_brain, timing_out, with_last_resort,
 };
 use netsplit_kit::forecast::eventually;
 use netsplit_kit::outlook::Outlook;
@@ -21,14 +21,18 @@ pub fn status(world: &World) -> Status {
     let (outlook, future) = forecast(world);
     let later = future.live_context();
     let sides = side_notes(world, world.config.brokers, &|broker| can_commit(&later, broker));
-    if world.running(Kind::Producer).next().is_none() {
-        return Status { sides, ..without_clients(world, Kind::Producer, t!("No producer is running.")) };
-    }
-    let mut status = describe(world, &later, &outlook);
-    mention_stopped(&mut status, world, |kind| matches!(kind, Kind::Producer | Kind::Consumer));
-    let repairable = [world.config.controller()].into_iter().chain(world.config.broker_ids());
+    let is_idle = world.running(Kind::Producer).next().is_none();
+    let status = if is_idle {
+        Status::new(Blocked, t!("No requests."), t!("No producer is running."))
+    } else {
+        let mut status = describe(world, &later, &outlook);
+        mention_stopped(&mut status, world, |kind| matches!(kind, Kind::Producer | Kind::Consumer));
+        status
+    };
+    let producers = world.ids().filter(|node| is_idle && world.node(*node).kind == Kind::Producer);
+    let repairable = producers.chain([world.config.controller()]).chain(world.config.broker_ids());
     let status = Status { sides, evidence: evidence(world, &outlook), ..status };
-    outlook.complete(status, world, repairable, &|after| forecast(after).0)
+    with_last_resort(outlook.complete(status, world, repairable, &|after| forecast(after).0))
 }
 
 fn clients(world: &World) -> impl Iterator<Item = NodeId> {
@@ -55,7 +59,7 @@ fn has_hope(world: &World, client: NodeId) -> bool {
 fn forecast(world: &World) -> (Outlook, netsplit_sim::World<Isr>) {
     let config = world.config;
     let mut future =
-        settled(world, param::rate.per_second(0), config.session_timeout + request_time_max(world));
+        settled(world, param::rate.per_second(0), 2 * config.session_timeout + config.request_timeout);
     let timeout = config.request_timeout.max(request_time_max(world));
     let horizon = TIMEOUTS_PER_BROKER * config.brokers * timeout + 2 * config.lag_time_max;
     let later = future.live_context();
@@ -101,7 +105,7 @@ fn describe(world: &World, later: &World, outlook: &Outlook) -> Status {
     let current = Leadership::newest(world).filter(|now| next.is_none_or(|next| next.leader == now.leader));
     match current {
         Some(current) if let Some(detail) = stale_leader(world, current) => {
-            Status::new(Partial, t!("Two leaders."), detail)
+            split_brain(world, t!("Two leaders."), detail)
         }
         Some(current) if outlook.unserved.is_empty() => serving(world, current),
         Some(_) => Status::new(Partial, t!("Partly available."), cut_off(world, next, &outlook.unserved)),
@@ -112,7 +116,7 @@ fn describe(world: &World, later: &World, outlook: &Outlook) -> Status {
 fn election(world: &World, unserved: &NodeSet) -> Status {
     let detail = match Leadership::newest(world) {
         Some(old) => t!("The controller is going to replace {leader}.", leader = world.title(old.leader)),
-        None => t!("No broker leads, so records wait until the controller has appointed one.").to_owned(),
+        None => t!("Records wait until the broker that the controller picks has taken over.").to_owned(),
     };
     let mut status = Status::new(Recovering, t!("Electing a leader."), detail);
     if !unserved.is_empty() {
@@ -132,7 +136,7 @@ fn cut_off(world: &World, next: Option<Leadership>, clients: &NodeSet) -> String
     if leads {
         t!("{unserved} can't reach the leader, {leader}.", unserved, leader)
     } else {
-        t!("{unserved} can't reach {leader}, which the controller is going to elect.", unserved, leader)
+        t!("{unserved} can't reach {leader}, which is going to be the leader.", unserved, leader)
     }
 }
 
@@ -160,7 +164,7 @@ fn serving(world: &World, current: Leadership) -> Status {
     let silent = current.silent(world);
     if !silent.is_empty() && config.wait_for_isr {
         let detail = t!(
-            "The high watermark waits for {followers} until the controller has shrunk the ISR.",
+            "The high watermark waits for {followers} until the leader learns of a smaller ISR.",
             followers = names(world, &silent)
         );
         return Status::new(Recovering, t!("Commits are on hold."), detail);

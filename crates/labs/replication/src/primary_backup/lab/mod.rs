@@ -55,7 +55,7 @@ pub static ABOUT: About = About {
         ),
         msg!("A backup that is down is never removed, so it blocks synchronous replication until it's back."),
     ],
-    opening: Opening::scene("slow-backup", "read from a copy"),
+    opening: Opening::scene("copy-lags", "read from a copy"),
     scenes: scenes::SCENES,
     family: Some("consensus"),
     comparisons: challenges::COMPARISONS,

@@ -75,6 +75,9 @@ fn condition(world: &World, node: NodeId, server: &Server) -> (String, Option<To
         return (text, Some(Tone::Candidate));
     }
     match &server.role {
+        Role::Primary(_) if is_replaced(world, node) => {
+            (t!("replaced, but unaware").to_owned(), Some(Tone::Bad))
+        }
         Role::Primary(Primary { has_fallen_back: true, .. }) => {
             (t!("now asynchronous").to_owned(), Some(Tone::Bad))
         }
@@ -85,6 +88,10 @@ fn condition(world: &World, node: NodeId, server: &Server) -> (String, Option<To
         }
         Role::Backup => lag(world, node, server),
     }
+}
+
+fn is_replaced(world: &World, primary: NodeId) -> bool {
+    world.ids().any(|other| world.node(other).disk.copied > world.node(primary).disk.view)
 }
 
 fn mode(config: &Config) -> &'static str {

@@ -269,7 +269,6 @@ fn slow_backup() -> Vec<(Micros, Input)> {
         (180 * MS, write(C1, "n1", "3")),
         (200 * MS, read(C2, "n3")),
         (270 * MS, write(C1, "n1", "4")),
-        // The lab opens on this scene, so the clients carry on afterwards.
         (490 * MS, Input::ClearRules),
         (630 * MS, set(param::rate.per_second(2))),
     ]

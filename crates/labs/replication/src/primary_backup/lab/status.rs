@@ -9,10 +9,12 @@ use crate::client_work::{waiting_time, write};
 use crate::primary_backup::{Kind, PrimaryBackup, param};
 use crate::probe::{Access, completing, settled};
 use crate::status_words::{
-    append, available, mention_stopped, names, side_notes, timing_out, without_clients,
+    append, available, mention_stopped, names, side_notes, split_brain, timing_out, with_last_resort,
+    without_clients,
 };
 use netsplit_kit::client::ClientBehaviour;
 use netsplit_kit::outlook::Outlook;
+use netsplit_kit::remedy::find_remedy;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering};
 use netsplit_sim::{Margin, NodeId, NodeSet, Status};
 use netsplit_text::{t, tn};
@@ -25,7 +27,7 @@ pub fn status(world: &World) -> Status {
     let later = future.live_context();
     let sides = side_notes(world, world.config.servers, &|server| can_acknowledge(&later, server));
     if world.running(Kind::Client).next().is_none() {
-        return Status { sides, ..without_clients(world, Kind::Client, t!("No client is running.")) };
+        return Status { sides, ..without_clients(world, Kind::Client) };
     }
     let next = working_primary(&later);
     let primary = working_primary(world).filter(|primary| next.is_none_or(|next| next == *primary));
@@ -37,7 +39,7 @@ pub fn status(world: &World) -> Status {
     };
     mention_stopped(&mut status, world, |kind| kind == Kind::Client);
     let status = Status { sides, evidence: evidence(world, &outlook.unserved), ..status };
-    outlook.complete(status, world, servers(world), &|after| forecast(after).0)
+    with_last_resort(outlook.complete(status, world, servers(world), &|after| forecast(after).0))
 }
 
 fn forecast(world: &World) -> (Outlook, netsplit_sim::World<PrimaryBackup>) {
@@ -100,7 +102,7 @@ fn failover(world: &World, unserved: &NodeSet) -> Status {
             )
         }
         Some(old) => t!(
-            "The heartbeats of {primary} aren't getting through, so a backup will take over.",
+            "{primary}'s heartbeats aren't getting through, so a backup will take over.",
             primary = world.title(old)
         ),
         None => t!("There is no primary, so writes wait until a backup has taken over.").to_owned(),
@@ -134,15 +136,17 @@ fn serving(world: &World, primary: NodeId) -> Status {
         servers(world).find(|old| *old != primary && can_acknowledge(world, *old) && has_clients(*old))
     {
         let detail = t!(
-            "{old} and {name} both acknowledge writes. Those at {old} will be lost when the two meet.",
+            "{old} and {name} both acknowledge writes. Those at {old} will be lost.",
             old = world.title(old),
             name
         );
-        return Status::new(Partial, t!("Split brain."), detail);
+        return split_brain(world, t!("Split brain."), detail);
     }
     if group.len() <= 1 {
         let detail = t!("{name} acknowledges writes that no backup has. A failover can lose them.", name);
-        return Status::new(Partial, t!("Not replicated."), detail);
+        let mut status = Status::new(Partial, t!("Not replicated."), detail);
+        find_remedy(world, servers(world), &|after| reached_by(after, primary).len() > 1).add_to(&mut status);
+        return status;
     }
     let summary = tn!(
         config.servers - 1,
