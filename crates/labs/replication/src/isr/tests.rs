@@ -1,6 +1,7 @@
 //! In-sync replicas: Kafka's replication of one partition.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::replay::{broken, causes, replay, replay_file, typed, violated_at};
@@ -15,7 +16,8 @@ use netsplit_test_support::runs::{
     self, Measured, Played, lab, measured, pairs, played, schedule, set, told_in_file, world,
 };
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 const SECOND: Micros = 1_000 * MS;
 const LOST: &str = "No Committed Record Lost";
@@ -427,13 +429,13 @@ fn a_crash_that_destroys_the_only_unflushed_copy_is_reported_immediately() {
 }
 
 #[test]
-fn a_cut_says_what_it_is_in_a_lab_without_majorities() {
-    let opening = preset::from_opening(labs::find("isr").expect("a lab")).expect("it has one");
-    let (mut player, _) = resolve::player(&opening).expect("valid");
+fn a_cut_says_which_side_can_commit() {
+    let scene = preset::from_scene(labs::find("isr").expect("a lab"), "follower-cut-off").expect("it exists");
+    let (mut player, _) = resolve::player(&scene).expect("valid");
     player.seek_time(580 * MS);
     for size in SIZES {
         let texts = texts(&draw(&player, &layout(&player, size), &Highlights::default()));
-        assert!(texts.iter().any(|(text, _)| text == "network partition"), "on {size:?}");
+        assert!(texts.iter().any(|(text, _)| text.ends_with("commit writes")), "on {size:?}");
     }
 }
 

@@ -6,9 +6,12 @@ mod commands;
 mod experiments;
 mod fault_model;
 mod glossary;
+mod live;
 mod messages;
 mod picture;
+mod replicas;
 mod scenes;
+mod status;
 mod variants;
 mod view;
 mod warnings;
@@ -63,7 +66,7 @@ pub static ABOUT: About = About {
              transactions are left out."
         ),
     ],
-    opening: Opening::scene("follower-cut-off", "in-sync set shrinks"),
+    opening: Opening::scene("follower-restarts", "in-sync set shrinks"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,
