@@ -10,9 +10,12 @@ pub mod primary_backup;
 pub mod quorum;
 pub mod split_brain;
 
+mod connectivity;
+mod convergence;
 mod delivery;
 mod held_back;
 mod leases;
+mod local_clients;
 mod losses;
 mod replica_ids;
 mod write_order;

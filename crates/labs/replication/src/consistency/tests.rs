@@ -1,6 +1,7 @@
 //! Tests for the consistency models: the scenes, the guarantees to clients and the cost of each model.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::replay::{broken, causes, replay, violated_at};
@@ -14,6 +15,7 @@ use netsplit_test_support::runs::{Played, lab, measured, play_on, played, told_i
 
 pub const PLAN: TestPlan = TestPlan {
     judge: judge::JUDGE,
+    status: Some(&status::TRIAL),
     // A figure shows the subject.
     low_embed_detail: Detail::Header,
     ..TestPlan::DEFAULT

@@ -25,7 +25,7 @@ netsplit_sim::config! {
              or, with state-based replication, sends its own state.";
         rate: u64 = 300, 0..=10_000, Unit::PerSecond, live, "Automatic changes",
             "Average number of random edits that each device makes per second. At 0, only you edit the \
-             note.";
+             text.";
         by_stamp: bool = true, rule, "Order by timestamp",
             "Lamport timestamps decide the order of concurrent insertions and which title wins. With this \
              rule off, the order of arrival decides, and replicas can diverge.";

@@ -1,7 +1,7 @@
 //! The properties of the replicated note.
 
 use super::message::Message;
-use super::{Config, Operation, Replica, Update, story};
+use super::{Config, NAMES, Operation, Replica, Update, story};
 use crate::delivery::DeliveryMonitor;
 use crate::replica_ids::{host, replica_id};
 use netsplit_kit::dotted_versions::VersionSet;
@@ -67,6 +67,8 @@ struct Device {
     counted: i64,
     /// The device's version vector when it was last compared with the other devices.
     known: VersionSet,
+    /// For each later device, whether the two notes differed when they last had the same updates.
+    differs: [bool; NAMES.len()],
     /// Of the titles that the device has saved, the one with the highest timestamp.
     highest_title: Option<Rc<Operation>>,
     /// The device's latest title, if its timestamp is lower because a wipe has reset the Lamport clock.
@@ -114,7 +116,12 @@ impl Properties for Replica {
         (device.known, device.counted) = (disk.known.clone(), counted);
         let others = seen.nodes.iter().enumerate().map(|(i, slot)| (NodeId::from(i), &slot.disk));
         for (other, theirs) in others.filter(|(other, _)| *other != node) {
-            if theirs.known == disk.known && !theirs.note.looks_like(&disk.note) {
+            if theirs.known != disk.known {
+                continue;
+            }
+            let differs = !theirs.note.looks_like(&disk.note);
+            monitors.devices[node.min(other).index()].differs[node.max(other).index()] = differs;
+            if differs {
                 report.add_violation(
                     CONVERGENCE,
                     &[node, other],
@@ -173,6 +180,11 @@ impl Properties for Replica {
 }
 
 impl Monitors {
+    /// Whether two notes differed when they last had the same updates.
+    pub fn has_diverged(&self) -> bool {
+        self.devices.iter().any(|device| device.differs.contains(&true))
+    }
+
     /// Records the operations that a device has just created.
     fn read_log(&mut self, seen: &MonitorContext<Replica>) {
         let disk = &seen.nodes[seen.node.index()].disk;

@@ -1,6 +1,7 @@
 //! Tests for replicated data types: the scenes, and merging replicas in any order.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::replay::{broken, replay, replay_file, violated_at};
@@ -12,6 +13,7 @@ use proptest::prelude::*;
 
 pub const PLAN: TestPlan = TestPlan {
     judge: judge::JUDGE,
+    status: Some(&status::TRIAL),
     // The cost of an event grows with the length of the note.
     events_with_random_settings: (2_000, 8_000),
     ..TestPlan::DEFAULT

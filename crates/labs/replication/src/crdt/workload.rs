@@ -2,9 +2,10 @@
 
 use super::{Context, Edit};
 
-const WORDS: [&str; 8] = ["cake ", "music ", "garden ", "friends ", "tea ", "games ", "cheese ", "candles "];
-const THINGS: [&str; 4] = ["juice", "bread", "chairs", "cups"];
-const TITLES: [&str; 3] = ["Party", "Picnic", "Friday"];
+pub const WORDS: [&str; 8] =
+    ["cake ", "music ", "garden ", "friends ", "tea ", "games ", "cheese ", "candles "];
+pub const THINGS: [&str; 4] = ["juice", "bread", "chairs", "cups"];
+pub const TITLES: [&str; 3] = ["Party", "Picnic", "Friday"];
 /// When the text is longer than this, random edits delete words instead of inserting them.
 const FULL: usize = 36;
 

@@ -1,6 +1,7 @@
 //! Tests for the scenes of the multi-leader replication lab.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::replay::{broken, causes, replay, violated_at};
@@ -9,7 +10,8 @@ use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::{Input, MS, NodeId, PropertyStatus, Sim, Trace};
 use netsplit_test_support::runs::{Played, lab, plan, play_on, played, run, schedule, told_in_file, world};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 const DURABILITY: &str = "Acknowledged Writes Survive";
 const N1: NodeId = NodeId(0);

@@ -1,6 +1,7 @@
 //! Tests for the CAP theorem lab: its scenes and the table of strategies.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::replay::{broken, causes, replay, violated_at};
@@ -9,7 +10,8 @@ use netsplit_kit::script::{cut, heal, kill, run_command};
 use netsplit_sim::{MS, NodeId, PropertyStatus, Trace};
 use netsplit_test_support::runs::{Played, lab, measured, played, run, scripted, told_in_file, world};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("partitions"), id)

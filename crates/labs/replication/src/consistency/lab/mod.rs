@@ -1,13 +1,16 @@
 //! The consistency models lab.
 
+mod access;
 mod challenges;
 mod commands;
 mod experiments;
 mod fault_model;
 mod glossary;
+mod live;
 mod messages;
 mod picture;
 mod scenes;
+mod status;
 mod variants;
 mod view;
 

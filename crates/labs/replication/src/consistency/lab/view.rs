@@ -6,7 +6,7 @@ use crate::consistency::client::usual_server;
 use crate::consistency::{Config, Disk, Kind, Message, Monitors, Server, SharedMemory, Timer, Update};
 use crate::replica_ids::vector;
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, LogCell, LogGridRow, NodeContext, NodeId, NodeState,
+    CommandParser, CommandSpec, Glyph, GlyphShape, Live, LogCell, LogGridRow, NodeContext, NodeId, NodeState,
     NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::msg;
@@ -17,6 +17,7 @@ const COLUMNS: u64 = 60;
 
 impl ProtocolView for SharedMemory {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {

@@ -37,11 +37,8 @@ pub fn picture(world: &World) -> Picture {
     for device in world.ids() {
         (0..device.0).for_each(|other| picture.add_link(NodeId(other), device));
     }
-    let caption = match original(world) {
-        _ if world.config.sends_state() => t!("State-based CRDT"),
-        Some(_) => t!("CRDT: concurrent edits merge"),
-        None => t!("Operation-based CRDT"),
-    };
+    let caption =
+        if world.config.sends_state() { t!("State-based CRDT") } else { t!("Operation-based CRDT") };
     let heading = picture.add_group(Group { is_heading: true, ..Group::new(caption) });
     let two_rows = |is_above: fn(&NodeId) -> bool| {
         let below = world.ids().filter(|device| !is_above(device));

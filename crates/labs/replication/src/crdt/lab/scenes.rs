@@ -30,7 +30,7 @@ pub(super) fn titles(device: NodeId, title: &str) -> Input {
     run_command(device, "title", &[("title", title)])
 }
 
-fn list(device: NodeId, command: &str, thing: &str) -> Input {
+pub(super) fn list(device: NodeId, command: &str, thing: &str) -> Input {
     run_command(device, command, &[("thing", thing)])
 }
 

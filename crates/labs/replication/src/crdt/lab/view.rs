@@ -7,13 +7,14 @@ use crate::replica_ids::{host, vector};
 use netsplit_kit::script::set;
 use netsplit_sim::{
     CommandCall, CommandParser, CommandSpec, DocumentCharacter, DocumentField, DocumentReplica, Glyph,
-    GlyphShape, NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext,
+    GlyphShape, Live, NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext,
     ProtocolView, Tone, Value, label,
 };
 use netsplit_text::msg;
 
 impl ProtocolView for Replica {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {

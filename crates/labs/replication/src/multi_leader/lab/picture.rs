@@ -1,6 +1,7 @@
 //! The picture of multi-leader replication: data centres, each with its own leader and clients, and what has
 //! become of conflicting writes.
 
+use crate::local_clients::Store;
 use crate::multi_leader::{Config, Disk, Kind, Message, MultiLeader, Topology, Write};
 use crate::replica_ids::host;
 use netsplit_kit::conflicts::{Conflicts, rival};
@@ -38,7 +39,7 @@ pub fn picture(world: &World) -> Picture {
     for leader in world.ids().take(servers) {
         let tone = world.node(leader).disk.is_destroyed.then_some(Tone::Bad);
         picture.add_group(Group { tone, ..Group::new(t!("Data centre {name}", name = leader.0 + 1)) });
-        clients(leader).for_each(|client| picture.add_link(client, leader));
+        clients(leader).for_each(|client| picture.add_link(client, leader_of(world, client)));
         for other in (0..leader.0).map(NodeId) {
             let are_neighbours = leader.0 - other.0 == 1 || leader.index() - other.index() == servers - 1;
             if are_neighbours || config.links == Topology::AllToAll {
@@ -66,6 +67,15 @@ pub fn picture(world: &World) -> Picture {
     let heading = picture.add_group(Group { is_heading: true, ..Group::new(caption) });
     picture.arrangements = vec![upright.in_group(heading), alternative.in_group(heading)];
     picture
+}
+
+/// Returns the leader that a client is using, which is a distant one after a failover.
+pub fn leader_of(world: &World, client: NodeId) -> NodeId {
+    let chosen = match world.node(client).state {
+        Some(state @ MultiLeader::Client(it)) => state.awaited().or(it.memory.0),
+        _ => None,
+    };
+    chosen.unwrap_or(NodeId(client.0 % world.config.servers as u16))
 }
 
 fn leader_card(world: &World, node: NodeId) -> Card {

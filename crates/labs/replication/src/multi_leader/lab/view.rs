@@ -5,13 +5,14 @@ use super::picture;
 use crate::multi_leader::{Config, Disk, Kind, Leader, Message, Monitors, MultiLeader, Timer};
 use crate::replica_ids::vector;
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, NodeContext, NodeId, NodeState, NodeView, Panel, Payload,
-    Picture, PictureContext, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, Glyph, GlyphShape, Live, NodeContext, NodeId, NodeState, NodeView, Panel,
+    Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::msg;
 
 impl ProtocolView for MultiLeader {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {

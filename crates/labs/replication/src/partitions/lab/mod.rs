@@ -5,9 +5,11 @@ mod commands;
 mod experiments;
 mod fault_model;
 mod glossary;
+mod live;
 mod messages;
 mod picture;
 mod scenes;
+mod status;
 mod variants;
 mod view;
 

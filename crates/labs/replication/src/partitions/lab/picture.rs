@@ -58,9 +58,9 @@ fn verdicts(world: &World, picture: &mut Picture) -> Block {
     let card = |title: &str, is_violated: bool| Card {
         icon: if is_violated { Icon::Cross } else { Icon::Tick },
         title: title.to_owned(),
-        status: if is_violated { t!("violated") } else { t!("holds") }.to_owned(),
+        status: if is_violated { t!("was violated") } else { t!("holds") }.to_owned(),
         tone: Some(if is_violated { Tone::Bad } else { Tone::Good }),
-        width: 174,
+        width: 186,
         ..Card::default()
     };
     let mut consistency = card(t!("Consistency"), monitors.is_inconsistent);

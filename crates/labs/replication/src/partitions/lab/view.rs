@@ -4,13 +4,14 @@ use super::commands::COMMANDS;
 use super::picture;
 use crate::partitions::{Config, Disk, Kind, Message, Monitors, Register, Timer};
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, NodeContext, NodeId, NodeState, NodeView, Panel, Payload,
-    Picture, PictureContext, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, Glyph, GlyphShape, Live, NodeContext, NodeId, NodeState, NodeView, Panel,
+    Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::msg;
 
 impl ProtocolView for Register {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {

@@ -1,0 +1,72 @@
+//! Tests the status and the ongoing work.
+
+use crate::status::{
+    Experience, StatusTrial, after_scene, apply, ask_every_client, assert_status, run_for, work_for,
+};
+use netsplit_kit::script::{cut, heal, kill, run_command};
+use netsplit_replication::consistency::lab::{ABOUT, FACTORY};
+use netsplit_replication::consistency::{Promise, param};
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
+use netsplit_sim::{Input, MS, NodeId, Setting, Sim};
+
+const QUIET: Setting = param::rate.per_second(0);
+
+/// Each client tries a read and a write, each in its own copy of the world.
+fn judge(world: &mut dyn Sim) -> Experience {
+    let mut experience = Experience::default();
+    let requests: [fn(NodeId) -> Input; 2] = [
+        |client| run_command(client, "read", &[("key", "z")]),
+        |client| run_command(client, "write", &[("key", "z"), ("value", "0")]),
+    ];
+    run_for(world, 1);
+    for request in requests {
+        let one = ask_every_client(&mut *world.fork(), request, 2_000 * MS);
+        one.served.iter().for_each(|client| experience.served.insert(client));
+        one.unserved.iter().for_each(|client| experience.unserved.insert(client));
+    }
+    experience
+}
+
+pub static TRIAL: StatusTrial = StatusTrial {
+    settings: &[
+        &[QUIET],
+        &[QUIET, param::repair.off()],
+        &[QUIET, param::servers.is(2), param::tokens.on()],
+        &[QUIET, param::promise.is(Promise::Linearizable)],
+        &[QUIET, param::promise.is(Promise::Causal)],
+        &[QUIET, param::promise.is(Promise::Eventual)],
+    ],
+    gap: 400 * MS,
+    judge,
+    states: &[Working, Partial, Blocked],
+    can_depend_on_luck: |_| false,
+};
+
+#[test]
+fn a_partition_makes_replicas_diverge_until_they_have_caught_up() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "cause-first");
+    apply(world, &cut(&[&[2, 5].map(NodeId), &[0, 1, 3, 4].map(NodeId)]));
+    work_for(world, 1_500 * MS);
+    assert_status(world, Partial, "diverging");
+    apply(world, &heal());
+    assert_status(world, Recovering, "Converging");
+    work_for(world, 1_500 * MS);
+    assert_status(world, Working, "Available");
+}
+
+#[test]
+fn local_reads_outlast_the_sequencer() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "old-answer");
+    apply(world, &kill(NodeId(0)));
+    work_for(world, 1_500 * MS);
+    assert_status(world, Partial, "Read-only");
+}
+
+#[test]
+fn a_load_balancer_eventually_traps_every_client_at_a_crashed_server() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "causal-token");
+    apply(world, &kill(NodeId(2)));
+    assert_status(world, Partial, "picks Sydney");
+    work_for(world, 10_000 * MS);
+    assert_status(world, Blocked, "Restart Sydney");
+}

@@ -1,0 +1,75 @@
+//! The requests that keep the data centres busy, the partitions worth trying, and the routes that writes take.
+
+use super::status::status;
+use crate::connectivity::{can_talk, delivers};
+use crate::convergence::{LOOK_BACK, Replicated, versions_missing};
+use crate::local_clients::{
+    Store, clients, idle_client, main_write, next_request, request_interval, site_split,
+};
+use crate::multi_leader::{Config, Disk, MultiLeader, Topology, param};
+use netsplit_sim::{Live, LiveContext, Micros, NodeId, Resizing, Split};
+
+pub type World<'a> = LiveContext<'a, MultiLeader>;
+
+pub const LIVE: Live<MultiLeader> = Live {
+    status: |world| Some(status(world)),
+    work: main_write,
+    work_interval: |world| (world.config.rate == 0).then(|| request_interval(world)),
+    ongoing_work: |world| idle_client(world).map(|client| next_request(world, client)).into_iter().collect(),
+    splits,
+    resizing: |_| Some(Resizing::by_new_run(param::servers.key)),
+    ..Live::NONE
+};
+
+fn splits(world: &World) -> Vec<Split> {
+    let mut splits = vec![site_split(world, NodeId(0))];
+    if let Some(client) = clients(world).next() {
+        splits.extend([NodeId(0), client].map(|node| world.isolation_of(node)));
+    }
+    splits
+}
+
+impl Replicated for MultiLeader {
+    fn replica_count(config: &Config) -> u64 {
+        config.servers
+    }
+
+    fn has_anti_entropy(config: &Config) -> bool {
+        config.repair
+    }
+
+    fn lag(own: &Disk, theirs: &Disk) -> u64 {
+        versions_missing(&own.known, &theirs.known)
+    }
+
+    fn lags_since(own: &Disk, theirs: &Disk, time: Micros) -> bool {
+        theirs
+            .log
+            .iter()
+            .rev()
+            .take(LOOK_BACK)
+            .any(|it| it.made < time && !own.known.contains(it.version.dot))
+    }
+
+    fn feeds(world: &World, from: NodeId, to: NodeId) -> bool {
+        match world.config.links {
+            Topology::AllToAll => can_talk(world, from, to),
+            Topology::Ring => (from.0 + 1) % world.config.servers as u16 == to.0 && delivers(world, from, to),
+        }
+    }
+
+    fn relays(config: &Config) -> bool {
+        config.repair || config.links == Topology::Ring
+    }
+
+    fn is_destroyed(disk: &Disk) -> bool {
+        disk.is_destroyed
+    }
+}
+
+impl Store for MultiLeader {
+    fn awaited(&self) -> Option<NodeId> {
+        let MultiLeader::Client(client) = self else { return None };
+        client.requests.outstanding().and(client.asked)
+    }
+}

@@ -1,0 +1,99 @@
+//! The status: which clients can reach a leader, and whether the leaders still exchange their writes.
+
+use super::live::World;
+use super::picture::leader_of;
+use crate::connectivity::{can_talk, names, with_outages, with_remedy};
+use crate::convergence::{divergence, has_stranded_updates, replicas, working_replicas};
+use crate::local_clients::{clients, healthy, impaired, lossy, overdue, without_clients};
+use crate::multi_leader::{Config, Topology};
+use netsplit_kit::conflicts::Conflicts;
+use netsplit_kit::outlook::Outlook;
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering};
+use netsplit_sim::{NodeId, NodeSet, SideNote, Status};
+use netsplit_text::{t, tn};
+
+pub fn status(world: &World) -> Status {
+    let (leaders, rule) = (working_replicas(world), conflict_rule(world.config));
+    let mut status = without_clients(world)
+        .or_else(|| without_leader(world))
+        .or_else(|| failover(world))
+        .or_else(|| {
+            divergence(world, &leaders, if is_ring_broken(world) { t!("The ring is broken.") } else { rule })
+        })
+        .or_else(|| degraded(world, &leaders))
+        .or_else(|| lossy(world, t!("A client whose message is lost has to time out and retry.")))
+        .or_else(|| overdue(world))
+        .unwrap_or_else(|| {
+            healthy(
+                world,
+                t!("Available."),
+                &format!("{} {rule}", t!("Every leader accepts writes on its own.")),
+            )
+        });
+    let has_burnt = replicas(world).any(|leader| world.node(leader).disk.is_destroyed);
+    if has_burnt && status.remedy.is_empty() && matches!(status.state, Partial | Blocked) {
+        status.detail = format!("{} {}", status.detail, t!("Only a new run undoes the fire."));
+    }
+    status.sides = world.sides().into_iter().map(|side| side_note(&leaders, side)).collect();
+    with_outages(world, status)
+}
+
+fn conflict_rule(config: &Config) -> &'static str {
+    match config.conflicts {
+        _ if !config.by_stamp => t!("Leaders can resolve a conflict differently."),
+        Conflicts::LastWins => t!("If two writes conflict, one is lost."),
+        Conflicts::KeepBoth => t!("Conflicting writes become siblings."),
+        Conflicts::Merge => t!("Conflicting writes are merged."),
+    }
+}
+
+fn is_ring_broken(world: &World) -> bool {
+    world.config.links == Topology::Ring && working_replicas(world).len() < replicas(world).count()
+}
+
+fn answers(world: &World, client: NodeId, leader: NodeId) -> bool {
+    can_talk(world, client, leader) && !world.node(leader).disk.is_destroyed
+}
+
+fn outlook(world: &World) -> Outlook {
+    Outlook::new(clients(world), |client| replicas(world).any(|leader| answers(world, client, leader)))
+}
+
+fn without_leader(world: &World) -> Option<Status> {
+    let unserved = outlook(world).unserved;
+    let reason = t!("{clients} can't reach any leader.", clients = names(world, &unserved));
+    (!unserved.is_empty()).then(|| impaired(world, &outlook, reason))
+}
+
+fn failover(world: &World) -> Option<Status> {
+    let moving: NodeSet =
+        clients(world).filter(|client| !answers(world, *client, leader_of(world, *client))).collect();
+    let detail = t!(
+        "{clients} will get no reply, time out and switch to another leader.",
+        clients = names(world, &moving)
+    );
+    (!moving.is_empty()).then(|| Status::new(Recovering, t!("Failing over."), detail))
+}
+
+fn degraded(world: &World, leaders: &NodeSet) -> Option<Status> {
+    if leaders.len() == replicas(world).count() {
+        return None;
+    }
+    let detail = if has_stranded_updates(world) {
+        t!("Some accepted writes haven't reached a running leader.").to_owned()
+    } else {
+        tn!(
+            leaders.len() as u64,
+            "{nodes} still accepts writes.",
+            "{nodes} still accept writes.",
+            nodes = names(world, leaders)
+        )
+    };
+    let status = Status::new(Partial, t!("Available, with fewer leaders."), detail);
+    Some(with_remedy(world, status, &|after| working_replicas(after).len() > leaders.len()))
+}
+
+fn side_note(leaders: &NodeSet, side: NodeSet) -> SideNote {
+    let has_leader = leaders.iter().any(|leader| side.contains(leader));
+    SideNote::new(side, has_leader, if has_leader { t!("accepts writes") } else { t!("no leader") })
+}

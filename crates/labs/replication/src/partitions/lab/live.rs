@@ -1,0 +1,68 @@
+//! The requests that keep the store busy, the partitions worth trying, and the routes that writes take.
+
+use super::status::status;
+use crate::connectivity::delivers;
+use crate::convergence::Replicated;
+use crate::local_clients::{
+    Store, home, idle_client, main_write, next_request, request_interval, site_split,
+};
+use crate::partitions::{Config, Disk, Register, param};
+use netsplit_sim::{Live, LiveContext, Micros, NodeId, Resizing, Split};
+use netsplit_text::t;
+
+pub type World<'a> = LiveContext<'a, Register>;
+
+pub const LIVE: Live<Register> = Live {
+    status: |world| Some(status(world)),
+    work: main_write,
+    work_interval: |world| (world.config.rate == 0).then(|| request_interval(world)),
+    ongoing_work: |world| idle_client(world).map(|client| next_request(world, client)).into_iter().collect(),
+    splits,
+    resizing: |_| Some(Resizing::by_new_run(param::servers.key)),
+    ..Live::NONE
+};
+
+fn splits(world: &World) -> Vec<Split> {
+    let servers = world.config.servers as u16;
+    let first_centre = world.ids().filter(|node| home(world, *node).0 < servers / 2);
+    let mut splits = vec![Split::new(t!("Separate the data centres"), first_centre)];
+    splits.extend((servers > 2).then(|| site_split(world, NodeId(servers - 1))));
+    splits
+}
+
+/// Returns the timestamps of the versions in `theirs` that `own` hasn't seen. Only an AP store keeps track.
+fn unseen(own: &Disk, theirs: &Disk) -> impl Iterator<Item = Micros> {
+    theirs.store.iter().flat_map(|(key, stored)| {
+        let seen = own.seen.get(key);
+        stored.iter().filter(move |it| seen.is_none_or(|seen| !seen.contains(it.dot))).map(|it| it.stamp)
+    })
+}
+
+impl Replicated for Register {
+    fn replica_count(config: &Config) -> u64 {
+        config.servers
+    }
+
+    fn has_anti_entropy(config: &Config) -> bool {
+        config.repair
+    }
+
+    fn lag(own: &Disk, theirs: &Disk) -> u64 {
+        unseen(own, theirs).count() as u64
+    }
+
+    fn lags_since(own: &Disk, theirs: &Disk, time: Micros) -> bool {
+        unseen(own, theirs).any(|stamp| stamp < time)
+    }
+
+    fn feeds(world: &World, from: NodeId, to: NodeId) -> bool {
+        delivers(world, from, to)
+    }
+}
+
+impl Store for Register {
+    fn awaited(&self) -> Option<NodeId> {
+        let Register::Client(client) = self else { return None };
+        client.requests.outstanding().and(client.asked)
+    }
+}

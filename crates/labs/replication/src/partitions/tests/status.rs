@@ -1,0 +1,57 @@
+//! Tests the status and the ongoing work.
+
+use crate::status::{Experience, StatusTrial, after_scene, apply, ask_every_client, assert_status, work_for};
+use netsplit_kit::script::{cut, heal, kill, run_command};
+use netsplit_replication::partitions::lab::{ABOUT, FACTORY};
+use netsplit_replication::partitions::{Strategy, param};
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
+use netsplit_sim::{MS, NodeId, Setting, Sim};
+
+const QUIET: Setting = param::rate.per_second(0);
+
+fn judge(world: &mut dyn Sim) -> Experience {
+    ask_every_client(
+        world,
+        |client| run_command(client, "write", &[("key", "z"), ("value", "0")]),
+        1_200 * MS,
+    )
+}
+
+pub static TRIAL: StatusTrial = StatusTrial {
+    settings: &[
+        &[QUIET],
+        &[QUIET, param::servers.is(5), param::clients.is(3)],
+        &[QUIET, param::write_back.off(), param::ask_first.off()],
+        &[QUIET, param::patience.ms(10)],
+        &[QUIET, param::strategy.is(Strategy::WaitForAll)],
+        &[QUIET, param::strategy.is(Strategy::LatestWins)],
+        &[QUIET, param::strategy.is(Strategy::KeepBoth)],
+        &[QUIET, param::strategy.is(Strategy::Merge)],
+    ],
+    gap: 400 * MS,
+    judge,
+    states: &[Working, Partial, Blocked],
+    can_depend_on_luck: |_| false,
+};
+
+#[test]
+fn a_partition_makes_replicas_diverge_until_they_have_caught_up() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "split-both");
+    apply(world, &cut(&[&[0, 3].map(NodeId), &[1, 2, 4].map(NodeId)]));
+    work_for(world, 1_500 * MS);
+    assert_status(world, Partial, "diverging");
+    apply(world, &heal());
+    assert_status(world, Recovering, "Converging");
+    work_for(world, 1_500 * MS);
+    assert_status(world, Working, "Available");
+}
+
+#[test]
+fn killing_a_refused_client_is_no_repair() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "read-refused");
+    assert_status(world, Partial, "only to Ben. Server 1 has no quorum");
+    apply(world, &kill(NodeId(3)));
+    assert_status(world, Partial, "Ann is down");
+    apply(world, &kill(NodeId(2)));
+    assert_status(world, Blocked, "Server 2 has no quorum");
+}
