@@ -109,6 +109,9 @@ pub fn divergence<P: Replicated>(
     let count = P::lag(world.node(to).disk, world.node(from).disk);
     let (from, to) = (world.title(from), world.title(to));
     let cause = t!("{to} can't sync with {from}.", from, to);
+    let can_recover = P::has_anti_entropy(world.config);
+    let consequence =
+        if can_recover { consequence } else { t!("Without anti-entropy, missed updates aren't sent again.") };
     let mut status = Status::new(Partial, t!("Available, but diverging."), format!("{cause} {consequence}"));
     if count > 0 {
         status.evidence = tn!(
@@ -119,7 +122,7 @@ pub fn divergence<P: Replicated>(
             to
         );
     }
-    Some(with_remedy(world, status, &|after| gap(after, among).is_none()))
+    Some(with_remedy(world, status, &|after| can_recover && gap(after, among).is_none()))
 }
 
 fn left_behind<P: Replicated>(world: &LiveContext<P>, among: &NodeSet) -> Option<Status> {

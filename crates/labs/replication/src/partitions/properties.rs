@@ -45,6 +45,8 @@ pub struct Monitors {
     pub is_inconsistent: bool,
     /// Whether availability has been violated.
     pub is_unavailable: bool,
+    /// The servers that have refused a request, and haven't reached a quorum since.
+    pub refusing: Vec<NodeId>,
     /// Whether any read has been stale, including a local one.
     pub has_stale_read: bool,
     /// The clients whose latest request was refused or returned stale data.
@@ -61,7 +63,15 @@ impl Monitors {
 
     fn check_availability(&mut self, seen: &MonitorContext<Register>, report: &mut PropertyReport) {
         let Some(Register::Server(server)) = &seen.nodes[seen.node.index()].state else { return };
+        let has_quorum = server
+            .rounds
+            .iter()
+            .any(|round| round.storing && (seen.config.ask_first || round.op.value.is_none()));
+        self.refusing.retain(|node| *node != seen.node || !has_quorum);
         let Some((origin, op)) = &server.refused else { return };
+        if !self.refusing.contains(&seen.node) {
+            self.refusing.push(seen.node);
+        }
         let facts = [seen.node.into(), origin.client.into(), op.to_string().into()];
         let line = story::UNAVAILABLE.fill_placeholders(facts);
         report.add_violation(AVAILABILITY, &[seen.node, origin.client], line);

@@ -19,6 +19,8 @@ const CITIES: [&str; 5] = ["London", "Paris", "Sydney", "Lima", "Seoul"];
 const SERVER_WIDTH: u16 = 112;
 /// The number of operations whose order fits across a phone.
 const ORDERED_OPERATIONS: usize = 4;
+/// Longer values leave room for one operation fewer.
+const SHORT_VALUE_MAX: usize = 3;
 
 pub fn title(node: NodeId, config: &Config) -> Option<String> {
     match node.index().checked_sub(config.servers as usize) {
@@ -92,7 +94,9 @@ fn legal_order<'a>(world: &World<'a>) -> Vec<&'a Operation> {
         open.any(|write| write.key == read.key && value_of(write) == value_of(read))
     };
     order.retain(|operation| operation.value.is_some() || !is_early(operation));
-    order.split_off(order.len().saturating_sub(ORDERED_OPERATIONS))
+    let has_long_value =
+        order.iter().any(|it| value_of(it).is_some_and(|value| value.len() > SHORT_VALUE_MAX));
+    order.split_off(order.len().saturating_sub(ORDERED_OPERATIONS - usize::from(has_long_value)))
 }
 
 /// Asks which model the history satisfies, and shows the order that proves it. Until there is an order, it only

@@ -1,8 +1,6 @@
 //! Tests the status and the ongoing work.
 
-use crate::status::{
-    Experience, StatusTrial, after_scene, apply, ask_every_client, assert_status, run_for, work_for,
-};
+use crate::status::{Experience, StatusTrial, after_scene, apply, ask_every_client, assert_status, work_for};
 use netsplit_kit::script::{cut, heal, kill, run_command};
 use netsplit_replication::consistency::lab::{ABOUT, FACTORY};
 use netsplit_replication::consistency::{Promise, param};
@@ -18,7 +16,6 @@ fn judge(world: &mut dyn Sim) -> Experience {
         |client| run_command(client, "read", &[("key", "z")]),
         |client| run_command(client, "write", &[("key", "z"), ("value", "0")]),
     ];
-    run_for(world, 1);
     for request in requests {
         let one = ask_every_client(&mut *world.fork(), request, 2_000 * MS);
         one.served.iter().for_each(|client| experience.served.insert(client));

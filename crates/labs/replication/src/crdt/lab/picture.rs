@@ -63,7 +63,8 @@ fn card(world: &World, device: NodeId) -> Card {
     // Until somebody types, the other data types have the room to show how they work.
     let has_text = text.letters().next().is_some();
     let stretches = if has_text {
-        stretches(text, text_ahead(world, device), original(world))
+        let ahead = if node.state.is_some() { text_ahead(world, device) } else { text };
+        stretches(text, ahead, original(world))
     } else {
         inner_workings(world, node.disk)
     };
@@ -116,7 +117,7 @@ fn status(world: &World, device: NodeId) -> (String, Tone) {
         0 if made > 0 && others().all(|other| other.known == own.known) => {
             (t!("converged").to_owned(), Tone::Good)
         }
-        0 if own.made > 0 && received > own.made => (t!("merged").to_owned(), Tone::Good),
+        0 if own.made > 0 && received > own.made => (t!("has all edits").to_owned(), Tone::Good),
         0 => (String::new(), Tone::Follow),
         missing => (tn!(u64::from(missing), "{n} edit to merge", "{n} edits to merge"), Tone::Follow),
     }

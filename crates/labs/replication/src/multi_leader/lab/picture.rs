@@ -86,6 +86,8 @@ fn leader_card(world: &World, node: NodeId) -> Card {
     let data = match () {
         () if disk.is_destroyed => Part::Value(t!("burnt down").to_owned(), Some(Tone::Bad)),
         () if pairs.is_empty() => Part::Value(t!("empty").to_owned(), None),
+        // Three keys only fit on a phone without the spaces around their equals signs.
+        () if pairs.len() > 2 => Part::Value(pairs.join(", ").replace('\u{a0}', ""), None),
         () => Part::Value(pairs.join(", "), None),
     };
     let latest = disk.log.iter().next_back().and_then(|write| Some((&**write, disk.store.get(&write.key)?)));

@@ -5,7 +5,7 @@ use super::picture::leader_of;
 use crate::connectivity::{can_talk, names, with_outages, with_remedy};
 use crate::convergence::{divergence, has_stranded_updates, replicas, working_replicas};
 use crate::local_clients::{clients, healthy, impaired, lossy, overdue, without_clients};
-use crate::multi_leader::{Config, Topology};
+use crate::multi_leader::{Config, MultiLeader, Topology};
 use netsplit_kit::conflicts::Conflicts;
 use netsplit_kit::outlook::Outlook;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering};
@@ -65,13 +65,17 @@ fn without_leader(world: &World) -> Option<Status> {
     (!unserved.is_empty()).then(|| impaired(world, &outlook, reason))
 }
 
+/// A client forgets its leader at a timeout, and has none until another one replies.
+fn is_failing_over(world: &World, client: NodeId) -> bool {
+    let Some(MultiLeader::Client(state)) = world.node(client).state else { return false };
+    let is_retrying = state.asked.is_some() && state.memory.0.is_none() && world.network.config.loss == 0;
+    is_retrying || !answers(world, client, leader_of(world, client))
+}
+
 fn failover(world: &World) -> Option<Status> {
-    let moving: NodeSet =
-        clients(world).filter(|client| !answers(world, *client, leader_of(world, *client))).collect();
-    let detail = t!(
-        "{clients} will get no reply, time out and switch to another leader.",
-        clients = names(world, &moving)
-    );
+    let moving: NodeSet = clients(world).filter(|client| is_failing_over(world, *client)).collect();
+    let detail =
+        t!("{clients} will be served by another leader after a timeout.", clients = names(world, &moving));
     (!moving.is_empty()).then(|| Status::new(Recovering, t!("Failing over."), detail))
 }
 

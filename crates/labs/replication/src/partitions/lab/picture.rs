@@ -58,9 +58,9 @@ fn verdicts(world: &World, picture: &mut Picture) -> Block {
     let card = |title: &str, is_violated: bool| Card {
         icon: if is_violated { Icon::Cross } else { Icon::Tick },
         title: title.to_owned(),
-        status: if is_violated { t!("was violated") } else { t!("holds") }.to_owned(),
+        status: if is_violated { t!("violated") } else { t!("holds") }.to_owned(),
         tone: Some(if is_violated { Tone::Bad } else { Tone::Good }),
-        width: 186,
+        width: 174,
         ..Card::default()
     };
     let mut consistency = card(t!("Consistency"), monitors.is_inconsistent);
@@ -69,7 +69,11 @@ fn verdicts(world: &World, picture: &mut Picture) -> Block {
         (consistency.status, consistency.tone) = (t!("waived").to_owned(), Some(Tone::Lead));
         consistency.icon = Icon::Cross;
     }
-    let cards = [consistency, card(t!("Availability"), monitors.is_unavailable)];
+    let mut availability = card(t!("Availability"), !monitors.refusing.is_empty());
+    if monitors.is_unavailable && monitors.refusing.is_empty() {
+        (availability.status, availability.tone) = (t!("restored").to_owned(), Some(Tone::Lead));
+    }
+    let cards = [consistency, availability];
     let choice = match world.config.strategy {
         Strategy::WaitForAll => t!("CP store: every request needs all servers"),
         Strategy::AskMajority => t!("CP store: every request needs a majority"),
