@@ -21,6 +21,6 @@ netsplit_sim::story! {
     MISSING "multi-leader.missing" "{0}'s read at {1} misses the acknowledged write {2}: every data centre that stored it has failed.";
     BEATEN "multi-leader.beaten" "{0} has accepted {1} but keeps its old value, which has a later timestamp.";
     ALL_COPIES_DOWN "multi-leader.all-copies-down"
-        "Every data centre that stored {0} was down at one point, but asynchronous replication assumes that at least one of \
-         them keeps running.";
+        "Every data centre that stored {0} was down at one point, but asynchronous replication assumes that \
+         at least one of them keeps running.";
 }
