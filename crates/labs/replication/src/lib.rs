@@ -11,9 +11,12 @@ pub mod quorum;
 pub mod split_brain;
 
 mod client_work;
+mod connectivity;
+mod convergence;
 mod delivery;
 mod held_back;
 mod leases;
+mod local_clients;
 mod losses;
 mod probe;
 mod replica_ids;

@@ -69,7 +69,11 @@ fn verdicts(world: &World, picture: &mut Picture) -> Block {
         (consistency.status, consistency.tone) = (t!("waived").to_owned(), Some(Tone::Lead));
         consistency.icon = Icon::Cross;
     }
-    let cards = [consistency, card(t!("Availability"), monitors.is_unavailable)];
+    let mut availability = card(t!("Availability"), !monitors.refusing.is_empty());
+    if monitors.is_unavailable && monitors.refusing.is_empty() {
+        (availability.status, availability.tone) = (t!("restored").to_owned(), Some(Tone::Lead));
+    }
+    let cards = [consistency, availability];
     let choice = match world.config.strategy {
         Strategy::WaitForAll => t!("CP store: every request needs all servers"),
         Strategy::AskMajority => t!("CP store: every request needs a majority"),
