@@ -20,6 +20,9 @@ pub struct General {
     pub heard: SortedMap<Path, Plan>,
     /// The general's decision: the commander's own order, or the order that a lieutenant has inferred.
     pub obeys: Option<Plan>,
+    /// Whether the general has regrouped and is waiting for the first day. Only the monitors read this.
+    #[serde(skip)]
+    pub is_regrouping: bool,
 }
 
 impl General {
@@ -27,6 +30,13 @@ impl General {
     pub fn start(cx: &mut Context) -> Self {
         cx.set_timer(Timer::Round, FIRST);
         General::default()
+    }
+
+    /// Starts again after a round of silence, in which the messages that are still on their way expire.
+    pub fn regroup(&mut self, cx: &mut Context) {
+        *self = General { is_regrouping: true, ..General::default() };
+        narrate!(cx, story::REGROUPS);
+        cx.set_timer(Timer::Round, cx.config.round);
     }
 
     /// Handles the round timer: starts a new day, starts the next round or, after the last round, decides.

@@ -55,6 +55,8 @@ pub enum Timer {
 pub enum Command {
     /// Start or stop lying to the given general.
     LieTo(NodeId),
+    /// Start again from the first day.
+    Regroup,
 }
 
 /// The context passed to every handler.
@@ -106,8 +108,11 @@ impl Protocol for General {
         self.on_round(cx);
     }
 
-    fn on_command(&mut self, Command::LieTo(victim): Command, cx: &mut Context) {
-        byzantine::toggle_victim(victim, cx);
+    fn on_command(&mut self, command: Command, cx: &mut Context) {
+        match command {
+            Command::LieTo(victim) => byzantine::toggle_victim(victim, cx),
+            Command::Regroup => self.regroup(cx),
+        }
     }
 }
 

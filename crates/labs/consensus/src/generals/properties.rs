@@ -30,13 +30,15 @@ struct Day {
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     days: SharedVec<Day>,
-    /// The generals that have crashed, or were paused when a round ended. They miss every later round, so
-    /// they count among the m traitors.
-    stopped: Tally,
+    /// The generals that have crashed, or were paused when a round ended. They miss every round until they
+    /// regroup, so they count among the m traitors.
+    pub stopped: Tally,
     /// The highest number of traitors on any one day.
     traitors_max: u64,
     /// Since when the generals that haven't stopped have been in different rounds.
     apart_since: Option<Micros>,
+    /// For how long they were most recently.
+    pub lag: Micros,
     /// The longest time for which they have been.
     lag_max: Micros,
 }
@@ -47,11 +49,15 @@ impl Properties for General {
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
-        monitors.compare_rounds(seen);
         let (node, slot) = (seen.node, &seen.nodes[seen.node.index()]);
+        if slot.state.as_ref().is_some_and(|general| general.is_regrouping) {
+            monitors.stopped = monitors.stopped.without(node);
+            monitors.days = SharedVec::default();
+        }
+        monitors.compare_rounds(seen);
         let takes_part = |general: &&General| general.day > 0 && !monitors.stopped.contains(node);
         let Some(general) = slot.state.as_ref().filter(takes_part) else { return };
-        if monitors.days.len() < general.day as usize {
+        while monitors.days.len() < general.day as usize {
             monitors.days.push(Day::default());
         }
         let day = monitors.days.get_mut(general.day as usize - 1);
@@ -71,6 +77,9 @@ impl Properties for General {
         let traitors = day.liars.union(monitors.stopped);
         monitors.traitors_max = monitors.traitors_max.max(traitors.count());
         day.check(node, traitors, report);
+        if day.finished.union(monitors.stopped).count() == seen.config.generals {
+            day.tell_outcome(traitors, report);
+        }
     }
 
     /// At most m generals are traitors, and every message arrives (A1) within its round (A3).
@@ -119,11 +128,25 @@ impl Monitors {
         let since = self.apart_since.unwrap_or(seen.when.at);
         self.lag_max = self.lag_max.max(seen.when.at - since);
         let rounds = || all.except(self.stopped).iter().filter_map(round);
-        self.apart_since = (rounds().min() != rounds().max()).then_some(since);
+        let is_apart = rounds().min() != rounds().max();
+        let has_caught_up = self.apart_since.is_some() && !is_apart;
+        self.lag = (seen.when.at - since).max(if has_caught_up { 0 } else { self.lag });
+        self.apart_since = is_apart.then_some(since);
     }
 }
 
 impl Day {
+    fn tell_outcome(&self, traitors: Tally, report: &mut PropertyReport) {
+        let loyal = self.finished.except(traitors);
+        let sentence = match loyal.among(self.attackers).count() {
+            _ if loyal.without(COMMANDER).count() == 0 => return,
+            0 => &story::ALL_RETREAT,
+            count if count == loyal.count() => &story::ALL_ATTACK,
+            _ => &story::DIVIDED,
+        };
+        report.add_story_line(sentence.fill_placeholders([]));
+    }
+
     /// Checks both conditions after an event at `node`.
     fn check(&self, node: NodeId, traitors: Tally, report: &mut PropertyReport) {
         let loyal = self.finished.except(traitors).without(COMMANDER);

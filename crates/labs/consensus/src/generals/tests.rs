@@ -1,6 +1,7 @@
 //! Tests for the scenes of the Byzantine generals lab.
 
 mod judge;
+mod status;
 
 use crate::consensus::{assumptions, each, play};
 use crate::every::TestPlan;
@@ -9,7 +10,8 @@ use netsplit_kit::script::{drift, kill};
 use netsplit_sim::NodeId;
 use netsplit_test_support::runs::{Played, assert_says, lab, measured, played, told_in_file};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("generals"), id)

@@ -5,9 +5,12 @@ mod commands;
 mod experiments;
 mod fault_model;
 mod glossary;
+mod live;
 mod messages;
+mod outlook;
 mod picture;
 mod scenes;
+mod status;
 mod variants;
 mod view;
 
@@ -44,8 +47,8 @@ pub static ABOUT: About = About {
              missing links are left out."
         ),
         msg!(
-            "A general that crashes, or is paused past the end of a round, never gets back in step. From \
-             then on, it counts as one of the m traitors."
+            "A general that crashes, or is paused past the end of a round, counts as one of the m traitors. \
+             After a crash, restart or partition, the lab makes the running generals begin a new day together."
         ),
         msg!("Signatures are simulated, and traitors follow a few fixed strategies."),
     ],

@@ -45,7 +45,9 @@ fn arrows(world: &World) -> Vec<LabelledArrow> {
             if from != COMMANDER && world.node(to).fault.is_some() {
                 continue;
             }
-            if order_known_to(world, from).is_some_and(|known| known != *plan) {
+            if world.node(from).fault.is_some()
+                && order_known_to(world, from).is_some_and(|known| known != *plan)
+            {
                 let lie = LabelledArrow::new(from, to, Note::toned(t!("lie: {word}", word), Tone::Byzantine));
                 arrows.insert(0, LabelledArrow { is_filled: true, ..lie });
             } else if from == COMMANDER || world.config.generals <= ALL_ARROWS_MAX {
@@ -72,6 +74,7 @@ fn card(world: &World, node: NodeId) -> Card {
         (None, Some(plan)) => {
             (if plan == Plan::Attack { t!("attacks") } else { t!("retreats") }, Some(plan_tone(plan)))
         }
+        (None, None) if general.state.is_none() => (t!("silent"), None),
         (None, None) => (t!("undecided"), None),
     };
     let mut parts = vec![Part::Value(value.to_owned(), tone)];

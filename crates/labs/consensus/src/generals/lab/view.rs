@@ -5,13 +5,14 @@ use super::picture;
 use crate::generals::parameters::Traitor;
 use crate::generals::{Config, General, Kind, Monitors, Path, Plan, Report, Timer};
 use netsplit_sim::{
-    CommandGestures, CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, NetworkConfig, NodeContext,
-    NodeId, NodeSet, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, SortedMap,
-    Tone, Value, label,
+    CommandGestures, CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, Live, NetworkConfig,
+    NodeContext, NodeId, NodeSet, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView,
+    SortedMap, Tone, Value, label,
 };
 use netsplit_text::{msg, t, tn, tr};
 
 impl ProtocolView for General {
+    const LIVE: Live<Self> = super::live::LIVE;
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
     const GESTURES: CommandGestures = CommandGestures { drag: Some("lie-to"), key: None };
 

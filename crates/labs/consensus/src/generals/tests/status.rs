@@ -1,0 +1,76 @@
+//! Tests the generals' status, and how they regroup.
+
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, work_for};
+use netsplit_consensus::generals::lab::{ABOUT, FACTORY};
+use netsplit_consensus::generals::parameters::Order;
+use netsplit_consensus::generals::{Traitor, param};
+use netsplit_kit::script::{drift, kill, restart};
+use netsplit_sim::ServiceState::{Blocked, Partial, Working};
+use netsplit_sim::{Health, MS, NodeId, Part, Sim};
+
+/// Returns what the card of each running general says.
+fn cards(world: &dyn Sim) -> Vec<(NodeId, String)> {
+    let picture = world.picture().expect("the generals have a picture");
+    let running = world.frame().nodes.into_iter().filter(|node| node.health == Health::Up);
+    let text = |node: NodeId| match &picture.cards[node.index()].parts[0] {
+        Part::Value(text, _) => (node, text.clone()),
+        _ => panic!("a card begins with the general's plan"),
+    };
+    running.map(|node| text(node.id)).collect()
+}
+
+/// Lets two days pass, and compares the decisions with the order.
+fn judge(world: &mut dyn Sim) -> Experience {
+    work_for(world, 1_600 * MS);
+    while cards(world).iter().any(|(_, text)| text == "undecided") {
+        work_for(world, 100 * MS);
+    }
+    let (commander, mut loyal): (Vec<_>, Vec<_>) =
+        cards(world).into_iter().partition(|(node, _)| node.0 == 0);
+    loyal.retain(|(_, text)| text != "traitor");
+    let mut experience = Experience::default();
+    for (node, plan) in &loyal {
+        let is_right = commander.first().is_some_and(|(_, order)| match &**order {
+            "traitor" => loyal.iter().all(|(_, other)| other == plan),
+            _ => order.contains("attack") == plan.contains("attack"),
+        });
+        if is_right { &mut experience.served } else { &mut experience.unserved }.insert(*node);
+    }
+    experience
+}
+
+pub static TRIAL: StatusTrial = StatusTrial {
+    settings: &[
+        &[],
+        &[param::liar.is(Traitor::Nobody)],
+        &[param::liar.is(Traitor::Commander), param::compare.off()],
+        &[param::generals.is(3), param::order.is(Order::Retreat)],
+        &[param::signed.on(), param::traitors.is(2), param::liar.is(Traitor::Commander)],
+        &[param::signed.on(), param::signatures.off()],
+        &[param::generals.is(7), param::traitors.is(2)],
+    ],
+    gap: 500 * MS,
+    judge,
+    states: &[Working, Partial, Blocked],
+    can_depend_on_luck: |_| false,
+};
+
+#[test]
+fn a_crash_counts_as_a_fault_until_the_general_has_regrouped() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "traitor-lieutenant");
+    apply(world, &kill(NodeId(1)));
+    assert_status(world, Blocked, "2 of 4 generals are traitors or down.");
+    apply(world, &restart(NodeId(1)));
+    assert_eq!((judge(world).served.len(), world.violation_count()), (2, 0));
+    assert_status(world, Working, "1 of 4 generals is a traitor.");
+}
+
+#[test]
+fn correcting_a_clock_gets_the_rounds_back_in_step() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "traitor-lieutenant");
+    for (ppm, state, words) in [(100_000, Partial, "out of step"), (0, Working, "will obey")] {
+        apply(world, &drift(NodeId(1), ppm));
+        work_for(world, 2_000 * MS);
+        assert_status(world, state, words);
+    }
+}
