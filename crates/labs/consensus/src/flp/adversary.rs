@@ -6,6 +6,7 @@
 //! The adversary can't predict a coin flip, and gives up once the coins have made the configuration
 //! univalent.
 
+use super::instance::configuration;
 use super::valence::{valence, valence_after};
 use super::{Config, Disk, Message, Process};
 use netsplit_sim::{Health, NodeId, NodeState};
@@ -18,18 +19,33 @@ pub fn holds_back(
     nodes: &[NodeState<Process>],
     config: &Config,
 ) -> bool {
-    if !config.adversary || message.step < nodes[to.index()].disk.step() {
+    if !config.adversary || nodes.iter().any(|node| node.disk.instance > message.instance) {
         return false;
     }
-    let slowest = nodes.iter().map(|node| node.disk.step()).min().unwrap_or(0);
-    // The adversary's strategy needs every process, so it does nothing while a process is crashed, paused or
-    // more than one step behind.
-    if nodes.iter().any(|node| node.health != Health::Up || node.disk.step() > slowest + 1) {
+    let disks = configuration(nodes, config);
+    let Some(slowest) = common_step(nodes, &disks).filter(|_| message.step >= disks[to.index()].step())
+    else {
         return false;
-    }
-    let disks: Vec<&Disk> = nodes.iter().map(|node| &node.disk).collect();
+    };
     // Messages for the next step wait for the slowest process, so that no process falls behind and no message
     // is delayed for long.
     let is_harmless = message.step == slowest && valence_after(from, to, &disks, config).is_endless;
     !is_harmless && valence(&disks, config).is_endless
+}
+
+/// Returns whether the adversary is choosing between messages, and can keep the run bivalent.
+pub fn is_in_control(nodes: &[NodeState<Process>], config: &Config) -> bool {
+    let disks = configuration(nodes, config);
+    config.adversary
+        && !config.by_hand
+        && common_step(nodes, &disks).is_some()
+        && valence(&disks, config).is_endless
+}
+
+/// Returns the slowest process's step. The adversary's strategy needs every process, so this returns `None` while
+/// a process is crashed, paused or more than one step behind.
+fn common_step(nodes: &[NodeState<Process>], disks: &[&Disk]) -> Option<u64> {
+    let slowest = disks.iter().map(|disk| disk.step()).min()?;
+    let are_all_up = nodes.iter().all(|node| node.health == Health::Up);
+    (are_all_up && disks.iter().all(|disk| disk.step() <= slowest + 1)).then_some(slowest)
 }

@@ -1,5 +1,6 @@
 //! The messages that processes exchange.
 
+use super::Instance;
 use serde::Serialize;
 
 /// A value to agree on: 0 (`false`) or 1 (`true`).
@@ -17,6 +18,7 @@ pub struct Message {
     pub vote: Vote,
     /// Whether this is a retransmission, which asks the receiver to resend its own vote for the step.
     pub again: bool,
+    pub instance: Instance,
 }
 
 impl Message {

@@ -14,6 +14,7 @@
 //! Each process also keeps its whole state on disk, so a crash and restart looks the same as a long delay.
 
 mod adversary;
+mod instance;
 pub mod lab;
 mod message;
 pub mod parameters;
@@ -26,6 +27,7 @@ mod valence;
 #[cfg(false)]
 mod tests;
 
+pub use instance::Instance;
 pub use message::{Message, Value, Vote};
 pub use parameters::{Config, param};
 pub use process::{Disk, Process};
@@ -74,10 +76,17 @@ impl Protocol for Process {
     }
 
     fn on_timer(&mut self, Timer::Again: Timer, cx: &mut Context) {
-        self.repeat_vote(cx);
+        self.on_timeout(cx);
     }
 
-    fn on_command(&mut self, (): (), _: &mut Context) {}
+    fn on_command(&mut self, (): (), cx: &mut Context) {
+        instance::join(Instance(cx.disk.instance.0 + 1), cx);
+    }
+
+    /// A wiped process forgets its votes, but stays in the same instance.
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        new.instance = old.instance;
+    }
 
     fn holds_back(
         from: NodeId,

@@ -1,5 +1,6 @@
 //! The steps of a round of Ben-Or's Protocol A (§2), for N processes of which up to t may crash.
 
+use super::instance::{Instance, join};
 use super::message::digit;
 use super::{Config, Context, Message, Timer, Value, Vote, story};
 use netsplit_sim::{NodeId, SortedMap, narrate};
@@ -25,12 +26,21 @@ pub struct Disk {
     early: Vec<(u64, NodeId, Vote)>,
     /// The decided value and the round in which it was decided.
     pub decided: Option<(Value, u64)>,
+    pub instance: Instance,
 }
 
 impl Disk {
     /// Creates the state of a process with initial value `x`.
     pub fn new(x: Value) -> Self {
-        Disk { x, other: x, said: Vec::new(), heard: SortedMap::default(), early: Vec::new(), decided: None }
+        Disk {
+            x,
+            other: x,
+            said: Vec::new(),
+            heard: SortedMap::default(),
+            early: Vec::new(),
+            decided: None,
+            instance: Instance(0),
+        }
     }
 
     /// Returns the current step, counted from 0 across all rounds.
@@ -67,9 +77,14 @@ impl Config {
         self.processes - self.faults
     }
 
-    /// Returns the initial state of each process. The last `ones` processes start with the value 1.
+    /// Returns the initial state of each process.
     pub fn initial_disks(&self) -> impl Iterator<Item = Disk> {
-        (0..self.processes).map(|place| Disk::new(place + self.ones >= self.processes))
+        (0..self.processes as usize).map(|place| Disk::new(self.initial_value(place)))
+    }
+
+    /// The last `ones` processes start with the value 1.
+    pub(super) fn initial_value(&self, place: usize) -> Value {
+        place as u64 + self.ones >= self.processes
     }
 }
 
@@ -119,7 +134,16 @@ impl Process {
     }
 
     /// Collects votes from N − t processes. Waiting for more could take for ever, because t of them may have crashed.
-    pub fn on_vote(&mut self, from: NodeId, Message { step, vote, again }: Message, cx: &mut Context) {
+    pub fn on_vote(&mut self, from: NodeId, message: Message, cx: &mut Context) {
+        let Message { step, vote, again, instance } = message;
+        if instance < cx.disk.instance {
+            // The reply makes the sender join this instance.
+            let first = Message { step: 0, vote: cx.disk.said[0], again: false, instance: cx.disk.instance };
+            return cx.send(from, first);
+        }
+        if instance > cx.disk.instance {
+            join(instance, cx);
+        }
         let own = cx.disk.step();
         if step > own {
             cx.disk.early.push((step, from, vote));
@@ -131,8 +155,15 @@ impl Process {
         // step.
         if again && step <= own {
             let vote = cx.disk.said[step as usize];
-            cx.send(from, Message { step, vote, again: false });
+            cx.send(from, Message { step, vote, again: false, instance: cx.disk.instance });
         }
+    }
+
+    pub fn on_timeout(&mut self, cx: &mut Context) {
+        if cx.disk.decided.is_none() {
+            narrate!(cx, story::WAITS, cx.disk.heard.len() as u64, cx.config.quorum());
+        }
+        self.repeat_vote(cx);
     }
 
     /// Resends the latest vote to all other processes and restarts the timer, unless this process has
@@ -140,7 +171,7 @@ impl Process {
     pub fn repeat_vote(&mut self, cx: &mut Context) {
         if !is_done(cx) {
             let (step, vote) = (cx.disk.step(), cx.disk.said.last().copied().flatten());
-            tell_all(Message { step, vote, again: true }, cx);
+            tell_all(Message { step, vote, again: true, instance: cx.disk.instance }, cx);
             cx.set_timer(Timer::Again, cx.config.patience);
         }
     }
@@ -167,7 +198,7 @@ fn say(vote: Vote, cx: &mut Context) {
         return;
     }
     let step = cx.disk.step();
-    tell_all(Message { step, vote, again: false }, cx);
+    tell_all(Message { step, vote, again: false, instance: cx.disk.instance }, cx);
     cx.disk.heard = std::iter::once((cx.me, vote)).collect();
     let mut early = std::mem::take(&mut cx.disk.early);
     for (_, from, vote) in early.iter().filter(|(of, ..)| *of == step) {

@@ -1,10 +1,12 @@
 //! Agreement and validity, which always hold, and termination, which only the coin can guarantee.
 
+use super::instance::{Instance, configuration};
 use super::message::digit;
 use super::{Config, Disk, Outcomes, Process, Value, only_value, story, valence};
+use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
-    MS, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription, PropertyReport,
-    StoryLine,
+    MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
+    PropertyReport, StoryLine,
 };
 
 /// The deadline for every process to decide, in µs after the last fault. Only one run in many millions misses
@@ -34,6 +36,13 @@ netsplit_sim::properties! {
 /// The state that the property monitors keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
+    /// The latest instance. The other fields describe only this one.
+    pub instance: Instance,
+    deciders: Tally,
+    /// The processes that are more than a round behind an undecided one.
+    stragglers: Tally,
+    /// When a process last decided.
+    pub decided_at: Micros,
     /// The first value decided, and the process that decided it.
     decided: Option<(Value, NodeId)>,
     /// The slowest process's round and the possible outcomes, as of the last update to the story.
@@ -51,7 +60,14 @@ impl Properties for Process {
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let disk = &seen.nodes[seen.node.index()].disk;
-        if let Some((value, _)) = disk.decided {
+        if disk.instance > monitors.instance {
+            *monitors = Monitors { instance: disk.instance, ..Monitors::default() };
+        }
+        if let Some((value, _)) = disk.decided.filter(|_| disk.instance == monitors.instance) {
+            if !monitors.deciders.contains(seen.node) {
+                monitors.deciders.add(seen.node);
+                monitors.decided_at = seen.when.at;
+            }
             let (first, by) = *monitors.decided.get_or_insert((value, seen.node));
             monitors.stored[usize::from(value)] = true;
             if first != value && by == seen.node {
@@ -78,6 +94,7 @@ impl Properties for Process {
             monitors.durability(seen, report);
         }
         monitors.undecided = seen.nodes.iter().position(|slot| slot.disk.decided.is_none()).map(NodeId::from);
+        monitors.tell_stragglers(seen, report);
         monitors.tell_valence(seen, report);
     }
 
@@ -107,9 +124,8 @@ impl Monitors {
             // Proposals are the second step of each round.
             let has_proposed =
                 |disk: &Disk| disk.said.iter().skip(1).step_by(2).any(|vote| *vote == Some(value));
-            let remembers =
-                |node: &NodeState<Process>| node.disk.has_decided(value) || has_proposed(&node.disk);
-            if *is_stored && !seen.nodes.iter().any(remembers) {
+            let remembers = |disk: &Disk| disk.has_decided(value) || has_proposed(disk);
+            if *is_stored && !configuration(seen.nodes, seen.config).into_iter().any(remembers) {
                 *is_stored = false;
                 let line = story::LOST.fill_placeholders([digit(value).into()]);
                 report.add_story_line(line.clone());
@@ -118,10 +134,24 @@ impl Monitors {
         }
     }
 
+    fn tell_stragglers(&mut self, seen: &MonitorContext<Process>, report: &mut PropertyReport) {
+        let disks = configuration(seen.nodes, seen.config);
+        let front = disks.iter().filter(|disk| disk.decided.is_none()).map(|disk| disk.step()).max();
+        let known = std::mem::take(&mut self.stragglers);
+        for (node, disk) in Tally::first(seen.config.processes).iter().zip(disks) {
+            if Some(disk.step() + 2) < front {
+                self.stragglers.add(node);
+            }
+        }
+        for node in self.stragglers.except(known).iter() {
+            report.add_story_line(story::LEFT_BEHIND.fill_placeholders([node.into()]));
+        }
+    }
+
     /// Narrates the valence at the start, after each round that ends bivalent, and when the configuration
     /// becomes univalent.
     fn tell_valence(&mut self, seen: &MonitorContext<Process>, report: &mut PropertyReport) {
-        let disks: Vec<&Disk> = seen.nodes.iter().map(|slot| &slot.disk).collect();
+        let disks = configuration(seen.nodes, seen.config);
         let round = disks.iter().map(|disk| disk.round()).min().unwrap_or(1);
         if disks.iter().any(|disk| disk.round() > round + LAG_MAX) {
             return;
@@ -129,6 +159,8 @@ impl Monitors {
         let outcomes = valence(&disks, seen.config).outcomes;
         let is_bivalent = outcomes == [true; 2];
         match (self.told.replace((round, outcomes)), only_value(outcomes)) {
+            // Every instance starts from the same configuration.
+            (None, _) if self.instance > Instance(0) => {}
             (None, Some(value)) => {
                 report.add_story_line(story::STARTS_UNIVALENT.fill_placeholders([digit(value).into()]));
             }

@@ -11,6 +11,9 @@ netsplit_sim::story! {
     STARTS_BIVALENT "flp.starts-bivalent" "The initial configuration is bivalent: both 0 and 1 can be decided.";
     STARTS_UNIVALENT "flp.starts-univalent" "The initial configuration is already {0}-valent: in whatever order the messages arrive, only {0} can be decided." => "outcome certain" => "univalent";
     STILL_BIVALENT "flp.still-bivalent" "Round {0} is over, and the configuration is still bivalent: both 0 and 1 can be decided." => "still bivalent";
+    WAITS "flp.waits" "{0} has only {1} of the {2} votes that it needs. It can't tell a crash from a delay, so it asks again." => "votes missing";
+    LEFT_BEHIND "flp.left-behind" "The others can't tell whether {0} has crashed or is just slow, so they carry on without it." => "process left behind";
+    STARTS_AGAIN "flp.starts-again" "{0} enters a new instance of consensus, which starts from the initial values." => "new instance";
     TWO_VALUES "flp.two-values" "{0} decides {1}, but {2} decides {3}.";
     UNHEARD_OF "flp.unheard-of" "{0} decides {1}, although no process started with it.";
     DECIDES_AGAIN "flp.decides-again" "{0} decides {1}, although it had decided {2} before it lost its disk.";

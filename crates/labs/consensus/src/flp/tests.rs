@@ -1,6 +1,7 @@
 //! Tests for the scenes of the FLP lab, which shows the impossibility of consensus.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use netsplit_consensus::flp::{Config, Outcomes, Process, valence};
@@ -12,8 +13,8 @@ use netsplit_test_support::runs::{Played, lab, pairs, played, run, told_in_file,
 use std::collections::{BTreeMap, BTreeSet};
 
 pub const PLAN: TestPlan = TestPlan {
-    status: None,
     judge: judge::JUDGE,
+    status: Some(&status::TRIAL),
     // A figure shows the subject.
     low_embed_detail: Detail::Header,
     events_with_random_settings: (8_000, 200_000),

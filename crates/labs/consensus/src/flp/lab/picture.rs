@@ -1,12 +1,14 @@
 //! The picture of the FLP result. The processes and the messages between them are the current configuration. It is
 //! the root of a tree, whose branches lead to a 0-valent, a bivalent and a 1-valent configuration.
 
+use crate::flp::adversary::is_in_control;
+use crate::flp::instance::configuration;
 use crate::flp::message::digit;
 use crate::flp::valence::{Valence, valence_after};
 use crate::flp::{Disk, Message, Outcomes, Process, only_value, valence};
 use netsplit_sim::{
-    Block, Branch, Card, CardId, Cell, Figure, Group, Health, LabelledArrow, Message as _, NodeId, Note,
-    Part, PayloadContent, Picture, PictureContext, RingPlaces, StateTree, Tone,
+    Block, Branch, Card, CardId, Cell, Figure, Group, LabelledArrow, Message as _, NodeId, Note, Part,
+    PayloadContent, Picture, PictureContext, RingPlaces, StateTree, Tone,
 };
 use netsplit_text::t;
 
@@ -30,11 +32,10 @@ pub fn picture(world: &World) -> Picture {
         barrier: Some(t!("the adversary delays it").to_owned()),
         ..LabelledArrow::new(held.from, held.to, Note::toned(held.message.label(), Tone::Bad))
     });
-    let is_delaying = held.is_some();
     let figure = Some(picture.add_figure(Figure::Arrows(Vec::from_iter(held))));
     let root = picture.add_group(Group::new(heading(world, outcomes)));
     // Once agreement is lost, valence means nothing.
-    let is_over = world.nodes.iter().any(|slot| slot.disk.decided.is_some()) && outcomes == BIVALENT;
+    let is_over = disks(world).iter().any(|disk| disk.decided.is_some()) && outcomes == BIVALENT;
     let branch = |next: Outcomes| {
         (!is_over && (outcomes == BIVALENT || outcomes == next)).then(|| branch((outcomes, next), &choices))
     };
@@ -51,35 +52,28 @@ pub fn picture(world: &World) -> Picture {
     let cards = world.ids().map(CardId::from).collect();
     let now = Block::Ring { cards, places: RingPlaces::Free, figure }.in_group(root);
     let futures = picture.add_group(Group { is_heading: true, ..Group::new(t!("Possible futures")) });
-    let point = world.config.adversary.then(|| {
-        let point = if is_delaying { t!("One late message keeps consensus undecided") } else { "" };
-        Block::Figure(picture.add_figure(Figure::Note(Note::toned(point, Tone::Candidate))))
-    });
     let wide = Block::row([now.clone(), Block::column([tree.clone().in_group(futures)])]).tight();
-    let with_point = |block| Block::column(point.clone().into_iter().chain([block])).tight();
-    picture.arrangements = vec![with_point(wide), with_point(Block::column([now, tree]).tight())];
+    picture.arrangements = vec![wide, Block::column([now, tree]).tight()];
     picture
 }
 
 fn disks<'a>(world: &World<'a>) -> Vec<&'a Disk> {
-    world.nodes.iter().map(|slot| &slot.disk).collect()
+    configuration(world.nodes, world.config)
 }
 
 /// Returns the messages that compete for one process's current step, or none unless the adversary is choosing
 /// between them. The picture follows one process at a time: if possible, one from which a message is held back.
 fn choices(world: &World) -> Vec<Delivery> {
     let (disks, config) = (disks(world), world.config);
-    let is_at_work =
-        config.adversary && !config.by_hand && world.nodes.iter().all(|slot| slot.health == Health::Up);
     let mut first = Vec::new();
-    if !is_at_work || !valence(&disks, config).is_endless {
+    if !is_in_control(world.nodes, config) {
         return first;
     }
     let step = disks.iter().map(|disk| disk.step()).min().unwrap_or(0);
     for to in world.ids().filter(|to| disks[to.index()].step() == step) {
         let delivery = |from: NodeId| {
             let vote = *disks[from.index()].said.get(step as usize)?;
-            let message = Message { step, vote, again: false };
+            let message = Message { step, vote, again: false, instance: world.monitors.instance };
             Some(Delivery { from, to, message, after: valence_after(from, to, &disks, config) })
         };
         let unheard = world.ids().filter(|from| !disks[to.index()].heard.contains(from));
@@ -111,7 +105,7 @@ pub fn payload(message: &Message, ends: (NodeId, NodeId), world: &World) -> Payl
 }
 
 fn card(world: &World, process: NodeId) -> Card {
-    let disk = world.node(process).disk;
+    let disk = disks(world)[process.index()];
     let value = digit(disk.decided.map_or(disk.x, |(value, _)| value));
     let (text, tone) = match disk.decided {
         Some(_) => (t!("decided {value}", value), Tone::Good),
@@ -124,9 +118,13 @@ fn card(world: &World, process: NodeId) -> Card {
 }
 
 fn heading(world: &World, outcomes: Outcomes) -> String {
-    let round = world.nodes.iter().map(|slot| slot.disk.round()).min().unwrap_or(1);
+    let rounds =
+        || disks(world).into_iter().map(|disk| disk.decided.map_or(disk.round(), |(_, round)| round));
+    let latest = rounds().max().unwrap_or(1);
+    // A process that has been left behind doesn't hold up the count.
+    let round = rounds().filter(|round| round + 1 >= latest).min().unwrap_or(latest);
     match only_value(outcomes) {
-        Some(value) if world.nodes.iter().all(|slot| slot.disk.decided.is_some()) => {
+        Some(value) if disks(world).iter().all(|disk| disk.decided.is_some()) => {
             t!("Consensus: all have decided {value}", value = digit(value))
         }
         Some(value) => {

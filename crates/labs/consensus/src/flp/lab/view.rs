@@ -1,16 +1,29 @@
 //! How processes are displayed: glyphs, inspector fields and the values that can still be decided.
 
 use super::picture;
+use crate::flp::instance::configuration;
 use crate::flp::message::digit;
 use crate::flp::{Config, Disk, Message, Monitors, Process, Timer, Vote, only_value, valence};
 use netsplit_sim::{
-    CommandParser, CommandSpec, Epoch, FormattedMs, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId,
-    NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
+    CommandIssuer, CommandParser, CommandSpec, Epoch, FormattedMs, Glyph, GlyphShape, Live, NetworkConfig,
+    NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone,
+    Value, label,
 };
 use netsplit_text::{msg, t};
 
 impl ProtocolView for Process {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = &[];
+    const LIVE: Live<Self> = super::live::LIVE;
+    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = &[(
+        CommandSpec {
+            name: "start-again",
+            label: msg!("Run consensus again"),
+            about: "Starts a new instance of consensus. The other processes join when they hear of it.",
+            at: &["process"],
+            issuer: CommandIssuer::User,
+            arguments: &[],
+        },
+        |_, _| Ok(()),
+    )];
 
     fn timer_name(_: Timer) -> &'static str {
         msg!("timeout")
@@ -47,7 +60,7 @@ impl ProtocolView for Process {
     }
 
     fn panels(slots: &[NodeState<Self>], _: &Monitors, config: &Config) -> Vec<Panel> {
-        let disks: Vec<&Disk> = slots.iter().map(|slot| &slot.disk).collect();
+        let disks = configuration(slots, config);
         let open = valence(&disks, config).outcomes;
         let has_decided = |value: bool| disks.iter().any(|disk| disk.has_decided(value));
         let row = |value: bool| {

@@ -1,0 +1,39 @@
+//! Further instances of consensus. Each starts from the initial values and is independent of the earlier ones.
+
+use super::{Config, Context, Disk, Process, story};
+use netsplit_sim::{NodeState, narrate};
+use serde::Serialize;
+use std::sync::LazyLock;
+
+/// The number of an instance, counted from 0.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Instance(pub u64);
+
+/// The first instance adds nothing to the digest, so that older links stay valid.
+impl Serialize for Instance {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        if self.0 == 0 { serializer.serialize_unit() } else { serializer.serialize_u64(self.0) }
+    }
+}
+
+/// Leaves the current instance for a later one.
+pub fn join(instance: Instance, cx: &mut Context) {
+    *cx.disk = Disk::new(cx.config.initial_value(cx.me.index()));
+    cx.disk.instance = instance;
+    narrate!(cx, story::STARTS_AGAIN);
+    Process::start(cx);
+}
+
+/// Returns each process's state in the latest instance. One that hasn't joined yet is in its initial state.
+pub fn configuration<'a>(nodes: &'a [NodeState<Process>], config: &Config) -> Vec<&'a Disk> {
+    static INITIAL: LazyLock<[Disk; 2]> = LazyLock::new(|| [false, true].map(Disk::new));
+    let latest = nodes.iter().map(|node| node.disk.instance).max();
+    let disk = |(place, node): (usize, &'a NodeState<Process>)| {
+        if Some(node.disk.instance) == latest {
+            &node.disk
+        } else {
+            &INITIAL[usize::from(config.initial_value(place))]
+        }
+    };
+    nodes.iter().enumerate().map(disk).collect()
+}

@@ -1,0 +1,54 @@
+//! The coin, the instance of consensus that follows a fault, and the partitions that are worth trying.
+
+use super::outlook::{decision, has_decided};
+use super::status::status;
+use crate::flp::{Process, param};
+use netsplit_kit::script::{run_command, set};
+use netsplit_sim::{Input, Live, LiveContext, MS, NodeId, Resizing, Split, Work};
+use netsplit_text::t;
+
+pub type World<'a> = LiveContext<'a, Process>;
+
+pub const LIVE: Live<Process> = Live {
+    status: |world| Some(status(world)),
+    work,
+    work_interval: |_| Some(INTERVAL),
+    ongoing_work,
+    times_each_request: false,
+    splits,
+    resizing: |_| Some(Resizing::by_new_run("processes")),
+};
+
+const INTERVAL: u64 = 40 * MS;
+
+fn start_again(process: NodeId) -> Input {
+    run_command(process, "start-again", &[])
+}
+
+fn work(world: &World) -> Option<Work> {
+    let (label, input) = if !world.config.coin && decision(world).is_none() {
+        (t!("Turn the coin on"), set(param::coin.on()))
+    } else {
+        (t!("Run consensus again"), start_again(world.running(()).next()?))
+    };
+    Some(Work { label: label.to_owned(), input })
+}
+
+/// Whether a fault has begun or ended since the last of the running processes decided.
+pub fn is_rerun_coming(world: &World) -> bool {
+    world.last_change_at > Some(world.monitors.decided_at)
+        && world.running(()).all(|node| has_decided(world, node))
+}
+
+/// Starts a new instance after a fault, and lets a process that missed its start join in.
+fn ongoing_work(world: &World) -> Vec<Input> {
+    let is_due = is_rerun_coming(world) && world.is_rerun_due(INTERVAL);
+    let is_left_out = |node: NodeId| world.node(node).disk.instance < world.monitors.instance;
+    world.running(()).filter(|node| is_due || is_left_out(*node)).map(start_again).collect()
+}
+
+fn splits(world: &World) -> Vec<Split> {
+    let ends = [world.nodes.len() - 1, 0].map(|place| world.isolation_of(place.into()));
+    let pair = (world.nodes.len() > 3).then(|| Split::new(t!("Cut off two processes"), world.ids().take(2)));
+    ends.into_iter().chain(pair).collect()
+}

@@ -1,0 +1,141 @@
+//! The status of asynchronous consensus: whether the processes will ever decide, and what stops them.
+
+use super::live::{World, is_rerun_coming};
+use super::outlook::{Prospect, decision, has_decided, is_everything_lost, outlook, quorate};
+use crate::flp::instance::configuration;
+use crate::flp::message::digit;
+use crate::flp::{only_value, param, valence};
+use netsplit_kit::outlook::Outlook;
+use netsplit_kit::remedy::{Remedy, after, find_remedy};
+use netsplit_kit::script::set;
+use netsplit_sim::ServiceState::{Blocked, Finished, Recovering, Unknown, Working};
+use netsplit_sim::{NodeSet, SideNote, Status};
+use netsplit_text::{t, tn};
+
+pub fn status(world: &World) -> Status {
+    let (prospect, next) = outlook(world);
+    let mut status = match prospect {
+        Prospect::Adversary => Status::new(
+            Blocked,
+            t!("Undecided for ever."),
+            t!("All processes are running, but the adversary delays every decisive message."),
+        ),
+        Prospect::Livelock => Status::new(Blocked, t!("Undecided for ever."), livelock(world)),
+        Prospect::Open if world.config.by_hand => by_hand(world),
+        Prospect::Open => Status::new(Unknown, t!("Termination depends on the timing."), census(world)),
+        Prospect::Decision if next.state() == Working => progress(world),
+        Prospect::Decision => Status::new(next.state(), shortfall(world, &next), census(world)),
+    };
+    status.evidence.clone_from(&status.detail);
+    if prospect != Prospect::Open && next.state() != Working {
+        remedy(world, prospect, &next).add_to(&mut status);
+        // The adversary needs no fault, so *Why?* must tell its work from that of a crash.
+        if prospect != Prospect::Adversary {
+            status.unserved = next.unserved;
+        }
+    }
+    Status { sides: world.sides().into_iter().map(|side| side_note(world, side)).collect(), ..status }
+}
+
+/// Describes a run in which every running process has decided, or is going to.
+fn progress(world: &World) -> Status {
+    let disks = configuration(world.nodes, world.config);
+    let is_over = world.running(()).all(|node| has_decided(world, node));
+    let (state, headline) = match decision(world) {
+        None if world.config.coin => {
+            (Working, t!("With the coin, they decide with probability 1.").to_owned())
+        }
+        None if world.config.adversary => {
+            (Working, t!("The adversary can't prevent a decision now.").to_owned())
+        }
+        None => (Working, t!("With this timing, the processes will decide.").to_owned()),
+        Some(value) if disks.iter().any(|disk| disk.has_decided(!value)) => {
+            (if is_over { Finished } else { Working }, t!("Both values have been decided.").to_owned())
+        }
+        Some(value) if is_rerun_coming(world) => {
+            (Finished, t!("{value} stays decided. A new instance is about to start.", value = digit(value)))
+        }
+        Some(value) if is_over => (Finished, t!("Consensus: {value} is decided.", value = digit(value))),
+        Some(value) => (
+            if world.last_change_at.is_some() { Recovering } else { Working },
+            t!("{value} is decided, and the rest are catching up.", value = digit(value)),
+        ),
+    };
+    Status::new(state, headline, census(world))
+}
+
+fn by_hand(world: &World) -> Status {
+    let outcomes = valence(&configuration(world.nodes, world.config), world.config).outcomes;
+    let headline = match only_value(outcomes) {
+        Some(value) => t!("Only {value} can be decided now.", value = digit(value)),
+        None => t!("Still undecided.").to_owned(),
+    };
+    Status::new(Blocked, headline, format!("{} {}", census(world), t!("Deliver a message to go on.")))
+}
+
+fn livelock(world: &World) -> String {
+    let (count, all) = (world.config.quorum(), world.config.processes);
+    if quorate(world).len() as u64 > count {
+        t!("{count} processes keep swapping 0 and 1, too fast for the rest to catch up.", count)
+    } else {
+        t!("{count} of {all} processes take part, and they swap 0 and 1 in every round.", count, all)
+    }
+}
+
+fn shortfall(world: &World, next: &Outlook) -> String {
+    match next.unserved.len() {
+        _ if next.served.is_empty() => t!("No round can finish.").to_owned(),
+        count @ 3.. => t!("{count} processes can't decide.", count),
+        _ => t!("{nodes} can't decide.", nodes = world.in_words(next.unserved.iter())),
+    }
+}
+
+/// Compares the votes that the worst-placed process can get with the N − t that it needs.
+fn census(world: &World) -> String {
+    let (all, needed) = (world.config.processes, world.config.quorum());
+    let working = || world.running(()).filter(|node| !world.is_disk_stalled(*node));
+    let count = working().count() as u64;
+    let reach = |node| working().filter(|other| !world.network.blocks(*other, node)).count() as u64;
+    match working().map(reach).min() {
+        _ if is_everything_lost(world) => t!("The network loses every message.").to_owned(),
+        Some(least) if least < count => {
+            t!("A round needs {needed} processes, and one side of the partition has {least}.", needed, least)
+        }
+        _ => tn!(
+            count,
+            "{n} of {all} processes is working, and a round needs {needed}.",
+            "{n} of {all} processes are working, and a round needs {needed}.",
+            all,
+            needed
+        ),
+    }
+}
+
+/// Restores a quorum if one is missing, and adds the coin if that isn't enough for a decision.
+fn remedy(world: &World, prospect: Prospect, before: &Outlook) -> Remedy {
+    let mut remedy = Remedy::default();
+    if prospect == Prospect::Decision {
+        let helps = |after: &World| {
+            quorate(after).iter().any(|node| before.unserved.is_empty() || before.unserved.contains(*node))
+        };
+        remedy = find_remedy(world, world.ids(), &helps);
+        if world.config.coin || outlook(&after(world, &remedy.inputs).live_context()).0 == Prospect::Decision
+        {
+            return remedy;
+        }
+    }
+    format!("{} {}", remedy.text, t!("Turn the coin on.")).trim().clone_into(&mut remedy.text);
+    remedy.inputs.push(set(param::coin.on()));
+    remedy
+}
+
+fn side_note(world: &World, nodes: NodeSet) -> SideNote {
+    let (count, all) = (nodes.iter().filter(|node| world.is_up(*node)).count(), world.config.processes);
+    let has_quorum = quorate(world).iter().any(|node| nodes.contains(*node));
+    let text = if has_quorum {
+        t!("{count} of {all}: has a quorum", count, all)
+    } else {
+        t!("{count} of {all}: no quorum", count, all)
+    };
+    SideNote::new(nodes, has_quorum, text)
+}
