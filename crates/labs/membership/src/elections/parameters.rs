@@ -36,7 +36,7 @@ netsplit_sim::config! {
         automatic: bool = true, restart, "Start elections automatically",
             "A process starts an election if it doesn't know of a leader. In the Bully algorithm, it also \
              starts one if the leader's heartbeats stop. With this setting off, you decide which process \
-             notices a crash.";
+             notices a crash. If you don't, the lab soon picks one.";
         full_wait: bool = true, rule, "Wait a full round trip",
             "In the Bully algorithm, a candidate waits long enough for any OK to arrive. With this rule off, \
              it waits for only half of the timeout, so a late OK can result in two leaders.";

@@ -1,6 +1,7 @@
 //! Tests for the elections lab: the textbook message counts and the scenes.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::replay::{broken, typed};
@@ -14,6 +15,7 @@ use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
 
 pub const PLAN: TestPlan = TestPlan {
     judge: judge::JUDGE,
+    status: Some(&status::TRIAL),
     // A figure shows the subject.
     low_embed_detail: Detail::Header,
     ..TestPlan::DEFAULT

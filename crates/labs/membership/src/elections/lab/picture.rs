@@ -13,9 +13,7 @@ const STEPS_MAX: u64 = 5;
 pub fn picture(world: &World) -> Picture {
     let config = world.config;
     let mut picture = Picture::new(world.ids().map(|process| card(world, process)).collect());
-    let rule = Figure::Note(Note::new(t!("The running process with the highest number wins")));
-    let rule = Block::Figure(picture.add_figure(rule));
-    let choices = match config.algorithm {
+    picture.arrangements = match config.algorithm {
         Algorithm::Bully if config.processes <= STEPS_MAX => {
             let stairs = picture.add_figure(Figure::Stairs { since: world.monitors.phase_began });
             let blank = picture.add_figure(Figure::Note(Note::default()));
@@ -30,8 +28,6 @@ pub fn picture(world: &World) -> Picture {
             vec![Block::ring(config.ring())]
         }
     };
-    picture.arrangements =
-        choices.into_iter().map(|processes| Block::column([processes, rule.clone()]).tight()).collect();
     picture
 }
 

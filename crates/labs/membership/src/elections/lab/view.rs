@@ -3,12 +3,13 @@
 use super::picture;
 use crate::elections::{Algorithm, Command, Config, Process, Timer, number};
 use netsplit_sim::{
-    CommandGestures, CommandIssuer, CommandParser, CommandSpec, Glyph, GlyphShape, NetworkConfig,
+    CommandGestures, CommandIssuer, CommandParser, CommandSpec, Glyph, GlyphShape, Live, NetworkConfig,
     NodeContext, NodeView, Picture, PictureContext, ProtocolView, Tone, label,
 };
 use netsplit_text::{msg, t};
 
 impl ProtocolView for Process {
+    const LIVE: Live<Self> = super::live::LIVE;
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = &[
         (
             CommandSpec {
