@@ -36,7 +36,7 @@ async function predict(page, url) {
 for (const size of ["laptop", "phone"]) {
   pageTest(`on a ${size}, a task explains a miss, can be tried again, and accepts any way to its goal`, { route: null, size }, async ({ page, url }) => {
     await predict(page, url);
-    assert.equal(await page.getByText("Not quite.").count(), 0);
+    assert.equal(await page.getByText("Not what you predicted.").count(), 0);
     await button(page, "Kill nodes").click();
     await node(page, "n1").click();
     await progress(page, "missed");
@@ -47,7 +47,7 @@ for (const size of ["laptop", "phone"]) {
     await node(page, "n2").click();
     await split(page, { n1: "A", n2: "B", n3: "B" });
     await progress(page, "solved");
-    await page.getByText("Not quite.").waitFor();
+    await page.getByText("Not what you predicted.").waitFor();
     await button(page, "Continue").click();
     await page.locator('[data-node="n2"][data-status="up"]').waitFor();
     assert.equal(await button(page, "Kill nodes").count(), 0);

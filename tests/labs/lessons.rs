@@ -5,7 +5,7 @@ use netsplit_engine::lab::Lab;
 use netsplit_engine::player::Player;
 use netsplit_lab_folders::{folder_of, root};
 use netsplit_lesson_format::{Action as Told, Answers, Block, Inline, Lesson, Question, Step};
-use netsplit_lessons::{Guide, State, check, handout, transcript};
+use netsplit_lessons::{Guide, State, TaskProgress, check, handout, transcript};
 use netsplit_test_support::golden_files;
 use netsplit_test_support::wordless::speak_without_words;
 use std::path::PathBuf;
@@ -148,7 +148,7 @@ fn course(id: &str) -> (Vec<(usize, u64)>, Vec<bool>) {
 /// in seconds.
 fn watch(guide: &mut Guide, player: &mut Player, place: &str) -> f64 {
     let (mut silence, mut longest) = (0.0, 0.0_f64);
-    while matches!(guide.state(), State::Moving(_)) {
+    while matches!(guide.state(), State::Moving(_)) || guide.task_progress() == Some(TaskProgress::Showing) {
         let shown = guide.texts_shown();
         assert!(shown > 0, "{place} shows only its heading");
         assert!(player.is_playing(), "{place} pauses on its way");

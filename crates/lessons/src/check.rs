@@ -84,14 +84,8 @@ impl Guide {
             TaskProgress::Failed => {
                 Some("the solution doesn't reach the goal in time; change one of them, or allow more time")
             }
-            TaskProgress::Waiting => {
-                let mut idle = player.clone_with_current_branch_only();
-                let is_reached_early = self.is_at_goal(&idle);
-                idle.seek_time(idle.current_instant().at + self.task()?.within);
-                (is_reached_early || self.is_at_goal(&idle)).then_some(
-                    "the run reaches this goal even if the reader does nothing; choose another goal",
-                )
-            }
+            TaskProgress::Waiting => (self.is_at_goal(player) || self.will_reach_goal(player))
+                .then_some("the run reaches this goal even if the reader does nothing; choose another goal"),
             _ => None,
         }
     }

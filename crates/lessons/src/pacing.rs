@@ -15,7 +15,7 @@ const FRAMES: u32 = 30;
 const TRIAL_MAX: u32 = 60;
 /// The number of events that a trial can run even after the time slice is over, so that an ordinary lesson
 /// has the same pace on every machine.
-const TRIAL_EVENTS_MIN: u64 = 2_000;
+pub(super) const TRIAL_EVENTS_MIN: u64 = 2_000;
 
 /// A step's first piece of text, shown while the run is still playing up to that point.
 #[derive(Clone, Debug, PartialEq)]
@@ -35,12 +35,13 @@ impl Guide {
     /// Returns the number of pieces of text that the step shows, counting prose, the question and the
     /// feedback.
     pub fn texts_shown(&self) -> usize {
-        let more = [self.preview().is_some(), self.question().is_some(), self.answer().is_some()];
+        let has_feedback = self.answer().is_some() && !self.is_answer_untested();
+        let more = [self.preview().is_some(), self.question().is_some(), has_feedback];
         self.said().len() + more.into_iter().filter(|shown| *shown).count()
     }
 
     fn is_moving(&self) -> bool {
-        matches!(self.state(), State::Moving(_))
+        matches!(self.state(), State::Moving(_)) || self.is_on_way_to_goal()
     }
 
     fn moves_in_silence(&self) -> bool {
@@ -74,6 +75,7 @@ impl Guide {
         }
         self.current.paced = Some(shown);
         let (mut guide, mut trial) = self.trial(player);
+        trial.set_playing(true);
         let mut frames = 0;
         while guide.is_moving() && guide.texts_shown() == shown && frames < TRIAL_MAX * FRAMES {
             trial.advance_by_real_seconds(1.0 / f64::from(FRAMES));

@@ -5,14 +5,15 @@
 
 use super::guide::{Guide, State};
 use super::moves::{ActionError, aim};
+use super::pacing::TRIAL_EVENTS_MIN;
 use super::said::{Said, Speech};
-use netsplit_engine::player::{Player, SpeedMode, WaitCondition};
+use netsplit_engine::player::{Player, SpeedMode, WaitCondition, is_slice_over};
 use netsplit_engine::status::service_status;
 use netsplit_lesson_format::{Action, Goal, Task};
 use netsplit_sim::When;
 use netsplit_text::t;
 
-/// How often a skipped solution is checked. A state that comes and goes between two checks is missed.
+/// How often the goal is checked when time is skipped. A state that comes and goes between two checks is missed.
 const CHECKS_PER_SOLUTION: u64 = 20;
 
 /// How far the reader has got with a task.
@@ -20,9 +21,9 @@ const CHECKS_PER_SOLUTION: u64 = 20;
 pub enum TaskProgress {
     /// The reader hasn't acted yet.
     Waiting,
-    /// The reader's latest action might still reach the goal.
+    /// The reader's latest action is going to reach the goal.
     Trying,
-    /// The reader's actions haven't reached the goal in time.
+    /// The reader's actions won't reach the goal in time.
     Missed,
     /// The lesson is playing its own solution.
     Showing,
@@ -71,6 +72,10 @@ impl Guide {
         self.task().is_some() && (self.current.attempt.is_none() || *self.state() == State::Tasked)
     }
 
+    pub(super) fn is_on_way_to_goal(&self) -> bool {
+        matches!(self.task_progress(), Some(TaskProgress::Trying | TaskProgress::Showing))
+    }
+
     /// Sets the task whose instruction has just been said. The run waits for the reader's first action.
     pub(super) fn set_task(&mut self, player: &mut Player) {
         self.current.attempt = Some(Attempt {
@@ -83,7 +88,6 @@ impl Guide {
         });
         player.fork_for_reader();
         player.set_pace(SpeedMode::Automatic);
-        player.set_follows_reader(true);
         self.current.branch = player.current_branch_index();
     }
 
@@ -124,28 +128,58 @@ impl Guide {
         })
     }
 
+    /// Looks ahead, so that a reader on the wrong track doesn't have to sit out the task's time. If that would
+    /// take too long, they get the benefit of the doubt.
+    pub(super) fn will_reach_goal(&self, player: &Player) -> bool {
+        let mut future = player.clone_with_current_branch_only();
+        (0..CHECKS_PER_SOLUTION).any(|_| {
+            self.skip_to_next_check(&mut future);
+            self.is_at_goal(&future)
+                || self.is_sliced
+                    && future.current_instant().events > player.current_instant().events + TRIAL_EVENTS_MIN
+                    && is_slice_over()
+        })
+    }
+
+    fn skip_to_next_check(&self, player: &mut Player) {
+        let step = self.task().map_or(0, |task| task.within).div_ceil(CHECKS_PER_SOLUTION);
+        player.seek_time(player.current_instant().at + step);
+    }
+
     pub(super) fn follow_task(&mut self, player: &mut Player) {
         let (is_at_goal, within) = (self.is_at_goal(player), self.task().map_or(0, |task| task.within));
         let Some(attempt) = &mut self.current.attempt else { return };
         let actions: Vec<When> =
             player.actions_so_far().skip(attempt.actions_before).map(|it| it.when).collect();
-        if actions.len() > std::mem::replace(&mut attempt.actions_seen, actions.len()) {
+        let (before, seen) = (attempt.progress, std::mem::replace(&mut attempt.actions_seen, actions.len()));
+        let has_acted = actions.len() != seen;
+        // A violation pauses the run, but it can lie on the way to the goal.
+        let is_held_up = self.is_on_way_to_goal()
+            && player.current_branch().violations.contains(&player.current_instant());
+        if actions.len() > seen || is_held_up {
             player.set_playing(true);
         }
         let is_late = actions.last().is_some_and(|last| player.current_instant().at >= last.at + within);
-        attempt.progress = match attempt.progress {
+        let progress = match before {
             _ if actions.is_empty() => TaskProgress::Waiting,
             TaskProgress::Showing if is_at_goal => TaskProgress::Shown,
             TaskProgress::Showing if is_late => return self.give_up_task(player),
             TaskProgress::Showing => TaskProgress::Showing,
             _ if is_at_goal => TaskProgress::Solved,
             _ if is_late => TaskProgress::Missed,
-            _ => TaskProgress::Trying,
+            _ if !has_acted => before,
+            _ if self.will_reach_goal(player) => TaskProgress::Trying,
+            _ => TaskProgress::Missed,
         };
-        if matches!(attempt.progress, TaskProgress::Solved | TaskProgress::Shown) {
+        if has_acted || progress != before {
+            // The way to the goal has the lesson's pace, and any other way has the lab's.
+            player.set_follows_reader(progress == TaskProgress::Missed);
+            player.set_haste(1.0);
+            self.current.paced = None;
+        }
+        self.set_task_progress(progress);
+        if matches!(progress, TaskProgress::Solved | TaskProgress::Shown) {
             self.current.branch = player.current_branch_index();
-            // The rest of the step has the lesson's timing.
-            player.set_follows_reader(false);
             self.advance(player);
         }
     }
@@ -153,10 +187,9 @@ impl Guide {
     /// Starts to play the solution or, if it is already playing, skips to its result.
     pub(super) fn show_solution(&mut self, player: &mut Player) {
         if self.task_progress() == Some(TaskProgress::Showing) {
-            let step = self.task().map_or(0, |task| task.within).div_ceil(CHECKS_PER_SOLUTION);
             for _ in 0..=CHECKS_PER_SOLUTION {
                 if self.task_progress() == Some(TaskProgress::Showing) {
-                    player.seek_time(player.current_instant().at + step);
+                    self.skip_to_next_check(player);
                     self.follow_task(player);
                 }
             }

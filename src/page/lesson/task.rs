@@ -38,10 +38,10 @@ fn prediction(guide: &Guide, player: &Player) -> Option<Html> {
 
 pub fn progress_view(guide: &Guide) -> Option<Html> {
     let (name, words) = match guide.task_progress()? {
-        TaskProgress::Waiting => ("waiting", t!("Select a node, or use the buttons next to the picture.")),
-        TaskProgress::Trying => ("trying", t!("Watch what happens, or take another action.")),
+        TaskProgress::Waiting => ("waiting", t!("Select a node, or press “Kill” or “Split”.")),
+        TaskProgress::Trying => ("trying", t!("Watch what happens.")),
         TaskProgress::Missed => {
-            ("missed", t!("Not yet. The status above the picture tells you what your actions did."))
+            ("missed", t!("That isn't enough yet. The status above the picture shows where things stand."))
         }
         TaskProgress::Showing => ("showing", t!("Here is one way to do it.")),
         TaskProgress::Solved => ("solved", t!("You did it.")),
