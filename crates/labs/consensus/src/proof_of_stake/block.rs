@@ -62,6 +62,9 @@ pub struct Block {
     /// The stake that each validator has lost in this block and its ancestors, in millionths of a coin.
     #[serde(skip_serializing_if = "SortedMap::is_empty")]
     pub penalties: SortedMap<NodeId, u64>,
+    /// The payments that the block includes.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub payments: Vec<u64>,
     /// The SHA-256 hash of the block's text.
     #[serde(skip)]
     pub hash: Hash,
@@ -83,6 +86,7 @@ impl Block {
             votes: Vec::new(),
             evidence: Vec::new(),
             penalties: SortedMap::default(),
+            payments: Vec::new(),
             hash: none,
         }
         .hashed()
@@ -108,6 +112,9 @@ impl Block {
         }
         for (validator, lost) in &self.penalties {
             let _ = write!(text, " lost=v{}:{}", validator.0 + 1, format_decimal(*lost as i64, 6));
+        }
+        for payment in &self.payments {
+            let _ = write!(text, " payment={payment}");
         }
         text
     }

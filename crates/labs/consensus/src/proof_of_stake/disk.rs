@@ -30,6 +30,9 @@ pub struct Disk {
     /// The evidence collected against other validators. A validator isn't slashed until the evidence is
     /// included in a block.
     pub evidence: SortedMap<NodeId, Evidence>,
+    /// The payments that the validator has received and that aren't final yet.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub payments: Vec<u64>,
 }
 
 impl Default for Disk {
@@ -47,6 +50,7 @@ impl Default for Disk {
             finalized: (root, 0),
             face: 0,
             twin: None,
+            payments: Vec::new(),
             evidence: SortedMap::default(),
         }
     }

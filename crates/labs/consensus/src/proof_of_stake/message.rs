@@ -15,4 +15,6 @@ pub enum Message {
     Blocks(Vec<Rc<Block>>),
     /// A vote on a checkpoint.
     Vote(Vote),
+    /// A payment for the next proposer to include.
+    Payment(u64),
 }

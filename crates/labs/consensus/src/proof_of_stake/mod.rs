@@ -19,6 +19,7 @@ mod inactivity_leak;
 pub mod lab;
 mod message;
 pub mod parameters;
+mod payments;
 mod properties;
 mod slashing;
 mod stake;
@@ -55,7 +56,8 @@ impl Protocol for Validator {
     type Kind = ();
     type Message = Message;
     type Timer = Timer;
-    type Command = ();
+    /// The number of a payment to submit.
+    type Command = u64;
     type Config = Config;
     type Disk = Disk;
 
@@ -82,6 +84,7 @@ impl Protocol for Validator {
             Message::Blocks(blocks) => validator.on_blocks(from, blocks, cx),
             Message::Request(wanted) => Validator::send_missing_blocks(from, *wanted, cx),
             Message::Vote(vote) => validator.on_vote(*vote, cx),
+            Message::Payment(payment) => payments::remember(*payment, cx),
         });
     }
 
@@ -89,5 +92,7 @@ impl Protocol for Validator {
         byzantine::with_each_face(self, None, cx, Validator::on_slot);
     }
 
-    fn on_command(&mut self, (): (), _: &mut Context) {}
+    fn on_command(&mut self, payment: u64, cx: &mut Context) {
+        byzantine::with_each_face(self, None, cx, |_, cx| payments::submit(payment, cx));
+    }
 }

@@ -53,7 +53,7 @@ pub struct Monitors {
     /// The highest finalized checkpoint, and the validator that finalized it first.
     highest: Option<(Hash, NodeId)>,
     /// Whether conflicting checkpoints have been finalized. The conflict is reported only once.
-    has_split: bool,
+    pub has_split: bool,
     /// The recent votes of all validators.
     votes: SortedSet<Vote>,
     /// Votes for checkpoints below this height have been dropped from `votes`.

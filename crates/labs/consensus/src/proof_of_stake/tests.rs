@@ -1,6 +1,7 @@
 //! Tests for the scenes of the proof-of-stake lab.
 
 mod judge;
+mod status;
 
 use crate::consensus::assumptions;
 use crate::every::TestPlan;
@@ -11,6 +12,7 @@ use netsplit_test_support::runs::{Played, assert_says, lab, played, run, told_in
 
 pub const PLAN: TestPlan = TestPlan {
     judge: judge::JUDGE,
+    status: Some(&status::TRIAL),
     // The cost of an event grows with the length of the chain.
     events_with_random_settings: (2_000, 8_000),
     ..TestPlan::DEFAULT

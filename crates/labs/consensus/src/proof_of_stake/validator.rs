@@ -4,8 +4,8 @@ use super::byzantine::listeners;
 use super::fork_choice::{choose_best_chain, switch_if_better};
 use super::inactivity_leak::drain_inactive;
 use super::slashing::{collect_evidence, slash};
-use super::votes::{count, last_checkpoint, last_justified};
-use super::{Block, Context, Message, Timer, Vote, byzantine, story};
+use super::votes::{USUAL_LAG, count, last_checkpoint, last_justified};
+use super::{Block, Context, Message, Timer, Vote, byzantine, payments, story};
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::{MS, NodeId, narrate};
 use serde::Serialize;
@@ -117,9 +117,13 @@ fn propose(slot: u64, cx: &mut Context) {
         votes: new_votes(cx),
         evidence: Vec::new(),
         penalties: before.penalties.clone(),
+        payments: payments::for_next_block(cx),
         hash: Hash::default(),
     };
     narrate!(cx, story::PROPOSES, block.height);
+    if block.height == (cx.disk.finalized.1 + USUAL_LAG + 1) * cx.config.spacing {
+        narrate!(cx, story::LAGS, block.height, cx.disk.finalized.1 * cx.config.spacing);
+    }
     slash(&mut block, cx);
     drain_inactive(&mut block, cx);
     let block = Rc::new(block.hashed());

@@ -1,9 +1,12 @@
 //! Counting votes (§2): when a checkpoint is justified, and when it is finalized.
 
 use super::fork_choice::extends_finalized;
-use super::{Chain, Config, Context, Vote, story};
+use super::{Chain, Config, Context, Vote, payments, story};
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::{SortedMap, narrate};
+
+/// When all goes well, a new checkpoint is this many checkpoints ahead of the finalized one.
+pub const USUAL_LAG: u64 = 2;
 
 /// The source and target shared by votes that are counted together. Links sort by target height first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -17,7 +20,7 @@ struct Link {
 impl Config {
     /// Returns whether `stake` is enough for a supermajority link: two thirds of `total`. Any two
     /// supermajorities have a third of the stake in common.
-    fn is_supermajority(&self, stake: u64, total: u64) -> bool {
+    pub fn is_supermajority(&self, stake: u64, total: u64) -> bool {
         if self.two_thirds { 3 * stake >= 2 * total } else { 2 * stake > total }
     }
 
@@ -61,6 +64,7 @@ pub fn count(cx: &mut Context) -> bool {
         if let Some((hash, height)) = last.filter(|(_, height)| *height > cx.disk.finalized.1) {
             cx.disk.finalized = (hash, height);
             narrate!(cx, story::FINALIZES, height * cx.config.spacing);
+            payments::settle(cx);
         }
     }
     has_changed

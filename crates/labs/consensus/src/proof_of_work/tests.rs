@@ -2,6 +2,7 @@
 
 mod assumptions;
 mod judge;
+mod status;
 mod verdicts;
 
 use crate::durability::each;
@@ -14,8 +15,8 @@ use netsplit_sim::{Panel, Sim};
 use netsplit_test_support::runs::{Played, lab, measured, played, scripted, told_in_file};
 
 pub const PLAN: TestPlan = TestPlan {
-    status: None,
     judge: judge::JUDGE,
+    status: Some(&status::TRIAL),
     // A figure shows the subject.
     low_embed_detail: Detail::Header,
     // The cost of an event grows with the length of the chain.
@@ -258,7 +259,10 @@ fn the_picture_shows_that_the_payment_to_the_shop_was_on_the_abandoned_branch() 
     let text = |notes: &[netsplit_sim::BlockNote], block: usize| {
         notes.iter().find(|(nth, _)| *nth as usize == block).map(|(_, note)| note.text.clone())
     };
-    let [attacker, honest] = [1, 3].map(|miner| picture.cards[miner].hue.expect("a miner has a colour"));
+    let [attacker, honest] = [1, 3].map(|miner| match &picture.cards[miner].parts[0] {
+        netsplit_sim::Part::Gauge(gauge) => gauge.hue.expect("a miner has a colour"),
+        _ => panic!("a miner's card starts with its hash rate"),
+    });
     let second_block_of = |hue: u64| {
         tree.nodes.iter().position(|node| node.level == 2 && node.hue == hue).expect("the miner found one")
     };

@@ -36,7 +36,7 @@ pub use parameters::{Config, Method, param};
 pub use properties::Monitors;
 pub use swim::{Probe, Prober};
 
-use netsplit_sim::{Micros, NodeId, NodeSpec, Protocol, SortedMap, SortedSet, StagePosition};
+use netsplit_sim::{Micros, NodeId, NodeSpec, Protocol, SortedMap, SortedSet, StagePosition, narrate};
 use netsplit_text::noun;
 use serde::Serialize;
 
@@ -175,7 +175,15 @@ impl Protocol for Member {
         }
     }
 
-    fn on_command(&mut self, (): (), _: &mut Context) {}
+    /// Answers an application's query, which is the only command.
+    fn on_command(&mut self, (): (), cx: &mut Context) {
+        let mut suspects = self.peers.iter().filter(|(_, peer)| peer.opinion != Opinion::Trusted);
+        match (suspects.next(), suspects.count() as u64) {
+            (None, _) => narrate!(cx, story::REPORTS_NONE),
+            (Some((only, _)), 0) => narrate!(cx, story::REPORTS_ONE, *only),
+            (_, more) => narrate!(cx, story::REPORTS_SEVERAL, more + 1),
+        }
+    }
 
     /// Heartbeat numbers keep rising, like Cassandra's generations, which come from the clock. Otherwise new
     /// heartbeats would count as duplicates. A SWIM member relearns its incarnation when it refutes a suspicion.

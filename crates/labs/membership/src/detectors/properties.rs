@@ -53,7 +53,7 @@ pub struct Monitors {
 }
 
 /// The largest factor by which Lifeguard stretches a period.
-fn slowest(config: &Config) -> Micros {
+pub(super) fn slowest(config: &Config) -> Micros {
     if config.lifeguard { 5 } else { 1 }
 }
 

@@ -31,6 +31,9 @@ netsplit_sim::story! {
         "{0}'s suspicion of {1} has reached φ = {2}, so {0}'s job scheduler gives up on \
          {1}." => "scheduler reacts";
     USES_AGAIN "detectors.uses-again" "{0} gets a heartbeat from {1}. φ drops, so {0}'s applications can use {1} again.";
+    REPORTS_NONE "detectors.reports-none" "{0} queries its failure detector, which trusts every member.";
+    REPORTS_ONE "detectors.reports-one" "{0} queries its failure detector, which suspects {1}.";
+    REPORTS_SEVERAL "detectors.reports-several" "{0} queries its failure detector, which suspects {1} members.";
     // The monitors report these events, because no member can observe them.
     WRONGLY "detectors.wrongly" "{0} wrongly suspects {1}: {1} is still running." => "wrongly suspected" => "false suspicion";
     ALL_KNOW "detectors.all-know" "{0} has crashed, and every running member now suspects it." => "all know" => "known to all";

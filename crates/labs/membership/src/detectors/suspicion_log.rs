@@ -127,13 +127,20 @@ impl SuspicionLog {
             return Some((observer, seen.node));
         }
         let Some(member) = &seen.nodes[observer.index()].state else { return Some((observer, self.target)) };
+        if seen.node != observer && observer == self.observer && member.peers.contains(&self.target) {
+            return Some((observer, self.target));
+        }
+        // An old suspicion would fill the chart with a flat line.
+        let is_recent = |since: Micros| seen.local_time < since + SPAN * 3 / 4;
         let is_in_trouble = |node: &NodeId| {
             let has_crashed = || seen.nodes[node.index()].health == Health::Crashed;
-            member.peers.get(node).is_some_and(|peer| peer.opinion != Opinion::Trusted || has_crashed())
+            member.peers.get(node).is_some_and(|peer| peer.distrusted.map_or_else(has_crashed, is_recent))
         };
         let accused = member.accused.map(|(accused, _)| accused);
         let target = [Some(self.target), accused].into_iter().flatten().find(is_in_trouble);
-        let unchanged = member.peers.contains(&self.target).then_some(self.target);
-        Some((observer, target.or(unchanged).or_else(|| Some(member.peers.iter().next()?.0))?))
+        let peers = member.peers.iter();
+        let calm =
+            || peers.min_by_key(|(node, peer)| (peer.opinion != Opinion::Trusted, *node != self.target));
+        Some((observer, target.or_else(|| Some(calm()?.0))?))
     }
 }

@@ -1,6 +1,7 @@
 //! Tests for the failure detector lab: SWIM's published figures and the scenes.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::replay::{broken, typed};
@@ -12,7 +13,8 @@ use netsplit_test_support::runs::{
     Played, lab, measured, pairs, play_on, played, run, scripted, set, told_in_file, world,
 };
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("detectors"), id)

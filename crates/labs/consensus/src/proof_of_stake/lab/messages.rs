@@ -12,6 +12,7 @@ impl netsplit_sim::Message for Message {
             Message::Request(_) => (label!("Request"), MessageRole::Request, Tone::Follow),
             Message::Blocks(_) => (label!("Blocks"), MessageRole::Reply, Tone::Lead),
             Message::Vote(_) => (label!("Vote"), MessageRole::Reply, Tone::Good),
+            Message::Payment(_) => (label!("Payment"), MessageRole::Request, Tone::Client),
         };
         MessageStyle { kind, form, tone, routine: false }
     }
@@ -21,6 +22,7 @@ impl netsplit_sim::Message for Message {
             Message::Block(block) => t!("Block {height}", height = block.height),
             Message::Request(_) => t!("missing block").to_owned(),
             Message::Blocks(blocks) => blockchain::describe_blocks(blocks),
+            Message::Payment(number) => t!("Payment {number}", number = *number),
             Message::Vote(vote) => {
                 t!("Vote {from} → {to}", from = vote.source_height, to = vote.target_height)
             }
@@ -34,6 +36,7 @@ impl netsplit_sim::Message for Message {
             }
             Message::Request(hash) => vec![(msg!("hash"), hash.to_string().into())],
             Message::Blocks(blocks) => vec![(msg!("hashes"), blockchain::hashes(blocks))],
+            Message::Payment(number) => vec![(msg!("number"), (*number).into())],
             Message::Vote(vote) => vec![
                 ("ν", vote.by.into()),
                 ("s", vote.source.short().into()),

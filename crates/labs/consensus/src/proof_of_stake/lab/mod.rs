@@ -1,11 +1,14 @@
 //! The proof-of-stake lab: its description, scenes, challenges and views.
 
 mod challenges;
+mod electorate;
 mod fault_model;
 mod glossary;
+mod live;
 mod messages;
 mod picture;
 mod scenes;
+mod status;
 mod variants;
 mod view;
 

@@ -8,7 +8,7 @@ use netsplit_sim::{
     Block, BlockBranchStatus, BlockTreeNode, Card, Figure, Gauge, Icon, NodeId, Note, Part, Payload,
     PayloadContent, Picture, PictureContext, RivalBlocks, Tone,
 };
-use netsplit_text::t;
+use netsplit_text::{t, tn};
 
 type World<'a> = PictureContext<'a, Validator>;
 
@@ -31,39 +31,23 @@ pub fn picture(world: &World) -> Picture {
     let card = |node| card(world, node, head, double_vote.is_some());
     let mut picture = Picture::new(world.ids().map(card).collect());
     let tree = Block::Figure(picture.add_figure(block_tree(world, double_vote)));
-    let offence = Note { has_two_lines: true, ..offence(world, head) };
-    let offence = Block::Figure(picture.add_figure(Figure::Note(offence)));
+    let bus = Block::Figure(picture.add_figure(Figure::Bus));
     let validators: Vec<NodeId> = world.ids().collect();
     let row = |nodes: &[NodeId]| {
         let row = Block::row(nodes.iter().copied());
         if validators.len() > 4 { row.tight() } else { row }
     };
     let (above, below) = validators.split_at(validators.len().div_ceil(2));
-    // The margins keep a young chain near the middle of a wide stage.
-    let [left, right] = [(); 2].map(|()| Block::Figure(picture.add_figure(Figure::Note(Note::default()))));
     picture.arrangements = vec![
-        Block::column([offence.clone(), Block::row([left, tree.clone(), right]), row(&validators)]).tight(),
-        Block::column([offence, tree, row(above), row(below)]).tight(),
+        Block::column([tree.clone(), row(&validators), bus.clone()]).tight(),
+        Block::column([tree, row(above), bus, row(below)]).tight(),
     ];
     picture
 }
 
 /// Returns proof of an offence, if a validator holds any.
-fn evidence(world: &World) -> Option<Evidence> {
+pub fn evidence(world: &World) -> Option<Evidence> {
     world.nodes.iter().find_map(|slot| slot.disk.evidence.iter().next().map(|(_, evidence)| *evidence))
-}
-
-fn offence(world: &World, head: &pos::Block) -> Note {
-    let Some(Evidence(one, other)) = evidence(world) else { return Note::default() };
-    let (name, height) = (world.title(one.by), one.target_height * world.config.spacing);
-    let charge = if one.target_height == other.target_height {
-        t!("{name} voted for two rival blocks at height {height}.", name, height)
-    } else {
-        t!("One of {name}'s votes surrounds another.", name)
-    };
-    let is_slashed = head.stake(one.by, world.config) == 0;
-    let price = if is_slashed { t!("Its stake is slashed.") } else { t!("It has been caught.") };
-    Note::toned(format!("{charge} {price}"), Tone::Bad)
 }
 
 fn card(world: &World, node: NodeId, head: &pos::Block, is_offence_drawn: bool) -> Card {
@@ -73,6 +57,7 @@ fn card(world: &World, node: NodeId, head: &pos::Block, is_offence_drawn: bool) 
         _ if stake == 0 => Note::toned(t!("slashed"), Tone::Bad),
         _ if world.monitors.guilty.contains(&node) => Note::toned(t!("conflicting votes"), Tone::Bad),
         _ if stake < world.config.deposit(node) * COIN => Note::toned(t!("stake has leaked"), Tone::Bad),
+        _ if world.node(node).state.is_none() => Note::new(t!("not voting")),
         // The offender's two votes are the story, and later votes would distract from it.
         _ if is_offence_drawn && world.node(node).fault.is_none() => Note::new(t!("honest")),
         Some(vote) => {
@@ -95,6 +80,9 @@ fn card(world: &World, node: NodeId, head: &pos::Block, is_offence_drawn: bool) 
 
 fn block_tree(world: &World, double_vote: Option<Evidence>) -> Figure {
     let mut tree = view::tree(world.nodes, world.monitors, |_| BlockTreeNode::default());
+    for block in &mut tree.nodes {
+        block.at.retain(|node| world.node(*node).state.is_some());
+    }
     let blocks = world.monitors.blocks.since(world.monitors.blocks.len() - tree.nodes.len());
     let blocks: Vec<&pos::Block> = blocks.into_iter().map(|entry| &*entry.block).collect();
     let mut has_final_child = vec![false; blocks.len()];
@@ -129,6 +117,7 @@ fn block_tree(world: &World, double_vote: Option<Evidence>) -> Figure {
         if is_conflicting && !has_final_child[nth] {
             remarks.push((nth as u32, Note::toned(t!("conflicting finality"), Tone::Bad)));
         }
+        remarks.extend(payments(block).map(|note| (nth as u32, note)));
         if double_vote.is_some_and(|Evidence(one, other)| [one.target, other.target].contains(&block.hash)) {
             rivals.push(nth as u32);
         }
@@ -149,6 +138,14 @@ fn block_tree(world: &World, double_vote: Option<Evidence>) -> Figure {
     Figure::BlockTree { tree, contents, remarks, rivals }
 }
 
+fn payments(block: &pos::Block) -> Option<Note> {
+    Some(Note::new(match block.payments[..] {
+        [] => return None,
+        [number] => t!("Payment {number}", number),
+        _ => tn!(block.payments.len() as u64, "{n} payment", "{n} payments"),
+    }))
+}
+
 /// Says what share of the stake has just voted for a block, if any has.
 fn support(world: &World, block: &pos::Block) -> Option<Note> {
     let has_voted = |node: &NodeId| world.node(*node).disk.last.is_some_and(|vote| vote.target == block.hash);
@@ -161,13 +158,18 @@ fn support(world: &World, block: &pos::Block) -> Option<Note> {
 }
 
 /// Blocks and votes are broadcast, so only the copy for the next validator is shown. The cards already show
-/// everybody's vote, so the validators take turns to stand for the rest.
+/// everybody's vote, so that validator's vote stands for the rest.
 pub fn payload(message: &Message, (from, to): (NodeId, NodeId), world: &World) -> Option<Payload> {
     let count = world.config.validators;
     let is_next = u64::from(to.0) == (u64::from(from.0) + 1) % count;
     let is_shown = match message {
-        Message::Block(_) => is_next,
-        Message::Vote(vote) => is_next && vote.target_height % count == u64::from(from.0),
+        Message::Block(_) | Message::Payment(_) => is_next,
+        Message::Vote(vote) => {
+            // The proposer's vote would cover its block.
+            let target = world.monitors.blocks.get(vote.target);
+            is_next
+                && target.is_some_and(|it| (u64::from(it.block.proposer.0) + 1) % count == u64::from(from.0))
+        }
         Message::Request(_) | Message::Blocks(_) => true,
     };
     (!is_shown).then(|| PayloadContent::Hidden.into())

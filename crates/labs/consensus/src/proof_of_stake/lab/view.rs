@@ -6,14 +6,29 @@ use crate::proof_of_stake::{Block, Config, Message, Monitors, Timer, Validator};
 use netsplit_kit::blockchain;
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::{
-    BlockTree, BlockTreeNode, CommandParser, CommandSpec, Epoch, FormattedMs, Glyph, GlyphShape,
-    NetworkConfig, NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext,
-    ProtocolView, Tone, Value, format_decimal, label,
+    ArgumentKind, ArgumentSpec, BlockTree, BlockTreeNode, CommandIssuer, CommandParser, CommandSpec, Epoch,
+    FormattedMs, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId, NodeState, NodeView, Panel,
+    Payload, Picture, PictureContext, ProtocolView, Tone, Value, format_decimal, label,
 };
 use netsplit_text::{marked, msg, t};
 
 impl ProtocolView for Validator {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = &[];
+    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = &[(
+        CommandSpec {
+            name: "pay",
+            label: msg!("Pay"),
+            about: "The validator broadcasts a payment, which is final once its block is finalized.",
+            at: &["validator"],
+            issuer: CommandIssuer::User,
+            arguments: &[ArgumentSpec { name: msg!("number"), default: "1", kind: ArgumentKind::Text(6) }],
+        },
+        |line, _| {
+            line.text_arg("number", 6)?
+                .parse()
+                .map_err(|_| line.invalid_argument_error("number", t!("a whole number")))
+        },
+    )];
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(_: Timer) -> &'static str {
         msg!("slot")

@@ -5,10 +5,13 @@ mod commands;
 mod experiments;
 mod fault_model;
 mod glossary;
+mod live;
 mod messages;
+mod mining;
 mod panels;
 mod picture;
 mod scenes;
+mod status;
 mod variants;
 mod view;
 
@@ -47,7 +50,7 @@ pub static ABOUT: About = About {
              peer to peer."
         ),
     ],
-    opening: Opening::scene("double-spend", "kept secret"),
+    opening: Opening::scene("payment", "delivered"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

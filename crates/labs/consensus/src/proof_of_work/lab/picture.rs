@@ -1,15 +1,20 @@
-//! The picture of proof of work: the block tree, with each block in its miner's colour, above the miners and
+//! The picture of proof of work: the block tree, with an attacker's blocks in red, above the miners and
 //! their shares of the hash rate.
 
 use super::panels;
-use crate::proof_of_work::{self as pow, Message, Node, OrderStatus, SHOP, Shop};
+use crate::proof_of_work::{self as pow, Message, Node, Order, OrderStatus, SHOP};
 use netsplit_sim::{
     Block, BlockBranchStatus, BlockNote, BlockTree, BlockTreeNode, Bubble, Card, Cell, Figure, Gauge, Group,
-    Icon, NodeId, Note, Part, Payload, PayloadContent, Picture, PictureContext, Tone,
+    Icon, NodeId, NodeState, Note, Part, Payload, PayloadContent, Picture, PictureContext, Tone,
 };
 use netsplit_text::{shown, t, tn};
+use std::cmp::Reverse;
 
 type World<'a> = PictureContext<'a, Node>;
+
+/// The colours of blocks, as in [`Cell::hue`].
+const BLUE: u64 = 1;
+const RED: u64 = 5;
 
 pub fn picture(world: &World) -> Picture {
     let card = |node| if node == SHOP { shop_card(world) } else { miner_card(world, node) };
@@ -28,28 +33,28 @@ pub fn picture(world: &World) -> Picture {
     picture
 }
 
-/// Returns a miner's colour. The first miner, who is the attacker in most scenes, swaps blue for the fifth one's red.
-pub fn hue(miner: NodeId) -> u64 {
-    match miner.0 {
-        1 => 5,
-        5 => 1,
-        other => other.into(),
+/// Returns the colour of a miner's blocks, which says only whether the miner is honest.
+pub fn hue(nodes: &[NodeState<Node>], miner: NodeId) -> u64 {
+    match nodes[miner.index()].fault {
+        _ if miner == SHOP => 0,
+        0 => BLUE,
+        _ => RED,
     }
 }
 
 fn miner_card(world: &World, node: NodeId) -> Card {
-    let (share, hue) = (world.config.hash_share(node), Some(hue(node)));
+    let (share, hue) = (world.config.hash_share(node), Some(hue(world.nodes, node)));
     // Rounded to whole numbers, the shares wouldn't add up to 100.
     let label = t!("{share}%", share = shown(share as f64 / 100.0, u32::from(share % 100 != 0)));
     let conduct = match world.node(node).fault {
         Some(_) => Note::toned(t!("attacker"), Tone::Byzantine),
-        None => Note::default(),
+        None if world.node(node).state.is_none() => Note::default(),
+        None => Note::new(t!("on block {height}", height = world.node(node).disk.height())),
     };
     Card {
         icon: Icon::Pickaxe,
         status: String::new(),
         tone: Some(Tone::Follow),
-        hue,
         width: 100,
         parts: vec![
             Part::Gauge(Gauge { filled: (share / 10) as u32, hue, label, running: None }),
@@ -60,18 +65,22 @@ fn miner_card(world: &World, node: NodeId) -> Card {
 }
 
 fn shop_card(world: &World) -> Card {
-    let bubble = match world.node(SHOP).state {
-        Some(Node::Shop(_, shop)) => shop_bubble(shop, world.config.confirmations),
-        _ => None,
-    };
+    let bubble = current_order(world).map(|order| shop_bubble(order, world.config.confirmations));
     Card { width: 122, bubble, ..world.card(SHOP) }
 }
 
-/// Describes the order that the shop is waiting for, or else its last one.
-fn shop_bubble(shop: &Shop, needed: u64) -> Option<Bubble> {
-    let (_, order) = shop.orders.iter().max_by_key(|(_, order)| order.stands == OrderStatus::Waits)?;
+/// Returns an order whose payment has dropped out of the chain, or else the shop's newest order.
+pub fn current_order(world: &World) -> Option<Order> {
+    let Node::Shop(peer, shop) = world.node(SHOP).state? else { return None };
+    shop.orders.iter().map(|(_, order)| *order).max_by_key(|order| {
+        let arrival = peer.payments.iter().position(|payment| *payment == order.payment);
+        (order.stands == OrderStatus::Unpaid, arrival, Reverse(order.depth))
+    })
+}
+
+fn shop_bubble(order: Order, needed: u64) -> Bubble {
     let depth = order.depth;
-    Some(match order.stands {
+    match order.stands {
         OrderStatus::Waits => Bubble::new(tn!(
             needed,
             "Waiting: {depth} of {n} confirmation",
@@ -83,7 +92,7 @@ fn shop_bubble(shop: &Shop, needed: u64) -> Option<Bubble> {
         }
         OrderStatus::Unpaid => Bubble::bad(t!("Delivered, but the payment is gone")),
         OrderStatus::Cheated => Bubble::bad(t!("Cheated: coin spent twice")),
-    })
+    }
 }
 
 fn block_tree(world: &World) -> Figure {
@@ -91,9 +100,9 @@ fn block_tree(world: &World) -> Figure {
         label: if block.height == 0 { t!("genesis").to_owned() } else { block.hash.short() },
         ..BlockTreeNode::default()
     });
-    // The shop follows a chain too, but it doesn't build on it.
+    // The shop and crashed miners have a chain too, but they don't build on it.
     for node in &mut tree.nodes {
-        node.at.retain(|node| *node != SHOP);
+        node.at.retain(|node| *node != SHOP && world.node(*node).state.is_some());
     }
     let blocks = world.monitors.blocks.since(world.monitors.blocks.len() - tree.nodes.len());
     let blocks: Vec<&pow::Block> = blocks.into_iter().map(|entry| &*entry.block).collect();
@@ -120,9 +129,7 @@ fn contents(block: &pow::Block) -> Option<Note> {
         Some(payment) if payment.coin.of != payment.by => Some(Note::toned(t!("theft"), Tone::Bad)),
         Some(_) => Some(Note::toned(t!("pays self"), Tone::Bad)),
         None if block.note.is_some() && block.height > 0 => Some(Note::toned(t!("altered"), Tone::Bad)),
-        None if block.payments.iter().any(|payment| payment.to == SHOP) => {
-            Some(Note::toned(t!("pays shop"), Tone::Good))
-        }
+        None if block.payments.iter().any(|payment| payment.to == SHOP) => Some(Note::new(t!("pays shop"))),
         None => block.payments.first().map(|_| Note::new(t!("payment"))),
     }
 }
@@ -179,27 +186,20 @@ fn remarks(tree: &BlockTree, blocks: &[&pow::Block], is_attackers: impl Fn(u32) 
     tips.map(|(nth, node)| (nth, remark(nth, node))).collect()
 }
 
-/// Returns whether a block is news to its receiver, and the newest that its sender has published. Every node
-/// passes every block on, so most copies are neither.
-fn is_news(block: &pow::Block, (from, to): (NodeId, NodeId), world: &World) -> bool {
-    let is_newest = world.node(from).state.is_none_or(|sender| {
-        let tip = world.node(from).disk.chain.get(sender.peer().public);
-        tip.is_none_or(|tip| tip.block.prev != block.hash)
-    });
-    is_newest && world.node(to).disk.chain.get(block.hash).is_none()
-}
-
-pub fn payload(message: &Message, ends: (NodeId, NodeId), world: &World) -> Option<Payload> {
+/// A broadcast is drawn once: a block on its way to the shop, and a payment on its way to the payee.
+pub fn payload(message: &Message, (_, to): (NodeId, NodeId), world: &World) -> Option<Payload> {
     let cell = |block: &pow::Block| {
-        PayloadContent::Cells(vec![Cell::new(t!("Block {height}", height = block.height), hue(block.miner))])
+        PayloadContent::Cells(vec![Cell::new(
+            t!("Block {height}", height = block.height),
+            hue(world.nodes, block.miner),
+        )])
     };
     let content = match message {
         // A payment's own label is the name of its coin, which means nothing without the inspector.
-        Message::Payment(_) => PayloadContent::Text(t!("Payment").to_owned()),
-        Message::Block(block) if !is_news(block, ends, world) => PayloadContent::Minor,
-        Message::Block(block) => cell(block),
+        Message::Payment(payment) if to == payment.to => PayloadContent::Text(t!("Payment").to_owned()),
+        Message::Block(block) if to == SHOP => cell(block),
         Message::Blocks(blocks) => cell(blocks.last()?),
-        Message::Request(_) => PayloadContent::Hidden,
+        Message::Payment(_) | Message::Block(_) | Message::Request(_) => PayloadContent::Hidden,
         Message::Goods => return None,
     };
     Some(content.into())

@@ -7,7 +7,7 @@ use crate::proof_of_work::{
     Config, DoubleSpend, Kind, Message, Miner, Monitors, Node, OrderStatus, Peer, Shop, Timer,
 };
 use netsplit_sim::{
-    CommandGestures, CommandParser, CommandSpec, Epoch, Glyph, GlyphShape, NetworkConfig, NodeContext,
+    CommandGestures, CommandParser, CommandSpec, Epoch, Glyph, GlyphShape, Live, NetworkConfig, NodeContext,
     NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, label,
 };
 use netsplit_text::{msg, t};
@@ -15,6 +15,7 @@ use netsplit_text::{msg, t};
 impl ProtocolView for Node {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
     const GESTURES: CommandGestures = CommandGestures { drag: Some("pay"), key: None };
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(_: Timer) -> &'static str {
         msg!("mining")

@@ -5,10 +5,13 @@ mod chart;
 mod experiments;
 mod fault_model;
 mod glossary;
+mod live;
 mod messages;
+mod mistakes;
 mod picture;
 mod plot;
 mod scenes;
+mod status;
 mod variants;
 mod view;
 
@@ -78,7 +81,7 @@ pub static ABOUT: About = About {
              paper, it starts at six times the minimum."
         ),
     ],
-    opening: Opening::scene("rises", "suspected"),
+    opening: Opening::scene("thresholds", "suspected"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

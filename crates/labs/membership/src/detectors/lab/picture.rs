@@ -43,7 +43,7 @@ fn card(world: &World, me: NodeId) -> Card {
         };
         world.ids().filter(|other| *other != me).map(row).collect()
     } else {
-        vec![Part::Note(member.and_then(|member| summary(world, member)).unwrap_or_default())]
+        vec![Part::Note(member.map(|member| summary(world, member)).unwrap_or_default())]
     };
     Card { status: String::new(), width: 164, parts, ..world.card(me) }
 }
@@ -57,28 +57,35 @@ fn opinion(name: String, peer: &Peer) -> Row {
     Row { tone: Some(tone), ..Row::new(name, value) }
 }
 
-/// Names the peer that a member trusts least, if it has doubts about any.
-fn summary(world: &World, member: &Member) -> Option<Note> {
+/// Names the peer that a member trusts least.
+fn summary(world: &World, member: &Member) -> Note {
     let doubted = || member.peers.iter().filter(|(_, peer)| peer.opinion != Opinion::Trusted);
     let count = doubted().count() as u64;
     let avoided = || member.peers.iter().find(|(_, peer)| !peer.avoided_by.is_empty());
-    let (node, peer) = doubted().next().or_else(avoided)?;
+    let Some((node, peer)) = doubted().next().or_else(avoided) else {
+        return Note::toned(t!("trusts all members"), Tone::Good);
+    };
     let name = world.title(*node);
-    Some(match peer.opinion {
+    match peer.opinion {
         _ if count > 1 => Note::toned(tn!(count, "suspects {n} member", "suspects {n} members"), Tone::Bad),
         Opinion::Trusted => Note::toned(t!("avoids {name}", name), Tone::Lead),
         Opinion::Suspected => Note::toned(t!("suspects {name}", name), Tone::Bad),
         Opinion::Failed => Note::toned(t!("declared {name} dead", name), Tone::Bad),
-    })
+    }
 }
 
-/// Of all heartbeats, only those that reach the plot's observer are labelled.
+/// Of all heartbeats, only those that reach the plot's observer are shown.
 pub fn payload(message: &Message, (_, to): (NodeId, NodeId), world: &World) -> Option<Payload> {
-    let Message::Heartbeat { .. } = message else { return None };
-    let content = if to == world.monitors.log.observer {
-        PayloadContent::Cells(vec![Cell::new(t!("Heartbeat"), 1)])
-    } else {
-        PayloadContent::Minor
+    let content = match message {
+        Message::Heartbeat { .. } if to == world.monitors.log.observer => {
+            PayloadContent::Cells(vec![Cell::new(t!("Heartbeat"), 1)])
+        }
+        Message::Heartbeat { .. } => PayloadContent::Hidden,
+        Message::Ping { .. } => return None,
+        Message::PingReq { target, .. } => {
+            PayloadContent::Text(t!("Ping {name} for me", name = world.title(*target)))
+        }
+        Message::Ack { of, .. } => PayloadContent::Text(t!("{name} is alive", name = world.title(*of))),
     };
     Some(content.into())
 }

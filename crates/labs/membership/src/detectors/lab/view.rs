@@ -4,13 +4,24 @@ use super::chart::suspicion_chart;
 use super::picture;
 use crate::detectors::{Application, Config, Member, Message, Method, Monitors, Opinion, Timer};
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId, NodeState, NodeView,
-    Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
+    CommandIssuer, CommandParser, CommandSpec, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId,
+    NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
 impl ProtocolView for Member {
-    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = &[];
+    const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = &[(
+        CommandSpec {
+            name: "query",
+            label: msg!("Query a detector"),
+            about: "The member asks its failure detector which members it suspects.",
+            at: &["member"],
+            issuer: CommandIssuer::User,
+            arguments: &[],
+        },
+        |_, _| Ok(()),
+    )];
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {

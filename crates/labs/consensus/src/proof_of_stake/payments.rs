@@ -1,0 +1,46 @@
+//! Payments, which give the chain something to finalize. Casper doesn't look inside them, so each is only a number.
+
+use super::byzantine::listeners;
+use super::{Chain, Context, Message, story};
+use netsplit_kit::sha256::Hash;
+use netsplit_sim::narrate;
+
+/// Broadcasts a new payment, so that the next proposer can include it.
+pub fn submit(payment: u64, cx: &mut Context) {
+    narrate!(cx, story::SUBMITS, payment);
+    remember(payment, cx);
+    for to in listeners(cx) {
+        cx.send(to, Message::Payment(payment));
+    }
+}
+
+pub fn remember(payment: u64, cx: &mut Context) {
+    if !cx.disk.payments.contains(&payment) {
+        cx.disk.payments.push(payment);
+    }
+}
+
+/// Returns the pending payments that aren't in this validator's chain.
+pub fn for_next_block(cx: &Context) -> Vec<u64> {
+    cx.disk
+        .payments
+        .iter()
+        .copied()
+        .filter(|payment| !is_included(*payment, &cx.disk.chain, cx.disk.head))
+        .collect()
+}
+
+/// Forgets the payments that are final. Until then, their block could still be abandoned.
+pub fn settle(cx: &mut Context) {
+    for payment in std::mem::take(&mut cx.disk.payments) {
+        if is_included(payment, &cx.disk.chain, cx.disk.finalized.0) {
+            narrate!(cx, story::SETTLES, payment);
+        } else {
+            cx.disk.payments.push(payment);
+        }
+    }
+}
+
+fn is_included(payment: u64, chain: &Chain, end: Hash) -> bool {
+    chain.ancestors(end).any(|entry| entry.block.payments.contains(&payment))
+}

@@ -1,0 +1,91 @@
+//! Who is mining, and whose blocks get to the shop.
+
+use super::live::World;
+use crate::connectivity::{components, is_online, reaches};
+use crate::proof_of_work::byzantine::{BACKDATES, IDLE, SELFISH, THIEF, TWICE};
+use crate::proof_of_work::timestamps::AHEAD_MAX;
+use crate::proof_of_work::{Kind, SHOP};
+use netsplit_kit::forecast::eventually;
+use netsplit_sim::{ByzantineFault, NodeId};
+
+/// More than any clock's offset, in µs. Looking this far ahead keeps clock readings positive.
+const TWO_HOURS: u64 = 7_200_000_000;
+
+pub struct Mining {
+    pub online: Vec<NodeId>,
+    /// The miners that build the chain which the shop follows.
+    pub with_shop: Vec<NodeId>,
+    /// The other groups of miners, each of which builds a branch of its own.
+    pub rivals: Vec<Vec<NodeId>>,
+}
+
+impl Mining {
+    pub fn of(world: &World) -> Self {
+        let online: Vec<NodeId> =
+            world.running(Kind::Miner).filter(|miner| is_online(world, *miner)).collect();
+        let feeds = |from, to| reaches(world.network, from, to) && !are_forked_for_good(world, from, to);
+        let accepted = online.iter().copied().filter(|miner| !is_rejected(world, *miner));
+        let mut rivals = components(accepted.collect(), &feeds);
+        let supplies_shop =
+            |miner: &NodeId| is_online(world, SHOP) && feeds(*miner, SHOP) && !withholds(world, *miner);
+        let heard = (0..rivals.len()).filter(|nth| rivals[*nth].iter().any(supplies_shop));
+        let strongest = heard.max_by_key(|nth| hash_rate(world, &rivals[*nth]));
+        let with_shop = strongest.map(|nth| rivals.remove(nth)).unwrap_or_default();
+        Mining { online, with_shop, rivals }
+    }
+}
+
+/// Returns the miners' share of the total hash rate, in ten-thousandths.
+pub fn hash_rate(world: &World, miners: &[NodeId]) -> u64 {
+    miners.iter().map(|miner| world.config.hash_share(*miner)).sum()
+}
+
+pub fn has_fault(world: &World, miner: NodeId, fault: &ByzantineFault) -> bool {
+    world.node(miner).fault.is_some_and(|actual| actual.id == fault.id)
+}
+
+pub fn withholds(world: &World, miner: NodeId) -> bool {
+    has_fault(world, miner, &TWICE) || has_fault(world, miner, &SELFISH)
+}
+
+/// Whether the shop rejects the miner's new blocks.
+pub fn is_rejected(world: &World, miner: NodeId) -> bool {
+    let config = world.config;
+    let checks = [(&THIEF, config.check), (&IDLE, config.work), (&BACKDATES, config.timestamps)];
+    checks.into_iter().any(|(fault, is_checked)| is_checked && has_fault(world, miner, fault))
+        || config.timestamps && clock(world, miner) > clock(world, SHOP) + AHEAD_MAX * config.interval
+}
+
+/// Returns what a node's clock shows now, in µs, by extrapolating back from two later readings.
+fn clock(world: &World, node: NodeId) -> u64 {
+    let reading = 2 * world.now + TWO_HOURS;
+    let [first, second] = [reading, reading + TWO_HOURS].map(|local| world.true_time(node, local));
+    let until_first = u128::from(first.saturating_sub(world.now)) * u128::from(TWO_HOURS)
+        / u128::from(second - first).max(1);
+    reading.saturating_sub(until_first as u64)
+}
+
+pub fn are_forked(world: &World, one: NodeId, other: NodeId) -> bool {
+    let (blocks, heads) = (&world.monitors.blocks, [one, other].map(|node| world.node(node).disk.head));
+    heads.iter().all(|head| blocks.place(*head).is_some())
+        && !heads.contains(&blocks.common_ancestor(heads[0], heads[1]).block.hash)
+}
+
+pub fn are_forked_for_good(world: &World, one: NodeId, other: NodeId) -> bool {
+    !world.config.longest && are_forked(world, one, other)
+}
+
+/// Returns the one of `nodes` with the best chain, if a fault has made another miss that chain's newest block.
+pub fn front_runner(world: &World, nodes: &[NodeId]) -> Option<NodeId> {
+    world.last_change_at?;
+    let head = |node: NodeId| world.node(node).disk.head;
+    let miners = nodes.iter().copied().filter(|node| *node != SHOP);
+    let best = miners.max_by_key(|node| world.monitors.blocks.get(head(*node)).map(|entry| entry.weight))?;
+    let has_spread =
+        |later: &World| nodes.iter().all(|node| later.node(*node).disk.chain.place(head(best)).is_some());
+    let is_on_time = has_spread(world)
+        || eventually(&mut world.future(), world.network.config.delay_max + 1, |later| {
+            has_spread(&later.live_context())
+        });
+    (!is_on_time).then_some(best)
+}

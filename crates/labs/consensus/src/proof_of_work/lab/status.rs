@@ -1,0 +1,185 @@
+//! Says whether the shop's payments are confirmed, and how much of the hash rate stands behind them.
+
+use super::live::World;
+use super::mining::{
+    Mining, are_forked, are_forked_for_good, front_runner, has_fault, hash_rate, is_rejected, withholds,
+};
+use crate::connectivity::{is_clique, is_online, reaches};
+use crate::proof_of_work::byzantine::TWICE;
+use crate::proof_of_work::{SHOP, param};
+use netsplit_kit::remedy::{Remedy, find_remedy};
+use netsplit_kit::script::set;
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Unknown, Working};
+use netsplit_sim::{NodeId, NodeSet, SideNote, Status};
+use netsplit_text::{t, tn};
+
+pub fn status(world: &World) -> Status {
+    let mining = &Mining::of(world);
+    let mut status = if mining.with_shop.is_empty() {
+        blocked(world, mining)
+    } else {
+        let troubles = [partly_linked, forked, overpowered, catching_up];
+        troubles.iter().find_map(|trouble| trouble(world, mining)).unwrap_or_else(|| growing(world, mining))
+    };
+    if matches!(status.state, Blocked | Partial) && world.is_up(SHOP) {
+        status.unserved.insert(SHOP);
+        status.evidence = t!(
+            "Miners with {share}% of the hash rate extend the shop's chain.",
+            share = percent(world, &mining.with_shop)
+        );
+        if mining.online.iter().any(|miner| are_forked_for_good(world, *miner, SHOP)) {
+            let text = t!("Turn on “Follow the longest chain”.").to_owned();
+            Remedy { text, inputs: vec![set(param::longest.on())] }.add_to(&mut status);
+        }
+    }
+    Status { sides: world.sides().into_iter().map(|side| side_note(world, mining, side)).collect(), ..status }
+}
+
+fn percent(world: &World, miners: &[NodeId]) -> u64 {
+    (hash_rate(world, miners) + 50) / 100
+}
+
+fn with_remedy(world: &World, mut status: Status, works: &dyn Fn(&World, &Mining) -> bool) -> Status {
+    find_remedy(world, world.ids(), &|after| works(after, &Mining::of(after))).add_to(&mut status);
+    status
+}
+
+fn blocked(world: &World, mining: &Mining) -> Status {
+    let is_heard = mining.online.iter().any(|miner| reaches(world.network, *miner, SHOP));
+    let (headline, why) = match () {
+        () if mining.online.is_empty() => {
+            (t!("The chain has stopped."), t!("No miner is online, and one would be enough.").to_owned())
+        }
+        () if !is_online(world, SHOP) => (
+            t!("The shop is offline."),
+            t!(
+                "Mining goes on with {share}% of the hash rate, but no goods are delivered.",
+                share = percent(world, &mining.online)
+            ),
+        ),
+        () if is_heard => {
+            (t!("No confirmations."), t!("The shop gets no new blocks that it accepts.").to_owned())
+        }
+        () => (
+            t!("No confirmations."),
+            t!(
+                "Mining goes on with {share}% of the hash rate, but no block reaches the shop.",
+                share = percent(world, &mining.online)
+            ),
+        ),
+    };
+    with_remedy(world, Status::new(Blocked, headline, why), &|after, mining| {
+        !mining.with_shop.is_empty() && partly_linked(after, mining).is_none()
+    })
+}
+
+fn partly_linked(world: &World, mining: &Mining) -> Option<Status> {
+    (!is_clique(world.network, &[&mining.with_shop[..], &[SHOP]].concat())).then(|| {
+        let detail = t!(
+            "Blocks reach only some nodes directly, so forks and delays depend on luck. Heal the network."
+        );
+        Status::new(Unknown, t!("Some links are cut."), detail)
+    })
+}
+
+fn forked(world: &World, mining: &Mining) -> Option<Status> {
+    let rival = mining.rivals.iter().map(|group| percent(world, group)).max()?;
+    let own = percent(world, &mining.with_shop);
+    let detail = if own > rival {
+        t!(
+            "The shop's side has {own}% of the hash rate against {rival}%, so its branch should win in time.",
+            own,
+            rival
+        )
+    } else {
+        t!(
+            "The shop's side has {own}% of the hash rate against {rival}%, so its payments can be reversed.",
+            own,
+            rival
+        )
+    };
+    let status = Status::new(Partial, t!("The miners are split."), detail);
+    Some(with_remedy(world, status, &|after, mining| {
+        mining.rivals.is_empty() && partly_linked(after, mining).is_none()
+    }))
+}
+
+/// Returns a miner that withholds blocks and has at least half of the hash rate that is at work.
+fn dominant_attacker(world: &World, mining: &Mining) -> Option<NodeId> {
+    let total = hash_rate(world, &mining.with_shop);
+    mining
+        .with_shop
+        .iter()
+        .copied()
+        .find(|miner| withholds(world, *miner) && 2 * world.config.hash_share(*miner) >= total)
+}
+
+fn overpowered(world: &World, mining: &Mining) -> Option<Status> {
+    let miner = world.title(dominant_attacker(world, mining)?);
+    let detail =
+        t!("{miner} has at least half of the active hash rate, so it can replace confirmed blocks.", miner);
+    let status = Status::new(Partial, t!("No honest majority."), detail);
+    Some(with_remedy(world, status, &|after, mining| dominant_attacker(after, mining).is_none()))
+}
+
+fn catching_up(world: &World, mining: &Mining) -> Option<Status> {
+    let honest = mining.with_shop.iter().copied().filter(|miner| world.node(*miner).fault.is_none());
+    let nodes: Vec<NodeId> = honest.chain([SHOP]).collect();
+    let best = front_runner(world, &nodes)?;
+    let (headline, detail) = if nodes.iter().any(|node| are_forked(world, *node, best)) {
+        (
+            t!("The chain is still forked."),
+            t!("As new blocks spread, all nodes will switch to the branch with the most work."),
+        )
+    } else {
+        (t!("Catching up."), t!("A node that has missed blocks fetches them when the next block arrives."))
+    };
+    Some(Status::new(Recovering, headline, detail))
+}
+
+fn growing(world: &World, mining: &Mining) -> Status {
+    let (count, all) = (mining.online.len() as u64, world.config.miners);
+    let online = tn!(count, "{n} of {all} miners is online.", "{n} of {all} miners are online.", all);
+    let remark = misconduct(world, mining).unwrap_or_else(|| match () {
+        () if !world.network.cuts.is_empty() => {
+            t!("The cut separates none of them from the shop.").to_owned()
+        }
+        () if world.network.config.loss > 0 => t!("Lost blocks cause extra forks.").to_owned(),
+        () if count == all => tn!(
+            world.config.confirmations,
+            "The shop delivers after {n} confirmation.",
+            "The shop delivers after {n} confirmations."
+        ),
+        () if world.config.retarget > 0 => t!("The difficulty adapts to the lower hash rate.").to_owned(),
+        () => t!(
+            "Mining needs no quorum, but it's slower with {share}% of the hash rate.",
+            share = percent(world, &mining.online)
+        ),
+    });
+    Status::new(Working, t!("The chain is growing."), format!("{online} {remark}"))
+}
+
+fn misconduct(world: &World, mining: &Mining) -> Option<String> {
+    let node = *mining
+        .online
+        .iter()
+        .find(|miner| world.node(**miner).fault.is_some() || is_rejected(world, **miner))?;
+    let miner = world.title(node);
+    Some(match () {
+        () if is_rejected(world, node) => t!("{miner}'s blocks fail the checks and are rejected.", miner),
+        () if has_fault(world, node, &TWICE) => {
+            t!("{miner} tries to double-spend, which takes luck without a majority.", miner)
+        }
+        () if withholds(world, node) => t!("{miner} withholds blocks to waste the others' work.", miner),
+        () => t!("{miner}'s invalid blocks go unchecked.", miner),
+    })
+}
+
+fn side_note(world: &World, mining: &Mining, side: NodeSet) -> SideNote {
+    let miners: Vec<NodeId> = mining.online.iter().copied().filter(|miner| side.contains(*miner)).collect();
+    if miners.is_empty() {
+        return SideNote::new(side, false, t!("no miner online"));
+    }
+    let has_majority = 2 * hash_rate(world, &miners) > hash_rate(world, &mining.online);
+    SideNote::new(side, has_majority, t!("{share}% of the hash rate", share = percent(world, &miners)))
+}

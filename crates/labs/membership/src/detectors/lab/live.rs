@@ -1,0 +1,39 @@
+//! The queries that applications make, and the partitions that are worth trying.
+
+use super::status::status;
+use crate::detectors::Member;
+use netsplit_kit::script::run_command;
+use netsplit_sim::{Input, Live, LiveContext, NodeId, Resizing, Split, Work};
+use netsplit_text::t;
+
+pub type World<'a> = LiveContext<'a, Member>;
+
+const PERIODS_BETWEEN_QUERIES: u64 = 8;
+
+pub const LIVE: Live<Member> = Live {
+    status: |world| Some(status(world)),
+    work: |world| Some(Work { label: t!("Query a detector").to_owned(), input: query(world)? }),
+    work_interval: |world| Some(PERIODS_BETWEEN_QUERIES * world.config.every),
+    ongoing_work: |world| query(world).filter(|_| is_calm(world)).into_iter().collect(),
+    times_each_request: true,
+    splits,
+    resizing: |_| Some(Resizing::by_new_run("members")),
+};
+
+fn query(world: &World) -> Option<Input> {
+    let turn = (world.commands_given as usize).checked_rem(world.running(()).count())?;
+    Some(run_command(world.running(()).nth(turn)?, "query", &[]))
+}
+
+/// Soon after a fault, a query would distract from its detection.
+fn is_calm(world: &World) -> bool {
+    world.last_change_at.is_none_or(|at| world.now >= at + PERIODS_BETWEEN_QUERIES * world.config.every)
+}
+
+fn splits(world: &World) -> Vec<Split> {
+    let running: Vec<NodeId> = world.running(()).collect();
+    let plotted = running.iter().find(|node| **node == world.monitors.log.target).or(running.last());
+    let half = running[..running.len() / 2].iter().copied();
+    let halves = (half.len() > 1).then(|| Split::new(t!("Split in half"), half));
+    plotted.map(|node| world.isolation_of(*node)).into_iter().chain(halves).collect()
+}

@@ -1,0 +1,125 @@
+//! Says whether the members' suspicions match the actual crashes.
+
+use super::live::World;
+use super::mistakes::{self, Cause, Mistake, are_all_heard, has_crashed, suspects, withdraws_suspicions};
+use crate::detectors::{Method, param};
+use netsplit_kit::remedy::{Remedy, find_remedy};
+use netsplit_kit::script::set;
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
+use netsplit_sim::{NodeId, NodeSet, SideNote, Status};
+use netsplit_text::{t, tn};
+
+pub fn status(world: &World) -> Status {
+    let mistakes = mistakes::lasting(world);
+    let status = match mistakes.first() {
+        Some(mistake) => inaccurate(world, *mistake),
+        None if world.running(()).next().is_none() => stopped(world),
+        None => undetected(world).or_else(|| passing_mistake(world)).unwrap_or_else(|| accurate(world)),
+    };
+    let unserved: NodeSet = mistakes.iter().map(|mistake| mistake.observer).collect();
+    let sides = world.sides().into_iter().map(|side| side_note(world, side, &unserved)).collect();
+    Status { unserved, sides, ..status }
+}
+
+fn stopped(world: &World) -> Status {
+    let mut status = Status::new(Blocked, t!("No member is running."), t!("No detector is left to notice."));
+    find_remedy(world, world.ids(), &|after| after.running(()).next().is_some()).add_to(&mut status);
+    status
+}
+
+fn inaccurate(world: &World, mistake: Mistake) -> Status {
+    let (observer, target) = (world.title(mistake.observer), world.title(mistake.target));
+    let why = match mistake.cause {
+        Cause::Pause => t!("{target} is only paused, but its silence looks like a crash.", target),
+        Cause::Network => t!(
+            "{target} is running, but {observer} is cut off from it, which looks like a crash.",
+            target,
+            observer
+        ),
+        Cause::SlowAcks => {
+            t!("Acks from {target} reach {observer} too late. Lengthen the period.", target, observer)
+        }
+        Cause::ShortTimeout => {
+            t!("The timeout expires before the next heartbeat is due. Lengthen the timeout.").to_owned()
+        }
+        Cause::NeverWithdrawn => t!("{target} is running, but a suspicion is never withdrawn.", target),
+    };
+    let mut status = Status::new(Partial, t!("Can't be accurate."), why);
+    if !are_all_heard(world) {
+        t!("A detector sees only silence, and can't tell what caused it.").clone_into(&mut status.evidence);
+        find_remedy(world, world.ids().filter(|node| !has_crashed(world, *node)), &are_all_heard)
+            .add_to(&mut status);
+    }
+    if !withdraws_suspicions(world.config) {
+        let (text, rule) = match world.config.method {
+            Method::Swim => (t!("Turn on “Refutation”."), param::refute),
+            _ => (t!("Turn on “Trust again after a heartbeat”."), param::trust),
+        };
+        Remedy { text: text.to_owned(), inputs: vec![set(rule.on())] }.add_to(&mut status);
+    }
+    status
+}
+
+fn crashed(world: &World) -> impl Iterator<Item = NodeId> {
+    world.ids().filter(|node| has_crashed(world, *node))
+}
+
+fn crashes_in_words(world: &World) -> String {
+    match crashed(world).count() as u64 {
+        1 => t!("{node} has crashed.", node = world.in_words(crashed(world))),
+        count => tn!(count, "{n} member has crashed.", "{n} members have crashed."),
+    }
+}
+
+fn undetected(world: &World) -> Option<Status> {
+    crashed(world).find(|dead| world.running(()).any(|observer| !suspects(world, observer, *dead)))?;
+    let how = match world.config.method {
+        Method::Timeout => t!("A member notices only when its timeout expires.").to_owned(),
+        Method::Accrual => {
+            t!("A member notices only when the silence drives φ up to {phi}.", phi = world.config.threshold)
+        }
+        Method::Swim => t!("A member notices only when a ping fails or the news reaches it.").to_owned(),
+    };
+    Some(Status::new(Recovering, t!("Detection is under way."), format!("{} {how}", crashes_in_words(world))))
+}
+
+fn passing_mistake(world: &World) -> Option<Status> {
+    let is_suspected = |target: &NodeId| world.running(()).any(|observer| suspects(world, observer, *target));
+    world.running(()).find(is_suspected)?;
+    let detail = match world.config.method {
+        Method::Swim => t!("A running member is suspected until its refutation has spread."),
+        _ => t!("A running member is suspected until its next heartbeat arrives."),
+    };
+    Some(Status::new(Recovering, t!("False suspicion."), detail))
+}
+
+fn accurate(world: &World) -> Status {
+    let running = world.running(()).count() as u64;
+    let (headline, detail) = if running == world.config.members {
+        (t!("No suspicions."), t!("All {count} members are running and trust each other.", count = running))
+    } else {
+        let noticed = tn!(
+            running,
+            "The {n} member that is left has noticed.",
+            "The other {n} have noticed, and trust each other."
+        );
+        (t!("Every crash is detected."), format!("{} {noticed}", crashes_in_words(world)))
+    };
+    let is_cut = |one| world.running(()).any(|other| world.network.blocks(one, other));
+    let caveat = match () {
+        () if world.running(()).any(is_cut) => t!("Indirect probes can bypass the cut."),
+        () if !world.network.cuts.is_empty() => t!("The cut separates no running members."),
+        () if world.network.config.loss > 0 => t!("Lost messages can cause false suspicions."),
+        () => "",
+    };
+    Status::new(Working, headline, format!("{detail} {caveat}").trim_end())
+}
+
+fn side_note(world: &World, side: NodeSet, unserved: &NodeSet) -> SideNote {
+    let (is_working, text) = match () {
+        () if !side.iter().any(|node| world.is_up(node)) => (false, t!("no running node")),
+        () if side.iter().any(|node| unserved.contains(node)) => (false, t!("takes silence for a crash")),
+        () => (true, t!("hears all running members")),
+    };
+    SideNote::new(side, is_working, text)
+}
