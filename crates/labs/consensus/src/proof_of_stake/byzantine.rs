@@ -49,6 +49,11 @@ pub(super) fn older_source(cx: &Context) -> Option<(Hash, u64)> {
     last_justified(cx.disk.chain.get(last.source)?.block.prev, cx)
 }
 
+/// Whether this is a cheat that has lost its stake. Its view trails the others', so the story leaves it out.
+pub(super) fn is_expelled(cx: &Context) -> bool {
+    cx.fault.is_some() && cx.disk.head_block().stake(cx.me, cx.config) == 0
+}
+
 /// Returns which half of the other validators `of` belongs to: 1 or 2.
 fn half(of: NodeId, cx: &Context) -> u8 {
     let place = of.0 - u16::from(of.0 > cx.me.0);

@@ -1,6 +1,6 @@
 //! Payments, which give the chain something to finalize. Casper doesn't look inside them, so each is only a number.
 
-use super::byzantine::listeners;
+use super::byzantine::{is_expelled, listeners};
 use super::{Chain, Context, Message, story};
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::narrate;
@@ -34,7 +34,9 @@ pub fn for_next_block(cx: &Context) -> Vec<u64> {
 pub fn settle(cx: &mut Context) {
     for payment in std::mem::take(&mut cx.disk.payments) {
         if is_included(payment, &cx.disk.chain, cx.disk.finalized.0) {
-            narrate!(cx, story::SETTLES, payment);
+            if !is_expelled(cx) {
+                narrate!(cx, story::SETTLES, payment);
+            }
         } else {
             cx.disk.payments.push(payment);
         }

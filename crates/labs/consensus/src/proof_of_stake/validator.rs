@@ -1,6 +1,6 @@
 //! A validator, which proposes a block when it is its turn and votes for checkpoints.
 
-use super::byzantine::listeners;
+use super::byzantine::{is_expelled, listeners};
 use super::fork_choice::{choose_best_chain, switch_if_better};
 use super::inactivity_leak::drain_inactive;
 use super::slashing::{collect_evidence, slash};
@@ -58,7 +58,9 @@ impl Validator {
             Some((height, cx.disk.waiting.missing_ancestor(prev, &cx.disk.chain)?))
         });
         if let Some((height, wanted)) = wanted {
-            narrate!(cx, story::MISSES, height, from);
+            if !is_expelled(cx) {
+                narrate!(cx, story::MISSES, height, from);
+            }
             cx.send(from, Message::Request(wanted));
         }
     }

@@ -1,5 +1,6 @@
 //! Counting votes (§2): when a checkpoint is justified, and when it is finalized.
 
+use super::byzantine::is_expelled;
 use super::fork_choice::extends_finalized;
 use super::{Chain, Config, Context, Vote, payments, story};
 use netsplit_kit::sha256::Hash;
@@ -54,7 +55,9 @@ pub fn count(cx: &mut Context) -> bool {
     while let Some(link) = next_link(cx) {
         has_changed = true;
         cx.disk.justified.insert(link.target, link.target_height);
-        narrate!(cx, story::JUSTIFIES, link.target_height * cx.config.spacing);
+        if !is_expelled(cx) {
+            narrate!(cx, story::JUSTIFIES, link.target_height * cx.config.spacing);
+        }
         let is_direct = link.target_height == link.source_height + 1;
         let last = if cx.config.direct {
             Some((link.source, link.source_height)).filter(|_| is_direct)
@@ -63,7 +66,9 @@ pub fn count(cx: &mut Context) -> bool {
         };
         if let Some((hash, height)) = last.filter(|(_, height)| *height > cx.disk.finalized.1) {
             cx.disk.finalized = (hash, height);
-            narrate!(cx, story::FINALIZES, height * cx.config.spacing);
+            if !is_expelled(cx) {
+                narrate!(cx, story::FINALIZES, height * cx.config.spacing);
+            }
             payments::settle(cx);
         }
     }

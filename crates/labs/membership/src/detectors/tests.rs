@@ -99,8 +99,10 @@ fn the_plot_follows_a_crash_with_every_method() {
         assert_eq!(pair(&*world), "21");
         play_on(&mut *world, &[(6_000 * MS, kill(NodeId(3))), (6_500 * MS, heal())]);
         assert_eq!(pair(&*world), "24", "even before n4 is suspected");
-        run(&mut *world, 15_000 * MS, &mut Trace::default());
+        run(&mut *world, 11_000 * MS, &mut Trace::default());
         assert!(level(&*world) >= plot(&*world).y.1);
+        run(&mut *world, 16_000 * MS, &mut Trace::default());
+        assert_eq!(pair(&*world), "23", "an old crash makes way for a running member");
     }
 }
 

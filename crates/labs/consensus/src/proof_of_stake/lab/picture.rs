@@ -21,8 +21,9 @@ const RED: u64 = 5;
 const OFFENCE_BLOCKS: u64 = 3;
 
 pub fn picture(world: &World) -> Picture {
-    // Stakes depend on the chain, so show those of the chain that most validators follow.
-    let main = view::main_head(world.nodes, world.monitors).and_then(|head| world.monitors.blocks.get(head));
+    // Stakes depend on the chain, so show those of the chain that most of the stake follows.
+    let main = view::main_head(world.nodes, world.monitors, world.config)
+        .and_then(|head| world.monitors.blocks.get(head));
     let head = main.map_or(world.nodes[0].disk.head_block(), |entry| &*entry.block);
     let double_vote = evidence(world).filter(|Evidence(one, other)| {
         one.target_height == other.target_height
@@ -30,7 +31,7 @@ pub fn picture(world: &World) -> Picture {
     });
     let card = |node| card(world, node, head, double_vote.is_some());
     let mut picture = Picture::new(world.ids().map(card).collect());
-    let tree = Block::Figure(picture.add_figure(block_tree(world, double_vote)));
+    let tree = Block::Figure(picture.add_figure(block_tree(world, head, double_vote)));
     let bus = Block::Figure(picture.add_figure(Figure::Bus));
     let validators: Vec<NodeId> = world.ids().collect();
     let row = |nodes: &[NodeId]| {
@@ -39,6 +40,8 @@ pub fn picture(world: &World) -> Picture {
     };
     let (above, below) = validators.split_at(validators.len().div_ceil(2));
     picture.arrangements = vec![
+        // The gap leaves room for the captions of a partition, unless the stage is low.
+        Block::column([tree.clone(), Block::column([row(&validators), bus.clone()]).tight()]),
         Block::column([tree.clone(), row(&validators), bus.clone()]).tight(),
         Block::column([tree, row(above), bus, row(below)]).tight(),
     ];
@@ -63,7 +66,7 @@ fn card(world: &World, node: NodeId, head: &pos::Block, is_offence_drawn: bool) 
         Some(vote) => {
             let [from, to] =
                 [vote.source_height, vote.target_height].map(|height| height * world.config.spacing);
-            Note::new(t!("vote: Block {from} → {to}", from, to))
+            Note::new(t!("voted {from} → {to}", from, to))
         }
         None => Note::new(t!("no vote yet")),
     };
@@ -78,10 +81,10 @@ fn card(world: &World, node: NodeId, head: &pos::Block, is_offence_drawn: bool) 
     }
 }
 
-fn block_tree(world: &World, double_vote: Option<Evidence>) -> Figure {
-    let mut tree = view::tree(world.nodes, world.monitors, |_| BlockTreeNode::default());
+fn block_tree(world: &World, head: &pos::Block, double_vote: Option<Evidence>) -> Figure {
+    let mut tree = view::tree(world.nodes, world.monitors, world.config, |_| BlockTreeNode::default());
     for block in &mut tree.nodes {
-        block.at.retain(|node| world.node(*node).state.is_some());
+        block.at.retain(|node| world.node(*node).state.is_some() && head.stake(*node, world.config) > 0);
     }
     let blocks = world.monitors.blocks.since(world.monitors.blocks.len() - tree.nodes.len());
     let blocks: Vec<&pos::Block> = blocks.into_iter().map(|entry| &*entry.block).collect();
@@ -98,13 +101,13 @@ fn block_tree(world: &World, double_vote: Option<Evidence>) -> Figure {
             is_followed[parent as usize] |= is_followed[nth];
         }
         let is_justified = || world.nodes.iter().any(|slot| slot.disk.justified.contains(&block.hash));
-        let is_conflicting = is_final && node.status == BlockBranchStatus::Side;
+        let is_conflicting = world.monitors.has_split && is_final && node.status == BlockBranchStatus::Side;
         let is_abandoned = node.status == BlockBranchStatus::Side && !is_followed[nth];
         let (hue, label, tone) = match () {
             () if block.height == 0 => (GREEN, t!("genesis"), None),
             () if is_conflicting => (RED, t!("finalized"), Some(Tone::Bad)),
             () if is_final => (GREEN, t!("finalized"), Some(Tone::Good)),
-            () if is_justified() => (AMBER, t!("justified"), Some(Tone::Lead)),
+            () if is_justified() && !is_abandoned => (AMBER, t!("justified"), Some(Tone::Lead)),
             () if is_abandoned => (0, t!("abandoned"), None),
             () => (0, t!("proposed"), None),
         };
@@ -150,7 +153,7 @@ fn payments(block: &pos::Block) -> Option<Note> {
 fn support(world: &World, block: &pos::Block) -> Option<Note> {
     let has_voted = |node: &NodeId| world.node(*node).disk.last.is_some_and(|vote| vote.target == block.hash);
     let stake: u64 = world.ids().filter(has_voted).map(|node| block.stake(node, world.config)).sum();
-    (stake > 0).then(|| match 100 * stake / block.total_stake(world.config) {
+    (stake > 0).then(|| match (200 * stake / block.total_stake(world.config)).div_ceil(2) {
         // A block has no room for three digits.
         100 => Note::new(t!("all voted")),
         share => Note::new(t!("{share}% voted", share)),
@@ -170,7 +173,9 @@ pub fn payload(message: &Message, (from, to): (NodeId, NodeId), world: &World) -
             is_next
                 && target.is_some_and(|it| (u64::from(it.block.proposer.0) + 1) % count == u64::from(from.0))
         }
-        Message::Request(_) | Message::Blocks(_) => true,
+        Message::Request(_) | Message::Blocks(_) => {
+            [from, to].iter().all(|node| !world.monitors.guilty.contains(node))
+        }
     };
     (!is_shown).then(|| PayloadContent::Hidden.into())
 }

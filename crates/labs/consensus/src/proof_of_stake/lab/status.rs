@@ -76,8 +76,8 @@ fn by_stake(world: &World, groups: &[Electorate]) -> Status {
         (_, Partial) => {
             let detail = tn!(
                 now.unserved.len() as u64,
-                "It holds {share}% of the stake. {n} validator is cut off with too little.",
-                "It holds {share}% of the stake. {n} validators are cut off with too little.",
+                "It holds {share}% of the stake. {n} honest validator is cut off with too little.",
+                "It holds {share}% of the stake. {n} honest validators are cut off with too little.",
                 share
             );
             Status::new(Partial, t!("Only one side can finalize."), detail)

@@ -79,7 +79,7 @@ impl ProtocolView for Validator {
     fn panels(slots: &[NodeState<Self>], monitors: &Monitors, config: &Config) -> Vec<Panel> {
         let is_final = |hash: Hash| monitors.finalized.contains(&hash);
         let is_justified = |hash: Hash| slots.iter().any(|slot| slot.disk.justified.contains(&hash));
-        let tree = tree(slots, monitors, |block| BlockTreeNode {
+        let tree = tree(slots, monitors, config, |block| BlockTreeNode {
             label: format!("v{}", block.proposer.0 + 1),
             hue: u64::from(block.proposer.0) + 1,
             text: block.text(),
@@ -99,13 +99,17 @@ impl ProtocolView for Validator {
     }
 }
 
-/// Returns the head that most validators build on. Of several such heads, it returns the highest.
-pub fn main_head(slots: &[NodeState<Validator>], monitors: &Monitors) -> Option<Hash> {
+/// Returns the head that most of the stake builds on. Of several such heads, it returns the highest.
+pub fn main_head(slots: &[NodeState<Validator>], monitors: &Monitors, config: &Config) -> Option<Hash> {
     let at = blockchain::nodes_by_head(slots.iter().map(|slot| slot.disk.head));
     // A validator that is down stays on its old head, which says nothing about the chain's present state.
-    let running = |nodes: &[NodeId]| nodes.iter().filter(|node| slots[node.index()].state.is_some()).count();
+    let is_running = |node: &&NodeId| slots[node.index()].state.is_some();
     let main = at.iter().max_by_key(|(hash, nodes)| {
-        (running(nodes), monitors.blocks.get(*hash).map_or(0, |entry| entry.block.height))
+        let block = &monitors.blocks.get(*hash)?.block;
+        Some((
+            nodes.iter().filter(is_running).map(|node| block.stake(*node, config)).sum::<u64>(),
+            block.height,
+        ))
     });
     main.map(|(hash, _)| *hash)
 }
@@ -114,12 +118,12 @@ pub fn main_head(slots: &[NodeState<Validator>], monitors: &Monitors) -> Option<
 pub fn tree(
     slots: &[NodeState<Validator>],
     monitors: &Monitors,
+    config: &Config,
     describe: impl Fn(&Block) -> BlockTreeNode,
 ) -> BlockTree {
     let at = blockchain::nodes_by_head(slots.iter().map(|slot| slot.disk.head));
-    blockchain::tree(msg!("Blocks"), &monitors.blocks, main_head(slots, monitors), |_, block| BlockTreeNode {
-        at: at.get(&block.hash).cloned().unwrap_or_default(),
-        ..describe(block)
+    blockchain::tree(msg!("Blocks"), &monitors.blocks, main_head(slots, monitors, config), |_, block| {
+        BlockTreeNode { at: at.get(&block.hash).cloned().unwrap_or_default(), ..describe(block) }
     })
 }
 

@@ -50,7 +50,7 @@ pub static ABOUT: About = About {
              peer to peer."
         ),
     ],
-    opening: Opening::scene("payment", "delivered"),
+    opening: Opening::scene("confirmations", "delivered"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

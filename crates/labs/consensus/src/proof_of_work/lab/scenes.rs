@@ -184,6 +184,24 @@ pub static SCENES: &[Scene] = &[
         point: Aim::Violate("Bounded Timestamps"),
         opens: 6_690 * MS,
     },
+    Scene {
+        id: "confirmations",
+        title: "Waiting for confirmations",
+        about: "While the network was slow, the chain forked and a block was abandoned. That can happen to any \
+            new block, so when m2 pays, the shop waits for a second confirmation before it delivers.",
+        settings: &[param::delay_min.ms(100), param::delay_max.ms(500)],
+        seed: 8,
+        script: || {
+            vec![
+                (1_000 * MS, set(param::delay_min.ms(20))),
+                (1_000 * MS, set(param::delay_max.ms(30))),
+                (2_200 * MS, run_command(M2, "pay", &[("to", "shop")])),
+            ]
+        },
+        until: 6_000 * MS,
+        point: Aim::Reach("delivered"),
+        opens: 2_195 * MS,
+    },
 ];
 
 fn wrong_clock() -> Vec<(Micros, Input)> {

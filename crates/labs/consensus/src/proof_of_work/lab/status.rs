@@ -28,6 +28,9 @@ pub fn status(world: &World) -> Status {
             share = percent(world, &mining.with_shop)
         );
         if mining.online.iter().any(|miner| are_forked_for_good(world, *miner, SHOP)) {
+            if status.remedy.is_empty() {
+                find_remedy(world, [], &|after| after.network.cuts.is_empty()).add_to(&mut status);
+            }
             let text = t!("Turn on “Follow the longest chain”.").to_owned();
             Remedy { text, inputs: vec![set(param::longest.on())] }.add_to(&mut status);
         }
@@ -85,7 +88,9 @@ fn partly_linked(world: &World, mining: &Mining) -> Option<Status> {
 fn forked(world: &World, mining: &Mining) -> Option<Status> {
     let rival = mining.rivals.iter().map(|group| percent(world, group)).max()?;
     let own = percent(world, &mining.with_shop);
-    let detail = if own > rival {
+    let detail = if !world.config.longest {
+        t!("No node ever leaves its own branch.").to_owned()
+    } else if own > rival {
         t!(
             "The shop's side has {own}% of the hash rate against {rival}%, so its branch should win in time.",
             own,

@@ -32,8 +32,10 @@ fn is_calm(world: &World) -> bool {
 
 fn splits(world: &World) -> Vec<Split> {
     let running: Vec<NodeId> = world.running(()).collect();
-    let plotted = running.iter().find(|node| **node == world.monitors.log.target).or(running.last());
-    let half = running[..running.len() / 2].iter().copied();
-    let halves = (half.len() > 1).then(|| Split::new(t!("Split in half"), half));
-    plotted.map(|node| world.isolation_of(*node)).into_iter().chain(halves).collect()
+    let first = match &running[..running.len() / 2] {
+        _ if running.len() < 3 => None,
+        [only] => Some(world.isolation_of(*only)),
+        half => Some(Split::new(t!("Split in half"), half.iter().copied())),
+    };
+    running.last().map(|node| world.isolation_of(*node)).into_iter().chain(first).collect()
 }

@@ -81,7 +81,7 @@ pub static ABOUT: About = About {
              paper, it starts at six times the minimum."
         ),
     ],
-    opening: Opening::scene("thresholds", "suspected"),
+    opening: Opening::scene("returns", "suspected"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

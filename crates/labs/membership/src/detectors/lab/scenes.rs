@@ -205,4 +205,22 @@ pub static SCENES: &[Scene] = &[
         point: Aim::Violate("Eventual Accuracy"),
         opens: 15_100 * MS,
     },
+    Scene {
+        id: "returns",
+        title: "Suspected, then trusted again",
+        about: "n3 crashes, and the suspicion level, φ, rises until the others suspect it. Then n3 restarts, \
+            and a single heartbeat ends the suspicion.",
+        settings: &[ACCRUAL, param::members.is(3), param::delay_min.ms(60), param::delay_max.ms(90)],
+        seed: 1,
+        script: || {
+            vec![
+                (0, jitter(600 * MS)),
+                (WINDOWS_FULL + 300 * MS, kill(N3)),
+                (WINDOWS_FULL + 3_500 * MS, restart(N3)),
+            ]
+        },
+        until: WINDOWS_FULL + 5_000 * MS,
+        point: Aim::Reach("suspected"),
+        opens: WINDOWS_FULL,
+    },
 ];

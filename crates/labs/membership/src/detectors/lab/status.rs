@@ -14,7 +14,10 @@ pub fn status(world: &World) -> Status {
     let status = match mistakes.first() {
         Some(mistake) => inaccurate(world, *mistake),
         None if world.running(()).next().is_none() => stopped(world),
-        None => undetected(world).or_else(|| passing_mistake(world)).unwrap_or_else(|| accurate(world)),
+        None => undetected(world)
+            .or_else(|| passing_mistake(world))
+            .or_else(|| overdue(world))
+            .unwrap_or_else(|| accurate(world)),
     };
     let unserved: NodeSet = mistakes.iter().map(|mistake| mistake.observer).collect();
     let sides = world.sides().into_iter().map(|side| side_note(world, side, &unserved)).collect();
@@ -44,7 +47,7 @@ fn inaccurate(world: &World, mistake: Mistake) -> Status {
         }
         Cause::NeverWithdrawn => t!("{target} is running, but a suspicion is never withdrawn.", target),
     };
-    let mut status = Status::new(Partial, t!("Can't be accurate."), why);
+    let mut status = Status::new(Partial, t!("Expect false suspicions."), why);
     if !are_all_heard(world) {
         t!("A detector sees only silence, and can't tell what caused it.").clone_into(&mut status.evidence);
         find_remedy(world, world.ids().filter(|node| !has_crashed(world, *node)), &are_all_heard)
@@ -93,6 +96,21 @@ fn passing_mistake(world: &World) -> Option<Status> {
     Some(Status::new(Recovering, t!("False suspicion."), detail))
 }
 
+/// The silence from a fault that is over can still grow into a suspicion.
+fn overdue(world: &World) -> Option<Status> {
+    let repaired = world.last_change_at.filter(|_| world.config.method != Method::Swim)?;
+    let has_missed_one = |observer: NodeId| {
+        let mut peers = world.node(observer).state.into_iter().flat_map(|member| &member.peers);
+        peers.any(|(node, peer)| {
+            world.is_up(*node) && world.true_time(observer, peer.heard) + world.config.every < repaired
+        })
+    };
+    world.running(()).any(has_missed_one).then(|| {
+        let detail = t!("A running member might be suspected before its next heartbeat arrives.");
+        Status::new(Recovering, t!("Heartbeats are overdue."), detail)
+    })
+}
+
 fn accurate(world: &World) -> Status {
     let running = world.running(()).count() as u64;
     let (headline, detail) = if running == world.config.members {
@@ -100,7 +118,7 @@ fn accurate(world: &World) -> Status {
     } else {
         let noticed = tn!(
             running,
-            "The {n} member that is left has noticed.",
+            "Only {n} member is left, and it has noticed.",
             "The other {n} have noticed, and trust each other."
         );
         (t!("Every crash is detected."), format!("{} {noticed}", crashes_in_words(world)))
@@ -118,7 +136,7 @@ fn accurate(world: &World) -> Status {
 fn side_note(world: &World, side: NodeSet, unserved: &NodeSet) -> SideNote {
     let (is_working, text) = match () {
         () if !side.iter().any(|node| world.is_up(node)) => (false, t!("no running node")),
-        () if side.iter().any(|node| unserved.contains(node)) => (false, t!("takes silence for a crash")),
+        () if side.iter().any(|node| unserved.contains(node)) => (false, t!("can't hear every member")),
         () => (true, t!("hears all running members")),
     };
     SideNote::new(side, is_working, text)
