@@ -42,8 +42,8 @@ pub fn picture(world: &World) -> Picture {
     picture.arrangements = vec![
         // The gap leaves room for the captions of a partition, unless the stage is low.
         Block::column([tree.clone(), Block::column([row(&validators), bus.clone()]).tight()]),
-        Block::column([tree.clone(), row(&validators), bus.clone()]).tight(),
-        Block::column([tree, row(above), bus, row(below)]).tight(),
+        Block::column([tree.clone(), row(above), bus.clone(), row(below)]).tight(),
+        Block::column([tree, row(&validators), bus]).tight(),
     ];
     picture
 }
