@@ -2,6 +2,7 @@
 
 mod absent_clients;
 mod committed;
+mod connectivity;
 pub mod flp;
 pub mod generals;
 mod log_service;

@@ -8,7 +8,7 @@ use netsplit_sim::{
     Block, BlockBranchStatus, BlockTreeNode, Card, Figure, Gauge, Icon, NodeId, Note, Part, Payload,
     PayloadContent, Picture, PictureContext, RivalBlocks, Tone,
 };
-use netsplit_text::t;
+use netsplit_text::{t, tn};
 
 type World<'a> = PictureContext<'a, Validator>;
 
@@ -21,8 +21,9 @@ const RED: u64 = 5;
 const OFFENCE_BLOCKS: u64 = 3;
 
 pub fn picture(world: &World) -> Picture {
-    // Stakes depend on the chain, so show those of the chain that most validators follow.
-    let main = view::main_head(world.nodes, world.monitors).and_then(|head| world.monitors.blocks.get(head));
+    // Stakes depend on the chain, so show those of the chain that most of the stake follows.
+    let main = view::main_head(world.nodes, world.monitors, world.config)
+        .and_then(|head| world.monitors.blocks.get(head));
     let head = main.map_or(world.nodes[0].disk.head_block(), |entry| &*entry.block);
     let double_vote = evidence(world).filter(|Evidence(one, other)| {
         one.target_height == other.target_height
@@ -30,40 +31,26 @@ pub fn picture(world: &World) -> Picture {
     });
     let card = |node| card(world, node, head, double_vote.is_some());
     let mut picture = Picture::new(world.ids().map(card).collect());
-    let tree = Block::Figure(picture.add_figure(block_tree(world, double_vote)));
-    let offence = Note { has_two_lines: true, ..offence(world, head) };
-    let offence = Block::Figure(picture.add_figure(Figure::Note(offence)));
+    let tree = Block::Figure(picture.add_figure(block_tree(world, head, double_vote)));
+    let bus = Block::Figure(picture.add_figure(Figure::Bus));
     let validators: Vec<NodeId> = world.ids().collect();
     let row = |nodes: &[NodeId]| {
         let row = Block::row(nodes.iter().copied());
         if validators.len() > 4 { row.tight() } else { row }
     };
     let (above, below) = validators.split_at(validators.len().div_ceil(2));
-    // The margins keep a young chain near the middle of a wide stage.
-    let [left, right] = [(); 2].map(|()| Block::Figure(picture.add_figure(Figure::Note(Note::default()))));
     picture.arrangements = vec![
-        Block::column([offence.clone(), Block::row([left, tree.clone(), right]), row(&validators)]).tight(),
-        Block::column([offence, tree, row(above), row(below)]).tight(),
+        // The gap leaves room for the captions of a partition, unless the stage is low.
+        Block::column([tree.clone(), Block::column([row(&validators), bus.clone()]).tight()]),
+        Block::column([tree.clone(), row(above), bus.clone(), row(below)]).tight(),
+        Block::column([tree, row(&validators), bus]).tight(),
     ];
     picture
 }
 
 /// Returns proof of an offence, if a validator holds any.
-fn evidence(world: &World) -> Option<Evidence> {
+pub fn evidence(world: &World) -> Option<Evidence> {
     world.nodes.iter().find_map(|slot| slot.disk.evidence.iter().next().map(|(_, evidence)| *evidence))
-}
-
-fn offence(world: &World, head: &pos::Block) -> Note {
-    let Some(Evidence(one, other)) = evidence(world) else { return Note::default() };
-    let (name, height) = (world.title(one.by), one.target_height * world.config.spacing);
-    let charge = if one.target_height == other.target_height {
-        t!("{name} voted for two rival blocks at height {height}.", name, height)
-    } else {
-        t!("One of {name}'s votes surrounds another.", name)
-    };
-    let is_slashed = head.stake(one.by, world.config) == 0;
-    let price = if is_slashed { t!("Its stake is slashed.") } else { t!("It has been caught.") };
-    Note::toned(format!("{charge} {price}"), Tone::Bad)
 }
 
 fn card(world: &World, node: NodeId, head: &pos::Block, is_offence_drawn: bool) -> Card {
@@ -73,12 +60,13 @@ fn card(world: &World, node: NodeId, head: &pos::Block, is_offence_drawn: bool) 
         _ if stake == 0 => Note::toned(t!("slashed"), Tone::Bad),
         _ if world.monitors.guilty.contains(&node) => Note::toned(t!("conflicting votes"), Tone::Bad),
         _ if stake < world.config.deposit(node) * COIN => Note::toned(t!("stake has leaked"), Tone::Bad),
+        _ if world.node(node).state.is_none() => Note::new(t!("not voting")),
         // The offender's two votes are the story, and later votes would distract from it.
         _ if is_offence_drawn && world.node(node).fault.is_none() => Note::new(t!("honest")),
         Some(vote) => {
             let [from, to] =
                 [vote.source_height, vote.target_height].map(|height| height * world.config.spacing);
-            Note::new(t!("vote: Block {from} → {to}", from, to))
+            Note::new(t!("voted {from} → {to}", from, to))
         }
         None => Note::new(t!("no vote yet")),
     };
@@ -93,8 +81,11 @@ fn card(world: &World, node: NodeId, head: &pos::Block, is_offence_drawn: bool) 
     }
 }
 
-fn block_tree(world: &World, double_vote: Option<Evidence>) -> Figure {
-    let mut tree = view::tree(world.nodes, world.monitors, |_| BlockTreeNode::default());
+fn block_tree(world: &World, head: &pos::Block, double_vote: Option<Evidence>) -> Figure {
+    let mut tree = view::tree(world.nodes, world.monitors, world.config, |_| BlockTreeNode::default());
+    for block in &mut tree.nodes {
+        block.at.retain(|node| world.node(*node).state.is_some() && head.stake(*node, world.config) > 0);
+    }
     let blocks = world.monitors.blocks.since(world.monitors.blocks.len() - tree.nodes.len());
     let blocks: Vec<&pos::Block> = blocks.into_iter().map(|entry| &*entry.block).collect();
     let mut has_final_child = vec![false; blocks.len()];
@@ -110,13 +101,13 @@ fn block_tree(world: &World, double_vote: Option<Evidence>) -> Figure {
             is_followed[parent as usize] |= is_followed[nth];
         }
         let is_justified = || world.nodes.iter().any(|slot| slot.disk.justified.contains(&block.hash));
-        let is_conflicting = is_final && node.status == BlockBranchStatus::Side;
+        let is_conflicting = world.monitors.has_split && is_final && node.status == BlockBranchStatus::Side;
         let is_abandoned = node.status == BlockBranchStatus::Side && !is_followed[nth];
         let (hue, label, tone) = match () {
             () if block.height == 0 => (GREEN, t!("genesis"), None),
             () if is_conflicting => (RED, t!("finalized"), Some(Tone::Bad)),
             () if is_final => (GREEN, t!("finalized"), Some(Tone::Good)),
-            () if is_justified() => (AMBER, t!("justified"), Some(Tone::Lead)),
+            () if is_justified() && !is_abandoned => (AMBER, t!("justified"), Some(Tone::Lead)),
             () if is_abandoned => (0, t!("abandoned"), None),
             () => (0, t!("proposed"), None),
         };
@@ -129,6 +120,7 @@ fn block_tree(world: &World, double_vote: Option<Evidence>) -> Figure {
         if is_conflicting && !has_final_child[nth] {
             remarks.push((nth as u32, Note::toned(t!("conflicting finality"), Tone::Bad)));
         }
+        remarks.extend(payments(block).map(|note| (nth as u32, note)));
         if double_vote.is_some_and(|Evidence(one, other)| [one.target, other.target].contains(&block.hash)) {
             rivals.push(nth as u32);
         }
@@ -149,11 +141,19 @@ fn block_tree(world: &World, double_vote: Option<Evidence>) -> Figure {
     Figure::BlockTree { tree, contents, remarks, rivals }
 }
 
+fn payments(block: &pos::Block) -> Option<Note> {
+    Some(Note::new(match block.payments[..] {
+        [] => return None,
+        [number] => t!("Payment {number}", number),
+        _ => tn!(block.payments.len() as u64, "{n} payment", "{n} payments"),
+    }))
+}
+
 /// Says what share of the stake has just voted for a block, if any has.
 fn support(world: &World, block: &pos::Block) -> Option<Note> {
     let has_voted = |node: &NodeId| world.node(*node).disk.last.is_some_and(|vote| vote.target == block.hash);
     let stake: u64 = world.ids().filter(has_voted).map(|node| block.stake(node, world.config)).sum();
-    (stake > 0).then(|| match 100 * stake / block.total_stake(world.config) {
+    (stake > 0).then(|| match (200 * stake / block.total_stake(world.config)).div_ceil(2) {
         // A block has no room for three digits.
         100 => Note::new(t!("all voted")),
         share => Note::new(t!("{share}% voted", share)),
@@ -161,14 +161,21 @@ fn support(world: &World, block: &pos::Block) -> Option<Note> {
 }
 
 /// Blocks and votes are broadcast, so only the copy for the next validator is shown. The cards already show
-/// everybody's vote, so the validators take turns to stand for the rest.
+/// everybody's vote, so that validator's vote stands for the rest.
 pub fn payload(message: &Message, (from, to): (NodeId, NodeId), world: &World) -> Option<Payload> {
     let count = world.config.validators;
     let is_next = u64::from(to.0) == (u64::from(from.0) + 1) % count;
     let is_shown = match message {
-        Message::Block(_) => is_next,
-        Message::Vote(vote) => is_next && vote.target_height % count == u64::from(from.0),
-        Message::Request(_) | Message::Blocks(_) => true,
+        Message::Block(_) | Message::Payment(_) => is_next,
+        Message::Vote(vote) => {
+            // The proposer's vote would cover its block.
+            let target = world.monitors.blocks.get(vote.target);
+            is_next
+                && target.is_some_and(|it| (u64::from(it.block.proposer.0) + 1) % count == u64::from(from.0))
+        }
+        Message::Request(_) | Message::Blocks(_) => {
+            [from, to].iter().all(|node| !world.monitors.guilty.contains(node))
+        }
     };
     (!is_shown).then(|| PayloadContent::Hidden.into())
 }
