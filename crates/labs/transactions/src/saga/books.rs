@@ -1,6 +1,7 @@
 //! The accounts in which the services track money and lamps, and the changes that each step makes to those
 //! accounts.
 
+use super::Config;
 use super::work::{Purpose, Saga, Step};
 use netsplit_sim::{NodeId, SortedMap};
 use serde::Serialize;
@@ -16,6 +17,16 @@ pub enum Account {
     Shelf,
     /// Lamps that have been shipped.
     Sent,
+}
+
+impl Account {
+    pub fn opening_balance(self, config: &Config) -> i64 {
+        match self {
+            Account::Customer(_) => config.money as i64,
+            Account::Shelf => config.lamps as i64,
+            Account::Till | Account::Sent => 0,
+        }
+    }
 }
 
 /// The amounts that a step adds to the accounts it affects.
@@ -39,6 +50,13 @@ impl Books {
 
     pub fn iter(&self) -> impl Iterator<Item = (Account, i64)> {
         self.0.iter().map(|(account, amount)| (*account, *amount))
+    }
+
+    /// Raises every account to at least its opening balance.
+    pub fn refill(&mut self, config: &Config) {
+        for (account, amount) in self.clone().iter() {
+            self.0.insert(account, amount.max(account.opening_balance(config)));
+        }
     }
 
     /// Applies a step, or its compensation if `undo` is set. A lamp costs `price` euros.

@@ -41,6 +41,7 @@ impl Customer {
             self.queued -= 1;
             cx.disk.begun += 1;
             self.awaited = Some(cx.begin_operation("buy", "lamp", None));
+            narrate!(cx, story::ORDERS_A_LAMP, ORDER_SERVICE);
             ask(cx);
         }
     }
@@ -62,6 +63,7 @@ impl Customer {
     /// Retries an unanswered order, or places a random order.
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         if timer == Timer::Answer {
+            narrate!(cx, story::ORDERS_AGAIN, ORDER_SERVICE);
             ask(cx);
             return;
         }
@@ -75,7 +77,6 @@ impl Customer {
 
 fn ask(cx: &mut Context) {
     let serial = cx.disk.begun;
-    narrate!(cx, story::ORDERS_A_LAMP, ORDER_SERVICE);
     cx.send(ORDER_SERVICE, Message::Order { serial });
     cx.set_timer(Timer::Answer, ANSWER_TIMEOUT);
 }

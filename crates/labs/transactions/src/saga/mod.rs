@@ -88,6 +88,8 @@ pub enum Command {
     Restock,
     /// Makes a service refuse the next step that it is asked to execute.
     Refuse,
+    /// Brings in money or lamps from outside, so that a long run doesn't exhaust them.
+    Refill,
 }
 
 pub type Context<'a> = netsplit_sim::Context<'a, Shop>;
@@ -177,6 +179,7 @@ impl Protocol for Shop {
         match (self, command) {
             (Shop::Orders, Command::Restock) => order_service::restock(cx),
             (Shop::Service(service), Command::Refuse) => service.refuses = true,
+            (Shop::Service(service), Command::Refill) => service.refill(cx),
             (Shop::Customer(customer), Command::Buy) => customer.order_lamp(cx),
             _ => {}
         }

@@ -111,6 +111,15 @@ impl Service {
         true
     }
 
+    pub(super) fn refill(&self, cx: &mut Context) {
+        cx.disk.books.refill(cx.config);
+        match self.step {
+            Step::Payment => narrate!(cx, story::TOPPED_UP),
+            Step::Inventory => narrate!(cx, story::DELIVERY),
+            Step::Shipping => {}
+        }
+    }
+
     fn narrate_done(&self, saga: Saga, cx: &mut Context) {
         let (price, books) = (Value::from(cx.config.price), &cx.disk.books);
         let (till, shelf) = (Value::Int(books.get(Account::Till)), Value::Int(books.get(Account::Shelf)));

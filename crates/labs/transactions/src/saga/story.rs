@@ -37,6 +37,9 @@ netsplit_sim::story! {
     VOTES_YES "saga.votes-yes" "The {0} service locks its data, executes its step for {1} and votes Yes. It's now in doubt and has to wait for the decision.";
     WAITS "saga.waits" "Transaction {1} has to wait at the {0} service: {2} holds the lock." => "waits for a lock";
     UNLOCKS "saga.unlocks" "The {0} service learns the decision on {1} and releases its lock, which it has held for {2}.";
+    ORDERS_AGAIN "saga.orders-again" "{0} has had no reply from the {1} service and repeats the order." => "no reply";
+    TOPPED_UP "saga.topped-up" "New deposits refill the customers' accounts at the {0} service.";
+    DELIVERY "saga.delivery" "A delivery refills the {0} service's stock.";
     // No single node can detect this, so the monitor reports it.
     IN_VAIN "saga.in-vain" "Saga {0} was refused needlessly: the lamp that saga {1} had reserved is back in stock." => "refused in vain" => "needless refusal";
 }

@@ -33,4 +33,13 @@ pub const COMMANDS: &[(CommandSpec, CommandParser<Shop>)] = &[
         ),
         |_, _| Ok(saga::Command::Refuse),
     ),
+    (
+        plain(
+            "refill",
+            msg!("Refill"),
+            msg!("Tops up any stock or customer accounts that this service keeps."),
+            &["service"],
+        ),
+        |_, _| Ok(saga::Command::Refill),
+    ),
 ];

@@ -2,9 +2,12 @@ mod challenges;
 mod commands;
 mod fault_model;
 mod glossary;
+mod live;
 mod messages;
 mod picture;
+mod progress;
 mod scenes;
+mod status;
 mod variants;
 mod view;
 

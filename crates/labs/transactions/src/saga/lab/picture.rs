@@ -2,6 +2,7 @@
 
 mod step;
 
+use super::progress::SEARCHED;
 use super::view::status;
 use crate::saga::{
     Account, Coordination, Disk, Event, Kind, Message, ORDER_SERVICE, Purpose, Saga, Shop, Signal, Step,
@@ -14,9 +15,6 @@ use netsplit_sim::{
 use netsplit_text::{capital, t, tr};
 
 type World<'a> = PictureContext<'a, Shop>;
-
-/// How many of the newest sagas are searched for unfinished ones.
-const SEARCHED: usize = 16;
 
 pub fn title(kind: Kind, name: &str) -> String {
     match kind {
@@ -107,6 +105,9 @@ fn orders_card(world: &World, saga: Option<Saga>) -> Card {
 
 fn progress(world: &World, orders: &Disk, saga: Saga) -> Part {
     let (is_over, is_aborted) = (orders.is_over(saga), orders.is_aborted(saga));
+    if !is_over && world.node(ORDER_SERVICE).state.is_none() {
+        return Part::Value(t!("unfinished").to_owned(), None);
+    }
     let state = tr(status(is_over, is_aborted));
     let text = match (is_atomic(world), is_aborted) {
         (true, true) => t!("aborted").to_owned(),
@@ -117,10 +118,15 @@ fn progress(world: &World, orders: &Disk, saga: Saga) -> Part {
 }
 
 fn customer_card(world: &World, node: NodeId) -> Card {
-    let bubble = world.latest_operation(node).map(|order| match order.ended {
-        None => Bubble::new(t!("A lamp, please")),
-        Some((_, Outcome::Ok(_))) => Bubble::new(t!("Lamp on its way")),
-        Some(_) => Bubble::bad(t!("No lamp")),
+    // An outcome from before the newest order would be mistaken for that order's outcome.
+    let newest = world.ids().filter_map(|node| Some(world.latest_operation(node)?.invoked)).max();
+    let order = world.latest_operation(node).filter(|_| world.node(node).state.is_some());
+    let bubble = order.and_then(|order| match order.ended {
+        None => Some(Bubble::new(t!("A lamp, please"))),
+        Some((at, _)) if Some(at) < newest => None,
+        Some((_, Outcome::Ok(_))) => Some(Bubble::new(t!("Lamp on its way"))),
+        Some((_, Outcome::Fail(_))) => Some(Bubble::bad(t!("No lamp"))),
+        Some(_) => None,
     });
     let amount = world.node(Step::Payment.service()).disk.books.get(Account::Customer(node));
     Card { bubble, parts: vec![Part::Note(Note::new(t!("has €{amount}", amount)))], ..world.card(node) }

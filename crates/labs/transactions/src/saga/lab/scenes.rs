@@ -1,6 +1,6 @@
 use crate::saga::{Coordination, ORDER_SERVICE, param};
 use netsplit_kit::lab::{Aim, Scene};
-use netsplit_kit::script::{delay, kill, lose, restart, run_command, set};
+use netsplit_kit::script::{delay, kill, lose, restart, run_command};
 use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 pub(super) const PAYMENT: NodeId = NodeId(1);
@@ -53,8 +53,7 @@ pub static SCENES: &[Scene] = &[
             steps in reverse order: the lamp goes back into stock, then Ann gets her money back.",
         settings: &EVEN,
         seed: 1,
-        // This is the lab's opening scene, so keep the customers ordering after it ends.
-        script: || [last_step_fails(), vec![(390 * MS, set(param::rate.per_second(1)))]].concat(),
+        script: last_step_fails,
         until: 400 * MS,
         point: Aim::Reach("money back"),
         opens: 90 * MS,

@@ -6,7 +6,7 @@ use crate::saga::{
 };
 use netsplit_kit::shop::customer_name;
 use netsplit_sim::{
-    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId,
+    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId,
     NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{capital, msg, t, tn, tr};
@@ -16,6 +16,7 @@ const ROWS: usize = 40;
 
 impl ProtocolView for Shop {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {

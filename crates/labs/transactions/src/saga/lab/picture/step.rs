@@ -2,7 +2,7 @@
 
 use super::{World, has_failed, is_atomic};
 use crate::saga::lab::view::amount;
-use crate::saga::{Account, Disk, Event, Purpose, Saga, Shop, Step};
+use crate::saga::{Account, Disk, Event, Purpose, Saga, Shop, Signal, Step};
 use netsplit_sim::{Card, Icon, Note, Part, Row, Tone};
 use netsplit_text::t;
 
@@ -16,6 +16,7 @@ pub fn card(world: &World, step: Step, steps: &[Step], saga: Option<Saga>, open:
     let is_locked = disk.lock.is_some_and(|lock| Some(lock.saga) == saga);
     let times = saga.map_or(0, |saga| executions(disk, saga));
     let (outcome, tone) = match event {
+        None if is_overdue(world, step, saga) => (t!(step: "stuck").to_owned(), Some(Tone::Bad)),
         None => (String::new(), None),
         Some(Event::Refused(_)) => (t!(step: "failed").to_owned(), Some(Tone::Bad)),
         Some(_) if is_locked => (t!("in doubt").to_owned(), Some(Tone::Candidate)),
@@ -51,6 +52,15 @@ pub fn card(world: &World, step: Step, steps: &[Step], saga: Option<Saga>, open:
         ],
         ..world.card(node)
     }
+}
+
+/// Whether a request to the step's service has had to be repeated, or has been followed by its cancellation.
+fn is_overdue(world: &World, step: Step, saga: Option<Saga>) -> bool {
+    world.nodes.iter().flat_map(|node| &node.disk.outbox).any(|entry| {
+        Some(entry.saga) == saga
+            && entry.to == step.service()
+            && (entry.tries > 1 || entry.signal == Signal::Undo)
+    })
 }
 
 fn executions(disk: &Disk, saga: Saga) -> usize {

@@ -1,0 +1,92 @@
+//! Tests the status and the ongoing work of the shop.
+
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
+use netsplit_kit::script::{kill, restart, run_command, set};
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
+use netsplit_sim::{Health, MS, NodeId, Outcome, Setting, Sim};
+use netsplit_transactions::saga::lab::{ABOUT, FACTORY};
+use netsplit_transactions::saga::{Coordination, ORDER_SERVICE, Step, param};
+
+const QUIET: Setting = param::rate.per_second(0);
+
+/// Lets each customer order twice, because a service might have been told to refuse one step.
+fn try_every_customer(world: &mut dyn Sim) -> Experience {
+    apply(world, &set(QUIET));
+    run_for(world, 4_000 * MS);
+    let gets_lamp = |customer: &NodeId| {
+        let mut copy = world.fork();
+        for _ in 0..2 {
+            apply(&mut *copy, &run_command(*customer, "buy", &[]));
+            run_for(&mut *copy, 2_000 * MS);
+        }
+        let mut new = copy.client_operations().iter_from(world.client_operations().len());
+        new.any(|order| order.client == *customer && matches!(order.ended, Some((_, Outcome::Ok(_)))))
+    };
+    let customers =
+        world.frame().nodes.into_iter().filter(|it| it.kind == "customer" && it.health == Health::Up);
+    let (served, unserved): (Vec<_>, Vec<_>) = customers.map(|it| it.id).partition(gets_lamp);
+    Experience { served: served.into(), unserved: unserved.into(), was_finished: false }
+}
+
+pub static TRIAL: StatusTrial = StatusTrial {
+    settings: &[
+        &[],
+        &[QUIET, param::customers.is(3)],
+        &[QUIET, param::way.is(Coordination::Choreography)],
+        &[QUIET, param::way.is(Coordination::TwoPhaseCommit)],
+        &[QUIET, param::backward.on(), param::irreversible.on()],
+        &[QUIET, param::outbox.off(), param::pivot_last.off()],
+    ],
+    gap: 530 * MS,
+    judge: try_every_customer,
+    states: &[Working, Blocked],
+    can_depend_on_luck: |_| false,
+};
+
+/// Returns a world in which a customer has just paid for another order.
+fn after_payment(scene: &str) -> Box<dyn Sim> {
+    let mut world = after_scene(&FACTORY, &ABOUT, scene);
+    apply(&mut *world, &run_command(NodeId(4), "buy", &[]));
+    run_for(&mut *world, 45 * MS);
+    world
+}
+
+#[test]
+fn an_undisturbed_shop_keeps_its_status_and_never_runs_out() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "parcel-fails");
+    let first = world.status().unwrap().text();
+    for _ in 0..200 {
+        work_for(&mut *world, 137 * MS);
+        assert_status(&*world, Working, &first);
+    }
+    let sold =
+        world.client_operations().iter().filter(|order| matches!(order.ended, Some((_, Outcome::Ok(_)))));
+    assert!(sold.count() > 60 && world.violation_count() == 0);
+}
+
+#[test]
+fn a_refund_waits_for_the_compensation_of_a_later_step() {
+    let mut world = after_payment("lamp");
+    apply(&mut *world, &kill(Step::Shipping.service()));
+    assert_status(&*world, Blocked, "Ann has paid");
+    work_for(&mut *world, 1_500 * MS);
+    assert_status(&*world, Blocked, "Ann's refund has to wait. Restart Shipping.");
+    apply(&mut *world, &restart(Step::Shipping.service()));
+    assert_status(&*world, Recovering, "Ann is still waiting");
+}
+
+#[test]
+fn two_phase_commit_leaves_a_lock_behind() {
+    let mut world = after_payment("one-transaction");
+    apply(&mut *world, &kill(ORDER_SERVICE));
+    assert_status(&*world, Blocked, "Payment is in doubt");
+}
+
+#[test]
+fn without_an_outbox_a_crash_strands_one_customer() {
+    let mut world = after_payment("lamp");
+    for input in [set(param::outbox.off()), kill(ORDER_SERVICE), restart(ORDER_SERVICE)] {
+        apply(&mut *world, &input);
+    }
+    assert_status(&*world, Partial, "Only Ben is served. The next message for #2 was lost");
+}
