@@ -70,7 +70,7 @@ netsplit_sim::story! {
     DECISION_LOST "commit.decision-lost" "{0} was committed, but every record of that decision has been lost.";
     VOTE_LOST "commit.vote-lost" "{0} has been committed, but {1} has lost its Yes record, and with it its part of the transfer.";
     UNDECIDED "commit.undecided" "{0} has been waiting for the decision on {1} since {2}.";
-    PARTITIONED "commit.partitioned" "The network was partitioned, but three-phase commit assumes that a silent process has crashed. Each side can therefore decide without the other.";
+    PARTITIONED "commit.partitioned" "The network was partitioned, but three-phase commit assumes that a silent process has crashed.";
     STILL_BLOCKED "commit.still-blocked" "{0} is still blocked on {2} after asking {1} times.";
 }
 

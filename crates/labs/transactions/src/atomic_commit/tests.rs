@@ -21,6 +21,7 @@ pub const TWO_PHASE_COMMIT_PLAN: TestPlan =
 
 pub const THREE_PHASE_COMMIT_PLAN: TestPlan = TestPlan {
     judge: judge::THREE_PHASE_COMMIT_JUDGE,
+    status: Some(&status::THREE_PHASE_TRIAL),
     // The subject needs more than the first part of each card.
     low_embed_detail: Detail::Full,
     ..TestPlan::DEFAULT

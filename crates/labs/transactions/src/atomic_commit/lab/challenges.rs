@@ -12,8 +12,8 @@ pub static TWO_PHASE: &[Challenge] = &[
     Challenge {
         id: "block",
         title: "Leave a bank blocked",
-        caption: "p1 pays p2 €30. In one action, leave a bank blocked. A bank is blocked if it has voted Yes \
-            but can't reach any process that knows the decision.",
+        caption: "Bank A pays Bank B €30. In one action, leave a bank blocked. A bank is blocked if it has \
+            voted Yes but can't reach any process that knows the decision.",
         settings: &EVEN,
         seed: 1,
         script: transfer,
@@ -104,8 +104,8 @@ pub static TWO_PHASE_COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "replicated",
         title: "A crash with and without replication",
-        about: "On the left (Paxos Commit), tm2 takes over and commits. On the right (plain 2PC), only tm can \
-            decide, so the banks are blocked until it recovers and aborts.",
+        about: "On the left (Paxos Commit), Coordinator 2 takes over and commits. On the right (plain 2PC), \
+            only Coordinator 1 can decide, so the banks are blocked until it recovers and aborts.",
         scene: "replicated",
         with: None,
         right: &[param::replicated.off()],
@@ -117,9 +117,9 @@ pub static THREE_PHASE_COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "split",
         title: "A partition in 3PC and 2PC",
-        about: "On the left (3PC), each side assumes that the other has crashed, so p1 commits and p2 \
-            aborts. On the right (2PC), p2 is blocked until the partition heals, but then it commits as \
-            well.",
+        about: "On the left (3PC), each side assumes that the other has crashed, so Bank A commits and Bank \
+            B aborts. On the right (2PC), Bank B is blocked until the partition heals, but then it commits \
+            as well.",
         scene: "split",
         with: Some("two-phase-commit"),
         right: &[],
@@ -127,8 +127,8 @@ pub static THREE_PHASE_COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "quorum",
         title: "A partition with and without quorums",
-        about: "On the left, p3 can't reach a quorum, so it waits and later commits like the others. On the \
-            right (plain 3PC), p3 assumes that the others have crashed, so it aborts.",
+        about: "On the left, Bank C can't reach a quorum, so it waits and later commits like the others. On \
+            the right (plain 3PC), Bank C assumes that the others have crashed, so it aborts.",
         scene: "quorum",
         with: None,
         right: &[param::quorum.off()],

@@ -1,7 +1,10 @@
 //! Finds out on a copy of the world which banks stay in doubt, and which can still commit a transfer.
 
-use crate::atomic_commit::{Commit, Decision, Participation, Phase, Stage, Timer, Tx, param};
+use crate::atomic_commit::{
+    ActiveTransaction, Commit, Decision, Participation, Phase, Stage, Timer, Tx, param,
+};
 use netsplit_kit::forecast::eventually;
+use netsplit_kit::reach::{is_responsive, loses_everything};
 use netsplit_kit::remedy::after;
 use netsplit_kit::script::{run_command, set};
 use netsplit_sim::{
@@ -15,8 +18,6 @@ type Future = netsplit_sim::World<Commit>;
 const TIMEOUTS_PER_FORECAST: u64 = 12;
 /// One abort proves nothing, because a bank might have been told to vote No.
 const ATTEMPTS: usize = 4;
-/// The value of the `loss` setting at which no message arrives.
-const TOTAL_LOSS: u64 = 10_000;
 
 pub fn coordinators(world: &World) -> impl Iterator<Item = NodeId> + use<> {
     world.ids().take(world.config.coordinators as usize)
@@ -26,12 +27,8 @@ pub fn banks(world: &World) -> impl Iterator<Item = NodeId> + use<> {
     world.ids().skip(world.config.coordinators as usize)
 }
 
-pub fn is_working(world: &World, node: NodeId) -> bool {
-    world.is_up(node) && !world.is_disk_stalled(node)
-}
-
 pub fn reaches(world: &World, a: NodeId, b: NodeId) -> bool {
-    world.are_connected(a, b) && is_working(world, a) && is_working(world, b)
+    world.are_connected(a, b) && is_responsive(world, a) && is_responsive(world, b)
 }
 
 pub fn reached_banks(world: &World, coordinator: NodeId) -> impl Iterator<Item = NodeId> {
@@ -48,12 +45,26 @@ pub fn round_trip(world: &World) -> Micros {
     world.config.round_trip(world.network.config.delay_max)
 }
 
-pub fn undecided<'a>(world: &World<'a>, coordinator: NodeId) -> impl Iterator<Item = Tx> + use<'a> {
-    let active = match world.node(coordinator).state {
-        Some(Commit::Coordinator(coordinator)) => &coordinator.active[..],
+fn active<'a>(world: &World<'a>, coordinator: NodeId) -> &'a [ActiveTransaction] {
+    match world.node(coordinator).state {
+        Some(Commit::Coordinator(coordinator)) => &coordinator.active,
         _ => &[],
-    };
-    active.iter().filter(|run| !matches!(run.phase, Phase::Committed { .. })).map(|run| run.tx)
+    }
+}
+
+pub fn undecided<'a>(world: &World<'a>, coordinator: NodeId) -> impl Iterator<Item = Tx> + use<'a> {
+    active(world, coordinator)
+        .iter()
+        .filter(|run| !matches!(run.phase, Phase::Committed { .. }))
+        .map(|run| run.tx)
+}
+
+/// Returns the transactions whose outcome a coordinator has to learn from the banks.
+pub fn asked_about<'a>(world: &World<'a>, coordinator: NodeId) -> impl Iterator<Item = Tx> + use<'a> {
+    active(world, coordinator)
+        .iter()
+        .filter(|run| matches!(run.phase, Phase::Asking { .. }))
+        .map(|run| run.tx)
 }
 
 /// Returns the transaction that a running bank is in doubt about.
@@ -78,6 +89,10 @@ pub struct Forecast {
     pub stuck: NodeSet,
     /// The banks that have missed a decision, and will learn it by asking.
     pub late: NodeSet,
+    /// How the transaction of the first late bank ends.
+    pub late_outcome: Option<(Tx, Decision)>,
+    /// A transaction in doubt that the first process ends up committing, and the second aborting.
+    pub disagreement: Option<(Tx, [NodeId; 2])>,
     /// Each coordinator that can commit a transfer, with the banks that can take part.
     pub groups: Vec<(NodeId, NodeSet)>,
 }
@@ -86,7 +101,7 @@ impl Forecast {
     pub fn of(world: &World) -> Self {
         // Random transfers and random losses would change the answer from one moment to the next.
         let mut calm = vec![set(param::rate.per_second(0))];
-        calm.extend((world.network.config.loss < TOTAL_LOSS).then(|| set(network_param::loss.percent(0))));
+        calm.extend((!loses_everything(world.network)).then(|| set(network_param::loss.percent(0))));
         let mut future = after(world, &calm);
         eventually(&mut future, round_trip(world), |_| false);
         let late: Vec<_> =
@@ -94,7 +109,13 @@ impl Forecast {
         settle(&mut future);
         let settled = future.live_context();
         let stuck: NodeSet = banks(world).filter(|bank| doubt(&settled, *bank).is_some()).collect();
+        let outcome = |bank: &NodeId| {
+            let tx = doubt(world, *bank)?.tx;
+            Some((tx, settled.node(*bank).disk.decision(tx)?))
+        };
         Forecast {
+            late_outcome: late.iter().find_map(outcome),
+            disagreement: banks(world).find_map(|bank| disagreement(&settled, doubt(world, bank)?.tx)),
             late: late.into_iter().filter(|bank| !stuck.contains(*bank)).collect(),
             groups: coordinators(world)
                 .filter_map(|node| Some((node, try_transfer(&settled, node)?)))
@@ -115,11 +136,21 @@ impl Forecast {
     }
 }
 
+fn disagreement(world: &World, tx: Tx) -> Option<(Tx, [NodeId; 2])> {
+    let first_to = |decision| {
+        banks(world)
+            .chain([tx.coordinator])
+            .find(|node| world.node(*node).disk.decision(tx) == Some(decision))
+    };
+    Some((tx, [first_to(Decision::Commit)?, first_to(Decision::Abort)?]))
+}
+
 /// Whether a bank is in doubt about a decision that doesn't come the usual way. `soon` is one round trip ahead.
 fn has_missed(world: &World, soon: &World, bank: NodeId) -> bool {
     let Some(&Participation { tx, rounds, .. }) = doubt(world, bank) else { return false };
-    let is_coming =
-        reaches(world, bank, tx.coordinator) && undecided(world, tx.coordinator).any(|it| it == tx);
+    let is_coming = reaches(world, bank, tx.coordinator)
+        && undecided(world, tx.coordinator).any(|it| it == tx)
+        && asked_about(world, tx.coordinator).all(|it| it != tx);
     let has_asked = rounds > 0 && world.config.decision_timeout > round_trip(world);
     !is_coming && (has_asked || doubt(soon, bank).is_some_and(|part| part.tx == tx))
 }
@@ -141,7 +172,7 @@ pub fn doomed(world: &World) -> Option<Tx> {
         let tx = doubt(world, bank).filter(|part| world.true_time(bank, part.since) <= changed)?.tx;
         (world.node(tx.coordinator).disk.decision(tx) == Some(Decision::Abort)).then_some(tx)
     };
-    let running = coordinators(world).filter(|node| is_working(world, *node));
+    let running = coordinators(world).filter(|node| is_responsive(world, *node));
     banks(world)
         .find_map(still_locks)
         .or_else(|| running.flat_map(|node| undecided(world, node)).find(times_out))

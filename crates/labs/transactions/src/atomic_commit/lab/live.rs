@@ -14,10 +14,13 @@ use std::cmp::Reverse;
 const SPARSE_RATE: u64 = 50;
 
 pub const LIVE: Live<Commit> = Live {
-    status: |world| (!world.config.is_three_phase()).then(|| status(world)),
+    status: |world| Some(status(world)),
     work: |world| Some(next_transfer(world, best_coordinator(world)?)),
-    // A transfer takes half of this time.
-    work_interval: |world| (!world.config.is_three_phase()).then(|| (3 * round_trip(world)).max(120 * MS)),
+    work_interval: |world| {
+        // This leaves one and a half round trips between transfers.
+        let round_trips = if world.config.is_three_phase() { 4 } else { 3 };
+        Some((round_trips * round_trip(world)).max(120 * MS))
+    },
     ongoing_work,
     times_each_request: true,
     splits,
@@ -57,19 +60,22 @@ fn ongoing_work(world: &World) -> Vec<Input> {
     if world.now <= FIRST_TRANSFER || world.config.rate > SPARSE_RATE || is_paused && is_shown {
         return Vec::new();
     }
-    // A transfer that queued behind a lock would hide how the previous one ended.
+    // A new transfer would hide how the previous one ends, unless it shows that other banks can carry on.
+    let is_free = |bank| doubt(world, bank).is_none();
     let is_idle = |node: &NodeId| {
         undecided(world, *node).next().is_none()
-            && reached_banks(world, *node).all(|bank| doubt(world, bank).is_none())
+            && reached_banks(world, *node).all(is_free)
+            && (banks(world).all(is_free) || reached_banks(world, *node).count() > 1)
     };
     best_coordinator(world).filter(is_idle).map(|node| next_transfer(world, node).input).into_iter().collect()
 }
 
 fn splits(world: &World) -> Vec<Split> {
-    let isolate =
-        |node| Split { label: t!("Isolate {node}", node = world.title(node)), side: vec![node].into() };
-    let mut splits: Vec<_> =
-        best_coordinator(world).into_iter().chain(banks(world).last()).map(isolate).collect();
+    let mut splits: Vec<_> = best_coordinator(world)
+        .into_iter()
+        .chain(banks(world).last())
+        .map(|node| world.isolation_of(node))
+        .collect();
     if world.config.coordinators > 1 {
         let label = t!("Cut off all the coordinators").to_owned();
         splits.push(Split { label, side: coordinators(world).collect() });

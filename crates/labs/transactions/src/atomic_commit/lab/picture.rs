@@ -6,9 +6,7 @@ mod coordinator;
 
 use super::messages::word;
 use crate::atomic_commit::{Body, Commit, Kind, Message};
-use netsplit_sim::{
-    Block, Figure, Message as _, NodeContext, NodeId, Note, PayloadContent, Picture, PictureContext, Tone,
-};
+use netsplit_sim::{Block, Message as _, NodeContext, NodeId, PayloadContent, Picture, PictureContext};
 use netsplit_text::{t, tr};
 
 type World<'a> = PictureContext<'a, Commit>;
@@ -53,12 +51,6 @@ pub fn picture(world: &World) -> Picture {
         picture.arrangements.push(Block::row(
             [above, &coordinators, below].map(|nodes| Block::column(nodes.iter().copied())),
         ));
-        let text = successor.map(|_| t!("The coordinator crashed, but the banks carry on without it."));
-        let note = Note { has_two_lines: true, ..Note::toned(text.unwrap_or_default(), Tone::Good) };
-        let note = Block::Figure(picture.add_figure(Figure::Note(note)));
-        for cards in &mut picture.arrangements {
-            *cards = Block::column([cards.clone(), note.clone()]).tight();
-        }
     }
     picture.voters = world.config.replicated.then(|| coordinators.into());
     picture

@@ -35,7 +35,7 @@ pub(super) fn transfer() -> Vec<(Micros, Input)> {
 const ONE_NO: Scene = Scene {
     id: "one-no",
     title: "One No is enough",
-    about: "p1 votes Yes, but p2 votes No. The coordinator aborts, and no money moves.",
+    about: "Bank A votes Yes, but Bank B votes No. The coordinator aborts, and no money moves.",
     settings: &[QUIET],
     seed: 1,
     script: one_no,

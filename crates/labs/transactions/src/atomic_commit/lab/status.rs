@@ -1,11 +1,15 @@
-//! The status of two-phase commit. It tells blocking, which keeps accounts locked, from faults that only abort
+//! The status of both commit labs. It tells blocking, which keeps accounts locked, from faults that only abort
 //! transfers.
 
+mod three_phase;
+
 use super::forecast::{
-    Forecast, World, banks, coordinators, doomed, doubt, has_majority, is_working, reached_banks, reaches,
+    Forecast, World, asked_about, banks, coordinators, doomed, doubt, has_majority, reached_banks, reaches,
 };
 use netsplit_kit::quorum::majority;
+use netsplit_kit::reach::is_responsive;
 use netsplit_kit::remedy::find_remedy;
+use netsplit_kit::status_words::{names, outages, sentences};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Margin, NodeId, NodeSet, SideNote, Status};
 use netsplit_text::{t, tn};
@@ -13,6 +17,7 @@ use netsplit_text::{t, tn};
 pub fn status(world: &World) -> Status {
     let forecast = Forecast::of(world);
     let mut status = match (forecast.coordinator_of_all(world), unreliability(world)) {
+        _ if let Some(warning) = three_phase::disagreement(world, &forecast) => warning,
         (None, _) if !forecast.stuck.is_empty() => in_doubt(world, &forecast),
         (None, _) => out_of_service(world, &forecast),
         (Some(_), Some(reason)) => Status::new(Partial, t!("Some transfers might abort."), reason),
@@ -24,11 +29,16 @@ pub fn status(world: &World) -> Status {
             let detail = t!("{tx} is missing a Yes vote, so it has to abort. New transfers can commit.", tx);
             Status::new(Recovering, t!("Recovering."), detail)
         }
+        (Some(node), None) if let Some(tx) = asked_about(world, node).next() => {
+            let detail =
+                t!("{coordinator} has to ask the banks how {tx} ended.", coordinator = world.title(node), tx);
+            Status::new(Recovering, t!("Recovering."), detail)
+        }
         (Some(coordinator), None) => available(world, coordinator),
     };
     if matches!(status.state, Blocked | Partial) {
         let remedy = find_remedy(world, banks(world).chain(coordinators(world)), &|after| {
-            banks(after).all(|bank| is_working(after, bank))
+            banks(after).all(|bank| is_responsive(after, bank))
                 && unreliability(after).is_none()
                 && Forecast::of(after).coordinator_of_all(after).is_some()
         });
@@ -43,7 +53,7 @@ pub fn status(world: &World) -> Status {
 }
 
 fn working_coordinators(world: &World) -> impl Iterator<Item = NodeId> {
-    coordinators(world).filter(|node| is_working(world, *node))
+    coordinators(world).filter(|node| is_responsive(world, *node))
 }
 
 /// Returns the coordinator that can decide and reaches the most banks.
@@ -78,6 +88,10 @@ fn available(world: &World, coordinator: NodeId) -> Status {
         )
     } else if config.replicated || !config.wait_in_doubt && among.len() == 1 {
         (Some(0), t!("If that coordinator crashes, commits stop.").to_owned())
+    } else if !world.network.cuts.is_empty() {
+        (None, t!("The partition doesn't affect its transfers.").to_owned())
+    } else if let Some(risk) = three_phase::risk(config) {
+        (None, risk.to_owned())
     } else if config.wait_in_doubt {
         ((among.len() == 1).then_some(0), t!("A crash mid-vote can block a bank.").to_owned())
     } else {
@@ -86,14 +100,20 @@ fn available(world: &World, coordinator: NodeId) -> Status {
     let reach = t!("{coordinator} reaches every bank.", coordinator = world.title(coordinator));
     Status {
         margin: crashes.map(|crashes| Margin { crashes, among }),
-        ..Status::new(Working, t!("Transfers can commit."), format!("{reach} {risk}"))
+        ..Status::new(
+            Working,
+            t!("Transfers can commit."),
+            sentences(&[&outages(world, coordinators(world)), &reach, &risk]),
+        )
     }
 }
 
 fn in_doubt(world: &World, forecast: &Forecast) -> Status {
-    let (count, banks) = (forecast.stuck.len() as u64, world.in_words(forecast.stuck.iter()));
+    let (count, banks) = (forecast.stuck.len() as u64, names(world, forecast.stuck.iter()));
     let parts: Option<Vec<_>> = forecast.stuck.iter().map(|bank| doubt(world, bank)).collect();
-    let detail = if parts.is_some_and(|parts| parts.iter().all(|part| part.locked)) {
+    let detail = if let Some(reason) = three_phase::why_stuck(world, forecast) {
+        reason
+    } else if parts.is_some_and(|parts| parts.iter().all(|part| part.locked)) {
         tn!(
             count,
             "{banks} has voted Yes and must not decide alone, so its account stays locked.",
@@ -114,8 +134,10 @@ fn in_doubt(world: &World, forecast: &Forecast) -> Status {
 }
 
 fn late(world: &World, forecast: &Forecast) -> String {
-    let banks = world.in_words(forecast.late.iter());
-    if world.config.wait_in_doubt {
+    let banks = names(world, forecast.late.iter());
+    if let Some(outcome) = three_phase::termination(world, forecast) {
+        outcome
+    } else if world.config.wait_in_doubt {
         t!("{banks} voted Yes and will eventually hear the decision.", banks)
     } else {
         t!("{banks} voted Yes and will wait for the decision only until the timeout.", banks)
@@ -127,7 +149,7 @@ fn out_of_service(world: &World, forecast: &Forecast) -> Status {
     let Some(coordinator) = best_placed(world) else { return without_coordinator(world, forecast) };
     let missing: NodeSet = banks(world).filter(|bank| !reaches(world, coordinator, *bank)).collect();
     let is_broke = banks(world).all(|bank| world.node(bank).disk.balance <= 0);
-    let (coordinator, banks) = (world.title(coordinator), world.in_words(missing.iter()));
+    let (coordinator, banks) = (world.title(coordinator), names(world, missing.iter()));
     let state = if forecast.groups.is_empty() { Blocked } else { Partial };
     let detail = if is_broke {
         t!("Every account is empty, so the paying bank votes No.").to_owned()
@@ -141,17 +163,19 @@ fn out_of_service(world: &World, forecast: &Forecast) -> Status {
         );
         return Status::new(state, t!("Atomicity is at risk."), detail);
     } else {
-        let cause = if missing.iter().any(|bank| is_working(world, bank)) {
+        let cause = if missing.iter().any(|bank| is_responsive(world, bank)) {
             t!("{coordinator} can't reach {banks}.", coordinator, banks)
         } else {
-            t!("{banks} can't vote.", banks)
+            outages(world, missing.iter())
         };
         let is_locked = |bank: &NodeId| doubt(world, *bank).is_some_and(|part| part.locked);
         let locked: Vec<_> = forecast.late.iter().filter(is_locked).collect();
-        let effect = if locked.is_empty() || !world.config.wait_in_doubt {
+        let effect = if let Some(outcome) = three_phase::termination(world, forecast) {
+            outcome
+        } else if locked.is_empty() || !world.config.wait_in_doubt {
             t!("A commit needs every vote.").to_owned()
         } else {
-            let (count, banks) = (locked.len() as u64, world.in_words(locked));
+            let (count, banks) = (locked.len() as u64, names(world, locked));
             tn!(
                 count,
                 "{banks} stays locked until it learns the decision.",
@@ -183,13 +207,9 @@ fn without_coordinator(world: &World, forecast: &Forecast) -> Status {
     } else if banks(world).any(|bank| world.is_up(bank)) {
         t!("No running bank will be stuck in doubt.").to_owned()
     } else {
-        t!("No bank is running either.").to_owned()
+        String::new()
     };
-    Status::new(
-        Blocked,
-        t!("No transfer can start."),
-        format!("{} {banks}", t!("No coordinator is working.")),
-    )
+    Status::new(Blocked, t!("No new transfer can start."), sentences(&[&outages(world, world.ids()), &banks]))
 }
 
 fn side_note(world: &World, forecast: &Forecast, nodes: NodeSet) -> SideNote {
@@ -214,12 +234,15 @@ fn evidence(world: &World, forecast: &Forecast) -> String {
         let (bank, tx) = (world.title(bank), part.tx);
         return t!("{bank} voted Yes on {tx} and can't get the decision from any node it asks.", bank, tx);
     }
-    best_placed(world).map_or_else(String::new, |node| {
-        t!(
-            "{coordinator} can get a vote from {count} of the {all} banks.",
-            coordinator = world.title(node),
-            count = reached_banks(world, node).count(),
-            all = world.config.participants
-        )
-    })
+    best_placed(world).map_or_else(
+        || outages(world, coordinators(world)),
+        |node| {
+            t!(
+                "{coordinator} can get a vote from {count} of the {all} banks.",
+                coordinator = world.title(node),
+                count = reached_banks(world, node).count(),
+                all = world.config.participants
+            )
+        },
+    )
 }

@@ -1,11 +1,11 @@
-//! Tests the status and the ongoing work of two-phase commit.
+//! Tests the status and the ongoing work of both commit labs.
 
-use crate::status::{Experience, StatusTrial, apply, run_for, work_for};
+use crate::status::{Experience, StatusTrial, apply, assert_status, run_for, work_for};
 use netsplit_kit::lab::Settings;
 use netsplit_kit::script::{cut, heal, kill, restart, run_command, set};
-use netsplit_sim::ServiceState::{self, Blocked, Partial, Recovering, Working};
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Health, MS, Micros, NodeId, NodeSet, Outcome, Setting, Sim};
-use netsplit_transactions::atomic_commit::{lab::FACTORY, param};
+use netsplit_transactions::atomic_commit::{lab::FACTORY, param, parameters::Phases};
 
 const OPENING: Settings = &[param::rate.per_second(0), param::delay_min.ms(20), param::delay_max.ms(20)];
 const COORDINATOR: NodeId = NodeId(0);
@@ -52,18 +52,23 @@ pub static TRIAL: StatusTrial = StatusTrial {
     can_depend_on_luck: |_| false,
 };
 
+pub static THREE_PHASE_TRIAL: StatusTrial = StatusTrial {
+    settings: &[
+        &[],
+        OPENING,
+        &[param::participants.is(4), param::coordinators.is(2)],
+        &[param::participants.is(3), param::quorum.on()],
+        &[param::elect.off()],
+    ],
+    ..TRIAL
+};
+
 /// Returns a world that has been kept busy for `time` µs.
 fn busy(time: Micros) -> Box<dyn Sim> {
     let settings: Vec<_> = OPENING.iter().map(Setting::to_pair).collect();
     let mut world = (FACTORY.build)(&settings, 1).unwrap();
     work_for(&mut *world, time);
     world
-}
-
-#[track_caller]
-fn assert_status(world: &dyn Sim, state: ServiceState, words: &str) {
-    let status = world.status().unwrap();
-    assert!(status.state == state && status.text().contains(words), "{status:?}");
 }
 
 #[test]
@@ -88,7 +93,7 @@ fn ongoing_transfers_never_run_an_account_dry() {
 #[test]
 fn a_coordinator_crash_blocks_the_banks_only_if_they_are_in_doubt() {
     for (time, words) in
-        [(MID_VOTE, "accounts stay locked. Restart Coordinator."), (514 * MS, "No transfer can start.")]
+        [(MID_VOTE, "accounts stay locked. Restart Coordinator."), (514 * MS, "No new transfer can start.")]
     {
         let mut world = busy(time);
         apply(&mut *world, &kill(COORDINATOR));
@@ -104,7 +109,7 @@ fn a_bank_crash_aborts_new_transfers() {
     let mut world = busy(MID_VOTE);
     apply(&mut *world, &kill(BANK_B));
     for _ in 0..20 {
-        assert_status(&*world, Blocked, "New transfers abort. Bank B can't vote");
+        assert_status(&*world, Blocked, "New transfers abort. Bank B is down");
         work_for(&mut *world, 70 * MS);
     }
 }
@@ -130,4 +135,23 @@ fn the_status_is_recovering_until_a_transfer_that_lost_a_vote_has_aborted() {
     assert_status(&*world, Recovering, "is missing a Yes vote");
     work_for(&mut *world, 700 * MS);
     assert_status(&*world, Working, "Transfers can commit.");
+}
+
+#[test]
+fn three_phase_commit_foretells_what_the_banks_decide_on_their_own() {
+    let settings: Vec<_> =
+        OPENING.iter().chain(&[param::phases.is(Phases::Three)]).map(Setting::to_pair).collect();
+    for (time, fault, words) in [
+        (30, kill(COORDINATOR), "will abort it"),
+        (70, kill(COORDINATOR), "will commit it"),
+        (50, cut(&[&[COORDINATOR, BANK_A], &[BANK_B]]), "committed at Bank A but aborted at Bank B"),
+    ] {
+        let mut world = (FACTORY.build)(&settings, 1).unwrap();
+        run_for(&mut *world, MS);
+        let transfer = world.work().unwrap().input;
+        apply(&mut *world, &transfer);
+        run_for(&mut *world, time * MS);
+        apply(&mut *world, &fault);
+        assert_status(&*world, Blocked, words);
+    }
 }

@@ -1,6 +1,6 @@
 //! A bank's card: its account, the lock on it, and what the bank is waiting for.
 
-use super::{WIDTH, World, successor};
+use super::{WIDTH, World};
 use crate::atomic_commit::{
     Commit, Config, Decision, Disk, Event, Participation, Record, Stage, Timer, Transfer, Tx,
 };
@@ -34,9 +34,6 @@ pub fn card(world: &World, node: NodeId) -> Card {
     let queued = Part::Note(queued.unwrap_or_default());
     let (body, footer) = if world.config.is_three_phase() {
         let phase = phase(voted, durable_record(disk, bank.is_some()), world.config);
-        // The caption tells the story of a takeover, so the cards only add bad news.
-        let is_told = note.tone != Some(Tone::Bad) && successor(world).is_some();
-        let note = if is_told { Note::default() } else { note };
         (vec![Part::Row(account), Part::Row(phase), Part::Note(note), queued], None)
     } else {
         (vec![Part::Row(account), Part::Note(Note { has_two_lines: true, ..note })], Some(queued))

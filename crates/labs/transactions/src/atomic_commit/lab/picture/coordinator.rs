@@ -16,10 +16,10 @@ pub fn card(world: &World, node: NodeId) -> Card {
         _ => &[],
     };
     let newest = newest(me.disk, node, config);
-    let tx = if config.is_three_phase() || config.replicated {
-        unfinished.first().map(|run| run.tx)
-    } else if me.state.is_none() {
+    let tx = if me.state.is_none() && !config.replicated {
         awaited(world, node)
+    } else if config.is_three_phase() || config.replicated {
+        unfinished.first().map(|run| run.tx)
     } else {
         // The story tells of whichever transaction has just begun or been decided. A crash can erase the newest.
         let is_logged = newest.is_some_and(|tx| me.disk.latest(tx).is_some());

@@ -1,7 +1,7 @@
 use super::{EVEN, ONE_NO, P1, P2, QUIET, TM, bank_recovers, coordinator_crash, pays, transfer};
 use crate::atomic_commit::param;
 use netsplit_kit::lab::{Aim, Scene};
-use netsplit_kit::script::{cut, delay, heal, kill, restart, run_command, set};
+use netsplit_kit::script::{cut, delay, heal, kill, restart, run_command};
 use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 /// The lab's scenes, in display order.
@@ -9,8 +9,8 @@ pub static THREE_PHASE: &[Scene] = &[
     Scene {
         id: "transfer",
         title: "A transfer commits",
-        about: "p1 pays p2 €30, and both banks vote Yes. PRE-COMMIT tells them that every vote was Yes. The \
-            coordinator commits only once both have sent an ACK.",
+        about: "Bank A pays Bank B €30, and both banks vote Yes. PRE-COMMIT tells them that every vote was \
+            Yes. The coordinator commits only once both have sent an ACK.",
         settings: &[QUIET],
         seed: 1,
         script: transfer,
@@ -23,18 +23,10 @@ pub static THREE_PHASE: &[Scene] = &[
         id: "takes-over",
         title: "A crash after PRE-COMMIT",
         about: "Both banks have the PRE-COMMIT when the coordinator crashes. They know that every vote was \
-            Yes, so p1 takes over and they commit without waiting.",
+            Yes, so Bank A takes over and they commit without waiting.",
         settings: &EVEN,
         seed: 1,
-        // This is the lab's opening scene, so random transfers follow it.
-        script: || {
-            vec![
-                pays(),
-                (183 * MS, kill(TM)),
-                (1_000 * MS, restart(TM)),
-                (1_200 * MS, set(param::rate.per_100_seconds(50))),
-            ]
-        },
+        script: || vec![pays(), (183 * MS, kill(TM)), (1_000 * MS, restart(TM))],
         until: 1_300 * MS,
         point: Aim::Reach("new coordinator"),
         opens: 150 * MS,
@@ -42,9 +34,9 @@ pub static THREE_PHASE: &[Scene] = &[
     Scene {
         id: "coordinator-crash",
         title: "The banks elect a new coordinator",
-        about: "The coordinator crashes before the Yes votes arrive. p1 becomes the new coordinator. Both \
-            banks are uncertain, so no process can have committed, and p1 aborts. The old coordinator asks \
-            for the decision later.",
+        about: "The coordinator crashes before the Yes votes arrive. Bank A becomes the new coordinator. \
+            Both banks are uncertain, so no process can have committed, and Bank A aborts. The old \
+            coordinator asks for the decision later.",
         settings: &EVEN,
         seed: 1,
         script: coordinator_crash,
@@ -55,8 +47,9 @@ pub static THREE_PHASE: &[Scene] = &[
     Scene {
         id: "crash-between",
         title: "A crash between two PRE-COMMITs",
-        about: "The coordinator crashes after sending PRE-COMMIT to p1 but not to p2. p1 becomes the new \
-            coordinator. Following termination rule TR4, it sends PRE-COMMIT to p2, then commits.",
+        about: "The coordinator crashes after sending PRE-COMMIT to Bank A but not to Bank B. Bank A becomes \
+            the new coordinator. Following termination rule TR4, it sends PRE-COMMIT to Bank B, then \
+            commits.",
         settings: &EVEN,
         seed: 1,
         script: between_pre_commits,
@@ -66,9 +59,10 @@ pub static THREE_PHASE: &[Scene] = &[
     },
     Scene {
         id: "bank-recovers",
-        title: "The others go on without p2",
-        about: "p2 votes Yes and crashes. The coordinator gets no ACK from p2 and commits after a timeout. \
-            When p2 restarts, its log contains the Yes vote but no decision, so it asks the others.",
+        title: "The others go on without Bank B",
+        about: "Bank B votes Yes and crashes. The coordinator gets no ACK from Bank B and commits after a \
+            timeout. When Bank B restarts, its log contains the Yes vote but no decision, so it asks the \
+            others.",
         settings: &EVEN,
         seed: 1,
         script: bank_recovers,
@@ -81,7 +75,7 @@ pub static THREE_PHASE: &[Scene] = &[
         title: "Total failure",
         about: "All three processes crash before the coordinator can decide. Those that recover first must \
             wait, because a process that's still down might have decided. The coordinator can't abort until \
-            p2 is back.",
+            Bank B is back.",
         settings: &EVEN,
         seed: 1,
         script: total_failure,
@@ -92,8 +86,9 @@ pub static THREE_PHASE: &[Scene] = &[
     Scene {
         id: "split",
         title: "A partition breaks atomicity",
-        about: "A network partition cuts p2 off just before PRE-COMMIT can reach it. The coordinator assumes \
-            that p2 has crashed and commits with p1. p2 assumes that the other two have crashed and aborts.",
+        about: "A network partition cuts Bank B off just before PRE-COMMIT can reach it. The coordinator \
+            assumes that Bank B has crashed and commits with Bank A. Bank B assumes that the other two have \
+            crashed and aborts.",
         settings: &EVEN,
         seed: 1,
         script: split,
@@ -116,9 +111,9 @@ pub static THREE_PHASE: &[Scene] = &[
     Scene {
         id: "late",
         title: "One vote arrives too late",
-        about: "p2's Yes vote is delayed by 600 ms. The banks assume that the coordinator has crashed, elect \
-            p1 and abort. Then the vote arrives, and the coordinator commits. No process has failed: one \
-            slow message was enough.",
+        about: "Bank B's Yes vote is delayed by 600 ms. The banks assume that the coordinator has crashed, \
+            elect Bank A and abort. Then the vote arrives, and the coordinator commits. No process has \
+            failed: one slow message was enough.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], param::vote_timeout.ms(1_000)],
         seed: 1,
         script: late,
@@ -129,9 +124,9 @@ pub static THREE_PHASE: &[Scene] = &[
     Scene {
         id: "late-pre-commit",
         title: "PRE-COMMIT arrives too late",
-        about: "The PRE-COMMIT to p2 is delayed. The coordinator times out, commits and tells only p1. Then \
-            the coordinator and p1 crash. p2 is still uncertain, so it aborts. 3PC is safe only if messages \
-            arrive on time.",
+        about: "The PRE-COMMIT to Bank B is delayed. The coordinator times out, commits and tells only Bank \
+            A. Then the coordinator and Bank A crash. Bank B is still uncertain, so it aborts. 3PC is safe \
+            only if messages arrive on time.",
         settings: &EVEN,
         seed: 1,
         script: late_pre_commit,
@@ -142,9 +137,9 @@ pub static THREE_PHASE: &[Scene] = &[
     Scene {
         id: "quorum",
         title: "Quorums keep a partition safe",
-        about: "A network partition cuts p3 off before it gets PRE-COMMIT. p1 and p2 form a quorum, so they \
-            commit. p3 can't reach a quorum and must not abort. It's blocked until the partition heals, then \
-            commits too.",
+        about: "A network partition cuts Bank C off before it gets PRE-COMMIT. Bank A and Bank B form a \
+            quorum, so they commit. Bank C can't reach a quorum and must not abort. It's blocked until the \
+            partition heals, then commits too.",
         settings: &QUORUM,
         seed: 1,
         script: minority_cut_off,
@@ -155,8 +150,9 @@ pub static THREE_PHASE: &[Scene] = &[
     Scene {
         id: "abort-quorum",
         title: "The majority aborts",
-        about: "During a network partition, the coordinator can reach only p1, and one ACK isn't enough to \
-            commit. p2 and p3 form an abort quorum and abort. Once the partition heals, p1 aborts too.",
+        about: "During a network partition, the coordinator can reach only Bank A, and one ACK isn't enough \
+            to commit. Bank B and Bank C form an abort quorum and abort. Once the partition heals, Bank A \
+            aborts too.",
         settings: &QUORUM,
         seed: 1,
         script: majority_cut_off,

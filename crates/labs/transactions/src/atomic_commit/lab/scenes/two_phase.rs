@@ -1,7 +1,7 @@
 use super::{EVEN, ONE_NO, P2, QUIET, TM, bank_recovers, coordinator_crash, pays, transfer};
 use crate::atomic_commit::param;
 use netsplit_kit::lab::{Aim, Scene};
-use netsplit_kit::script::{kill, restart, run_command, set};
+use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 /// The lab's scenes, in display order.
@@ -9,8 +9,8 @@ pub static TWO_PHASE: &[Scene] = &[
     Scene {
         id: "transfer",
         title: "A transfer commits",
-        about: "p1 pays p2 €30. In the voting phase, the coordinator asks both banks to vote. Both vote Yes, \
-            so in the decision phase, the coordinator tells them to commit.",
+        about: "Bank A pays Bank B €30. In the voting phase, the coordinator asks both banks to vote. Both \
+            vote Yes, so in the decision phase, the coordinator tells them to commit.",
         settings: &[QUIET],
         seed: 1,
         script: transfer,
@@ -26,15 +26,7 @@ pub static TWO_PHASE: &[Scene] = &[
             doubt, so they keep their accounts locked until it recovers.",
         settings: &EVEN,
         seed: 1,
-        // This is the lab's opening scene, so random transfers follow it.
-        script: || {
-            vec![
-                pays(),
-                (141 * MS, kill(TM)),
-                (2_200 * MS, restart(TM)),
-                (2_500 * MS, set(param::rate.per_100_seconds(50))),
-            ]
-        },
+        script: || vec![pays(), (141 * MS, kill(TM)), (2_200 * MS, restart(TM))],
         until: 2_600 * MS,
         point: Aim::Reach("blocked"),
         opens: 600 * MS,
@@ -42,9 +34,9 @@ pub static TWO_PHASE: &[Scene] = &[
     Scene {
         id: "coordinator-crash",
         title: "One crash blocks both banks",
-        about: "tm crashes while both Yes votes are on their way. The banks are blocked: they must keep their \
-            accounts locked until tm recovers. Meanwhile, tm2 starts another transfer, which can't get the \
-            locks and is aborted.",
+        about: "Coordinator 1 crashes while both Yes votes are on their way. The banks are blocked: they \
+            must keep their accounts locked until Coordinator 1 recovers. Meanwhile, Coordinator 2 starts \
+            another transfer, which can't get the locks and is aborted.",
         settings: &[
             EVEN[0],
             EVEN[1],
@@ -62,8 +54,8 @@ pub static TWO_PHASE: &[Scene] = &[
     Scene {
         id: "bank-recovers",
         title: "A bank recovers in doubt",
-        about: "p2 votes Yes, crashes and misses the decision. When it restarts, its DT log (distributed \
-            transaction log) contains only the vote, so p2 locks its account again and asks the others.",
+        about: "Bank B votes Yes, crashes and misses the decision. When it restarts, its DT log (distributed \
+            transaction log) contains only the vote, so Bank B locks its account again and asks the others.",
         settings: &EVEN,
         seed: 1,
         script: bank_recovers,
@@ -73,9 +65,9 @@ pub static TWO_PHASE: &[Scene] = &[
     },
     Scene {
         id: "bank-crashes-before-vote",
-        title: "p2 crashes before it can vote",
-        about: "p2 is down when its VOTE-REQ arrives. After the vote timeout, the coordinator aborts. That's \
-            safe: without p2's Yes, no process can have committed.",
+        title: "Bank B crashes before it can vote",
+        about: "Bank B is down when its VOTE-REQ arrives. After the vote timeout, the coordinator aborts. \
+            That's safe: without Bank B's Yes, no process can have committed.",
         settings: &EVEN,
         seed: 1,
         script: crash_before_vote,
@@ -85,9 +77,9 @@ pub static TWO_PHASE: &[Scene] = &[
     },
     Scene {
         id: "cooperative",
-        title: "p1 passes on the decision",
-        about: "The coordinator crashes after telling only p1 to commit. With cooperative termination, p2 \
-            asks p1 and commits too.",
+        title: "Bank A passes on the decision",
+        about: "The coordinator crashes after telling only Bank A to commit. With cooperative termination, \
+            Bank B asks Bank A and commits too.",
         settings: &EVEN,
         seed: 1,
         script: between_commits,
@@ -122,9 +114,9 @@ pub static TWO_PHASE: &[Scene] = &[
     },
     Scene {
         id: "alone-bug",
-        title: "Bug: p2 decides on its own",
-        about: "The coordinator crashes after sending COMMIT only to p1. p2 is in doubt, but it stops \
-            waiting and aborts: p1 has paid €30 that p2 never receives.",
+        title: "Bug: Bank B decides on its own",
+        about: "The coordinator crashes after sending COMMIT only to Bank A. Bank B is in doubt, but it \
+            stops waiting and aborts: Bank A has paid €30 that Bank B never receives.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], param::wait_in_doubt.off()],
         seed: 1,
         script: between_commits,
@@ -135,9 +127,9 @@ pub static TWO_PHASE: &[Scene] = &[
     Scene {
         id: "replicated",
         title: "A replicated coordinator",
-        about: "With Paxos Commit, the banks send their Yes votes to three coordinators. The leader, tm, \
-            crashes before the votes arrive. tm2 takes over, finds the votes and commits without waiting for \
-            tm.",
+        about: "With Paxos Commit, the banks send their Yes votes to three coordinators. The leader, \
+            Coordinator 1, crashes before the votes arrive. Coordinator 2 takes over, finds the votes and \
+            commits without waiting for Coordinator 1.",
         settings: &REPLICATED,
         seed: 1,
         script: coordinator_crash,
@@ -148,8 +140,8 @@ pub static TWO_PHASE: &[Scene] = &[
     Scene {
         id: "no-majority",
         title: "Two of three coordinators crash",
-        about: "Paxos Commit needs a majority of the coordinators. tm2 has both Yes votes, but it can't \
-            decide alone, so the banks are blocked until tm3 recovers.",
+        about: "Paxos Commit needs a majority of the coordinators. Coordinator 2 has both Yes votes, but it \
+            can't decide alone, so the banks are blocked until Coordinator 3 recovers.",
         settings: &REPLICATED,
         seed: 1,
         script: no_majority,

@@ -1,0 +1,71 @@
+//! What three-phase commit adds to the status: banks that decide without the coordinator, rightly or wrongly.
+
+use crate::atomic_commit::lab::forecast::{Forecast, World, doubt};
+use crate::atomic_commit::{Config, Decision};
+use netsplit_kit::status_words::names;
+use netsplit_sim::ServiceState::{Blocked, Partial};
+use netsplit_sim::Status;
+use netsplit_text::{t, tn};
+
+fn has_elections(config: &Config) -> bool {
+    config.is_three_phase() && config.elect && config.wait_in_doubt
+}
+
+/// Says what a fault would do to a healthy system.
+pub fn risk(config: &Config) -> Option<&'static str> {
+    has_elections(config).then(|| match (config.precommit, config.quorum) {
+        (false, _) => t!("Without PRE-COMMIT, crashes can break atomicity."),
+        (true, true) => t!("If it crashes mid-transfer, a quorum of banks decides without it."),
+        (true, false) => t!("If it crashes mid-transfer, the banks decide without it."),
+    })
+}
+
+/// Warns that a bank is going to contradict another process's decision.
+pub fn disagreement(world: &World, forecast: &Forecast) -> Option<Status> {
+    let (tx, [committer, aborter]) = forecast.disagreement.filter(|_| has_elections(world.config))?;
+    let detail = t!(
+        "After the timeouts, {tx} will be committed at {committer} but aborted at {aborter}.",
+        tx,
+        committer = world.title(committer),
+        aborter = world.title(aborter)
+    );
+    Some(Status::new(
+        if forecast.groups.is_empty() { Blocked } else { Partial },
+        t!("Atomicity is at risk."),
+        detail,
+    ))
+}
+
+/// Says why the termination protocol can't free the banks that are stuck.
+pub fn why_stuck(world: &World, forecast: &Forecast) -> Option<String> {
+    let (count, banks) = (forecast.stuck.len() as u64, names(world, forecast.stuck.iter()));
+    let has_crashed = |bank| doubt(world, bank).is_some_and(|part| !part.operational);
+    if !has_elections(world.config) {
+        None
+    } else if world.config.quorum {
+        Some(tn!(
+            count,
+            "{banks} can't form a quorum to commit or abort, so it has to wait.",
+            "{banks} can't form a quorum to commit or abort, so they have to wait.",
+            banks
+        ))
+    } else {
+        forecast.stuck.iter().all(has_crashed).then(|| {
+            tn!(
+                count,
+                "{banks} restarted in doubt and has to wait: another process might have decided.",
+                "{banks} restarted in doubt and have to wait: another process might have decided.",
+                banks
+            )
+        })
+    }
+}
+
+/// Says how the banks that have missed a decision will end their transaction.
+pub fn termination(world: &World, forecast: &Forecast) -> Option<String> {
+    let (tx, decision) = forecast.late_outcome.filter(|_| has_elections(world.config))?;
+    Some(match decision {
+        Decision::Commit => t!("{tx} isn't blocked: the termination protocol will commit it.", tx),
+        Decision::Abort => t!("{tx} isn't blocked: the termination protocol will abort it.", tx),
+    })
+}
