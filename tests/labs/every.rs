@@ -47,6 +47,7 @@ macro_rules! common_tests {
             quick the_layout_does_not_shift_during_a_scene,
             quick no_text_overlaps_other_text_or_leaves_the_stage,
             slow text_and_cards_keep_their_places_under_faults_with_and_without_vector_clocks,
+            quick a_cut_around_one_card_is_one_line,
             quick the_lab_opens_in_full_detail_at_every_size,
             quick vector_clocks_are_shown_in_addition_to_the_state_even_on_a_phone,
             quick the_lab_keeps_its_figures_and_the_contents_of_its_cards_in_a_phones_embed,

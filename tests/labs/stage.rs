@@ -6,6 +6,7 @@ use crate::{frames, plan_of};
 use netsplit_catalogue::{labs, lessons, resolve};
 use netsplit_draw::stage::arrange::{LayoutRequest, Viewport};
 use netsplit_draw::stage::cut::Stroke;
+use netsplit_draw::stage::cut_line::CutLine;
 use netsplit_draw::stage::cuts::{Cuts, CutsRequest};
 use netsplit_draw::stage::drawing::{Attention, Drawing, Stage};
 use netsplit_draw::stage::geometry::{Point, Rect};
@@ -457,6 +458,51 @@ pub fn the_button_that_heals_a_partition_covers_no_card_on_a_phone(lab: &'static
         player.undo();
     }
     assert!(wrong.is_empty(), "{wrong:?}");
+}
+
+pub fn a_cut_around_one_card_is_one_line(lab: &'static Lab) {
+    let mut player = opening(lab);
+    let (nodes, layouts) = (player.node_names().len(), SIZES.map(|size| layout(&player, size)));
+    for alone in (0..nodes).step_by(nodes.div_ceil(effort(4, 12))) {
+        let side =
+            |is_alone| (0..nodes).filter(|node| (*node == alone) == is_alone).map(NodeId::from).collect();
+        player.act(&Input::Cut { sides: vec![side(true), side(false)], one_way: false }).expect("a cut");
+        // A lane has a border on either side.
+        for layout in layouts.iter().filter(|layout| layout.lanes().is_none()) {
+            let line = CutLine::new(player.frame().cuts.last().expect("a cut"), layout, nodes, &[]);
+            assert!(line.lines.len() <= 1, "node {alone} on {:?}", layout.size);
+        }
+        player.undo();
+    }
+}
+
+#[test]
+fn a_sides_note_stands_near_its_card() {
+    for alone in 0..5 {
+        let mut player = raft(&[]);
+        cut(&mut player, |node| node == alone);
+        let layout = layout(&player, SIZES[0]);
+        let (_, cuts) = draw(&player, &layout, &Highlights::default());
+        assert!(layout.spots[usize::from(alone)].body.inflated(44.0).overlaps_any(&cuts.notes), "{alone}");
+    }
+}
+
+#[test]
+fn the_copies_of_a_broadcast_are_named_and_keep_off_their_arrowheads() {
+    let mut player = raft(&[]);
+    let (layout, mut most_named) = (layout(&player, SIZES[0]), 0);
+    for ms in 150..300 {
+        player.seek_time(ms * MS);
+        let (drawing, _) = draw(&player, &layout, &Highlights::default());
+        let requests = || drawing.flights.iter().filter(|(flight, _)| flight.face.kind.id() == "RequestVote");
+        assert!(
+            requests().all(|(flight, _)| flight.message_dot.at.distance(flight.route.at(1.0)) > 15.0),
+            "at {ms} ms"
+        );
+        most_named =
+            most_named.max(requests().filter(|(_, bounds)| bounds.width > 2.0 * bounds.height).count());
+    }
+    assert!(most_named >= 3, "{most_named}");
 }
 
 #[test]

@@ -1,9 +1,10 @@
 //! Finds the line to show for a cut. It is the line that the reader drew, if that still separates the sides.
-//! Otherwise it is the straight line with the most room, or failing that a line through the gaps between cards.
-//! Between lanes, it is always straight.
+//! Otherwise it is the straight line with the most room, or a box around one side, or failing that a line
+//! through the gaps between cards. Between lanes, it is always straight.
 
 use super::contour::borders;
 use super::cut::{DrawnCut, Stroke};
+use super::fence;
 use super::geometry::{Point, Rect, crossing, length, point_at};
 use super::lane_cuts::Bands;
 use super::layout::{Layout, Spot};
@@ -58,7 +59,7 @@ impl CutLine {
             points.extend(points.first().copied().filter(|_| drawn.closed));
             (line.lines, line.region) = (vec![points], Some((drawn.region, side)));
         } else {
-            line.lines = borders(&rooms, layout.size);
+            line.lines = bent(&rooms, layout);
             if let [only] = &line.lines[..] {
                 line.region = line
                     .divide(&Stroke::through(only.clone()), layout)
@@ -135,6 +136,15 @@ impl CutLine {
             Some(from + (to - from) * first)
         })
     }
+}
+
+/// Returns the lines between sides that no straight line separates.
+fn bent(sides: &[Vec<Rect>], layout: &Layout) -> Vec<Vec<Point>> {
+    let ([first, second], stage) = (sides, layout.bounds()) else { return borders(sides, layout.size) };
+    let boxed = fence::around(first, second, stage).or_else(|| fence::around(second, first, stage));
+    let lines = boxed.unwrap_or_else(|| borders(sides, layout.size));
+    let lines = fence::joined(&lines, stage).map_or(lines, |line| vec![line]);
+    lines.iter().map(|line| fence::rounded(line)).collect()
 }
 
 /// Adds to each side the groups that no other side has a card in, so that a cut between two data centres runs

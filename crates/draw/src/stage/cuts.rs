@@ -3,12 +3,12 @@
 use super::cut_line::CutLine;
 use super::geometry::{Point, Rect, length, nearest_place, path, point_at};
 use super::layout::Layout;
-use super::shape::{Align, Shapes, Text, side_class};
+use super::shape::{Align, Shapes, side_class};
 use super::text::Font;
-use super::{groups, side_notes};
+use super::{gaps, side_notes};
 use crate::numbers::{px, translate};
 use netsplit_engine::player::CutStroke;
-use netsplit_sim::{Cut, CutId, Group, SideNote};
+use netsplit_sim::{Cut, CutId, SideNote};
 use netsplit_text::t;
 
 const BUTTON_HEIGHT: f64 = 26.0;
@@ -18,7 +18,6 @@ const BUTTON_HEIGHT: f64 = 26.0;
 pub struct CutsRequest {
     pub cuts: Vec<Cut>,
     pub nodes: usize,
-    pub groups: Vec<Group>,
     pub strokes: Vec<CutStroke>,
     pub notes: Vec<SideNote>,
     /// Whether the lanes show for themselves when each cut began. It is then drawn only between the cards.
@@ -29,18 +28,23 @@ pub struct CutsRequest {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Cuts {
     pub lines: Vec<CutLine>,
-    /// The tints, the lines and the sides' notes. They lie beneath the cards.
+    /// The tints and the sides' notes. They lie beneath the cards.
     pub shapes: Shapes,
     /// The place of each cut's button, in the order of `lines`.
     pub buttons: Vec<Rect>,
     /// The places of the sides' notes.
     pub notes: Vec<Rect>,
+    /// The lanes, if they show the cuts themselves.
+    history: Option<Rect>,
+    selected: Option<CutId>,
 }
 
 impl Cuts {
     pub fn new(request: &CutsRequest, layout: &Layout, selected: Option<CutId>) -> Self {
         let line = |cut| CutLine::new(cut, layout, request.nodes, &request.strokes);
-        let mut out = Cuts { lines: request.cuts.iter().map(line).collect(), ..Cuts::default() };
+        let history = layout.lanes().filter(|_| request.has_history);
+        let mut out =
+            Cuts { lines: request.cuts.iter().map(line).collect(), history, selected, ..Cuts::default() };
         let labels = layout.groups.iter().flatten().map(|group| Rect {
             height: 24.0,
             width: group.width.min(310.0),
@@ -51,7 +55,6 @@ impl Cuts {
             .filter(|_| layout.figures.contains(&Some(layout.ellipse)));
         let mut taken: Vec<Rect> =
             layout.shown().map(|(_, spot)| spot.room).chain(labels).chain(figures).chain(middle).collect();
-        let history = layout.lanes().filter(|_| request.has_history);
         // Only the latest partition is tinted, because overlapping tints would be unreadable.
         let latest = out.lines.iter().rev().find(|line| !line.single && history.is_none());
         let mut tints = Shapes::default();
@@ -61,16 +64,9 @@ impl Cuts {
             None => {}
         }
         out.shapes.group(Vec::new(), tints);
-        let mut regions = Shapes::default();
-        groups::draw(&mut regions, &request.groups, layout);
-        let words: Vec<Rect> = regions.texts().into_iter().map(Text::bounds).collect();
         // Lanes fill the stage, so buttons and notes might have to lie on them.
         taken.retain(|area| Some(*area) != layout.lanes());
         for line in &out.lines {
-            let gaps: Vec<Rect> = words.iter().copied().chain(history.filter(|_| !line.single)).collect();
-            // Where the lanes show the past, a one-way sign belongs at their present end.
-            let sign_at = if history.is_some() && !line.single { 0.95 } else { 0.5 };
-            seam(&mut out.shapes, line, &gaps, sign_at, selected == Some(line.cut.id));
             let button = button(line, layout, &[&taken[..], history.as_slice()].concat());
             taken.push(button);
             out.buttons.push(button);
@@ -93,6 +89,19 @@ impl Cuts {
             }
         }
         out
+    }
+
+    /// Draws the lines over the groups and figures in `backdrop`, sparing their words.
+    pub fn draw_lines(&self, backdrop: &mut Shapes) {
+        for line in &self.lines {
+            let (mut gaps, history) = (gaps::for_text(backdrop), self.history.filter(|_| !line.single));
+            gaps.extend(history.map(|lanes| lanes.inflated(6.0)));
+            // A single link's zigzag is so short that a gap could swallow it.
+            gaps.retain(|_| !line.single);
+            // Where the lanes show the past, a one-way sign belongs at their present end.
+            let sign_at = if history.is_some() { 0.95 } else { 0.5 };
+            seam(backdrop, line, &gaps, sign_at, self.selected == Some(line.cut.id));
+        }
     }
 }
 
@@ -121,12 +130,8 @@ pub fn tint_sides(out: &mut Shapes, region: &[Point], side: usize, stage: Rect) 
 /// Draws a cut's lines, with a gap wherever they would strike through `words`.
 fn seam(out: &mut Shapes, line: &CutLine, words: &[Rect], sign_at: f64, is_selected: bool) {
     let mut shapes = Shapes::default();
-    let is_covered = |at: &Point| words.iter().any(|text| text.distance_to(*at) < 6.0);
     for points in &line.lines {
-        let steps = along(points, 3.0);
-        let gapped =
-            || steps.split(is_covered).filter(|run| run.len() > 1).map(|run| path(run, false)).collect();
-        shapes.path(if steps.iter().any(is_covered) { gapped() } else { path(points, false) }, ("", ""));
+        shapes.path(gaps::interrupted(points, words).unwrap_or_else(|| path(points, false)), ("", ""));
     }
     if let Some((at, way)) = one_way_arrow(line, sign_at) {
         let mut sign = Shapes::default();

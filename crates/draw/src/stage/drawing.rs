@@ -6,6 +6,7 @@ use super::clock_rows::{ClockRows, ROWS_MAX};
 use super::cuts::{Cuts, CutsRequest};
 use super::figures::causal_order::{self, Plan};
 use super::figures::{self, FigureContext, sequence};
+use super::flight::is_quick;
 use super::geometry::{Point, Rect};
 use super::in_flight::{self, Flight};
 use super::layout::{Detail, Layout};
@@ -15,7 +16,7 @@ use super::route::Route;
 use super::shape::{Shapes, Text};
 use super::tokens::{self, Placer, Token, Wanted};
 use super::waiting::with_waiting_time;
-use super::{groups, links, side_notes};
+use super::{gaps, groups, links, side_notes};
 use netsplit_engine::player::Player;
 use netsplit_sim::{
     CardId, Figure, Frame, Health, MessageRecord, NodeId, Part, Payload, PayloadContent, Picture, Tone,
@@ -52,7 +53,7 @@ pub struct Stage<'a> {
 /// timeouts and messages.
 #[derive(Default)]
 pub struct Drawing {
-    /// Groups and figures.
+    /// Groups, figures and the lines of cuts.
     pub backdrop: Shapes,
     pub links: Shapes,
     /// The messages that are only dots. They pass beneath the cards, so that they never hide a word.
@@ -79,7 +80,6 @@ impl CutsRequest {
         CutsRequest {
             cuts: frame.cuts.clone(),
             nodes: frame.nodes.len(),
-            groups: picture.groups.clone(),
             strokes: player.cut_strokes().to_vec(),
             notes: side_notes::of(player, picture),
             has_history: picture.figures.iter().any(|figure| matches!(figure, Figure::CausalOrder { .. })),
@@ -152,10 +152,11 @@ fn context<'a>(
 /// The type of [`draw_figures`], which the page loads after its first frame.
 pub type DrawFigures = fn(&Stage, &mut Drawing) -> Option<Vec<Flight>>;
 
-/// Draws the figures, a lesson's rings and the vector clocks. If messages travel inside a figure, also returns them.
+/// Draws the figures, rings, cuts' lines and the vector clocks. If messages travel inside a figure, also returns them.
 pub fn draw_figures(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
     let flights = draw_backdrop(stage, out);
     out.backdrop.remove_text_under(&stage.cuts.notes);
+    stage.cuts.draw_lines(&mut out.backdrop);
     if shows_clocks(stage.player, stage.light) {
         draw_clocks(stage, out);
     }
@@ -221,6 +222,7 @@ fn draw_backdrop(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
         let mut flights = stage.flights(&|_, message| route(layout, message));
         for flight in &mut flights {
             flight.has_own_line = true;
+            flight.keep_off_the_ends();
         }
         return Some(flights);
     }
@@ -279,8 +281,12 @@ impl Stage<'_> {
             for flight in flights.iter_mut().filter(|flight| has_log(flight.name.from, &out.cards)) {
                 flight.face.routine |= flight.is_lost_again(player);
             }
+            for flight in flights.iter_mut().filter(|flight| self.ends_at_arrowhead(flight, &out.cards)) {
+                flight.keep_off_the_ends();
+            }
+            let words = gaps::for_text(&out.backdrop);
             let traffic = in_flight::link_traffic(player);
-            out.links = links::draw((picture, layout), &frame, (&flights, &traffic), light);
+            out.links = links::draw((picture, layout), &frame, (&flights, &traffic), light, &words);
             flights
         });
         self.messages(&mut out, flights);
@@ -342,6 +348,13 @@ impl Stage<'_> {
         let is_paused = self.player.frame().nodes.get(node.index())?.health == Health::Paused;
         let card = cards.get(node.index())?.as_ref().filter(|_| !is_paused)?;
         Some(card.log?.slot(cells.first()?.index?)?.moved(card.body.at))
+    }
+
+    /// Returns whether a message has an arrow, and doesn't travel on into a log or a queue.
+    fn ends_at_arrowhead(&self, flight: &Flight, cards: &[Option<CardDrawing>]) -> bool {
+        !flight.face.routine
+            && self.payload(flight.number).is_none_or(|payload| payload.content != PayloadContent::Dot)
+            && self.slot(flight.number, flight.name.to, cards).is_none()
     }
 
     fn route(&self, number: u64, message: &MessageRecord, cards: &[Option<CardDrawing>]) -> Option<Route> {
@@ -423,6 +436,12 @@ impl Stage<'_> {
             clock: clock_entries.and_then(|entries| self.clock(flight, entries)),
             slot: slot.map(|slot| (slot.width, slot.height)),
             is_chosen,
+            is_fleeting: self.player.is_playing()
+                && self
+                    .player
+                    .trace()
+                    .message(number)
+                    .is_some_and(|message| is_quick(message, 2.0 * self.player.speed())),
         }
     }
 
@@ -474,7 +493,15 @@ impl Stage<'_> {
             .collect();
         let notable = flights.iter().filter(|flight| !flight.face.routine);
         let dots = notable.map(|flight| Rect::around(flight.message_dot.at, 12.0, 12.0)).collect();
-        Placer { stage: self.layout.bounds(), solids: &out.solids, cuts: &self.cuts.lines, texts, dots }
+        Placer {
+            stage: self.layout.bounds(),
+            solids: &out.solids,
+            cuts: &self.cuts.lines,
+            texts,
+            placed: Vec::new(),
+            dots,
+            is_terse: self.layout.lanes().is_some() || self.attention.steps,
+        }
     }
 }
 

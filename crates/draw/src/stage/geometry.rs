@@ -200,6 +200,12 @@ impl Rect {
         point.distance(nearest)
     }
 
+    /// Returns the fractions of the way from `a` to `b` at which it crosses the outline.
+    pub fn crossings(&self, a: Point, b: Point) -> impl Iterator<Item = f64> {
+        let corners = self.corners();
+        (0..4).filter_map(move |nth| crossing(a, b, corners[nth], corners[(nth + 1) % 4]))
+    }
+
     /// Returns where a ray from a point inside the rectangle leaves it.
     pub fn exit(&self, from: Point, way: Point) -> Point {
         let reach = |at: f64, way: f64, low: f64, high: f64| {

@@ -9,6 +9,9 @@ use netsplit_sim::{
     first_index_where,
 };
 
+/// The room that messages leave for the arrowhead at the end of their line, in px.
+pub const ARROWHEAD: f64 = 12.0;
+
 /// A message in flight on the stage.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Flight {
@@ -50,6 +53,20 @@ impl Flight {
                 .filter_map(|nth| player.trace().message(nth))
                 .find(is_alike)
                 .is_some_and(|other| other.fate == self.fate)
+    }
+
+    /// Keeps the message's mark off its sender's card and off its arrowhead.
+    pub fn keep_off_the_ends(&mut self) {
+        const MARK: f64 = 7.0;
+        let (route, dot) = (self.route, &mut self.message_dot);
+        // A blocked message has to reach its cut, and a bus has no arrowheads.
+        if self.fate == DeliveryStatus::Lost(LossReason::Cut) || matches!(route, Route::Corners(_)) {
+            return;
+        }
+        let share =
+            |px: f64, from: f64| (0.15 * px / route.at(from).distance(route.at(from + 0.15))).min(0.45);
+        dot.share = dot.share.max(share(MARK, 0.0)).min(1.0 - share(ARROWHEAD + MARK, 0.85));
+        dot.at = route.at(dot.share);
     }
 
     /// Returns the endpoints of the message's link, lower ID first.

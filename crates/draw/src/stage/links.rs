@@ -1,6 +1,7 @@
 //! Draws the lines between cards: those that the picture asks for, and those that carry a message.
 
-use super::geometry::Point;
+use super::gaps::interrupted;
+use super::geometry::{Point, Rect};
 use super::in_flight::{Flight, LinkTraffic};
 use super::layout::Layout;
 use super::look::Highlights;
@@ -40,6 +41,7 @@ pub fn draw(
     frame: &Frame,
     (flights, traffic): (&[Flight], &LinkTraffic),
     light: &Highlights,
+    words: &[Rect],
 ) -> Shapes {
     if super::figures::bus_level(picture, layout).is_some() {
         return Shapes::default();
@@ -84,7 +86,9 @@ pub fn draw(
         }
         let busy =
             traffic.get(&(a, b)).map(|level| ["busy1", "busy2", "busy3", "busy4"][usize::from(level - 1)]);
-        out.path(route.path(), (kind, link.hue.map(hue).or(busy).unwrap_or_default()));
+        // Faint lines are too many to check, and leave words legible.
+        let data = if is_faint || words.is_empty() { route.path() } else { path_around(&route, words) };
+        out.path(data, (kind, link.hue.map(hue).or(busy).unwrap_or_default()));
         if !is_idle && !matches!(kind, "link dimmed" | "link is-cut") {
             for (route, _) in [(route, goes), (route.reversed(), returns)].iter().filter(|(_, is_on)| *is_on)
             {
@@ -93,6 +97,11 @@ pub fn draw(
         }
     }
     out
+}
+
+fn path_around(route: &Route, words: &[Rect]) -> String {
+    let points: Vec<Point> = Route::shares().map(|share| route.at(share)).collect();
+    interrupted(&points, words).unwrap_or_else(|| route.path())
 }
 
 fn bold_arrow(out: &mut Shapes, route: &Route) {

@@ -19,6 +19,9 @@ const FORMS: [(Font, f64, f64); 5] = [
     (Font::SmallBold, 76.0, 1.0),
 ];
 
+/// How far a note can be from the nearest card of its side and still be seen to belong to it, in px.
+const NEAR: f64 = 44.0;
+
 /// Returns the notes of the status, or else says which sides have a majority of the picture's voters.
 pub fn of(player: &Player, picture: &Picture) -> Vec<SideNote> {
     let frame = player.frame();
@@ -90,13 +93,15 @@ pub fn write(
 ) -> Option<Rect> {
     let cards: Vec<Rect> =
         note.nodes.iter().filter_map(|node| layout.spot(node)).map(|spot| spot.body).collect();
-    let own = cards.iter().copied().reduce(Rect::union)?;
+    // A note is about the servers, whose cards are much wider than a person.
+    let widest_card = cards.iter().map(|card| card.width).fold(0.0, f64::max);
+    let own = cards.iter().copied().filter(|card| card.width > 0.6 * widest_card).reduce(Rect::union)?;
     let all = layout.shown().map(|(_, spot)| spot.room).reduce(Rect::union)?;
-    // Messages travel through the middle of the stage, so prefer a corner. On lanes, prefer the oldest events.
-    let corner = match layout.lanes() {
-        Some(_) => own.corners()[2],
-        None if own.middle().x > all.middle().x + 1.0 => all.corners()[1],
-        None => all.at,
+    // Messages travel through the middle of the stage, so prefer the outside. On lanes, prefer the oldest events.
+    let best = match layout.lanes() {
+        Some(_) => own.corners()[2] + Point::new(0.0, 10.0),
+        None if own.middle().y > all.middle().y + 20.0 => Point::new(own.middle().x, own.bottom() + 36.0),
+        None => Point::new(own.middle().x, own.at.y - 20.0),
     };
     let is_on_side =
         |at: Point| cards.iter().any(|card| !lines.iter().any(|line| line.crosses(at, card.middle())));
@@ -106,23 +111,20 @@ pub fn write(
         let heads = layout.shown().filter(|(_, spot)| spot.body.right() <= lanes.at.x);
         owned.extend(heads.map(|(_, spot)| Rect::new(lanes.at.x, spot.middle().y - 4.0, lanes.width, 8.0)));
     }
-    let mut attempts = [true, false].into_iter().flat_map(|is_choosy| FORMS.map(|form| (is_choosy, form)));
-    attempts.find_map(|(is_choosy, (font, widest, air))| {
+    let demands = [(layout.lanes().is_none(), &owned[..]), (true, &[]), (false, &[])];
+    let mut attempts = demands.into_iter().flat_map(|demand| FORMS.map(|form| (demand, form)));
+    attempts.find_map(|((must_be_near, avoided), (font, widest, air))| {
         let rows = font.wrapped(&note.text, widest);
         let size =
             (rows.iter().map(|row| font.width(row)).fold(0.0, f64::max), font.height() * rows.len() as f64);
         let is_allowed = |place: &Rect| {
             !place.inflated(air).overlaps_any(taken)
-                && (!is_choosy || !place.widened(4.0).overlaps_any(&owned))
+                && (!must_be_near || place.inflated(NEAR).overlaps_any(&cards))
+                && !place.widened(4.0).overlaps_any(avoided)
                 && is_on_side(place.middle())
                 && !lines.iter().any(|line| line.runs_through(place.inflated(4.0)))
         };
-        let place = nearest_place(
-            size,
-            corner + Point::new(0.0, 10.0),
-            &layout.bounds().inflated(-6.0 - air),
-            is_allowed,
-        )?;
+        let place = nearest_place(size, best, &layout.bounds().inflated(-6.0 - air), is_allowed)?;
         let (mut shapes, tone) = (Shapes::default(), if note.is_working { "tone-good" } else { "tone-bad" });
         // Links and messages pass beneath a note that lies on lanes or is squeezed between cards.
         if font == Font::SmallBold

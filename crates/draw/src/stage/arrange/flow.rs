@@ -13,6 +13,8 @@ pub struct Options {
     pub ring: RingShape,
     /// The factor on each card's preferred width.
     pub widen: f64,
+    /// The width and height that the usual gaps would leave unused, in px.
+    pub slack: Point,
 }
 
 pub struct Flow<'a> {
@@ -31,7 +33,18 @@ impl Flow<'_> {
     }
 
     /// Returns the smallest and the largest gap between the blocks of a line.
-    fn gap(&self, axis: Axis, spacing: Spacing) -> (f64, f64) {
+    fn gap(&self, axis: Axis, spacing: Spacing, blocks: &[Block]) -> (f64, f64) {
+        let (least, most) = self.usual_gap(axis, spacing);
+        // A caption or an axis stays with what it describes.
+        let extra = match spacing {
+            Spacing::Open => 90.0,
+            Spacing::Tight if blocks.iter().any(|block| matches!(block, Block::Figure(_))) => 0.0,
+            Spacing::Tight => 56.0,
+        };
+        (least, most + (along(axis, self.options.slack).x / blocks.len() as f64).min(extra))
+    }
+
+    fn usual_gap(&self, axis: Axis, spacing: Spacing) -> (f64, f64) {
         match (spacing, axis) {
             (Spacing::Tight, _) if self.options.detail > Detail::Compact => (5.0, 16.0),
             (Spacing::Tight, Axis::Row) => (8.0, 22.0),
@@ -65,7 +78,7 @@ impl Flow<'_> {
                     let sum = |sum: Point, size: Point| Point::new(sum.x + gap + size.x, sum.y.max(size.y));
                     along(*axis, sizes.fold(Point::new(-gap, 0.0), sum))
                 };
-                let gap = self.gap(*axis, *spacing);
+                let gap = self.gap(*axis, *spacing, blocks);
                 Extent { min: total(gap.0, |extent| extent.min), max: total(gap.1, |extent| extent.max) }
             }
         }
@@ -136,7 +149,7 @@ impl Flow<'_> {
                 Block::Figure(figure) => out.figures[usize::from(*figure)] = Some(room),
                 _ => self.place(block, room, out),
             }
-            at.x += length + between(self.gap(axis, spacing));
+            at.x += length + between(self.gap(axis, spacing, blocks));
         }
     }
 }

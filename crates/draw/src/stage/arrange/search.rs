@@ -21,6 +21,8 @@ pub const PROJECTOR_SCALE: f64 = 20.0 / 12.0;
 const WHOLE_SCREEN: f64 = 1_200.0;
 /// How much larger than its minimum a picture should be, so that messages have room between the cards.
 const AIR: f64 = 1.16;
+/// The room that a picture leaves around itself when it spreads out, for labels and the notes on a cut, in px.
+const RESERVE: f64 = 72.0;
 /// The longest that a line of cards can be before it wraps, and how much each limit is liked.
 const WRAPS: [(usize, f64); 7] =
     [(usize::MAX, 1.0), (10, 0.8), (6, 0.79), (4, 0.78), (3, 0.77), (2, 0.76), (1, 0.6)];
@@ -65,7 +67,11 @@ impl LayoutRequest {
             lane_figure: self.lane_figure,
             ..Layout::default()
         };
-        Flow { request: self, options }.place(&best.block, self.room().scaled(1.0 / scale), &mut layout);
+        let (mut flow, room) = (Flow { request: self, options }, self.room().scaled(1.0 / scale));
+        flow.options.slack = (Point::new(room.width - RESERVE, room.height - RESERVE)
+            - flow.extent(&best.block).max)
+            .max(Point::default());
+        flow.place(&best.block, room, &mut layout);
         layout
     }
 
@@ -134,7 +140,7 @@ impl LayoutRequest {
                 };
                 for (ring, ring_liking) in shapes.iter().copied() {
                     for &widen in widths {
-                        let options = Options { detail, ring, widen };
+                        let options = Options { detail, ring, widen, slack: Point::default() };
                         let order = 1.0 / (1.0 + 0.16 * nth as f64);
                         let liking = liking * ring_liking * order * widen * widen;
                         all.push(Candidate {
