@@ -11,7 +11,10 @@ function recordStill(size) {
   const live = document.querySelector(".hero-stage .drawing");
   const picture = live.firstElementChild.cloneNode(true);
   for (const part of picture.querySelectorAll("defs, title, .hit, .pills")) part.remove();
-  for (const part of picture.querySelectorAll("[data-cut], :scope > :has(.stuck-side, .tint, .patches)")) part.classList.add("still-cut");
+  // The tints and notes follow the dots. The line is in the backdrop.
+  const cut = picture.querySelector(".motes").nextElementSibling;
+  cut.append(...picture.querySelectorAll("[data-cut]"));
+  cut.classList.add("still-cut");
   const [width, height] = ["width", "height"].map((name) => live.getAttribute(name));
   return `<svg class="drawing for-${size}" viewBox="0 0 ${width} ${height}">${picture.outerHTML}</svg>`;
 }

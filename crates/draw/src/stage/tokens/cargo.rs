@@ -38,10 +38,11 @@ impl Placer<'_> {
     pub(super) fn caption(&mut self, token: &mut Token, wanted: &Wanted, first: &Cell) -> bool {
         if let Some(note) = &first.note {
             let style = note.tone.map_or(TONED, |tone| ("toned halo", tone_class(tone)));
-            return self.beside(token, &note.text, style);
+            return self.beside(token, wanted.flight, &note.text, style);
         }
         let has_room = wanted.slot.is_some() && self.is_clear_of_cards(&token.bounds);
-        (wanted.is_chosen || has_room) && self.beside(token, wanted.flight.face.kind.text(), MUTED)
+        (wanted.is_chosen || has_room)
+            && self.beside(token, wanted.flight, wanted.flight.face.kind.text(), MUTED)
     }
 
     /// Shows the clock that the reader has switched on, beside the message's name. Returns whether there is
@@ -53,7 +54,7 @@ impl Placer<'_> {
         let cells = std::mem::take(&mut token.shapes);
         token.shapes.group(vec![("class", "grey-clock".to_owned())], cells);
         if can_speak {
-            self.beside(token, wanted.name(), TONED);
+            self.beside(token, wanted.flight, wanted.name(), TONED);
         }
         true
     }

@@ -109,7 +109,7 @@ impl Placer<'_> {
                 lost(token, flight);
                 // Beside its cross, the words would lie on the message's own line.
                 (*is_chosen || can_speak && !flight.has_own_line)
-                    && self.beside(token, &loss_words(wanted), ("toned halo", "tone-bad"))
+                    && self.beside(token, wanted.flight, &loss_words(wanted), ("toned halo", "tone-bad"))
             }
             _ if can_compare && self.named_clock(token, wanted, can_speak) => true,
             PayloadContent::Cells(carried) if !carried.is_empty() && shown.cells_tried < TRIED_MAX => {
@@ -122,7 +122,7 @@ impl Placer<'_> {
                 }
                 square(token, flight, &carried[0]);
                 let is_explained = shown.with_cells.iter().any(|other| other.flight.face == flight.face);
-                can_speak && !is_explained && self.label(token, flight.face.kind.text(), MUTED)
+                can_speak && !is_explained && self.label(token, wanted.flight, flight.face.kind.text(), MUTED)
             }
             // These dots are the subject, so they stay large even if they are routine.
             PayloadContent::Dot if !is_chosen => {

@@ -5,6 +5,7 @@ use crate::stage::cut_line::CutLine;
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::in_flight::{ARROWHEAD, Flight};
 use crate::stage::route::Route;
+use netsplit_sim::sorted_indices;
 
 /// A stage is narrow if it is less wide than this, in px.
 const NARROW: f64 = 520.0;
@@ -83,7 +84,13 @@ impl Placer<'_> {
     }
 
     /// Returns a free place that is `gap` px from a mark.
-    pub(super) fn near(&self, mark: Rect, (width, height): (f64, f64), gap: f64) -> Option<Rect> {
+    pub(super) fn near(
+        &self,
+        flight: &Flight,
+        mark: Rect,
+        (width, height): (f64, f64),
+        gap: f64,
+    ) -> Option<Rect> {
         const WAYS: [(f64, f64); 8] = [
             (1.0, 0.0),
             (-1.0, 0.0),
@@ -108,7 +115,19 @@ impl Placer<'_> {
             self.cuts.iter().any(|line| line.runs_through(*place) || line.crosses(start, place.middle()))
                 || self.solids.iter().any(|card| card.crossings(start, place.middle()).next().is_some())
         };
-        WAYS.into_iter().map(place).find(|place| is_free(place) && !is_cut_off(place))
+        // Words take the side that is free for most of the flight, so that they seldom have to change sides.
+        let obstacles = |way| {
+            let later = [0.15, 0.3, 0.5, 0.7, 0.85]
+                .map(|share| place(way).moved(flight.route.at(share) - mark.middle()));
+            later.iter().filter(|place| !self.is_clear_of_cards(&place.inflated(2.0))).count() as u64
+        };
+        // The name of a routine message would rather disappear than hop.
+        let sides = if flight.face.routine { 1 } else { WAYS.len() };
+        sorted_indices(WAYS.into_iter().map(obstacles))
+            .into_iter()
+            .take(sides)
+            .map(|nth| place(WAYS[nth]))
+            .find(|place| is_free(place) && !is_cut_off(place))
     }
 }
 

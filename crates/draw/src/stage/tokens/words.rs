@@ -4,6 +4,7 @@ use super::room::{Fit, Placer};
 use super::{Token, Wanted, mark};
 use crate::numbers::number;
 use crate::stage::geometry::Point;
+use crate::stage::in_flight::Flight;
 use crate::stage::shape::{Align, Shapes, Style};
 use crate::stage::text::Font;
 use netsplit_sim::{DeliveryStatus, LossReason, MessageRole, PayloadContent};
@@ -23,9 +24,9 @@ impl Placer<'_> {
         self.pill(token, wanted, Fit::Roomy)
             || !wanted.flight.has_own_line
                 && self.is_in_view(token)
-                && self.beside(token, wanted.name(), TONED)
+                && self.beside(token, wanted.flight, wanted.name(), TONED)
             || self.pill(token, wanted, Fit::Tight)
-            || self.label(token, wanted.name(), TONED)
+            || self.label(token, wanted.flight, wanted.name(), TONED)
     }
 
     fn is_in_view(&self, token: &Token) -> bool {
@@ -53,20 +54,21 @@ impl Placer<'_> {
     }
 
     /// Puts words next to a token. Returns whether there was room.
-    pub(super) fn beside(&mut self, token: &mut Token, text: &str, style: Style) -> bool {
-        self.write(token, text, style, GAPS.0)
+    pub(super) fn beside(&mut self, token: &mut Token, flight: &Flight, text: &str, style: Style) -> bool {
+        self.write(token, flight, text, style, GAPS.0)
     }
 
     /// Puts words next to a mark, or else further away at the end of a line. Returns whether there was room.
-    pub(super) fn label(&mut self, token: &mut Token, text: &str, style: Style) -> bool {
+    pub(super) fn label(&mut self, token: &mut Token, flight: &Flight, text: &str, style: Style) -> bool {
         self.is_in_view(token)
-            && (self.beside(token, text, style)
-                || !self.is_terse && GAPS.1.into_iter().any(|gap| self.write(token, text, style, gap)))
+            && (self.beside(token, flight, text, style)
+                || !self.is_terse
+                    && GAPS.1.into_iter().any(|gap| self.write(token, flight, text, style, gap)))
     }
 
-    fn write(&mut self, token: &mut Token, text: &str, style: Style, gap: f64) -> bool {
+    fn write(&mut self, token: &mut Token, flight: &Flight, text: &str, style: Style, gap: f64) -> bool {
         let font = if style == MUTED { Font::Small } else { Font::SmallBold };
-        let Some(place) = self.near(token.bounds, (font.width(text), font.height()), gap) else {
+        let Some(place) = self.near(flight, token.bounds, (font.width(text), font.height()), gap) else {
             return false;
         };
         if gap > GAPS.0 {
@@ -92,7 +94,7 @@ impl Placer<'_> {
             wanted.content != PayloadContent::Dot && Font::Small.width(wanted.name()) <= ASIDE_WIDTH;
         let text = if is_brief { wanted.name() } else { flight.face.kind.text() };
         let mut words = Token { bounds: token.bounds, shapes: Shapes::default() };
-        if self.is_in_view(token) && self.beside(&mut words, text, MUTED) {
+        if self.is_in_view(token) && self.beside(&mut words, wanted.flight, text, MUTED) {
             let opacity = (share.min(1.0 - share) * 8.0).min(1.0);
             token.shapes.group(vec![("opacity", number(opacity, 2))], words.shapes);
             token.bounds = words.bounds;
