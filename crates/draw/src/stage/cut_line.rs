@@ -5,6 +5,7 @@
 use super::contour::borders;
 use super::cut::{DrawnCut, Stroke};
 use super::fence;
+use super::gaps::interrupted;
 use super::geometry::{Point, Rect, crossing, length, point_at};
 use super::lane_cuts::Bands;
 use super::layout::{Layout, Spot};
@@ -46,7 +47,13 @@ impl CutLine {
         }
         let rooms = cards(|spot| spot.room);
         let regions = with_groups(&rooms, layout);
-        let straight = || [&regions, &rooms].into_iter().find_map(|sides| line.straight(sides, layout));
+        let charts = charts(layout);
+        let around_charts = boxed(&rooms, &charts, layout);
+        let is_best = |(drawn, _): &(DrawnCut, usize)| {
+            around_charts.is_none() || interrupted(&drawn.line, &charts).is_none()
+        };
+        let straight =
+            || [&regions, &rooms].into_iter().find_map(|sides| line.straight(sides, layout)).filter(is_best);
         if single {
             let ends: Vec<_> = cut.sides.iter().flat_map(NodeSet::iter).collect();
             line.lines
@@ -59,7 +66,10 @@ impl CutLine {
             points.extend(points.first().copied().filter(|_| drawn.closed));
             (line.lines, line.region) = (vec![points], Some((drawn.region, side)));
         } else {
-            line.lines = bent(&rooms, layout);
+            let lines = around_charts.or_else(|| boxed(&rooms, &[], layout));
+            let lines = lines.unwrap_or_else(|| borders(&rooms, layout.size));
+            let joined = fence::joined(&lines, layout.bounds()).filter(|_| rooms.len() == 2);
+            line.lines = joined.map_or(lines, |one| vec![one]).iter().map(|it| fence::rounded(it)).collect();
             if let [only] = &line.lines[..] {
                 line.region = line
                     .divide(&Stroke::through(only.clone()), layout)
@@ -138,13 +148,20 @@ impl CutLine {
     }
 }
 
-/// Returns the lines between sides that no straight line separates.
-fn bent(sides: &[Vec<Rect>], layout: &Layout) -> Vec<Vec<Point>> {
-    let ([first, second], stage) = (sides, layout.bounds()) else { return borders(sides, layout.size) };
-    let boxed = fence::around(first, second, stage).or_else(|| fence::around(second, first, stage));
-    let lines = boxed.unwrap_or_else(|| borders(sides, layout.size));
-    let lines = fence::joined(&lines, stage).map_or(lines, |line| vec![line]);
-    lines.iter().map(|line| fence::rounded(line)).collect()
+/// Returns the large figures that stand apart from the cards. A cut through one would seem to be part of it.
+fn charts(layout: &Layout) -> Vec<Rect> {
+    let is_chart = |area: &Rect| {
+        area.width.min(area.height) > 60.0 && !layout.shown().any(|(_, spot)| spot.room.overlaps(area))
+    };
+    layout.figures.iter().flatten().copied().filter(is_chart).collect()
+}
+
+/// Returns a box around one of two sides that leaves out the other side and the `charts`, if there is one.
+fn boxed(sides: &[Vec<Rect>], charts: &[Rect], layout: &Layout) -> Option<Vec<Vec<Point>>> {
+    let [first, second] = sides else { return None };
+    let around =
+        |inside: &[Rect], others: &[Rect]| fence::around(inside, &[others, charts].concat(), layout.bounds());
+    around(first, second).or_else(|| around(second, first))
 }
 
 /// Adds to each side the groups that no other side has a card in, so that a cut between two data centres runs

@@ -111,6 +111,9 @@ pub fn write(
         let heads = layout.shown().filter(|(_, spot)| spot.body.right() <= lanes.at.x);
         owned.extend(heads.map(|(_, spot)| Rect::new(lanes.at.x, spot.middle().y - 4.0, lanes.width, 8.0)));
     }
+    // Between neighbouring cards, it would be in the way of their messages.
+    let between = cards.windows(2).map(|pair| pair[0].middle().towards(pair[1].middle(), 0.5));
+    owned.extend(between.map(|at| Rect::around(at, 90.0, 40.0)));
     let demands = [(layout.lanes().is_none(), &owned[..]), (true, &[]), (false, &[])];
     let mut attempts = demands.into_iter().flat_map(|demand| FORMS.map(|form| (demand, form)));
     attempts.find_map(|((must_be_near, avoided), (font, widest, air))| {
@@ -126,13 +129,7 @@ pub fn write(
         };
         let place = nearest_place(size, best, &layout.bounds().inflated(-6.0 - air), is_allowed)?;
         let (mut shapes, tone) = (Shapes::default(), if note.is_working { "tone-good" } else { "tone-bad" });
-        // Links and messages pass beneath a note that lies on lanes or is squeezed between cards.
-        if font == Font::SmallBold
-            || !owned.is_empty()
-            || layout.lanes().is_some_and(|lanes| lanes.overlaps(&place))
-        {
-            shapes.rect(place.inflated(2.0).widened(3.0), 6.0, ("soft", tone));
-        }
+        shapes.rect(place.inflated(2.0).widened(3.0), 6.0, ("soft", tone));
         shapes.lines(&rows, place.middle(), font, ("toned", tone));
         out.group(vec![("data-side-works", note.is_working.to_string())], shapes);
         Some(place)
