@@ -197,7 +197,7 @@ fn caption(out: &mut Shapes, line: &CutLine, layout: &Layout, taken: &[Rect]) {
     let is_free = |place: &Rect| {
         !place.overlaps_any(taken)
             && !line.runs_through(place.inflated(3.0))
-            && points().any(|point| place.distance_to(point) < 30.0)
+            && line.runs_through(place.inflated(24.0))
     };
     let size = (Font::SmallBold.width(text), Font::SmallBold.height());
     let on_line = || {

@@ -95,7 +95,8 @@ pub fn write(
         note.nodes.iter().filter_map(|node| layout.spot(node)).map(|spot| spot.body).collect();
     // A note is about the servers, whose cards are much wider than a person.
     let widest_card = cards.iter().map(|card| card.width).fold(0.0, f64::max);
-    let own = cards.iter().copied().filter(|card| card.width > 0.6 * widest_card).reduce(Rect::union)?;
+    let servers: Vec<Rect> = cards.iter().copied().filter(|card| card.width > 0.6 * widest_card).collect();
+    let own = servers.iter().copied().reduce(Rect::union)?;
     let all = layout.shown().map(|(_, spot)| spot.room).reduce(Rect::union)?;
     // Messages travel through the middle of the stage, so prefer the outside. On lanes, prefer the oldest events.
     let best = match layout.lanes() {
@@ -112,7 +113,7 @@ pub fn write(
         owned.extend(heads.map(|(_, spot)| Rect::new(lanes.at.x, spot.middle().y - 4.0, lanes.width, 8.0)));
     }
     // Between neighbouring cards, it would be in the way of their messages.
-    let between = cards.windows(2).map(|pair| pair[0].middle().towards(pair[1].middle(), 0.5));
+    let between = servers.windows(2).map(|pair| pair[0].middle().towards(pair[1].middle(), 0.5));
     owned.extend(between.map(|at| Rect::around(at, 90.0, 40.0)));
     let demands = [(layout.lanes().is_none(), &owned[..]), (true, &[]), (false, &[])];
     let mut attempts = demands.into_iter().flat_map(|demand| FORMS.map(|form| (demand, form)));
@@ -122,7 +123,7 @@ pub fn write(
             (rows.iter().map(|row| font.width(row)).fold(0.0, f64::max), font.height() * rows.len() as f64);
         let is_allowed = |place: &Rect| {
             !place.inflated(air).overlaps_any(taken)
-                && (!must_be_near || place.inflated(NEAR).overlaps_any(&cards))
+                && (!must_be_near || place.inflated(NEAR).overlaps_any(&servers))
                 && !place.widened(4.0).overlaps_any(avoided)
                 && is_on_side(place.middle())
                 && !lines.iter().any(|line| line.runs_through(place.inflated(4.0)))
