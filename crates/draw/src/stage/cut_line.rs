@@ -1,9 +1,11 @@
 //! Finds the line to show for a cut. It is the line that the reader drew, if that still separates the sides.
-//! Otherwise it is the straight line with the most room, or failing that a line through the gaps between cards.
-//! Between lanes, it is always straight.
+//! Otherwise it is the straight line with the most room, or a box around one side, or failing that a line
+//! through the gaps between cards. Between lanes, it is always straight.
 
 use super::contour::borders;
 use super::cut::{DrawnCut, Stroke};
+use super::fence;
+use super::gaps::interrupted;
 use super::geometry::{Point, Rect, crossing, length, point_at};
 use super::lane_cuts::Bands;
 use super::layout::{Layout, Spot};
@@ -45,7 +47,13 @@ impl CutLine {
         }
         let rooms = cards(|spot| spot.room);
         let regions = with_groups(&rooms, layout);
-        let straight = || [&regions, &rooms].into_iter().find_map(|sides| line.straight(sides, layout));
+        let charts = charts(layout);
+        let around_charts = boxed(&rooms, &charts, layout);
+        let is_best = |(drawn, _): &(DrawnCut, usize)| {
+            around_charts.is_none() || interrupted(&drawn.line, &charts).is_none()
+        };
+        let straight =
+            || [&regions, &rooms].into_iter().find_map(|sides| line.straight(sides, layout)).filter(is_best);
         if single {
             let ends: Vec<_> = cut.sides.iter().flat_map(NodeSet::iter).collect();
             line.lines
@@ -58,7 +66,10 @@ impl CutLine {
             points.extend(points.first().copied().filter(|_| drawn.closed));
             (line.lines, line.region) = (vec![points], Some((drawn.region, side)));
         } else {
-            line.lines = borders(&rooms, layout.size);
+            let lines = around_charts.or_else(|| boxed(&rooms, &[], layout));
+            let lines = lines.unwrap_or_else(|| borders(&rooms, layout.size));
+            let joined = fence::joined(&lines, layout.bounds()).filter(|_| rooms.len() == 2);
+            line.lines = joined.map_or(lines, |one| vec![one]).iter().map(|it| fence::rounded(it)).collect();
             if let [only] = &line.lines[..] {
                 line.region = line
                     .divide(&Stroke::through(only.clone()), layout)
@@ -135,6 +146,22 @@ impl CutLine {
             Some(from + (to - from) * first)
         })
     }
+}
+
+/// Returns the large figures that stand apart from the cards. A cut through one would seem to be part of it.
+fn charts(layout: &Layout) -> Vec<Rect> {
+    let is_chart = |area: &Rect| {
+        area.width.min(area.height) > 60.0 && !layout.shown().any(|(_, spot)| spot.room.overlaps(area))
+    };
+    layout.figures.iter().flatten().copied().filter(is_chart).collect()
+}
+
+/// Returns a box around one of two sides that leaves out the other side and the `charts`, if there is one.
+fn boxed(sides: &[Vec<Rect>], charts: &[Rect], layout: &Layout) -> Option<Vec<Vec<Point>>> {
+    let [first, second] = sides else { return None };
+    let around =
+        |inside: &[Rect], others: &[Rect]| fence::around(inside, &[others, charts].concat(), layout.bounds());
+    around(first, second).or_else(|| around(second, first))
 }
 
 /// Adds to each side the groups that no other side has a card in, so that a cut between two data centres runs
