@@ -1,6 +1,7 @@
 //! Tests for the scenes of the distributed file system lab.
 
 mod judge;
+mod status;
 
 use crate::disks::N1;
 use crate::durability::each;
@@ -16,7 +17,8 @@ use netsplit_sim::{
 use netsplit_test_support::effort::effort;
 use netsplit_test_support::runs::{Played, lab, on_all_cores, play_on, played, run, told_in_file, world};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("dfs"), id)

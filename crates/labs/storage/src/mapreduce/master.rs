@@ -32,8 +32,7 @@ impl Master {
 
     pub fn begin(&mut self, cx: &mut Context) {
         cx.disk.jobs += 1;
-        let text = cx.disk.text.as_deref().unwrap_or(TEXTS[cx.disk.rhyme as usize]);
-        self.job = Job::new(cx.disk.jobs, text, cx.config.splits, cx.config.parts, cx.now);
+        self.job = Job::new(cx.disk.jobs, cx.disk.input(), cx.config.splits, cx.config.parts, cx.now);
         narrate!(cx, story::SPLITS, self.job.splits.len() as u64);
         self.assign(cx);
     }

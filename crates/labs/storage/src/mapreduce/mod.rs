@@ -75,6 +75,13 @@ pub struct Disk {
     pub starts: u32,
 }
 
+impl Disk {
+    /// Returns the text that the master counts.
+    fn input(&self) -> &str {
+        self.text.as_deref().unwrap_or(TEXTS[self.rhyme as usize])
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
     Count(String),

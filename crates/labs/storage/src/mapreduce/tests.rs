@@ -1,6 +1,7 @@
 //! Tests for the MapReduce lab: the word counts, and the time that backup tasks save.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
@@ -8,7 +9,8 @@ use netsplit_kit::script::kill;
 use netsplit_sim::{CellState, MS, NodeId, Panel, Part, Trace, Value};
 use netsplit_test_support::runs::{lab, measured, played, run, scripted, set, told_in_file, world};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 #[test]
 fn the_top_word_count_is_right_despite_crashes_and_stragglers() {

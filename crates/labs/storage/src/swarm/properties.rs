@@ -33,6 +33,8 @@ pub struct Monitors {
     /// A peer that lacks a piece of the current file.
     unfinished: Option<NodeId>,
     has_lost_piece: bool,
+    /// When the pieces on a running node last changed, in µs.
+    pub(super) last_piece_at: Micros,
 }
 
 impl Properties for Peer {
@@ -49,6 +51,9 @@ impl Properties for Peer {
             return;
         }
         monitors.counts.insert(node, now);
+        if !crashed {
+            monitors.last_piece_at = seen.when.at;
+        }
         let wrong = disk.pieces.iter().find(|(piece, text)| !disk.torrent.is_valid(*piece, text));
         if let Some((piece, _)) = wrong {
             report.add_violation(

@@ -1,6 +1,7 @@
 //! Tests that a swarm saves time, and that the seed isn't needed once the peers have every piece.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
@@ -8,7 +9,8 @@ use netsplit_kit::experiment::PublishedFigure;
 use netsplit_sim::{NodeId, Panel, Value};
 use netsplit_test_support::runs::{Played, lab, measured, played, scripted, set};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("swarm"), id)

@@ -2,10 +2,13 @@ mod challenges;
 mod commands;
 mod fault_model;
 mod glossary;
+mod live;
 mod messages;
+mod outlook;
 mod people;
 mod picture;
 mod scenes;
+mod status;
 mod variants;
 mod view;
 

@@ -110,7 +110,10 @@ fn master_card(world: &World) -> Card {
         } else {
             tn!(all, "{count} of {n} replica", "{count} of {n} replicas", count)
         };
-        let tone = chunk.expires.map(|_| if count < all { Tone::Bad } else { Tone::Good });
+        let tone = chunk
+            .expires
+            .filter(|_| master.is_some())
+            .map(|_| if count < all { Tone::Bad } else { Tone::Good });
         Cell { note: Some(Note { tone, ..Note::new(text) }), ..stored_cell(world, number as u32) }
     };
     // Not all chunks might fit, so those that need repair come first, and then the newest.
@@ -119,7 +122,13 @@ fn master_card(world: &World) -> Card {
         order.sort_by_key(|(_, chunk)| replicas(chunk) >= all);
     }
     let note = master.map(|master| master_note(world, master)).unwrap_or_default();
+    let is_unaware = chunks.iter().flat_map(|chunk| &chunk.members).any(|server| {
+        let is_silent =
+            world.nodes[server.index()].health != Health::Up || world.network.blocks(*server, MASTER);
+        is_silent && !late.contains(server) && master.is_some_and(|master| master.alive.contains(server))
+    });
     let status = match chunks.len() {
+        _ if is_unaware => t!("hasn't noticed the fault yet"),
         ..=1 => t!("metadata"),
         _ if late.is_empty() => t!("replicas per chunk"),
         // The master doesn't count a late server, but hasn't given up on it yet.

@@ -1,7 +1,7 @@
 use crate::dfs::parameters::System;
 use crate::dfs::{MASTER, param};
 use netsplit_kit::lab::{Aim, Scene};
-use netsplit_kit::script::{cut, kill, lose, restart, run_command, set};
+use netsplit_kit::script::{cut, kill, lose, restart, run_command};
 use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 pub(super) const ANN: NodeId = NodeId(1);
@@ -19,7 +19,7 @@ pub(super) fn append(client: NodeId) -> Input {
     run_command(client, "append", &[])
 }
 
-fn read(client: NodeId) -> Input {
+pub(super) fn read(client: NodeId) -> Input {
     run_command(client, "read", &[])
 }
 
@@ -43,8 +43,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "append",
         title: "A record append",
-        about: "Ann pushes her line to all replicas of the chunk. Then the primary, u1, picks an offset and \
-            tells the secondaries to write the line there.",
+        about: "Ann pushes her line to all replicas of the chunk. Then the primary, Server 1, picks an \
+            offset and tells the secondaries to write the line there.",
         settings: &EVEN,
         seed: 1,
         script: one_line,
@@ -55,8 +55,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "server-dies",
         title: "A server crashes",
-        about: "v1 crashes. After three missed heartbeats, the master declares it dead and has a new \
-            replica made on w1. This is re-replication.",
+        about: "Server 3 crashes. After three missed heartbeats, the master declares it dead and has a \
+            new replica made on Server 5. This is re-replication.",
         settings: &EVEN,
         seed: 1,
         script: || [one_line(), vec![(400 * MS, kill(V1))]].concat(),
@@ -74,8 +74,7 @@ pub static SCENES: &[Scene] = &[
         script: || {
             let lines = (0..5).map(|nth| ((60 + 260 * nth) * MS, append(ANN)));
             let outage = [(1_500 * MS, kill(V1)), (1_500 * MS, kill(V2)), (3_100 * MS, read(BEN))];
-            // The lab opens on this scene, so the clients carry on afterwards.
-            lines.chain(outage).chain([(3_300 * MS, set(param::rate.per_second(1)))]).collect()
+            lines.chain(outage).collect()
         },
         until: 3_300 * MS,
         point: Aim::Reach("copied anew"),
@@ -90,7 +89,7 @@ pub static SCENES: &[Scene] = &[
         seed: 1,
         script: || {
             let outage = vec![(400 * MS, kill(V1)), (400 * MS, kill(V2))];
-            let afterwards = vec![(2_000 * MS, read(BEN)), (2_200 * MS, set(param::rate.per_second(1)))];
+            let afterwards = vec![(2_000 * MS, read(BEN))];
             [one_line(), outage, afterwards].concat()
         },
         until: 2_200 * MS,
@@ -100,9 +99,9 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "twice",
         title: "At least once, maybe twice",
-        about: "The message that tells v2 to write Ann's second line is lost, so the append fails and Ann \
-            retries. Now the replicas differ: u1 and v1 have the line twice, while v2 has padding and then \
-            the line.",
+        about: "The message that tells Server 4 to write Ann's second line is lost, so the append fails \
+            and Ann retries. Now the replicas differ: Server 1 and Server 3 have the line twice, while \
+            Server 4 has padding and then the line.",
         settings: &EVEN,
         seed: 1,
         script: missed_write,
@@ -125,9 +124,9 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "lease-wait",
         title: "Waiting for a lease to expire",
-        about: "The master loses contact with the primary, u1, and declares it dead. But u1 might still be \
-            serving clients, so the master waits until u1's lease has expired before it makes v1 the \
-            primary.",
+        about: "The master loses contact with the primary, Server 1, and declares it dead. But Server 1 \
+            might still be serving clients, so the master waits until Server 1's lease has expired before it \
+            makes Server 3 the primary.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], param::lease.ms(1_700)],
         seed: 1,
         script: || [one_line(), vec![(400 * MS, cut(&[&[U1], &[MASTER]]))]].concat(),
@@ -138,8 +137,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "comes-back",
         title: "A stale replica comes back",
-        about: "While v1 was down, Ann added a line. When v1 returns, its replica still has the old version \
-            number, so the master knows that it is stale and has it deleted.",
+        about: "While Server 3 was down, Ann added a line. When Server 3 returns, its replica still has \
+            the old version number, so the master knows that it is stale and has it deleted.",
         settings: &EVEN,
         seed: 1,
         script: || {
@@ -184,8 +183,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "only-primary-bug",
         title: "Acknowledged too early",
-        about: "u1 can't reach the other replicas, but acknowledges Ann's second line anyway. After a new \
-            primary has taken over, the line is missing.",
+        about: "Server 1 can't reach the other replicas, but acknowledges Ann's second line anyway. \
+            After a new primary has taken over, the line is missing.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], param::all.off()],
         seed: 1,
         script: || {
@@ -205,8 +204,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "old-copy-bug",
         title: "No version numbers",
-        about: "v1 returns without Ann's second line. Without version numbers, the master can't tell that \
-            v1's replica is stale, and Ben reads it.",
+        about: "Server 3 returns without Ann's second line. Without version numbers, the master can't \
+            tell that Server 3's replica is stale, and Ben reads it.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], param::versions.off(), param::copies.is(2)],
         seed: 3,
         script: || {
@@ -221,8 +220,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "never-again-bug",
         title: "No re-replication",
-        about: "v1 crashes, and its replica isn't replaced. When v1 returns, the replica is stale and gets \
-            deleted, leaving the chunk with only two replicas.",
+        about: "Server 3 crashes, and its replica isn't replaced. When Server 3 returns, the replica is \
+            stale and gets deleted, leaving the chunk with only two replicas.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], param::repair.off()],
         seed: 1,
         script: || [one_line(), vec![(400 * MS, kill(V1)), (2_000 * MS, restart(V1))]].concat(),

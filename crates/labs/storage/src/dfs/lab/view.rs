@@ -6,13 +6,14 @@ use crate::dfs::{
     Timer,
 };
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, LogCell, LogGridRow, NetworkConfig, NodeContext, NodeId,
-    NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, Glyph, GlyphShape, Live, LogCell, LogGridRow, NetworkConfig, NodeContext,
+    NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{capital, msg, t};
 
 impl ProtocolView for Files {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {

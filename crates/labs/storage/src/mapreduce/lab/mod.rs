@@ -3,11 +3,13 @@ mod commands;
 mod experiments;
 mod fault_model;
 mod glossary;
+mod live;
 mod messages;
 mod panels;
 mod picture;
 mod reduce_card;
 mod scenes;
+mod status;
 mod variants;
 mod view;
 

@@ -113,9 +113,14 @@ fn arrange(picture: &mut Picture, world: &World) {
     };
 }
 
+/// Returns the input, which is still on the master's disk after a crash.
+fn input_splits(world: &World) -> Vec<Vec<String>> {
+    Job::new(0, world.node(MASTER).disk.input(), world.config.splits, 0, 0).splits
+}
+
 fn text_card(world: &World) -> Card {
     const LINES: usize = 3;
-    let words = job(world).map(|job| job.splits.concat()).unwrap_or_default();
+    let words = input_splits(world).concat();
     let line = |nth: usize| words[nth * words.len() / LINES..(nth + 1) * words.len() / LINES].join(" ");
     let parts = (0..LINES).map(|nth| Part::Note(Note::new(line(nth)))).collect();
     Card { form: CardForm::Sheet, width: 340, parts, ..Card::default() }
@@ -169,7 +174,7 @@ fn master_card(world: &World) -> Card {
 }
 
 fn split_card(world: &World, split: u32) -> Card {
-    let words = job(world).and_then(|job| job.splits.get(split as usize));
+    let words = input_splits(world).into_iter().nth(split as usize);
     let text = words.map(|words| format!("{}: {}", split + 1, words.join(" "))).unwrap_or_default();
     Card {
         form: CardForm::Sheet,
@@ -189,6 +194,7 @@ fn worker_card(world: &World, node: NodeId) -> Card {
     let unmapped = words.iter().map(|word| Cell { state: CellState::Pending, ..word_cell(word) });
     let redone =
         lost_tasks(world).into_iter().find(|(_, task, _)| task.worker == Some(node) && !task.is_completed());
+    let redone = redone.filter(|_| activity.is_some());
     let status = redone.map_or(status, |(number, ..)| t!("redoes task {number}", number));
     let is_slow = config.straggler > 1 && u64::from(node.0) == config.workers && !status.is_empty();
     Card {

@@ -45,9 +45,9 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "shuffle",
         title: "The shuffle",
-        about: "w1 has mapped “to be or”, and w2 “not to be”. Now each reducer fetches its partition from \
-            both of them. The hash of a word decides its partition, so both (to, 1) pairs reach the same \
-            reducer.",
+        about: "Worker 1 has mapped “to be or”, and Worker 2 “not to be”. Now each reducer fetches its \
+            partition from both of them. The hash of a word decides its partition, so both (to, 1) pairs \
+            reach the same reducer.",
         settings: &[EVEN[0], EVEN[1], param::workers.is(2), param::splits.is(2), param::backup.off()],
         seed: 1,
         script: || count("To be, or not to be"),
@@ -82,8 +82,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "finished-work",
         title: "Completed work is lost",
-        about: "w1 completes a map task, then crashes. The output was on its own disk, so the task has to \
-            be executed again.",
+        about: "Worker 1 completes a map task, then crashes. The output was on its own disk, so the task \
+            has to be executed again.",
         settings: &[EVEN[0], EVEN[1], param::ping.ms(60)],
         seed: 1,
         script: || vec![(360 * MS, kill(W1)), (2_000 * MS, restart(W1))],
@@ -94,8 +94,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "straggler",
         title: "Held up by a straggler",
-        about: "w4 takes ten times as long as the other workers. No reduce task can begin before w4 has \
-            finished its map task.",
+        about: "Worker 4 takes ten times as long as the other workers. No reduce task can begin before \
+            Worker 4 has finished its map task.",
         settings: &[EVEN[0], EVEN[1], param::straggler.is(10), param::backup.off(), ONE_JOB],
         seed: 1,
         script: Vec::new,
@@ -106,8 +106,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "backup",
         title: "A backup task",
-        about: "w4 takes ten times as long as the others. Another worker that has nothing left to do \
-            executes w4's task as well and finishes first.",
+        about: "Worker 4 takes ten times as long as the others. Another worker that has nothing left to \
+            do executes Worker 4's task as well and finishes first.",
         settings: &[EVEN[0], EVEN[1], param::straggler.is(10), ONE_JOB],
         seed: 1,
         script: Vec::new,
@@ -118,8 +118,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "not-again-bug",
         title: "Lost files, stuck job",
-        about: "w1 has restarted and lost the output of a completed map task. Here, such tasks aren't \
-            executed again, so the reducers wait for the files for ever.",
+        about: "Worker 1 has restarted and lost the output of a completed map task. Here, such tasks \
+            aren't executed again, so the reducers wait for the files for ever.",
         settings: &[EVEN[0], EVEN[1], param::again.off()],
         seed: 1,
         script: || vec![(360 * MS, kill(W1)), (500 * MS, restart(W1))],

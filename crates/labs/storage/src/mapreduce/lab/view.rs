@@ -1,13 +1,14 @@
 use super::commands::COMMANDS;
 use crate::mapreduce::{Activity, Config, Kind, MapReduce, Message, Monitors, Timer, Worker};
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, NodeContext, NodeId, NodeState, NodeView, Panel, Payload,
-    Picture, PictureContext, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, Glyph, GlyphShape, Live, NodeContext, NodeId, NodeState, NodeView, Panel,
+    Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
 impl ProtocolView for MapReduce {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {

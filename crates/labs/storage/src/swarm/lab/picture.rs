@@ -27,19 +27,26 @@ fn piece_cell(piece: Piece) -> Cell {
 fn card(world: &World, node: NodeId) -> Card {
     let (disk, card) = (world.node(node).disk, world.card(node));
     let (count, all) = (disk.pieces.len(), disk.torrent.count());
-    let status = if count == all {
+    let is_outdated = disk.torrent.id < world.node(SEED).disk.torrent.id;
+    let status = if is_outdated {
+        t!("old file only").to_owned()
+    } else if count == all {
         t!("whole file").to_owned()
     } else if world.config.is_free_rider(node) {
         card.status.clone()
     } else {
         t!("{count} of {all} pieces", count, all)
     };
-    let pieces = (0..all).map(|piece| disk.pieces.contains(&(piece as Piece))).collect();
+    let pieces = (0..all).map(|piece| !is_outdated && disk.pieces.contains(&(piece as Piece))).collect();
     Card {
         icon: if node == SEED { Icon::Document } else { card.icon },
         status,
+        tone: if is_outdated { Some(Tone::Follow) } else { card.tone },
         width: 172,
-        parts: vec![Part::Pieces(pieces), Part::Note(note(world, node))],
+        parts: vec![
+            Part::Pieces(pieces),
+            Part::Note(if is_outdated { Note::default() } else { note(world, node) }),
+        ],
         ..card
     }
 }
@@ -51,13 +58,13 @@ fn note(world: &World, node: NodeId) -> Note {
     if let Some((piece, _)) = disk.pieces.iter().find(is_corrupt) {
         return Note::toned(t!("Piece {piece} is corrupt", piece = piece + 1), Tone::Bad);
     }
-    // Readers who share a text of their own want to watch it arrive.
-    if disk.torrent.id > 1 {
-        return Note::new(text_so_far(disk));
-    }
     let neighbours = || world.node(node).state.into_iter().flat_map(|peer| peer.neighbours.iter());
     if let Some((liar, _)) = neighbours().find(|(_, other)| other.banned) {
         return Note::toned(t!("Has banned {peer}", peer = world.title(*liar)), Tone::Bad);
+    }
+    // The text tells a later file from the first, and readers want to watch their own text arrive.
+    if disk.torrent.id > 1 {
+        return Note::new(text_so_far(disk));
     }
     // With a slot for every peer, none is ever choked.
     if world.config.slots >= world.config.peers {

@@ -113,9 +113,9 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "free-rider",
         title: "A free rider gets the file, too",
-        about: "p5 never uploads, so no peer unchokes it in return. But it still gets pieces from peers \
-            that have the whole file and through optimistic unchokes. Real swarms share this \
-            weakness. In a swarm this small, p5 even finishes first.",
+        about: "Peer 5 never uploads, so no peer unchokes it in return. But it still gets pieces from \
+            peers that have the whole file and through optimistic unchokes. Real swarms share this weakness. \
+            In a swarm this small, Peer 5 even finishes first.",
         settings: &[EVEN[0], EVEN[1], param::riders.is(1)],
         seed: 3,
         script: Vec::new,
@@ -126,8 +126,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "rubbish",
         title: "Corrupt pieces",
-        about: "p1 is Byzantine and sends corrupt pieces. Their hashes don't match the torrent, so the \
-            others discard them and stop requesting pieces from p1.",
+        about: "Peer 1 is Byzantine and sends corrupt pieces. Their hashes don't match the torrent, so \
+            the others discard them and stop requesting pieces from Peer 1.",
         settings: &EVEN,
         seed: 1,
         script: || vec![(50 * MS, corrupt(P1))],
@@ -150,8 +150,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "unchecked-bug",
         title: "Hashes aren't checked",
-        about: "p1 is Byzantine. Without the hash check, the others keep its corrupt pieces and pass them \
-            on.",
+        about: "Peer 1 is Byzantine. Without the hash check, the others keep its corrupt pieces and pass \
+            them on.",
         settings: &[EVEN[0], EVEN[1], param::check.off()],
         seed: 1,
         script: || vec![(50 * MS, corrupt(P1))],

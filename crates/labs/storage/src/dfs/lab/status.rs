@@ -1,0 +1,146 @@
+//! The file system's status: who can append, and how many replicas the worst-off chunks have left.
+
+use super::live::World;
+use super::outlook::{fewest_replicas, outlook, reachable_servers, replica_counts, will_exceed};
+use crate::dfs::{Kind, MASTER};
+use netsplit_kit::outlook::Outlook;
+use netsplit_kit::reach::{can_talk, is_responsive, loses_everything};
+use netsplit_kit::remedy::find_remedy;
+use netsplit_kit::status_words::{names, outages, sentences};
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
+use netsplit_sim::{NodeId, NodeSet, SideNote, Status};
+use netsplit_text::{t, tn};
+
+pub fn status(world: &World) -> Status {
+    let clients = outlook(world);
+    let status = if clients.state() == Working { serving(world) } else { failing(world, &clients) };
+    let has_master = reachable_servers(world).next().is_some();
+    Status {
+        evidence: if has_master && fewest_replicas(world) < world.config.copies {
+            replication(world)
+        } else {
+            String::new()
+        },
+        sides: world.sides().into_iter().map(|side| side_note(world, &clients, side)).collect(),
+        ..status
+    }
+}
+
+fn failing(world: &World, clients: &Outlook) -> Status {
+    let headline = match (clients.served.iter().next(), clients.unserved.iter().next()) {
+        (_, None) => t!("No client is running.").to_owned(),
+        (None, _) => t!("No client can append.").to_owned(),
+        (Some(client), _) => t!("Only {client} can append.", client = world.title(client)),
+    };
+    let status = Status::new(clients.state(), headline, obstacle(world, &clients.unserved));
+    let mut status = clients.complete(status, world, world.ids(), &outlook);
+    if status.state == Blocked && status.remedy.is_empty() {
+        status.detail = sentences(&[&status.detail, t!("Change the settings or start a new run.")]);
+    }
+    status
+}
+
+fn obstacle(world: &World, unserved: &NodeSet) -> String {
+    let cut_off: Vec<NodeId> = unserved.iter().filter(|client| !can_talk(world, *client, MASTER)).collect();
+    let (is_cut_off, clients, is_nfs) = (!cut_off.is_empty(), names(world, cut_off), world.config.is_nfs());
+    match () {
+        () if !is_responsive(world, MASTER) => {
+            let why = if is_nfs {
+                t!("No other server has the file.")
+            } else {
+                t!("Only it knows where the chunks are.")
+            };
+            sentences(&[&outages(world, [MASTER]), why])
+        }
+        () if unserved.is_empty() => String::new(),
+        () if loses_everything(world.network) => t!("The network loses every message.").to_owned(),
+        () if unserved.iter().any(|client| world.is_disk_stalled(client)) => outages(world, unserved.iter()),
+        () if is_cut_off && is_nfs => t!("The partition separates {clients} from the only server.", clients),
+        () if is_cut_off => t!(
+            "The partition separates {clients} from the master, which knows where the chunks are.",
+            clients
+        ),
+        () if !is_nfs && reachable_servers(world).next().is_none() => {
+            t!("The master can't reach any chunkserver.").to_owned()
+        }
+        () if fewest_replicas(world) == 0 => replication(world),
+        () if world.network.cuts.is_empty() => t!("Every attempt times out.").to_owned(),
+        () => t!("An append must reach every replica, but a link on its way is cut.").to_owned(),
+    }
+}
+
+fn serving(world: &World) -> Status {
+    let (config, fewest) = (world.config, fewest_replicas(world));
+    if fewest < config.copies {
+        return under_replicated(world, fewest);
+    }
+    if world.network.config.loss > 0 {
+        let retries = t!("Lost messages force clients to retry. Set the loss to 0%.");
+        return Status::new(Partial, t!("Appends are delayed."), sentences(&[&faults(world), retries]));
+    }
+    let is_overdue = |client: NodeId| {
+        world
+            .latest_operation(client)
+            .is_some_and(|it| it.ended.is_none() && it.invoked + config.patience < world.now)
+    };
+    let detail = sentences(&[&replication(world), &faults(world)]);
+    if world.running(Kind::Client).any(is_overdue) {
+        Status::new(Recovering, t!("A request is being retried."), detail)
+    } else {
+        Status::new(Working, t!("The file is available."), detail)
+    }
+}
+
+fn under_replicated(world: &World, fewest: u64) -> Status {
+    let headline = replication(world);
+    if will_exceed(world, fewest) {
+        let detail = sentences(&[&faults(world), t!("Re-replication will make new copies.")]);
+        return Status::new(Recovering, headline, detail);
+    }
+    let why = match () {
+        () if fewest == 0 => t!("Appends work, but part of the file is unavailable."),
+        () if !world.config.repair => t!("Appends can go on, but re-replication is off."),
+        () => t!("Appends can go on, but no spare server can be reached."),
+    };
+    let mut status = Status::new(Partial, headline, why);
+    find_remedy(world, world.ids(), &|repaired| will_exceed(repaired, fewest)).add_to(&mut status);
+    status
+}
+
+/// Says how many replicas the worst-off chunks have.
+fn replication(world: &World) -> String {
+    let (counts, count, all) = (replica_counts(world), fewest_replicas(world), world.config.copies);
+    let worst: Vec<usize> = (1..=counts.len()).filter(|chunk| counts[chunk - 1] == count).collect();
+    match worst[..] {
+        _ if world.config.is_nfs() => t!("It depends on a single server.").to_owned(),
+        [] => t!("It has no lines yet.").to_owned(),
+        _ if count >= all => tn!(count, "Every chunk has {n} replica.", "Every chunk has {n} replicas."),
+        [chunk] if count == 0 => t!("No up-to-date replica of chunk {chunk} can be reached.", chunk),
+        _ if count == 0 => {
+            t!("{chunks} chunks have no up-to-date replica within reach.", chunks = worst.len())
+        }
+        [chunk] => t!("Chunk {chunk} is down to {count} of {all} replicas.", chunk, count, all),
+        _ => t!("Several chunks are down to {count} of {all} replicas.", count, all),
+    }
+}
+
+fn faults(world: &World) -> String {
+    let is_cut_off = |node: &NodeId| is_responsive(world, *node) && !can_talk(world, *node, MASTER);
+    let partition = match world.ids().filter(is_cut_off).count() as u64 {
+        0 if world.network.cuts.is_empty() => String::new(),
+        0 => t!("Appends avoid the cut.").to_owned(),
+        count => tn!(count, "{n} server is cut off.", "{n} servers are cut off."),
+    };
+    sentences(&[&outages(world, world.ids()), &partition])
+}
+
+fn side_note(world: &World, clients: &Outlook, side: NodeSet) -> SideNote {
+    let has = |group: &NodeSet| group.iter().any(|client| side.contains(client));
+    let text = match () {
+        () if has(&clients.served) => t!("can append"),
+        () if has(&clients.unserved) => t!("can't append"),
+        () if side.iter().any(|node| can_talk(world, node, MASTER)) => t!("no client"),
+        () => t!("can't reach the master"),
+    };
+    SideNote::new(side.clone(), has(&clients.served), text)
+}

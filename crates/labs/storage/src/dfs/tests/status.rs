@@ -1,0 +1,61 @@
+//! Tests the file system's status.
+
+use crate::status::{Experience, StatusTrial, after_scene, apply, ask_every_client, assert_status, work_for};
+use netsplit_kit::script::{kill, run_command, set};
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
+use netsplit_sim::{MS, NodeId, Setting, Sim};
+use netsplit_storage::dfs::lab::{ABOUT, FACTORY};
+use netsplit_storage::dfs::param;
+use netsplit_storage::dfs::parameters::System;
+
+const QUIET: Setting = param::rate.per_second(0);
+
+fn judge(world: &mut dyn Sim) -> Experience {
+    apply(world, &set(QUIET));
+    ask_every_client(world, |client| run_command(client, "append", &[]), 10_000 * MS)
+}
+
+pub static TRIAL: StatusTrial = StatusTrial {
+    settings: &[
+        &[],
+        &[QUIET, param::size.is(2)],
+        &[QUIET, param::racks.is(2), param::copies.is(2), param::spread.off()],
+        &[QUIET, param::copies.is(1)],
+        &[QUIET, param::repair.off(), param::filter.off()],
+        &[QUIET, param::all.off(), param::versions.off()],
+        &[QUIET, param::system.is(System::OneServer)],
+    ],
+    gap: 1_500 * MS,
+    judge,
+    states: &[Working, Recovering, Partial, Blocked],
+    can_depend_on_luck: |_| false,
+};
+
+#[test]
+fn the_status_counts_the_replicas_that_are_left() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "append");
+    for (server, state, words) in
+        [(3, Recovering, "2 of 3"), (5, Recovering, "1 of 3"), (6, Blocked, "Restart Server 1.")]
+    {
+        apply(world, &kill(NodeId(server)));
+        assert_status(world, state, words);
+    }
+}
+
+#[test]
+fn an_old_chunk_can_be_unavailable_while_appends_work() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "three-chunks");
+    for server in [4, 7, 8] {
+        apply(world, &kill(NodeId(server)));
+    }
+    assert_status(world, Partial, "replica of chunk 2");
+}
+
+#[test]
+fn new_chunks_do_not_make_the_status_flicker() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "three-chunks");
+    for _ in 0..500 {
+        work_for(world, 9 * MS);
+        assert_status(world, Working, "Every chunk has 3 replicas.");
+    }
+}

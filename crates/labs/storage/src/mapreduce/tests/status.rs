@@ -1,0 +1,53 @@
+//! Tests MapReduce's status, and the job that follows a fault.
+
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
+use netsplit_kit::script::{kill, set};
+use netsplit_sim::ServiceState::{Blocked, Finished, Recovering, Working};
+use netsplit_sim::{Health, MS, NodeId, Setting, Sim};
+use netsplit_storage::mapreduce::lab::{ABOUT, FACTORY};
+use netsplit_storage::mapreduce::{MASTER, param};
+
+const ONE_JOB: Setting = param::next.ms(0);
+
+fn shows_result(world: &dyn Sim) -> bool {
+    let picture = world.picture().expect("the lab has a picture");
+    world.frame().nodes[0].health == Health::Up && picture.cards[0].status.starts_with("job done")
+}
+
+fn judge(world: &mut dyn Sim) -> Experience {
+    let mut experience = Experience { was_finished: shows_result(world), ..Experience::default() };
+    apply(world, &set(ONE_JOB));
+    run_for(world, 15_000 * MS);
+    if shows_result(world) { &mut experience.served } else { &mut experience.unserved }.insert(MASTER);
+    experience
+}
+
+pub static TRIAL: StatusTrial = StatusTrial {
+    settings: &[
+        &[],
+        &[ONE_JOB, param::workers.is(2), param::word.ms(10), param::backup.off()],
+        &[ONE_JOB, param::straggler.is(4), param::once.off()],
+        &[ONE_JOB, param::combine.on(), param::parts.is(3)],
+        &[ONE_JOB, param::again.off()],
+    ],
+    gap: 500 * MS,
+    judge,
+    states: &[Working, Recovering, Blocked, Finished],
+    can_depend_on_luck: |_| false,
+};
+
+#[test]
+fn the_job_runs_once_more_after_a_late_fault() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "three-lines");
+    apply(world, &kill(NodeId(1)));
+    assert_status(world, Finished, "runs again");
+    work_for(world, 250 * MS);
+    assert_status(world, Recovering, "Worker 1 is down.");
+    work_for(world, 3_000 * MS);
+    assert_status(world, Finished, "every reduce task");
+}
+
+#[test]
+fn no_repair_brings_back_map_output_without_re_execution() {
+    assert_status(&*after_scene(&FACTORY, &ABOUT, "not-again-bug"), Blocked, "is off. Only a new job helps.");
+}

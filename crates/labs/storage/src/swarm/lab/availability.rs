@@ -1,0 +1,89 @@
+//! Which pieces of the newest file each peer has, and which it can still get.
+
+use super::live::World;
+use crate::swarm::SEED;
+use netsplit_kit::forecast::{eventually, later};
+use netsplit_kit::reach::can_talk;
+use netsplit_sim::NodeId;
+
+/// A set of pieces, with one bit for each.
+pub type Bitfield = u128;
+
+pub fn running(world: &World) -> impl Iterator<Item = NodeId> {
+    world.running(())
+}
+
+pub fn whole_file(world: &World) -> Bitfield {
+    (1 << world.config.pieces) - 1
+}
+
+pub fn stored(world: &World, node: NodeId) -> Bitfield {
+    let disk = world.node(node).disk;
+    if disk.torrent.id < world.node(SEED).disk.torrent.id {
+        return 0;
+    }
+    disk.pieces.iter().fold(0, |all, (piece, _)| all | 1 << piece)
+}
+
+pub fn is_complete(world: &World, node: NodeId) -> bool {
+    stored(world, node) == whole_file(world)
+}
+
+/// Whether a node uploads pieces that the others accept.
+pub fn is_uploader(world: &World, node: NodeId) -> bool {
+    let config = world.config;
+    let is_rejected = config.check && world.nodes[node.index()].fault != 0;
+    node == SEED || config.together && !config.is_free_rider(node) && !is_rejected
+}
+
+/// Returns the pieces that each node has or could get, directly or through other peers.
+pub fn within_reach(world: &World) -> Vec<Bitfield> {
+    let pieces = passed_on(world);
+    if running(world).all(|node| pieces[node.index()] == whole_file(world)) {
+        return pieces;
+    }
+    // A missing piece might be in flight, or queued for a link that is cut only in the other direction.
+    let is_one_way = world.network.cuts.iter().any(|cut| cut.one_way);
+    let queue = if is_one_way { (world.config.slots + 1) * world.config.upload } else { 0 };
+    passed_on(&later(world, queue + world.network.config.delay_max + 1).live_context())
+}
+
+fn passed_on(world: &World) -> Vec<Bitfield> {
+    let mut pieces: Vec<Bitfield> = world.ids().map(|node| stored(world, node)).collect();
+    let mut unvisited: Vec<NodeId> = world.ids().collect();
+    while let Some(from) = unvisited.pop() {
+        for to in world.ids() {
+            let new = pieces[from.index()] & !pieces[to.index()];
+            if new != 0 && can_supply(world, from, to) {
+                pieces[to.index()] |= new;
+                unvisited.push(to);
+            }
+        }
+    }
+    pieces
+}
+
+fn can_supply(world: &World, from: NodeId, to: NodeId) -> bool {
+    let neighbour = world.node(to).state.and_then(|peer| peer.neighbours.get(&from));
+    is_uploader(world, from) && can_talk(world, from, to) && neighbour.is_some_and(|it| !it.banned)
+}
+
+/// Whether a peer can be choked again before its request arrives.
+pub fn is_choking_hasty(world: &World) -> bool {
+    2 * world.network.config.delay_min >= world.config.period
+}
+
+/// Returns the pieces that each node will end up with. It takes a forecast only if requests can get stuck.
+pub fn final_pieces(world: &World) -> Vec<Bitfield> {
+    let (config, best) = (world.config, within_reach(world));
+    if config.again && !is_choking_hasty(world) {
+        return best;
+    }
+    let snapshot = |world: &World| world.ids().map(|node| stored(world, node)).collect::<Vec<_>>();
+    let patience = (config.peers + 2) * config.period + config.upload + 6 * world.network.config.delay_max;
+    let (mut future, mut pieces) = (world.future(), snapshot(world));
+    while pieces != best && eventually(&mut future, patience, |it| snapshot(&it.live_context()) != pieces) {
+        pieces = snapshot(&future.live_context());
+    }
+    pieces
+}
