@@ -196,23 +196,8 @@ fn master_note(world: &World, master: &Master) -> Note {
         _ if known.members.iter().all(|member| !master.alive.contains(member)) => {
             Note::toned(t!("Chunk {chunk} has no replica left", chunk), Tone::Bad)
         }
-        _ => restored(world, master)
-            .unwrap_or_else(|| Note::new(t!("Chunk {chunk} is on {servers}", chunk, servers))),
+        _ => Note::new(t!("Chunk {chunk} is on {servers}", chunk, servers)),
     }
-}
-
-/// Explains why all chunks have enough replicas although servers that held some have been declared dead.
-fn restored(world: &World, master: &Master) -> Option<Note> {
-    let is_lost =
-        |server: &NodeId| !master.alive.contains(server) && !world.node(*server).disk.replicas.is_empty();
-    let lost: Vec<NodeId> = servers(world.config).filter(is_lost).collect();
-    let is_whole = |chunk: &Chunk| {
-        let alive = chunk.up_to_date.iter().filter(|(server, ())| master.alive.contains(server));
-        chunk.expires.is_none() || alive.count() as u64 >= world.config.copies
-    };
-    (!lost.is_empty() && chunks(world).iter().all(is_whole)).then(|| {
-        Note::toned(t!("Restored the replicas lost with {servers}", servers = listed(&lost)), Tone::Good)
-    })
 }
 
 fn server_card(world: &World, server: NodeId) -> Card {
@@ -279,6 +264,7 @@ pub fn payload(message: &Message) -> Option<Payload> {
     let lines = |lines: Vec<Record>| lines.into_iter().map(line_cell).collect();
     let cells: Vec<Cell> = match message {
         Message::HeartbeatAck { .. } => return Some(PayloadContent::Hidden.into()),
+        Message::Locate { .. } => return Some(PayloadContent::Text(t!("last chunk?").to_owned()).into()),
         Message::Push { record, .. } => vec![line_cell(*record)],
         Message::Copy { chunk, records, .. } if !records.is_empty() => vec![chunk_cell(*chunk)],
         Message::Contents { records, .. } => lines(records.iter().flatten().copied().collect()),

@@ -2,7 +2,8 @@
 
 use super::live::World;
 use super::outlook::{fewest_replicas, outlook, reachable_servers, replica_counts, will_exceed};
-use crate::dfs::{Kind, MASTER};
+use super::scenes::{ANN, BEN};
+use crate::dfs::{Client, Command, Files, Kind, MASTER};
 use netsplit_kit::outlook::Outlook;
 use netsplit_kit::reach::{can_talk, is_responsive, loses_everything};
 use netsplit_kit::remedy::find_remedy;
@@ -14,13 +15,7 @@ use netsplit_text::{t, tn};
 pub fn status(world: &World) -> Status {
     let clients = outlook(world);
     let status = if clients.state() == Working { serving(world) } else { failing(world, &clients) };
-    let has_master = reachable_servers(world).next().is_some();
     Status {
-        evidence: if has_master && fewest_replicas(world) < world.config.copies {
-            replication(world)
-        } else {
-            String::new()
-        },
         sides: world.sides().into_iter().map(|side| side_note(world, &clients, side)).collect(),
         ..status
     }
@@ -32,7 +27,11 @@ fn failing(world: &World, clients: &Outlook) -> Status {
         (None, _) => t!("No client can append.").to_owned(),
         (Some(client), _) => t!("Only {client} can append.", client = world.title(client)),
     };
-    let status = Status::new(clients.state(), headline, obstacle(world, &clients.unserved));
+    let evidence = obstacle(world, &clients.unserved);
+    let is_named =
+        !is_responsive(world, MASTER) || clients.unserved.iter().any(|it| world.is_disk_stalled(it));
+    let detail = sentences(&[&outages(world, world.ids().filter(|_| !is_named)), &evidence]);
+    let status = Status { evidence, ..Status::new(clients.state(), headline, detail) };
     let mut status = clients.complete(status, world, world.ids(), &outlook);
     if status.state == Blocked && status.remedy.is_empty() {
         status.detail = sentences(&[&status.detail, t!("Change the settings or start a new run.")]);
@@ -56,10 +55,7 @@ fn obstacle(world: &World, unserved: &NodeSet) -> String {
         () if loses_everything(world.network) => t!("The network loses every message.").to_owned(),
         () if unserved.iter().any(|client| world.is_disk_stalled(client)) => outages(world, unserved.iter()),
         () if is_cut_off && is_nfs => t!("The partition separates {clients} from the only server.", clients),
-        () if is_cut_off => t!(
-            "The partition separates {clients} from the master, which knows where the chunks are.",
-            clients
-        ),
+        () if is_cut_off => t!("{clients} can't ask the master where the chunks are.", clients),
         () if !is_nfs && reachable_servers(world).next().is_none() => {
             t!("The master can't reach any chunkserver.").to_owned()
         }
@@ -78,23 +74,28 @@ fn serving(world: &World) -> Status {
         let retries = t!("Lost messages force clients to retry. Set the loss to 0%.");
         return Status::new(Partial, t!("Appends are delayed."), sentences(&[&faults(world), retries]));
     }
-    let is_overdue = |client: NodeId| {
-        world
-            .latest_operation(client)
-            .is_some_and(|it| it.ended.is_none() && it.invoked + config.patience < world.now)
-    };
     let detail = sentences(&[&replication(world), &faults(world)]);
-    if world.running(Kind::Client).any(is_overdue) {
-        Status::new(Recovering, t!("A request is being retried."), detail)
+    if world.running(Kind::Client).any(|client| must_retry(world, client)) {
+        Status::new(Recovering, t!("A client has to retry."), detail)
     } else {
         Status::new(Working, t!("The file is available."), detail)
     }
 }
 
+/// Whether a client's request is overdue, or was sent to a server that won't answer.
+fn must_retry(world: &World, client: NodeId) -> bool {
+    let Some(Files::Client(Client { active: Some(active), .. })) = world.node(client).state else {
+        return false;
+    };
+    let mut servers = active.at.iter().flat_map(|at| &at.members);
+    world.latest_operation(client).is_some_and(|it| it.invoked + world.config.patience < world.now)
+        || active.command == Command::Append && servers.any(|server| !can_talk(world, client, *server))
+}
+
 fn under_replicated(world: &World, fewest: u64) -> Status {
     let headline = replication(world);
     if will_exceed(world, fewest) {
-        let detail = sentences(&[&faults(world), t!("Re-replication will make new copies.")]);
+        let detail = sentences(&[&faults(world), t!("Re-replication will follow.")]);
         return Status::new(Recovering, headline, detail);
     }
     let why = match () {
@@ -102,7 +103,7 @@ fn under_replicated(world: &World, fewest: u64) -> Status {
         () if !world.config.repair => t!("Appends can go on, but re-replication is off."),
         () => t!("Appends can go on, but no spare server can be reached."),
     };
-    let mut status = Status::new(Partial, headline, why);
+    let mut status = Status::new(Partial, headline, sentences(&[&outages(world, [ANN, BEN]), why]));
     find_remedy(world, world.ids(), &|repaired| will_exceed(repaired, fewest)).add_to(&mut status);
     status
 }
@@ -139,8 +140,11 @@ fn side_note(world: &World, clients: &Outlook, side: NodeSet) -> SideNote {
     let text = match () {
         () if has(&clients.served) => t!("can append"),
         () if has(&clients.unserved) => t!("can't append"),
-        () if side.iter().any(|node| can_talk(world, node, MASTER)) => t!("no client"),
+        () if world.config.is_nfs() || side.iter().any(|node| can_talk(world, node, MASTER)) => {
+            t!("no client")
+        }
         () => t!("can't reach the master"),
     };
-    SideNote::new(side.clone(), has(&clients.served), text)
+    let is_working = has(&clients.served);
+    SideNote::new(side, is_working, text)
 }

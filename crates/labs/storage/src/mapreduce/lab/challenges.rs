@@ -33,8 +33,8 @@ pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "wait-or-help",
         title: "A straggler with and without backup tasks",
-        about: "In both runs, w4 takes ten times as long as the others. On the left, the whole job waits for \
-            it. On the right, a backup task on another worker finishes first.",
+        about: "In both runs, Worker 4 takes ten times as long as the others. On the left, the whole job \
+            waits for it. On the right, a backup task on another worker finishes first.",
         scene: "straggler",
         with: None,
         right: &[param::backup.on()],

@@ -69,7 +69,9 @@ pub fn picture(world: &World) -> Picture {
         }
     }
     let is_shuffling = maps.iter().all(Task::is_completed) && config.workers * config.parts <= PATHS_SHOWN;
-    let has_paths = |node: &NodeId| is_shuffling && worker(world, *node).is_some();
+    let has_paths = |node: &NodeId| {
+        is_shuffling && worker(world, *node).is_some() && maps.iter().any(|task| task.worker == Some(*node))
+    };
     for node in workers(world).filter(has_paths) {
         for part in 0..config.parts as u32 {
             let hue = Some(u64::from(part) + 1);

@@ -4,7 +4,7 @@ use super::live::{World, needs_rerun};
 use super::picture::{job, worker, workers};
 use crate::mapreduce::{Job, MASTER, Task};
 use netsplit_kit::forecast::eventually;
-use netsplit_kit::reach::{can_talk, delivers, is_responsive, loses_everything};
+use netsplit_kit::reach::{is_open, loses_everything};
 use netsplit_kit::remedy::find_remedy;
 use netsplit_kit::status_words::{names, outages, sentences};
 use netsplit_sim::ServiceState::{Blocked, Finished, Recovering, Working};
@@ -27,7 +27,7 @@ pub fn status(world: &World) -> Status {
         )
     };
     Status {
-        evidence: if is_responsive(world, MASTER) { reach() } else { String::new() },
+        evidence: if world.is_up(MASTER) { reach() } else { String::new() },
         sides: world
             .sides()
             .into_iter()
@@ -37,17 +37,22 @@ pub fn status(world: &World) -> Status {
     }
 }
 
+/// Stalled disks don't matter here, because a node writes only when it or a job starts.
+fn are_linked(world: &World, a: NodeId, b: NodeId) -> bool {
+    world.are_connected(a, b) && !loses_everything(world.network)
+}
+
 fn usable_workers(world: &World) -> impl Iterator<Item = NodeId> {
-    workers(world).filter(|node| can_talk(world, MASTER, *node))
+    workers(world).filter(|node| are_linked(world, MASTER, *node))
 }
 
 /// Returns two workers that answer the master's pings but can't exchange pairs.
 fn broken_link(world: &World) -> Option<[NodeId; 2]> {
-    usable_workers(world).find_map(|a| Some([a, usable_workers(world).find(|b| !can_talk(world, a, *b))?]))
+    usable_workers(world).find_map(|a| Some([a, usable_workers(world).find(|b| !are_linked(world, a, *b))?]))
 }
 
 fn will_finish(world: &World) -> bool {
-    let Some(current) = job(world).filter(|_| is_responsive(world, MASTER)) else { return false };
+    let Some(current) = job(world).filter(|_| world.is_up(MASTER)) else { return false };
     let (config, delay) = (world.config, world.network.config.delay_max);
     let can_replace_output = config.again || world.last_change_at.is_none();
     if can_replace_output && usable_workers(world).next().is_some() && broken_link(world).is_none() {
@@ -56,7 +61,7 @@ fn will_finish(world: &World) -> bool {
     // Otherwise, it depends on which worker has which task, and on the results that are in flight.
     let work = 3 * current.word_count() * config.word * config.straggler;
     let waiting = 8 * config.ping + 4 * (config.splits + config.parts) * delay;
-    let can_report = workers(world).any(|node| delivers(world, node, MASTER));
+    let can_report = workers(world).any(|node| world.is_up(node) && is_open(world.network, node, MASTER));
     eventually(&mut world.future(), if can_report { work + waiting } else { delay + 1 }, |future| {
         job(&future.live_context()).is_some_and(|job| job.took.is_some() || job.id > current.id)
     })
@@ -93,8 +98,9 @@ fn under_way(world: &World, job: &Job) -> Status {
 
 /// Says which work a fault has undone, until it has been made up for.
 fn setback(world: &World, job: &Job) -> Option<&'static str> {
-    let is_stranded =
-        |task: &Task| !task.is_completed() && task.worker.is_some_and(|node| !can_talk(world, MASTER, node));
+    let is_stranded = |task: &Task| {
+        !task.is_completed() && task.worker.is_some_and(|node| !are_linked(world, MASTER, node))
+    };
     let is_redone = |(nth, task): (usize, &Task)| {
         !task.is_completed() && world.monitors.former_mapper(job.id, nth).is_some()
     };
@@ -110,14 +116,14 @@ fn setback(world: &World, job: &Job) -> Option<&'static str> {
 /// Whether the master counts on intermediate files that are gone or out of its reach.
 fn is_output_lost(world: &World, job: &Job) -> bool {
     let serves = |node, split| {
-        can_talk(world, MASTER, node)
+        are_linked(world, MASTER, node)
             && worker(world, node).is_some_and(|it| it.files.contains(&(job.id, split, 0)))
     };
     (0..).zip(job.files()).any(|(split, holder)| holder.is_some_and(|node| !serves(node, split)))
 }
 
 fn stuck(world: &World) -> Status {
-    let headline = if is_responsive(world, MASTER) { t!("The job is stuck.") } else { t!("No job can run.") };
+    let headline = if world.is_up(MASTER) { t!("The job is stuck.") } else { t!("No job can run.") };
     let mut status = Status::new(Blocked, headline, obstacle(world));
     let mut remedy = find_remedy(world, world.ids(), &will_finish);
     if remedy.inputs.is_empty() {
@@ -133,7 +139,7 @@ fn obstacle(world: &World) -> String {
             t!("The master is down and has no standby. It will have to start the job from scratch.")
                 .to_owned()
         }
-        _ if !is_responsive(world, MASTER) => outages(world, [MASTER]),
+        _ if !world.is_up(MASTER) => outages(world, [MASTER]),
         _ if loses_everything(world.network) => t!("The network loses every message.").to_owned(),
         _ if usable_workers(world).next().is_none() => {
             sentences(&[&faults(world), t!("The master needs at least one worker.")])
@@ -144,21 +150,21 @@ fn obstacle(world: &World) -> String {
 }
 
 fn faults(world: &World) -> String {
-    let is_cut_off = |node: &NodeId| is_responsive(world, *node) && !can_talk(world, MASTER, *node);
+    let is_cut_off = |node: &NodeId| world.is_up(*node) && !are_linked(world, MASTER, *node);
     let cut_off: Vec<NodeId> = workers(world).filter(is_cut_off).collect();
     let partition = match cut_off.len() as u64 {
         0 if world.network.cuts.is_empty() => String::new(),
         0 => t!("A link is cut.").to_owned(),
         count => tn!(count, "{nodes} is cut off.", "{nodes} are cut off.", nodes = names(world, cut_off)),
     };
-    sentences(&[&outages(world, workers(world)), &partition])
+    sentences(&[&outages(world, world.ids()), &partition])
 }
 
 fn side_note(world: &World, side: NodeSet, is_stuck: bool) -> SideNote {
     let (is_working, text) = match usable_workers(world).find(|node| side.contains(*node)) {
         Some(_) if is_stuck => (false, t!("can't finish the job")),
         Some(_) => (true, t!("can run tasks")),
-        None if side.contains(MASTER) && is_responsive(world, MASTER) => (false, t!("no workers")),
+        None if side.contains(MASTER) && world.is_up(MASTER) => (false, t!("no workers")),
         None => (false, t!("no master: gets no tasks")),
     };
     SideNote::new(side, is_working, text)

@@ -3,11 +3,14 @@
 use super::live::World;
 use crate::swarm::SEED;
 use netsplit_kit::forecast::{eventually, later};
-use netsplit_kit::reach::can_talk;
+use netsplit_kit::reach::{is_responsive, loses_everything};
 use netsplit_sim::NodeId;
 
 /// A set of pieces, with one bit for each.
 pub type Bitfield = u128;
+
+/// If pieces still arrive after this many events, the file counts as spreading for now.
+const FORECAST_EVENTS: u64 = 4_000;
 
 pub fn running(world: &World) -> impl Iterator<Item = NodeId> {
     world.running(())
@@ -43,8 +46,7 @@ pub fn within_reach(world: &World) -> Vec<Bitfield> {
         return pieces;
     }
     // A missing piece might be in flight, or queued for a link that is cut only in the other direction.
-    let is_one_way = world.network.cuts.iter().any(|cut| cut.one_way);
-    let queue = if is_one_way { (world.config.slots + 1) * world.config.upload } else { 0 };
+    let queue = if has_one_way_cut(world) { (world.config.slots + 1) * world.config.upload } else { 0 };
     passed_on(&later(world, queue + world.network.config.delay_max + 1).live_context())
 }
 
@@ -65,7 +67,14 @@ fn passed_on(world: &World) -> Vec<Bitfield> {
 
 fn can_supply(world: &World, from: NodeId, to: NodeId) -> bool {
     let neighbour = world.node(to).state.and_then(|peer| peer.neighbours.get(&from));
-    is_uploader(world, from) && can_talk(world, from, to) && neighbour.is_some_and(|it| !it.banned)
+    // Only the receiver has to write, so a seed with a stalled disk still uploads.
+    let is_open =
+        world.are_connected(from, to) && !loses_everything(world.network) && is_responsive(world, to);
+    is_uploader(world, from) && is_open && neighbour.is_some_and(|it| !it.banned)
+}
+
+pub fn has_one_way_cut(world: &World) -> bool {
+    world.network.cuts.iter().any(|cut| cut.one_way)
 }
 
 /// Whether a peer can be choked again before its request arrives.
@@ -76,13 +85,18 @@ pub fn is_choking_hasty(world: &World) -> bool {
 /// Returns the pieces that each node will end up with. It takes a forecast only if requests can get stuck.
 pub fn final_pieces(world: &World) -> Vec<Bitfield> {
     let (config, best) = (world.config, within_reach(world));
-    if config.again && !is_choking_hasty(world) {
+    if config.again && !is_choking_hasty(world) && !has_one_way_cut(world) {
         return best;
     }
     let snapshot = |world: &World| world.ids().map(|node| stored(world, node)).collect::<Vec<_>>();
-    let patience = (config.peers + 2) * config.period + config.upload + 6 * world.network.config.delay_max;
+    let patience =
+        (2 * config.peers + 2) * config.period + config.upload + 6 * world.network.config.delay_max;
     let (mut future, mut pieces) = (world.future(), snapshot(world));
+    let last_event = future.when().events + FORECAST_EVENTS;
     while pieces != best && eventually(&mut future, patience, |it| snapshot(&it.live_context()) != pieces) {
+        if future.when().events > last_event {
+            return best;
+        }
         pieces = snapshot(&future.live_context());
     }
     pieces

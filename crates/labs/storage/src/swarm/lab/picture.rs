@@ -39,13 +39,19 @@ fn card(world: &World, node: NodeId) -> Card {
     };
     let pieces = (0..all).map(|piece| !is_outdated && disk.pieces.contains(&(piece as Piece))).collect();
     Card {
-        icon: if node == SEED { Icon::Document } else { card.icon },
+        icon: if node == SEED {
+            Icon::Document
+        } else if is_outdated {
+            Icon::Server
+        } else {
+            card.icon
+        },
         status,
         tone: if is_outdated { Some(Tone::Follow) } else { card.tone },
         width: 172,
         parts: vec![
             Part::Pieces(pieces),
-            Part::Note(if is_outdated { Note::default() } else { note(world, node) }),
+            Part::Note(if is_outdated { Note::new(t!("Needs the new torrent")) } else { note(world, node) }),
         ],
         ..card
     }

@@ -1,7 +1,8 @@
 //! The swarm's status: which downloads can finish, and which pieces are out of reach.
 
 use super::availability::{
-    final_pieces, is_choking_hasty, is_complete, is_uploader, running, stored, whole_file, within_reach,
+    final_pieces, has_one_way_cut, is_choking_hasty, is_complete, is_uploader, running, stored, whole_file,
+    within_reach,
 };
 use super::live::{World, needs_new_file};
 use crate::swarm::{SEED, param};
@@ -39,6 +40,7 @@ fn finished(world: &World) -> Status {
     let next = match () {
         () if needs_new_file(world) => t!("Next, the seed shares a new file."),
         () if !world.is_up(SEED) => t!("Only a new file would need the seed."),
+        () if world.last_change_at.is_none() => t!("The file would now outlive the seed."),
         () => "",
     };
     let detail = sentences(&[&outages(world, world.ids()), partition, next]);
@@ -80,7 +82,9 @@ fn shortage(world: &World, unserved: &NodeSet, first: NodeId) -> String {
     let missing = whole_file(world) & !pieces[first.index()];
     match missing.count_ones() {
         _ if loses_everything(world.network) => t!("The network loses every message.").to_owned(),
+        _ if world.is_disk_stalled(first) => String::new(),
         0 if is_choking_hasty(world) => t!("Peers are choked before their requests arrive.").to_owned(),
+        0 if has_one_way_cut(world) => t!("Requests are lost in the one-way cut.").to_owned(),
         0 => t!("An unanswered request is never repeated.").to_owned(),
         _ if unserved.iter().any(|peer| pieces[peer.index()] != pieces[first.index()]) => {
             t!("Some pieces are out of reach.").to_owned()
