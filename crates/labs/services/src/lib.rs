@@ -4,6 +4,7 @@
 //! orders.
 
 pub mod deployment;
+mod disruption;
 pub mod load_balancing;
 pub mod messaging;
 pub mod retries;

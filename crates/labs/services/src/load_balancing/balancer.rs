@@ -7,7 +7,7 @@ use netsplit_sim::{NodeId, SortedMap, Value, narrate};
 use serde::Serialize;
 
 /// The maximum number of servers to try for a request before refusing it.
-const TRIES: u32 = 3;
+pub const TRIES: u32 = 3;
 
 /// The story mentions an imbalance when one server has this many open requests while another is idle.
 const UNEVEN: u32 = 3;

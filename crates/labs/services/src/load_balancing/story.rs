@@ -13,7 +13,7 @@ netsplit_sim::story! {
     HELPS "balancing.helps" "{1} has started, so the {0} now sends it requests too." => "reserve helps" => "server added";
     FAILS_FAST "balancing.fails-fast" "{0} immediately answers a request from {1} with an error.";
     EJECTS "balancing.ejects" "The count of consecutive errors from {1} has reached {2}, so the {0} ejects it from rotation for {3}." => "outlier ejected";
-    CUT_OFF "balancing.cut-off" "{0} has lost its connection to the balancer and can't know what became of its open requests ({1}).";
+    CUT_OFF "balancing.cut-off" "{0} has lost its connection to the balancer and can't know what became of its open requests ({1})." => "connection lost";
     // Narrated by the monitors, because only an observer of all clients can detect this.
     BLACK_HOLE "balancing.black-hole" "{0} fails so quickly that it looks like the least busy server. It has attracted {1} of the last {2} requests: a black hole." => "black hole";
 }

@@ -1,6 +1,7 @@
 //! Tests for the load balancing lab: its scenes and the published response times.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::replay;
@@ -10,7 +11,8 @@ use netsplit_kit::script::{kill, restart};
 use netsplit_sim::{Input, NodeId, Outcome};
 use netsplit_test_support::runs::{Played, lab, measured, played, scripted, set};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("load-balancing"), id)

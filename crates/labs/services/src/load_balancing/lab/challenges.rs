@@ -40,7 +40,7 @@ pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "turn-or-two",
         title: "Round robin or the power of two choices?",
-        about: "On the left, round robin sends as many requests to shop1, the slow server, as to the others. \
+        about: "On the left, round robin sends as many requests to Server 1, the slow server, as to the others. \
             On the right, the balancer compares two random servers and picks the less busy one.",
         scene: "slow-server",
         with: None,
@@ -58,7 +58,7 @@ pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "black-hole-or-turn",
         title: "When round robin does better",
-        about: "In both runs, shop1 starts to fail fast. On the left, least connections sends it most of \
+        about: "In both runs, Server 1 starts to fail fast. On the left, least connections sends it most of \
             the requests. On the right, round robin sends it only a quarter.",
         scene: "black-hole",
         with: None,

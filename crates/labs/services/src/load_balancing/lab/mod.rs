@@ -3,9 +3,12 @@ mod commands;
 mod experiments;
 mod fault_model;
 mod glossary;
+mod live;
 mod messages;
 mod picture;
+mod pool;
 mod scenes;
+mod status;
 mod variants;
 mod view;
 
@@ -52,7 +55,7 @@ pub static ABOUT: About = About {
              queue."
         ),
     ],
-    opening: Opening::scene("slow-server", "long queue"),
+    opening: Opening::scene("round-robin", "one waits, one rests"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

@@ -6,12 +6,18 @@ use crate::load_balancing::{
 };
 use netsplit_kit::load::describe_queue;
 use netsplit_sim::{
-    Block, Bubble, Card, CardForm, Countdown, Gauge, Icon, Link, NodeId, Note, Part, Payload, PayloadContent,
-    Picture, PictureContext, Queue, Tone,
+    Block, Bubble, Card, CardForm, Countdown, Gauge, Icon, Link, NodeId, Note, Outcome, Part, Payload,
+    PayloadContent, Picture, PictureContext, Queue, Tone,
 };
-use netsplit_text::{t, tn};
+use netsplit_text::t;
 
 type World<'a> = PictureContext<'a, Balancing>;
+
+/// A client's bubble reports on its `RECENT` last outcomes, among the `SEARCHED` last requests of all clients.
+const RECENT: usize = 10;
+const SEARCHED: usize = 400;
+/// The stage captions a queue of this length by itself.
+const CAPTIONED: u64 = 4;
 
 pub fn picture(world: &World) -> Picture {
     let balancer = match world.node(BALANCER).state {
@@ -46,10 +52,13 @@ pub fn picture(world: &World) -> Picture {
 }
 
 fn client_card(world: &World, node: NodeId) -> Card {
+    let own = world.operations().iter().rev().take(SEARCHED).filter(|operation| operation.client == node);
+    let recent = own.filter_map(|operation| operation.ended.as_ref()).take(RECENT);
+    let (failed, all) = recent.fold((0, 0), |(failed, all), (_, outcome)| {
+        (failed + u32::from(!matches!(outcome, Outcome::Ok(_))), all + 1)
+    });
     let bubble = match world.node(node).state {
-        Some(Balancing::Client(client)) if client.errors > 0 => {
-            Some(Bubble::bad(tn!(u64::from(client.errors), "{n} failed", "{n} failed")))
-        }
+        Some(_) if failed > 0 => Some(Bubble::bad(t!("{failed} of {all} failed", failed, all))),
         Some(Balancing::Client(client)) => Some(Bubble::new(describe_queue(client.open.len() as u64))),
         _ => None,
     };
@@ -63,11 +72,12 @@ fn balancer_card(world: &World, balancer: Option<&Balancer>) -> Card {
     };
     Card {
         icon: Icon::Fork,
-        title: t!("Balancer").to_owned(),
         status: String::new(),
         width: 110,
-        parts: vec![Part::Note(Note { has_two_lines: true, ..Note::new(algorithm) })],
-        footer: Some(Part::Note(balancer.map(rotation_note).unwrap_or_default())),
+        parts: vec![
+            Part::Note(Note { has_two_lines: true, ..Note::new(algorithm) }),
+            Part::Note(balancer.map(rotation_note).unwrap_or_default()),
+        ],
         ..world.card(BALANCER)
     }
 }
@@ -77,8 +87,10 @@ fn rotation_note(balancer: &Balancer) -> Note {
     let healthy = balancer.rotation.all.iter().filter(|backend| backend.status == Status::Healthy).count();
     match () {
         () if used > healthy => Note::toned(t!("panic mode"), Tone::Bad),
-        () if used < all => Note::toned(t!("{used} of {all} in use", used, all), Tone::Bad),
-        () => Note::default(),
+        () => Note {
+            tone: (used < all).then_some(Tone::Bad),
+            ..Note::new(t!("{used} of {all} in use", used, all))
+        },
     }
 }
 
@@ -108,13 +120,17 @@ fn server_card(world: &World, node: NodeId, is_removed: bool) -> Card {
 /// header has no room for it.
 fn condition(world: &World, node: NodeId, server: &Server, is_removed: bool) -> (Option<Tone>, String) {
     let (config, is_first) = (world.config, node == FIRST_SERVER);
+    let waiting = server.waiting().count() as u64;
     let (tone, word) = match server.phase {
         Phase::Standby => (None, t!("on standby")),
         Phase::Starting => (Some(Tone::Client), t!("starting")),
         Phase::Running if is_removed => (None, t!(rotation: "removed")),
         Phase::Running if is_first && config.broken => (Some(Tone::Bad), t!("fails fast")),
         Phase::Running if is_first && config.slow > 1 => (Some(Tone::Bad), t!("slow")),
-        Phase::Running if server.open() >= config.long => (Some(Tone::Bad), t!("overloaded")),
+        Phase::Running if server.open() >= config.long => (Some(Tone::Bad), t!("long queue")),
+        Phase::Running if (1..CAPTIONED).contains(&waiting) => {
+            return (Some(Tone::Follow), describe_queue(waiting));
+        }
         Phase::Running if config.workers > 1 => {
             let (busy, all) = (server.executing().count(), config.workers);
             return (Some(Tone::Follow), t!("{busy}/{all} busy", busy, all));
@@ -142,10 +158,10 @@ fn work(world: &World, node: NodeId, server: &Server) -> Gauge {
 
 pub fn payload(message: &Message) -> Option<Payload> {
     let content = match message {
-        Message::Check(_) | Message::Healthy(_) => PayloadContent::Hidden,
+        Message::Check(_) | Message::Healthy(_) | Message::Closed => PayloadContent::Hidden,
         Message::Ask(job) | Message::Work(job) if !job.by_hand => PayloadContent::Dot,
         Message::Answer(job, Reply::Success) | Message::Done(job, Reply::Success) if !job.by_hand => {
-            PayloadContent::Minor
+            PayloadContent::Hidden
         }
         _ => return None,
     };

@@ -30,7 +30,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "slow-server",
         title: "One server is slower",
-        about: "Round robin sends as many requests to shop1 as to the others, although shop1 takes four \
+        about: "Round robin sends as many requests to Server 1 as to the others, although Server 1 takes four \
             times as long for each. Its queue keeps growing.",
         settings: &[param::slow.is(4), param::patience.ms(20_000)],
         seed: 1,
@@ -54,7 +54,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "server-dies",
         title: "A server crashes",
-        about: "When shop2 crashes, its open requests go to other servers. Once shop2 has restarted and \
+        about: "When Server 2 crashes, its open requests go to other servers. Once Server 2 has restarted and \
             passed a health check, it gets requests again.",
         settings: &[param::choice.is(Algorithm::FewestOpen)],
         seed: 1,
@@ -108,7 +108,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "answered-twice-bug",
         title: "Two replies",
-        about: "The connection to shop1 breaks, so other servers get its requests. But shop1 still finishes \
+        about: "The connection to Server 1 breaks, so other servers get its requests. But Server 1 still finishes \
             the one it was working on, and the client gets a second reply.",
         settings: &[param::slow.is(8), param::check.ms(20), param::first.off()],
         seed: 1,
@@ -120,7 +120,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "black-hole",
         title: "The black hole",
-        about: "shop1 starts to answer every request with an immediate error, but it still passes its health \
+        about: "Server 1 starts to answer every request with an immediate error, but it still passes its health \
             checks. Its requests end so quickly that least connections sends it most of the traffic.",
         settings: &[
             param::choice.is(Algorithm::FewestOpen),
@@ -137,8 +137,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "outlier-detection",
         title: "Outlier detection",
-        about: "shop1 starts to fail fast, and its health checks don't show it. But the balancer also watches \
-            the real replies: after five errors in a row, it ejects shop1 for a while.",
+        about: "Server 1 starts to fail fast, and its health checks don't show it. But the balancer also watches \
+            the real replies: after five errors in a row, it ejects Server 1 for a while.",
         settings: &[
             param::choice.is(Algorithm::FewestOpen),
             param::workers.is(8),

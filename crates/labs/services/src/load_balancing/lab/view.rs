@@ -4,13 +4,14 @@ use crate::load_balancing::{
     Backend, Balancer, Balancing, Client, Config, Kind, Message, Monitors, Phase, Server, Status, Timer,
 };
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId, NodeState, NodeView,
-    Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId, NodeState,
+    NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t, tr};
 
 impl ProtocolView for Balancing {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
@@ -56,8 +57,7 @@ impl ProtocolView for Balancing {
         match node.kind {
             Kind::Server => Some(t!("Server {number}", number)),
             Kind::Client => Some(t!("Client {number}", number = number - servers)),
-            // The story says "the balancer".
-            Kind::Balancer => None,
+            Kind::Balancer => Some(t!("Balancer").to_owned()),
         }
     }
 

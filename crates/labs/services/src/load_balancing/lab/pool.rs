@@ -1,0 +1,113 @@
+//! Compares the demand with what the reachable servers can handle. It uses mean rates, because queues vary at random.
+
+use super::live::World;
+use crate::load_balancing::balancer::TRIES;
+use crate::load_balancing::{Algorithm, BALANCER, Balancing, Config, FIRST_SERVER, Kind, Status};
+use netsplit_kit::reach::can_talk;
+use netsplit_sim::NodeId;
+
+/// The capacity of one server, in the unit of the load setting.
+const CAPACITY: u64 = 10_000;
+
+/// A problem that lasts until a fault ends or a setting changes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Trouble {
+    Panic,
+    FailsFast,
+    Overload,
+    SlowServer,
+    Loss,
+}
+
+#[derive(Default)]
+pub struct Pool {
+    /// What the running clients ask for, in the unit of [`CAPACITY`].
+    demand: u64,
+    /// The number of servers that have been started, reachable or not.
+    pub size: usize,
+    pub reachable: Vec<NodeId>,
+    /// The reachable servers that are on standby or still starting.
+    pub spares: Vec<NodeId>,
+    /// Whether a reachable server is still marked unhealthy.
+    pub has_returning_server: bool,
+    /// Whether an unreachable server is still marked healthy.
+    pub has_undetected_failure: bool,
+}
+
+impl Pool {
+    pub fn of(world: &World) -> Pool {
+        let (config, clients) = (world.config, world.running(Kind::Client).count() as u64);
+        let mut pool =
+            Pool { demand: config.load * config.servers * clients / config.clients, ..Pool::default() };
+        let Some(Balancing::Balancer(balancer)) = world.node(BALANCER).state else { return pool };
+        for (backend, server) in balancer.rotation.all.iter().zip((FIRST_SERVER.0..).map(NodeId)) {
+            let reachable = can_talk(world, BALANCER, server).then_some(server);
+            if matches!(backend.status, Status::Reserve | Status::Starting) {
+                pool.spares.extend(reachable);
+                continue;
+            }
+            pool.size += 1;
+            pool.reachable.extend(reachable);
+            pool.has_returning_server |= reachable.is_some() && backend.status == Status::Unhealthy;
+            pool.has_undetected_failure |= reachable.is_none() && backend.status == Status::Healthy;
+        }
+        pool
+    }
+
+    pub fn capacity(&self, config: &Config) -> u64 {
+        let capacity = |server: &NodeId| match *server {
+            FIRST_SERVER if config.broken => 0,
+            FIRST_SERVER => CAPACITY / config.slow,
+            _ => CAPACITY,
+        };
+        self.reachable.iter().map(capacity).sum()
+    }
+
+    /// Returns the demand as a percentage of the capacity.
+    pub fn load(&self, config: &Config) -> u64 {
+        100 * self.demand / self.capacity(config).max(1)
+    }
+
+    pub fn trouble(&self, world: &World) -> Option<Trouble> {
+        let (config, has_first) = (world.config, self.reachable.contains(&FIRST_SERVER));
+        let with_spares = self.capacity(config) + CAPACITY * self.spares.len() as u64;
+        // Unless it's ejected, a server that fails fast takes load off the others.
+        let fails_fast = has_first && config.broken;
+        match () {
+            () if config.half && 2 * self.reachable.len() < self.size => Some(Trouble::Panic),
+            () if self.demand >= with_spares && (!fails_fast || config.eject > 0) => Some(Trouble::Overload),
+            () if fails_fast => Some(Trouble::FailsFast),
+            () if has_first && config.slow > 1 && self.least_share(config) * config.slow >= CAPACITY => {
+                Some(Trouble::SlowServer)
+            }
+            () => (world.network.config.loss > 0).then_some(Trouble::Loss),
+        }
+    }
+
+    /// Whether panic mode spends every try behind a partition. Those tries fail in no time and the refusal takes a
+    /// turn too, so the turns can fall into step and skip the same servers for ever.
+    pub fn is_starved(&self, world: &World) -> bool {
+        let (config, period) = (world.config, TRIES as usize + 1);
+        let takes_turns = matches!(config.choice, Algorithm::RoundRobin | Algorithm::FewestOpen);
+        let is_skipped = |first: &NodeId| {
+            (1..=self.size).all(|place| {
+                place % period == first.index() % period || world.network.blocks(BALANCER, place.into())
+            })
+        };
+        takes_turns
+            && config.half
+            && config.resend
+            && self.size.is_multiple_of(period)
+            && self.reachable.first().is_some_and(is_skipped)
+    }
+
+    /// Returns the demand that a server still gets when its queue is the longest.
+    fn least_share(&self, config: &Config) -> u64 {
+        let draws = match config.choice {
+            Algorithm::RoundRobin | Algorithm::Random => 1,
+            Algorithm::BestOfSome => config.choices as u32,
+            Algorithm::FewestOpen => return 0,
+        };
+        self.demand / (self.reachable.len() as u64).pow(draws)
+    }
+}

@@ -1,0 +1,55 @@
+//! Tests the balancer's status.
+
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
+use netsplit_kit::script::kill;
+use netsplit_services::load_balancing::lab::{ABOUT, FACTORY};
+use netsplit_services::load_balancing::{Algorithm, param};
+use netsplit_sim::ServiceState::{Blocked, Partial, Working};
+use netsplit_sim::{Health, MS, NodeId, Outcome, Sim};
+
+pub static TRIAL: StatusTrial = StatusTrial {
+    settings: &[
+        &[],
+        &[param::choice.is(Algorithm::Random), param::servers.is(2), param::half.off()],
+        &[param::choice.is(Algorithm::BestOfSome), param::slow.is(4), param::resend.off()],
+        &[param::choice.is(Algorithm::FewestOpen), param::broken.on(), param::eject.is(5)],
+        &[param::servers.is(2), param::reserve.is(1), param::load.percent(120)],
+    ],
+    gap: 400 * MS,
+    judge,
+    states: &[Working, Partial, Blocked],
+    // Only the settings with a standby server have three servers.
+    can_depend_on_luck: |world| world.frame().nodes.iter().filter(|node| node.kind == "server").count() == 3,
+};
+
+fn judge(world: &mut dyn Sim) -> Experience {
+    run_for(world, 300 * MS);
+    let first = world.client_operations().len();
+    run_for(world, 3_000 * MS);
+    let clients =
+        world.frame().nodes.into_iter().filter(|node| node.kind == "client" && node.health == Health::Up);
+    let (served, unserved): (Vec<_>, Vec<_>) = clients.map(|node| node.id).partition(|client| {
+        let mut new = world.client_operations().iter_from(first);
+        new.any(|it| it.client == *client && matches!(it.ended, Some((_, Outcome::Ok(_)))))
+    });
+    Experience { served: served.into(), unserved: unserved.into(), was_finished: false }
+}
+
+#[test]
+fn requests_pile_up_only_when_the_status_says_overloaded() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "round-robin");
+    for (node, state, load) in [(1, Working, "93%"), (2, Partial, "140%")] {
+        apply(&mut *world, &kill(NodeId(node)));
+        run_for(&mut *world, 3_000 * MS);
+        assert_status(&*world, state, load);
+        let open = world.client_operations().iter().filter(|it| it.ended.is_none()).count();
+        assert_eq!(open > 60, state == Partial, "{open}");
+    }
+}
+
+#[test]
+fn a_crashed_client_takes_its_share_of_the_load_away() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "round-robin");
+    apply(&mut *world, &kill(NodeId(5)));
+    assert_status(&*world, Working, "35%");
+}
