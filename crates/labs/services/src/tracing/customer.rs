@@ -9,7 +9,7 @@ use serde::Serialize;
 /// The time of the customer's first order, in µs.
 const FIRST: Micros = 60 * MS;
 /// How long the customer waits for a reply, in µs.
-const GIVES_UP: Micros = 5_000 * MS;
+pub const GIVES_UP: Micros = 5_000 * MS;
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Customer {

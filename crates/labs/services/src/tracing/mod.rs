@@ -122,6 +122,8 @@ pub const SERVICES: [ServiceSpec; 8] = [
     service("bank", &[]),
 ];
 
+/// The last service, which the settings can make slow.
+pub const BANK: NodeId = NodeId(COLLECTOR.0 - 1);
 pub const COLLECTOR: NodeId = NodeId(WEB.0 + SERVICES.len() as u16);
 
 pub fn service_spec(node: NodeId) -> Option<&'static ServiceSpec> {

@@ -1,5 +1,6 @@
 //! The guarantees of tracing, checked by an observer that has the true time and the true causal order.
 
+use super::customer::GIVES_UP;
 use super::service::SpanEvent;
 use super::{Config, SERVICES, Service, SpanContext, Tracing, service_spec, story};
 use netsplit_sim::{
@@ -102,9 +103,11 @@ impl Monitors {
 
     fn begins(&mut self, span: TrueSpan, order: u32, report: &mut PropertyReport) {
         let is_running = |seen: &TrueSpan| seen.progress == Progress::Running;
+        // A paused service never ends its span, and must not hold the waterfall for ever.
+        let is_awaited = |seen: &TrueSpan| is_running(seen) && span.began < seen.began + GIVES_UP;
         if order > self.followed
             && !self.orders.contains(&order)
-            && !self.followed_spans().iter().any(is_running)
+            && !self.followed_spans().iter().any(is_awaited)
         {
             self.followed = order;
         }

@@ -1,8 +1,6 @@
 //! A service does its part of an order, calls other services for the rest, and records its work as a span.
 
-use super::{
-    COLLECTOR, Context, LogLine, Message, SERVICES, Span, SpanContext, Timer, WEB, service_spec, story,
-};
+use super::{BANK, COLLECTOR, Context, LogLine, Message, Span, SpanContext, Timer, WEB, service_spec, story};
 use netsplit_kit::load::exponential;
 use netsplit_sim::{MS, Micros, NodeId, Probability, SortedMap, SortedSet, Value, narrate};
 use serde::Serialize;
@@ -169,8 +167,7 @@ pub(super) fn sample(cx: &mut Context) -> bool {
 
 /// Returns the duration of this service's own work on an order. The bank is slow on every `slow`th order.
 fn own_work(order: u32, cx: &mut Context) -> Micros {
-    let is_bank = service_spec(cx.me).is_some_and(|part| part.name == SERVICES[SERVICES.len() - 1].name);
-    if is_bank && cx.config.slow > 0 && u64::from(order).is_multiple_of(cx.config.slow) {
+    if cx.me == BANK && cx.config.slow > 0 && u64::from(order).is_multiple_of(cx.config.slow) {
         return cx.config.delay;
     }
     if cx.config.vary { exponential(cx.config.work, cx) } else { cx.config.work }

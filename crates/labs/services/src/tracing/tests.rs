@@ -1,6 +1,7 @@
 //! Tests for distributed tracing: the waterfall, the collector and the export for Jaeger.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::replay::{broken, typed};
@@ -11,6 +12,7 @@ use serde_json::Value;
 
 pub const PLAN: TestPlan = TestPlan {
     judge: judge::JUDGE,
+    status: Some(&status::TRIAL),
     // A figure shows the subject.
     low_embed_detail: Detail::Header,
     ..TestPlan::DEFAULT

@@ -1,11 +1,14 @@
+mod calls;
 mod challenges;
 mod commands;
 mod fault_model;
 mod glossary;
+mod live;
 mod messages;
 mod otlp;
 mod picture;
 mod scenes;
+mod status;
 mod variants;
 mod view;
 mod waterfall;

@@ -1,13 +1,14 @@
 //! The picture of a trace: the tree of calls between the services, and the waterfall of the current order.
 
+use super::calls::callees;
 use super::messages::short;
 use super::waterfall::{self, RUNNING};
-use crate::tracing::{COLLECTOR, CUSTOMER, Kind, Message, SERVICES, Tracing, WEB, service_spec};
+use crate::tracing::{COLLECTOR, CUSTOMER, Kind, Message, SERVICES, Tracing, WEB};
 use netsplit_sim::{
     Block, Bubble, Card, Cell, Figure, FormattedMs, Group, Icon, Link, NodeId, Note, Outcome, Payload,
     PayloadContent, Picture, PictureContext, Tone,
 };
-use netsplit_text::{capital, t, tn};
+use netsplit_text::{t, tn};
 
 type World<'a> = PictureContext<'a, Tracing>;
 
@@ -50,10 +51,6 @@ pub fn picture(world: &World) -> Picture {
     picture
 }
 
-fn callees(node: NodeId) -> impl Iterator<Item = NodeId> {
-    service_spec(node).into_iter().flat_map(|spec| spec.calls).map(|place| NodeId(WEB.0 + place))
-}
-
 /// Returns whether `from` is `to`, or calls it directly or through other services.
 fn leads_to(from: NodeId, to: NodeId) -> bool {
     from == to || callees(from).any(|callee| leads_to(callee, to))
@@ -79,10 +76,21 @@ fn verdict(world: &World, slow: Option<NodeId>) -> Note {
         _ if separate > 1 => t!("Order {order}: {separate} separate traces", order, separate),
         _ if spans.iter().all(|span| !span.context.sampled) => t!("Order {order}: not sampled", order),
         Some(slow) => {
-            let service = capital(&world.title(slow));
+            let service = world.title(slow);
             return Note::toned(t!("{service} is the bottleneck", service), Tone::Bad);
         }
-        None => t!("The spans of order {order}", order),
+        // Tail sampling drops spans that it has collected.
+        None if world.config.tail => t!("The spans of order {order}", order),
+        None => {
+            let collector = &world.nodes[COLLECTOR.index()];
+            let count = spans.iter().filter_map(|span| waterfall::collected(span, collector)).count();
+            tn!(
+                count as u64,
+                "Order {order}: {n} span collected so far",
+                "Order {order}: {n} spans collected so far",
+                order
+            )
+        }
     };
     Note::new(text)
 }
@@ -97,23 +105,26 @@ fn customer_card(world: &World) -> Card {
         }
         Some(_) => Bubble::bad(t!("failed")),
     });
-    Card { width: 96, bubble, ..world.card(CUSTOMER) }
+    Card {
+        width: 96,
+        bubble: bubble.filter(|_| world.node(CUSTOMER).state.is_some()),
+        ..world.card(CUSTOMER)
+    }
 }
 
 fn service_card(world: &World, node: NodeId, is_slow: bool) -> Card {
     let tone = match world.node(node).state {
-        _ if is_slow => Some(Tone::Bad),
+        Some(_) if is_slow => Some(Tone::Bad),
         Some(Tracing::Service(service)) if !service.work.is_empty() => Some(RUNNING),
         _ => None,
     };
-    Card { icon: Icon::Server, title: capital(&world.title(node)), tone, width: 96, ..Card::default() }
+    Card { icon: Icon::Server, title: world.title(node), tone, width: 96, ..Card::default() }
 }
 
 fn collector_card(world: &World) -> Card {
     let stored = world.node(COLLECTOR).disk.kept.len() as u64;
     Card {
         icon: Icon::Database,
-        title: t!("Collector").to_owned(),
         status: tn!(stored, "{n} trace stored", "{n} traces stored"),
         tone: None,
         width: 220,

@@ -4,13 +4,14 @@ use super::picture;
 use super::waterfall::{self, COLLECTED, RUNNING};
 use crate::tracing::{Config, Kind, Message, Monitors, Service, Timer, Tracing};
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId, NodeState, NodeView,
-    Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId, NodeState,
+    NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
-use netsplit_text::{msg, t, tn};
+use netsplit_text::{capital, msg, t, tn};
 
 impl ProtocolView for Tracing {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
@@ -42,9 +43,8 @@ impl ProtocolView for Tracing {
         }
     }
 
-    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
-        // The story says "the web service" and "the collector".
-        (node.kind == Kind::Customer).then(|| "Ann".to_owned())
+    fn title(_: &NodeContext<Self>, name: &str) -> Option<String> {
+        Some(capital(name))
     }
 
     fn picture(world: &PictureContext<Self>) -> Option<Picture> {

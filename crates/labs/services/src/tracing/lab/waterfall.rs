@@ -68,7 +68,7 @@ fn followed_trace(monitors: &Monitors) -> Option<u64> {
 }
 
 /// Returns the collector's copy of a span, whether stored or buffered for tail sampling.
-fn collected<'a>(seen: &TrueSpan, collector: &'a NodeState<Tracing>) -> Option<&'a Span> {
+pub fn collected<'a>(seen: &TrueSpan, collector: &'a NodeState<Tracing>) -> Option<&'a Span> {
     let id = seen.context.trace;
     let stored = collector.disk.kept.iter().find(|kept| kept.trace == id).map(|kept| &kept.spans);
     let buffered = match &collector.state {
