@@ -4,7 +4,7 @@ use netsplit_sim::{MS, Micros, Outcome, SortedMap, Value, narrate};
 use serde::Serialize;
 
 /// How long a user waits for a reply, in µs.
-const TIMEOUT: Micros = 1_500 * MS;
+pub const TIMEOUT: Micros = 1_500 * MS;
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct People {

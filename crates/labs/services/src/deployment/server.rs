@@ -6,13 +6,16 @@ use netsplit_sim::{MS, Micros, Probability, SortedMap, Value, narrate};
 use serde::Serialize;
 
 /// How long a server waits for a record from the database, in µs.
-const RECORD_TIMEOUT: Micros = 800 * MS;
+pub const RECORD_TIMEOUT: Micros = 800 * MS;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Task {
     pub job: Job,
     /// Whether the request will succeed.
     pub done: bool,
+    /// Only the story reads this, so it stays out of the digest.
+    #[serde(skip)]
+    has_record: bool,
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
@@ -47,7 +50,7 @@ impl Server {
                 narrate!(cx, story::MISSES, job.serial);
             }
             Message::Work(job) => {
-                self.tasks.insert(job.serial, Task { job, done: false });
+                self.tasks.insert(job.serial, Task { job, done: false, has_record: false });
                 cx.send(DATABASE, Message::Read(job));
                 // The request fails if the record doesn't arrive in time.
                 cx.set_timer(Timer::Served(job.serial), RECORD_TIMEOUT);
@@ -66,6 +69,7 @@ impl Server {
         let is_new = own == 2 && (!cx.config.has_flag() || job.feature);
         let fails = is_new && cx.random_bool(Probability(cx.config.bad as u32 * 100));
         let is_unlucky = cx.random_bool(Probability(cx.config.noise as u32 * 100));
+        task.has_record = true;
         task.done = format <= own && !fails && !is_unlucky;
         if format > own {
             self.unreadable += 1;
@@ -79,7 +83,10 @@ impl Server {
     }
 
     pub fn on_served(&mut self, serial: u32, cx: &mut Context) {
-        let Some(Task { job, done }) = self.tasks.remove(&serial) else { return };
+        let Some(Task { job, done, has_record }) = self.tasks.remove(&serial) else { return };
+        if !has_record {
+            narrate!(cx, story::NO_RECORD, serial);
+        }
         let by = cx.disk.installed.version;
         if done {
             // A careful server keeps writing the old format. Switching to the new format is a separate

@@ -25,6 +25,7 @@ netsplit_sim::story! {
     FAILS "deployment.fails" "Request {1} fails on {0}: the new version has a bug.";
     FAILS_ANYWAY "deployment.fails-anyway" "Request {1} fails on {0}, for a reason that has nothing to do with its version.";
     MISSES "deployment.misses" "Request {1} reaches {0} too late: the server is already restarting.";
+    NO_RECORD "deployment.no-record" "{0} gets no reply from the database, so request {1} fails." => "no database";
 }
 
 // Explanations of violated properties.

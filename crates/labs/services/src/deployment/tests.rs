@@ -1,6 +1,7 @@
 //! Deployment: which requests fail under each strategy, and what a canary analysis concludes.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::replay;
@@ -12,7 +13,8 @@ use netsplit_test_support::runs::{
     Played, lab, measured, pairs, plan, played, run, schedule, scripted, set, told_in_file, world,
 };
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("deployment"), id)

@@ -17,22 +17,21 @@ fn hue(version: Version) -> u64 {
     if version == 1 { 1 } else { 4 }
 }
 
-pub fn title(node: &NodeContext<Deployment>) -> Option<String> {
+pub fn title(node: &NodeContext<Deployment>) -> String {
     let (config, number) = (node.config, u64::from(node.me.0.saturating_sub(FIRST_SERVER.0)) + 1);
     match node.kind {
-        Kind::Server if !config.strategy.has_two_sets() => Some(t!("Server {number}", number)),
-        Kind::Server if number <= config.servers => Some(t!("Blue {number}", number)),
-        Kind::Server => Some(t!("Green {number}", number = number - config.servers)),
-        Kind::People => Some(t!("Users").to_owned()),
-        Kind::Database => Some(t!("Database").to_owned()),
-        // The story says "the balancer".
-        Kind::Balancer => None,
+        Kind::Server if !config.strategy.has_two_sets() => t!("Server {number}", number),
+        Kind::Server if number <= config.servers => t!("Blue {number}", number),
+        Kind::Server => t!("Green {number}", number = number - config.servers),
+        Kind::People => t!("Users").to_owned(),
+        Kind::Database => t!("Database").to_owned(),
+        Kind::Balancer => t!("Balancer").to_owned(),
     }
 }
 
 pub fn picture(world: &World) -> Picture {
     let rollout = &world.node(BALANCER).disk.rollout;
-    let in_use = rollout.in_use(world.config);
+    let in_use = if world.node(BALANCER).state.is_some() { rollout.in_use(world.config) } else { Vec::new() };
     let card = |node| match world.node(node).kind {
         Kind::People => users_card(world),
         Kind::Balancer => balancer_card(world, rollout, &in_use),
@@ -100,9 +99,9 @@ fn arrange(picture: &mut Picture, config: &Config, servers: &[NodeId], analysis:
 fn users_card(world: &World) -> Card {
     let bubble = match world.node(PEOPLE).state {
         Some(Deployment::People(people)) if people.failed > 0 => {
-            Some(Bubble::bad(tn!(u64::from(people.failed), "{n} request failed", "{n} requests failed")))
+            Some(Bubble::bad(tn!(u64::from(people.failed), "{n} error so far", "{n} errors so far")))
         }
-        Some(_) => Some(Bubble::new(t!("no errors"))),
+        Some(_) => Some(Bubble::new(t!("no errors so far"))),
         None => None,
     };
     Card { form: CardForm::Crowd, width: 96, bubble, ..world.card(PEOPLE) }
@@ -126,7 +125,6 @@ fn balancer_card(world: &World, rollout: &Rollout, in_use: &[NodeId]) -> Card {
     let is_rolling_back = rollout.stage == Stage::Rolling && rollout.target == 1;
     Card {
         icon: Icon::Fork,
-        title: t!("Balancer").to_owned(),
         status: if is_rolling_back { t!("rolling back") } else { config.strategy.label().text() }.to_owned(),
         width: 204,
         parts: [(old, 1), (new, 2)].into_iter().zip(labels).map(gauge).collect(),
@@ -140,7 +138,7 @@ fn new_share(config: &Config, rollout: &Rollout, in_use: &[NodeId]) -> u32 {
     let (new, all) = (in_use.iter().filter(is_new).count() as u32, in_use.len().max(1) as u32);
     let servers = (100 * new + all / 2) / all;
     match rollout.stage {
-        _ if !config.has_flag() || rollout.feature => servers,
+        _ if !config.has_flag() || rollout.feature || in_use.is_empty() => servers,
         Stage::Watching(_) => config.first as u32 / 100,
         Stage::Idle | Stage::Rolling => 0,
     }
@@ -189,10 +187,15 @@ fn server_card(world: &World, node: NodeId, is_in_use: bool) -> Card {
     let version = server.disk.installed.version;
     let colour = Some(if version == 1 { Tone::Follow } else { Tone::Good });
     let is_canary = world.config.strategy == Strategy::Canary && version == 2 && !rollout.approved;
+    let is_cut_off = |peer| world.network.blocks(node, peer) || world.network.blocks(peer, node);
     let (tone, activity) = match server.state {
         _ if server.disk.stopped.is_some() => (None, t!("stopped")),
         Some(Deployment::Server(server)) if server.booting => (Some(Tone::Lead), t!("starting up")),
         Some(Deployment::Server(server)) if server.next.is_some() => (Some(Tone::Lead), t!("draining")),
+        Some(_) if is_cut_off(BALANCER) => (colour, t!("cut off")),
+        Some(_) if is_cut_off(DATABASE) || world.node(DATABASE).state.is_none() => {
+            (colour, t!("no database"))
+        }
         Some(_) if is_in_use && is_canary => (colour, t!("canary")),
         Some(_) if is_in_use => (colour, t!("serving")),
         Some(_) => (colour, t!("no traffic")),

@@ -5,13 +5,14 @@ use crate::deployment::{
     Timer,
 };
 use netsplit_sim::{
-    CommandParser, CommandSpec, Epoch, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId, NodeState,
-    NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, Epoch, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId,
+    NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
 impl ProtocolView for Deployment {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
@@ -64,7 +65,7 @@ impl ProtocolView for Deployment {
     }
 
     fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
-        picture::title(node)
+        Some(picture::title(node))
     }
 
     fn picture(world: &PictureContext<Self>) -> Option<Picture> {
