@@ -17,7 +17,7 @@ type World<'a> = PictureContext<'a, Balancing>;
 const RECENT: usize = 10;
 const SEARCHED: usize = 400;
 /// The stage captions a queue of this length by itself.
-const CAPTIONED: u64 = 4;
+const CAPTIONED: u64 = 3;
 
 pub fn picture(world: &World) -> Picture {
     let balancer = match world.node(BALANCER).state {
