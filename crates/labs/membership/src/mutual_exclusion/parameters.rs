@@ -4,6 +4,9 @@ use super::voting_set;
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{NodeId, Unit};
 
+/// The upper limit of the setting `processes`.
+pub const PROCESSES_MAX: usize = 13;
+
 netsplit_sim::choices! {
     /// How a process gets permission to enter the critical section.
     pub enum Algorithm {
@@ -28,7 +31,7 @@ netsplit_sim::config! {
             "How long a process stays in the critical section.";
         pause: u64 = 500_000, 0..=60_000_000, Unit::Ms, restart, "Time between jobs",
             "The average time until an idle process wants to print again. If this is 0, processes print only \
-             when you tell them to.";
+             when they are given a job.";
         tie_break: bool = true, rule, "Break ties by process number",
             "If two requests have the same timestamp, the process with the lower number goes first. With \
              this rule off, neither request has priority, so both processes might enter the critical \

@@ -1,6 +1,7 @@
 //! The three requirements of mutual exclusion, which textbooks number ME1 to ME3.
 
-use super::{Algorithm, Config, Phase, Process, param, story};
+use super::parameters::PROCESSES_MAX;
+use super::{Algorithm, Body, Config, Phase, Process, param, story};
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
     ALL_ROLES, Assumptions, Causality, LogicalClock, MS, Micros, MonitorContext, NetworkConfig, NodeId,
@@ -37,6 +38,12 @@ pub struct Monitors {
     pub(super) inside: Tally,
     /// The waiting processes whose hopeless wait has been narrated.
     stuck: Tally,
+    /// When each process last left the critical section.
+    pub(super) left_at: [Micros; PROCESSES_MAX],
+    /// The processes that crashed during a request, and haven't sent a release since.
+    pub(super) abandoned: Tally,
+    pub(super) is_token_lost: bool,
+    pub(super) is_deadlocked: bool,
 }
 
 impl Properties for Process {
@@ -53,14 +60,13 @@ impl Properties for Process {
                 monitors.waits.push(Wait { process: me, since: seen.when.at, clock: seen.clock.clone() });
             }
             (Phase::Printing(_), Some(place)) => monitors.on_entry(place, report),
-            (Phase::Idle, _) => {
-                monitors.waits.retain(|wait| wait.process != me);
-                monitors.inside = monitors.inside.without(me);
-                monitors.stuck = monitors.stuck.without(me);
-            }
+            (Phase::Idle, _) => monitors.on_idle(seen, place.is_some()),
             _ => {}
         }
         monitors.narrate_crashed_peers(seen, report);
+        if seen.config.algorithm == Algorithm::TokenRing {
+            monitors.narrate_lost_token(seen, report);
+        }
         if seen.config.algorithm == Algorithm::Maekawa && !seen.config.relinquish {
             monitors.narrate_deadlock(seen, report);
         }
@@ -104,6 +110,11 @@ impl Properties for Process {
 }
 
 impl Monitors {
+    /// Returns when the newest of the waiting requests was made.
+    pub(super) fn latest_wait(&self) -> Option<Micros> {
+        self.waits.last().map(|wait| wait.since)
+    }
+
     fn on_entry(&mut self, place: usize, report: &mut PropertyReport) {
         let Wait { process, clock, .. } = self.waits.remove(place);
         if let Some(other) = self.inside.iter().next() {
@@ -118,6 +129,19 @@ impl Monitors {
         self.inside.add(process);
     }
 
+    fn on_idle(&mut self, seen: &MonitorContext<Process>, was_waiting: bool) {
+        let (me, was_inside) = (seen.node, self.inside.contains(seen.node));
+        if was_inside && seen.nodes[me.index()].state.is_some() {
+            self.left_at[me.index()] = seen.when.at;
+            self.abandoned = self.abandoned.without(me);
+        } else if was_inside || was_waiting {
+            self.abandoned.add(me);
+        }
+        self.waits.retain(|wait| wait.process != me);
+        self.inside = self.inside.without(me);
+        self.stuck = self.stuck.without(me);
+    }
+
     fn narrate_crashed_peers(&mut self, seen: &MonitorContext<Process>, report: &mut PropertyReport) {
         let Some(process) = &seen.nodes[seen.node.index()].state else { return };
         let awaited = process.awaited(seen.config);
@@ -126,6 +150,15 @@ impl Monitors {
             self.stuck.add(seen.node);
             report.add_story_line(story::BLOCKED.fill_placeholders([seen.node.into(), peer.into()]));
         }
+    }
+
+    fn narrate_lost_token(&mut self, seen: &MonitorContext<Process>, report: &mut PropertyReport) {
+        let is_travelling = seen.in_flight().any(|message| matches!(message.body, Body::Token));
+        let is_lost = seen.nodes[0].disk.has_started && self.inside.count() == 0 && !is_travelling;
+        if is_lost && !self.is_token_lost {
+            report.add_story_line(story::TOKEN_LOST.fill_placeholders([]));
+        }
+        self.is_token_lost = is_lost;
     }
 
     /// Looks for waiting processes that each need a vote which another of them holds. If votes are never taken
@@ -142,7 +175,8 @@ impl Monitors {
             let Some(hopeful) = group.iter().find(can_hope) else { break };
             group = group.without(hopeful);
         }
-        if group.count() > 1 && group.among(self.stuck).count() == 0 {
+        self.is_deadlocked = group.count() > 1;
+        if self.is_deadlocked && group.among(self.stuck).count() == 0 {
             self.stuck = self.stuck.union(group);
             report.add_story_line(story::DEADLOCK.fill_placeholders([group.into()]));
         }

@@ -31,6 +31,7 @@ netsplit_sim::story! {
     LEAVES "mutex.leaves" "{0} has finished printing and leaves the critical section.";
     // The monitors report these events, because no process can observe them.
     BLOCKED "mutex.blocked" "{0} is now waiting only for {1}, which has crashed." => "waits for a crashed node";
+    TOKEN_LOST "mutex.token-lost" "The token is lost, so no process can enter the critical section again." => "token lost";
     DEADLOCK "mutex.deadlock" "{0} are deadlocked: each process needs a vote that one of the others holds." => "deadlock";
 }
 

@@ -1,6 +1,7 @@
 //! Tests for the mutual exclusion lab: the published message counts and the scenes.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::replay::{broken, causes, typed};
@@ -9,7 +10,8 @@ use netsplit_membership::mutual_exclusion::{Algorithm, Config, voting_set};
 use netsplit_sim::{Input, NodeId};
 use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("mutual-exclusion"), id)

@@ -4,9 +4,12 @@ mod challenges;
 mod experiments;
 mod fault_model;
 mod glossary;
+mod live;
 mod messages;
+mod outlook;
 mod picture;
 mod scenes;
+mod status;
 mod variants;
 mod view;
 

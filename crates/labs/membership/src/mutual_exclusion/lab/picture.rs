@@ -102,8 +102,8 @@ fn card(world: &World, me: NodeId) -> Card {
     let queue = |label: &str, cell: fn(&Request) -> Cell| {
         Part::Row(Row { cells: process.queue.iter().map(cell).collect(), ..Row::new(label, "") })
     };
+    let holder = process.granted.map_or_else(|| "–".to_owned(), |request| name(request.process));
     if config.coordinator() == Some(me) {
-        let holder = process.granted.map_or_else(|| "–".to_owned(), |request| name(request.process));
         let parts = vec![queue(t!("queue"), requester), Part::Row(Row::new(t!("granted to"), holder))];
         return Card { status: String::new(), width: 184, parts, ..world.card(me) };
     }
@@ -132,7 +132,6 @@ fn card(world: &World, me: NodeId) -> Card {
         }
         Algorithm::Maekawa => {
             let cells = voting_set(me, config).iter().map(|voter| vote(process, voter)).collect();
-            let holder = process.granted.map_or_else(|| "–".to_owned(), |request| name(request.process));
             let voters = Row { cells, ..Row::new(t!("voters"), "") };
             (
                 if config.processes <= 3 { 144 } else { 164 },

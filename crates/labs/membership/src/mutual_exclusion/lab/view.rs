@@ -4,7 +4,7 @@ use super::picture;
 use crate::mutual_exclusion::{Algorithm, Body, Command, Config, Message, Phase, Process, Timer, voting_set};
 use netsplit_sim::{
     ArgumentKind, ArgumentSpec, CommandGestures, CommandIssuer, CommandParser, CommandSpec, Glyph,
-    GlyphShape, NetworkConfig, NodeContext, NodeId, NodeView, Payload, PayloadContent, Picture,
+    GlyphShape, Live, NetworkConfig, NodeContext, NodeId, NodeView, Payload, PayloadContent, Picture,
     PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
@@ -41,6 +41,8 @@ impl ProtocolView for Process {
     ];
 
     const GESTURES: CommandGestures = CommandGestures { drag: None, key: Some("print") };
+
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {

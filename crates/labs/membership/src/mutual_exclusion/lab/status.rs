@@ -1,0 +1,148 @@
+//! The status of mutual exclusion: which processes get turns at the printer, and what the others are missing.
+
+use super::live::{World, running};
+use super::outlook::{can_deadlock, is_any_turn_left, loses_messages, outlook, owners_of_stale_requests};
+use super::scenes::print;
+use crate::mutual_exclusion::Algorithm;
+use netsplit_kit::outlook::Outlook;
+use netsplit_kit::status_words::{names, outages, sentences};
+use netsplit_sim::ServiceState::{Blocked, Partial, Unknown, Working};
+use netsplit_sim::{Input, NodeId, NodeSet, SideNote, Status};
+use netsplit_text::{t, tn};
+
+pub fn status(world: &World) -> Status {
+    let next = outlook(world);
+    let status = if next.state() == Working { all_served(world) } else { some_starve(world, &next) };
+    let sides = world.sides().into_iter().map(|side| side_note(world, &next, side)).collect();
+    Status { sides, evidence: requirement(world).to_owned(), ..status }
+}
+
+fn all_served(world: &World) -> Status {
+    let (fault, stale) = (fault(world), owners_of_stale_requests(world));
+    if !stale.is_empty() {
+        return Status::new(
+            Unknown,
+            t!("A request from before the crash might block the queues."),
+            urge(world, stale),
+        );
+    }
+    if let Some(risk) = risk(world) {
+        return Status::new(Partial, t!("Printing works only with luck."), sentences(&[&fault, risk]));
+    }
+    let headline = if fault.is_empty() {
+        t!("Every process gets its turn.")
+    } else {
+        t!("Every running process gets its turn.")
+    };
+    Status::new(Working, headline, sentences(&[&fault, requirement(world)]))
+}
+
+fn some_starve(world: &World, next: &Outlook) -> Status {
+    let headline = match next.state() {
+        _ if running(world).next().is_none() => t!("No process is running.").to_owned(),
+        Blocked if is_any_turn_left(world) => t!("Printing is about to stop.").to_owned(),
+        Blocked => t!("No process can print.").to_owned(),
+        _ => {
+            let nodes = names(world, next.unserved.iter());
+            tn!(
+                next.unserved.len() as u64,
+                "{nodes} gets no more turns.",
+                "{nodes} get no more turns.",
+                nodes
+            )
+        }
+    };
+    let status = next.complete(Status::new(next.state(), headline, ""), world, world.ids(), &outlook);
+    explain(world, status)
+}
+
+/// Puts the reason in front of the remedy, which is all that the detail has so far.
+fn explain(world: &World, mut status: Status) -> Status {
+    let (fault, stale) = (fault(world), owners_of_stale_requests(world));
+    let reason = stuck_grant(world).unwrap_or_else(|| requirement(world).to_owned());
+    status.detail = match status.remedy[..] {
+        [] => sentences(&[&fault, &lasting_damage(world), t!("Start a new run.")]),
+        _ if !stale.is_empty() => {
+            status.remedy.extend(stale.iter().copied().map(print));
+            sentences(&[
+                t!("A crash has left a stale request in the queues."),
+                &status.detail,
+                &urge(world, stale),
+            ])
+        }
+        [Input::Restart(node)] if running(world).next().is_some() => sentences(&[
+            &fault,
+            &reason,
+            &t!("Restart {node} before it's too late.", node = world.title(node)),
+        ]),
+        [Input::HealAll, _, ..] => sentences(&[&reason, &status.detail]),
+        _ => sentences(&[&fault, &reason, &status.detail]),
+    };
+    status
+}
+
+fn urge(world: &World, processes: Vec<NodeId>) -> String {
+    t!("Ask {nodes} to print immediately.", nodes = names(world, processes))
+}
+
+fn fault(world: &World) -> String {
+    let cut = if world.network.cuts.is_empty() { "" } else { t!("The network is partitioned.") };
+    sentences(&[&outages(world, world.ids()), cut])
+}
+
+fn requirement(world: &World) -> &'static str {
+    match world.config.algorithm {
+        Algorithm::Coordinator => t!("Each turn needs the coordinator's grant."),
+        Algorithm::TokenRing => t!("The token has to pass through every process."),
+        Algorithm::Lamport => t!("In Lamport's algorithm, every process must answer."),
+        Algorithm::RicartAgrawala => t!("Ricart-Agrawala needs a reply from every other process."),
+        Algorithm::Maekawa => t!("A process needs every vote in its voting set."),
+    }
+}
+
+fn risk(world: &World) -> Option<&'static str> {
+    let config = world.config;
+    let is_unordered =
+        !(config.tie_break && config.clocks) || config.algorithm == Algorithm::Lamport && !config.fifo;
+    if loses_messages(world) {
+        Some(t!("One lost message can block the printer. Set the loss to 0%."))
+    } else if config.keeps_order() && is_unordered {
+        Some(t!("Processes can disagree about who is first. Turn the rule back on."))
+    } else {
+        can_deadlock(world).then(|| t!("Competing requests can deadlock. Turn the rule back on."))
+    }
+}
+
+/// Names the process that has the coordinator's grant, if its release can't arrive.
+fn stuck_grant(world: &World) -> Option<String> {
+    let coordinator = world.config.coordinator().filter(|node| world.is_up(*node))?;
+    let holder = world.node(coordinator).state?.granted?.process;
+    (!world.are_connected(holder, coordinator))
+        .then(|| t!("The coordinator waits for {node}'s release.", node = world.title(holder)))
+}
+
+/// Says why no repair helps.
+fn lasting_damage(world: &World) -> String {
+    let has_crashed = world.nodes.iter().any(|node| node.state.is_none());
+    let reason = match world.config.algorithm {
+        Algorithm::TokenRing => t!("A lost token is never replaced."),
+        _ if world.monitors.is_deadlocked => t!("The processes are deadlocked over each other's votes."),
+        _ if has_crashed => t!("A request will never be answered, even after a restart."),
+        _ if can_deadlock(world) => t!("With a rule off, requests end up waiting for ever."),
+        _ => t!("A request or its answer was lost, and nothing is sent twice."),
+    };
+    stuck_grant(world).unwrap_or_else(|| reason.to_owned())
+}
+
+fn side_note(world: &World, next: &Outlook, nodes: NodeSet) -> SideNote {
+    let can_print = nodes.iter().any(|node| next.served.contains(node));
+    let text = match world.config.algorithm {
+        _ if can_print => t!("can print"),
+        _ if nodes.iter().all(|node| world.config.coordinator() == Some(node)) => t!("coordinator alone"),
+        Algorithm::Coordinator => t!("gets no more grants"),
+        Algorithm::TokenRing => t!("the token can't go round"),
+        Algorithm::Lamport | Algorithm::RicartAgrawala => t!("can't get all replies"),
+        Algorithm::Maekawa => t!("can't get all votes"),
+    };
+    SideNote::new(nodes, can_print, text)
+}
