@@ -5,7 +5,7 @@ use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::{Input, MS, NodeId, Outcome, PropertyStatus, Sim, Trace};
 use netsplit_test_support::runs::{lab, run, told_in_file, world};
 
-fn violated(world: &dyn Sim) -> Vec<&'static str> {
+pub fn violated(world: &dyn Sim) -> Vec<&'static str> {
     let violated =
         world.verdicts().into_iter().filter(|verdict| verdict.standing == PropertyStatus::Violated);
     violated.map(|verdict| verdict.property.label.id()).collect()

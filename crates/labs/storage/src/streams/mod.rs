@@ -73,6 +73,9 @@ pub struct Disk {
     attempt: u32,
     started: u32,
     completed: u32,
+    /// How many events have followed the running example in a source's log.
+    #[serde(skip_serializing_if = "is_default")]
+    appended: u32,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -86,6 +89,7 @@ pub enum Timer {
 pub enum Command {
     Add { value: u32, time: Minute },
     Checkpoint,
+    Next,
 }
 
 pub type Context<'a> = netsplit_sim::Context<'a, Task>;
@@ -174,6 +178,7 @@ impl Protocol for Task {
     fn on_command(&mut self, command: Command, cx: &mut Context) {
         match (&mut self.role, command) {
             (Role::Source(source), Command::Add { value, time }) => source.add(value, time, self.attempt, cx),
+            (Role::Source(source), Command::Next) => source.append(self.attempt, cx),
             (Role::Sink(sink), Command::Checkpoint) => sink.trigger(cx),
             _ => {}
         }
@@ -184,6 +189,25 @@ impl Protocol for Task {
     fn finish_wipe(new: &mut Disk, old: Disk) {
         *new = Disk { offsets: Vec::new(), states: Vec::new(), completed: 0, ..old };
     }
+}
+
+impl Task {
+    fn offset(&self) -> Option<u32> {
+        if let Role::Source(source) = &self.role { Some(source.offset) } else { None }
+    }
+
+    fn operator(&self) -> Option<&Operator> {
+        if let Role::Operator(operator) = &self.role { Some(operator) } else { None }
+    }
+
+    /// Returns the sums in the sink's open transaction.
+    fn pending(&self) -> &[Sum] {
+        if let Role::Sink(sink) = &self.role { &sink.pending } else { &[] }
+    }
+}
+
+fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
 }
 
 /// Returns what a task saved for a checkpoint. Checkpoint 0 is the start of the job.

@@ -1,6 +1,6 @@
 //! Compares what the sink has published with the events in the sources' logs.
 
-use super::input::{Sum, WINDOWS, span};
+use super::input::{END, LENGTH, Minute, Sum, Window, span};
 use super::{Config, OPERATOR, Role, SINK, SOURCES, Task, saved, story};
 use netsplit_sim::{
     ALL_ROLES, Assumptions, MS, Micros, MonitorContext, NetworkConfig, NodeState, Properties,
@@ -27,9 +27,12 @@ pub struct Monitors {
     checked: usize,
     /// The number of events in the operator's windows.
     counted: usize,
-    /// Each source's offset, and when either last changed.
+    /// Each source's offset.
     offsets: [u32; 2],
-    last_read: Micros,
+    /// When the wait for the missing sum began. It begins again while a source works through its log.
+    since: Micros,
+    /// Whether the effect of the current crash has been narrated.
+    is_stall_told: bool,
     /// A window whose published sum is too small, with the sum that it should have.
     missing: Option<Sum>,
     /// The latest checkpoint that the sink has completed.
@@ -46,7 +49,11 @@ impl Properties for Task {
         match seen.nodes[seen.node.index()].state.as_ref().map(|task| &task.role) {
             Some(Role::Source(source)) if source.offset != monitors.offsets[seen.node.index()] => {
                 monitors.offsets[seen.node.index()] = source.offset;
-                monitors.last_read = seen.when.at;
+                let disk = &seen.nodes[seen.node.index()].disk;
+                if disk.appended == 0 || (source.offset as usize) < disk.log.len() {
+                    monitors.since = seen.when.at;
+                }
+                monitors.narrate_stall(seen, report);
             }
             Some(Role::Operator(operator)) => {
                 let events = &operator.windows.events;
@@ -61,7 +68,7 @@ impl Properties for Task {
             }
             _ => {}
         }
-        monitors.check_output(seen.nodes, report);
+        monitors.check_output(seen, report);
     }
 
     /// A result can just miss one checkpoint, and then has to wait for the next. A clock can run at half speed.
@@ -70,7 +77,7 @@ impl Properties for Task {
     }
 
     fn waiting_since(_: usize, monitors: &Monitors) -> Option<Micros> {
-        monitors.missing.map(|_| monitors.last_read)
+        monitors.missing.map(|_| monitors.since)
     }
 
     fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
@@ -106,15 +113,27 @@ impl Monitors {
         }
     }
 
-    fn check_output(&mut self, nodes: &[NodeState<Task>], report: &mut PropertyReport) {
-        let mut totals = [0; WINDOWS];
-        for event in SOURCES.iter().flat_map(|source| &nodes[source.index()].disk.log) {
-            totals[usize::from(event.window())] += event.value;
+    fn narrate_stall(&mut self, seen: &MonitorContext<Task>, report: &mut PropertyReport) {
+        let mut tasks = [OPERATOR, SINK, SOURCES[0], SOURCES[1]].into_iter();
+        let crashed = tasks.find(|task| seen.nodes[task.index()].state.is_none());
+        if let Some(task) = crashed.filter(|_| !self.is_stall_told) {
+            let line = if SOURCES.contains(&task) { &story::WATERMARK_STUCK } else { &story::OUTPUT_STUCK };
+            report.add_story_line(line.fill_placeholders([seen.node.into(), task.into()]));
         }
-        let (published, mut latest) = (&nodes[SINK.index()].disk.published, [0; WINDOWS]);
+        self.is_stall_told = crashed.is_some();
+    }
+
+    fn check_output(&mut self, seen: &MonitorContext<Task>, report: &mut PropertyReport) {
+        let nodes = seen.nodes;
+        let appended = nodes.iter().map(|node| node.disk.appended).fold(0, u32::max);
+        let mut totals = vec![0; ((END + appended) / LENGTH + 1) as usize];
+        for event in SOURCES.iter().flat_map(|source| &nodes[source.index()].disk.log) {
+            totals[event.window() as usize] += event.value;
+        }
+        let (published, mut latest) = (&nodes[SINK.index()].disk.published, vec![0; totals.len()]);
         for (nth, Sum { window, value }) in published.iter().copied().enumerate() {
-            let before = std::mem::replace(&mut latest[usize::from(window)], value);
-            let total = totals[usize::from(window)];
+            let before = std::mem::replace(&mut latest[window as usize], value);
+            let total = totals[window as usize];
             let facts = |other: u32| [value.into(), span(window).into(), other.into()];
             if nth >= self.checked && value > total {
                 report.add_violation(NO_EXCESS, &[SINK], story::TOO_LARGE.fill_placeholders(facts(total)));
@@ -124,7 +143,19 @@ impl Monitors {
             }
         }
         self.checked = published.len();
-        let short = (0..WINDOWS).find(|window| latest[*window] < totals[*window]);
-        self.missing = short.map(|window| Sum { window: window as u8, value: totals[window] });
+        let short = (0..windows_due(seen) as usize).find(|window| latest[*window] < totals[*window]);
+        let missing = short.map(|window| Sum { window: window as Window, value: totals[window] });
+        if appended > 0 && missing != self.missing {
+            self.since = seen.when.at;
+        }
+        self.missing = missing;
     }
+}
+
+/// Returns how many windows the events in the logs are enough to close. The later ones rightly stay open.
+fn windows_due(seen: &MonitorContext<Task>) -> Window {
+    let [a, b] = SOURCES.map(|source| {
+        seen.nodes[source.index()].disk.log.iter().map(|event| event.time).fold(0, Minute::max)
+    });
+    a.min(b).saturating_sub(seen.config.lag as Minute).max(END) / LENGTH
 }

@@ -1,12 +1,12 @@
 //! A source reads events from a log that it can replay. Its only state is how far it has read.
 
-use super::input::{END, Event, LENGTH, Minute, clock};
+use super::input::{END, Event, LENGTH, Minute, clock, sequel};
 use super::message::Barrier;
 use super::{Body, Context, Message, OPERATOR, Timer, save, saved, story};
 use netsplit_sim::{MS, narrate};
 use serde::Serialize;
 
-/// A log takes no more events than this.
+/// A log takes no more events than this, apart from those that `append` adds.
 const LOG_MAX: usize = 50;
 
 #[derive(Clone, Debug, Default, Serialize)]
@@ -31,8 +31,9 @@ impl Source {
         let is_replay = self.offset <= cx.disk.frontier;
         cx.disk.frontier = cx.disk.frontier.max(self.offset);
         if !cx.config.event_time {
-            // The source's clock advances by a minute in the time between two events.
-            let now = (cx.now / cx.config.pace).min(u64::from(END) - 1) as Minute;
+            // The source's clock advances by a minute in the time between two events, but stops when the stream does.
+            let latest = if event.time < END { END - 1 } else { END + cx.disk.appended };
+            let now = (cx.now / cx.config.pace).min(latest.into()) as Minute;
             narrate!(cx, story::STAMPS, event.value, clock(event.time), clock(now));
             event.time = now;
         } else if is_replay {
@@ -51,7 +52,7 @@ impl Source {
     /// newest. It announces only the ends of windows, because nothing happens in between.
     pub fn announce_watermark(&mut self, attempt: u32, cx: &mut Context) {
         let is_at_end = self.offset as usize >= cx.disk.log.len();
-        let guess = if is_at_end { END } else { self.newest.saturating_sub(cx.config.lag as Minute) };
+        let guess = self.newest.saturating_sub(cx.config.lag as Minute).max(if is_at_end { END } else { 0 });
         let watermark = guess - guess % LENGTH;
         if watermark > self.watermark {
             self.watermark = watermark;
@@ -79,9 +80,19 @@ impl Source {
         true
     }
 
+    /// Continues the stream by one event.
+    pub fn append(&mut self, attempt: u32, cx: &mut Context) {
+        let ((value, time), place) = (sequel(cx.me, cx.disk.appended), cx.disk.log.len() as u32);
+        cx.disk.appended += 1;
+        cx.disk.log.push(Event { value, time, id: (cx.me, place) });
+        if attempt > 0 && self.offset == place {
+            self.read(attempt, cx);
+        }
+    }
+
     pub fn add(&mut self, value: u32, time: Minute, attempt: u32, cx: &mut Context) {
         let log = &mut cx.disk.log;
-        if log.len() >= LOG_MAX {
+        if log.len() >= LOG_MAX + cx.disk.appended as usize {
             return narrate!(cx, story::LOG_FULL);
         }
         log.insert(cx.disk.frontier as usize, Event { value, time, id: (cx.me, log.len() as u32) });

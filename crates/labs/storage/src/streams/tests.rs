@@ -1,6 +1,7 @@
 //! Tests for the streams lab: the sums of *Streaming 102*, whatever the order and whichever task crashes.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
@@ -9,7 +10,8 @@ use netsplit_kit::script::run_command;
 use netsplit_sim::NodeId;
 use netsplit_test_support::runs::{Played, lab, measured, played, told_in_file, world};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 const STEADY: &str = "delay_min=30 delay_max=30";
 

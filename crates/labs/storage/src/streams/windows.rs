@@ -1,6 +1,6 @@
 //! Fixed windows in event time (Dataflow, §2.2), and the triggers that say when to emit their sums (§2.3).
 
-use super::input::{Event, LENGTH, Minute, Sum, WINDOWS, clock, span};
+use super::input::{Event, LENGTH, Minute, Sum, Window, clock, span};
 use super::{Body, Context, Message, SINK, story};
 use netsplit_sim::{NodeId, narrate};
 use serde::Serialize;
@@ -19,11 +19,11 @@ impl Windows {
         self.inputs[0].min(self.inputs[1])
     }
 
-    pub fn has_fired(&self, window: u8) -> bool {
+    pub fn has_fired(&self, window: Window) -> bool {
         (window + 1) * LENGTH <= self.watermark()
     }
 
-    pub fn sum(&self, window: u8) -> u32 {
+    pub fn sum(&self, window: Window) -> u32 {
         self.events.iter().filter(|event| event.window() == window).map(|event| event.value).sum()
     }
 
@@ -52,15 +52,15 @@ impl Windows {
         if self.watermark() == before {
             narrate!(cx, story::WAITS, source, clock(time), clock(before));
         }
-        for window in before / LENGTH..WINDOWS as u8 {
-            if self.has_fired(window) && self.sum(window) > 0 {
+        for window in before / LENGTH..self.watermark() / LENGTH {
+            if self.sum(window) > 0 {
                 narrate!(cx, story::FIRES; clock(self.watermark()), span(window), self.sum(window));
                 self.emit(window, attempt, cx);
             }
         }
     }
 
-    fn emit(&self, window: u8, attempt: u32, cx: &mut Context) {
+    fn emit(&self, window: Window, attempt: u32, cx: &mut Context) {
         cx.send(SINK, Message { attempt, body: Body::Sum(Sum { window, value: self.sum(window) }) });
     }
 }

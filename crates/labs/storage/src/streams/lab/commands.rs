@@ -41,4 +41,15 @@ pub const COMMANDS: &[(CommandSpec, CommandParser<Task>)] = &[
         },
         |_, _| Ok(Command::Checkpoint),
     ),
+    (
+        CommandSpec {
+            name: "next",
+            label: msg!("Next event"),
+            about: msg!("The source gets the next event of the stream, which continues from 12:08."),
+            at: &["source"],
+            issuer: CommandIssuer::User,
+            arguments: &[],
+        },
+        |_, _| Ok(Command::Next),
+    ),
 ];

@@ -45,7 +45,7 @@ impl Trial for Sums {
         world.run(When::after_all_events_at(2_000 * MS), None);
         let published = &world.nodes()[SINK.index()].disk.published;
         let last = |window| published.iter().rfind(|sum| sum.window == window).map_or(0, |sum| sum.value);
-        (0..WINDOWS as u8).map(|window| Sample::Counted(u64::from(last(window)) * 1_000_000)).collect()
+        (0..WINDOWS).map(|window| Sample::Counted(u64::from(last(window)) * 1_000_000)).collect()
     }
 
     fn published(&self, measure: usize) -> Option<PublishedFigure> {

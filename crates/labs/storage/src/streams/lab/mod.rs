@@ -3,9 +3,12 @@ mod commands;
 mod experiments;
 mod fault_model;
 mod glossary;
+mod live;
 mod messages;
+mod outlook;
 mod picture;
 mod scenes;
+mod status;
 mod variants;
 mod view;
 
@@ -32,12 +35,12 @@ pub static ABOUT: About = About {
         Distributed Dataflows, 2015",
     simplifications: &[
         msg!(
-            "In this lab, the stream consists of ten events, plus any that you add. The values and windows \
+            "In this lab, the stream begins with ten fixed events. Their values and windows \
              come from the article “Streaming 102”, but we chose the exact times and divided the events \
              between two sources."
         ),
         msg!(
-            "In this lab, a source sends watermarks only for the ends of windows. When its log runs out, it \
+            "In this lab, a source sends watermarks only for the ends of windows. After the fixed events, it \
              sends the watermark 12:08."
         ),
         msg!(

@@ -1,7 +1,7 @@
 //! The dataflow from the sources to the sink. The operator lists its windows in the order of time, and the
 //! watermark is a line that moves down through them. A value has the colour of its window wherever it appears.
 
-use crate::streams::input::{Event, LENGTH, Sum, WINDOWS, clock, span};
+use crate::streams::input::{Event, LENGTH, Sum, WINDOWS, Window, clock, span};
 use crate::streams::windows::Windows;
 use crate::streams::{Body, Message, OPERATOR, Role, SINK, SOURCES, Task};
 use netsplit_sim::{
@@ -9,8 +9,12 @@ use netsplit_sim::{
     PictureContext, Row, Tone,
 };
 use netsplit_text::t;
+use std::ops::Range;
 
 type World<'a> = PictureContext<'a, Task>;
+
+/// The stream has no end, so only this many of the latest sums are listed.
+pub const SUMS_MAX: usize = 16;
 
 pub fn picture(world: &World) -> Picture {
     let [a, b] = SOURCES.map(|source| source_card(world, source));
@@ -49,11 +53,19 @@ fn role<'a>(world: &World<'a>, node: NodeId) -> Option<&'a Role> {
 }
 
 fn windows<'a>(world: &World<'a>) -> Option<&'a Windows> {
-    if let Role::Operator(operator) = role(world, OPERATOR)? { Some(&operator.windows) } else { None }
+    Some(&world.node(OPERATOR).state?.operator()?.windows)
 }
 
-fn hue(window: u8) -> u64 {
-    u64::from(window) + 1
+/// Returns the newest windows. They move back for a late event, or to keep a lagging watermark in view.
+pub fn shown_windows(windows: &Windows) -> Range<Window> {
+    let newest = windows.events.iter().map(Event::window).fold(WINDOWS - 1, Window::max);
+    let latest = windows.events.last().map_or(0, Event::window);
+    let first = (newest + 1 - WINDOWS).min(windows.watermark() / LENGTH).min(latest);
+    first..first + WINDOWS
+}
+
+fn hue(window: Window) -> u64 {
+    u64::from(window % WINDOWS) + 1
 }
 
 fn event_cell(event: &Event) -> Cell {
@@ -62,13 +74,16 @@ fn event_cell(event: &Event) -> Cell {
 
 fn sum_cell(Sum { window, value }: Sum) -> Cell {
     // A cell has no room to repeat the hour.
-    let above = format!("{}–{:02}", clock(window * LENGTH), (window + 1) * LENGTH);
+    let above = format!("{}–{:02}", clock(window * LENGTH), (window + 1) * LENGTH % 60);
     Cell { above, ..Cell::new(format!("Σ {value}"), hue(window)) }
 }
 
 fn source_card(world: &World, id: NodeId) -> Card {
-    let offset = if let Some(Role::Source(source)) = role(world, id) { source.offset } else { 0 };
-    let parts = vec![Part::Note(Note::new(t!("offset {offset}", offset)))];
+    let note = match world.node(id).state.filter(|task| task.attempt > 0).and_then(Task::offset) {
+        Some(offset) => Note::new(t!("offset {offset}", offset)),
+        None => Note::toned(t!("state lost"), Tone::Bad),
+    };
+    let parts = vec![Part::Note(note)];
     Card { icon: Icon::None, status: String::new(), width: 96, parts, ..world.card(id) }
 }
 
@@ -87,11 +102,7 @@ fn operator_card(world: &World) -> Card {
             None => t!("adds up each window").to_owned(),
         }),
     };
-    let empty = Windows::default();
-    let windows = windows(world).unwrap_or(&empty);
-    let mut parts: Vec<Part> = (0..WINDOWS as u8).map(|window| window_row(windows, window)).collect();
-    let watermark = windows.watermark();
-    parts.insert((watermark / LENGTH).into(), Part::Divider(t!("watermark {time}", time = clock(watermark))));
+    let mut parts = window_rows(world);
     // A compact card shows only its first part, which must therefore keep its height.
     parts.insert(0, Part::Note(note));
     let status =
@@ -100,7 +111,21 @@ fn operator_card(world: &World) -> Card {
     Card { icon: Icon::None, status, width: 328, parts, ..world.card(OPERATOR) }
 }
 
-fn window_row(windows: &Windows, window: u8) -> Part {
+fn window_rows(world: &World) -> Vec<Part> {
+    let (node, empty) = (world.node(OPERATOR), Windows::default());
+    let live = windows(world).filter(|_| node.state.is_some_and(|task| task.attempt > 0));
+    // An operator that has lost its state shows empty windows from the time of its checkpoint.
+    let shown = shown_windows(live.or(node.disk.states.last().map(|(_, saved)| saved)).unwrap_or(&empty));
+    let watermark = live.map(Windows::watermark);
+    let place = (watermark.unwrap_or(0) / LENGTH).clamp(shown.start, shown.end) - shown.start;
+    let mut rows: Vec<Part> = shown.map(|window| window_row(live.unwrap_or(&empty), window)).collect();
+    let label = watermark
+        .map_or_else(|| t!("no watermark").to_owned(), |time| t!("watermark {time}", time = clock(time)));
+    rows.insert(place as usize, Part::Divider(label));
+    rows
+}
+
+fn window_row(windows: &Windows, window: Window) -> Part {
     let cells = windows.events.iter().filter(|event| event.window() == window).map(event_cell).collect();
     let (sum, has_fired) = (windows.sum(window), windows.has_fired(window));
     let state = match sum {
@@ -119,13 +144,14 @@ fn window_row(windows: &Windows, window: u8) -> Part {
 
 fn sink_card(world: &World) -> Card {
     let disk = world.node(SINK).disk;
-    let pending = if let Some(Role::Sink(sink)) = role(world, SINK) { &sink.pending[..] } else { &[] };
+    let pending = world.node(SINK).state.map_or(&[][..], Task::pending);
     let cell = |(index, sum): (u64, &Sum)| Cell {
         index: Some(index),
         state: if index > disk.published.len() as u64 { CellState::Pending } else { CellState::Solid },
         ..sum_cell(*sum)
     };
-    let cells = (1..).zip(disk.published.iter().chain(pending)).map(cell).collect();
+    let older = disk.published.len().saturating_sub(SUMS_MAX);
+    let cells = (1..).zip(disk.published.iter().chain(pending)).skip(older).map(cell).collect();
     let note = match (pending, &disk.published[..]) {
         ([], []) => t!("no sums yet"),
         ([], _) => t!("published"),

@@ -1,15 +1,17 @@
 use super::commands::COMMANDS;
 use super::picture;
-use crate::streams::input::{Sum, WINDOWS, clock, span};
+use crate::streams::input::{Sum, clock, span};
 use crate::streams::{Message, OPERATOR, Role, SINK, Task, Timer};
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId, NodeView, Payload,
-    Picture, PictureContext, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId, NodeView,
+    Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
 impl ProtocolView for Task {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
@@ -38,7 +40,8 @@ impl ProtocolView for Task {
 
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
         let sums = |sums: &[Sum]| {
-            Value::Map(sums.iter().map(|sum| (span(sum.window).into(), sum.value.into())).collect())
+            let latest = &sums[sums.len().saturating_sub(picture::SUMS_MAX)..];
+            Value::Map(latest.iter().map(|sum| (span(sum.window).into(), sum.value.into())).collect())
         };
         match node.state.map(|task| &task.role) {
             Some(Role::Source(source)) => {
@@ -48,7 +51,10 @@ impl ProtocolView for Task {
             Some(Role::Operator(operator)) => {
                 let sum = |window| Sum { window, value: operator.windows.sum(window) };
                 out.add_memory_field(msg!("watermark"), clock(operator.windows.watermark()));
-                out.add_memory_field(msg!("sums"), sums(&(0..WINDOWS as u8).map(sum).collect::<Vec<_>>()));
+                out.add_memory_field(
+                    msg!("sums"),
+                    sums(&picture::shown_windows(&operator.windows).map(sum).collect::<Vec<_>>()),
+                );
             }
             Some(Role::Sink(sink)) => out.add_memory_field(msg!("uncommitted sums"), sums(&sink.pending)),
             None => {}

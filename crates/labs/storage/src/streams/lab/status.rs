@@ -1,0 +1,118 @@
+//! The job's status: whether the watermark advances, checkpoints complete and the sums are right.
+
+use super::live::World;
+use super::outlook::{Progress, flows, is_rolling_back, progress};
+use crate::streams::{OPERATOR, SINK, SOURCES, Task};
+use netsplit_kit::remedy::find_remedy;
+use netsplit_kit::status_words::{outages, sentences};
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
+use netsplit_sim::{NodeId, NodeSet, SideNote, Status};
+use netsplit_text::t;
+
+pub fn status(world: &World) -> Status {
+    let progress = progress(world);
+    let status = match progress {
+        Progress::Checkpointed => recovery(world).unwrap_or_else(|| running(world)),
+        Progress::Unprotected => {
+            with_remedy(world, Status::new(Partial, t!("Sums go out without checkpoints."), ""))
+        }
+        Progress::Stalled => {
+            let stalled = Status::new(Blocked, t!("The job is stalled."), "");
+            let unserved = SOURCES.into_iter().filter(|source| world.is_up(*source)).collect();
+            with_remedy(world, Status { unserved, ..stalled })
+        }
+    };
+    Status {
+        sides: world.sides().into_iter().map(|side| side_note(world, progress, side)).collect(),
+        ..status
+    }
+}
+
+fn running(world: &World) -> Status {
+    let config = world.config;
+    let flawed =
+        |headline, reason| Status::new(Partial, headline, sentences(&[reason, t!("Turn the rule back on.")]));
+    if !config.event_time {
+        flawed(t!("The sums depend on arrival times."), t!("Events land in the wrong windows."))
+    } else if !config.late {
+        flawed(t!("Sums can be too low."), t!("The operator drops late events."))
+    } else if !config.align {
+        flawed(t!("A crash can count events twice."), t!("The barriers aren't aligned."))
+    } else if !config.transactional {
+        flawed(t!("A crash can publish sums twice."), t!("The sink doesn't wait for checkpoints."))
+    } else {
+        let detail = if !world.network.cuts.is_empty() {
+            t!("The partition stops no events, sums or barriers.")
+        } else if config.every == 0 {
+            t!("The sink publishes sums only when you take a checkpoint.")
+        } else {
+            t!("Windows fire as the watermark passes, and each checkpoint publishes their sums.")
+        };
+        Status::new(Working, t!("The job is running."), detail)
+    }
+}
+
+fn recovery(world: &World) -> Option<Status> {
+    let is_replaying = |source: NodeId| {
+        let node = world.node(source);
+        node.state.and_then(Task::offset).is_some_and(|offset| offset < node.disk.frontier)
+    };
+    let detail = match world.node(SINK).disk.completed {
+        0 if is_rolling_back(world) => {
+            t!("There is no complete checkpoint, so all tasks start again.").to_owned()
+        }
+        number if is_rolling_back(world) => t!("All tasks roll back to checkpoint {number}.", number),
+        _ if SOURCES.into_iter().any(is_replaying) => {
+            t!("The events that were rolled back are being replayed.").to_owned()
+        }
+        _ => return None,
+    };
+    Some(Status::new(Recovering, t!("The job is recovering."), detail))
+}
+
+fn with_remedy(world: &World, mut status: Status) -> Status {
+    let remedy = find_remedy(world, world.ids(), &|after| progress(after) == Progress::Checkpointed);
+    let (reason, advice) = if remedy.inputs.is_empty() {
+        (t!("A checkpoint or one of its messages is lost.").to_owned(), t!("Start a new run."))
+    } else {
+        (obstacle(world), "")
+    };
+    status.detail = sentences(&[&outages(world, world.ids()), &reason, advice]);
+    status.evidence = reason;
+    remedy.add_to(&mut status);
+    status
+}
+
+/// Says where the dataflow stops first.
+fn obstacle(world: &World) -> String {
+    let silent: Vec<NodeId> = SOURCES.into_iter().filter(|source| !flows(world, *source, OPERATOR)).collect();
+    let reason = match silent[..] {
+        _ if !world.is_up(OPERATOR) => t!("No window can fire."),
+        [source] => {
+            return t!(
+                "The watermark waits for {node}, so new windows can't fire.",
+                node = world.title(source)
+            );
+        }
+        [_, _] => t!("No new events reach the operator."),
+        _ if !flows(world, OPERATOR, SINK) => {
+            t!("Sums and barriers don't reach the sink, so it can't publish.")
+        }
+        _ if is_rolling_back(world) => t!("The rollback can't finish."),
+        _ => t!("No new checkpoint can complete."),
+    };
+    reason.to_owned()
+}
+
+fn side_note(world: &World, progress: Progress, nodes: NodeSet) -> SideNote {
+    let is_working = progress != Progress::Stalled;
+    let is_fed = SOURCES.iter().all(|source| flows(world, *source, OPERATOR));
+    let text = match (nodes.contains(OPERATOR), nodes.contains(SINK)) {
+        _ if is_working => t!("the stream flows"),
+        (true, _) if !is_fed => t!("the watermark is stuck"),
+        (true, false) => t!("sums aren't published"),
+        (_, true) => t!("can't publish"),
+        _ => t!("events have to wait"),
+    };
+    SideNote::new(nodes, is_working, text)
+}

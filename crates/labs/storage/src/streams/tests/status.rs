@@ -1,0 +1,79 @@
+//! Tests the job's status, and the stream that follows the running example.
+
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
+use crate::verdicts::violated;
+use netsplit_kit::script::run_command;
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
+use netsplit_sim::{Input, MS, Part, Sim};
+use netsplit_storage::streams::lab::{ABOUT, FACTORY};
+use netsplit_storage::streams::parameters::Order;
+use netsplit_storage::streams::{OPERATOR, SINK, SOURCES, param};
+
+pub static TRIAL: StatusTrial = StatusTrial {
+    settings: &[
+        &[],
+        &[param::every.ms(0), param::lag.is(4)],
+        &[param::order.is(Order::Reversed), param::late.off()],
+        &[param::transactional.off()],
+        &[param::align.off(), param::event_time.off()],
+    ],
+    gap: 700 * MS,
+    judge,
+    states: &[Working, Recovering, Partial, Blocked],
+    can_depend_on_luck: |_| false,
+};
+
+/// Returns how many sums the sink's card shows as published.
+fn published(world: &dyn Sim) -> u64 {
+    let picture = world.picture().expect("the lab has a picture");
+    let Part::Log(log) = &picture.cards[SINK.index()].parts[0] else { panic!("the sink shows a log") };
+    let last = log.cells.iter().rfind(|cell| cell.state == netsplit_sim::CellState::Solid);
+    last.and_then(|cell| cell.index).unwrap_or(0)
+}
+
+/// Feeds both sources for a long time, and sees whether sums still come out in the second half.
+fn judge(world: &mut dyn Sim) -> Experience {
+    let [early, late] = [(); 2].map(|()| {
+        for _ in 0..15 {
+            for (task, command) in [(SOURCES[0], "next"), (SOURCES[1], "next"), (SINK, "checkpoint")] {
+                apply(world, &run_command(task, command, &[]));
+            }
+            run_for(world, 250 * MS);
+        }
+        published(world)
+    });
+    let (served, unserved): (Vec<_>, Vec<_>) = SOURCES.into_iter().partition(|_| late > early);
+    Experience { served: served.into(), unserved: unserved.into(), was_finished: false }
+}
+
+#[test]
+fn a_silent_source_is_named_as_the_one_that_holds_the_watermark_back() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "windows");
+    apply(&mut *world, &Input::Crash(SOURCES[1]));
+    assert_status(&*world, Blocked, "The watermark waits for Source 2");
+    apply(&mut *world, &Input::Restart(SOURCES[1]));
+    assert_status(&*world, Recovering, "roll back to checkpoint 1");
+}
+
+#[test]
+fn the_endless_stream_survives_a_long_outage_of_each_task_at_any_lag() {
+    for lag in [0, 3, 8] {
+        let mut world = (FACTORY.build)(&[("lag".to_owned(), lag)], 1).expect("the settings are valid");
+        work_for(&mut *world, 100 * MS);
+        for task in [SOURCES[0], OPERATOR, SINK, SOURCES[1]] {
+            let before = published(&*world);
+            for input in [Input::Crash(task), Input::Restart(task)] {
+                apply(&mut *world, &input);
+                work_for(&mut *world, 4_000 * MS);
+            }
+            assert!(published(&*world) > before + 8 && violated(&*world).is_empty(), "{task:?}, lag {lag}");
+        }
+    }
+}
+
+#[test]
+fn new_events_do_not_hide_a_dropped_one() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "dropped-bug");
+    work_for(&mut *world, 3_000 * MS);
+    assert_eq!(violated(&*world), ["Every Event Counts"]);
+}
