@@ -1,12 +1,14 @@
 //! Tests for the scenes of the remote procedure call lab.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::replay::{broken, causes, replay_file, typed};
 use netsplit_test_support::runs::{Played, lab, played, told_in_file};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("rpc"), id)

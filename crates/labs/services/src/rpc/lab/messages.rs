@@ -31,7 +31,7 @@ impl netsplit_sim::Message for Message {
             }
             Message::Reply(packet) => {
                 let result = Reply::unpack(packet).map_or(0, |reply| reply.result);
-                t!("€{result} paid", result)
+                t!("€{result} in total", result)
             }
             Message::Unknown { .. } => t!("I've since restarted").to_owned(),
         }

@@ -65,10 +65,10 @@ fn server_card(world: &World) -> Card {
         Semantics::ByKey => t!("idempotency keys"),
     };
     Card {
-        title: t!("RPC server").to_owned(),
-        status: String::new(),
+        status: t!("RPC server").to_owned(),
         tone: Some(Tone::Follow),
-        width: 140,
+        // A phone has room for the whole header only beside a single customer.
+        width: if world.config.customers == 1 { 170 } else { 140 },
         parts: world.ids().skip(1).map(account).chain([Part::Note(Note::new(semantics))]).collect(),
         ..world.card(PAYMENT)
     }
@@ -90,7 +90,9 @@ fn bubble(world: &World, customer: NodeId) -> Option<Bubble> {
     }
     Some(match &world.latest_operation(customer)?.ended.as_ref()?.1 {
         Outcome::Ok(_) if is_overcharged(world, customer) => Bubble::bad(t!("One lamp, charged again")),
-        Outcome::Ok(paid) => Bubble::new(t!("€{result} paid", result = paid.as_deref().unwrap_or_default())),
+        Outcome::Ok(paid) => {
+            Bubble::new(t!("€{result} in total", result = paid.as_deref().unwrap_or_default()))
+        }
         Outcome::Unknown | Outcome::Fail(_) => Bubble::bad(t!("It failed. Have I paid?")),
     })
 }

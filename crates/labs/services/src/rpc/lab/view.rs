@@ -2,7 +2,7 @@ use super::commands::COMMANDS;
 use super::picture;
 use crate::rpc::{Callee, Caller, Config, Disk, Kind, Monitors, OrderStatus, Rpc, Semantics, Timer};
 use netsplit_sim::{
-    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId,
+    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId,
     NodeState, NodeView, Panel, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{capital, msg, t, tn, tr};
@@ -12,6 +12,7 @@ const ROWS: usize = 40;
 
 impl ProtocolView for Rpc {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
@@ -44,8 +45,8 @@ impl ProtocolView for Rpc {
         }
     }
 
-    fn title(node: &NodeContext<Self>, name: &str) -> Option<String> {
-        (node.kind == Kind::Caller).then(|| capital(name))
+    fn title(_: &NodeContext<Self>, name: &str) -> Option<String> {
+        Some(capital(name))
     }
 
     fn picture(world: &PictureContext<Self>) -> Option<Picture> {

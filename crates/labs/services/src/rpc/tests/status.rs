@@ -1,0 +1,66 @@
+//! Tests the status of remote procedure calls.
+
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
+use netsplit_kit::script::{kill, restart, run_command};
+use netsplit_services::rpc::lab::{ABOUT, FACTORY};
+use netsplit_services::rpc::{PAYMENT, Semantics, param};
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
+use netsplit_sim::{Health, MS, NodeId, Outcome, Sim};
+
+pub static TRIAL: StatusTrial = StatusTrial {
+    settings: &[
+        &[param::rate.per_second(0)],
+        &[param::rate.per_second(0), param::customers.is(3), param::again.on()],
+        &[param::semantics.is(Semantics::Maybe)],
+        &[param::semantics.is(Semantics::AtLeastOnce), param::customers.is(1)],
+        &[param::semantics.is(Semantics::ByKey)],
+        &[param::deadline.ms(150), param::queueing.ms(200)],
+        &[param::epoch.off(), param::remember.off()],
+    ],
+    gap: 400 * MS,
+    judge,
+    states: &[Working, Recovering, Partial, Blocked],
+    can_depend_on_luck: |_| false,
+};
+
+/// Each customer calls twice, because the first call can fail over an old binding.
+fn judge(world: &mut dyn Sim) -> Experience {
+    let running = world.frame().nodes.into_iter().skip(1).filter(|node| node.health == Health::Up);
+    let customers: Vec<_> = running.map(|node| node.id).collect();
+    for customer in customers.repeat(2) {
+        apply(world, &run_command(customer, "paid", &[]));
+    }
+    run_for(world, 5_000 * MS);
+    let (served, unserved): (Vec<_>, Vec<_>) = customers.into_iter().partition(|customer| {
+        world.client_operations().iter().any(|call| {
+            call.client == *customer && call.f == "paid" && matches!(call.ended, Some((_, Outcome::Ok(_))))
+        })
+    });
+    Experience { served: served.into(), unserved: unserved.into(), was_finished: false }
+}
+
+#[test]
+fn a_restart_breaks_bindings_only_with_at_most_once_semantics() {
+    for (scene, state, words) in
+        [("call", Recovering, "Ann and Ben must bind"), ("known-order", Working, "keys")]
+    {
+        let mut world = after_scene(&FACTORY, &ABOUT, scene);
+        apply(&mut *world, &kill(PAYMENT));
+        apply(&mut *world, &restart(PAYMENT));
+        assert_status(&*world, state, words);
+    }
+}
+
+#[test]
+fn the_crash_of_a_customer_is_acknowledged() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "call");
+    apply(&mut *world, &kill(NodeId(1)));
+    assert_status(&*world, Working, "Ann is down.");
+    apply(&mut *world, &kill(NodeId(2)));
+    assert_status(&*world, Blocked, "No customer is running.");
+}
+
+#[test]
+fn a_hopeless_deadline_is_compared_with_the_reply_time() {
+    assert_status(&*after_scene(&FACTORY, &ABOUT, "deadline"), Blocked, "at least 250");
+}
