@@ -68,6 +68,12 @@ impl Contender {
         contender
     }
 
+    pub fn start_over(&mut self, cx: &mut Context) {
+        narrate!(cx, story::UPDATES_AGAIN);
+        cx.cancel_timer(Timer::Again(0));
+        *self = Contender::start(cx);
+    }
+
     pub fn read(&mut self, cx: &mut Context) {
         *cx.disk += 1;
         let attempt = *cx.disk;

@@ -83,6 +83,8 @@ pub enum Timer {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Command {
     Order,
+    /// A contender starts a new update of the row.
+    Update,
 }
 
 pub type Context<'a> = netsplit_sim::Context<'a, Retries>;
@@ -163,9 +165,11 @@ impl Protocol for Retries {
         }
     }
 
-    fn on_command(&mut self, Command::Order: Command, cx: &mut Context) {
-        if let Retries::Crowd(crowd) = self {
-            crowd.request(true, cx);
+    fn on_command(&mut self, command: Command, cx: &mut Context) {
+        match (self, command) {
+            (Retries::Crowd(crowd), Command::Order) => crowd.request(true, cx),
+            (Retries::Contender(contender), Command::Update) => contender.start_over(cx),
+            _ => {}
         }
     }
 

@@ -14,11 +14,12 @@ netsplit_sim::story! {
     CLOSES "retries.closes" "The probe has succeeded, so the circuit breaker at {0} closes." => "breaker closes";
     CHANGES "retries.changes" "{0} updates the row on attempt {1}." => "changed" => "row updated";
     TOO_LATE "retries.too-late" "The row has changed since {0} read it, so {0} is too late. It tries again in {1}.";
+    UPDATES_AGAIN "retries.updates-again" "{0} starts a new update of the row." => "new update";
     // Narrated by the monitors, because only an observer of all nodes can detect these events.
     WASTED_WORK "retries.for-nobody" "The last {1} replies from {0} all came after their callers had given up. The service is busy, but its work is wasted." => "works for nobody" => "wasted work";
     IN_TIME_AGAIN "retries.in-time-again" "The last {1} replies from {0} all arrived in time, so its work is useful again." => "in time again";
     TEN_FOR_ONE "retries.ten-for-one" "Retries multiply: {1} calls have been sent to {0}, where {2} would do." => "ten for one" => "tenfold load";
-    EVERYBODY "retries.everybody" "All {0} clients have updated the row. It took {1} attempts." => "everybody done" => "all clients done";
+    EVERYBODY "retries.everybody" "All {0} clients have updated the row. It has seen {1} attempts so far." => "everybody done" => "all clients done";
 }
 
 // Explanations of violated properties.

@@ -1,6 +1,7 @@
 //! Tests for the retries lab: its scenes and Brooker's figure.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::replay::{broken, typed};
@@ -8,7 +9,8 @@ use crate::settings::standing;
 use netsplit_sim::{Input, NodeId, Panel, PropertyStatus};
 use netsplit_test_support::runs::{Played, lab, measured, played, scripted, set, told_in_file};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 const PAYMENT: NodeId = NodeId(0);
 

@@ -9,7 +9,7 @@ const SAMPLE_EVERY: Micros = 200 * MS;
 /// consecutive timely ones.
 const STREAK: u32 = 10;
 /// The number of samples that count as recent.
-const RECENT: usize = 4;
+const RECENT: usize = 55;
 /// The number of calls per request at which the story reports retry amplification.
 const AMPLIFICATION: u32 = 10;
 
@@ -40,6 +40,8 @@ struct Counters {
 #[derive(Clone, Debug, Default)]
 pub struct Traffic {
     pub samples: SharedVec<Sample>,
+    /// The latest samples, which are never thinned out.
+    pub recent: Vec<Sample>,
     totals: Sample,
     callers: SortedMap<NodeId, Counters>,
     /// Whether the story's latest report was that the service's work is being wasted.
@@ -55,11 +57,12 @@ impl Traffic {
     pub fn observe(&mut self, seen: &MonitorContext<Retries>, report: &mut PropertyReport) -> bool {
         let now = seen.when.at;
         if self.samples.last().is_none_or(|last| now >= last.at + SAMPLE_EVERY) {
-            self.samples.push_with_downsampling(Sample {
-                at: now,
-                service_time: seen.config.work,
-                ..self.totals
-            });
+            let sample = Sample { at: now, service_time: seen.config.work, ..self.totals };
+            self.samples.push_with_downsampling(sample);
+            if self.recent.len() == RECENT {
+                self.recent.remove(0);
+            }
+            self.recent.push(sample);
         }
         let (caller, is_crowd) = match &seen.nodes[seen.node.index()].state {
             Some(Retries::Crowd(Crowd { caller, .. })) => (caller, true),
@@ -87,12 +90,9 @@ impl Traffic {
         timely > before.timely
     }
 
-    /// Returns whether the service's work is wasted, and at least half of its recent calls were retries.
-    pub fn is_retry_storm(&self) -> bool {
-        let earlier =
-            self.samples.get(self.samples.len().saturating_sub(RECENT)).copied().unwrap_or_default();
+    /// Whether the service's replies have been coming too late.
+    pub fn is_wasting(&self) -> bool {
         self.wasting
-            && self.totals.calls - earlier.calls >= 2 * (self.totals.requests - earlier.requests).max(1)
     }
 
     fn count_calls(&mut self, new: u32, service: NodeId, report: &mut PropertyReport) {

@@ -1,12 +1,16 @@
 mod challenges;
 mod commands;
+mod contention;
 mod experiments;
 mod fault_model;
 mod glossary;
+mod live;
 mod load_chart;
 mod messages;
+mod overload;
 mod picture;
 mod scenes;
+mod status;
 mod variants;
 mod view;
 
@@ -55,7 +59,7 @@ pub static ABOUT: About = About {
              and can overload them. The caller counts every reply after the first as late."
         ),
     ],
-    opening: Opening::scene("slow-moment-bug", "works for nobody"),
+    opening: Opening::scene("shedding", "works for nobody"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

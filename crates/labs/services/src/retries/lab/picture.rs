@@ -4,15 +4,17 @@ use super::load_chart::load_chart;
 use crate::retries::{Caller, Circuit, Kind, Message, Retries, Timer, callee_of, last_service};
 use netsplit_kit::load::describe_queue;
 use netsplit_sim::{
-    Block, Bubble, Card, CardForm, Curve, Figure, Icon, NodeId, Note, Part, Payload, PayloadContent, Picture,
-    PictureContext, Plot, PlotAxis, PlotCurve, Queue, Row, Tone,
+    Block, Bubble, Card, CardForm, Curve, Figure, Health, Icon, NodeId, Note, Part, Payload, PayloadContent,
+    Picture, PictureContext, Plot, PlotAxis, PlotCurve, Queue, Row, Tone,
 };
-use netsplit_text::{capital, t, tn, tr};
+use netsplit_text::{t, tn, tr};
 
 type World<'a> = PictureContext<'a, Retries>;
 
 /// The plot covers at least this many seconds.
 const PLOT_SECONDS: u64 = 3;
+/// Older traffic scrolls out, so that a new fault stands out in a long run too.
+const PLOT_SECONDS_MAX: u64 = 10;
 
 pub fn picture(world: &World) -> Picture {
     let card = |node| match world.node(node).kind {
@@ -64,7 +66,9 @@ fn arrange_services(world: &World, picture: &mut Picture) {
 fn plot(world: &World) -> Plot {
     let traffic = &world.monitors.traffic;
     let (mut curves, mut levels) = (Vec::new(), Vec::new());
-    let chart = load_chart(&traffic.samples, world.config);
+    let chart = load_chart(&traffic.recent.iter().copied().collect(), world.config);
+    let end = traffic.recent.last().map_or(0, |last| last.at.div_ceil(1_000_000)).max(PLOT_SECONDS);
+    let start = end.saturating_sub(PLOT_SECONDS_MAX) as f64;
     for Curve { name, tone, points } in chart.curves {
         match tone {
             Tone::Lead => levels.extend(points.last().map(|(_, rate)| (*rate, Note::new(tr(name))))),
@@ -72,17 +76,14 @@ fn plot(world: &World) -> Plot {
             _ => curves.push(PlotCurve {
                 name: tr(name).to_owned(),
                 tone: Some(tone),
-                points,
+                points: points.into_iter().filter(|(at, _)| *at >= start).collect(),
                 is_filled: tone == Tone::Good,
             }),
         }
     }
-    let seconds = traffic.samples.last().map_or(0, |last| last.at.div_ceil(1_000_000)).max(PLOT_SECONDS);
-    let title =
-        if traffic.is_retry_storm() { t!("Retry storm: calls per second") } else { t!("Calls per second") };
     Plot {
-        title: title.to_owned(),
-        x: PlotAxis::Range { name: format!("{seconds} s"), start: 0.0, end: seconds as f64 },
+        title: t!("Calls per second").to_owned(),
+        x: PlotAxis::Range { name: format!("{end} s"), start, end: end as f64 },
         y: (0.0, chart.y.1),
         levels,
         curves,
@@ -90,7 +91,7 @@ fn plot(world: &World) -> Plot {
     }
 }
 
-fn caller<'a>(world: &World<'a>, node: NodeId) -> Option<&'a Caller> {
+pub fn caller<'a>(world: &World<'a>, node: NodeId) -> Option<&'a Caller> {
     match world.node(node).state? {
         Retries::Crowd(crowd) => Some(&crowd.caller),
         Retries::Layer(layer) => Some(&layer.caller),
@@ -133,7 +134,6 @@ fn calls_row(world: &World, service: NodeId) -> Part {
 fn layer_card(world: &World, node: NodeId) -> Card {
     let protection = caller(world, node).map(|caller| protection(world, caller)).unwrap_or_default();
     Card {
-        title: capital(&world.title(node)),
         status: String::new(),
         width: 124,
         parts: vec![calls_row(world, node), Part::Note(protection)],
@@ -150,6 +150,9 @@ fn service_card(world: &World, node: NodeId) -> Card {
     let arrivals = calls.map(|call| world.true_time(node, call.since)).collect();
     let is_late = service.is_some_and(|service| service.overdue > 0);
     let verdict = match service {
+        Some(_) if world.nodes[node.index()].health == Health::Paused => {
+            Note::toned(t!("stalled"), Tone::Bad)
+        }
         Some(_) if is_late => Note::toned(t!("replies too late"), Tone::Bad),
         Some(service) if service.queue.is_empty() => Note::new(t!("idle")),
         Some(_) => Note::new(t!("busy")),
@@ -158,7 +161,6 @@ fn service_card(world: &World, node: NodeId) -> Card {
     let calls = (world.config.layers > 1).then(|| calls_row(world, node));
     Card {
         icon: Icon::Server,
-        title: capital(&world.title(node)),
         status: String::new(),
         tone: Some(if is_late { Tone::Bad } else { Tone::Follow }),
         width: 124,
@@ -179,7 +181,6 @@ fn database_card(world: &World, node: NodeId) -> Card {
     };
     Card {
         icon: Icon::Database,
-        title: t!("Database row").to_owned(),
         status: String::new(),
         parts: vec![Part::Row(conflicts), Part::Row(Row::new(t!("updates"), updates.to_string()))],
         ..world.card(node)

@@ -1,6 +1,6 @@
 use crate::retries::{Backoff, param};
 use netsplit_kit::lab::{Aim, Scene};
-use netsplit_kit::script::{kill, run_command};
+use netsplit_kit::script::{kill, run_command, set};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 /// The ID of the service when there is only one.
@@ -117,5 +117,17 @@ pub static SCENES: &[Scene] = &[
         until: 3_000 * MS,
         point: Aim::Violate("One Probe"),
         opens: 380 * MS,
+    },
+    Scene {
+        id: "shedding",
+        title: "A retry storm, and a way out",
+        about: "The payment service stalls for 0.4 seconds, and retries keep it overloaded afterwards. \
+            Then load shedding is turned on: the service drops stale calls, and goodput recovers.",
+        settings: &[param::budget.off(), param::delay_min.ms(25), param::delay_max.ms(35)],
+        seed: 1,
+        script: || [slow_moment(), vec![(2_900 * MS, set(param::skip.on()))]].concat(),
+        until: 4_800 * MS,
+        point: Aim::Reach("works for nobody"),
+        opens: 1_460 * MS,
     },
 ];

@@ -3,13 +3,14 @@ use super::load_chart::load_chart;
 use super::picture;
 use crate::retries::{Caller, Circuit, Config, Contender, Kind, Message, Monitors, Retries, Service, Timer};
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId, NodeState, NodeView,
-    Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId, NodeState,
+    NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
-use netsplit_text::{msg, t, tr};
+use netsplit_text::{capital, msg, t, tr};
 
 impl ProtocolView for Retries {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
@@ -55,12 +56,12 @@ impl ProtocolView for Retries {
         }
     }
 
-    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+    fn title(node: &NodeContext<Self>, name: &str) -> Option<String> {
         let before = match node.kind {
             Kind::Crowd => node.config.layers - 1,
             Kind::Contender => 0,
-            // The story says "the payment service".
-            Kind::Layer | Kind::Service | Kind::Row => return None,
+            Kind::Layer | Kind::Service => return Some(capital(name)),
+            Kind::Row => return Some(t!("Database row").to_owned()),
         };
         Some(t!("Client {number}", number = u64::from(node.me.0) - before))
     }

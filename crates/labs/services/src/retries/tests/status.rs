@@ -1,0 +1,74 @@
+//! Tests the status of the retries lab.
+
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
+use netsplit_kit::script::{kill, run_command};
+use netsplit_services::retries::lab::{ABOUT, FACTORY};
+use netsplit_services::retries::param;
+use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering, Working};
+use netsplit_sim::{Health, MS, NodeId, Outcome, Sim, Tone};
+
+pub static TRIAL: StatusTrial = StatusTrial {
+    settings: &[
+        &[],
+        &[param::patience.ms(10)],
+        &[param::budget.off()],
+        &[param::budget.off(), param::skip.on()],
+        &[param::breaker.is(5)],
+        &[param::layers.is(3), param::load.percent(0), param::budget.off()],
+        &[param::contend.on(), param::clients.is(5)],
+        &[param::load.percent(150), param::work.ms(40)],
+    ],
+    gap: 900 * MS,
+    judge: |world| if world.node_names()[0] == "row" { judge_updates(world) } else { judge_orders(world) },
+    states: &[Working, Partial, Blocked, Finished],
+    can_depend_on_luck: |_| false,
+};
+
+fn running(world: &dyn Sim, kind: &str) -> Vec<NodeId> {
+    let nodes = world.frame().nodes.into_iter();
+    nodes.filter(|node| node.kind == kind && node.health == Health::Up).map(|node| node.id).collect()
+}
+
+fn judge_orders(world: &mut dyn Sim) -> Experience {
+    run_for(world, 12_000 * MS);
+    let (crowds, first) = (running(world, "crowd"), world.client_operations().len());
+    for crowd in &crowds {
+        apply(world, &run_command(*crowd, "order", &[]));
+    }
+    run_for(world, 8_000 * MS);
+    let (served, unserved): (Vec<_>, Vec<_>) = crowds.into_iter().partition(|crowd| {
+        let mut orders = world.client_operations().iter_from(first);
+        orders.any(|order| order.client == *crowd && matches!(order.ended, Some((_, Outcome::Ok(_)))))
+    });
+    Experience { served: served.into(), unserved: unserved.into(), was_finished: false }
+}
+
+fn judge_updates(world: &mut dyn Sim) -> Experience {
+    let is_done =
+        |world: &dyn Sim, client: NodeId| world.frame().nodes[client.index()].glyph.tone == Tone::Good;
+    let clients = running(world, "client");
+    let was_finished = clients.iter().all(|client| is_done(world, *client));
+    for client in &clients {
+        apply(world, &run_command(*client, "update", &[]));
+    }
+    run_for(world, 20_000 * MS);
+    let (served, unserved): (Vec<_>, Vec<_>) =
+        clients.into_iter().partition(|client| is_done(world, *client));
+    Experience { served: served.into(), unserved: unserved.into(), was_finished }
+}
+
+#[test]
+fn a_storm_lasts_only_while_retries_exceed_the_capacity() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "slow-moment-bug");
+    assert_status(&*world, Blocked, "150% of capacity");
+    apply(&mut *world, &kill(NodeId(1)));
+    assert_status(&*world, Recovering, "Client 1 is down.");
+}
+
+#[test]
+fn attempts_multiply_up_to_the_broken_link() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "layers-bug");
+    assert_status(&*world, Blocked, "81 calls");
+    apply(&mut *world, &kill(NodeId(1)));
+    assert_status(&*world, Blocked, "9 calls");
+}
