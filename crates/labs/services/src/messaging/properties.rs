@@ -237,7 +237,7 @@ fn awaits_its_packer(queue: &Queue, job: &Job, slots: &[NodeState<Messaging>]) -
 
 /// Returns the order that the queue is waiting for in vain, if any. The queue has already acknowledged that
 /// order, so the shop won't send it again.
-fn forgotten(slots: &[NodeState<Messaging>]) -> Option<u32> {
+pub fn forgotten(slots: &[NodeState<Messaging>]) -> Option<u32> {
     let (shop, slot) = (&slots[SHOP.index()].disk, &slots[QUEUE.index()]);
     let Some(Messaging::Queue(Queue { next, .. })) = slot.state else { return None };
     let will_reconnect = slot.disk.is_replacement || Some(next) <= shop.resumes_after;

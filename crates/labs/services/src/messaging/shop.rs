@@ -5,6 +5,7 @@ use super::{Context, Message, QUEUE, Timer, story};
 use netsplit_kit::client::{set_wake_timer, wake_schedule};
 use netsplit_kit::shop::{self, CUSTOMERS};
 use netsplit_sim::{MS, Micros, Value, narrate};
+use netsplit_text::capital;
 use serde::Serialize;
 
 /// When the workload places its first order, in µs.
@@ -41,7 +42,12 @@ impl Shop {
         let serial = cx.disk.last_serial() + 1;
         cx.disk.orders.append(Order { serial, customer });
         cx.disk.orders.force();
-        narrate!(cx, story::TAKES, Value::from(serial), Value::from(shop::customer(customer.into())));
+        narrate!(
+            cx,
+            story::TAKES,
+            Value::from(serial),
+            Value::from(capital(shop::customer(customer.into())))
+        );
         self.send(cx);
     }
 

@@ -2,6 +2,7 @@
 
 mod durability;
 mod judge;
+mod status;
 
 use crate::consensus::verdict;
 use crate::every::TestPlan;
@@ -9,7 +10,8 @@ use crate::replay::{broken, causes, typed};
 use netsplit_sim::PropertyStatus;
 use netsplit_test_support::runs::{Played, lab, played, told_in_file};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("messaging"), id)

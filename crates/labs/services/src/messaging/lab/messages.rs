@@ -1,7 +1,7 @@
 use crate::messaging::Message;
 use netsplit_kit::shop::customer;
 use netsplit_sim::{InspectorField, MessageRole, MessageStyle, Tone, Value, label};
-use netsplit_text::{msg, t};
+use netsplit_text::{capital, msg, t};
 
 impl netsplit_sim::Message for Message {
     fn style(&self) -> MessageStyle {
@@ -22,7 +22,11 @@ impl netsplit_sim::Message for Message {
     fn label(&self) -> String {
         match self {
             Message::Segment { order, .. } => {
-                t!("order {serial} for {name}", serial = order.serial, name = customer(order.customer.into()))
+                t!(
+                    "order {serial} for {name}",
+                    serial = order.serial,
+                    name = capital(customer(order.customer.into()))
+                )
             }
             Message::Acknowledge { next } => t!("ack: next is {next}", next),
             Message::Reset => t!("Connection reset").to_owned(),

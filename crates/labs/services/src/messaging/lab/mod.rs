@@ -2,9 +2,11 @@ mod challenges;
 mod commands;
 mod fault_model;
 mod glossary;
+mod live;
 mod messages;
 mod picture;
 mod scenes;
+mod status;
 mod variants;
 mod view;
 
@@ -50,7 +52,7 @@ pub static ABOUT: About = About {
              heartbeats instead."
         ),
     ],
-    opening: Opening::scene("redelivery", "given again"),
+    opening: Opening::scene("burst", "given again"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

@@ -3,8 +3,8 @@
 use crate::messaging::{Deduplication, Job, Kind, Message, Messaging, Order, Packer, QUEUE, SHOP, Timer};
 use netsplit_kit::shop::{CUSTOMERS, customer};
 use netsplit_sim::{
-    Block, Card, CardId, Cell, CellState, Gauge, Group, Icon, NodeId, Note, Part, Payload, PayloadContent,
-    Picture, PictureContext, Row, Tone,
+    Block, Card, CardId, Cell, CellState, Gauge, Group, Health, Icon, NodeId, Note, Part, Payload,
+    PayloadContent, Picture, PictureContext, Row, Tone,
 };
 use netsplit_text::{capital, t, tn};
 
@@ -39,8 +39,7 @@ pub fn picture(world: &World) -> Picture {
     let consumers = picture.add_group(Group::new(t!("Consumers")));
     picture.arrangements = vec![
         Block::row([
-            SHOP.into(),
-            Block::column(with_dead_letters(QUEUE)),
+            Block::column(std::iter::once(SHOP.into()).chain(with_dead_letters(QUEUE))),
             Block::column(packers.clone()).tight().in_group(consumers),
             Block::column(database.clone()),
         ]),
@@ -82,7 +81,7 @@ fn shop_card(world: &World) -> Card {
     let placed = Note::new(tn!(u64::from(disk.last_serial()), "{n} order placed", "{n} orders placed"));
     Card {
         icon: Icon::Bank,
-        title: t!("Shop").to_owned(),
+        title: world.title(SHOP),
         status: t!("producer").to_owned(),
         tone: Some(Tone::Client),
         width: 140,
@@ -106,9 +105,8 @@ fn queue_card(world: &World) -> Card {
     let timeout = delivered().min_by_key(|job| job.visible_from).and_then(|job| timeout_gauge(world, job));
     Card {
         icon: Icon::Fork,
-        title: t!("Queue").to_owned(),
         status: t!("message broker").to_owned(),
-        width: 270,
+        width: 290,
         parts: vec![
             cells_row(t!("waiting"), waiting),
             cells_row(t!("in flight"), in_flight.collect()),
@@ -128,7 +126,8 @@ fn timeout_gauge(world: &World, job: &Job) -> Option<Gauge> {
 }
 
 fn progress(world: &World, node: NodeId, timer: Timer) -> Option<Gauge> {
-    let countdown = world.countdown(node, timer)?;
+    let countdown =
+        world.countdown(node, timer).filter(|_| world.nodes[node.index()].health == Health::Up)?;
     let running = Some((countdown.due.saturating_sub(countdown.whole), countdown.due));
     Some(Gauge { running, ..Gauge::default() })
 }
@@ -150,11 +149,12 @@ fn packer_card(world: &World, node: NodeId) -> Card {
         Some(Messaging::Packer(packer)) => (work_row(world, packer), packer_remark(world, node, packer)),
         _ => abandoned_order(world, node),
     };
+    let packing = progress(world, node, Timer::Packed).filter(|_| remark.text.is_empty());
     Card {
         icon: Icon::Gear,
         status: customers_served(world, node),
         width: 160,
-        parts: vec![work, Part::Note(remark)],
+        parts: vec![work, packing.map_or(Part::Note(remark), Part::Gauge)],
         ..world.card(node)
     }
 }
@@ -218,7 +218,6 @@ fn database_card(world: &World, node: NodeId) -> Card {
     let is_wrong = disk.parcels.iter().next_back().is_some_and(|serial| is_repeated(world, *serial));
     Card {
         icon: Icon::Database,
-        title: t!("Database").to_owned(),
         status: String::new(),
         width: 150,
         parts: vec![

@@ -315,4 +315,20 @@ pub static SCENES: &[Scene] = &[
         point: Aim::Violate("Shipped Only Once"),
         opens: 660 * MS,
     },
+    Scene {
+        id: "burst",
+        title: "A burst of orders, and a crash",
+        about: "The queue absorbs six orders. Packer 1 crashes with the first, so Packer 2 works through them \
+            alone. When the visibility timeout expires, it gets the first order too.",
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::work.ms(300), param::patience.ms(690)],
+        seed: 1,
+        script: || {
+            let burst =
+                (2..).zip(["ann", "ben", "cleo"].repeat(2)).map(|(nth, name)| (nth * 30 * MS, orders(name)));
+            burst.chain([(300 * MS, kill(PACK1)), (1_000 * MS, restart(PACK1))]).collect()
+        },
+        until: 1_050 * MS,
+        point: Aim::Reach("given again"),
+        opens: 230 * MS,
+    },
 ];

@@ -6,8 +6,8 @@ use crate::messaging::{
 };
 use netsplit_kit::shop::customer;
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId, NodeState, NodeView,
-    Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId, NodeState,
+    NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t, tn, tr};
 
@@ -18,6 +18,7 @@ const ROWS: usize = 40;
 
 impl ProtocolView for Messaging {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
@@ -59,8 +60,12 @@ impl ProtocolView for Messaging {
     }
 
     fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
-        // The story says "the shop" and "the queue".
-        (node.kind == Kind::Packer).then(|| t!("Packer {number}", number = node.me.0 - QUEUE.0))
+        Some(match node.kind {
+            Kind::Shop => t!("Shop").to_owned(),
+            Kind::Queue => t!("Queue").to_owned(),
+            Kind::Packer => t!("Packer {number}", number = node.me.0 - QUEUE.0),
+            Kind::Database => t!("Database").to_owned(),
+        })
     }
 
     fn picture(world: &PictureContext<Self>) -> Option<Picture> {
