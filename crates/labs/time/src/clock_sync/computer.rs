@@ -13,7 +13,7 @@ use std::collections::VecDeque;
 /// The base time of the computers' first requests, in µs.
 const FIRST_REQUEST: Micros = 60 * MS;
 /// How long a computer waits for replies when it polls several servers, in µs.
-const REPLY_DEADLINE: Micros = 150 * MS;
+pub const REPLY_DEADLINE: Micros = 150 * MS;
 /// Corrections up to this size count as negligible in the story, in µs.
 const SMALL: i64 = 500;
 /// NTP steps a clock whose offset exceeds this threshold (`STEPT` in RFC 5905, §11.3). The value comes from
@@ -47,6 +47,9 @@ pub struct Computer {
     pub lease: Option<Lease>,
     /// The most recent log entries written by this computer's jobs, oldest first.
     pub log: VecDeque<LogEntry>,
+    /// Berkeley only: the poll intervals begun since the last correction. Only the story reads it.
+    #[serde(skip)]
+    idle_polls: u32,
 }
 
 impl Computer {
@@ -61,9 +64,20 @@ impl Computer {
     pub fn on_ask_timer(&mut self, cx: &mut Context) {
         if cx.config.every > 0 {
             self.ask(cx);
+            self.notice_silent_master(cx);
         }
         // With polling off, keep checking once a second in case it is turned back on.
         cx.set_timer(Timer::Ask, if cx.config.every > 0 { cx.config.every } else { 1_000 * MS });
+    }
+
+    fn notice_silent_master(&mut self, cx: &mut Context) {
+        if cx.config.method == Method::Berkeley && cx.me != MASTER {
+            self.idle_polls += 1;
+            // A fast clock can begin two intervals between two corrections.
+            if self.idle_polls > 2 {
+                narrate!(cx, story::NOT_CORRECTED);
+            }
+        }
     }
 
     pub fn ask(&mut self, cx: &mut Context) {
@@ -71,9 +85,14 @@ impl Computer {
         if servers.is_empty() {
             return;
         }
+        let is_unanswered = self.asked > 0 && self.replies(cx.now).next().is_none();
         self.asked = cx.now;
         if let [server] = servers[..] {
-            narrate!(cx, story::ASKS, server);
+            if is_unanswered {
+                narrate!(cx, story::ASKS_AGAIN);
+            } else {
+                narrate!(cx, story::ASKS, server);
+            }
         } else {
             narrate!(cx, story::ASKS_ALL, Value::from(servers.len() as u64));
             cx.set_timer(Timer::Deadline, reply_timeout(cx.config));
@@ -178,6 +197,7 @@ impl Computer {
 
     /// Steps or slews the clock so that it reads `correction` µs more than the hardware clock.
     pub fn set(&mut self, correction: i64, cx: &mut Context) {
+        self.idle_polls = 0;
         let by = correction - self.clock.correction_at(cx.now);
         let steps = match cx.config.adjust {
             _ if by < 0 && !cx.config.slew => true,
@@ -218,7 +238,7 @@ fn servers_of(me: NodeId, config: &Config) -> Vec<NodeId> {
 }
 
 /// Returns the average of all replies, without a majority vote, and the largest of their error bounds.
-fn average(intervals: &[Interval]) -> Option<(i64, Micros)> {
+pub fn average(intervals: &[Interval]) -> Option<(i64, Micros)> {
     let count = intervals.len() as i64;
     let sum: i64 = intervals.iter().map(|(low, high)| i64::midpoint(*low, *high)).sum();
     let error = intervals.iter().map(|(low, high)| (high - low) / 2).max()?;

@@ -28,6 +28,8 @@ const APART: i64 = 100_000;
 const OFF: u64 = 5_000;
 /// The interval between two points on a curve, in µs.
 const POINT_INTERVAL: Micros = 20_000;
+/// How far back the plot on the stage reaches, in µs.
+pub const RECENT: Micros = 3_000_000;
 /// The most that rounding adds when a time is converted between clocks, in µs.
 const ROUNDING: i64 = 3;
 
@@ -37,6 +39,8 @@ struct ClockHistory {
     previous: Option<(SoftwareClock, i64)>,
     /// The clock's error over time, as (true time, error) in µs.
     errors: SharedVec<(Micros, i64)>,
+    /// Like `errors`, but never thinned out, and only for the last [`RECENT`] µs.
+    recent: Vec<(Micros, i64)>,
     /// The true time at which the running job's lease expires.
     expiry: Option<Micros>,
     /// The number of the computer's newest log entry.
@@ -150,6 +154,16 @@ fn lead(clock: Option<ClockDial>, at: Micros) -> i64 {
     clock.map_or(0, |dial| dial.reading_at(at) - at as i64)
 }
 
+impl ClockHistory {
+    /// A step gets two points, so that the plot shows it as a jump.
+    fn note_recent(&mut self, now: Micros, before: Option<i64>, reading: i64) {
+        let readings = before.filter(|before| *before != reading).into_iter().chain([reading]);
+        self.recent.extend(readings.map(|reading| (now, reading - now as i64)));
+        let old = self.recent.partition_point(|(at, _)| at + RECENT < now);
+        self.recent.drain(..old.saturating_sub(1));
+    }
+}
+
 impl Monitors {
     /// Notices that the hardware clock has been set back, even if it has caught up again before this event.
     fn check_jump(&mut self, seen: &MonitorContext<Node>, report: &mut PropertyReport) {
@@ -216,6 +230,7 @@ impl Monitors {
             let args = [node.into(), Value::Time(before.abs_diff(reading))];
             report.add_violation(FORWARD, &[node], story::WENT_BACK.fill_placeholders(args));
         }
+        clock.note_recent(now, before, reading);
         clock.previous = Some((current, reading));
         let error = reading - now as i64;
         let last = clock.errors.last().copied();
@@ -231,9 +246,9 @@ impl Monitors {
         }
     }
 
-    /// Returns a computer's clock error over time, as (true time, error) in µs.
+    /// Returns a computer's recent clock errors, as (true time, error) in µs.
     pub fn errors(&self, node: NodeId) -> impl Iterator<Item = (Micros, i64)> {
-        self.clocks.get(&node).into_iter().flat_map(|clock| clock.errors.iter().copied())
+        self.clocks.get(&node).into_iter().flat_map(|clock| clock.recent.iter().copied())
     }
 
     pub fn series(&self, names: [&'static str; CURVES]) -> LineChart {

@@ -2,10 +2,12 @@ netsplit_sim::story! {
     all STORY;
     ASKS "clock-sync.asks" "{0} asks {1} for the time.";
     ASKS_ALL "clock-sync.asks-all" "{0} asks {1} nodes for the time.";
+    ASKS_AGAIN "clock-sync.asks-again" "{0} has had no reply, so it can't correct its clock. It asks again." => "correction missed";
+    NOT_CORRECTED "clock-sync.not-corrected" "{0} has had no correction from the master, so its clock is left to drift." => "correction missed";
     SETS_FORWARD "clock-sync.sets-forward" "{0} sets its clock forward by {1}." => "clock set";
-    RUNS_SLOWER "clock-sync.runs-slower" "{0}'s clock is {1} ahead, so {0} slews it: the clock runs slower until it has made up the difference." => "runs slower" => "slewing";
+    RUNS_SLOWER "clock-sync.runs-slower" "{0} found its clock {1} ahead, and slews it: the clock runs slower until it has made up the difference." => "runs slower" => "slewing";
     SETS_BACK "clock-sync.sets-back" "{0} steps its clock back by {1}." => "stepped back";
-    RUNS_FASTER "clock-sync.runs-faster" "{0}'s clock is {1} behind, so {0} slews it: the clock runs faster until it has made up the difference.";
+    RUNS_FASTER "clock-sync.runs-faster" "{0} found its clock {1} behind, and slews it: the clock runs faster until it has made up the difference.";
     IS_RIGHT "clock-sync.is-right" "{0}'s clock needs no correction.";
     NOBODY_AGREES "clock-sync.nobody-agrees" "{0} finds no time that a majority agrees on, so it leaves its clock alone." => "no majority";
     LEAVES_ITSELF_OUT "clock-sync.leaves-itself-out" "{0} leaves its own clock out of the average, because it disagrees with the majority." => "left out";
@@ -17,7 +19,7 @@ netsplit_sim::story! {
     ENDS_JOB "clock-sync.ends-job" "By {0}'s clock, the lease has expired, so {0} ends its job.";
     // Reported by the monitors, which know the true time.
     APART "clock-sync.apart" "The clocks are {0} apart." => "apart" => "far apart";
-    OFF_AFTER_ALL "clock-sync.off-after-all" "{0}'s new time is {2} off, which is within its error bound of {1}." => "off after all" => "still off";
+    OFF_AFTER_ALL "clock-sync.off-after-all" "{0}'s estimate of the time was {2} off, which is within its error bound of {1}." => "off after all" => "still off";
 }
 
 // Property violations and broken assumptions.

@@ -1,6 +1,7 @@
 //! Tests for the clock synchronisation lab: its scenes, and the error caused by asymmetric delays.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
@@ -12,7 +13,8 @@ use netsplit_kit::experiment::PublishedFigure;
 use netsplit_sim::{MS, Part};
 use netsplit_test_support::runs::{Played, lab, measured, play_until, played, told_in_file, world};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 fn scene(id: &str) -> Played {
     played(lab("clock-sync"), id)

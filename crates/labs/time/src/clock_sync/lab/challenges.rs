@@ -8,8 +8,8 @@ pub static CHALLENGES: &[Challenge] = &[
     Challenge {
         id: "one-late-answer",
         title: "One late reply",
-        caption: "Messages take 20 ms each way, so n1 can set its clock exactly. Make the clock end up more \
-            than 5 ms off anyway.",
+        caption: "Messages take 20 ms each way, so Computer 1 can set its clock exactly. Make the clock end \
+            up more than 5 ms off anyway.",
         settings: &EVEN,
         seed: 1,
         script: || vec![(60 * MS, netsplit_kit::script::set(param::every.ms(1_000)))],
@@ -20,8 +20,8 @@ pub static CHALLENGES: &[Challenge] = &[
     Challenge {
         id: "three-of-four",
         title: "A false majority",
-        caption: "n1 asks four time servers and trusts the majority. Get n1 to set its clock to a time that \
-            is off by more than its error bound.",
+        caption: "Computer 1 asks four time servers and trusts the majority. Get Computer 1 to set its \
+            clock to a time that is off by more than its error bound.",
         settings: &[param::method.is(Method::Ntp), param::computers.is(1)],
         seed: 1,
         script: || vec![(10 * MS, netsplit_kit::script::set(param::every.ms(1_000)))],
@@ -50,8 +50,8 @@ pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "last-or-best",
         title: "Best of eight or latest reply",
-        about: "On the left, n1's clock filter picks the best of the last eight replies. On the right, n1 \
-            always uses the latest reply.",
+        about: "On the left, Computer 1's clock filter picks the best of the last eight replies. On the \
+            right, Computer 1 always uses the latest reply.",
         scene: "best-of-eight",
         with: None,
         right: &[param::samples.is(1)],
@@ -59,8 +59,9 @@ pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "step-or-slew",
         title: "Step or slew",
-        about: "n2's clock is 160 ms ahead. On the left, it is stepped back, and the timestamps in n2's log are \
-            out of order. On the right, it is slewed: that takes longer, but keeps them in order.",
+        about: "Computer 2's clock is 160 ms ahead. On the left, it is stepped back, and the timestamps in \
+            Computer 2's log are out of order. On the right, it is slewed: that takes longer, but keeps \
+            them in order.",
         scene: "step",
         with: None,
         right: &[param::adjust.is(Adjustment::NeverBack)],

@@ -1,11 +1,14 @@
+mod accuracy;
 mod challenges;
 mod commands;
 mod experiments;
 mod fault_model;
 mod glossary;
+mod live;
 mod messages;
 mod picture;
 mod scenes;
+mod status;
 mod variants;
 mod view;
 

@@ -1,17 +1,16 @@
 //! The picture of clock synchronisation: a clock face for each node, and each computer's error over time.
 
 use super::messages::clock;
+use crate::clock_sync::properties::RECENT;
 use crate::clock_sync::{FALSETICKER_OFFSET, Kind, LogEntry, MASTER, Method, Node};
 use netsplit_sim::{
-    Block, Card, ClockDial, Figure, Icon, MS, Micros, NodeId, Note, Part, Picture, PictureContext, Plot,
-    PlotAxis, PlotCurve, Tone,
+    Block, Card, ClockDial, Figure, Icon, NodeId, Note, Part, Picture, PictureContext, Plot, PlotAxis,
+    PlotCurve, Tone,
 };
 use netsplit_text::t;
 
 type World<'a> = PictureContext<'a, Node>;
 
-/// How far back the plot reaches.
-const SPAN: Micros = 3_000 * MS;
 /// The least error that the plot has room for, in µs.
 const RANGE_MIN: f64 = 50_000.0;
 /// How far the plot reaches beyond its outer lines, as a factor.
@@ -45,7 +44,7 @@ fn tone(world: &World, computer: NodeId) -> Tone {
 }
 
 /// Returns a running node's clock, measured against the true time.
-fn dial(world: &World, me: NodeId) -> Option<ClockDial> {
+pub fn dial(world: &World, me: NodeId) -> Option<ClockDial> {
     let node = world.node(me);
     let local = match node.state? {
         Node::TimeServer(_) => {
@@ -103,9 +102,7 @@ fn plot(world: &World) -> Plot {
     let mut range = RANGE_MIN;
     let mut curve = |node: NodeId| {
         let mut points: Vec<_> = world.monitors.errors(node).collect();
-        let latest = points.last().map_or(0, |(at, _)| *at);
-        let (first, end) = (latest.saturating_sub(SPAN), latest + SPAN);
-        points.drain(..points.partition_point(|(at, _)| *at < first).saturating_sub(1));
+        let end = points.last().map_or(0, |(at, _)| *at) + RECENT;
         if let Some(dial) = dial(world, node) {
             points.push((end, dial.reading_at(end) - end as i64));
         }
@@ -121,7 +118,7 @@ fn plot(world: &World) -> Plot {
     let ms = (range / 1e3) as u64;
     Plot {
         title: t!("Clock offset from the true time").to_owned(),
-        x: PlotAxis::Recent(SPAN),
+        x: PlotAxis::Recent(RECENT),
         y: (-HEADROOM * range, HEADROOM * range),
         levels: vec![
             (range, Note::new(t!("{amount} ahead", amount = format!("{ms} ms")))),

@@ -61,8 +61,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "ask",
         title: "Cristian's algorithm",
-        about: "n1 asks the time server for the time. When the reply arrives, the time in it is already out \
-            of date, so n1 adds half the round trip.",
+        about: "Computer 1 asks the time server for the time. When the reply arrives, the time in it is \
+            already out of date, so Computer 1 adds half the round trip.",
         settings: &[param::computers.is(1)],
         seed: 1,
         script: Vec::new,
@@ -73,8 +73,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "ahead",
         title: "A clock that is ahead",
-        about: "n2's clock is ahead. Instead of setting it back, n2 slews it: the clock runs at half speed \
-            until it is correct, so it never shows the same time twice.",
+        about: "Computer 2's clock is ahead. Instead of setting it back, Computer 2 slews it: the clock \
+            runs at half speed until it is correct, so it never shows the same time twice.",
         settings: &[param::computers.is(2)],
         seed: 1,
         script: Vec::new,
@@ -85,8 +85,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "slow-back",
         title: "Replies slower than requests",
-        about: "Requests take 20 ms, replies 60 ms. n1 only knows the round trip, so it assumes 40 ms each \
-            way, and its clock ends up 20 ms off.",
+        about: "Requests take 20 ms, replies 60 ms. Computer 1 only knows the round trip, so it assumes 40 \
+            ms each way, and its clock ends up 20 ms off.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], EVEN[3], param::back.ms(60)],
         seed: 1,
         script: Vec::new,
@@ -97,8 +97,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "best-of-eight",
         title: "NTP's clock filter",
-        about: "Messages take 10 to 200 ms. Of the last eight replies, n1 uses the one with the smallest \
-            error bound, which is usually the one with the shortest round trip.",
+        about: "Messages take 10 to 200 ms. Of the last eight replies, Computer 1 uses the one with the \
+            smallest error bound, which is usually the one with the shortest round trip.",
         settings: &[
             param::computers.is(1),
             param::drift.basis_points(20),
@@ -128,8 +128,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "one-of-four",
         title: "One falseticker among four",
-        about: "The server time1 is 400 ms ahead: it is a falseticker. n1 asks all four servers and trusts \
-            the three that agree.",
+        about: "Time server 1 is 400 ms ahead: it is a falseticker. Computer 1 asks all four servers and \
+            trusts the three that agree.",
         settings: &[param::method.is(Method::Ntp), param::computers.is(1)],
         seed: 1,
         script: || vec![(10 * MS, make_falseticker(TIME))],
@@ -140,8 +140,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "each-other",
         title: "The Berkeley algorithm",
-        about: "No computer here knows the true time. The master, n1, asks the others what their clocks \
-            show. It averages all four clocks and tells each computer how much to adjust its clock.",
+        about: "No computer here knows the true time. The master, Computer 1, asks the others what their \
+            clocks show. It averages all four clocks and tells each computer how much to adjust its clock.",
         settings: &[param::method.is(Method::Berkeley), param::computers.is(4)],
         seed: 1,
         script: Vec::new,
@@ -152,8 +152,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "broken-clock",
         title: "A broken clock",
-        about: "n4's clock is about 3 s ahead. The master, n1, leaves it out of the average, but still sends \
-            n4 a correction.",
+        about: "Computer 4's clock is about 3 s ahead. The master, Computer 1, leaves it out of the \
+            average, but still sends Computer 4 a correction.",
         settings: &[param::method.is(Method::Berkeley), param::computers.is(4)],
         seed: 1,
         script: || vec![(10 * MS, Input::Skew { node: NodeId(3), offset: 3_000_000, drift: 0 })],
@@ -164,8 +164,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "old-answer-bug",
         title: "The reply is out of date",
-        about: "Here, n1 sets its clock to the time in the reply and ignores how long the reply took. Its \
-            clock ends up 30 ms behind.",
+        about: "Here, Computer 1 sets its clock to the time in the reply and ignores how long the reply \
+            took. Its clock ends up 30 ms behind.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], EVEN[3], param::halfway.off(), param::back.ms(30)],
         seed: 1,
         script: Vec::new,
@@ -176,8 +176,9 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "wrong-question-bug",
         title: "A reply to an earlier request",
-        about: "The reply to n1's first request arrives just after n1 has sent a second one. n1 mistakes it \
-            for the reply to the second request and trusts a time that is 200 ms old.",
+        about: "The reply to Computer 1's first request arrives just after Computer 1 has sent a second \
+            one. Computer 1 mistakes it for the reply to the second request and trusts a time that is 200 \
+            ms old.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], EVEN[3], param::origin.off()],
         seed: 1,
         script: || vec![(90 * MS, delay(TIME, N1, 1, 180 * MS)), (280 * MS, run_command(N1, "ask", &[]))],
@@ -188,8 +189,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "back-in-time-bug",
         title: "Back in time",
-        about: "n2's clock is ahead, and here it is set back instead of slewed. A file saved afterwards can \
-            seem older than one saved before.",
+        about: "Computer 2's clock is ahead, and here it is set back instead of slewed. A file saved \
+            afterwards can seem older than one saved before.",
         settings: &[param::computers.is(2), param::slew.off()],
         seed: 1,
         script: Vec::new,
@@ -200,8 +201,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "average-bug",
         title: "Misled by an average",
-        about: "The server time1 is 400 ms ahead. Here, n1 averages the times of all four servers instead of \
-            trusting the majority, so its clock ends up 100 ms ahead.",
+        about: "Time server 1 is 400 ms ahead. Here, Computer 1 averages the times of all four servers \
+            instead of trusting the majority, so its clock ends up 100 ms ahead.",
         settings: &[param::method.is(Method::Ntp), param::computers.is(1), param::majority.off()],
         seed: 1,
         script: || vec![(10 * MS, make_falseticker(TIME))],
@@ -212,8 +213,9 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "step",
         title: "NTP steps a clock back",
-        about: "n1 is 120 ms behind, so it slews its clock. n2 is 160 ms ahead, more than NTP's threshold of \
-            128 ms, so it steps its clock back. Its second log entry now seems older than its first.",
+        about: "Computer 1 is 120 ms behind, so it slews its clock. Computer 2 is 160 ms ahead, more than \
+            NTP's threshold of 128 ms, so it steps its clock back. Its second log entry now seems older \
+            than its first.",
         settings: &[LIKE_NTP[0], LIKE_NTP[1], EVEN[1], EVEN[2], EVEN[3]],
         seed: 1,
         script: job_at_n2,
@@ -224,9 +226,9 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "wall-clock-lease-bug",
         title: "A lease that lasts too long",
-        about: "Here, n2 times its 500 ms lease with the wall clock, which is then stepped back by 160 ms. \
-            n2 keeps working after the lease has expired, even though another computer could hold it by \
-            then.",
+        about: "Here, Computer 2 times its 500 ms lease with the wall clock, which is then stepped back by \
+            160 ms. Computer 2 keeps working after the lease has expired, even though another computer \
+            could hold it by then.",
         settings: &[LIKE_NTP[0], LIKE_NTP[1], EVEN[1], EVEN[2], EVEN[3], param::monotonic.off()],
         seed: 1,
         script: job_at_n2,

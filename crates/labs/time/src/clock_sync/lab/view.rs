@@ -3,12 +3,13 @@ use super::messages::clock;
 use super::picture;
 use crate::clock_sync::{Computer, Config, Kind, MASTER, Method, Monitors, Node, Sample, Timer};
 use netsplit_sim::{
-    CommandParser, CommandSpec, FormattedClockOffset, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId,
-    NodeState, NodeView, Panel, Picture, PictureContext, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, FormattedClockOffset, Glyph, GlyphShape, Live, NetworkConfig, NodeContext,
+    NodeId, NodeState, NodeView, Panel, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
 impl ProtocolView for Node {
+    const LIVE: Live<Self> = super::live::LIVE;
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
 
     fn timer_name(timer: Timer) -> &'static str {
