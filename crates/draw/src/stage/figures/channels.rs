@@ -16,6 +16,8 @@ const LANE: f64 = 10.0;
 const MESSAGE_LANE: (f64, f64) = (25.0, 15.0);
 /// How far the widest message reaches beyond an upright and a level channel, in px.
 const MESSAGE_REACH: (f64, f64) = (46.0, 23.0);
+/// How far short of its receiver a message stops, so that the arrowhead stays visible, in px.
+const ARROWHEAD: f64 = 10.0;
 /// The least width of a tray with two lines, in px. It keeps a tray in its place when its contents change.
 const TRAY_WIDTH: f64 = 86.0;
 /// The places along its channel at which a tray can hang, best first: near the receiver, which fills it.
@@ -46,7 +48,9 @@ fn lane(layout: &Layout, from: CardId, to: CardId, (upright, level): (f64, f64))
 pub fn route(layout: &Layout, message: &MessageRecord) -> Option<Route> {
     // In a ring of more than three cards, channels cross, so a message has to stay exactly on its own.
     let distance = if layout.ring.len() > 3 { (LANE, LANE) } else { MESSAGE_LANE };
-    Some(lane(layout, message.name.from.into(), message.name.to.into(), distance)?.0)
+    let (route, _) = lane(layout, message.name.from.into(), message.name.to.into(), distance)?;
+    let (start, end) = (route.at(0.0), route.at(1.0));
+    Some(Route::Straight(start, end - (end - start).unit() * ARROWHEAD))
 }
 
 pub fn draw(out: &mut Shapes, channels: &[LabelledArrow], cx: FigureContext) {

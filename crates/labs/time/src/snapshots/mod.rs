@@ -91,9 +91,7 @@ impl Protocol for Bank {
             Timer::Payment => payments::pay_at_random(cx),
             Timer::Snapshot => {
                 schedule_snapshot(cx);
-                if !cx.disk.is_recording() {
-                    markers::initiate(cx);
-                }
+                markers::initiate(cx);
             }
             Timer::Markers => markers::send_markers(cx),
         }

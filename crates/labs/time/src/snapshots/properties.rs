@@ -36,6 +36,7 @@ pub struct Monitors {
     unfinished: Vec<Snapshot>,
     /// The snapshot that was completed last.
     finished: Option<Snapshot>,
+    pub finished_at: Option<Micros>,
     /// The highest number of any snapshot.
     started: u32,
     /// Each bank's balance after its latest event.
@@ -129,6 +130,15 @@ impl Monitors {
         self.unfinished.last().into_iter().chain(&self.finished).max_by_key(|snapshot| snapshot.number)
     }
 
+    pub fn finished(&self) -> Option<&Snapshot> {
+        self.finished.as_ref()
+    }
+
+    /// Returns the payments that are on their way.
+    pub fn in_flight(&self) -> impl Iterator<Item = Payment> {
+        self.transfers.iter().filter(|one| one.received_after.is_none()).map(|one| one.payment)
+    }
+
     /// Returns the payments that cross a cut forwards.
     pub fn in_transit(&self, cut: u32) -> impl Iterator<Item = Payment> {
         self.transfers.iter().filter(move |one| one.is_in_transit(cut)).map(|one| one.payment)
@@ -176,10 +186,9 @@ impl Monitors {
     }
 
     fn true_state(&self, seen: &MonitorContext<Bank>) -> GlobalState {
-        let flying = self.transfers.iter().filter(|transfer| transfer.received_after.is_none());
         GlobalState::new(
             seen.nodes.iter().map(|bank| bank.disk.balance).collect(),
-            flying.map(|Transfer { payment, .. }| (payment.from, payment.to, payment.amount)),
+            self.in_flight().map(|payment| (payment.from, payment.to, payment.amount)),
         )
     }
 
@@ -208,6 +217,7 @@ impl Monitors {
                 if !seen.config.by_hand {
                     check_money(&snapshot, seen.config, report);
                 }
+                self.finished_at = Some(seen.when.at);
                 self.finished = Some(Snapshot { occurred: None, ..snapshot });
             }
         }

@@ -1,6 +1,7 @@
 //! Tests for the snapshots lab: the paper's example, cuts made by hand, and the number of markers.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
@@ -11,7 +12,8 @@ use netsplit_kit::script::run_command;
 use netsplit_sim::NodeId;
 use netsplit_test_support::runs::{Played, lab, measured, played, world};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 const QUIET: &str = "rate=0 every=0 delay_min=30 delay_max=30";
 

@@ -2,7 +2,7 @@
 //! a cut that is made by hand, the banks head their time lines instead. A further card adds up the money.
 
 use crate::snapshots::cut::Snapshot;
-use crate::snapshots::story::{self, amounts, euros};
+use crate::snapshots::story::{self, euros};
 use crate::snapshots::{Bank, OPENING_BALANCE, Recording, letter};
 use netsplit_sim::{
     Block, Card, Cell, Figure, Icon, LabelledArrow, NodeId, Note, Part, Picture, PictureContext, RingPlaces,
@@ -15,15 +15,11 @@ type World<'a> = PictureContext<'a, Bank>;
 pub fn picture(world: &World) -> Picture {
     let snapshot = world.monitors.current(world.config);
     let mut picture = Picture::new(world.ids().map(|bank| card(world, bank, part(snapshot, bank))).collect());
-    let (sum, verdict) = sum_card(world, snapshot);
-    let sum = Block::Card(picture.add_card(sum));
+    let sum = Block::Card(picture.add_card(sum_card(world, snapshot)));
     let choices = if world.config.by_hand {
         add_time_lines(&mut picture, world, snapshot)
     } else {
-        let headline =
-            Block::Figure(picture.add_figure(Figure::Note(Note { has_two_lines: true, ..verdict })));
-        let choices = add_channels(&mut picture, world, snapshot).into_iter();
-        choices.map(|banks| Block::column([headline.clone(), banks]).tight()).collect()
+        add_channels(&mut picture, world, snapshot)
     };
     // Beside the banks, the sum leaves them the whole height of a wide stage.
     let beside = choices.first().filter(|_| !world.config.by_hand && world.config.banks > 2);
@@ -75,20 +71,27 @@ fn add_channels(picture: &mut Picture, world: &World, snapshot: Option<&Snapshot
 /// A channel is coloured while its receiver records it.
 fn channel(world: &World, from: NodeId, to: NodeId, part: Option<&Recording>) -> LabelledArrow {
     let recorded = part.and_then(|part| part.channels.iter().find(|channel| channel.from == from));
+    let recorded = recorded.filter(|channel| channel.is_closed || world.node(to).state.is_some());
     let name = format!("{} → {}", letter(from), letter(to));
     let text = match recorded {
         // Among more banks, the labels would bury the messages.
         Some(_) if world.config.banks > 3 => String::new(),
+        // A tray would lie across the partition's line.
+        Some(_) if world.network.blocks(from, to) => String::new(),
         Some(channel) => match (&channel.amounts[..], channel.is_closed) {
-            ([], false) => t!("recording: {amounts} so far", amounts = euros(0)),
             ([], true) => t!("empty").to_owned(),
-            (money, false) => t!("recording: {amounts} so far", amounts = amounts(money)),
-            (money, true) => format!("{name}: {}", amounts(money)),
+            (money, false) => t!("recording: {amounts} so far", amounts = summed(money)),
+            (money, true) => format!("{name}: {}", summed(money)),
         },
         None => String::new(),
     };
     let tone = recorded.filter(|channel| !channel.is_closed).map(|_| Tone::Lead);
     LabelledArrow::new(from, to, Note { tone, ..Note::new(text) })
+}
+
+/// A tray has room for one amount, however many payments have waited out a partition.
+fn summed(payments: &[u64]) -> String {
+    euros(payments.iter().sum())
 }
 
 fn add_time_lines(picture: &mut Picture, world: &World, snapshot: Option<&Snapshot>) -> Vec<Block> {
@@ -104,8 +107,8 @@ fn add_time_lines(picture: &mut Picture, world: &World, snapshot: Option<&Snapsh
     ]
 }
 
-/// Returns the card that adds up the money, and a sentence on the state of the snapshot.
-fn sum_card(world: &World, snapshot: Option<&Snapshot>) -> (Card, Note) {
+/// Returns the card that adds up the money.
+fn sum_card(world: &World, snapshot: Option<&Snapshot>) -> Card {
     let by_hand = world.config.by_hand;
     let in_banks = snapshot.map_or(0, |snapshot| snapshot.recorded().in_banks());
     let payments = match snapshot {
@@ -133,19 +136,18 @@ fn sum_card(world: &World, snapshot: Option<&Snapshot>) -> (Card, Note) {
         None if snapshot.is_none() => (Row::new(t!("not recorded"), ""), ""),
         None => (Row::new(t!("recorded in banks"), euros(in_banks)), t!("recorded on channels")),
     };
-    let tone = verdict.tone.filter(|tone| *tone != Tone::Lead);
+    let tone = verdict.tone;
     // Up to three banks have trays on their channels, which show the payments.
     let cells = payments.iter().filter(|_| by_hand || world.config.banks > 3).map(cell).collect();
     let transit =
         Row { cells, tone: total.is_none().then_some(Tone::Lead), ..Row::new(transit, euros(in_transit)) };
     // Until the snapshot is complete, €0 would contradict any payment that is still on its way.
-    let transit = if total.is_none() && in_transit == 0 { Row::default() } else { transit };
+    let transit = if total.is_none() && in_transit == 0 { markers(world, snapshot) } else { transit };
     let mut parts = vec![Part::Row(Row { tone, ..sum }), Part::Row(transit)];
-    // The time lines leave no room for a headline.
     if by_hand {
-        parts.insert(1, Part::Note(verdict.clone()));
+        parts.insert(1, Part::Note(verdict));
     }
-    let card = Card {
+    Card {
         icon: Icon::Document,
         title: if by_hand { t!("Your cut") } else { t!("Global snapshot") }.to_owned(),
         status: snapshot.filter(|it| it.number > 1).map(|it| format!("#{}", it.number)).unwrap_or_default(),
@@ -153,23 +155,14 @@ fn sum_card(world: &World, snapshot: Option<&Snapshot>) -> (Card, Note) {
         width: if by_hand { 330 } else { 244 },
         parts,
         ..Card::default()
-    };
-    (card, verdict)
+    }
 }
 
-/// Says what the channels have recorded so far.
-fn progress(world: &World, snapshot: &Snapshot) -> Note {
-    let text = match snapshot.recorded().in_transit.last() {
-        Some((_, to, amount)) => t!(
-            "{amount} reached {bank} after it had recorded its balance, so the money counts as in transit",
-            amount = euros(*amount),
-            bank = world.title(*to)
-        ),
-        None => {
-            t!("After its balance, a bank records each incoming channel until a marker arrives").to_owned()
-        }
-    };
-    Note::toned(text, Tone::Lead)
+fn markers(world: &World, snapshot: Option<&Snapshot>) -> Row {
+    let Some(snapshot) = snapshot.filter(|_| !world.config.by_hand) else { return Row::default() };
+    let channels = snapshot.parts.iter().flatten().flat_map(|part| &part.channels);
+    let (count, banks) = (channels.filter(|channel| channel.is_closed).count(), world.config.banks);
+    Row::new(t!("markers received"), t!("{count} of {all}", count, all = banks * (banks - 1)))
 }
 
 fn verdict(world: &World, snapshot: Option<&Snapshot>, total: Option<u64>) -> Note {
@@ -183,9 +176,7 @@ fn verdict(world: &World, snapshot: Option<&Snapshot>, total: Option<u64>) -> No
     }
     let expected = world.config.banks * OPENING_BALANCE;
     match total {
-        None if world.config.by_hand => Note::new(t!("Not every bank has recorded yet")),
-        None if !world.config.channels => Note::new(t!("Waiting for markers")),
-        None => progress(world, snapshot),
+        None => Note::new(t!("Not every bank has recorded yet")),
         Some(total) if total == expected => Note::toned(t!("The cut is consistent"), Tone::Good),
         Some(_) => Note::toned(t!("The money doesn't add up"), Tone::Bad),
     }

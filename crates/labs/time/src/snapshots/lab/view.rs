@@ -3,12 +3,13 @@ use super::picture;
 use crate::snapshots::story::{amounts, euros};
 use crate::snapshots::{Bank, Channel, Config, Timer, letter};
 use netsplit_sim::{
-    CommandGestures, CommandParser, CommandSpec, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeView,
-    Picture, PictureContext, ProtocolView, Tone, Value, label,
+    CommandGestures, CommandParser, CommandSpec, Glyph, GlyphShape, Live, NetworkConfig, NodeContext,
+    NodeView, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
 impl ProtocolView for Bank {
+    const LIVE: Live<Self> = super::live::LIVE;
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
     const GESTURES: CommandGestures = CommandGestures { drag: Some("pay"), key: Some("record") };
 

@@ -1,0 +1,137 @@
+//! The status: whether a snapshot can finish, and whether its total can be trusted.
+
+use super::live::World;
+use super::progress::{can_finish, has_lost_marker, unfinished, yet_to_record};
+use crate::snapshots::OPENING_BALANCE;
+use crate::snapshots::story::euros;
+use netsplit_kit::reach::{is_responsive, loses_everything};
+use netsplit_kit::remedy::find_remedy;
+use netsplit_kit::status_words::{names, outages, sentences};
+use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering, Working};
+use netsplit_sim::{MS, SideNote, Status};
+use netsplit_text::{t, tn};
+
+pub fn status(world: &World) -> Status {
+    let by_hand = world.config.by_hand;
+    let status = match () {
+        () if by_hand => cut_by_hand(world),
+        () if !can_finish(world) => blocked(world),
+        () => delayed(world).or_else(|| unreliable(world)).unwrap_or_else(|| healthy(world)),
+    };
+    let note = if by_hand { t!("needs no markers") } else { t!("can't finish") };
+    Status {
+        sides: world.sides().into_iter().map(|side| SideNote::new(side, by_hand, note)).collect(),
+        ..status
+    }
+}
+
+fn blocked(world: &World) -> Status {
+    let (config, down) = (world.config, outages(world, world.ids()));
+    let is_cut = !world.network.cuts.is_empty();
+    let mut remedy = find_remedy(world, world.ids(), &can_finish);
+    let reason = match () {
+        () if !config.pass_on => t!("The banks don't pass the marker on."),
+        () if remedy.inputs.is_empty() => t!("Lost markers leave every bank waiting for good."),
+        () if is_cut && config.fifo => t!("Markers and payments have to wait at the partition."),
+        () if is_cut || !config.fifo && loses_everything(world.network) => {
+            t!("The network loses the markers.")
+        }
+        () => t!("Every bank has to send markers."),
+    };
+    if remedy.inputs.is_empty() {
+        if config.pass_on { t!("Start a new run.") } else { t!("Start a new run with that rule on.") }
+            .clone_into(&mut remedy.text);
+    }
+    let headline = if config.every == 0 && unfinished(world).is_none() && world.monitors.finished().is_some()
+    {
+        t!("The last snapshot stands, but a new one can't finish.")
+    } else {
+        t!("No new snapshot can finish.")
+    };
+    let mut status = Status::new(Blocked, headline, sentences(&[&down, reason]));
+    remedy.add_to(&mut status);
+    let count = config.banks * (config.banks - 1);
+    let evidence = t!("A snapshot needs a marker on each of the {count} channels.", count);
+    Status { evidence, unserved: world.running(()).collect(), ..status }
+}
+
+fn delayed(world: &World) -> Option<Status> {
+    let snapshot = unfinished(world)?;
+    let is_overdue = world.last_change_at > Some(snapshot.started)
+        && world.now > snapshot.started + 2 * world.network.config.delay_max + MS;
+    let detail = if has_lost_marker(world) {
+        t!("A marker is missing, so the banks will take a new snapshot.")
+    } else {
+        is_overdue.then(|| t!("Markers can get through again."))?
+    };
+    Some(Status::new(Recovering, t!("Snapshot {number} is overdue.", number = snapshot.number), detail))
+}
+
+fn money(world: &World) -> u64 {
+    world
+        .nodes
+        .iter()
+        .map(|bank| bank.disk.balance)
+        .chain(world.monitors.in_flight().map(|payment| payment.amount))
+        .sum()
+}
+
+fn unreliable(world: &World) -> Option<Status> {
+    let config = world.config;
+    let detail = match () {
+        () if money(world) != config.banks * OPENING_BALANCE => {
+            let detail =
+                t!("Only a new run restores the {total}.", total = euros(config.banks * OPENING_BALANCE));
+            return Some(Status::new(Partial, t!("Snapshots finish, but the total has changed."), detail));
+        }
+        () if !config.channels => t!("They miss money in transit. Turn on “Record the channels”."),
+        () if !config.markers_first => {
+            t!("Markers leave too late. Turn on “Send markers before anything else”.")
+        }
+        () if !config.fifo => t!("Markers can be overtaken or lost. Turn on “Use FIFO channels”."),
+        () => return None,
+    };
+    Some(Status::new(Partial, t!("Snapshots can be wrong."), detail))
+}
+
+fn healthy(world: &World) -> Status {
+    let is_over = world.config.every == 0 && unfinished(world).is_none();
+    if let Some(snapshot) = world.monitors.finished().filter(|_| is_over) {
+        let state = snapshot.recorded();
+        let (banks, transit) = (euros(state.in_banks()), euros(state.in_channels()));
+        let detail = t!("It found {banks} in the banks and {transit} in transit.", banks, transit);
+        return Status::new(Finished, t!("Snapshot {number} is complete.", number = snapshot.number), detail);
+    }
+    let total = euros(money(world));
+    let detail =
+        t!("They find all {total} without stopping a payment, but need every bank and every channel.", total);
+    Status::new(Working, t!("Snapshots work."), detail)
+}
+
+fn cut_by_hand(world: &World) -> Status {
+    let (missing, down) = (yet_to_record(world), outages(world, world.ids()));
+    let partition =
+        if world.network.cuts.is_empty() { "" } else { t!("Payments can't cross the partition.") };
+    let status = |state, headline: &str, detail: &str| {
+        Status::new(state, headline, sentences(&[detail, &down, partition]))
+    };
+    let can_record = |world: &World| missing.iter().all(|bank| is_responsive(world, *bank));
+    let (count, nodes) = (missing.len() as u64, names(world, missing.clone()));
+    let task =
+        tn!(count, "Tell {nodes} to record its balance.", "Tell {nodes} to record their balances.", nodes);
+    match world.monitors.current(world.config) {
+        Some(cut) if cut.is_complete() && world.monitors.orphans(cut.number).next().is_some() => {
+            status(Finished, t!("Your cut is inconsistent."), t!("Record the banks again to try another."))
+        }
+        Some(cut) if cut.is_complete() => {
+            status(Finished, t!("Your cut is consistent."), t!("No payment crosses it backwards."))
+        }
+        _ if !can_record(world) => {
+            let mut status = status(Blocked, t!("Your cut needs every bank's balance."), "");
+            find_remedy(world, world.ids(), &can_record).add_to(&mut status);
+            status
+        }
+        Some(_) => status(Partial, t!("Your cut is incomplete."), &task),
+        None => status(Working, t!("You choose the cut."), &task),
+    }
+}

@@ -1,0 +1,68 @@
+//! Tests the status against the snapshots that the stage goes on to show.
+
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
+use netsplit_kit::script::{kill, restart, run_command};
+use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering, Working};
+use netsplit_sim::{Health, MS, NodeId, NodeSet, Sim};
+use netsplit_time::snapshots::lab::{ABOUT, FACTORY};
+use netsplit_time::snapshots::param;
+
+/// Returns the number on the snapshot's card, and whether the card has a verdict.
+fn shown(world: &dyn Sim) -> (String, bool) {
+    let card = world.picture().and_then(|mut picture| picture.cards.pop()).expect("the sum has a card");
+    (card.status, format!("{:?}", card.parts).contains("\"total\""))
+}
+
+/// Tells the banks to record, one after another, until a new snapshot has been added up.
+fn judge(world: &mut dyn Sim) -> Experience {
+    let running: Vec<NodeId> =
+        world.frame().nodes.iter().filter(|node| node.health == Health::Up).map(|node| node.id).collect();
+    let (old, was_finished) = shown(world);
+    let is_served = running.iter().cycle().take(4 * running.len()).any(|bank| {
+        apply(world, &run_command(*bank, "record", &[]));
+        run_for(world, 130 * MS);
+        matches!(shown(world), (number, true) if number != old)
+    });
+    let (all, none) = (running.into(), NodeSet::default());
+    let (served, unserved) = if is_served { (all, none) } else { (none, all) };
+    Experience { served, unserved, was_finished }
+}
+
+pub static TRIAL: StatusTrial = StatusTrial {
+    settings: &[
+        &[],
+        &[param::banks.is(2), param::every.ms(0), param::rate.per_second(0)],
+        &[param::banks.is(4), param::rate.per_second(0)],
+        &[param::banks.is(2), param::fifo.off()],
+        &[param::channels.off(), param::markers_first.off()],
+        &[param::pass_on.off()],
+        &[param::by_hand.on()],
+    ],
+    gap: 400 * MS,
+    judge,
+    states: &[Working, Partial, Blocked],
+    can_depend_on_luck: |_| false,
+};
+
+#[test]
+fn a_new_snapshot_replaces_one_whose_markers_a_crash_has_lost() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "two-initiators");
+    assert_status(world, Finished, "€280 in the banks and €20 in transit");
+    apply(world, &kill(NodeId(2)));
+    work_for(world, 500 * MS);
+    assert_status(world, Blocked, "Restart Bank C.");
+    apply(world, &restart(NodeId(2)));
+    assert_status(world, Recovering, "A marker is missing");
+    work_for(world, 1_000 * MS);
+    assert_status(world, Finished, "Snapshot 3 is complete. It found €300");
+}
+
+#[test]
+fn a_restart_does_not_bring_lost_payments_back() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "count-the-money");
+    for input in [kill(NodeId(2)), restart(NodeId(2))] {
+        apply(world, &input);
+        work_for(world, 1_000 * MS);
+    }
+    assert_status(world, Partial, "Only a new run restores the €300.");
+}
