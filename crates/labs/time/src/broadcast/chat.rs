@@ -1,6 +1,7 @@
 //! The application: members ask questions, and answer those that have been delivered to them.
 
-use super::{Context, Timer, reliable};
+use super::{Context, Post, Timer, reliable};
+use netsplit_sim::NodeId;
 use netsplit_text::{msg, tr};
 
 /// Questions with their answers. Posts hold the English words, so that the language doesn't affect a run.
@@ -13,14 +14,17 @@ const PHRASES: [[&str; 2]; 4] = [
 
 pub fn say_something(cx: &mut Context) {
     schedule(cx);
-    let last = cx.disk.chat.last();
+    reliable::broadcast(next_phrase(cx.me, cx.disk.chat.last()).to_owned(), cx);
+}
+
+/// Returns the answer to another member's question, or else the next question.
+pub fn next_phrase(me: NodeId, last: Option<&Post>) -> &'static str {
     let is_about = |phrases: &[&str; 2]| last.is_some_and(|last| phrases.contains(&last.text.as_str()));
     let topic = PHRASES.iter().position(is_about);
-    let text = match topic.map(|topic| PHRASES[topic]).zip(last) {
-        Some(([question, answer], last)) if last.text == question && last.id.sender != cx.me => answer,
+    match topic.map(|topic| PHRASES[topic]).zip(last) {
+        Some(([question, answer], last)) if last.text == question && last.id.sender != me => answer,
         _ => PHRASES[topic.map_or(0, |topic| (topic + 1) % PHRASES.len())][0],
-    };
-    reliable::broadcast(text.to_owned(), cx);
+    }
 }
 
 /// Schedules the member's next post, unless the rate is 0.

@@ -18,6 +18,9 @@ pub struct Link {
     overdue: u32,
     /// The messages with their serial numbers, oldest first.
     unacknowledged: Vec<(u32, Message)>,
+    /// Whether a message has been resent since the last acknowledgement. Only the story reads it.
+    #[serde(skip)]
+    is_silent: bool,
 }
 
 impl Link {
@@ -63,6 +66,9 @@ pub fn receive(from: NodeId, packet: Packet, cx: &mut Context) -> Option<Message
             Some(message)
         }
         Packet::Ack { serial } => {
+            if std::mem::take(&mut cx.disk.links[from.index()].is_silent) {
+                narrate!(cx, story::REACHES_AGAIN, from);
+            }
             cx.disk.links[from.index()].unacknowledged.retain(|(other, _)| *other != serial);
             if is_idle(cx) {
                 cx.cancel_timer(Timer::Resend);
@@ -83,7 +89,11 @@ pub fn resend(cx: &mut Context) {
         let oldest = link.unacknowledged.iter().take(WINDOW).take_while(|(serial, _)| *serial <= overdue);
         let again: Vec<_> = oldest.cloned().collect();
         if !again.is_empty() {
-            narrate!(cx, story::RESENDS, to);
+            if std::mem::replace(&mut link.is_silent, true) {
+                narrate!(cx, story::RESENDS, to);
+            } else {
+                narrate!(cx, story::STARTS_RESENDING, to);
+            }
         }
         for (serial, message) in again {
             cx.send(to, Packet::Data { serial, message, purpose: Purpose::Retransmission });

@@ -8,7 +8,7 @@ pub enum Packet {
     Ack { serial: u32 },
 }
 
-/// Why a message is sent. The receiver doesn't care, but the stage draws copies more faintly.
+/// Why a message is sent. The receiver doesn't care, but the stage leaves spare copies out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Purpose {
     Original,

@@ -18,8 +18,8 @@ netsplit_sim::config! {
              sequencer or by agreed priorities.";
         members: u64 = 3, 2..=5, Unit::Count, restart, "Members", "Number of members in the group chat.";
         rate: u64 = 300, 0..=1_000, Unit::PerSecond, restart, "Broadcasts per member",
-            "How many messages each member broadcasts per second. If this is 0, a member broadcasts only \
-             when you tell it to.";
+            "How many messages each member broadcasts per second. If this is 0, the lab lets the \
+             members take turns instead.";
         relay: bool = true, rule, "Relay every new message",
             "A member that receives a message for the first time sends it on to all the others. With this \
              rule off, the broadcast is only best-effort: if the sender crashes, some members might never \

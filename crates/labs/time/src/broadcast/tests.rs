@@ -1,6 +1,7 @@
 //! Tests for the broadcast lab: what each order does and doesn't guarantee, and what a broadcast costs.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
@@ -12,6 +13,7 @@ use netsplit_test_support::runs::{Played, lab, measured, played, told_in_file};
 
 pub const PLAN: TestPlan = TestPlan {
     judge: judge::JUDGE,
+    status: Some(&status::TRIAL),
     // The subject needs more than the first part of each card.
     low_embed_detail: Detail::Full,
     ..TestPlan::DEFAULT

@@ -1,10 +1,13 @@
 mod challenges;
+mod delivery;
 mod experiments;
 mod fault_model;
 mod glossary;
+mod live;
 mod messages;
 mod picture;
 mod scenes;
+mod status;
 mod variants;
 mod view;
 
@@ -49,6 +52,7 @@ pub static ABOUT: About = About {
             "The papers assume reliable links. This lab makes its links reliable with acknowledgements and \
              retransmissions. The acknowledgements aren't drawn, and the experiments don't count them."
         ),
+        msg!("The stage shows a relayed or resent copy only if its receiver depends on that copy."),
     ],
     opening: Opening::scene("answer-waits", "message held back"),
     scenes: scenes::SCENES,

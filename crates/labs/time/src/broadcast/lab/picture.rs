@@ -16,8 +16,10 @@ type World<'a> = PictureContext<'a, Node>;
 const LINE_LETTERS: usize = 20;
 /// Up to this many cards have room for a chat with a line for each post.
 const ROOMY_MAX: usize = 3;
+/// A vector with more characters than this needs its whole line.
+const LABELLED_VECTOR_MAX: usize = 11;
 /// How many lines such a chat has.
-const CHAT_LINES: usize = 2;
+const CHAT_LINES: usize = 3;
 
 pub fn picture(world: &World) -> Picture {
     let card = |node| match world.node(node).kind {
@@ -89,7 +91,9 @@ fn chat_pane(world: &World, posts: &[&Post]) -> Vec<Part> {
 /// Returns the member's vector and, below it, the oldest held-back post with what it waits for.
 fn vectors(world: &World, me: NodeId) -> Vec<Part> {
     let disk = world.node(me).disk;
-    let own = Part::Row(Row::new(t!("my vector"), bracketed(disk.delivered.vector())));
+    let vector = bracketed(disk.delivered.vector());
+    let label = if vector.len() > LABELLED_VECTOR_MAX { "" } else { t!("my vector") };
+    let own = Part::Row(Row::new(label, vector));
     let Some(held) = disk.queue.first() else {
         // The blank parts keep the room for a held-back post.
         let blank = || Part::Note(Note::default());
@@ -205,20 +209,27 @@ fn held_cell(held: &Held, is_alone: bool, world: &World, me: NodeId) -> Cell {
     }
 }
 
-/// A post travels as the cell that it becomes. A copy is only a dot, unless its receiver depends on it.
+/// A post travels as the cell that it becomes. A copy is drawn only if its receiver depends on it.
 pub fn payload(packet: &Packet, to: NodeId, world: &World) -> Option<PayloadContent> {
     match packet {
         Packet::Ack { .. } => Some(PayloadContent::Hidden),
         Packet::Data { message: Message::Post(post), purpose, .. } => {
             let author = world.node(post.id.sender);
             let is_original_due = author.state.is_some() && !author.disk.links[to.index()].is_overdue();
-            let is_spare = world.node(to).disk.received.contains(post.id)
+            let received = &world.node(to).disk.received;
+            // A backlog is resent in one burst, so each sender's oldest post stands for the rest.
+            let is_spare = received.contains(post.id)
+                || *purpose == Purpose::Retransmission && received.first_missing(post.id.sender) != post.id
                 || *purpose == Purpose::Relay && is_original_due;
-            if *purpose != Purpose::Original && is_spare {
-                return Some(PayloadContent::Minor);
+            if *purpose != Purpose::Original && is_spare && world.config.discard {
+                return Some(PayloadContent::Hidden);
             }
             let above = stamp(post, world);
-            let note = (*purpose == Purpose::Relay).then(|| Note::new(t!("relayed")));
+            let note = match purpose {
+                Purpose::Original => None,
+                Purpose::Relay => Some(Note::new(t!("relayed"))),
+                Purpose::Retransmission => Some(Note::new(t!("resent"))),
+            };
             Some(PayloadContent::Cells(vec![Cell { above, note, ..cell(post) }]))
         }
         Packet::Data { .. } => None,

@@ -3,8 +3,8 @@ use crate::broadcast::link::Link;
 use crate::broadcast::story::quoted;
 use crate::broadcast::{Node, Packet, Post, Say, Timer};
 use netsplit_sim::{
-    ArgumentKind, ArgumentSpec, CommandIssuer, CommandParser, CommandSpec, Glyph, GlyphShape, NodeContext,
-    NodeId, NodeView, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
+    ArgumentKind, ArgumentSpec, CommandIssuer, CommandParser, CommandSpec, Glyph, GlyphShape, Live,
+    NodeContext, NodeId, NodeView, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
@@ -14,6 +14,7 @@ const TEXT_MAX: usize = 10;
 const LISTED: usize = 12;
 
 impl ProtocolView for Node {
+    const LIVE: Live<Self> = super::live::LIVE;
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = &[(
         CommandSpec {
             name: "say",

@@ -1,0 +1,49 @@
+//! The chat that goes on after a scene, and the partitions that are worth trying.
+
+use super::scenes::say;
+use super::status::status;
+use crate::broadcast::{Node, chat, param};
+use netsplit_sim::{Input, Live, LiveContext, MS, NodeId, Resizing, Split, Work};
+use netsplit_text::t;
+
+pub type World<'a> = LiveContext<'a, Node>;
+
+/// A member that holds this many posts back gets no more ongoing work.
+const BACKLOG_MAX: usize = 3;
+
+pub const LIVE: Live<Node> = Live {
+    status: |world| Some(status(world)),
+    work: |world| Some(Work { label: t!("Broadcast").to_owned(), input: next_post(world, usize::MAX)? }),
+    // At any other rate, the members chat by themselves.
+    work_interval: |world| {
+        (world.config.rate == 0).then(|| (4 * world.network.config.delay_max).max(200 * MS))
+    },
+    ongoing_work: |world| next_post(world, BACKLOG_MAX).into_iter().collect(),
+    times_each_request: true,
+    splits,
+    resizing: |_| Some(Resizing::by_new_run(param::members.key)),
+};
+
+fn next_post(world: &World, backlog_max: usize) -> Option<Input> {
+    let is_ready = |member: &NodeId| world.node(*member).disk.queue.len() < backlog_max;
+    let ready: Vec<NodeId> = world.running(Node::Member).filter(is_ready).collect();
+    let member = ready[(world.commands_given as usize).checked_rem(ready.len())?];
+    let disk = world.node(member).disk;
+    // A held-back post can't be answered yet, so the member asks the question that its sender would ask next.
+    let text = match disk.queue.last() {
+        Some(held) => chat::next_phrase(held.post.id.sender, Some(&held.post)),
+        None => chat::next_phrase(member, disk.chat.last()),
+    };
+    Some(say(member, text))
+}
+
+fn splits(world: &World) -> Vec<Split> {
+    let mut splits = vec![world.isolation_of(NodeId(world.config.members as u16 - 1))];
+    splits.extend(world.config.sequencer().map(|node| Split::new(t!("Isolate the sequencer"), [node])));
+    match world.nodes.len() {
+        2 => {}
+        3 => splits.push(world.isolation_of(NodeId(0))),
+        _ => splits.push(Split::new(t!("Cut off two members"), world.ids().take(2))),
+    }
+    splits
+}
