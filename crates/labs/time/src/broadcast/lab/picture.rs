@@ -16,10 +16,10 @@ type World<'a> = PictureContext<'a, Node>;
 const LINE_LETTERS: usize = 20;
 /// Up to this many cards have room for a chat with a line for each post.
 const ROOMY_MAX: usize = 3;
+/// How many lines a chat has on such roomy cards.
+const CHAT_LINES: usize = 3;
 /// A vector with more characters than this needs its whole line.
 const LABELLED_VECTOR_MAX: usize = 11;
-/// How many lines such a chat has.
-const CHAT_LINES: usize = 3;
 
 pub fn picture(world: &World) -> Picture {
     let card = |node| match world.node(node).kind {
