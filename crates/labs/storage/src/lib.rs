@@ -2,6 +2,7 @@
 
 pub mod caches;
 pub mod chord;
+mod coverage;
 pub mod dfs;
 pub mod mapreduce;
 pub mod placement;

@@ -47,7 +47,8 @@ pub struct Monitors {
     /// The web server that the cache has sent to the database since the key last changed, and when.
     sent_to_database: Option<(NodeId, Micros)>,
     is_delete_on_its_way: bool,
-    is_stuck: bool,
+    /// Whether the shared cache has a stale copy that no writer is going to delete.
+    pub is_stuck: bool,
     /// The database's price after the previous event.
     committed: Item,
     /// The first web server that crashed in the middle of a write.

@@ -21,6 +21,11 @@ pub struct Steps {
 }
 
 impl Steps {
+    /// Returns when a web server's latest request began.
+    pub fn began(&self, web_server: NodeId) -> Option<Micros> {
+        self.requests.get(&web_server).map(|(_, began, _)| *began)
+    }
+
     /// Returns how long a web server's latest request took, if it has ended.
     pub fn duration(&self, web_server: NodeId) -> Option<Micros> {
         self.requests.get(&web_server).and_then(|(_, began, ended)| Some((*ended)? - began))

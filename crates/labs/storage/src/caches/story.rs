@@ -26,6 +26,8 @@ netsplit_sim::story! {
     LEASE_ENDS "caches.lease-ends" "{0} stops using its cached copy, because its lease has expired." => "copy expired";
     WAITED_OUT "caches.waited-out" "{0} hasn't answered, but its lease has expired, so the database stops waiting for approval." => "lease waited out";
     GIVES_UP "caches.gives-up" "{0} hasn't answered the callback, so the database stops waiting for a reply." => "callback abandoned";
+    CACHE_SILENT "caches.cache-silent" "{0} gets no reply from the cache, so it asks again." => "no reply";
+    DATABASE_SILENT "caches.database-silent" "{0} gets no reply from the database, so it asks again." => "no reply";
     // The monitors report these events, because no node can observe them.
     STALE_READ "caches.stale-read" "{0} serves the stale price of {1}, although the change to {2} was acknowledged before this read began." => "stale price served";
     STUCK "caches.stuck" "The cache holds {0} and the database holds {1}, but no web server is going to delete the key." => "cache stays stale";

@@ -1,6 +1,7 @@
 //! Tests for the lab on caches: the published query count, the scenes and the races that the scenes don't show.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
@@ -9,7 +10,8 @@ use netsplit_sim::{Figure, Input, MS, NodeId};
 use netsplit_storage::caches::Scheme;
 use netsplit_test_support::runs::{Played, lab, measured, played, scripted};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 const W1: NodeId = NodeId(0);
 const W2: NodeId = NodeId(1);

@@ -152,7 +152,7 @@ impl WebServer {
                 self.begin(Command::Write(price), cx);
             }
             Timer::NextRequest => self.begin(Command::Read, cx),
-            Timer::Resend => self.send_call(cx),
+            Timer::Resend => self.resend_call(cx),
             Timer::AskAgain => self.read(cx),
             Timer::Expiry => {
                 self.copy = None;
@@ -164,6 +164,15 @@ impl WebServer {
     fn ask(&mut self, to: NodeId, body: Body, cx: &mut Context) {
         cx.disk.counter += 1;
         self.call = Some(Call { to, message: Message { call: cx.disk.counter, body }, first_sent: cx.now });
+        self.send_call(cx);
+    }
+
+    fn resend_call(&self, cx: &mut Context) {
+        if self.call.is_some_and(|call| call.to == cx.config.database()) {
+            narrate!(cx, story::DATABASE_SILENT);
+        } else {
+            narrate!(cx, story::CACHE_SILENT);
+        }
         self.send_call(cx);
     }
 

@@ -2,6 +2,7 @@
 
 mod deadline;
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
@@ -11,7 +12,8 @@ use netsplit_kit::script::{heal, kill, run_command};
 use netsplit_sim::{Figure, MS, NodeId, PropertyStatus, When};
 use netsplit_test_support::runs::{lab, measured, pairs, play_on, played, scripted, set, world};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 /// A partition leaves two separate rings unless nodes contact peers that they knew before the partition.
 #[test]
@@ -79,7 +81,7 @@ fn no_two_nodes_show_the_same_identifier() {
 #[test]
 fn a_small_ring_has_room_for_the_largest_number_of_nodes() {
     let titles = world(lab("chord"), &[("nodes", 60), ("outside", 4), ("small_ring", 7)], 1).node_titles();
-    assert!((0..64).all(|id| titles.contains(&format!("Node {id}"))), "{titles:?}");
+    assert!((0..64).all(|id| titles.contains(&format!("N{id}"))), "{titles:?}");
 }
 
 /// Timing out on live nodes breaks the paper's assumptions, so it must not count as a violation.

@@ -56,7 +56,10 @@ impl Client {
         let Some(read) = &mut self.pending else { return };
         let (key, owners) = (read.key, owners(read.key, &cx.disk.map, cx.config));
         let Some(&node) = owners.get(read.timeouts as usize % owners.len().max(1)) else { return };
-        match read.asked.replace(node).filter(|before| *before != node && owners.contains(before)) {
+        match read.asked.replace(node).filter(|before| owners.contains(before)) {
+            Some(before) if before == node => {
+                narrate!(cx, story::ASKS_AGAIN, node, Value::Text(format!("k{key}")));
+            }
             Some(before) => narrate!(cx, story::TRIES_NEXT, before, node, Value::Text(format!("k{key}"))),
             None => narrate!(cx, story::ASKS, node, Value::Text(format!("k{key}"))),
         }

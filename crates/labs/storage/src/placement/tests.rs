@@ -1,6 +1,7 @@
 //! Tests for the placement lab: its scenes and the published key distributions.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
@@ -14,7 +15,8 @@ use netsplit_kit::script::run_command;
 use netsplit_sim::{Figure, MS, MessageRecord, Micros, NodeId, PropertyStatus, When};
 use netsplit_test_support::runs::{Measured, lab, measured, play_on, played, scripted, set, world};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 /// Returns the nodes that keys were transferred to in a scene.
 fn went_to(id: &str) -> Vec<NodeId> {

@@ -13,7 +13,7 @@ netsplit_sim::story! {
     CANNOT_SPLIT "shards.cannot-split" "No new shard can start at key {0}: either a shard already starts there, or the limit of 16 shards has been reached.";
     FREEZES "shards.freezes" "{0} freezes shard {1}: it stops serving those keys and sends the shard to {2}." => "shard frozen";
     COPIES "shards.copies" "{0} sends a copy of shard {1} to {2}, but keeps serving the shard." => "shard copied";
-    RESENDS "shards.resends" "{0} hasn't received an acknowledgement for shard {1}, so it sends the shard to {2} again.";
+    RESENDS "shards.resends" "{0} hasn't received an acknowledgement for shard {1}, so it sends the shard to {2} again." => "shard resent";
     INSTALLS "shards.installs" "{0} installs shard {1} from {2} and starts serving it." => "shard installed";
     IGNORES "shards.ignores" "{0} ignores a second copy of shard {1}, because it has already installed that shard for configuration {2}." => "old copy ignored";
     OVERWRITES "shards.overwrites" "{0} overwrites shard {1} with an old copy from configuration {2}.";
@@ -28,7 +28,7 @@ netsplit_sim::story! {
     ROUTES "shards.routes" "{0} looks up key {1} in the cached map. The key is in shard {2}, which {3} owns.";
     QUERIES "shards.queries" "{0} has a stale shard map and asks the controller for the latest version.";
     REROUTES "shards.reroutes" "{0} gets configuration {1} and sends the same request to {2}.";
-    RETRIES "shards.retries" "{0} gets no reply in time, so it resends the request and asks for the latest map.";
+    RETRIES "shards.retries" "{0} gets no reply in time, resends the request and asks for the latest map." => "no reply";
     READS "shards.reads" "{0} reads {1}." => "key read";
     READS_NOTHING "shards.reads-nothing" "{0} reads key {1} and finds no value." => "key read";
     ACKNOWLEDGED "shards.acknowledged" "{0}'s update of key {1} is acknowledged.";

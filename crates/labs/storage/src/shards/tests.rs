@@ -1,6 +1,7 @@
 //! Tests for the shards lab: the number of moves, what clients see during a hand-over, and splits.
 
 mod judge;
+mod status;
 
 use crate::consensus::verdict;
 use crate::every::TestPlan;
@@ -12,7 +13,8 @@ use netsplit_storage::shards::Config;
 use netsplit_storage::shards::map::{Configuration, Key};
 use netsplit_test_support::runs::{Played, lab, measured, played, world};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 const QUIET: &str = "rate=0 delay_min=30 delay_max=30";
 const ANSWERED: &str = "Every Request Is Answered";

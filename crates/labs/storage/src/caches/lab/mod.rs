@@ -4,9 +4,11 @@ mod challenges;
 mod experiments;
 mod fault_model;
 mod glossary;
+mod live;
 mod messages;
 mod picture;
 mod scenes;
+mod status;
 mod variants;
 mod view;
 
@@ -54,7 +56,7 @@ pub static ABOUT: About = About {
              check regularly that the server is up."
         ),
     ],
-    opening: Opening::scene("look-aside", "cache filled"),
+    opening: Opening::scene("warm-up", "cache filled"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

@@ -53,7 +53,7 @@ pub fn picture(world: &World) -> Picture {
     picture
 }
 
-fn web_server<'a>(world: &World<'a>, me: NodeId) -> Option<&'a WebServer> {
+pub fn web_server<'a>(world: &World<'a>, me: NodeId) -> Option<&'a WebServer> {
     if let Some(Node::WebServer(web)) = world.node(me).state { Some(web) } else { None }
 }
 
@@ -67,7 +67,8 @@ fn arrows(world: &World) -> Vec<LabelledArrow> {
         let is_followed = steps[nth + 1..]
             .iter()
             .any(|next| (next.web_server, next.server) == (step.web_server, step.server));
-        if call.is_some_and(|call| call.to == step.server) || is_crowded && is_followed {
+        let is_down = world.node(step.server).state.is_none();
+        if is_down || call.is_some_and(|call| call.to == step.server) || is_crowded && is_followed {
             continue;
         }
         let mut arrow = arrow(step);
@@ -173,6 +174,7 @@ fn web_card(world: &World, me: NodeId) -> Card {
     let took = world.monitors.steps.duration(me).unwrap_or(0) / MS;
     let outcome = |item: Item| t!("{price} in {took} ms", price = item.price, took);
     let (headline, tone, detail) = match web_server(world, me).map_or(Job::None, |web| web.job) {
+        _ if world.node(me).state.is_none() => ("–", None, String::new()),
         Job::None => ("–", None, t!("no request yet").to_owned()),
         Job::Reading => ("…", None, t!("reads the price").to_owned()),
         Job::Writing(price) => ("…", None, t!("writes {price}", price)),

@@ -54,6 +54,18 @@ fn unreachable_holder() -> Vec<(Micros, Input)> {
 /// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
+        id: "warm-up",
+        title: "The cache warms up",
+        about: "The cache starts empty, so W1 has to query the database. After that, reads are cache hits until \
+            a write deletes the key.",
+        settings: &[BY_HAND, MIN_15, MAX_15, param::token_interval.ms(300)],
+        seed: 1,
+        script: || vec![(2 * MS, read(W1)), (95 * MS, read(W2))],
+        until: 130 * MS,
+        point: Aim::Reach("cache filled"),
+        opens: 0,
+    },
+    Scene {
         id: "look-aside",
         title: "A miss, a hit and a write",
         about: "W1 gets a cache miss, queries the database and fills the cache. W2 then gets a cache hit. \

@@ -4,7 +4,7 @@ use super::picture;
 use crate::caches::{Command, Job, Kind, Node, Price, Timer};
 use netsplit_sim::{
     ArgumentKind, ArgumentSpec, CommandGestures, CommandIssuer, CommandParser, CommandSpec, Glyph,
-    GlyphShape, NodeContext, NodeView, Picture, PictureContext, ProtocolView, Tone, Value, label,
+    GlyphShape, Live, NodeContext, NodeView, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
@@ -46,6 +46,8 @@ impl ProtocolView for Node {
     ];
 
     const GESTURES: CommandGestures = CommandGestures { drag: None, key: Some("read") };
+
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {

@@ -3,10 +3,13 @@ mod commands;
 mod experiments;
 mod fault_model;
 mod glossary;
+mod live;
 mod messages;
 mod numbers;
+mod overlay;
 mod picture;
 mod scenes;
+mod status;
 mod variants;
 mod view;
 

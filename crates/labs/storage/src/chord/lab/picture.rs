@@ -12,10 +12,14 @@ use netsplit_text::{t, tn};
 type World<'a> = PictureContext<'a, Chord>;
 
 pub fn picture(world: &World) -> Picture {
-    let mut picture = Picture::new(world.ids().map(|node| card(world, node)).collect());
     let peers: Vec<Peer> = world.nodes.iter().map(|slot| slot.disk.me).collect();
-    let (places, trail) = (places(&peers), world.monitors.trail.as_ref());
-    let asker = trail.map_or(NodeId(0), |trail| trail.path[0]);
+    let (places, trail) =
+        (places(&peers), world.monitors.trail.as_ref().filter(|trail| is_alive(world, trail.path[0])));
+    let mut picture = Picture::new(world.ids().map(|node| card(world, node, trail)).collect());
+    let asker = trail
+        .map(|trail| trail.path[0])
+        .or_else(|| world.ids().find(|node| is_alive(world, *node)))
+        .unwrap_or(NodeId(0));
     let node = |(node, place): (NodeId, &u16)| {
         let successor = world.node(node).disk.successors.first().map(|peer| peer.node);
         RingNode { node, place: *place, successor }
@@ -25,7 +29,9 @@ pub fn picture(world: &World) -> Picture {
         let (id, disk) = (identifier(&trail.key, world.config), world.node(asker).disk);
         ring.wanted_keys.push((id, t!("key {key}", key = key_number(world, id))));
         let further = disk.fingers.iter().filter(|peer| **peer != disk.me && **peer != disk.successor());
-        ring.fingers = further.map(|peer| (asker, peer.node)).collect();
+        // The other fingers matter only while the lookup is choosing its first hop.
+        let is_choosing = trail.progress == Progress::Searching && trail.path.len() <= 2;
+        ring.fingers = further.filter(|_| is_choosing).map(|peer| (asker, peer.node)).collect();
         ring.fingers.dedup();
         ring.path.clone_from(&trail.path);
     }
@@ -49,24 +55,19 @@ fn places(peers: &[Peer]) -> Vec<u16> {
     places
 }
 
-/// Returns a node's name as the paper writes it, such as `N42`.
-fn short_name(world: &World, node: NodeId) -> String {
-    format!("N{}", number(world.node(node).disk.me.id, world.config))
-}
-
 fn key_number(world: &World, id: u32) -> u32 {
     number_among(id, world.nodes.iter().map(|slot| slot.disk.me.id), world.config)
 }
 
-fn card(world: &World, node: NodeId) -> Card {
-    let tone = match &world.monitors.trail {
+fn card(world: &World, node: NodeId, trail: Option<&Trail>) -> Card {
+    let tone = match trail {
         _ if !world.node(node).disk.is_member() => None,
         Some(trail) if trail.progress == Progress::Found(node) => Some(Tone::Good),
         Some(trail) if trail.path.contains(&node) => Some(Tone::Candidate),
         _ => Some(Tone::Follow),
     };
     let width = if shown_bits(world.config) > 6 { 40 } else { 36 };
-    Card { form: CardForm::Disc, status: short_name(world, node), tone, width, ..world.card(node) }
+    Card { form: CardForm::Disc, status: world.title(node), tone, width, ..world.card(node) }
 }
 
 /// Lists the fingers that reach furthest. The others nearly always point to the successor.
@@ -82,13 +83,13 @@ fn finger_table(world: &World, node: NodeId, trail: Option<&Trail>) -> FingerTab
         Finger {
             sum: format!("{own} + {step}{modulo} {sign}"),
             start: start.to_string(),
-            node: short_name(world, peer.node),
+            node: world.title(peer.node),
             id: Some(number(world.node(peer.node).disk.me.id, world.config)),
         }
     };
     let first_hop = trail.and_then(|trail| trail.path.get(1));
     FingerTable {
-        title: t!("Finger table of {node}", node = short_name(world, node)),
+        title: t!("Finger table of {node}", node = world.title(node)),
         fingers: listed.iter().zip(skipped..).map(finger).collect(),
         chosen: listed.iter().rposition(|peer| Some(&peer.node) == first_hop),
         remark: trail.map(|trail| remark(world, trail)).unwrap_or_default(),
@@ -96,15 +97,18 @@ fn finger_table(world: &World, node: NodeId, trail: Option<&Trail>) -> FingerTab
 }
 
 fn remark(world: &World, trail: &Trail) -> Note {
-    let (key, node) =
-        (key_number(world, identifier(&trail.key, world.config)), short_name(world, trail.path[0]));
+    let (key, node) = (key_number(world, identifier(&trail.key, world.config)), world.title(trail.path[0]));
     match trail.progress {
         Progress::Searching => Note::toned(
             t!("{node} looks up “{name}”, which hashes to key {key}", node, name = trail.key, key),
             Tone::Candidate,
         ),
+        Progress::Found(owner) if !is_alive(world, owner) => Note::toned(
+            t!("Key {key} led to {node}, which is down", key, node = world.title(owner)),
+            Tone::Bad,
+        ),
         Progress::Found(owner) => {
-            let (hops, node) = (trail.path.len() as u64 - 1, short_name(world, owner));
+            let (hops, node) = (trail.path.len() as u64 - 1, world.title(owner));
             let text = tn!(
                 hops,
                 "Found in {n} hop: key {key} belongs to {node}",
@@ -118,22 +122,34 @@ fn remark(world: &World, trail: &Trail) -> Note {
     }
 }
 
-pub fn payload(message: &Message, world: &World) -> Option<Payload> {
+fn is_alive(world: &World, node: NodeId) -> bool {
+    world.node(node).state.is_some()
+}
+
+/// Whether a node has yet to join, or doesn't point to the next member that it can reach.
+fn has_wrong_successor(world: &World, node: NodeId) -> bool {
+    let disk = world.node(node).disk;
+    let in_reach = world.ids().filter(|other| {
+        is_alive(world, *other) && world.node(*other).disk.is_member() && !world.network.blocks(node, *other)
+    });
+    let next =
+        in_reach.min_by_key(|other| world.node(*other).disk.me.id.wrapping_sub(disk.me.id).wrapping_sub(1));
+    next != Some(disk.successor().node)
+}
+
+pub fn payload(message: &Message, (from, to): (NodeId, NodeId), world: &World) -> Option<Payload> {
     let content = match message {
         Message::FindSuccessor { id, upkeep: false, .. } => {
             PayloadContent::Text(t!("successor of {place}?", place = key_number(world, *id)))
         }
         Message::Closer { peer, found, upkeep: false, .. } => {
-            let node = short_name(world, peer.node);
+            let node = world.title(peer.node);
             PayloadContent::Text(if *found { t!("successor: {node}", node) } else { t!("ask {node}", node) })
         }
         Message::NoRoute { upkeep: false, .. } => return None,
         // Stabilization is worth watching only while it has something to repair.
-        Message::AskNeighbours | Message::Neighbours { .. } | Message::Notify(_)
-            if world.monitors.gap.is_some() =>
-        {
-            return None;
-        }
+        Message::AskNeighbours | Message::Notify(_) if has_wrong_successor(world, from) => return None,
+        Message::Neighbours { .. } if has_wrong_successor(world, to) => return None,
         _ => PayloadContent::Hidden,
     };
     Some(content.into())

@@ -1,6 +1,6 @@
 use crate::chord::param;
 use netsplit_kit::lab::{Aim, Scene};
-use netsplit_kit::script::{cut, heal, kill, run_command, set};
+use netsplit_kit::script::{cut, heal, kill, run_command};
 use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 const fn n(number: u16) -> NodeId {
@@ -29,8 +29,7 @@ pub static SCENES: &[Scene] = &[
             it to n2. The key lies between n2 and its successor, so it belongs to n8.",
         settings: &[QUIET, param::nodes.is(10)],
         seed: 1,
-        // This is the lab's opening scene, so turn on random lookups once it ends.
-        script: || vec![(50 * MS, looks_up(n(1), "lamp")), (900 * MS, set(param::rate.per_100_seconds(10)))],
+        script: || vec![(50 * MS, looks_up(n(1), "lamp"))],
         until: 900 * MS,
         point: Aim::Reach("found"),
         opens: 45 * MS,
@@ -43,7 +42,7 @@ pub static SCENES: &[Scene] = &[
             has the key.",
         settings: &[QUIET, param::nodes.is(12), param::successors.is(2)],
         seed: 1,
-        script: || vec![(50 * MS, looks_up(n(8), "bird")), (400 * MS, set(param::rate.per_100_seconds(20)))],
+        script: || vec![(50 * MS, looks_up(n(8), "bird"))],
         until: 400 * MS,
         point: Aim::Reach("found"),
         opens: 45 * MS,

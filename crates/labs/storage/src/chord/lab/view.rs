@@ -2,13 +2,15 @@ use super::commands::COMMANDS;
 use super::numbers::number;
 use crate::chord::{Chord, Config, Disk, Message, Monitors, Purpose, Timer};
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId, NodeState, NodeView,
-    Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, Glyph, GlyphShape, Live, NetworkConfig, NodeContext, NodeId, NodeState,
+    NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
 impl ProtocolView for Chord {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
@@ -75,15 +77,15 @@ impl ProtocolView for Chord {
     }
 
     fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
-        Some(t!("Node {number}", number = number(node.disk.me.id, node.config)))
+        Some(format!("N{}", number(node.disk.me.id, node.config)))
     }
 
     fn picture(world: &PictureContext<Self>) -> Option<Picture> {
         Some(super::picture::picture(world))
     }
 
-    fn payload(message: &Message, _: (NodeId, NodeId), world: &PictureContext<Self>) -> Option<Payload> {
-        super::picture::payload(message, world)
+    fn payload(message: &Message, ends: (NodeId, NodeId), world: &PictureContext<Self>) -> Option<Payload> {
+        super::picture::payload(message, ends, world)
     }
 }
 

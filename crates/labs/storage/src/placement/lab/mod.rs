@@ -3,10 +3,12 @@ mod commands;
 mod experiments;
 mod fault_model;
 mod glossary;
+mod live;
 mod messages;
 mod picture;
 mod ring;
 mod scenes;
+mod status;
 mod variants;
 mod view;
 

@@ -1,6 +1,6 @@
 use crate::placement::{FailureDomain, KEEPER, Scheme, param};
 use netsplit_kit::lab::{Aim, Scene};
-use netsplit_kit::script::{kill, run_command, set};
+use netsplit_kit::script::{kill, run_command};
 use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 pub(super) const QUIET: Setting = param::rate.per_second(0);
@@ -29,14 +29,9 @@ pub static SCENES: &[Scene] = &[
             they are.",
         settings: &[QUIET, param::points.is(1), param::nodes.is(4), param::clients.is(1)],
         seed: 1,
-        // This is the lab's opening scene, so turn on random reads once it ends.
         script: || {
             let read = run_command(NodeId(6), "read", &[("key", "k22")]);
-            vec![
-                (50 * MS, change_map("take-in", "n5")),
-                (240 * MS, read),
-                (800 * MS, set(param::rate.per_second(2))),
-            ]
+            vec![(50 * MS, change_map("take-in", "n5")), (240 * MS, read)]
         },
         until: 800 * MS,
         point: Aim::Reach("keys move"),
@@ -62,7 +57,7 @@ pub static SCENES: &[Scene] = &[
             When n6 joins, it takes over ten short arcs, and only the 8 keys on them have to move.",
         settings: &[QUIET],
         seed: 1,
-        script: || [joins(), vec![(800 * MS, set(param::rate.per_second(2)))]].concat(),
+        script: joins,
         until: 800 * MS,
         point: Aim::Reach("keys move"),
         opens: 45 * MS,

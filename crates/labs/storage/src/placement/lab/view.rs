@@ -1,14 +1,17 @@
 use super::commands::COMMANDS;
 use super::ring;
 use crate::placement::{Config, FailureDomain, KEEPER, Kind, Message, Monitors, Placement, Scheme, Timer};
+use netsplit_kit::store_picture::person;
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, HashRingView, NetworkConfig, NodeContext, NodeId,
+    CommandParser, CommandSpec, Glyph, GlyphShape, HashRingView, Live, NetworkConfig, NodeContext, NodeId,
     NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
 impl ProtocolView for Placement {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
@@ -83,7 +86,7 @@ impl ProtocolView for Placement {
         Some(match node.kind {
             Kind::Keeper => t!("Keeper").to_owned(),
             Kind::Node => t!("Node {number}", number),
-            Kind::Client => t!("Client {number}", number = number - node.config.nodes - node.config.outside),
+            Kind::Client => person((number - node.config.nodes - node.config.outside - 1) as usize)?,
         })
     }
 

@@ -3,9 +3,11 @@ mod commands;
 mod experiments;
 mod fault_model;
 mod glossary;
+mod live;
 mod messages;
 mod picture;
 mod scenes;
+mod status;
 mod variants;
 mod view;
 
@@ -50,7 +52,7 @@ pub static ABOUT: About = About {
              shards when they grow large."
         ),
     ],
-    opening: Opening::scene("group-joins", "shard installed"),
+    opening: Opening::scene("two-clients", "shard installed"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: scenes::COMPARISONS,

@@ -21,6 +21,25 @@ pub(super) const NO_TABLE: Settings = &[MIN, MAX, NO_REQUESTS, param::table.off(
 /// The lab's scenes, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
+        id: "two-clients",
+        title: "One shard moves, the rest carry on",
+        about: "Shard K–O moves to Group 3 and takes Ann's value with it. Meanwhile, Ben writes to another \
+            shard and notices nothing.",
+        settings: &[MIN, MAX, NO_REQUESTS, param::shards.is(5)],
+        seed: 1,
+        script: || {
+            vec![
+                (2 * MS, write(ANN, "K", "5")),
+                (35 * MS, join(G3)),
+                (70 * MS, write(BEN, "P", "2")),
+                (130 * MS, read(ANN, "K")),
+            ]
+        },
+        until: 325 * MS,
+        point: Aim::Reach("shard installed"),
+        opens: 0,
+    },
+    Scene {
         id: "group-joins",
         title: "A third group joins",
         about: "Group 3 joins and gets one of the five shards. Ann has just written key K, and her cached map \

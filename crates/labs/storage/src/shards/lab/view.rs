@@ -4,7 +4,7 @@ use crate::shards::map::{Configuration, Key};
 use crate::shards::{Disk, Kind, Message, Node, Timer};
 use netsplit_kit::store_picture::person;
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, NodeContext, NodeId, NodeView, Payload, Picture,
+    CommandParser, CommandSpec, Glyph, GlyphShape, Live, NodeContext, NodeId, NodeView, Payload, Picture,
     PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
@@ -12,6 +12,8 @@ use std::rc::Rc;
 
 impl ProtocolView for Node {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
+
+    const LIVE: Live<Self> = super::live::LIVE;
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {

@@ -1,0 +1,56 @@
+//! The page views that keep the cache busy, and the partitions that are worth trying on it.
+
+use super::picture::web_server;
+use super::scenes::{W1, read, write};
+use super::status::{is_connected, status};
+use crate::caches::{Job, Kind, Node, Price, param};
+use netsplit_sim::{Input, Live, LiveContext, MS, NodeId, Resizing, Split, Work};
+use netsplit_text::t;
+
+pub type World<'a> = LiveContext<'a, Node>;
+
+const REQUESTS_PER_WRITE: u64 = 5;
+
+pub const LIVE: Live<Node> = Live {
+    status: |world| Some(status(world)),
+    work: |world| {
+        Some(change_price(world, next_server(world).or_else(|| world.running(Kind::WebServer).next())?))
+    },
+    // A miss takes six message delays.
+    work_interval: |world| Some((8 * world.network.config.delay_max).max(100 * MS)),
+    ongoing_work: |world| next_request(world).into_iter().collect(),
+    splits,
+    resizing: |_| Some(Resizing::by_new_run(param::web_servers.key)),
+    ..Live::NONE
+};
+
+pub fn is_idle(world: &World, web: NodeId) -> bool {
+    web_server(world, web).is_some_and(|web| !matches!(web.job, Job::Reading | Job::Writing(_)))
+}
+
+fn next_server(world: &World) -> Option<NodeId> {
+    world
+        .running(Kind::WebServer)
+        .filter(|web| is_idle(world, *web))
+        .min_by_key(|web| world.monitors.steps.began(*web))
+}
+
+fn change_price(world: &World, web: NodeId) -> Work {
+    // Prices keep to two digits.
+    let price = 11 + world.commands_given % 89;
+    Work { label: t!("Set price to {price}", price = Price(price)), input: write(web, price) }
+}
+
+/// A write that can't finish would tie up its web server, and hide that the cache still serves reads.
+fn next_request(world: &World) -> Option<Input> {
+    let web = next_server(world).filter(|_| world.config.pause == 0)?;
+    let writes = (world.commands_given + 1).is_multiple_of(REQUESTS_PER_WRITE) && is_connected(world, web);
+    Some(if writes { change_price(world, web).input } else { read(web) })
+}
+
+fn splits(world: &World) -> Vec<Split> {
+    let mut splits =
+        vec![Split::new(t!("Isolate the database"), [world.config.database()]), world.isolation_of(W1)];
+    splits.extend(world.config.cache().map(|cache| Split::new(t!("Cut off W1 and the cache"), [W1, cache])));
+    splits
+}

@@ -1,0 +1,52 @@
+//! Tests the lab's status.
+
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
+use netsplit_kit::script::{kill, run_command};
+use netsplit_sim::ServiceState::{Blocked, Partial, Working};
+use netsplit_sim::{Health, MS, NodeId, Setting, Sim};
+use netsplit_storage::caches::lab::{ABOUT, FACTORY};
+use netsplit_storage::caches::{Scheme, param};
+
+const QUIET: Setting = param::pause.ms(0);
+const SHORT_TOKENS: Setting = param::token_interval.ms(500);
+
+pub static TRIAL: StatusTrial = StatusTrial {
+    settings: &[
+        &[QUIET, SHORT_TOKENS],
+        &[QUIET, param::web_servers.is(3), param::tokens.off(), param::ration.off()],
+        &[QUIET, param::scheme.is(Scheme::Expiry)],
+        &[QUIET, param::scheme.is(Scheme::Callbacks)],
+        &[QUIET, param::scheme.is(Scheme::Leases)],
+    ],
+    gap: 500 * MS,
+    judge,
+    states: &[Blocked, Partial, Working],
+    can_depend_on_luck: |_| false,
+};
+
+/// Each web server tries a read and a write, and must be idle again afterwards.
+fn judge(world: &mut dyn Sim) -> Experience {
+    run_for(world, 2_000 * MS);
+    let mut experience = Experience::default();
+    for node in
+        world.frame().nodes.iter().filter(|node| node.kind == "web server" && node.health == Health::Up)
+    {
+        for request in [run_command(node.id, "read", &[]), run_command(node.id, "write", &[("price", "7")])] {
+            let mut copy = world.fork();
+            apply(&mut *copy, &request);
+            run_for(&mut *copy, 2_000 * MS);
+            let succeeds = copy.frame().nodes[node.id.index()].glyph.role.id() == "idle";
+            if succeeds { &mut experience.served } else { &mut experience.unserved }.insert(node.id);
+        }
+    }
+    experience
+}
+
+#[test]
+fn a_warm_cache_outlasts_the_database() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "warm-up");
+    apply(world, &kill(NodeId(2)));
+    assert_status(world, Partial, "Cache hits still work");
+    apply(world, &kill(NodeId(3)));
+    assert_status(world, Blocked, "Restart Database and Cache.");
+}

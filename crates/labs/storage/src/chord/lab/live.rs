@@ -1,0 +1,58 @@
+//! The lookups that keep the ring busy, and the changes that are worth trying on it.
+
+use super::overlay::members;
+use super::scenes::looks_up;
+use super::status::status;
+use crate::chord::{Chord, Progress, param};
+use netsplit_kit::script::run_command;
+use netsplit_sim::{Input, Live, LiveContext, MS, Resizing, Split, Work};
+use netsplit_text::t;
+
+pub type World<'a> = LiveContext<'a, Chord>;
+
+/// A node gives up on a silent successor within this many rounds.
+const ROUNDS_TO_NOTICE: u64 = 3;
+
+pub const LIVE: Live<Chord> = Live {
+    status: |world| Some(status(world)),
+    work: look_up,
+    work_interval: |world| Some((12 * world.network.config.delay_max).max(250 * MS)),
+    ongoing_work: |world| next_lookup(world).into_iter().collect(),
+    // Lookups don't hold up stabilization, so they mustn't extend its deadline.
+    times_each_request: true,
+    splits,
+    resizing: |world| {
+        let spare = world.running(()).find(|node| !world.node(*node).disk.is_member());
+        Some(Resizing {
+            join: spare.map(|node| run_command(node, "join", &[])),
+            ..Resizing::by_new_run(param::nodes.key)
+        })
+    },
+};
+
+fn look_up(world: &World) -> Option<Work> {
+    let (node, key) =
+        (world.next_in_turn(members(world).into_iter())?, format!("file{}", world.commands_given + 1));
+    Some(Work { input: looks_up(node, &key), label: t!("Look up {key}", key) })
+}
+
+/// The picture follows one lookup at a time. Just after a fault, it is left to stabilization.
+fn next_lookup(world: &World) -> Option<Input> {
+    let is_searching = world
+        .monitors
+        .trail
+        .as_ref()
+        .is_some_and(|trail| trail.progress == Progress::Searching && world.is_up(trail.path[0]));
+    let quiet = (ROUNDS_TO_NOTICE * world.config.period).min(1_000 * MS);
+    let is_fault_new = world.last_change_at.is_some_and(|at| world.now < at + quiet);
+    look_up(world).filter(|_| world.config.rate == 0 && !is_searching && !is_fault_new).map(|work| work.input)
+}
+
+fn splits(world: &World) -> Vec<Split> {
+    let members = members(world);
+    let [first, _, ..] = members[..] else { return Vec::new() };
+    let id = |node| world.node(node).disk.me.id;
+    let half = world.ids().filter(|node| id(*node) < id(members[members.len() / 2]));
+    let halves = (members.len() > 3).then(|| Split::new(t!("Cut the ring in half"), half));
+    halves.into_iter().chain([world.isolation_of(first)]).collect()
+}

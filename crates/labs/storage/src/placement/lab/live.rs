@@ -1,0 +1,85 @@
+//! The reads that keep the cluster busy, and the changes that are worth trying on it.
+
+use super::picture::{shown_nodes, storage_nodes};
+use super::ring::place;
+use super::scenes::change_map;
+use super::status::status;
+use crate::placement::{KEEPER, KEYS, Kind, Placement, Scheme, owners, param, rack};
+use netsplit_kit::reach::can_talk;
+use netsplit_kit::script::run_command;
+use netsplit_sim::{Input, Live, LiveContext, MS, Micros, NodeId, Resizing, Split, Work};
+use netsplit_text::t;
+
+pub type World<'a> = LiveContext<'a, Placement>;
+
+pub const LIVE: Live<Placement> = Live {
+    status: |world| Some(status(world)),
+    work: |world| read(world, world.next_in_turn(world.running(Kind::Client))?),
+    work_interval: |world| Some((6 * world.network.config.delay_max).max(150 * MS)),
+    ongoing_work: |world| next_read(world).into_iter().collect(),
+    splits,
+    resizing: |world| Some(resizing(world)),
+    ..Live::NONE
+};
+
+pub fn waiting_since(world: &World, client: NodeId) -> Option<Micros> {
+    let Placement::Client(state) = world.node(client).state? else { return None };
+    state.pending.and(world.latest_operation(client)).map(|read| read.invoked)
+}
+
+/// Reads the keys in turn. The first read after a fault picks a key that the fault affects.
+fn read(world: &World, client: NodeId) -> Option<Work> {
+    let all = (0..KEYS).map(|nth| 1 + ((world.commands_given + u64::from(nth)) % u64::from(KEYS)) as u16);
+    let mut keys = all.filter(|key| world.monitors.hidden_keys >> key & 1 == 0);
+    let is_affected = |key: &u16| {
+        world.is_rerun_due(0)
+            && owners(*key, &world.node(client).disk.map, world.config)
+                .first()
+                .is_some_and(|node| !can_talk(world, client, *node))
+    };
+    let key = format!("k{}", keys.clone().find(is_affected).or_else(|| keys.next())?);
+    Some(Work { input: run_command(client, "read", &[("key", &key)]), label: t!("Read {key}", key) })
+}
+
+/// A client moves on to another key once it has tried every replica in vain.
+fn next_read(world: &World) -> Option<Input> {
+    let timeout = world.config.replicas * world.config.look + 4 * world.network.config.delay_max;
+    let is_due = |client: &NodeId| {
+        waiting_since(world, *client).map_or(world.config.rate == 0, |since| world.now > since + timeout)
+    };
+    Some(read(world, world.next_in_turn(world.running(Kind::Client).filter(is_due))?)?.input)
+}
+
+fn splits(world: &World) -> Vec<Split> {
+    let config = world.config;
+    let members = || shown_nodes(world).filter(|node| world.node(KEEPER).disk.map.weight(*node) > 0);
+    let several = match config.way {
+        Scheme::Crush => Split::new(
+            t!("Cut off rack A"),
+            storage_nodes(config).filter(|node| rack(*node, config.racks) == 0),
+        ),
+        Scheme::Ring if config.points == 1 => {
+            Split::new(t!("Cut the ring in half"), shown_nodes(world).filter(|node| place(*node) >= 500))
+        }
+        _ => Split::new(t!("Cut off two nodes"), shown_nodes(world).take(2)),
+    };
+    let mut splits: Vec<Split> = members().take(1).map(|node| world.isolation_of(node)).collect();
+    splits.extend((!several.side.is_empty()).then_some(several));
+    splits.push(Split::new(t!("Isolate the keeper"), [KEEPER]));
+    splits
+}
+
+fn resizing(world: &World) -> Resizing {
+    let map = &world.node(KEEPER).disk.map;
+    let change = |command, node: Option<NodeId>| {
+        node.filter(|_| world.is_up(KEEPER)).map(|node| change_map(command, world.name(node)))
+    };
+    let spare = world.running(Kind::Node).find(|node| map.weight(*node) == 0);
+    // Removing a crashed node restores its keys' replicas, so it goes first.
+    let leaver = map.members.iter().map(|member| member.node).max_by_key(|node| !world.is_up(*node));
+    Resizing {
+        setting: param::nodes.key,
+        join: change("take-in", spare),
+        leave: change("take-out", leaver.filter(|_| map.members.len() > 1)),
+    }
+}

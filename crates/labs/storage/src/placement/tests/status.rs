@@ -1,0 +1,51 @@
+//! Tests the lab's status.
+
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
+use netsplit_kit::script::{kill, run_command};
+use netsplit_sim::ServiceState::{Blocked, Partial, Working};
+use netsplit_sim::{Health, MS, NodeId, Outcome, Setting, Sim};
+use netsplit_storage::placement::lab::{ABOUT, FACTORY};
+use netsplit_storage::placement::{KEEPER, Scheme, param};
+
+const QUIET: Setting = param::rate.per_second(0);
+
+pub static TRIAL: StatusTrial = StatusTrial {
+    settings: &[
+        &[QUIET, param::points.is(1)],
+        &[QUIET, param::replicas.is(3)],
+        &[QUIET, param::way.is(Scheme::Modulo)],
+        &[QUIET, param::way.is(Scheme::Rendezvous), param::nodes.is(2)],
+        &[QUIET, param::way.is(Scheme::Crush), param::replicas.is(2)],
+    ],
+    gap: 400 * MS,
+    judge,
+    states: &[Blocked, Partial, Working],
+    can_depend_on_luck: |_| false,
+};
+
+/// Each client tries to read every key.
+fn judge(world: &mut dyn Sim) -> Experience {
+    run_for(world, 1_000 * MS);
+    let mut experience = Experience::default();
+    for node in world.frame().nodes.iter().filter(|node| node.kind == "client" && node.health == Health::Up) {
+        for key in 1..=40 {
+            let mut copy = world.fork();
+            apply(&mut *copy, &run_command(node.id, "read", &[("key", &format!("k{key}"))]));
+            run_for(&mut *copy, 700 * MS);
+            let read = copy.client_operations().get(world.client_operations().len());
+            let succeeds = read.is_some_and(|it| matches!(it.ended, Some((_, Outcome::Ok(_)))));
+            if succeeds { &mut experience.served } else { &mut experience.unserved }.insert(node.id);
+        }
+    }
+    experience
+}
+
+#[test]
+fn removing_a_crashed_node_does_not_bring_its_only_replicas_back() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "ring");
+    apply(world, &kill(NodeId(6)));
+    assert_status(world, Partial, "8 of the 40 keys. Restart Node 6.");
+    apply(world, &run_command(KEEPER, "take-out", &[("node", "n6")]));
+    assert_status(world, Partial, "8 of the 40 keys. Restart Node 6.");
+    assert_eq!(judge(world).unserved.len(), 2);
+}

@@ -1,0 +1,95 @@
+//! The requests and moves that keep the store busy, and the changes that are worth trying on it.
+
+use super::scenes::{self, G1};
+use super::status::{can_use, is_settled, status};
+use crate::coverage::faults;
+use crate::shards::map::{Key, Shard};
+use crate::shards::{CONTROLLER, Kind, Node, param};
+use netsplit_kit::script::run_command;
+use netsplit_sim::{Input, Live, LiveContext, MS, NodeId, Resizing, Split, Work};
+use netsplit_text::t;
+
+pub type World<'a> = LiveContext<'a, Node>;
+
+const COMMANDS_PER_MOVE: u64 = 7;
+
+pub const LIVE: Live<Node> = Live {
+    status: |world| Some(status(world)),
+    work: |world| move_shard(world).or_else(|| write(world, idle_client(world)?)),
+    // This is too slow to make a shard hot with the default settings.
+    work_interval: |world| Some((5 * world.network.config.delay_max).max(150 * MS)),
+    ongoing_work: |world| next_command(world).into_iter().collect(),
+    times_each_request: true,
+    splits,
+    resizing: |world| Some(resizing(world)),
+};
+
+pub fn awaited_key(world: &World, client: NodeId) -> Option<Key> {
+    Some(world.node(client).state?.pending.as_ref()?.request.key)
+}
+
+fn idle_client(world: &World) -> Option<NodeId> {
+    world.next_in_turn(world.running(Kind::Client).filter(|client| awaited_key(world, *client).is_none()))
+}
+
+/// Lists the shards, starting at a different one after each command.
+fn shards_in_turn<'a>(world: &'a World) -> impl Iterator<Item = &'a Shard> {
+    let shards = &world.node(CONTROLLER).disk.configuration().shards;
+    shards.iter().cycle().skip(world.commands_given as usize % shards.len()).take(shards.len())
+}
+
+/// Moves a shard from the fullest group to the emptiest.
+fn move_shard(world: &World) -> Option<Work> {
+    let map = world.node(CONTROLLER).disk.configuration();
+    let shard = shards_in_turn(world).max_by_key(|shard| map.count(shard.owner))?;
+    let to =
+        map.members.iter().filter(|group| **group != shard.owner).min_by_key(|group| map.count(**group))?;
+    world.is_up(CONTROLLER).then(|| Work {
+        label: t!("Move shard {range}", range = shard.range),
+        input: scenes::move_shard(&shard.range.first.to_string(), *to),
+    })
+}
+
+/// One waiting client is enough to show an outage. The others show that the remaining shards still work.
+fn write(world: &World, client: NodeId) -> Option<Work> {
+    let is_outage_shown = world.running(Kind::Client).any(|other| awaited_key(world, other).is_some());
+    let keys = shards_in_turn(world).map(|shard| shard.range.first);
+    let key = keys.min_by_key(|key| can_use(world, client, *key) != is_outage_shown)?.to_string();
+    // A card has room for only a short value.
+    let value = (world.commands_given % 99 + 1).to_string();
+    Some(Work { input: scenes::write(client, &key, &value), label: t!("Write {key} = {value}", key, value) })
+}
+
+fn next_command(world: &World) -> Option<Input> {
+    let client = idle_client(world).filter(|_| world.config.rate == 0)?;
+    let is_calm = is_settled(world) && faults(world).is_empty();
+    let is_move_due = is_calm && (world.commands_given + 1).is_multiple_of(COMMANDS_PER_MOVE);
+    match (move_shard(world), world.latest_operation(client)) {
+        (Some(work), _) if is_move_due => Some(work.input),
+        (_, Some(latest)) if is_calm && latest.f == "write" => Some(scenes::read(client, &latest.key)),
+        _ => Some(write(world, client)?.input),
+    }
+}
+
+fn splits(world: &World) -> Vec<Split> {
+    let with_client = world.config.client_ids().take(1).map(|client| {
+        Split::new(t!("Leave {client} with one group", client = world.title(client)), [G1, client])
+    });
+    with_client
+        .chain([Split::new(t!("Isolate the controller"), [CONTROLLER]), world.isolation_of(G1)])
+        .collect()
+}
+
+fn resizing(world: &World) -> Resizing {
+    let members = &world.node(CONTROLLER).disk.configuration().members;
+    let change = |command, group: Option<NodeId>| {
+        group
+            .filter(|_| world.is_up(CONTROLLER))
+            .map(|group| run_command(CONTROLLER, command, &[("group", world.name(group))]))
+    };
+    Resizing {
+        setting: param::groups.key,
+        join: change("join", world.running(Kind::Group).find(|group| !members.contains(group))),
+        leave: change("leave", members[1..].last().copied()),
+    }
+}

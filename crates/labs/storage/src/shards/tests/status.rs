@@ -1,0 +1,54 @@
+//! Tests the lab's status.
+
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
+use netsplit_kit::script::{kill, run_command};
+use netsplit_sim::ServiceState::{Blocked, Partial, Working};
+use netsplit_sim::{Health, Input, MS, NodeId, Outcome, Setting, Sim};
+use netsplit_storage::shards::lab::{ABOUT, FACTORY};
+use netsplit_storage::shards::{CONTROLLER, param};
+
+const QUIET: Setting = param::rate.per_second(0);
+const FIVE: Setting = param::shards.is(5);
+
+pub static TRIAL: StatusTrial = StatusTrial {
+    settings: &[
+        &[QUIET, FIVE],
+        &[QUIET, FIVE, param::groups.is(4), param::clients.is(3)],
+        &[QUIET, FIVE, param::resend.off()],
+        &[QUIET, FIVE, param::freeze.off()],
+    ],
+    gap: 1_060 * MS,
+    judge,
+    states: &[Blocked, Partial, Working],
+    can_depend_on_luck: |_| false,
+};
+
+/// Each client tries the last key of every shard. A restart first frees it from any request that is stuck.
+fn judge(world: &mut dyn Sim) -> Experience {
+    run_for(world, 1_500 * MS);
+    let mut experience = Experience::default();
+    for node in world.frame().nodes.iter().filter(|node| node.kind == "client" && node.health == Health::Up) {
+        for key in ["E", "J", "O", "T", "Z"] {
+            let mut copy = world.fork();
+            for input in
+                [kill(node.id), Input::Restart(node.id), run_command(node.id, "read", &[("key", key)])]
+            {
+                apply(&mut *copy, &input);
+            }
+            run_for(&mut *copy, 700 * MS);
+            let read = copy.client_operations().get(world.client_operations().len());
+            let succeeds = read.is_some_and(|it| matches!(it.ended, Some((_, Outcome::Ok(_)))));
+            if succeeds { &mut experience.served } else { &mut experience.unserved }.insert(node.id);
+        }
+    }
+    experience
+}
+
+#[test]
+fn a_shard_that_moves_to_a_crashed_group_becomes_unavailable() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "two-clients");
+    apply(world, &kill(NodeId(3)));
+    assert_status(world, Partial, "shard K–O. Restart Group 3.");
+    apply(world, &run_command(CONTROLLER, "move", &[("key", "A"), ("group", "g3")]));
+    assert_status(world, Partial, "A–E and K–O. A hand-over is stuck.");
+}
