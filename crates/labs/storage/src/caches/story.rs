@@ -5,9 +5,9 @@ netsplit_sim::story! {
     READS "caches.reads" "{0} needs the price and checks the cache first.";
     WRITES "caches.writes" "{0} asks the database to change the price to {1}.";
     BUSY "caches.busy" "{0} is still handling its previous request.";
-    HIT "caches.hit" "{0} gets a cache hit, so it reads {1} without querying the database." => "cache hit";
-    MISS "caches.miss" "{0} gets a cache miss, so it has to query the database." => "cache miss";
-    MISS_WITH_TOKEN "caches.miss-with-token" "{0} gets a cache miss and receives lease token {1}. Now it has to query the database." => "cache miss";
+    HIT "caches.hit" "{0}'s request is a cache hit: the cache replies with {1}, and the database isn't queried." => "cache hit";
+    MISS "caches.miss" "{0}'s request is a cache miss, so the price has to come from the database." => "cache miss";
+    MISS_WITH_TOKEN "caches.miss-with-token" "{0}'s request is a cache miss. The cache issues lease token {1}, and the price has to come from the database." => "cache miss";
     TOLD_TO_WAIT "caches.told-to-wait" "The cache tells {0} to wait, because {1} is already fetching the price." => "told to wait";
     SELECTS "caches.selects" "The database tells {0} that the price is {1}.";
     STORES "caches.stores" "{0} stores {1} in the cache." => "cache filled";

@@ -3,7 +3,7 @@ netsplit_sim::story! {
     LOOKS_UP "chord.looks-up" "{0} looks up the key “{1}”.";
     HEARS_OF_CLOSER "chord.closer" "{1} refers {0} to {2}, which is closer to the key.";
     GOES_ROUND "chord.goes-round" "{1} doesn't answer, so {0} asks {2} instead." => "went round" => "detour taken";
-    FOUND "chord.found" "{0}'s lookup ends: the key's successor is {1} (hops: {2})." => "found";
+    FOUND "chord.found" "{0}'s lookup ends: the key's successor is {1} (requests sent: {2})." => "found";
     NOT_FOUND "chord.not-found" "{0} can't find a route to the key and gives up." => "not found" => "lookup failed";
     JOINS "chord.joins" "{0} wants to join the ring. It looks for its successor, starting at {1}." => "joins" => "node joins";
     NEW_SUCCESSOR "chord.new-successor" "{1} is now {0}'s successor." => "new successor";

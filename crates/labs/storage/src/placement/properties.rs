@@ -33,6 +33,7 @@ pub struct Monitors {
     /// The keeper's map, as of its last event.
     map: Rc<Map>,
     pub change: Option<Change>,
+    pub changed_at: Micros,
     /// A bit mask of the keys that the picture leaves out.
     pub hidden_keys: u64,
     /// A key that no node stores, and whether there has ever been one.
@@ -62,7 +63,10 @@ impl Monitors {
             } else {
                 None
             };
-            self.map = map.clone();
+            (self.map, self.changed_at) = (map.clone(), seen.when.at);
+        } else if !seen.operations.ended.is_empty() && seen.when.at > self.changed_at + 5 * seen.config.look {
+            // The picture moves on from the change to the reads.
+            self.change = None;
         }
     }
 

@@ -147,9 +147,9 @@ fn a_wiped_keeper_loses_its_map_but_does_not_use_an_epoch_twice() {
 }
 
 #[test]
-fn a_new_run_during_the_opening_scene_restores_the_request_rate() {
+fn a_new_run_during_the_opening_scene_still_gets_reads() {
     let mut playback = opened(netsplit_test_support::runs::lab("placement"));
     assert_eq!(playback.player().world().setting("rate"), Some(0));
     playback.handle_msg(Side::Left, Msg::NewRun);
-    assert!(playback.player().world().setting("rate") > Some(0));
+    assert!(!playback.player().world().ongoing_work().is_empty());
 }

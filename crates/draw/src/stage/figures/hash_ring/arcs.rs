@@ -17,8 +17,15 @@ pub const KEYS_DEPTH: f64 = BAND / 2.0 + 3.0 + 2.0 * KEY;
 /// The maximum number of rows of dots.
 const ROWS: u32 = 6;
 
-/// Draws the arcs, the points that bound them and the stored keys.
-pub fn draw(out: &mut Shapes, ring: &HashRing, picture: &Picture, circle: &Circle, taken: &mut Taken) {
+/// Draws the arcs, the points that bound them and the stored keys. Those of crashed nodes are faded.
+pub fn draw(
+    out: &mut Shapes,
+    ring: &HashRing,
+    picture: &Picture,
+    is_crashed: &dyn Fn(usize) -> bool,
+    circle: &Circle,
+    taken: &mut Taken,
+) {
     let hue_of = |node: NodeId| hue(picture.cards.get(node.index()).and_then(|card| card.hue).unwrap_or(1));
     // A point's arc begins at the previous point, so the first arc wraps around the top of the ring.
     let mut from = ring.points.last().map_or(0.0, |(at, _)| circle.share_of(*at) - 1.0);
@@ -41,8 +48,10 @@ pub fn draw(out: &mut Shapes, ring: &HashRing, picture: &Picture, circle: &Circl
         }
         from = to;
     }
+    let mut faded = Shapes::default();
     for (owner, band) in bands.into_iter().enumerate().filter(|(_, band)| !band.is_empty()) {
-        out.path(band, ("arc", hue_of(owner.into())));
+        let layer = if is_crashed(owner) { &mut faded } else { &mut *out };
+        layer.path(band, ("arc", hue_of(owner.into())));
     }
     out.path(ticks, ("points", ""));
     let mut dots: Vec<Point> = Vec::new();
@@ -60,7 +69,11 @@ pub fn draw(out: &mut Shapes, ring: &HashRing, picture: &Picture, circle: &Circl
         let at = (0..ROWS).map(place).find(is_clear).unwrap_or_else(|| place(0));
         dots.push(at);
         let (radius, kind) = if key.is_marked { (KEY, "stored marked") } else { (unmarked, "stored") };
-        out.circle(at, radius, (kind, hue_of(key.holder)));
+        let layer = if is_crashed(key.holder.index()) { &mut faded } else { &mut *out };
+        layer.circle(at, radius, (kind, hue_of(key.holder)));
+    }
+    if (0..picture.cards.len()).any(is_crashed) {
+        out.group(vec![("opacity", "0.25".to_owned())], faded);
     }
     out.group(Vec::new(), words);
 }

@@ -44,9 +44,6 @@ pub fn draw(
         let body = |node| members.iter().find(|member| member.node == node).map(|member| member.spot.body);
         body(from).zip(body(to)).map(|(from, to)| bowed(from, to, circle)).unwrap_or_default()
     };
-    for (from, to) in ring.fingers.iter().filter(|(from, to)| !ring.path.starts_with(&[*from, *to])) {
-        arrow(lines, &curve(*from, *to), "finger".to_owned());
-    }
     for (number, pair) in (1_u32..).zip(ring.path.windows(2)) {
         let (points, label) = (curve(pair[0], pair[1]), t!("hop {number}", number));
         arrow(lines, &points, "hop".to_owned());
@@ -60,6 +57,22 @@ pub fn draw(
             words.rect(plate, height / 2.0, ("outlined", "tone-cand"));
             words.text(&label, (plate.middle(), Align::Middle), Font::SmallBold, ("toned", "tone-cand"));
         }
+    }
+    for (from, to) in ring.fingers.iter().filter(|(from, to)| !ring.path.starts_with(&[*from, *to])) {
+        let points = curve(*from, *to);
+        arrow(lines, &points, "finger".to_owned());
+        label_finger(words, &points, taken);
+    }
+}
+
+fn label_finger(out: &mut Shapes, points: &[Point], taken: &mut Taken) {
+    let label = t!("finger");
+    let (width, height) = (Font::Small.width(label) + 10.0, Font::Small.height() + 2.0);
+    let places =
+        points[points.len() / 2..points.len() * 3 / 4].iter().map(|at| Rect::around(*at, width, height));
+    if let Some(plate) = taken.first_free(places) {
+        out.rect(plate, height / 2.0, ("soft", "tone-cand"));
+        out.text(label, (plate.middle(), Align::Middle), Font::Small, ("toned", "tone-cand"));
     }
 }
 

@@ -58,8 +58,9 @@ pub fn draw(out: &mut Shapes, ring: &HashRing, room: Rect, cx: FigureContext) {
     for (position, name) in &ring.wanted_keys {
         lookup::wanted_key(&mut words, (*position, name), depth, &circle, &mut taken);
     }
+    let is_crashed = |node: usize| frame.nodes.get(node).is_some_and(|it| it.health == Health::Crashed);
     lines.path(path(&circle.arc(0.0, 1.0), true), ("rule", ""));
-    arcs::draw(&mut lines, ring, cx.picture, &circle, &mut taken);
+    arcs::draw(&mut lines, ring, cx.picture, &is_crashed, &circle, &mut taken);
     successors::draw(&mut lines, &members, &circle);
     lookup::draw([&mut lines, &mut words], ring, &members, &circle, &mut taken);
     for shapes in [lines, words] {

@@ -9,7 +9,9 @@ use netsplit_text::t;
 
 pub type World<'a> = LiveContext<'a, Node>;
 
-const REQUESTS_PER_WRITE: u64 = 5;
+const REQUESTS_PER_WRITE: u64 = 7;
+/// The first write follows this many requests.
+const FIRST_WRITE: u64 = 2;
 
 pub const LIVE: Live<Node> = Live {
     status: |world| Some(status(world)),
@@ -44,7 +46,7 @@ fn change_price(world: &World, web: NodeId) -> Work {
 /// A write that can't finish would tie up its web server, and hide that the cache still serves reads.
 fn next_request(world: &World) -> Option<Input> {
     let web = next_server(world).filter(|_| world.config.pause == 0)?;
-    let writes = (world.commands_given + 1).is_multiple_of(REQUESTS_PER_WRITE) && is_connected(world, web);
+    let writes = world.commands_given % REQUESTS_PER_WRITE == FIRST_WRITE && is_connected(world, web);
     Some(if writes { change_price(world, web).input } else { read(web) })
 }
 

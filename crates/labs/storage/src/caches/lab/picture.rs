@@ -67,8 +67,9 @@ fn arrows(world: &World) -> Vec<LabelledArrow> {
         let is_followed = steps[nth + 1..]
             .iter()
             .any(|next| (next.web_server, next.server) == (step.web_server, step.server));
-        let is_down = world.node(step.server).state.is_none();
-        if is_down || call.is_some_and(|call| call.to == step.server) || is_crowded && is_followed {
+        let is_severed =
+            world.node(step.server).state.is_none() || world.network.blocks(step.web_server, step.server);
+        if is_severed || call.is_some_and(|call| call.to == step.server) || is_crowded && is_followed {
             continue;
         }
         let mut arrow = arrow(step);
@@ -88,7 +89,7 @@ fn arrow(&Step { web_server, server, answer, .. }: &Step) -> LabelledArrow {
     let lookup = |text, tone| LabelledArrow::new(server, web_server, Note::toned(text, tone));
     let change = |text, tone| LabelledArrow::new(web_server, server, Note::toned(text, tone));
     match answer {
-        Body::Hit(item) => lookup(format!("hit: {}", item.price), Tone::Good),
+        Body::Hit(item) => lookup(format!("hit {}", item.price), Tone::Good),
         Body::Miss { .. } => lookup("miss".to_owned(), Tone::Lead),
         Body::Wait => lookup(t!("wait").to_owned(), Tone::Lead),
         Body::Row { item, .. } => lookup(format!("SELECT: {}", item.price), Tone::Follow),

@@ -76,9 +76,12 @@ fn impaired(world: &World, coverage: &Coverage, (worst, parts): (NodeId, usize))
         && would_hit(world, worst)
         && (world.config.pause > 0 || matches!(scheme, Scheme::Expiry | Scheme::Leases));
     let effect = match scheme {
-        _ if !has_cache => t!("Reads wait for the cache, with no fallback."),
+        _ if !has_cache => t!("Reads get stuck, as they never bypass the cache."),
         Scheme::Expiry | Scheme::Leases if is_fading => t!("Hits end when the cached copy expires."),
-        _ if parts == 0 => t!("One miss or write ties up a web server."),
+        _ if parts == 0 && would_hit(world, worst) => {
+            t!("A request that needs the database holds up all later ones.")
+        }
+        _ if parts == 0 => t!("The price isn't cached, so even reads get stuck."),
         Scheme::Callbacks => t!("Hits still work, but might be stale."),
         _ => t!("Cache hits still work, but writes don't."),
     };
@@ -119,7 +122,7 @@ fn recovering(world: &World) -> Option<Status> {
     let silent = holders.find(|holder| !database.writes.is_empty() && !is_connected(world, *holder));
     let detail = if let Some(server) = lost_filler(world) {
         t!(
-            "{server} never filled the cache, so reads wait until its token expires or a write clears it.",
+            "{server} hasn't filled the cache, so reads wait until its token expires or a write clears it.",
             server = world.title(server)
         )
     } else if let Some(server) = silent {

@@ -1,17 +1,18 @@
 //! The lookups that keep the ring busy, and the changes that are worth trying on it.
 
 use super::overlay::members;
+use super::picture::has_wrong_successor;
 use super::scenes::looks_up;
 use super::status::status;
 use crate::chord::{Chord, Progress, param};
 use netsplit_kit::script::run_command;
-use netsplit_sim::{Input, Live, LiveContext, MS, Resizing, Split, Work};
+use netsplit_sim::{Input, Live, LiveContext, MS, Micros, Resizing, Split, Work};
 use netsplit_text::t;
 
 pub type World<'a> = LiveContext<'a, Chord>;
 
-/// A node gives up on a silent successor within this many rounds.
-const ROUNDS_TO_NOTICE: u64 = 3;
+/// How long lookups wait for stabilization after a fault, in µs.
+const REPAIR_TIME: Micros = 3_000 * MS;
 
 pub const LIVE: Live<Chord> = Live {
     status: |world| Some(status(world)),
@@ -43,9 +44,9 @@ fn next_lookup(world: &World) -> Option<Input> {
         .trail
         .as_ref()
         .is_some_and(|trail| trail.progress == Progress::Searching && world.is_up(trail.path[0]));
-    let quiet = (ROUNDS_TO_NOTICE * world.config.period).min(1_000 * MS);
-    let is_fault_new = world.last_change_at.is_some_and(|at| world.now < at + quiet);
-    look_up(world).filter(|_| world.config.rate == 0 && !is_searching && !is_fault_new).map(|work| work.input)
+    let is_repairing = world.last_change_at.is_some_and(|at| world.now < at + REPAIR_TIME)
+        && members(world).into_iter().any(|node| has_wrong_successor(world, node));
+    look_up(world).filter(|_| world.config.rate == 0 && !is_searching && !is_repairing).map(|work| work.input)
 }
 
 fn splits(world: &World) -> Vec<Split> {

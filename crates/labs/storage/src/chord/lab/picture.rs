@@ -127,7 +127,7 @@ fn is_alive(world: &World, node: NodeId) -> bool {
 }
 
 /// Whether a node has yet to join, or doesn't point to the next member that it can reach.
-fn has_wrong_successor(world: &World, node: NodeId) -> bool {
+pub fn has_wrong_successor(world: &World, node: NodeId) -> bool {
     let disk = world.node(node).disk;
     let in_reach = world.ids().filter(|other| {
         is_alive(world, *other) && world.node(*other).disk.is_member() && !world.network.blocks(node, *other)

@@ -1,6 +1,6 @@
 use crate::chord::param;
 use netsplit_kit::lab::{Aim, Scene};
-use netsplit_kit::script::{cut, heal, kill, run_command};
+use netsplit_kit::script::{cut, heal, kill, run_command, set};
 use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 const fn n(number: u16) -> NodeId {
@@ -42,7 +42,7 @@ pub static SCENES: &[Scene] = &[
             has the key.",
         settings: &[QUIET, param::nodes.is(12), param::successors.is(2)],
         seed: 1,
-        script: || vec![(50 * MS, looks_up(n(8), "bird"))],
+        script: || vec![(50 * MS, looks_up(n(8), "bird")), (400 * MS, set(param::rate.per_100_seconds(20)))],
         until: 400 * MS,
         point: Aim::Reach("found"),
         opens: 45 * MS,

@@ -2,7 +2,9 @@
 
 use super::live::World;
 use super::overlay::{are_connected, is_ring, members, will_close};
+use crate::chord::stabilise::MAX_MISSES;
 use crate::coverage::{faults, settled};
+use netsplit_kit::forecast::later;
 use netsplit_kit::reach::{can_talk, components};
 use netsplit_kit::remedy::find_remedy;
 use netsplit_kit::status_words::{names, outages, sentences};
@@ -29,7 +31,7 @@ pub fn status(world: &World) -> Status {
         unreliable(t!(
             "Late replies make running nodes look dead. Increase the timeout or the stabilize interval."
         ))
-    } else if is_ring(world, &members) {
+    } else if is_ring(world, &members) && !is_suspicion_pending(world) {
         whole(world, members.len() as u64)
     } else {
         broken(world)
@@ -38,6 +40,23 @@ pub fn status(world: &World) -> Status {
         sides: world.sides().into_iter().map(|side| side_note(world, &members, side)).collect(),
         ..status
     }
+}
+
+/// Whether a node is about to drop a successor that has only just come back.
+fn is_suspicion_pending(world: &World) -> bool {
+    world.last_change_at.is_some_and(|at| world.now < at + 2 * world.config.period)
+        && world.running(()).any(|node| world.node(node).state.is_some_and(|it| it.missed >= MAX_MISSES))
+}
+
+fn will_recover(world: &World) -> bool {
+    if !are_connected(world, &members(world)) {
+        return false;
+    }
+    let horizon = FORECAST_ROUNDS * world.config.period;
+    // Without merging, one more timeout can undo what the tables promise.
+    let future =
+        if world.config.merge { settled(world, horizon, will_close) } else { later(world, horizon / 2) };
+    will_close(&future.live_context())
 }
 
 fn whole(world: &World, count: u64) -> Status {
@@ -54,7 +73,7 @@ fn whole(world: &World, count: u64) -> Status {
 
 fn broken(world: &World) -> Status {
     let detail = |effect| sentences(&[&faults(world), effect]);
-    if will_close(&settled(world, FORECAST_ROUNDS * world.config.period, will_close).live_context()) {
+    if will_recover(world) {
         return Status::new(
             Recovering,
             t!("Stabilizing."),
@@ -83,7 +102,7 @@ fn partitioned(world: &World, members: Vec<NodeId>) -> Status {
 }
 
 fn with_remedy(world: &World, mut status: Status) -> Status {
-    let mut remedy = find_remedy(world, world.ids(), &will_close);
+    let mut remedy = find_remedy(world, world.ids(), &will_recover);
     if remedy.inputs.is_empty() {
         let advice = match (world.config.merge, world.config.between) {
             (false, _) => t!("Switch on “Merge separate rings”."),
@@ -102,7 +121,7 @@ fn side_note(world: &World, members: &[NodeId], side: NodeSet) -> SideNote {
     let text = match own.len() as u64 {
         0 => t!("no node on the ring").to_owned(),
         count if is_closed => tn!(count, "a ring of {n} node", "a ring of {n} nodes"),
-        count => tn!(count, "{n} node, ring not closed", "{n} nodes, ring not closed"),
+        count => tn!(count, "{n} node, no ring", "{n} nodes, no ring"),
     };
     SideNote::new(side, is_closed, text)
 }

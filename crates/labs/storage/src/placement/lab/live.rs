@@ -43,6 +43,10 @@ fn read(world: &World, client: NodeId) -> Option<Work> {
 
 /// A client moves on to another key once it has tried every replica in vain.
 fn next_read(world: &World) -> Option<Input> {
+    // Just after a change to the map, the stage belongs to the keys that move.
+    if world.monitors.change.is_some() && world.now < world.monitors.changed_at + 2 * world.config.look {
+        return None;
+    }
     let timeout = world.config.replicas * world.config.look + 4 * world.network.config.delay_max;
     let is_due = |client: &NodeId| {
         waiting_since(world, *client).map_or(world.config.rate == 0, |since| world.now > since + timeout)

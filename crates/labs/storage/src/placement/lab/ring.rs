@@ -64,6 +64,10 @@ pub fn ring(world: &World) -> HashRing {
         ring.nodes =
             shown_nodes(world).map(|node| RingNode { node, place: place(node), successor: None }).collect();
     }
+    // The line of a partition would run through the caption.
+    if !world.network.cuts.is_empty() {
+        return ring;
+    }
     ring.caption.push(Note::new(t!("Hash ring")));
     ring.caption.push(Note::new(if is_single {
         t!("Each key (dot) belongs to the next node clockwise").to_owned()

@@ -1,6 +1,6 @@
 use crate::placement::{FailureDomain, KEEPER, Scheme, param};
 use netsplit_kit::lab::{Aim, Scene};
-use netsplit_kit::script::{kill, run_command};
+use netsplit_kit::script::{kill, run_command, set};
 use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 pub(super) const QUIET: Setting = param::rate.per_second(0);
@@ -57,7 +57,7 @@ pub static SCENES: &[Scene] = &[
             When n6 joins, it takes over ten short arcs, and only the 8 keys on them have to move.",
         settings: &[QUIET],
         seed: 1,
-        script: joins,
+        script: || [joins(), vec![(800 * MS, set(param::rate.per_second(2)))]].concat(),
         until: 800 * MS,
         point: Aim::Reach("keys move"),
         opens: 45 * MS,

@@ -85,6 +85,12 @@ fn impaired(world: &World, coverage: &Coverage, (worst, readable): (NodeId, usiz
     let out_of_reach = (1..=KEYS).filter(|key| replicas_in_reach(world, worst, *key) == 0).count();
     let evidence = match readable {
         0 => t!("{clients} can't read any key.", clients),
+        _ if out_of_reach == count && world.config.replicas == 1 => t!(
+            "{clients} can't read {count} of the {all} keys, as keys aren't replicated.",
+            clients,
+            count,
+            all = KEYS
+        ),
         _ if out_of_reach == count => {
             t!("{clients} can't reach any replica of {count} of the {all} keys.", clients, count, all = KEYS)
         }

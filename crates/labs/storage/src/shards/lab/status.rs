@@ -96,10 +96,18 @@ fn obstacle(world: &World, client: NodeId) -> String {
     } else {
         ""
     };
+    let is_stuck = |client| awaited_key(world, client).is_some_and(|key| !can_use(&then, client, key));
     let loss = if ranges.len() == map.shards.len() {
         t!("{clients} can't use any shard.", clients)
+    } else if world.running(Kind::Client).all(is_stuck) {
+        t!("Every client is waiting for an unavailable shard, although other shards work.").to_owned()
     } else if ranges.len() > NAMED_SHARDS_MAX {
-        t!("{clients} can't use {count} of the {all} shards.", clients, count, all = map.shards.len())
+        t!(
+            "{clients} can use only {count} of the {all} shards.",
+            clients,
+            count = map.shards.len() - ranges.len(),
+            all = map.shards.len()
+        )
     } else {
         tn!(
             count,
