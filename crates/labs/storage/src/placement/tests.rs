@@ -1,6 +1,7 @@
 //! Tests for the placement lab: its scenes and the published key distributions.
 
 mod judge;
+mod status;
 
 use crate::every::TestPlan;
 use crate::fault_script::{assert_outcome, play_script};
@@ -14,7 +15,8 @@ use netsplit_kit::script::run_command;
 use netsplit_sim::{Figure, MS, MessageRecord, Micros, NodeId, PropertyStatus, When};
 use netsplit_test_support::runs::{Measured, lab, measured, play_on, played, scripted, set, world};
 
-pub const PLAN: TestPlan = TestPlan { judge: judge::JUDGE, ..TestPlan::DEFAULT };
+pub const PLAN: TestPlan =
+    TestPlan { judge: judge::JUDGE, status: Some(&status::TRIAL), ..TestPlan::DEFAULT };
 
 /// Returns the nodes that keys were transferred to in a scene.
 fn went_to(id: &str) -> Vec<NodeId> {
@@ -145,9 +147,9 @@ fn a_wiped_keeper_loses_its_map_but_does_not_use_an_epoch_twice() {
 }
 
 #[test]
-fn a_new_run_during_the_opening_scene_restores_the_request_rate() {
+fn a_new_run_during_the_opening_scene_still_gets_reads() {
     let mut playback = opened(netsplit_test_support::runs::lab("placement"));
     assert_eq!(playback.player().world().setting("rate"), Some(0));
     playback.handle_msg(Side::Left, Msg::NewRun);
-    assert!(playback.player().world().setting("rate") > Some(0));
+    assert!(!playback.player().world().ongoing_work().is_empty());
 }

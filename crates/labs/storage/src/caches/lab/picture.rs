@@ -53,7 +53,7 @@ pub fn picture(world: &World) -> Picture {
     picture
 }
 
-fn web_server<'a>(world: &World<'a>, me: NodeId) -> Option<&'a WebServer> {
+pub fn web_server<'a>(world: &World<'a>, me: NodeId) -> Option<&'a WebServer> {
     if let Some(Node::WebServer(web)) = world.node(me).state { Some(web) } else { None }
 }
 
@@ -67,7 +67,9 @@ fn arrows(world: &World) -> Vec<LabelledArrow> {
         let is_followed = steps[nth + 1..]
             .iter()
             .any(|next| (next.web_server, next.server) == (step.web_server, step.server));
-        if call.is_some_and(|call| call.to == step.server) || is_crowded && is_followed {
+        let is_severed =
+            world.node(step.server).state.is_none() || world.network.blocks(step.web_server, step.server);
+        if is_severed || call.is_some_and(|call| call.to == step.server) || is_crowded && is_followed {
             continue;
         }
         let mut arrow = arrow(step);
@@ -87,7 +89,7 @@ fn arrow(&Step { web_server, server, answer, .. }: &Step) -> LabelledArrow {
     let lookup = |text, tone| LabelledArrow::new(server, web_server, Note::toned(text, tone));
     let change = |text, tone| LabelledArrow::new(web_server, server, Note::toned(text, tone));
     match answer {
-        Body::Hit(item) => lookup(format!("hit: {}", item.price), Tone::Good),
+        Body::Hit(item) => lookup(format!("hit {}", item.price), Tone::Good),
         Body::Miss { .. } => lookup("miss".to_owned(), Tone::Lead),
         Body::Wait => lookup(t!("wait").to_owned(), Tone::Lead),
         Body::Row { item, .. } => lookup(format!("SELECT: {}", item.price), Tone::Follow),
@@ -173,6 +175,7 @@ fn web_card(world: &World, me: NodeId) -> Card {
     let took = world.monitors.steps.duration(me).unwrap_or(0) / MS;
     let outcome = |item: Item| t!("{price} in {took} ms", price = item.price, took);
     let (headline, tone, detail) = match web_server(world, me).map_or(Job::None, |web| web.job) {
+        _ if world.node(me).state.is_none() => ("–", None, String::new()),
         Job::None => ("–", None, t!("no request yet").to_owned()),
         Job::Reading => ("…", None, t!("reads the price").to_owned()),
         Job::Writing(price) => ("…", None, t!("writes {price}", price)),

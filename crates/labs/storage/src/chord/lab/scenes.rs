@@ -29,8 +29,7 @@ pub static SCENES: &[Scene] = &[
             it to n2. The key lies between n2 and its successor, so it belongs to n8.",
         settings: &[QUIET, param::nodes.is(10)],
         seed: 1,
-        // This is the lab's opening scene, so turn on random lookups once it ends.
-        script: || vec![(50 * MS, looks_up(n(1), "lamp")), (900 * MS, set(param::rate.per_100_seconds(10)))],
+        script: || vec![(50 * MS, looks_up(n(1), "lamp"))],
         until: 900 * MS,
         point: Aim::Reach("found"),
         opens: 45 * MS,
