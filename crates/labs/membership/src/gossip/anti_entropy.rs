@@ -5,8 +5,8 @@
 
 use super::cycle::{learned_in_this_cycle, partners};
 use super::update::{Update, is_news, supersedes};
-use super::{Config, Context, Gossip, Message, Phase, story};
-use netsplit_sim::{NodeId, narrate};
+use super::{Config, Context, Gossip, Message, Phase};
+use netsplit_sim::NodeId;
 
 /// Returns whether anti-entropy runs in this cycle. It runs in every cycle (§1.3), or only occasionally when
 /// it backs up rumours (§1.5).
@@ -53,12 +53,7 @@ impl Gossip {
     pub(super) fn on_update(&mut self, from: NodeId, update: Update, cx: &mut Context) {
         if is_news(update, cx) {
             let phase = if cx.config.rumours() { Phase::Removed } else { Phase::Infective };
-            self.adopt(update, phase, cx);
-            if update.is_certificate {
-                narrate!(cx, story::GETS_CERTIFICATE, from);
-            } else {
-                narrate!(cx, story::FINDS, from, update.origin);
-            }
+            self.learn(from, update, phase, cx);
         }
     }
 }

@@ -5,7 +5,9 @@
 
 use super::update::Update;
 use super::{Config, Gossip, Phase, story};
-use netsplit_sim::{Health, Micros, MonitorContext, NodeState, PropertyReport, SharedVec, format_decimal};
+use netsplit_sim::{
+    Health, Micros, MonitorContext, NodeState, PropertyReport, SharedVec, Value, format_decimal,
+};
 use netsplit_text::marked;
 
 /// The number of cycles needed to reach all nodes by pushing to one partner per cycle: log₂ n + ln n + O(1)
@@ -20,6 +22,8 @@ pub fn pittel(nodes: u64) -> f64 {
 pub struct Epidemic {
     /// The update being spread, or `None` before the first update.
     pub update: Option<Update>,
+    /// The number of epidemics so far, including this one.
+    number: u32,
     /// When the epidemic began, in µs.
     pub began: Micros,
     /// The current number of nodes in each phase. The residue s is the fraction still susceptible when no
@@ -129,9 +133,9 @@ impl Epidemic {
     }
 
     /// Starts the epidemic of an update that is newer than all others.
-    pub fn begin(update: Option<Update>, nodes: &[Seen], began: Micros) -> Self {
+    pub fn next(&self, update: Option<Update>, nodes: &[Seen], began: Micros) -> Self {
         let counts = Counts::all(nodes, update);
-        let mut epidemic = Epidemic { update, began, counts, ..Epidemic::default() };
+        let mut epidemic = Epidemic { update, number: self.number + 1, began, counts, ..Epidemic::default() };
         epidemic.course.push((0, counts));
         epidemic
     }
@@ -193,12 +197,15 @@ impl Epidemic {
         let total = self.counts.total();
         if before.susceptible > 0 && susceptible == 0 && total > 0 {
             let is_deletion = self.update.is_some_and(|update| update.is_certificate);
-            let sentence = if is_deletion { &story::ALL_DELETED } else { &story::ALL_KNOW };
-            report.add_story_line(sentence.fill_placeholders([total.into(), cycle.into()]));
+            report.add_story_line(if is_deletion {
+                story::ALL_DELETED.fill_placeholders([total, cycle].map(Value::from))
+            } else {
+                story::ALL_KNOW.fill_placeholders([total, cycle, self.number].map(Value::from))
+            });
         }
         if before.infective > 0 && infective == 0 && config.rumours() {
             if susceptible == 0 && total > 0 {
-                report.add_story_line(story::ENDS.fill_placeholders([cycle.into()]));
+                report.add_story_line(story::ENDS.fill_placeholders([cycle, self.number].map(Value::from)));
                 return;
             }
             let residue =
@@ -208,6 +215,7 @@ impl Epidemic {
                 susceptible.into(),
                 total.into(),
                 residue.into(),
+                self.number.into(),
             ]));
         }
     }

@@ -23,6 +23,7 @@ mod disk;
 mod epidemic;
 pub mod lab;
 mod message;
+mod narration;
 pub mod parameters;
 mod properties;
 mod rumour_mongering;
@@ -80,6 +81,9 @@ pub struct Gossip {
     pub counter: u32,
     /// The number of times the node has sent the update. Each send counts towards the traffic m.
     pub sent: u32,
+    /// The node that the update came from. Only the story uses it, so it is no part of a run's digest.
+    #[serde(skip)]
+    pub informant: Option<NodeId>,
 }
 
 /// A node's timers.
@@ -111,7 +115,7 @@ const FIRST: NodeId = NodeId(0);
 impl Gossip {
     /// Creates a node that hasn't sent anything yet.
     fn new(phase: Phase) -> Self {
-        Gossip { phase, contact: Contact::None, counter: 0, sent: 0 }
+        Gossip { phase, contact: Contact::None, counter: 0, sent: 0, informant: None }
     }
 }
 

@@ -1,6 +1,7 @@
 //! Gossip's properties, checked after every event.
 
 use super::epidemic::{Epidemic, Seen, pittel};
+use super::narration::describe_change;
 use super::parameters::Feedback;
 use super::{Config, Gossip, Message, Phase, Update, param, story};
 use netsplit_kit::durability::{Copies, DurabilityMonitor, Durable, Loss};
@@ -101,9 +102,15 @@ impl Properties for Gossip {
         {
             unstored.watch(gone);
         }
-        if let Some(update) = after.update.filter(|_| after.update > epidemic.update) {
+        let fresh = after.update.filter(|_| after.update > epidemic.update);
+        if let Some(update) = fresh {
             updates.push(update);
-            *epidemic = Epidemic::begin(after.update, nodes, seen.when.at);
+        }
+        if let Some(line) = describe_change(&before, &after, updates, seen) {
+            report.add_story_line(line);
+        }
+        if fresh.is_some() {
+            *epidemic = epidemic.next(fresh, nodes, seen.when.at);
         } else {
             epidemic.count(&before, &after, seen, report);
         }

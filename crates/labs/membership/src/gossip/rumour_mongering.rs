@@ -4,7 +4,6 @@
 //! once it has lost interest.
 
 use super::cycle::{learned_in_this_cycle, partners};
-use super::parameters::Feedback;
 use super::update::{Update, is_news};
 use super::variations::{feed_back, is_unnecessary};
 use super::{Contact, Context, Gossip, Message, Phase, story};
@@ -31,9 +30,7 @@ impl Gossip {
         let known = cx.disk.update() == Some(update);
         let news = is_news(update, cx);
         if news {
-            self.adopt(update, Phase::Infective, cx);
-            let sentence = if update.is_certificate { &story::GETS_CERTIFICATE } else { &story::HEARS };
-            narrate!(cx, sentence, from);
+            self.learn(from, update, Phase::Infective, cx);
         } else if known && self.phase == Phase::Removed && !cx.config.removed_is_final {
             (self.phase, self.counter) = (Phase::Infective, 0);
             self.schedule_next_cycle(cx);
@@ -58,9 +55,6 @@ impl Gossip {
             self.counter += 1;
             if self.loses_interest(cx) {
                 self.phase = Phase::Removed;
-                let blind = cx.config.feedback == Feedback::Blind;
-                let why = if blind { &story::SAID_ENOUGH } else { &story::LOSES_INTEREST };
-                narrate!(cx, why);
             }
         } else if contact == Contact::Needed {
             // Reset the counter, so that it takes k consecutive unnecessary cycles to lose interest (note to

@@ -2,19 +2,19 @@
 
 netsplit_sim::story! {
     all STORY;
-    STARTS "gossip.starts" "{0} makes an update with timestamp {1} and starts spreading it." => "update started" => "update made";
-    HEARS "gossip.hears" "{0} hears a rumour from {1} and will start spreading it in the next cycle.";
-    FINDS "gossip.finds" "{0} compares databases with {1} and gets {2}'s update.";
+    STARTS "gossip.starts" "{0} makes update #{2}, with timestamp {1}, and starts spreading it." => "update started" => "update made";
+    HEARS "gossip.hears" "{0} hears the rumour of update #{2} from {1} and will spread it from the next cycle on.";
+    FINDS "gossip.finds" "{0} compares databases with {1} and gets update #{2}.";
     AGAIN "gossip.again"
         "{0} had lost interest in the rumour, but hears it again from {1} and goes back to spreading it.";
     LOSES_INTEREST "gossip.loses-interest"
-        "{0} loses interest in the rumour, because it has been telling nodes that already knew it.";
+        "{0} loses interest in update #{1}, because it has been telling nodes that already knew it.";
     SAID_ENOUGH "gossip.said-enough"
-        "{0} loses interest in the rumour. It gets no feedback, so it can't tell whether its partners \
+        "{0} loses interest in update #{1}. It gets no feedback, so it can't tell whether its partners \
          already knew it.";
-    ALL_KNOW "gossip.all-know" "{1} cycles after the update was made, all {0} running nodes have it." => "everybody knows" => "all nodes know";
-    DIES_OUT "gossip.dies-out" "The rumour dies out after {0} cycles. Its residue is {3}%: it missed {1} of {2} running nodes." => "rumour died out";
-    ENDS "gossip.ends" "The rumour dies out after {0} cycles, and every running node has heard it." => "rumour died out";
+    ALL_KNOW "gossip.all-know" "{1} cycles after update #{2} was made, all {0} running nodes have it." => "everybody knows" => "all nodes know";
+    DIES_OUT "gossip.dies-out" "The rumour of update #{4} dies out after {0} cycles. Its residue is {3}%: it missed {1} of {2} running nodes." => "rumour died out";
+    ENDS "gossip.ends" "The rumour of update #{1} dies out after {0} cycles, and every running node has heard it." => "rumour died out";
     DELETES "gossip.deletes" "{0} deletes the item and starts spreading a death certificate in its place." => "item deleted";
     ERASES "gossip.erases" "{0} erases its copy of the item and keeps no record of the deletion." => "copy erased";
     NOTHING_TO_ERASE "gossip.nothing-to-erase" "{0} has no copy of the item to erase.";
@@ -32,4 +32,5 @@ netsplit_sim::story! {
     STILL_SPREADING "gossip.still-spreading" "The rumour is still being spread by {0} of {1} running nodes.";
     EARLIER_WINS "gossip.earlier-wins" "{0} discards {1}'s change and keeps {2}'s, which was made earlier but has the later timestamp.";
     WRONG_CLOCK "gossip.wrong-clock" "{0} changed the item while its clock was wrong, but the protocol assumes that timestamps show the true order of changes.";
+    OUTDATED "gossip.outdated" "{0} stores an update that was outdated from the start: another has a later timestamp.";
 }

@@ -3,7 +3,7 @@
 use super::deletion::{schedule_expiry, time_to_live};
 use super::disk::HeldUpdate;
 use super::{Config, Context, Gossip, Phase, story};
-use netsplit_sim::{Micros, NodeId, Value, narrate};
+use netsplit_sim::{Micros, NodeId, narrate};
 use serde::Serialize;
 
 /// An update to the database's only item. The item's value doesn't matter here, so it is left out.
@@ -44,9 +44,16 @@ pub fn is_news(update: Update, cx: &Context) -> bool {
 impl Gossip {
     /// Handles a client's change to the item at this node (§1.1).
     pub(super) fn make_update(&mut self, cx: &mut Context) {
-        let update = Update::next(cx);
-        self.adopt(update, Phase::Infective, cx);
-        narrate!(cx, story::STARTS, Value::Time(update.stamp));
+        self.adopt(Update::next(cx), Phase::Infective, cx);
+    }
+
+    /// Adopts an update that another node has sent.
+    pub(super) fn learn(&mut self, from: NodeId, update: Update, phase: Phase, cx: &mut Context) {
+        self.adopt(update, phase, cx);
+        self.informant = Some(from);
+        if update.is_certificate {
+            narrate!(cx, story::GETS_CERTIFICATE, from);
+        }
     }
 
     /// Stores an update and joins its epidemic in the given phase.

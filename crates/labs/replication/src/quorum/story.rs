@@ -10,8 +10,8 @@ netsplit_sim::story! {
     READS "quorum.reads" "{0} asks the replicas of {1} ({2}) and waits for {3} of them to reply.";
     WRITES "quorum.writes" "{0} sends {1} to the replicas ({2}) and waits for {3} of them to store it.";
     STORES "quorum.stores" "{0} stores {1}.";
-    ENOUGH_ACKS "quorum.enough-acks" "Enough nodes ({1}) have stored {2}, so {0} acknowledges the write to {3}.";
-    ENOUGH_ANSWERS "quorum.enough-answers" "Enough nodes ({1}) have replied, so {0} answers {2}: {3}.";
+    ENOUGH_ACKS "quorum.enough-acks" "A write quorum ({1}) has stored {2}, so {0} acknowledges the write to {3}.";
+    ENOUGH_ANSWERS "quorum.enough-answers" "A read quorum ({1}) has replied, so {0} answers {2}: {3}.";
     TURNS_TO "quorum.turns-to" "{0} gets no answer from {1} in time, so {2} stands in for it.";
     WALKS_ON "quorum.walks-on" "{0} gets no answer from {3} either, so it asks {2} to stand in for {1}.";
     KEEPS_HINT "quorum.keeps-hint" "{0} keeps {1} as a hint for {2}." => "hint kept";
@@ -24,10 +24,10 @@ netsplit_sim::story! {
     DESCENDS "quorum.descends" "{0} finds {2} of {1}'s hashes different from its own, so it looks one level further down the Merkle tree.";
     MENDED "quorum.mended" "{0} catches up with {2} and now has {1} (anti-entropy)." => "mended by anti-entropy" => "repaired by anti-entropy";
     STORED "quorum.stored" "{1} tells {0} that {2} is stored." => "client answered" => "request completed";
-    FOUND "quorum.found" "{0} reads {2} = {3} from {1}." => "client answered" => "request completed";
+    FOUND "quorum.found" "{0} reads {2} = {3} from {1}'s reply." => "client answered" => "request completed";
     SIBLINGS "quorum.siblings" "{0} reads {2} from {1} and gets the siblings {3}, which were written concurrently." => "siblings";
     FAILED "quorum.failed" "{0}'s request ({1}) has failed.";
-    UNSURE "quorum.unsure" "{0} can't tell whether {1} will take effect: some nodes might have stored it." => "write in doubt" => "outcome unknown";
+    UNSURE "quorum.unsure" "{0} can't tell whether {1} will take effect: some servers might have stored it." => "write in doubt" => "outcome unknown";
     STALE "quorum.stale" "{0} reads stale data: {1} = {2} was acknowledged before the read began." => "stale read";
     FORGOT_OWN "quorum.forgot-own" "{0} reads {1} but doesn't see its own earlier write.";
     LOST "quorum.lost" "{0} = {1} is lost: it was acknowledged, but no node stores it or a version that has replaced it.";

@@ -12,7 +12,7 @@ netsplit_sim::story! {
     ACQUIRES "split.acquires" "{0} leads for {4} with token {1}: at least {2} of {3} replicas have granted it the lease." => "leader";
     EXPIRES "split.expires" "{0}'s lease with token {1} has expired.";
     EXPIRES_AT_WORK "split.expires-at-work" "{0}'s lease with token {1} expires in the middle of a deposit, but {0} carries on." => "lease over at work" => "expired mid-deposit";
-    RELEASES "split.releases" "{0} releases its lease (token {1}) early." => "lease given back" => "lease released";
+    RELEASES "split.releases" "{0} stops leading, and asks the replicas to release its lease (token {1}) early." => "lease given back" => "lease released";
     WORKS "split.works" "{0} has read the balance, €{1}. Working out the new one takes {2}.";
     WRITES "split.writes" "{0} adds a deposit to the €{1} that it read earlier and writes €{2} with token {3}.";
     WRITES_LATE "split.writes-late" "{0}'s lease has expired, but {0} doesn't check. It writes €{2} with token {3}, based on the €{1} that it read earlier." => "late write";
@@ -21,7 +21,7 @@ netsplit_sim::story! {
     REJECTS "split.rejects" "The {0} rejects {1}'s token {2}, because it has already seen a newer one. The balance stays at €{3}." => "rejected";
     REJECTS_SECOND "split.rejects-second" "The {0} rejects {1}'s token {2}, because a different worker has already used it. The balance stays at €{3}." => "rejected";
     KEEPS_OUT "split.keeps-out" "The {0} ignores {1}'s request with token {2}, because {1} is fenced off. The balance stays at €{3}." => "kept out" => "fenced off";
-    READS "split.reads" "Using token {2}, {1} reads a balance of €{3} from the {0}.";
+    READS "split.reads" "{1}'s read request with token {2} reaches the {0}, where the balance is €{3}.";
     SHOOTS "split.shoots" "{1} hasn't released its lease cleanly and might still write. Before taking over, {0} asks the power switch to turn {1} off." => "STONITH";
     CUTS_POWER "split.cuts-power" "At {2}'s request, the {0} switch sends {1} the signal that cuts its power. Unless {1} has rebooted, the bank is already ignoring its requests.";
     IS_SHOT "split.is-shot" "{0} loses power, and its memory is wiped. It will reboot later." => "shot";

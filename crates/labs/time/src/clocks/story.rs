@@ -7,13 +7,13 @@ use netsplit_text::t;
 
 netsplit_sim::story! {
     all STORY;
-    LOCAL "clocks.local" "{0}: {1} has an internal event with timestamp {2}.";
-    SENDS "clocks.sends" "{0}: {1} sends {2} a message with timestamp {3}.";
-    RECEIVES "clocks.receives" "{0}: {1} receives {2}'s message with timestamp {3} and sets its own clock to {4}.";
-    PUTS "clocks.puts" "{0}: a client adds {1} to {2}'s cart. The cart is now: {3}.";
-    TAKES "clocks.takes" "{0}: a client removes {1} from {2}'s cart. The cart is now: {3}.";
-    PUTS_MERGING "clocks.puts-merging" "{0}: a client adds {1} to {2}'s cart. That merges the {3} siblings into one version: {4}." => "siblings merged";
-    TAKES_MERGING "clocks.takes-merging" "{0}: a client removes {1} from {2}'s cart. That merges the {3} siblings into one version: {4}." => "siblings merged";
+    LOCAL "clocks.local" "Event {0}: {1} has an internal event with timestamp {2}.";
+    SENDS "clocks.sends" "Event {0}: {1} sends {2} a message with timestamp {3}.";
+    RECEIVES "clocks.receives" "Event {0}: {1} receives {2}'s message with timestamp {3} and sets its own clock to {4}.";
+    PUTS "clocks.puts" "Event {0}: a client adds {1} to {2}'s cart. The cart is now: {3}.";
+    TAKES "clocks.takes" "Event {0}: a client removes {1} from {2}'s cart. The cart is now: {3}.";
+    PUTS_MERGING "clocks.puts-merging" "Event {0}: a client adds {1} to {2}'s cart. That merges the {3} siblings into one version: {4}." => "siblings merged";
+    TAKES_MERGING "clocks.takes-merging" "Event {0}: a client removes {1} from {2}'s cart. That merges the {3} siblings into one version: {4}." => "siblings merged";
     NEW_CART "clocks.new-cart" "{0} adopts a newer version of the cart: {1}.";
     SIBLINGS "clocks.siblings" "{0} now has concurrent versions of the cart and keeps them as siblings: {1}." => "siblings";
     ORDERED_YET_CONCURRENT "clocks.ordered-yet-concurrent" "{0} has Lamport timestamp {1}, and {2} has timestamp {3}. Even so, {0} didn't happen before {2}: they are concurrent." => "ordered, yet concurrent";

@@ -3,6 +3,7 @@
 use super::reach::{Reach, has_expired};
 use super::status::status;
 use crate::gossip::{Gossip, param};
+use netsplit_kit::reach::is_responsive;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, Live, LiveContext, NodeId, Resizing, Split, Work};
 use netsplit_text::t;
@@ -11,7 +12,7 @@ use std::cmp::Reverse;
 pub type World<'a> = LiveContext<'a, Gossip>;
 
 /// For this many cycles, the status says what a fault means for the old update. Then a new one is made.
-const QUIET_CYCLES: u64 = 8;
+const QUIET_CYCLES: u64 = 4;
 
 pub const LIVE: Live<Gossip> = Live {
     status: |world| Some(status(world)),
@@ -25,7 +26,7 @@ pub const LIVE: Live<Gossip> = Live {
 
 /// Returns the first of the best-informed nodes, because its next update wins even if its clock is behind.
 fn origin(world: &World) -> Option<NodeId> {
-    let able = world.ids().filter(|node| world.is_up(*node) && !world.is_disk_stalled(*node));
+    let able = world.ids().filter(|node| is_responsive(world, *node));
     able.min_by_key(|node| Reverse(world.node(*node).disk.update()))
 }
 
@@ -63,14 +64,11 @@ fn is_update_due(world: &World) -> bool {
 
 fn splits(world: &World) -> Vec<Split> {
     let all = world.nodes.len();
-    let last = |count: usize| world.ids().skip(all - count).collect();
+    let last = |count: usize| world.ids().skip(all - count);
     let mut splits = vec![
-        Split { label: t!("Split the nodes in half").to_owned(), side: last(all / 2) },
-        Split { label: t!("Cut off a small group").to_owned(), side: last(all / 5) },
+        Split::new(t!("Split the nodes in half"), last(all / 2)),
+        Split::new(t!("Cut off a small group"), last(all / 5)),
     ];
-    splits.extend(origin(world).map(|node| Split {
-        label: t!("Isolate {node}", node = world.title(node)),
-        side: vec![node].into(),
-    }));
+    splits.extend(origin(world).map(|node| world.isolation_of(node)));
     splits
 }

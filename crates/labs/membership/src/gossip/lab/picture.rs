@@ -1,6 +1,7 @@
 //! The picture of gossip: which nodes know the newest update, beside the curves of the epidemic.
 
 use crate::gossip::epidemic::{Counts, pittel};
+use crate::gossip::narration::number_of;
 use crate::gossip::{Gossip, Message, Update};
 use netsplit_sim::{
     Block, Card, CardForm, Figure, Health, Icon, NodeId, Note, Payload, PayloadContent, Picture,
@@ -45,8 +46,8 @@ fn card(world: &World, node: NodeId) -> Card {
 
 /// An update that was outdated from the start, because of a wrong clock, has no number.
 fn holding(world: &World, held: Update) -> String {
-    let place = world.monitors.updates.iter().position(|update| *update == held);
-    place.map_or_else(|| t!("old").to_owned(), |place| t!("has #{number}", number = place + 1))
+    number_of(held, &world.monitors.updates)
+        .map_or_else(|| t!("old").to_owned(), |number| t!("has #{number}", number))
 }
 
 /// Discs are small enough to form a ring even on a phone.
@@ -69,13 +70,27 @@ fn disc(world: &World, node: NodeId, card: Card) -> Card {
     Card { form: CardForm::Disc, status: format!("{} · {remark}", card.title), hue, width, ..card }
 }
 
+/// Only the cycles with a change are recorded, and a curve must stay level in between.
+fn with_plateaus(changes: Vec<(f64, f64)>) -> Vec<(f64, f64)> {
+    let mut points = Vec::new();
+    for (cycle, count) in changes {
+        if let Some(&(previous, level)) = points.last()
+            && previous < cycle - 1.0
+        {
+            points.push((cycle - 1.0, level));
+        }
+        points.push((cycle, count));
+    }
+    points
+}
+
 fn plot(world: &World) -> Plot {
     let (epidemic, has_rumours) = (&world.monitors.epidemic, world.config.rumours());
     let is_deletion = epidemic.update.is_some_and(|update| update.is_certificate);
     let curve = |name: &str, tone: Option<Tone>, of: fn(Counts) -> u32| PlotCurve {
         name: name.to_owned(),
         tone: tone.map(|tone| if is_deletion { Tone::Bad } else { tone }),
-        points: epidemic.points(of),
+        points: with_plateaus(epidemic.points(of)),
         is_filled: tone == Some(Tone::Lead),
     };
     let mut curves = vec![
@@ -118,8 +133,9 @@ pub fn payload(message: &Message, to: NodeId, world: &World) -> Option<Payload> 
         {
             // The status is about the newest update, so any other one has to say which it is.
             let updates = &world.monitors.updates;
-            let number = updates.iter().position(|other| other == update)? + 1;
-            (number < updates.len()).then(|| PayloadContent::Text(t!("older #{number}", number)).into())
+            let number = number_of(*update, updates)?;
+            (number < updates.len() as u64)
+                .then(|| PayloadContent::Text(t!("older #{number}", number)).into())
         }
         Message::Feedback { .. } => Some(PayloadContent::Hidden.into()),
         // Wasted calls become the story only once nodes lose interest.

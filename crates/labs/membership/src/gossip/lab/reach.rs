@@ -3,8 +3,9 @@
 
 use super::live::World;
 use crate::gossip::Phase;
-use netsplit_kit::forecast::eventually;
-use netsplit_sim::{NodeId, NodeSet, SWARM_THRESHOLD, network_param};
+use netsplit_kit::forecast::later;
+use netsplit_kit::reach::loses_everything;
+use netsplit_sim::{NodeId, NodeSet, SWARM_THRESHOLD};
 
 /// How many cycles a forecast waits for the messages that are in flight.
 const FORECAST_CYCLES_MAX: u64 = 5;
@@ -32,10 +33,6 @@ pub fn has_update(world: &World, node: NodeId) -> bool {
 pub fn is_spreader(world: &World, node: NodeId) -> bool {
     let is_infective = || world.node(node).state.is_some_and(|state| state.phase == Phase::Infective);
     has_update(world, node) && (world.config.anti_entropy() || is_infective())
-}
-
-pub fn is_all_lost(world: &World) -> bool {
-    world.network.config.loss as i64 == network_param::loss.percent(100).value
 }
 
 /// A node with a stalled disk can pass on the update that it has, but can't store a new one.
@@ -68,12 +65,7 @@ impl Reach {
             return Reach { depends_on_luck: is_open(world), ..reach };
         }
         // A message in flight can outlive its sender, or its sender's interest.
-        let mut future = world.future();
-        eventually(
-            &mut future,
-            world.network.config.delay_max.min(FORECAST_CYCLES_MAX * world.config.period),
-            |_| false,
-        );
+        let future = later(world, world.network.config.delay_max.min(FORECAST_CYCLES_MAX * config.period));
         let soon = future.live_context();
         let will_spread = |node| spreads(node) || has_update(&soon, node) && !has_update(world, node);
         Reach {
@@ -92,7 +84,9 @@ impl Reach {
         };
         let sides = if reach.sides.is_empty() { &vec![world.ids().collect()] } else { &reach.sides };
         // One node stands for all the sources on its side, and one for all the nodes that could become sources.
-        let gives = |node| is_source(node) && (config.pushes() || is_picked(node)) && !is_all_lost(world);
+        let gives = |node| {
+            is_source(node) && (config.pushes() || is_picked(node)) && !loses_everything(world.network)
+        };
         let mut sources: Vec<NodeId> = sides.iter().filter_map(|side| member(side, &gives)).collect();
         let mut relays: Vec<NodeId> =
             sides.iter().filter_map(|side| member(side, &|node| !has_update(world, node))).collect();

@@ -1,10 +1,12 @@
 //! Gossip's status: how far the newest update can get. Counts appear only once they have stopped changing.
 
 use super::live::{World, needs_new_update, new_update};
-use super::reach::{Reach, has_expired, has_update, is_all_lost, is_spreader};
+use super::reach::{Reach, has_expired, has_update, is_spreader};
 use crate::gossip::{FIRST, param};
+use netsplit_kit::reach::loses_everything;
 use netsplit_kit::remedy::Remedy;
 use netsplit_kit::script::set;
+use netsplit_kit::status_words::{outages, sentences};
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering, Unknown, Working};
 use netsplit_sim::{Health, Input, NodeId, NodeSet, SWARM_THRESHOLD, SideNote, Status, network_param};
 use netsplit_text::t;
@@ -77,7 +79,7 @@ fn revive(world: &World, node: NodeId, status: Status) -> Status {
 }
 
 fn repair_network(world: &World, mut status: Status) -> Status {
-    if is_all_lost(world) {
+    if loses_everything(world.network) {
         status = advise(status, t!("Set the loss to 0%."), [set(network_param::loss.percent(0))]);
     }
     if world.network.cuts.is_empty() {
@@ -100,17 +102,17 @@ fn expired(world: &World) -> Status {
 fn complete(world: &World, reach: &Reach) -> Status {
     let is_missing = world.ids().any(|node| !has_update(world, node));
     let detail = match () {
-        () if !world.network.cuts.is_empty() => {
-            t!("The partition doesn't change that.")
+        () if !is_missing && !world.network.cuts.is_empty() => {
+            t!("The cut affects only later updates.")
         }
         () if is_missing && world.config.anti_entropy() => {
-            t!("Any stopped node that missed it can catch up through anti-entropy once it's back.")
+            t!("Nodes that return catch up by anti-entropy.")
         }
         () if is_missing => {
-            t!("A crashed node that missed it can only catch up if it restarts before the rumour dies out.")
+            t!("Once the rumour dies out, no node can catch up.")
         }
         () if reach.running() < world.nodes.len() => {
-            t!("Any node that's down has it on disk too.")
+            t!("The update is still on every disk.")
         }
         () => t!("It's on every disk, so it will survive any crash."),
     };
@@ -120,7 +122,7 @@ fn complete(world: &World, reach: &Reach) -> Status {
     } else {
         t!("Every running node has update #{number}.", number = number(world))
     };
-    Status::new(Finished, headline, detail)
+    Status::new(Finished, headline, sentences(&[&outages(world, world.ids()), detail]))
 }
 
 fn spreading(world: &World) -> Status {
@@ -136,20 +138,19 @@ fn spreading(world: &World) -> Status {
                 t!("Anti-entropy will carry the update to the rest of the running nodes."),
             );
         }
+        () if !world.network.cuts.is_empty() => {
+            t!("Despite the cut, the update can still reach every running node.")
+        }
         () if config.anti_entropy() => {
             t!("Anti-entropy guarantees that every running node eventually gets the update.")
         }
         () if u64::from(counts.total()) < config.nodes => {
-            t!("Calls to crashed nodes are wasted, and the rumour might die out early.")
+            t!("Some calls are wasted, but the rumour can still reach the rest.")
         }
         () => t!("The rumour can reach every running node, but it might die out first."),
     };
-    let node = world.title(world.monitors.epidemic.update.map_or(FIRST, |update| update.origin));
-    Status::new(
-        Working,
-        t!("New update #{number} is spreading from {node}.", number = number(world), node),
-        detail,
-    )
+    let headline = t!("Update #{number} is spreading.", number = number(world));
+    Status::new(Working, headline, sentences(&[&outages(world, world.ids()), detail]))
 }
 
 /// The update is being passed on, but can't reach every node.
@@ -158,7 +159,7 @@ fn confined(world: &World, reach: &Reach) -> Status {
     let status = |why: &str| {
         Status::new(Partial, t!("Update #{number} can't reach every node.", number = number(world)), why)
     };
-    if is_all_lost(world) {
+    if loses_everything(world.network) {
         repair_network(world, status(t!("The network loses every message.")))
     } else if world.network.cuts.is_empty() {
         let why = t!(
@@ -205,7 +206,7 @@ fn stopped(world: &World, reach: &Reach) -> Status {
             residue,
         ),
     };
-    if state == Partial && world.last_change_at.is_none() && !is_all_lost(world) {
+    if state == Partial && world.last_change_at.is_none() && !loses_everything(world.network) {
         let usual = t!("Without anti-entropy, such a residue is normal.");
         return advise(Status { state: Finished, ..status }, usual, []);
     }
@@ -221,5 +222,5 @@ fn side_note(reach: &Reach, side: &NodeSet, number: usize) -> SideNote {
         (false, true) => (t!("can't get update #{number}", number), false),
         (false, false) => (t!("no running node").to_owned(), false),
     };
-    SideNote { nodes: side.clone(), text, is_working }
+    SideNote::new(side.clone(), is_working, text)
 }

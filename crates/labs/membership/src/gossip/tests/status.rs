@@ -58,12 +58,12 @@ fn a_fault_leaves_the_old_update_alone_and_is_followed_by_one_new_update() {
     assert!(world.ongoing_work().is_empty());
     let nodes: Vec<_> = (0..16).map(NodeId).collect();
     apply(world, &cut(&[&nodes[..8], &nodes[8..]]));
-    assert_status(world, Finished, "doesn't change that. Next, the lab makes update #2.");
+    assert_status(world, Finished, "only later updates. Next, the lab makes update #2.");
     work_for(world, 3_000 * MS);
     assert_status(world, Partial, "8 of the 16");
     assert!(world.ongoing_work().is_empty());
     apply(world, &heal());
-    assert_status(world, Working, "update #2 is spreading");
+    assert_status(world, Working, "Update #2 is spreading");
     work_for(world, 3_000 * MS);
     assert_status(world, Finished, "has update #2");
 }

@@ -26,7 +26,7 @@ pub const LIVE: Live<Quorum> = Live {
 
 /// Returns the clients that are running.
 pub fn clients(world: &World) -> impl Iterator<Item = NodeId> {
-    world.ids().filter(|node| world.node(*node).kind == Kind::Client && world.is_up(*node))
+    world.running(Kind::Client)
 }
 
 /// Looks at the key that the picture shows, or at the first key of the random workload.
@@ -37,9 +37,7 @@ pub fn main_key<'a>(world: &'a World) -> Reach<'a> {
 /// Returns the client that has been without a request for longest.
 fn idle_client(world: &World) -> Option<NodeId> {
     let is_idle = |node: &NodeId| matches!(world.node(*node).state, Some(Quorum::Client(it)) if it.requests.outstanding().is_none());
-    clients(world)
-        .filter(is_idle)
-        .min_by_key(|client| world.latest_operation(*client).map(|latest| latest.invoked))
+    world.next_in_turn(clients(world).filter(is_idle))
 }
 
 fn write(world: &World, client: NodeId) -> Work {
@@ -78,16 +76,15 @@ fn splits(world: &World) -> Vec<Split> {
     let servers: Vec<NodeId> = main_key(world).servers().collect();
     let (replicas, others) = servers.split_at(world.config.n as usize);
     let first_client = NodeId::from(servers.len());
-    let with = |replicas: &[NodeId]| [replicas, others, &[first_client]].concat().into();
+    let with = |replicas: &[NodeId]| [replicas, others, &[first_client]].concat();
     let client = world.title(first_client);
-    let without_replicas =
-        Split { label: t!("Cut {client} off from every replica", client), side: with(&[]) };
+    let without_replicas = Split::new(t!("Cut {client} off from every replica", client), with(&[]));
     if replicas.len() == 1 {
         return vec![without_replicas];
     }
     vec![
-        Split { label: t!("Leave {client} with one replica", client), side: with(&replicas[..1]) },
+        Split::new(t!("Leave {client} with one replica", client), with(&replicas[..1])),
         without_replicas,
-        Split { label: t!("Isolate one replica").to_owned(), side: vec![replicas[0]].into() },
+        Split::new(t!("Isolate one replica"), [replicas[0]]),
     ]
 }

@@ -7,7 +7,8 @@ use crate::quorum::Quorum;
 use crate::quorum::partitioning::home;
 use crate::quorum::replication::preference_list;
 use crate::quorum::versioning::reconciled;
-use netsplit_sim::{Micros, NodeId, network_param};
+use netsplit_kit::reach::loses_everything;
+use netsplit_sim::{Micros, NodeId};
 
 /// The random draws that give a message a very short and a very long delay.
 const LUCKY: u64 = 0;
@@ -58,12 +59,10 @@ impl Reach<'_> {
         self.servers().take(if config.sloppy { config.nodes } else { config.n } as usize)
     }
 
-    pub fn is_all_lost(&self) -> bool {
-        self.world.network.config.loss as i64 == network_param::loss.percent(100).value
-    }
-
     pub fn answers(&self, asker: NodeId, server: NodeId) -> bool {
-        self.world.are_connected(asker, server) && !self.world.is_disk_stalled(server) && !self.is_all_lost()
+        self.world.are_connected(asker, server)
+            && !self.world.is_disk_stalled(server)
+            && !loses_everything(self.world.network)
     }
 
     /// Returns how long a write can take from one replica to another that it can reach, in µs.

@@ -5,7 +5,9 @@ use super::reach::Success::{Always, Never, Sometimes};
 use super::reach::{Access, Reach};
 use crate::quorum::versioning::reconciled;
 use netsplit_kit::forecast::eventually;
+use netsplit_kit::reach::loses_everything;
 use netsplit_kit::remedy::find_remedy;
+use netsplit_kit::status_words::{outages, sentences};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Input, Margin, NodeId, NodeSet, Outcome, SideNote, Status};
 use netsplit_text::{t, tn};
@@ -77,11 +79,8 @@ fn available(reach: &Reach, all: &[Access]) -> Status {
     };
     let among = reached_by(&all[0]);
     if all.iter().any(|it| reached_by(it).iter().all(|voter| !among.contains(voter))) {
-        let detail = t!(
-            "Each side has its own quorum for {key}, so reads might be stale and writes might conflict. \
-             Heal the network.",
-            key
-        );
+        let risk = t!("Each side has its own quorum for {key}, so writes can conflict.", key);
+        let detail = sentences(&[&outages(world, world.ids()), &risk, t!("Heal the network.")]);
         return Status {
             remedy: vec![Input::HealAll],
             ..Status::new(Working, t!("Available, but diverging."), detail)
@@ -91,22 +90,25 @@ fn available(reach: &Reach, all: &[Access]) -> Status {
     if config.rate == 0
         && reconciled(among.iter().flat_map(|node| world.node(node).disk.copies(key)), config).len() > 1
     {
-        let detail = t!(
-            "Concurrent writes to {key} are kept as siblings until a client reads them all and writes one value.",
-            key
-        );
+        let siblings = t!("Concurrent writes to {key} remain siblings until a client merges them.", key);
+        let detail = sentences(&[&faults(world), &siblings]);
         return Status::new(Working, t!("Available, with a conflict."), detail);
     }
     // With stand-ins or a partial partition, it matters which servers crash.
     let is_even = |node| reach.voters().all(|voter| reach.answers(node, voter) == among.contains(voter));
     let is_clear = !config.sloppy && !config.session && among.iter().chain(clients(world)).all(is_even);
-    let (count, n) = (among.len() as u64, config.n);
+    let (count, n, faults) = (among.len() as u64, config.n, faults(world));
     let margin = is_clear.then(|| Margin { crashes: count - config.r.max(config.w), among });
     let strength = match margin.as_ref().map(|margin| margin.crashes) {
         None => t!("Every running client can read and write {key}.", key),
-        Some(0) => {
-            t!("Requests for {key} can reach {count} of its {n} replicas, with none to spare.", key, count, n)
-        }
+        Some(0) => t!("The quorums for {key} have no replica to spare.", key),
+        Some(_) if count == n && !faults.is_empty() => t!("No replica of {key} is affected.", key),
+        Some(crashes) if count < n => tn!(
+            crashes,
+            "The quorums for {key} can survive {n} more crash.",
+            "The quorums for {key} can survive {n} more crashes.",
+            key
+        ),
         Some(crashes) => tn!(
             crashes,
             "The quorums for {key} can survive {n} crash.",
@@ -114,25 +116,33 @@ fn available(reach: &Reach, all: &[Access]) -> Status {
             key
         ),
     };
+    let slow = reach.slow_link().filter(|_| faults.is_empty()).map_or_else(String::new, |(from, to)| {
+        t!("{from}'s link to {to} is slow.", from = world.title(from), to = world.title(to))
+    });
+    let detail = sentences(&[&faults, &strength, &caveat(reach), &slow]);
+    Status { margin, ..Status::new(Working, t!("Available."), detail) }
+}
+
+fn faults(world: &World) -> String {
+    let cuts = if world.network.cuts.is_empty() { "" } else { t!("Some links are cut.") };
+    sentences(&[&outages(world, world.ids()), cuts])
+}
+
+/// Says what can still go wrong while every client has a quorum.
+fn caveat(reach: &Reach) -> String {
+    let (world, config) = (reach.world, reach.world.config);
     let can_miss =
         || clients(world).any(|client| reach.servers().any(|server| !reach.answers(client, server)));
     let caveat = match () {
         () if config.rate > 0 && can_miss() => t!("However, requests sent to an unreachable server fail."),
-        () if config.r + config.w <= n => t!("Reads might be stale because R + W ≤ N."),
+        () if config.r + config.w <= config.n => t!("Reads might be stale because R + W ≤ N."),
         () if config.sloppy => t!("Reads might be stale because quorums can include stand-ins."),
         () => t!("R + W > N, so read and write quorums overlap."),
     };
     // Non-breaking spaces keep the formula on one line.
-    let caveat = ["R + W ≤ N", "R + W > N"]
+    ["R + W ≤ N", "R + W > N"]
         .iter()
-        .fold(caveat.to_owned(), |text, formula| text.replace(formula, &formula.replace(' ', "\u{a0}")));
-    let slow = reach.slow_link().map_or_else(String::new, |(from, to)| {
-        t!("{from}'s link to {to} is slow.", from = world.title(from), to = world.title(to))
-    });
-    Status {
-        margin,
-        ..Status::new(Working, t!("Available."), format!("{strength} {caveat} {slow}").trim_end())
-    }
+        .fold(caveat.to_owned(), |text, formula| text.replace(formula, &formula.replace(' ', "\u{a0}")))
 }
 
 /// Whether a client is waiting in vain for a request that it sent before the latest fault or repair.
@@ -187,8 +197,8 @@ fn impaired(reach: &Reach, all: &[Access], worst: &Access) -> Status {
     if state == Blocked && !config.sloppy && could_stand_in {
         why = format!("{why} {}", t!("Other servers count only in a sloppy quorum."));
     }
-    let detail = format!("{lucky} {why} {}", remedy.text);
-    Status { unserved, remedy: remedy.inputs, ..Status::new(state, headline, detail.trim()) }
+    let detail = sentences(&[&lucky, &why, &remedy.text]);
+    Status { unserved, remedy: remedy.inputs, ..Status::new(state, headline, detail) }
 }
 
 /// Says why the client that is worst off, and any others like it, aren't served.
@@ -198,7 +208,10 @@ fn obstacle(reach: &Reach, all: &[Access], worst: &Access) -> String {
     let (clients, r, w, all) =
         (reach.world.in_words(alike.map(|it| it.client)), config.r, config.w, reach.voters().count());
     match (count < r, count < w) {
-        _ if reach.is_all_lost() => t!("The network loses every message.").to_owned(),
+        _ if loses_everything(reach.world.network) => t!("The network loses every message.").to_owned(),
+        _ if reach.voters().all(|node| !reach.world.is_up(node)) => {
+            t!("No replica of {key} is running.", key)
+        }
         _ if count == 0 => t!("{clients} can't reach any replica of {key}.", clients, key),
         (true, true) => t!(
             "{clients} can reach only {count} of the {all} servers for {key}, but R = {r} and W = {w}.",
@@ -249,7 +262,7 @@ fn obstacle(reach: &Reach, all: &[Access], worst: &Access) -> String {
 fn evidence(reach: &Reach, access: &Access) -> String {
     let (config, client, count) = (reach.world.config, reach.world.title(access.client), access.reached);
     t!(
-        "{client} can reach {count} of the servers for {key}. It needs {r} to read and {w} to write.",
+        "{client} can reach {count} of the servers for {key}. A read needs {r}, and a write needs {w}.",
         client,
         count,
         key = reach.key,

@@ -100,5 +100,12 @@ fn the_store_is_recovering_while_a_client_waits_for_a_crashed_coordinator() {
     apply(world, &kill(NodeId(2)));
     assert_status(world, Recovering, "Ben must first wait");
     run_for(world, 1_100 * MS);
-    assert_status(world, Working, "survive 1 crash.");
+    assert_status(world, Working, "Server 3 is down. The quorums for x can survive 1 more crash.");
+}
+
+#[test]
+fn a_harmless_crash_is_acknowledged() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "stale-read");
+    apply(world, &kill(NodeId(3)));
+    assert_status(world, Working, "Server 4 is down. No replica of x is affected.");
 }

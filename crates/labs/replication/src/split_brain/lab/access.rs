@@ -3,25 +3,22 @@
 use super::picture::running;
 use crate::split_brain::{Disk, Granted, Kind, SplitBrain, Worker};
 use netsplit_kit::quorum::majority;
+use netsplit_kit::reach::is_responsive;
 use netsplit_sim::{LiveContext, MS, Micros, NodeId};
 
 pub type World<'a> = LiveContext<'a, SplitBrain>;
 
 /// Returns the workers that are neither crashed nor paused.
 pub fn workers(world: &World) -> impl Iterator<Item = NodeId> {
-    world.ids().filter(|node| world.node(*node).kind == Kind::Worker && world.is_up(*node))
+    world.running(Kind::Worker)
 }
 
 pub fn is_idle(world: &World, worker: NodeId) -> bool {
     running(world, worker).is_some_and(Worker::is_idle)
 }
 
-pub fn is_working(world: &World, server: NodeId) -> bool {
-    world.is_up(server) && !world.is_disk_stalled(server)
-}
-
 pub fn reaches(world: &World, node: NodeId, server: NodeId) -> bool {
-    world.are_connected(node, server) && is_working(world, server)
+    world.are_connected(node, server) && is_responsive(world, server)
 }
 
 pub fn reached_replicas(world: &World, node: NodeId) -> impl Iterator<Item = NodeId> {

@@ -6,7 +6,8 @@ use super::access::{
 };
 use super::scenes::ask;
 use crate::split_brain::{Disk, StorageOperation, Verdict};
-use netsplit_kit::forecast::eventually;
+use netsplit_kit::forecast::{eventually, later};
+use netsplit_kit::reach::loses_everything;
 use netsplit_kit::remedy::after;
 use netsplit_kit::script::set;
 use netsplit_sim::{Micros, NodeId, NodeSet, network_param};
@@ -15,8 +16,6 @@ use netsplit_sim::{Micros, NodeId, NodeSet, network_param};
 const TURNS_PER_WORKER: u64 = 5;
 /// Only leases with a great many deposits take more events than this.
 const EVENTS_MAX: u64 = 10_000;
-/// The value of the `loss` setting at which no message arrives.
-const TOTAL_LOSS: u64 = 10_000;
 
 /// Returns the workers that can get a new lease and make a deposit under it.
 pub fn served(world: &World) -> NodeSet {
@@ -28,7 +27,7 @@ pub fn served(world: &World) -> NodeSet {
         return hopeful;
     }
     // Random losses would change the answer from one moment to the next.
-    let calm = (world.network.config.loss < TOTAL_LOSS).then(|| set(network_param::loss.percent(0)));
+    let calm = (!loses_everything(world.network)).then(|| set(network_param::loss.percent(0)));
     let mut future = after(world, calm.as_slice());
     let round = config.workers * (config.lease + config.patience + turn_interval(world));
     // Without the power switch, deposits go on only until a lease isn't released cleanly.
@@ -89,8 +88,7 @@ pub fn can_stall_end_by_luck(world: &World) -> bool {
     };
     workers(world).filter(is_waiting).any(|worker| {
         // A release might still be on its way.
-        let mut future = world.future();
-        eventually(&mut future, turn_interval(world), |_| false);
+        let future = later(world, turn_interval(world));
         !always_needs_stonith(world, worker) || !always_needs_stonith(&future.live_context(), worker)
     })
 }

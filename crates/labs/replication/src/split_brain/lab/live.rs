@@ -38,17 +38,14 @@ fn splits(world: &World) -> Vec<Split> {
     let latest = world.monitors.leases.last().map(|held| held.right.holder).filter(|node| world.is_up(*node));
     let Some(leader) = latest.or_else(|| workers(world).next()) else { return Vec::new() };
     let mut replicas: Vec<NodeId> = config.replicas_ids().collect();
-    // The picture has the last replicas beside the first workers.
-    if u64::from(leader.0) - config.replicas < config.workers / 2 {
+    // The picture has the last replicas beside the last workers.
+    if u64::from(leader.0) - config.replicas >= config.workers / 2 {
         replicas.reverse();
     }
     let (minority, node) = (&replicas[..(replicas.len() - 1) / 2], world.title(leader));
     vec![
-        Split {
-            label: t!("Leave {node} with a minority", node),
-            side: [minority, &[leader]].concat().into(),
-        },
-        Split { label: t!("Isolate {node}", node), side: vec![leader].into() },
-        Split { label: t!("Cut off the lock service").to_owned(), side: replicas.into() },
+        Split::new(t!("Leave {node} with a minority", node), [minority, &[leader]].concat()),
+        world.isolation_of(leader),
+        Split::new(t!("Cut off the lock service"), replicas),
     ]
 }

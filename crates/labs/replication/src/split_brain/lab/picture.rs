@@ -37,19 +37,20 @@ pub fn picture(world: &World) -> Picture {
     };
     let mut picture = Picture::new(world.ids().map(card).collect());
     let workers: Vec<NodeId> = world.ids().filter(|node| world.node(*node).kind == Kind::Worker).collect();
-    // The scenes put the last replica on the first worker's side, so this order lets a cut run straight.
-    let mut replicas: Vec<NodeId> = config.replicas_ids().collect();
-    replicas.reverse();
+    let replicas: Vec<NodeId> = config.replicas_ids().collect();
     for worker in &workers {
         picture.add_link(*worker, config.storage());
     }
     // The replicas' cards name the holder, so one line to each holder is enough.
     for worker in &workers {
         let has_granted = |replica: &&NodeId| {
-            matches!(world.node(**replica).disk, Disk::Replica(grants)
+            world.node(**replica).state.is_some()
+                && matches!(world.node(**replica).disk, Disk::Replica(grants)
                 if grants.lease.is_some_and(|lease| lease.holder.worker == *worker && !has_expired(world, **replica, lease)))
         };
-        if let Some(replica) = replicas.iter().rfind(has_granted) {
+        let mut granting = replicas.iter().filter(has_granted);
+        let nearest = if *worker == workers[0] { granting.next() } else { granting.next_back() };
+        if let Some(replica) = nearest {
             picture.add_link(*replica, *worker);
         }
     }

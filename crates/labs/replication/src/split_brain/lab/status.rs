@@ -1,12 +1,14 @@
 //! The split-brain lab's status: who can get the lease and make deposits, and what stops a stale leader.
 
 use super::access::{
-    World, can_get_lease, current_grant, grants_needed, is_lease_free, is_working, lacks_stonith,
-    reached_replicas, reaches, reaches_bank, rivals, workers,
+    World, can_get_lease, current_grant, grants_needed, is_lease_free, lacks_stonith, reached_replicas,
+    reaches, reaches_bank, rivals, workers,
 };
 use super::forecast::{can_stall_end_by_luck, is_deposit_coming, served};
 use super::picture::{acts_as_leader, running};
+use netsplit_kit::reach::is_responsive;
 use netsplit_kit::remedy::find_remedy;
+use netsplit_kit::status_words::{outages, sentences};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Unknown, Working};
 use netsplit_sim::{Margin, NodeId, NodeSet, SideNote, Status};
 use netsplit_text::{t, tn};
@@ -21,7 +23,7 @@ pub fn status(world: &World) -> Status {
     } else if let Some(status) = abandoned_lease(world, &served) {
         status
     } else if let Some(worker) = unserved.iter().next() {
-        let able = t!("Only {workers} can still make deposits.", workers = world.in_words(served.iter()));
+        let able = t!("Only {workers} can keep depositing.", workers = world.in_words(served.iter()));
         let detail = format!("{able} {}", obstacle(world, worker));
         with_remedy(world, &served, Status::new(Partial, t!("Partly available."), detail))
     } else if world.network.config.loss > 0 {
@@ -39,29 +41,30 @@ pub fn status(world: &World) -> Status {
             format!("{} {why}", t!("A lease ends unless it is renewed."))
         }
     });
-    let evidence =
-        evidence.or_else(|| served.iter().next().map(|worker| quorum(world, worker))).unwrap_or_default();
+    let evidence = evidence.or_else(|| served.iter().next().map(|worker| quorum(world, worker)));
+    // A lease that has to expire, or a stale leader, has nothing to do with the quorum.
+    let evidence = evidence.filter(|_| status.state == Working || !unserved.is_empty()).unwrap_or_default();
     Status { evidence, unserved, sides, ..status }
 }
 
-fn with_remedy(world: &World, before: &NodeSet, status: Status) -> Status {
+fn with_remedy(world: &World, before: &NodeSet, mut status: Status) -> Status {
     // The repairs grow in this order, so it starts with the nodes that deposits can't do without.
     let config = world.config;
     let lacking = grants_needed(world).saturating_sub(working_replicas(world).len());
     let mut nodes = vec![config.storage()];
-    nodes.extend(config.replicas_ids().filter(|node| !is_working(world, *node)).take(lacking));
+    nodes.extend(config.replicas_ids().filter(|node| !is_responsive(world, *node)).take(lacking));
     nodes.extend(workers(world).next().is_none().then_some(NodeId(config.replicas as u16)));
     nodes.extend(config.stonith.then(|| config.power()));
     let remedy = find_remedy(world, nodes, &|after| {
         let served = served(after);
         served.len() > before.len() && !served.iter().any(|worker| lacks_stonith(after, worker))
     });
-    let detail = format!("{} {}", status.detail, remedy.text).trim_end().to_owned();
-    Status { detail, remedy: remedy.inputs, ..status }
+    remedy.add_to(&mut status);
+    status
 }
 
 fn working_replicas(world: &World) -> NodeSet {
-    world.config.replicas_ids().filter(|node| is_working(world, *node)).collect()
+    world.config.replicas_ids().filter(|node| is_responsive(world, *node)).collect()
 }
 
 fn is_depositing(world: &World, worker: NodeId) -> bool {
@@ -69,15 +72,15 @@ fn is_depositing(world: &World, worker: NodeId) -> bool {
 }
 
 fn available(world: &World, served: &NodeSet) -> Status {
-    let who = tn!(
-        served.len() as u64,
-        "{workers} can get the lease and make deposits.",
-        "{workers} can take turns holding the lease.",
-        workers = world.in_words(served.iter())
-    );
+    let who = match served.iter().next() {
+        Some(worker) if served.len() == 1 => t!("{worker} can get the lease.", worker = world.title(worker)),
+        _ => t!("The workers take turns to lead.").to_owned(),
+    };
+    let down = outages(world, world.ids());
+    let cuts = if world.network.cuts.is_empty() { "" } else { t!("Some links are cut.") };
     let among: NodeSet = served.iter().flat_map(|worker| reached_replicas(world, worker)).collect();
     let crashes = (among.len() - grants_needed(world)) as u64;
-    let status = |risk: &str| Status::new(Working, t!("Available."), format!("{who} {risk}").trim_end());
+    let status = |risk: &str| Status::new(Working, t!("Available."), sentences(&[&down, cuts, &who, risk]));
     if served.iter().any(|worker| lacks_stonith(world, worker)) {
         return status(t!("Without the power switch, a leader that crashes can't be replaced."));
     }
@@ -86,7 +89,7 @@ fn available(world: &World, served: &NodeSet) -> Status {
         return status("");
     }
     let risk = if crashes == 0 {
-        t!("If the lock service loses one more replica, deposits stop.").to_owned()
+        t!("The lock service has no replica to spare.").to_owned()
     } else {
         tn!(crashes, "The lock service can survive {n} crash.", "The lock service can survive {n} crashes.")
     };
@@ -105,7 +108,7 @@ fn outage(world: &World) -> Status {
         workers(world).min_by_key(|node| (!can_get_lease(world, *node), !reaches_bank(world, *node)));
     let detail = match closest {
         None => t!("No worker is running.").to_owned(),
-        _ if !is_working(world, world.config.storage()) => {
+        _ if !is_responsive(world, world.config.storage()) => {
             t!("The bank is out of action, and it has the only copy of the account.").to_owned()
         }
         _ if count < needed => tn!(
@@ -150,7 +153,7 @@ fn quorum(world: &World, worker: NodeId) -> String {
 /// Says what keeps a running worker from making deposits.
 fn obstacle(world: &World, node: NodeId) -> String {
     let worker = world.title(node);
-    if !is_working(world, world.config.storage()) {
+    if !is_responsive(world, world.config.storage()) {
         t!("Every deposit needs the bank, whichever worker holds the lease.").to_owned()
     } else if !can_get_lease(world, node) {
         quorum(world, node)
@@ -225,13 +228,13 @@ fn side_note(world: &World, served: &NodeSet, nodes: NodeSet) -> SideNote {
         // The scenes' partitions leave the bank within reach of both sides.
         let is_working = served.iter().any(|worker| nodes.iter().any(|node| reaches(world, worker, node)));
         let text = if is_working { t!("still reachable") } else { t!("no running worker") };
-        return SideNote { nodes, text: text.to_owned(), is_working };
+        return SideNote::new(nodes, is_working, text);
     };
     let (count, all) = (reached_replicas(world, worker).count(), world.config.replicas);
     let text = if served.contains(worker) {
-        t!("{count} of {all}: quorum", count, all)
+        t!("{count} of {all} replicas: quorum", count, all)
     } else if !can_get_lease(world, worker) {
-        t!("{count} of {all}: no quorum", count, all)
+        t!("{count} of {all} replicas: no quorum", count, all)
     } else if reaches_bank(world, worker) && lacks_stonith(world, worker) {
         t!("no power switch").to_owned()
     } else if reaches_bank(world, worker) {

@@ -1,10 +1,10 @@
 //! Tests the status and the ongoing work of the split-brain lab.
 
-use crate::status::{Experience, StatusTrial, apply, run_for, work_for};
+use crate::status::{Experience, StatusTrial, apply, assert_status, run_for, work_for};
 use netsplit_kit::lab::Settings;
 use netsplit_kit::script::{cut, kill, run_command, set};
 use netsplit_replication::split_brain::{lab::FACTORY, param};
-use netsplit_sim::ServiceState::{self, Blocked, Partial, Recovering, Working};
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Health, Input, MS, Micros, NodeId, NodeSet, Panel, Setting, Sim, Value};
 
 const OPENING: Settings =
@@ -78,12 +78,6 @@ fn busy(time: Micros) -> Box<dyn Sim> {
     world
 }
 
-#[track_caller]
-fn assert_status(world: &dyn Sim, state: ServiceState, words: &str) {
-    let status = world.status().unwrap();
-    assert!(status.state == state && status.text().contains(words), "{status:?}");
-}
-
 #[test]
 fn the_status_never_changes_in_an_undisturbed_run() {
     let mut world = busy(0);
@@ -117,7 +111,11 @@ fn a_paused_leader_is_named_with_what_stops_its_late_write() {
 fn without_a_majority_deposits_stop_when_the_lease_ends() {
     let mut world = busy(MID_DEPOSIT);
     apply(&mut *world, &kill(REPLICAS[0]));
-    assert_status(&*world, Working, "one more replica");
+    assert_status(
+        &*world,
+        Working,
+        "Replica 1 is down. The workers take turns to lead. The lock service has no",
+    );
     apply(&mut *world, &kill(REPLICAS[1]));
     assert_status(&*world, Partial, "about to stop");
     work_for(&mut *world, 1_000 * MS);

@@ -2,6 +2,7 @@
 
 use super::status::status;
 use crate::clocks::{Process, param};
+use netsplit_kit::reach::is_responsive;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Health, Input, Live, LiveContext, MS, Micros, NodeId, Resizing, Split, Work};
 use netsplit_text::t;
@@ -25,7 +26,7 @@ pub const LIVE: Live<Process> = Live {
 
 /// Returns the processes that can have events. Every event writes to the disk.
 pub fn running(world: &World) -> Vec<NodeId> {
-    world.ids().filter(|process| world.is_up(*process) && !world.is_disk_stalled(*process)).collect()
+    world.ids().filter(|process| is_responsive(world, *process)).collect()
 }
 
 fn interval(world: &World) -> Micros {
@@ -54,25 +55,24 @@ fn next_message(world: &World) -> Option<Input> {
     Some(run_command(from, "send", &[("to", world.name(to))]))
 }
 
-fn ongoing_work(world: &World) -> Vec<Input> {
+/// Whether the run is a small example, in which only the script and the reader send messages.
+pub fn is_example(world: &World) -> bool {
     let events: u32 = world.nodes.iter().map(|slot| slot.disk.events).sum();
-    let is_example = events <= EXAMPLE_EVENTS_MAX
+    world.config.rate == 0
+        && events <= EXAMPLE_EVENTS_MAX
         && world.config.processes <= EXAMPLE_PROCESSES_MAX
-        && world.last_change_at.is_none();
+        && world.last_change_at.is_none()
+}
+
+fn ongoing_work(world: &World) -> Vec<Input> {
     // The reader's own message gets the stage to itself.
     let is_busy = world.last_command_at.is_some_and(|at| world.now < at + interval(world) / 2);
-    next_message(world).filter(|_| !is_example && !is_busy).into_iter().collect()
+    next_message(world).filter(|_| !is_example(world) && !is_busy).into_iter().collect()
 }
 
 fn splits(world: &World) -> Vec<Split> {
     let all = world.nodes.len();
-    let isolate = |process: NodeId| Split {
-        label: t!("Isolate {node}", node = world.title(process)),
-        side: vec![process].into(),
-    };
-    let halves = Split {
-        label: t!("Split the processes in half").to_owned(),
-        side: world.ids().take(all / 2).collect(),
-    };
-    [isolate(NodeId(0)), isolate(NodeId::from(all - 1)), halves].into_iter().take(all - 1).collect()
+    let [first, last] = [0, all - 1].map(|place| world.isolation_of(NodeId::from(place)));
+    let halves = Split::new(t!("Split the processes in half"), world.ids().take(all / 2));
+    [first, last, halves].into_iter().take(all - 1).collect()
 }

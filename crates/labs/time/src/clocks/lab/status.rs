@@ -1,10 +1,15 @@
 //! The status of the clocks: which processes can still learn of whose events, and which events must be concurrent.
 
-use super::live::{World, running};
+use super::live::{World, is_example, running};
+use netsplit_kit::reach::is_open;
 use netsplit_kit::remedy::find_remedy;
-use netsplit_sim::ServiceState::{Blocked, Partial, Working};
-use netsplit_sim::{NodeId, NodeSet, SideNote, Status, network_param};
-use netsplit_text::{t, tn};
+use netsplit_kit::status_words::{names, outages, sentences};
+use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Working};
+use netsplit_sim::{MS, Micros, NodeId, NodeSet, SideNote, Status};
+use netsplit_text::t;
+
+/// A silence that is longer than any gap in the script of a scene.
+const REST: Micros = 2_000 * MS;
 
 pub fn status(world: &World) -> Status {
     let (running, unserved) = (running(world), unserved(world));
@@ -19,15 +24,22 @@ pub fn status(world: &World) -> Status {
             t!("{process} is on its own.", process = world.title(last)),
             t!("It can still timestamp its own events, but no other process hears about them."),
         ),
-        _ if unserved.is_empty() => connected(world, &running),
+        _ if unserved.is_empty() && is_at_rest(world) => Status::new(
+            Finished,
+            t!("The clocks are at rest."),
+            t!("Logical clocks tick only at events. Send a message to add one."),
+        ),
+        _ if unserved.is_empty() => connected(world),
         _ => divided(world, &running, &unserved),
     };
-    if status.state != Working {
+    if matches!(status.state, Blocked | Partial) {
         let works = |after: &World| !self::running(after).is_empty() && self::unserved(after).is_empty();
         let remedy = find_remedy(world, world.ids(), &works);
         remedy.add_to(&mut status);
     }
-    let evidence = unserved.iter().next().map_or_else(String::new, |process| {
+    let independence =
+        || t!("Logical clocks need no leader or quorum: each process keeps its own.").to_owned();
+    let evidence = unserved.iter().next().map_or_else(independence, |process| {
         let known = sources(world, process);
         let others = world.in_words(world.ids().filter(|other| !known.contains(*other)));
         t!(
@@ -43,9 +55,8 @@ pub fn status(world: &World) -> Status {
 /// Returns the processes from which a chain of messages can lead to `process`, including itself.
 fn sources(world: &World, process: NodeId) -> NodeSet {
     let (running, mut found) = (running(world), NodeSet::from(vec![process]));
-    let is_all_lost = world.network.config.loss as i64 == network_param::loss.percent(100).value;
     let is_next = |from: NodeId, found: &NodeSet| {
-        !is_all_lost && !found.contains(from) && found.iter().any(|to| !world.network.blocks(from, to))
+        !found.contains(from) && found.iter().any(|to| is_open(world.network, from, to))
     };
     while let Some(next) = running.iter().find(|from| is_next(**from, &found)) {
         found.insert(*next);
@@ -59,32 +70,31 @@ fn unserved(world: &World) -> NodeSet {
     running.iter().copied().filter(|process| sources(world, *process).len() < running.len().max(2)).collect()
 }
 
-fn connected(world: &World, running: &[NodeId]) -> Status {
-    let stopped: Vec<NodeId> = world.ids().filter(|process| !running.contains(process)).collect();
+fn is_at_rest(world: &World) -> bool {
+    is_example(world)
+        && world.now >= world.last_command_at.unwrap_or(0) + REST + world.network.config.delay_max
+}
+
+fn connected(world: &World) -> Status {
+    let down = outages(world, world.ids());
     let detail = match () {
         () if !world.config.merge || !world.config.tick => {
-            t!("Messages get through, but with a clock rule off, vector clocks don't capture the \
-         happened-before relation.")
-            .to_owned()
+            t!("With a clock rule off, vector clocks don't capture the happened-before relation.")
         }
-        () if !stopped.is_empty() => tn!(
-            stopped.len() as u64,
-            "{running} can still hear about each other's events. {stopped} isn't running, so its clocks \
-             stand still.",
-            "{running} can still hear about each other's events. {stopped} aren't running, so their \
-             clocks stand still.",
-            running = world.in_words(running.iter().copied()),
-            stopped = world.in_words(stopped.iter().copied())
-        ),
         () if !world.network.cuts.is_empty() => {
-            t!("Some links are cut, but news of any event can still be relayed to every process.").to_owned()
+            t!("Some links are cut, but timestamps can still be relayed to every running process.")
         }
+        () if !down.is_empty() => {
+            t!("A stopped process's clock stands still. The others go on ordering their events.")
+        }
+        () if world.network.config.loss > 0 => t!("Some messages are lost, so more events are concurrent."),
         () if world.config.rate == 0 && world.nodes.iter().all(|slot| slot.disk.events == 0) => {
-            t!("There are no events yet. Send a message to make the clocks tick.").to_owned()
+            t!("There are no events yet. Send a message to make the clocks tick.")
         }
-        () => t!("News of any event can reach every process.").to_owned(),
+        () => t!("Messages carry timestamps, so every process can learn of the others' events."),
     };
-    Status::new(Working, t!("Connected."), detail)
+    let headline = if down.is_empty() { t!("Connected.") } else { t!("Still working.") };
+    Status::new(Working, headline, sentences(&[&down, detail]))
 }
 
 fn divided(world: &World, running: &[NodeId], unserved: &NodeSet) -> Status {
@@ -100,13 +110,12 @@ fn divided(world: &World, running: &[NodeId], unserved: &NodeSet) -> Status {
         unserved.iter().map(|process| sources(world, process)).min_by_key(NodeSet::len).unwrap_or_default();
     let others = || running.iter().copied().filter(|process| !group.contains(*process));
     let is_heard = others().any(|other| sources(world, other).iter().any(|source| group.contains(source)));
-    let (group, others) = (world.in_words(group.iter()), world.in_words(others()));
+    let (group, others) = (names(world, group.iter()), names(world, others()));
     let detail = if is_heard {
         t!("{group} can send messages but can't learn of new events on {others}.", group, others)
     } else {
         t!(
-            "Both sides keep running, but every new event on {group} is concurrent with every new event \
-             on {others}.",
+            "The clocks still tick, but new events on {group} are concurrent with those on {others}.",
             group,
             others
         )
@@ -119,8 +128,8 @@ fn side_note(world: &World, nodes: NodeSet) -> SideNote {
     let known = member.map(|member| sources(world, member)).unwrap_or_default();
     let text = match known.len() {
         0 => t!("no running process").to_owned(),
-        1 => t!("{process} hears no others", process = world.in_words(known.iter())),
-        _ => t!("hears {processes}", processes = world.in_words(known.iter())),
+        1 => t!("{process}'s clock ticks alone", process = world.in_words(known.iter())),
+        _ => t!("timestamps still arrive").to_owned(),
     };
     SideNote { nodes, text, is_working: known.len() > 1 }
 }

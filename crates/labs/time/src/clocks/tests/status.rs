@@ -50,7 +50,7 @@ fn events_must_be_concurrent_only_if_no_chain_of_messages_is_left() {
     apply(world, &Input::Cut { sides: vec![vec![b].into(), vec![a].into()], one_way: true });
     assert_status(world, Partial, "A can send messages");
     apply(world, &cut(&[&[a], &[b]]));
-    assert_status(world, Partial, "on A is concurrent with every new event on B and C. Heal");
+    assert_status(world, Partial, "on A are concurrent with those on B and C. Heal");
     apply(world, &kill(b));
     assert_status(world, Blocked, "are concurrent");
 }
