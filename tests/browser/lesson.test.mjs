@@ -236,7 +236,7 @@ async function skipTo(page, ...wanted) {
 
 const PHONE = { size: "phone", touch: true };
 
-pageTest("on a phone the feedback on a wrong answer and the conclusion scroll into view", { ...PHONE, route: "#/lesson/before?step=22" }, async ({ page }) => {
+pageTest("on a phone the feedback on a wrong answer and the conclusion scroll into view", { ...PHONE, route: "#/lesson/before?step=23" }, async ({ page }) => {
   await skipTo(page, "asking");
   await card(page).locator("[data-letter=a]").tap();
   assert.ok(await inSight(card(page).locator(".feedback").first()));
