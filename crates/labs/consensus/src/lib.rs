@@ -1,8 +1,8 @@
 //! Consensus protocols, which make nodes agree on a value or on an order of operations.
 
 mod absent_clients;
+mod clique;
 mod committed;
-mod connectivity;
 pub mod flp;
 pub mod generals;
 mod log_service;

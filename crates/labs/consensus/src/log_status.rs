@@ -5,13 +5,15 @@ use crate::log_service::{LogService, all_clients, clients, newest_leader, reache
 use netsplit_kit::forecast::{eventually, served_clients};
 use netsplit_kit::outlook::Outlook;
 use netsplit_kit::quorum::{Tally, majority};
+use netsplit_kit::reach::is_responsive;
+use netsplit_kit::status_words::{names, outages, sentences};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
-use netsplit_sim::{Cut, LiveContext, MS, Margin, Micros, NodeId, NodeSet, SideNote, Status};
+use netsplit_sim::{Cut, LiveContext, MS, Margin, Micros, Network, NodeId, NodeSet, SideNote, Status};
 use netsplit_text::{t, tn};
 
 /// A client tries servers at random, so it can take many timeouts to find one that serves it.
-const TIMEOUTS_PER_FORECAST: u64 = 40;
-/// A request is overdue after this many message delays.
+pub const TIMEOUTS_PER_FORECAST: u64 = 40;
+/// A request is overdue after this many message delays, which is also when its speech bubble turns red.
 const OVERDUE_DELAYS: u64 = 8;
 
 pub struct Cluster<'a, P: LogService> {
@@ -124,7 +126,7 @@ impl<'a, P: LogService> Cluster<'a, P> {
 
     /// A request that is older than the latest fault or repair might have been lost, which only a forecast shows.
     fn will_be_late(&self, client: NodeId, waited: Micros) -> bool {
-        let usual = (OVERDUE_DELAYS * self.world.network.config.delay_max).max(100 * MS);
+        let usual = usual_wait(self.world.network);
         let Some(time_left) = usual.checked_sub(waited) else { return true };
         let sent = self.world.now - waited;
         self.world.last_change_at >= Some(sent)
@@ -134,13 +136,6 @@ impl<'a, P: LogService> Cluster<'a, P> {
             })
     }
 
-    fn names(&self, clients: &NodeSet) -> String {
-        match clients.len() as u64 {
-            ..=3 => self.world.in_words(clients.iter()),
-            count => tn!(count, "{n} client", "{n} clients"),
-        }
-    }
-
     fn available(&self, leader: NodeId) -> Status {
         let (world, count, all) = (self.world, self.reach(leader), self.members.count());
         let lead = P::describe_leader(world, leader, count, all);
@@ -148,20 +143,14 @@ impl<'a, P: LogService> Cluster<'a, P> {
             let delay = t!("Some requests need a retry.");
             return Status::new(Recovering, t!("Writes are resuming."), format!("{lead} {delay}"));
         }
-        let working =
-            |rest: &str| Status::new(Working, t!("Available."), format!("{lead} {rest}").trim_end());
+        let working = |rest: &str| Status::new(Working, t!("Available."), sentences(&[&lead, rest]));
         let crashes = count - majority(all);
         match self.absence().as_deref().or_else(|| self.network_trouble()) {
             Some(remark) => working(remark),
             None if crashes > 0 && !self.is_regular() => working(""),
             None => Status {
                 margin: Some(Margin { crashes, among: self.electable.iter().collect() }),
-                ..match crashes {
-                    0 => working(t!("If one of them crashes, writes stop.")),
-                    _ => {
-                        working(&tn!(crashes, "They can survive {n} crash.", "They can survive {n} crashes."))
-                    }
-                }
+                ..working(&crash_tolerance(crashes))
             },
         }
     }
@@ -169,13 +158,12 @@ impl<'a, P: LogService> Cluster<'a, P> {
     /// Mentions the clients and spare servers that are down, which no count of members shows.
     fn absence(&self) -> Option<String> {
         let world = self.world;
-        let down: NodeSet =
-            world.ids().filter(|node| !world.is_up(*node) && !self.members.contains(*node)).collect();
-        let nodes = world.in_words(down.iter());
-        match down.len() as u64 {
-            0 => clients(world).next().is_none().then(|| t!("No client is running.").to_owned()),
-            count @ ..=3 => Some(tn!(count, "{nodes} isn't running.", "{nodes} aren't running.", nodes)),
-            count => Some(tn!(count, "{n} other node isn't running.", "{n} other nodes aren't running.")),
+        let down =
+            outages(world, world.ids().filter(|node| !world.is_up(*node) && !self.members.contains(*node)));
+        if down.is_empty() {
+            clients(world).next().is_none().then(|| t!("No client is running.").to_owned())
+        } else {
+            Some(down)
         }
     }
 
@@ -191,8 +179,11 @@ impl<'a, P: LogService> Cluster<'a, P> {
     }
 
     fn partial(&self, leader: NodeId, outlook: &Outlook) -> Status {
-        let (world, served, unserved) =
-            (self.world, self.names(&outlook.served), self.names(&outlook.unserved));
+        let (world, served, unserved) = (
+            self.world,
+            names(self.world, outlook.served.iter()),
+            names(self.world, outlook.unserved.iter()),
+        );
         let reaches = |server| outlook.unserved.iter().any(|client| world.are_connected(client, server));
         let obstacle = match self.stale_leader().filter(|stale| reaches(*stale)) {
             Some(stale) => t!(
@@ -215,7 +206,7 @@ impl<'a, P: LogService> Cluster<'a, P> {
 
     fn obstacle(&self) -> String {
         let (world, all) = (self.world, self.members.count());
-        let working = self.members.iter().filter(|node| world.is_up(*node) && !world.is_disk_stalled(*node));
+        let working = self.members.iter().filter(|node| is_responsive(world, *node));
         let (count, needed) = (working.count() as u64, majority(all));
         let is_cut_off = |client| {
             !self.has_hope(client) || self.leader.is_some_and(|leader| !world.are_connected(client, leader))
@@ -223,13 +214,7 @@ impl<'a, P: LogService> Cluster<'a, P> {
         if count == 0 {
             t!("No server is working.").to_owned()
         } else if count < needed {
-            tn!(
-                count,
-                "Only {n} of the {all} servers is working, and a majority needs {needed}.",
-                "Only {n} of the {all} servers are working, and a majority needs {needed}.",
-                all,
-                needed
-            )
+            too_few_servers(count, all)
         } else if self.electable.count() == 0 {
             t!("No side of the partition has the {needed} working servers a majority needs.", needed)
         } else if clients(world).next().is_none() {
@@ -255,13 +240,39 @@ impl<'a, P: LogService> Cluster<'a, P> {
 
     fn evidence(&self, unserved: &NodeSet) -> String {
         let Some(node) = unserved.iter().next().or(self.leader) else { return String::new() };
-        let (count, all) = (self.reach(node), self.members.count());
-        t!(
-            "{node} can reach {count} of the {all} servers. It takes {needed} to commit a write.",
-            node = self.world.title(node),
-            count,
-            all,
-            needed = majority(all)
-        )
+        describe_reach(&self.world.title(node), self.reach(node), self.members.count())
     }
+}
+
+/// Returns the time after which a request is overdue, in µs.
+pub fn usual_wait(network: &Network) -> Micros {
+    (OVERDUE_DELAYS * network.config.delay_max).max(100 * MS)
+}
+
+pub fn crash_tolerance(crashes: u64) -> String {
+    if crashes == 0 {
+        t!("If one of them crashes, writes stop.").to_owned()
+    } else {
+        tn!(crashes, "They can survive {n} crash.", "They can survive {n} crashes.")
+    }
+}
+
+pub fn too_few_servers(count: u64, all: u64) -> String {
+    tn!(
+        count,
+        "Only {n} of the {all} servers is working, and a majority needs {needed}.",
+        "Only {n} of the {all} servers are working, and a majority needs {needed}.",
+        all,
+        needed = majority(all)
+    )
+}
+
+pub fn describe_reach(node: &str, count: u64, all: u64) -> String {
+    t!(
+        "{node} can reach {count} of the {all} servers. It takes {needed} to commit a write.",
+        node,
+        count,
+        all,
+        needed = majority(all)
+    )
 }

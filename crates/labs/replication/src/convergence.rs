@@ -1,8 +1,10 @@
 //! Whether replicas that exchange updates in the background are diverging, catching up or in step.
 
-use crate::connectivity::{can_talk, is_responsive, names, with_remedy};
+use crate::fault_notes::with_remedy;
 use netsplit_kit::dotted_versions::VersionSet;
 use netsplit_kit::forecast::eventually;
+use netsplit_kit::reach::{can_talk, is_responsive};
+use netsplit_kit::status_words::names;
 use netsplit_sim::ServiceState::{Partial, Recovering};
 use netsplit_sim::{LiveContext, MS, Micros, NodeId, NodeSet, ProtocolView, Status};
 use netsplit_text::{t, tn};
@@ -149,7 +151,7 @@ fn catching_up<P: Replicated>(world: &LiveContext<P>, among: &NodeSet) -> Option
         behind.len() as u64,
         "{nodes} still lacks some updates, but will catch up without help.",
         "{nodes} still lack some updates, but will catch up without help.",
-        nodes = names(world, &behind)
+        nodes = names(world, behind.iter())
     );
     (!behind.is_empty()).then(|| Status::new(Recovering, t!("Converging."), detail))
 }

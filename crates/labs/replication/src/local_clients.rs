@@ -1,10 +1,12 @@
 //! Work, splits and statuses for stores in which every client has a full replica nearby.
 
-use crate::connectivity::{is_responsive, names, with_remedy};
 use crate::convergence::{Replicated, replicas};
+use crate::fault_notes::with_remedy;
 use netsplit_kit::forecast::eventually;
 use netsplit_kit::outlook::Outlook;
+use netsplit_kit::reach::is_responsive;
 use netsplit_kit::script::run_command;
+use netsplit_kit::status_words::names;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Input, LiveContext, MS, Micros, NodeId, NodeSet, Outcome, Split, Status, Work};
 use netsplit_text::t;
@@ -71,7 +73,7 @@ pub fn next_request<P: Store>(world: &LiveContext<P>, client: NodeId) -> Input {
 /// Returns the split that cuts off a replica together with its clients.
 pub fn site_split<P: Store>(world: &LiveContext<P>, replica: NodeId) -> Split {
     let side: NodeSet = world.ids().filter(|node| home(world, *node) == replica).collect();
-    Split { label: t!("Cut off {nodes}", nodes = names(world, &side)), side }
+    Split { label: t!("Cut off {nodes}", nodes = names(world, side.iter())), side }
 }
 
 /// Whether a client has a request that won't succeed within the usual time.
@@ -97,7 +99,7 @@ pub fn overdue<P: Store>(world: &LiveContext<P>) -> Option<Status> {
     let waiting: NodeSet = clients(world).filter(is_overdue).collect();
     let detail = t!(
         "New requests work, but {clients} must first wait for an earlier one to end.",
-        clients = names(world, &waiting)
+        clients = names(world, waiting.iter())
     );
     (!waiting.is_empty()).then(|| Status::new(Recovering, t!("Recovering."), detail))
 }
@@ -127,7 +129,7 @@ pub fn impaired<P: Store>(
     let headline = if outlook.served.is_empty() {
         t!("Unavailable.").to_owned()
     } else {
-        t!("Available only to {clients}.", clients = names(world, &outlook.served))
+        t!("Available only to {clients}.", clients = names(world, outlook.served.iter()))
     };
     outlook.complete(Status::new(outlook.state(), headline, reason), world, replicas(world), outlook_of)
 }

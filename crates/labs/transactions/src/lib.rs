@@ -2,7 +2,7 @@
 
 pub mod acid;
 pub mod atomic_commit;
-mod availability;
+mod database_status;
 pub mod optimistic;
 pub mod saga;
 pub mod spanner;

@@ -37,7 +37,7 @@ netsplit_sim::config! {
             "A new leader fills gaps with no-ops, so that later commands can be executed. With this off, \
              later commands have to wait until clients' requests have filled the gaps.";
         rate: u64 = 200, 0..=10_000, Unit::PerSecond, live, "Requests per client",
-            "Average requests per second from each client. At 0, clients only send requests you trigger.";
+            "Average requests per second from each client. At 0, clients send no random requests.";
         client_timeout: u64 = 500_000, 10_000..=60_000_000, Unit::Ms, live, "Client timeout",
             "How long a client waits for a reply before it sends the request to another server.";
         preset: Preset = Preset::Empty, restart, "Initial logs",

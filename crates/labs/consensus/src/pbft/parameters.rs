@@ -10,7 +10,7 @@ netsplit_sim::config! {
         clients: u64 = 2, 1..=8, Unit::Count, restart, "Clients",
             "Number of clients that send requests.";
         rate: u64 = 100, 0..=10_000, Unit::PerSecond, live, "Requests per client",
-            "Average requests per second from each client. At 0, clients only send requests you trigger.";
+            "Average requests per second from each client. At 0, clients send no random requests.";
         client_timeout: u64 = 200_000, 10_000..=60_000_000, Unit::Ms, live, "Client timeout",
             "How long a client waits for a reply before it sends its request to all replicas.";
         view_timeout: u64 = 250_000, 10_000..=60_000_000, Unit::Ms, live, "View-change timeout",

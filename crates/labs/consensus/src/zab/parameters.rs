@@ -24,7 +24,7 @@ netsplit_sim::config! {
             "A server catches up with the leader before it answers a read. With this off, it answers from \
              its own data, which can be stale.";
         rate: u64 = 200, 0..=10_000, Unit::PerSecond, live, "Requests per client",
-            "Average requests per second from each client. At 0, clients only send requests you trigger.";
+            "Average requests per second from each client. At 0, clients send no random requests.";
         client_timeout: u64 = 500_000, 10_000..=60_000_000, Unit::Ms, live, "Client timeout",
             "How long a client waits for a reply before it sends the request to another server.";
         newest: bool = true, rule, "Start from the newest history",

@@ -23,7 +23,7 @@ netsplit_sim::config! {
             "How long a client keeps the lock.";
         pause: u64 = 200_000, 0..=60_000_000, Unit::Ms, restart, "Time between jobs",
             "The average time until a client wants the lock again, or until C1 changes the configuration. If \
-             this is 0, clients act only when you tell them to.";
+             this is 0, clients take no random actions.";
         timeout: u64 = 300_000, 30_000..=60_000_000, Unit::Ms, restart, "Session timeout",
             "How long ZooKeeper waits to hear from a client before it ends the session.";
         ephemeral: bool = true, rule, "Make lock znodes ephemeral",

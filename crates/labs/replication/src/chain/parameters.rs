@@ -20,7 +20,7 @@ netsplit_sim::config! {
              gets a heartbeat. The lease must be shorter than the master's timeout, so that it expires \
              before the tail is replaced.";
         rate: u64 = 200, 0..=10_000, Unit::PerSecond, live, "Requests per client",
-            "Average requests per second from each client. At 0, clients only send requests you trigger.";
+            "Average requests per second from each client. At 0, clients send no random requests.";
         client_timeout: u64 = 500_000, 10_000..=60_000_000, Unit::Ms, live, "Client timeout",
             "How long a client waits for a reply before it asks the master which servers are the head and \
              the tail.";

@@ -33,7 +33,7 @@ netsplit_sim::config! {
         catch_up: u64 = 500_000, 10_000..=4_000_000, Unit::Ms, live, "Catch-up interval",
             "Interval at which a server asks the others for updates it has missed.";
         rate: u64 = 200, 0..=10_000, Unit::PerSecond, live, "Requests per client",
-            "Average for each client. At 0, clients only send the requests that you make.";
+            "Average requests per second from each client. At 0, clients send no random requests.";
         client_timeout: u64 = 500_000, 10_000..=60_000_000, Unit::Ms, live, "Client timeout",
             "How long a client waits for a reply before it sends the request to the same server again.";
         reads_in_turn: bool = true, rule, "Reads wait their turn",

@@ -24,8 +24,7 @@ netsplit_sim::config! {
             "Time between two rounds of anti-entropy, in which a device asks for operations it has missed \
              or, with state-based replication, sends its own state.";
         rate: u64 = 300, 0..=10_000, Unit::PerSecond, live, "Automatic changes",
-            "Average number of random edits that each device makes per second. At 0, only you edit the \
-             text.";
+            "Average edits per second on each device. At 0, devices make no random edits.";
         by_stamp: bool = true, rule, "Order by timestamp",
             "Lamport timestamps decide the order of concurrent insertions and which title wins. With this \
              rule off, the order of arrival decides, and replicas can diverge.";

@@ -51,7 +51,7 @@ netsplit_sim::config! {
              system. Above 0, the lab checks only three properties, because the other five assume that a \
              crash loses nothing.";
         rate: u64 = 200, 0..=10_000, Unit::PerSecond, live, "Records per producer",
-            "Average records per second from each producer. At 0, producers only send records you trigger.";
+            "Average records per second from each producer. At 0, producers send no random records.";
         truncate_by_epoch: bool = true, rule, "Truncate by leader epoch",
             "A follower asks each new leader where their logs diverge, and truncates its own log only to \
              that point (KIP-101). With this rule off, it truncates its log to its high watermark, which can \

@@ -43,8 +43,7 @@ netsplit_sim::config! {
             "Time between rounds of anti-entropy, in which a server sends all its data to one of the \
              others.";
         rate: u64 = 200, 0..=10_000, Unit::PerSecond, live, "Requests per client",
-            "Average number of requests that each client sends per second. At 0, clients send a request \
-             only when you tell them to.";
+            "Average requests per second from each client. At 0, clients send no random requests.";
         client_timeout: u64 = 500_000, 10_000..=60_000_000, Unit::Ms, live, "Client timeout",
             "How long a client waits for a reply before it gives up.";
         ask_first: bool = true, rule, "Query before write",

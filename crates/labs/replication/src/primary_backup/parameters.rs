@@ -40,7 +40,7 @@ netsplit_sim::config! {
             "Time between the primary's heartbeats. Backups that lack the latest update are sent that update \
              instead.";
         rate: u64 = 200, 0..=10_000, Unit::PerSecond, live, "Requests per client",
-            "Average requests per second from each client. At 0, clients only send requests you trigger.";
+            "Average requests per second from each client. At 0, clients send no random requests.";
         client_timeout: u64 = 500_000, 10_000..=60_000_000, Unit::Ms, live, "Client timeout",
             "How long a client waits for a reply before it sends the request to another server.";
         copies_first: bool = true, rule, "Replicate before replying",

@@ -28,7 +28,7 @@ netsplit_sim::config! {
         size: u64 = 6, 2..=100, Unit::Count, live, "Lines per chunk",
             "How many lines fit into a chunk. GFS: 64 MB; HDFS: 128 MB.";
         rate: u64 = 100, 0..=10_000, Unit::PerSecond, live, "Requests per client",
-            "Average requests per second from each client. At 0, clients only send requests you trigger.";
+            "Average requests per second from each client. At 0, clients send no random requests.";
         every: u64 = 300_000, 50_000..=60_000_000, Unit::Ms, live, "Time between heartbeats",
             "In this lab, a chunkserver that misses three heartbeats is declared dead. HDFS sends one \
              every 3 s, but by default waits 10.5 minutes before it declares a server dead.";

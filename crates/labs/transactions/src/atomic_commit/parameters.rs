@@ -19,7 +19,7 @@ netsplit_sim::config! {
         balance: u64 = 100, 0..=1_000_000, Unit::Count, restart, "Initial balance",
             "Each bank's balance at the start, in euros.";
         rate: u64 = 50, 0..=10_000, Unit::PerSecond, live, "Transfers per coordinator",
-            "Average rate of random transfers. At 0, a coordinator starts a transfer only on request.";
+            "Average transfers per second. At 0, coordinators start no random transfers.";
         lock_timeout: u64 = 200_000, 1_000..=60_000_000, Unit::Ms, live, "Lock timeout",
             "How long a bank waits for a lock before it votes No. This timeout also resolves deadlocks.";
         vote_timeout: u64 = 300_000, 1_000..=60_000_000, Unit::Ms, live, "Vote timeout",

@@ -26,7 +26,7 @@ netsplit_sim::config! {
         lamps: u64 = 50, 0..=1_000_000, Unit::Count, restart, "Lamps in stock",
             "Number of lamps in the inventory at the start.";
         rate: u64 = 100, 0..=10_000, Unit::PerSecond, live, "Orders per customer",
-            "Average rate of random orders. At 0, you place every order yourself.";
+            "Average orders per second from each customer. At 0, customers place no random orders.";
         retry: u64 = 200_000, 10_000..=1_000_000, Unit::Ms, live, "Retry after",
             "How long a service waits for a reply before it sends the message again.";
         tries: u64 = 5, 1..=1_000, Unit::Count, live, "Give up after",

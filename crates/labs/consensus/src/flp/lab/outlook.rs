@@ -5,9 +5,10 @@ use super::live::World;
 use crate::flp::adversary::is_in_control;
 use crate::flp::instance::configuration;
 use crate::flp::process::majority;
-use crate::flp::{Value, Vote, param};
+use crate::flp::{Value, Vote};
 use netsplit_kit::forecast::eventually;
 use netsplit_kit::outlook::Outlook;
+use netsplit_kit::reach::loses_everything;
 use netsplit_sim::NodeId;
 
 /// Every event costs a search for the valence, so a forecast stops after this many.
@@ -33,15 +34,11 @@ pub fn decision(world: &World) -> Option<Value> {
     configuration(world.nodes, world.config).iter().find_map(|disk| Some(disk.decided?.0))
 }
 
-pub fn is_everything_lost(world: &World) -> bool {
-    world.network.config.loss as i64 == param::loss.percent(100).value
-}
-
 /// Returns the largest set of processes in which each can exchange votes with a quorum.
 pub fn quorate(world: &World) -> Vec<NodeId> {
     let working = world
         .running(())
-        .filter(|node| !world.is_disk_stalled(*node) && !is_everything_lost(world))
+        .filter(|node| !world.is_disk_stalled(*node) && !loses_everything(world.network))
         .collect();
     world.ids().fold(working, |set: Vec<NodeId>, _| {
         let reach = |node| set.iter().filter(|other| world.are_connected(node, **other)).count() as u64;

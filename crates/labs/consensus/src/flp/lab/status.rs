@@ -1,11 +1,12 @@
 //! The status of asynchronous consensus: whether the processes will ever decide, and what stops them.
 
 use super::live::{World, is_rerun_coming};
-use super::outlook::{Prospect, decision, has_decided, is_everything_lost, outlook, quorate};
+use super::outlook::{Prospect, decision, has_decided, outlook, quorate};
 use crate::flp::instance::configuration;
 use crate::flp::message::digit;
 use crate::flp::{only_value, param, valence};
 use netsplit_kit::outlook::Outlook;
+use netsplit_kit::reach::loses_everything;
 use netsplit_kit::remedy::{Remedy, after, find_remedy};
 use netsplit_kit::script::set;
 use netsplit_sim::ServiceState::{Blocked, Finished, Recovering, Unknown, Working};
@@ -97,7 +98,7 @@ fn census(world: &World) -> String {
     let count = working().count() as u64;
     let reach = |node| working().filter(|other| !world.network.blocks(*other, node)).count() as u64;
     match working().map(reach).min() {
-        _ if is_everything_lost(world) => t!("The network loses every message.").to_owned(),
+        _ if loses_everything(world.network) => t!("The network loses every message.").to_owned(),
         Some(least) if least < count => {
             t!("A round needs {needed} processes, and one side of the partition has {least}.", needed, least)
         }

@@ -77,10 +77,12 @@ fn server_card(world: &World, node: NodeId) -> Card {
     let executed = server.map_or(0, |server| if world.config.in_order { server.executed } else { last });
     let cell = |slot| {
         let cell = slot_cell(disk, slot, slot <= executed);
-        match () {
-            () if is_crowded(world) || has_numbers => Cell { above: slot.to_string(), ..cell },
-            () if node == named => cell,
-            () => Cell { above: String::new(), ..cell },
+        if is_crowded(world) || has_numbers {
+            Cell { above: slot.to_string(), ..cell }
+        } else if node == named {
+            cell
+        } else {
+            Cell { above: String::new(), ..cell }
         }
     };
     let cells = (last.saturating_sub(Log::TAIL) + 1..=last).map(cell).collect();

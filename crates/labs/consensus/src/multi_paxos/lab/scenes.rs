@@ -3,7 +3,7 @@
 use crate::multi_paxos::param;
 use crate::multi_paxos::parameters::Preset;
 use netsplit_kit::lab::{Aim, Scene};
-use netsplit_kit::script::{cut, delay, heal, kill, lose, restart, run_command, set};
+use netsplit_kit::script::{cut, delay, heal, kill, lose, restart, run_command};
 use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 pub(super) const N1: NodeId = NodeId(0);
@@ -212,8 +212,6 @@ fn hole() -> Vec<(Micros, Input)> {
         (172 * MS, lose(N1, N2, 6)),
         (172 * MS, lose(N1, N3, 6)),
         (240 * MS, write(c3, "n1", "5")),
-        // The lab opens on this scene, so the clients carry on afterwards.
-        (470 * MS, set(param::rate.per_second(2))),
     ]
 }
 

@@ -40,7 +40,7 @@ fn the_status_stays_the_same_in_a_healthy_run_and_during_a_duel() {
 fn only_the_current_members_count_towards_a_majority() {
     let mut world = after_scene(&FACTORY, &ABOUT, "members");
     apply(&mut *world, &kill(NodeId(1)));
-    assert_status(&*world, Working, "3 of 3 acceptors. Server 2 isn't running.");
+    assert_status(&*world, Working, "3 of 3 acceptors. Server 2 is down.");
     apply(&mut *world, &kill(NodeId(3)));
     apply(&mut *world, &kill(NodeId(4)));
     assert_status(&*world, Blocked, "Restart Server 4.");

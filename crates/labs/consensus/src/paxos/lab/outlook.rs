@@ -5,7 +5,8 @@ use super::picture::step;
 use crate::paxos::Step;
 use netsplit_kit::forecast::eventually;
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::{Micros, NodeId, NodeSet, network_param};
+use netsplit_kit::reach::{is_responsive, loses_everything};
+use netsplit_sim::{Micros, NodeId, NodeSet};
 
 /// Rivals and lost messages can spoil many attempts in a row.
 const ATTEMPTS_PER_FORECAST: u64 = 20;
@@ -24,7 +25,7 @@ pub fn is_done(world: &World, node: NodeId) -> bool {
 }
 
 pub fn working_acceptors(world: &World) -> impl Iterator<Item = NodeId> {
-    world.config.acceptors().filter(|node| world.is_up(*node) && !world.is_disk_stalled(*node))
+    world.config.acceptors().filter(|node| is_responsive(world, *node))
 }
 
 /// Returns the working acceptors that a node is in touch with. A learner only has to hear them.
@@ -44,7 +45,7 @@ pub fn can_finish(world: &World, proposer: NodeId) -> bool {
     has_quorum(world, proposer)
         && !world.is_disk_stalled(proposer)
         && world.config.timeout > 2 * network.delay_min
-        && network.loss < network_param::loss.percent(100).value.unsigned_abs()
+        && !loses_everything(world.network)
 }
 
 /// What will happen without further faults. A learner that already knows the value needs nothing, so it is in no set.

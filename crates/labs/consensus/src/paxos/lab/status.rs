@@ -5,6 +5,7 @@ use super::outlook::{Outlook, can_finish, has_quorum, is_done, proposers, reache
 use netsplit_kit::quorum::majority;
 use netsplit_kit::remedy::{Remedy, after, find_remedy};
 use netsplit_kit::script::run_command;
+use netsplit_kit::status_words::outages;
 use netsplit_sim::{Input, Margin, NodeId, NodeSet, ServiceState, SideNote, Sim, Status};
 use netsplit_text::{t, tn};
 
@@ -107,11 +108,10 @@ fn reserve(world: &World, outlook: &Outlook) -> (String, Option<Margin>) {
         return (t!("{proposers} can reach enough acceptors.", proposers), None);
     }
     let (count, all) = (among.len() as u64, world.config.acceptors);
-    let absent: NodeSet = world.ids().filter(|node| !world.is_up(*node)).collect();
+    let absent = outages(world, world.ids().filter(|node| !world.is_up(*node)));
     // The count of acceptors wouldn't acknowledge the crash of a proposer or a learner.
     if count == all && !absent.is_empty() {
-        let (count, nodes) = (absent.len() as u64, world.in_words(absent.iter()));
-        return (tn!(count, "{nodes} is out of action.", "{nodes} are out of action.", nodes), None);
+        return (absent, None);
     }
     let needed = world.config.quorum_size();
     let reach = t!("Proposals reach {count} of the {all} acceptors and need {needed}.", count, all, needed);

@@ -5,6 +5,7 @@ use crate::pbft::byzantine::{OTHER_DIGEST, SILENT};
 use crate::pbft::{Kind, Pbft, Signed};
 use netsplit_kit::forecast::served_clients;
 use netsplit_kit::quorum::Tally;
+use netsplit_kit::reach::is_responsive;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{ByzantineFault, MS, Micros, NodeId, NodeSet, Sim};
 
@@ -38,10 +39,6 @@ pub fn replicas_where(world: &World, is_wanted: impl Fn(NodeId) -> bool) -> Tall
         .fold(Tally::default(), Tally::with)
 }
 
-pub fn is_working(world: &World, replica: NodeId) -> bool {
-    world.is_up(replica) && !world.is_disk_stalled(replica)
-}
-
 pub fn is_honest(world: &World, replica: NodeId) -> bool {
     world.node(replica).fault.is_none()
 }
@@ -52,7 +49,7 @@ pub fn has_fault(world: &World, replica: NodeId, fault: &ByzantineFault) -> bool
 
 /// Whether a replica's votes can match those of honest replicas. Most kinds of liar do vote correctly.
 fn is_voter(world: &World, replica: NodeId) -> bool {
-    is_working(world, replica)
+    is_responsive(world, replica)
         && !has_fault(world, replica, &SILENT)
         && !has_fault(world, replica, &OTHER_DIGEST)
 }
@@ -68,7 +65,7 @@ pub struct Group {
 
 impl Group {
     pub fn around(world: &World, node: NodeId) -> Self {
-        let members = replicas_where(world, |it| is_working(world, it) && world.are_connected(node, it));
+        let members = replicas_where(world, |it| is_responsive(world, it) && world.are_connected(node, it));
         Group {
             members,
             honest: replicas_where(world, |it| is_honest(world, it)).among(members),
@@ -77,7 +74,7 @@ impl Group {
     }
 
     pub fn largest(world: &World) -> Self {
-        Self::largest_around(world, replicas_where(world, |it| is_working(world, it)))
+        Self::largest_around(world, replicas_where(world, |it| is_responsive(world, it)))
     }
 
     pub fn largest_around(world: &World, replicas: Tally) -> Self {
@@ -161,6 +158,7 @@ fn could_be_served(world: &World, client: NodeId) -> bool {
     // A liar counts its own vote, but without a quorum of voters it receives no COMMITs.
     let is_counted = |from, to| is_voter(world, from) || from == to && !world.config.commit_phase;
     let votes = |to| replicas_where(world, |from| is_open(from, to) && is_counted(from, to)).count();
-    let can_reply = |it| is_working(world, it) && is_open(it, client) && votes(it) >= world.config.quorum();
+    let can_reply =
+        |it| is_responsive(world, it) && is_open(it, client) && votes(it) >= world.config.quorum();
     replicas_where(world, can_reply).count() >= world.config.replies()
 }

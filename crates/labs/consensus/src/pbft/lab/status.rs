@@ -2,13 +2,15 @@
 
 use super::live::World;
 use super::outlook::{
-    Group, clients, has_fault, is_held_up, is_honest, is_working, presumed_primary, replicas_where, served,
+    Group, clients, has_fault, is_held_up, is_honest, presumed_primary, replicas_where, served,
 };
 use crate::absent_clients::mention_absent_clients;
 use crate::pbft::Kind;
 use crate::pbft::byzantine::SLOW;
 use netsplit_kit::quorum::Tally;
+use netsplit_kit::reach::is_responsive;
 use netsplit_kit::remedy::{Remedy, after, find_remedy};
+use netsplit_kit::status_words::{outages, sentences};
 use netsplit_sim::{Input, Margin, NodeId, NodeSet, ServiceState, SideNote, Status};
 use netsplit_text::{t, tn};
 
@@ -41,27 +43,24 @@ fn can_serve(world: &World) -> bool {
     group.has_quorum(world) && (world.config.new_primary || group.primary(world).is_some())
 }
 
-fn sentences(all: impl IntoIterator<Item = String>) -> String {
-    all.into_iter().filter(|sentence| !sentence.is_empty()).collect::<Vec<_>>().join(" ")
-}
-
 /// Says what is wrong with the replicas in `among`. Each is named once, so a crashed liar is merely down.
 fn faults(world: &World, group: Group, among: Tally) -> String {
     let tell = |nodes: Tally, sentence: fn(u64, String) -> String| {
         let nodes = nodes.among(among);
-        (nodes.count() > 0).then(|| sentence(nodes.count(), world.in_words(nodes.iter())))
+        match nodes.count() {
+            0 => String::new(),
+            count => sentence(count, world.in_words(nodes.iter())),
+        }
     };
-    let working = replicas_where(world, |it| is_working(world, it));
-    let down = tell(among.except(working), |count, nodes| {
-        tn!(count, "{nodes} is out of action.", "{nodes} are out of action.", nodes)
-    });
+    let working = replicas_where(world, |it| is_responsive(world, it));
+    let down = outages(world, among.except(working).iter());
     let cut_off = tell(working.except(group.members), |count, nodes| {
         tn!(count, "{nodes} is cut off.", "{nodes} are cut off.", nodes)
     });
     let lying = tell(group.members.except(group.honest), |count, nodes| {
         tn!(count, "{nodes} is Byzantine.", "{nodes} are Byzantine.", nodes)
     });
-    sentences([down, cut_off, lying].into_iter().flatten())
+    sentences(&[&down, &cut_off, &lying])
 }
 
 fn available(world: &World, group: Group) -> Status {
@@ -73,7 +72,7 @@ fn available(world: &World, group: Group) -> Status {
         } else {
             t!("Enough votes still get through.")
         };
-        let detail = sentences([faults, luck.to_owned()]);
+        let detail = sentences(&[&faults, luck]);
         return Status::new(ServiceState::Working, t!("Available, but not guaranteed."), detail);
     }
     let is_clear = group.is_sure_to_progress(world)
@@ -99,7 +98,7 @@ fn available(world: &World, group: Group) -> Status {
     let reserve = detour(world, group).unwrap_or(reserve);
     Status {
         margin: is_exact.then(|| Margin { crashes, among: group.honest.iter().collect() }),
-        ..Status::new(ServiceState::Working, t!("Available."), sentences([faults, reserve]))
+        ..Status::new(ServiceState::Working, t!("Available."), sentences(&[&faults, &reserve]))
     }
 }
 
@@ -129,7 +128,7 @@ fn delayed(world: &World, group: Group) -> Option<Status> {
         clients = world.in_words(waiting.iter())
     );
     let faults = faults(world, group, Tally::first(world.config.replicas()).except(group.members));
-    Some(Status::new(ServiceState::Recovering, t!("Recovering."), sentences([faults, wait])))
+    Some(Status::new(ServiceState::Recovering, t!("Recovering."), sentences(&[&faults, &wait])))
 }
 
 fn slow(world: &World, primary: NodeId) -> Status {
@@ -144,7 +143,7 @@ fn slow(world: &World, primary: NodeId) -> Status {
 fn recovering(world: &World, group: Group) -> Status {
     let primary = Tally::default().with(world.config.primary(group.view(world)));
     let plan = t!("A quorum is still connected, so service will resume after a view change.");
-    let detail = sentences([faults(world, group, primary), plan.to_owned()]);
+    let detail = sentences(&[&faults(world, group, primary), plan]);
     Status::new(ServiceState::Recovering, t!("A new primary is needed."), detail)
 }
 
@@ -183,7 +182,7 @@ fn obstacle(world: &World, group: Group) -> String {
     } else {
         t!("Requests keep timing out without enough matching replies.").to_owned()
     };
-    sentences([faults(world, group, culprits), reason])
+    sentences(&[&faults(world, group, culprits), &reason])
 }
 
 /// Leaves the liars alone if anything else helps.
@@ -203,13 +202,15 @@ fn remedy(world: &World, works: &dyn Fn(&World) -> bool) -> Remedy {
     }
     match repair(&reformed.live_context()) {
         rest if rest.inputs.is_empty() => rest,
-        rest => Remedy { text: sentences([text, rest.text]), inputs: [inputs, rest.inputs].concat() },
+        rest => Remedy { text: sentences(&[&text, &rest.text]), inputs: [inputs, rest.inputs].concat() },
     }
 }
 
 fn side_note(world: &World, nodes: NodeSet) -> SideNote {
-    let group =
-        Group::largest_around(world, replicas_where(world, |it| nodes.contains(it) && is_working(world, it)));
+    let group = Group::largest_around(
+        world,
+        replicas_where(world, |it| nodes.contains(it) && is_responsive(world, it)),
+    );
     let (count, needed, is_working) = (group.voters.count(), world.config.quorum(), group.has_quorum(world));
     let text = if group.members.count() == 0 {
         t!("no working replica").to_owned()

@@ -89,7 +89,7 @@ fn a_slow_recovery_from_a_long_outage_is_no_violation() {
 fn a_crashed_liar_counts_once() {
     let world = &mut *opening();
     apply(world, &kill(R3));
-    assert_status(world, Working, "Replica 3 is out of action. A quorum needs all 3 remaining replicas");
+    assert_status(world, Working, "Replica 3 is down. A quorum needs all 3 remaining replicas");
 }
 
 #[test]

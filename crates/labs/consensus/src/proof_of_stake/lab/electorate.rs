@@ -1,9 +1,9 @@
 //! The groups of validators that can count each other's votes, and the stake that each group holds.
 
 use super::live::World;
-use crate::connectivity::{components, is_online, reaches};
 use crate::proof_of_stake::votes::USUAL_LAG;
 use crate::proof_of_stake::{Block, Config};
+use netsplit_kit::reach::{components, is_open, is_responsive};
 use netsplit_sim::{Margin, NodeId};
 
 pub struct Electorate<'a> {
@@ -20,8 +20,8 @@ impl<'a> Electorate<'a> {
             |node| world.nodes.iter().any(|slot| slot.disk.head_block().stake(node, world.config) == 0);
         let voters = world
             .ids()
-            .filter(|node| is_online(world, *node) && (is_honest(world, *node) || !is_slashed(*node)));
-        let is_link = |from, to| reaches(world.network, from, to) && !are_in_conflict(world, from, to);
+            .filter(|node| is_responsive(world, *node) && (is_honest(world, *node) || !is_slashed(*node)));
+        let is_link = |from, to| is_open(world.network, from, to) && !are_in_conflict(world, from, to);
         let electorate = |members: Vec<NodeId>| {
             let disks = members.iter().map(|node| world.node(*node).disk);
             let head = disks.max_by_key(|disk| (disk.finalized.1, disk.height()))?.head_block();

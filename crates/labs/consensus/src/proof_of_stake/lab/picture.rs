@@ -103,13 +103,18 @@ fn block_tree(world: &World, head: &pos::Block, double_vote: Option<Evidence>) -
         let is_justified = || world.nodes.iter().any(|slot| slot.disk.justified.contains(&block.hash));
         let is_conflicting = world.monitors.has_split && is_final && node.status == BlockBranchStatus::Side;
         let is_abandoned = node.status == BlockBranchStatus::Side && !is_followed[nth];
-        let (hue, label, tone) = match () {
-            () if block.height == 0 => (GREEN, t!("genesis"), None),
-            () if is_conflicting => (RED, t!("finalized"), Some(Tone::Bad)),
-            () if is_final => (GREEN, t!("finalized"), Some(Tone::Good)),
-            () if is_justified() && !is_abandoned => (AMBER, t!("justified"), Some(Tone::Lead)),
-            () if is_abandoned => (0, t!("abandoned"), None),
-            () => (0, t!("proposed"), None),
+        let (hue, label, tone) = if block.height == 0 {
+            (GREEN, t!("genesis"), None)
+        } else if is_conflicting {
+            (RED, t!("finalized"), Some(Tone::Bad))
+        } else if is_final {
+            (GREEN, t!("finalized"), Some(Tone::Good))
+        } else if is_justified() && !is_abandoned {
+            (AMBER, t!("justified"), Some(Tone::Lead))
+        } else if is_abandoned {
+            (0, t!("abandoned"), None)
+        } else {
+            (0, t!("proposed"), None)
         };
         (node.hue, node.label) = (hue, label.to_owned());
         let note = match tone {

@@ -3,9 +3,10 @@
 use super::electorate::{Electorate, are_in_conflict, is_honest};
 use super::live::World;
 use super::picture::evidence;
-use crate::connectivity::{is_clique, is_online};
+use crate::clique::is_clique;
 use crate::proof_of_stake::Evidence;
 use netsplit_kit::outlook::Outlook;
+use netsplit_kit::reach::is_responsive;
 use netsplit_kit::remedy::find_remedy;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Unknown, Working};
 use netsplit_sim::{NodeSet, SideNote, Status};
@@ -22,7 +23,7 @@ pub fn status(world: &World) -> Status {
 fn outlook(world: &World) -> Outlook {
     let mut groups = Electorate::all(world);
     groups.retain(|group| group.will_finalize() && is_clique(world.network, &group.members));
-    let users = world.ids().filter(|node| is_online(world, *node) && is_honest(world, *node));
+    let users = world.ids().filter(|node| is_responsive(world, *node) && is_honest(world, *node));
     Outlook::new(users, |node| groups.iter().any(|group| group.members.contains(&node)))
 }
 
@@ -40,16 +41,17 @@ fn uncertain(world: &World, groups: &[Electorate]) -> Option<Status> {
     let is_poor = network.config.loss > 0
         || !network.rules.is_empty()
         || 2 * network.config.delay_max >= world.config.slot;
-    let why = groups.iter().filter(|group| group.will_finalize()).find_map(|group| match () {
-        () if !is_clique(network, &group.members) => {
+    let why = groups.iter().filter(|group| group.will_finalize()).find_map(|group| {
+        if !is_clique(network, &group.members) {
             Some(t!("Blocks and votes reach only some validators directly. Heal the network."))
-        }
-        () if !group.has_supermajority() => None,
-        () if !group.are_enough(&group.honest_members(world)) => {
+        } else if !group.has_supermajority() {
+            None
+        } else if !group.are_enough(&group.honest_members(world)) {
             Some(t!("The honest validators have too little stake without Byzantine votes."))
+        } else {
+            (is_poor && group.is_lagging(world))
+                .then(|| t!("Enough stake is online, but votes can be lost or late."))
         }
-        () => (is_poor && group.is_lagging(world))
-            .then(|| t!("Enough stake is online, but votes can be lost or late.")),
     })?;
     Some(Status::new(Unknown, t!("Finality is uncertain."), why))
 }
@@ -89,7 +91,7 @@ fn by_stake(world: &World, groups: &[Electorate]) -> Status {
 
 fn united(world: &World, group: &Electorate) -> Status {
     let (count, all) =
-        (world.ids().filter(|node| is_online(world, *node)).count() as u64, world.config.validators);
+        (world.ids().filter(|node| is_responsive(world, *node)).count() as u64, world.config.validators);
     let online = tn!(count, "{n} of {all} validators is online.", "{n} of {all} validators are online.", all);
     let status =
         |state, headline: &str, remark: &str| Status::new(state, headline, format!("{online} {remark}"));
@@ -150,10 +152,12 @@ fn side_note(world: &World, groups: &[Electorate], side: NodeSet) -> SideNote {
     };
     let voters: Vec<_> = side.iter().filter(|node| group.members.contains(node)).collect();
     let (share, is_enough) = (group.percent_of(&voters), group.are_enough(&voters));
-    let text = match () {
-        () if is_enough => t!("{share}% stake: can finalize", share),
-        () if world.config.leak || group.will_finalize() => t!("{share}% stake", share),
-        () => t!("{share}% stake: can't finalize", share),
+    let text = if is_enough {
+        t!("{share}% stake: can finalize", share)
+    } else if world.config.leak || group.will_finalize() {
+        t!("{share}% stake", share)
+    } else {
+        t!("{share}% stake: can't finalize", share)
     };
     SideNote::new(side, is_enough, text)
 }

@@ -83,11 +83,14 @@ impl ProtocolView for Validator {
             label: format!("v{}", block.proposer.0 + 1),
             hue: u64::from(block.proposer.0) + 1,
             text: block.text(),
-            mark: match () {
-                () if !config.is_checkpoint(block.height) => None,
-                () if is_final(block.hash) => Some(("✓✓", msg!("finalized"))),
-                () if is_justified(block.hash) => Some(("✓", msg!("justified"))),
-                () => None,
+            mark: if !config.is_checkpoint(block.height) {
+                None
+            } else if is_final(block.hash) {
+                Some(("✓✓", msg!("finalized")))
+            } else if is_justified(block.hash) {
+                Some(("✓", msg!("justified")))
+            } else {
+                None
             },
             ..BlockTreeNode::default()
         });

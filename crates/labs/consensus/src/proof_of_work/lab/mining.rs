@@ -1,11 +1,11 @@
 //! Who is mining, and whose blocks get to the shop.
 
 use super::live::World;
-use crate::connectivity::{components, is_online, reaches};
 use crate::proof_of_work::byzantine::{BACKDATES, IDLE, SELFISH, THIEF, TWICE};
 use crate::proof_of_work::timestamps::AHEAD_MAX;
 use crate::proof_of_work::{Kind, SHOP};
 use netsplit_kit::forecast::eventually;
+use netsplit_kit::reach::{components, is_open, is_responsive};
 use netsplit_sim::{ByzantineFault, NodeId};
 
 /// More than any clock's offset, in µs. Looking this far ahead keeps clock readings positive.
@@ -22,12 +22,12 @@ pub struct Mining {
 impl Mining {
     pub fn of(world: &World) -> Self {
         let online: Vec<NodeId> =
-            world.running(Kind::Miner).filter(|miner| is_online(world, *miner)).collect();
-        let feeds = |from, to| reaches(world.network, from, to) && !are_forked_for_good(world, from, to);
+            world.running(Kind::Miner).filter(|miner| is_responsive(world, *miner)).collect();
+        let feeds = |from, to| is_open(world.network, from, to) && !are_forked_for_good(world, from, to);
         let accepted = online.iter().copied().filter(|miner| !is_rejected(world, *miner));
         let mut rivals = components(accepted.collect(), &feeds);
         let supplies_shop =
-            |miner: &NodeId| is_online(world, SHOP) && feeds(*miner, SHOP) && !withholds(world, *miner);
+            |miner: &NodeId| is_responsive(world, SHOP) && feeds(*miner, SHOP) && !withholds(world, *miner);
         let heard = (0..rivals.len()).filter(|nth| rivals[*nth].iter().any(supplies_shop));
         let strongest = heard.max_by_key(|nth| hash_rate(world, &rivals[*nth]));
         let with_shop = strongest.map(|nth| rivals.remove(nth)).unwrap_or_default();

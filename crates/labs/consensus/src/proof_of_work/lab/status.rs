@@ -4,9 +4,10 @@ use super::live::World;
 use super::mining::{
     Mining, are_forked, are_forked_for_good, front_runner, has_fault, hash_rate, is_rejected, withholds,
 };
-use crate::connectivity::{is_clique, is_online, reaches};
+use crate::clique::is_clique;
 use crate::proof_of_work::byzantine::TWICE;
 use crate::proof_of_work::{SHOP, param};
+use netsplit_kit::reach::{is_open, is_responsive};
 use netsplit_kit::remedy::{Remedy, find_remedy};
 use netsplit_kit::script::set;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Unknown, Working};
@@ -48,28 +49,27 @@ fn with_remedy(world: &World, mut status: Status, works: &dyn Fn(&World, &Mining
 }
 
 fn blocked(world: &World, mining: &Mining) -> Status {
-    let is_heard = mining.online.iter().any(|miner| reaches(world.network, *miner, SHOP));
-    let (headline, why) = match () {
-        () if mining.online.is_empty() => {
-            (t!("The chain has stopped."), t!("No miner is online, and one would be enough.").to_owned())
-        }
-        () if !is_online(world, SHOP) => (
+    let is_heard = mining.online.iter().any(|miner| is_open(world.network, *miner, SHOP));
+    let (headline, why) = if mining.online.is_empty() {
+        (t!("The chain has stopped."), t!("No miner is online, and one would be enough.").to_owned())
+    } else if !is_responsive(world, SHOP) {
+        (
             t!("The shop is offline."),
             t!(
                 "Mining goes on with {share}% of the hash rate, but no goods are delivered.",
                 share = percent(world, &mining.online)
             ),
-        ),
-        () if is_heard => {
-            (t!("No confirmations."), t!("The shop gets no new blocks that it accepts.").to_owned())
-        }
-        () => (
+        )
+    } else if is_heard {
+        (t!("No confirmations."), t!("The shop gets no new blocks that it accepts.").to_owned())
+    } else {
+        (
             t!("No confirmations."),
             t!(
                 "Mining goes on with {share}% of the hash rate, but no block reaches the shop.",
                 share = percent(world, &mining.online)
             ),
-        ),
+        )
     };
     with_remedy(world, Status::new(Blocked, headline, why), &|after, mining| {
         !mining.with_shop.is_empty() && partly_linked(after, mining).is_none()
@@ -145,21 +145,25 @@ fn catching_up(world: &World, mining: &Mining) -> Option<Status> {
 fn growing(world: &World, mining: &Mining) -> Status {
     let (count, all) = (mining.online.len() as u64, world.config.miners);
     let online = tn!(count, "{n} of {all} miners is online.", "{n} of {all} miners are online.", all);
-    let remark = misconduct(world, mining).unwrap_or_else(|| match () {
-        () if !world.network.cuts.is_empty() => {
+    let remark = misconduct(world, mining).unwrap_or_else(|| {
+        if !world.network.cuts.is_empty() {
             t!("The cut separates none of them from the shop.").to_owned()
+        } else if world.network.config.loss > 0 {
+            t!("Lost blocks cause extra forks.").to_owned()
+        } else if count == all {
+            tn!(
+                world.config.confirmations,
+                "The shop delivers after {n} confirmation.",
+                "The shop delivers after {n} confirmations."
+            )
+        } else if world.config.retarget > 0 {
+            t!("The difficulty adapts to the lower hash rate.").to_owned()
+        } else {
+            t!(
+                "Mining needs no quorum, but it's slower with {share}% of the hash rate.",
+                share = percent(world, &mining.online)
+            )
         }
-        () if world.network.config.loss > 0 => t!("Lost blocks cause extra forks.").to_owned(),
-        () if count == all => tn!(
-            world.config.confirmations,
-            "The shop delivers after {n} confirmation.",
-            "The shop delivers after {n} confirmations."
-        ),
-        () if world.config.retarget > 0 => t!("The difficulty adapts to the lower hash rate.").to_owned(),
-        () => t!(
-            "Mining needs no quorum, but it's slower with {share}% of the hash rate.",
-            share = percent(world, &mining.online)
-        ),
     });
     Status::new(Working, t!("The chain is growing."), format!("{online} {remark}"))
 }
@@ -170,13 +174,14 @@ fn misconduct(world: &World, mining: &Mining) -> Option<String> {
         .iter()
         .find(|miner| world.node(**miner).fault.is_some() || is_rejected(world, **miner))?;
     let miner = world.title(node);
-    Some(match () {
-        () if is_rejected(world, node) => t!("{miner}'s blocks fail the checks and are rejected.", miner),
-        () if has_fault(world, node, &TWICE) => {
-            t!("{miner} tries to double-spend, which takes luck without a majority.", miner)
-        }
-        () if withholds(world, node) => t!("{miner} withholds blocks to waste the others' work.", miner),
-        () => t!("{miner}'s invalid blocks go unchecked.", miner),
+    Some(if is_rejected(world, node) {
+        t!("{miner}'s blocks fail the checks and are rejected.", miner)
+    } else if has_fault(world, node, &TWICE) {
+        t!("{miner} tries to double-spend, which takes luck without a majority.", miner)
+    } else if withholds(world, node) {
+        t!("{miner} withholds blocks to waste the others' work.", miner)
+    } else {
+        t!("{miner}'s invalid blocks go unchecked.", miner)
     })
 }
 

@@ -3,19 +3,18 @@
 use super::live::{World, clients, write};
 use super::view::server_of;
 use crate::absent_clients::mention_absent_clients;
+use crate::log_status::{
+    TIMEOUTS_PER_FORECAST, crash_tolerance, describe_reach, too_few_servers, usual_wait,
+};
 use crate::raft::configuration::Configuration;
 use crate::raft::server::Role;
 use crate::raft::{NodeKind, Raft};
 use netsplit_kit::forecast::served_clients;
 use netsplit_kit::quorum::{Tally, majority};
+use netsplit_kit::reach::is_responsive;
 use netsplit_kit::remedy::find_remedy;
-use netsplit_sim::{MS, Margin, NodeId, NodeSet, ServiceState, SideNote, Status};
+use netsplit_sim::{Margin, NodeId, NodeSet, ServiceState, SideNote, Status};
 use netsplit_text::{t, tn};
-
-/// A client tries servers at random, so it can take many timeouts to find one that it can reach.
-const TIMEOUTS_PER_FORECAST: u64 = 40;
-/// A request is overdue after this many message delays, which is also when its speech bubble turns red.
-const OVERDUE_DELAYS: u64 = 8;
 
 pub fn status(world: &World) -> Status {
     let (cluster, served) = (Cluster::of(world), served(world));
@@ -85,7 +84,7 @@ fn is_held_up(world: &World, client: NodeId) -> bool {
     let Some(Raft::Client(state)) = world.node(client).state else { return false };
     let is_astray =
         state.asked.is_some_and(|server| !world.are_connected(client, server) || !could_lead(world, server));
-    let usual = (OVERDUE_DELAYS * world.network.config.delay_max).max(100 * MS);
+    let usual = usual_wait(world.network);
     world
         .latest_operation(client)
         .is_some_and(|request| request.ended.is_none() && (is_astray || world.now > request.invoked + usual))
@@ -171,11 +170,7 @@ impl Cluster {
         let margin = is_clear.then(|| Margin { crashes: count - needed, among: self.group.iter().collect() });
         let detail = match margin.as_ref().map(|margin| margin.crashes) {
             None => lead,
-            Some(0) => format!("{lead} {}", t!("If one of them crashes, writes stop.")),
-            Some(crashes) => format!(
-                "{lead} {}",
-                tn!(crashes, "They can survive {n} crash.", "They can survive {n} crashes.")
-            ),
+            Some(crashes) => format!("{lead} {}", crash_tolerance(crashes)),
         };
         Status { margin, ..Status::new(ServiceState::Working, t!("Available."), detail) }
     }
@@ -197,13 +192,7 @@ impl Cluster {
         } else if count == 0 {
             t!("No server is working.").to_owned()
         } else if world.network.cuts.is_empty() {
-            tn!(
-                count,
-                "Only {n} of the {all} servers is working, and a majority needs {needed}.",
-                "Only {n} of the {all} servers are working, and a majority needs {needed}.",
-                all,
-                needed
-            )
+            too_few_servers(count, all)
         } else {
             t!("No side of the partition has the {needed} working servers a majority needs.", needed)
         };
@@ -213,8 +202,7 @@ impl Cluster {
     fn side_note(&self, world: &World, nodes: NodeSet) -> SideNote {
         let is_member =
             |node: &NodeId| u64::from(node.0) < world.config.total_servers() && self.members.contains(*node);
-        let working =
-            nodes.iter().filter(is_member).filter(|node| world.is_up(*node) && !world.is_disk_stalled(*node));
+        let working = nodes.iter().filter(is_member).filter(|node| is_responsive(world, *node));
         let working = working.fold(Tally::default(), Tally::with);
         let reach = working.iter().map(|node| reached_by(world, node).among(self.members.all_members()));
         let group = reach.max_by_key(|group| group.count()).unwrap_or_default();
@@ -228,18 +216,10 @@ impl Cluster {
     }
 
     fn evidence(&self, world: &World, unserved: &NodeSet) -> String {
-        let (all, needed) = self.sizes();
         let node = unserved.iter().next().or(self.leader).filter(|_| self.members.next.is_none());
         node.map_or_else(String::new, |node| {
-            let (count, node) =
-                (reached_by(world, node).among(self.members.members).count(), world.title(node));
-            t!(
-                "{node} can reach {count} of the {all} servers. It takes {needed} to commit a write.",
-                node,
-                count,
-                all,
-                needed
-            )
+            let count = reached_by(world, node).among(self.members.members).count();
+            describe_reach(&world.title(node), count, self.sizes().0)
         })
     }
 }

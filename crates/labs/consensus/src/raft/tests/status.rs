@@ -52,7 +52,7 @@ fn a_request_to_a_crashed_server_is_explained_and_the_next_one_is_shown() {
 fn the_crash_of_a_client_is_acknowledged() {
     let (mut world, ..) = idle_cluster();
     apply(&mut *world, &Input::Crash(CLIENT));
-    assert_status(&*world, Working, "Ann is out of action.");
+    assert_status(&*world, Working, "Ann is down.");
     apply(&mut *world, &Input::Crash(NodeId(6)));
     assert_status(&*world, Working, "No client is running.");
 }

@@ -2,7 +2,7 @@
 
 use crate::zab::param;
 use netsplit_kit::lab::{Aim, Scene};
-use netsplit_kit::script::{cut, heal, kill, restart, run_command, set};
+use netsplit_kit::script::{cut, heal, kill, restart, run_command};
 use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId, NodeSet, Setting};
 
 pub(super) const N1: NodeId = NodeId(0);
@@ -141,8 +141,6 @@ fn new_epoch() -> Vec<(Micros, Input)> {
         (1_410 * MS, write(C1, "n1", "3")),
         (1_540 * MS, write(C1, "n1", "4")),
         (1_670 * MS, restart(N2)),
-        // The lab opens on this scene, so the clients carry on afterwards.
-        (1_840 * MS, set(param::rate.per_second(2))),
     ]
 }
 

@@ -5,7 +5,9 @@ use super::live::{World, client, is_connected};
 use super::picture::tree;
 use crate::coordination::{Kind, PUBLISHER, Path, Phase, Recipe};
 use netsplit_kit::outlook::Outlook;
+use netsplit_kit::reach::is_responsive;
 use netsplit_kit::remedy::find_remedy;
+use netsplit_kit::status_words::names;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Unknown, Working};
 use netsplit_sim::{NodeId, NodeSet, SideNote, Status};
 use netsplit_text::{t, tn};
@@ -31,7 +33,7 @@ pub fn status(world: &World) -> Status {
 /// Explains why no client can use ZooKeeper at all.
 fn outage(world: &World) -> Option<&'static str> {
     let service = world.config.service();
-    if !world.is_up(service) || world.is_disk_stalled(service) {
+    if !is_responsive(world, service) {
         Some(t!("ZooKeeper isn't working, so no znode can change and no session can expire."))
     } else if world.running(Kind::Client).next().is_none() {
         Some(t!("No client is running."))
@@ -87,13 +89,6 @@ fn absent_owner(world: &World, is_ephemeral: bool) -> Option<String> {
     Some(world.title(owner))
 }
 
-fn names(world: &World, clients: &NodeSet) -> String {
-    match clients.len() as u64 {
-        ..=3 => world.in_words(clients.iter()),
-        count => tn!(count, "{n} client", "{n} clients"),
-    }
-}
-
 fn lock(world: &World, outlook: &Outlook) -> Status {
     if outlook.served.is_empty() {
         return Status::new(Blocked, t!("The lock is stuck."), jam(world));
@@ -109,7 +104,7 @@ fn lock(world: &World, outlook: &Outlook) -> Status {
         return Status::new(Recovering, t!("Waiting for a timeout."), detail);
     }
     if !outlook.unserved.is_empty() {
-        let service = t!("{served} can take the lock.", served = names(world, &outlook.served));
+        let service = t!("{served} can take the lock.", served = names(world, outlook.served.iter()));
         return partial(world, &service, &outlook.unserved);
     }
     let manner = if world.config.recipe == Recipe::QueuedLock && world.config.predecessor {
@@ -182,7 +177,7 @@ fn configuration(world: &World, outlook: &Outlook) -> Status {
 }
 
 fn partial(world: &World, service: &str, unserved: &NodeSet) -> Status {
-    let (count, clients) = (unserved.len() as u64, names(world, unserved));
+    let (count, clients) = (unserved.len() as u64, names(world, unserved.iter()));
     let obstacle = if unserved.iter().any(|client| is_connected(world, client)) {
         tn!(count, "{clients} waits in vain.", "{clients} wait in vain.", clients)
     } else {

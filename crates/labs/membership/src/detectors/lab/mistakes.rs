@@ -3,7 +3,8 @@
 use super::live::World;
 use crate::detectors::properties::slowest;
 use crate::detectors::{Config, Method, Opinion};
-use netsplit_kit::forecast::eventually;
+use netsplit_kit::forecast::later;
+use netsplit_kit::reach::loses_everything;
 use netsplit_sim::{Health, Micros, NodeId};
 
 /// Larger groups send too many messages for a forecast.
@@ -45,8 +46,7 @@ pub fn lasting(world: &World) -> Vec<Mistake> {
         return present(world);
     }
     // A fault that is over can still cause a suspicion, which will then last.
-    let mut future = world.future();
-    eventually(&mut future, FORECAST_PERIODS * world.config.every, |_| false);
+    let future = later(world, FORECAST_PERIODS * world.config.every);
     present(&future.live_context())
 }
 
@@ -84,7 +84,7 @@ fn cause(world: &World, observer: NodeId, target: NodeId) -> Option<Cause> {
 
 /// Whether the target's heartbeats arrive at all, or its acks usually arrive within `deadline` µs.
 fn hears(world: &World, observer: NodeId, target: NodeId, deadline: Micros) -> bool {
-    if !world.is_up(target) || world.network.config.loss == 10_000 {
+    if !world.is_up(target) || loses_everything(world.network) {
         return false;
     }
     if world.config.method != Method::Swim {

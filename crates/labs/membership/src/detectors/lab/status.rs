@@ -5,6 +5,7 @@ use super::mistakes::{self, Cause, Mistake, are_all_heard, has_crashed, suspects
 use crate::detectors::{Method, param};
 use netsplit_kit::remedy::{Remedy, find_remedy};
 use netsplit_kit::script::set;
+use netsplit_kit::status_words::sentences;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{NodeId, NodeSet, SideNote, Status};
 use netsplit_text::{t, tn};
@@ -124,20 +125,25 @@ fn accurate(world: &World) -> Status {
         (t!("Every crash is detected."), format!("{} {noticed}", crashes_in_words(world)))
     };
     let is_cut = |one| world.running(()).any(|other| world.network.blocks(one, other));
-    let caveat = match () {
-        () if world.running(()).any(is_cut) => t!("Indirect probes can bypass the cut."),
-        () if !world.network.cuts.is_empty() => t!("The cut separates no running members."),
-        () if world.network.config.loss > 0 => t!("Lost messages can cause false suspicions."),
-        () => "",
+    let caveat = if world.running(()).any(is_cut) {
+        t!("Indirect probes can bypass the cut.")
+    } else if !world.network.cuts.is_empty() {
+        t!("The cut separates no running members.")
+    } else if world.network.config.loss > 0 {
+        t!("Lost messages can cause false suspicions.")
+    } else {
+        ""
     };
-    Status::new(Working, headline, format!("{detail} {caveat}").trim_end())
+    Status::new(Working, headline, sentences(&[&detail, caveat]))
 }
 
 fn side_note(world: &World, side: NodeSet, unserved: &NodeSet) -> SideNote {
-    let (is_working, text) = match () {
-        () if !side.iter().any(|node| world.is_up(node)) => (false, t!("no running node")),
-        () if side.iter().any(|node| unserved.contains(node)) => (false, t!("can't hear every member")),
-        () => (true, t!("hears all running members")),
+    let (is_working, text) = if !side.iter().any(|node| world.is_up(node)) {
+        (false, t!("no running node"))
+    } else if side.iter().any(|node| unserved.contains(node)) {
+        (false, t!("can't hear every member"))
+    } else {
+        (true, t!("hears all running members"))
     };
     SideNote::new(side, is_working, text)
 }

@@ -2,7 +2,7 @@
 
 use super::status::{members, status};
 use crate::chain::{ChainReplication, Kind, master};
-use crate::client_work::{any_client, idle_client, next_request, write};
+use crate::log_clients::{any_client, idle_client, next_request, write};
 use netsplit_sim::{Input, Live, LiveContext, MS, Micros, NodeId, Resizing, Split};
 use netsplit_text::t;
 

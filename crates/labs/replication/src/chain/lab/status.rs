@@ -2,13 +2,14 @@
 
 use super::live::{World, request_time_max};
 use crate::chain::{ChainReplication, Kind, Server, master, param};
-use crate::client_work::{read, waiting_time, write};
-use crate::probe::{Access, completing, settled};
-use crate::status_words::{
-    append, available, mention_stopped, names, not_running, side_notes, split_brain, timing_out,
-    with_last_resort, without_clients,
+use crate::log_clients::{read, waiting_time, write};
+use crate::log_forecast::{Access, completing, settled};
+use crate::log_status::{
+    append, available, mention_stopped, side_notes, split_brain, timing_out, with_last_resort,
+    without_clients,
 };
 use netsplit_kit::remedy::find_remedy;
+use netsplit_kit::status_words::{names, outages};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering};
 use netsplit_sim::{Margin, NodeId, NodeSet, Status};
 use netsplit_text::t;
@@ -129,13 +130,16 @@ impl Forecast {
         } else if let Some(change) = self.reconfiguration(world) {
             let mut status = Status::new(Recovering, t!("Repairing the chain."), change);
             if !unserved.is_empty() {
-                append(&mut status, &t!("{clients} will stay cut off.", clients = names(world, unserved)));
+                append(
+                    &mut status,
+                    &t!("{clients} will stay cut off.", clients = names(world, unserved.iter())),
+                );
             }
             status
         } else if unserved.is_empty() {
             serving(world)
         } else {
-            let served = t!("{clients} can read and write.", clients = names(world, &self.readers));
+            let served = t!("{clients} can read and write.", clients = names(world, self.readers.iter()));
             Status::new(
                 Partial,
                 t!("Partly available."),
@@ -153,7 +157,7 @@ impl Forecast {
             .filter(|node| !self.chain.contains(node) && !has_master(world, *node))
             .collect();
         if !leaving.is_empty() {
-            let servers = names(world, &leaving);
+            let servers = names(world, leaving.iter());
             return Some(if world.config.master {
                 t!("The master will remove {servers}, whose heartbeats are missing.", servers)
             } else {
@@ -182,7 +186,7 @@ impl Forecast {
             } else {
                 t!("Without the master, the chain can't be repaired.")
             };
-            format!("{} {reason}", not_running(world, &stopped))
+            format!("{} {reason}", outages(world, stopped.iter()))
         } else {
             let (from, to) = broken_link(world, &self.chain)?;
             t!(
@@ -196,7 +200,7 @@ impl Forecast {
     fn client_fault(&self, world: &World, unserved: &NodeSet) -> String {
         let is_out_of_reach =
             |node: &&NodeId| unserved.iter().all(|client| !world.are_connected(client, **node));
-        let (head, tail, clients) = (self.chain.first(), self.chain.last(), names(world, unserved));
+        let (head, tail, clients) = (self.chain.first(), self.chain.last(), names(world, unserved.iter()));
         let needs_lease = world.config.leased && world.config.master;
         if let Some(end) = head.into_iter().chain(tail).find(is_out_of_reach) {
             t!(

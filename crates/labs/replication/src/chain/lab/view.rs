@@ -3,7 +3,7 @@
 use super::commands::COMMANDS;
 use super::picture::{payload, picture};
 use crate::chain::{ChainEnds, ChainReplication, Config, Disk, Kind, Message, Monitors, Server, Timer};
-use crate::client_work;
+use crate::log_clients;
 use netsplit_kit::updates::{LogDisplay, panel};
 use netsplit_sim::{
     CommandParser, CommandSpec, Glyph, GlyphShape, Label, Live, NodeContext, NodeId, NodeState, NodeView,
@@ -58,7 +58,7 @@ impl ProtocolView for ChainReplication {
         Some(if node.kind == Kind::Master {
             t!("Master").to_owned()
         } else {
-            client_work::title(node.me, node.config.servers)
+            log_clients::title(node.me, node.config.servers)
         })
     }
 

@@ -1,12 +1,12 @@
 //! Works out what keeps a client from reading or writing under each consistency model.
 
 use super::live::World;
-use crate::connectivity::{can_talk, delivers};
 use crate::consistency::ordered::SEQUENCER;
 use crate::consistency::{Config, Promise, SharedMemory};
 use crate::convergence::{has_missed_for_good, replicas, sources};
 use crate::local_clients::{awaited, home, is_stuck};
 use netsplit_kit::dotted_versions::VersionSet;
+use netsplit_kit::reach::{can_talk, delivers};
 use netsplit_sim::{NodeId, NodeSet};
 
 /// Why a server won't answer a write. The obstacles that say most about the model come first.
@@ -40,14 +40,16 @@ fn is_behind_token(world: &World, client: NodeId, server: NodeId) -> bool {
 
 pub fn obstacle(world: &World, client: NodeId, server: NodeId) -> Option<Obstacle> {
     let config = world.config;
-    match () {
-        () if !can_talk(world, client, server) => Some(Obstacle::Unreachable),
-        () if config.tokens && is_behind_token(world, client, server) => Some(Obstacle::BehindToken),
-        () if !config.promise.is_ordered() => None,
-        () if lacks_sequencer(world, server) => Some(Obstacle::NoSequencer),
-        () => {
-            (config.in_order && has_missed_for_good(world, server, SEQUENCER)).then_some(Obstacle::GapInOrder)
-        }
+    if !can_talk(world, client, server) {
+        Some(Obstacle::Unreachable)
+    } else if config.tokens && is_behind_token(world, client, server) {
+        Some(Obstacle::BehindToken)
+    } else if !config.promise.is_ordered() {
+        None
+    } else if lacks_sequencer(world, server) {
+        Some(Obstacle::NoSequencer)
+    } else {
+        (config.in_order && has_missed_for_good(world, server, SEQUENCER)).then_some(Obstacle::GapInOrder)
     }
 }
 

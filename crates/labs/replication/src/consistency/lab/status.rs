@@ -2,14 +2,15 @@
 
 use super::access::{Obstacle, can_read, can_write, has_local_reads, lacks_sequencer, obstacle, servers_of};
 use super::live::World;
-use crate::connectivity::{is_responsive, with_outages, with_remedy};
 use crate::consistency::ordered::SEQUENCER;
 use crate::consistency::{Config, Promise};
 use crate::convergence::{divergence, needs_anti_entropy, sources, working_replicas};
+use crate::fault_notes::{with_outages, with_remedy};
 use crate::local_clients::{
     clients, healthy, impaired, lossy, out_of_reach, overdue, unnoticed_fault, without_clients,
 };
 use netsplit_kit::outlook::Outlook;
+use netsplit_kit::reach::is_responsive;
 use netsplit_sim::ServiceState::{Blocked, Partial};
 use netsplit_sim::{NodeId, NodeSet, SideNote, Status};
 use netsplit_text::t;

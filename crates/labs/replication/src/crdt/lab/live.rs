@@ -2,11 +2,11 @@
 
 use super::scenes::{LAPTOP, PHONE, TABLET, add_guest, list, titles};
 use super::status::status;
-use crate::connectivity::{can_talk, delivers};
 use crate::convergence::{LOOK_BACK, Replicated, versions_missing};
 use crate::crdt::workload::{THINGS, TITLES, WORDS};
 use crate::crdt::{Config, Disk, Replica, Update, param};
 use crate::local_clients::request_interval;
+use netsplit_kit::reach::{can_talk, delivers};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, Live, LiveContext, Micros, NodeId, Resizing, Split, Work};
 use netsplit_text::t;

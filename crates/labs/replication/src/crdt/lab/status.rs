@@ -1,11 +1,12 @@
 //! The status: a running device can always edit, so the question is whether the replicas converge.
 
 use super::live::World;
-use crate::connectivity::{delivers, with_outages, with_remedy};
 use crate::convergence::{
     catches_up, divergence, has_missed_for_good, has_stranded_updates, sources, working_replicas,
 };
 use crate::crdt::Config;
+use crate::fault_notes::{with_outages, with_remedy};
+use netsplit_kit::reach::delivers;
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{NodeId, NodeSet, SideNote, Status};
 use netsplit_text::{t, tn};

@@ -2,8 +2,8 @@
 
 use super::replicas::Leadership;
 use super::status::status;
-use crate::client_work::{any_client, idle_client};
 use crate::isr::{Isr, Kind};
+use crate::log_clients::{any_client, idle_client};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, Live, LiveContext, MS, Micros, NodeId, Resizing, Split, Work};
 use netsplit_text::t;

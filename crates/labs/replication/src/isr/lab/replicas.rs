@@ -2,8 +2,8 @@
 
 use super::live::World;
 use crate::isr::{Acks, Broker, Isr, Kind, Role};
-use crate::status_words::names;
 use netsplit_kit::quorum::Tally;
+use netsplit_kit::status_words::names;
 use netsplit_sim::{NodeId, NodeSet};
 use netsplit_text::{t, tn};
 
@@ -68,7 +68,7 @@ impl Leadership {
             Some(t!(
                 "{leader} waits for {followers}, and can't shrink the ISR without the controller.",
                 leader,
-                followers = names(world, &silent)
+                followers = names(world, silent.iter())
             ))
         } else {
             (self.isr.count() < needed).then(|| {
@@ -86,10 +86,10 @@ pub fn election_obstacle(world: &World) -> String {
     } else if reached_by(world, controller).count() == 0 {
         t!("There is no leader, and none can be elected without the controller.").to_owned()
     } else {
-        let candidates = world.node(controller).disk.cluster.candidates().0.iter().collect();
+        let candidates = world.node(controller).disk.cluster.candidates().0;
         t!(
             "Only {brokers} can be elected leader. Any other broker might lack committed records.",
-            brokers = names(world, &candidates)
+            brokers = names(world, candidates.iter())
         )
     }
 }

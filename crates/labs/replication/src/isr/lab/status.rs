@@ -2,14 +2,15 @@
 
 use super::live::{World, produce, request_time_max};
 use super::replicas::{Leadership, election_obstacle, has_controller, reached_by};
-use crate::client_work::waiting_time;
 use crate::isr::{Acks, Isr, Kind, param};
-use crate::probe::{Access, completing, settled};
-use crate::status_words::{
-    append, available, mention_stopped, names, side_notes, split_brain, timing_out, with_last_resort,
+use crate::log_clients::waiting_time;
+use crate::log_forecast::{Access, completing, settled};
+use crate::log_status::{
+    append, available, mention_stopped, side_notes, split_brain, timing_out, with_last_resort,
 };
 use netsplit_kit::forecast::eventually;
 use netsplit_kit::outlook::Outlook;
+use netsplit_kit::status_words::names;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering};
 use netsplit_sim::{Margin, NodeId, NodeSet, Status};
 use netsplit_text::{t, tn};
@@ -120,7 +121,7 @@ fn election(world: &World, unserved: &NodeSet) -> Status {
     };
     let mut status = Status::new(Recovering, t!("Electing a leader."), detail);
     if !unserved.is_empty() {
-        append(&mut status, &t!("{clients} won't be served.", clients = names(world, unserved)));
+        append(&mut status, &t!("{clients} won't be served.", clients = names(world, unserved.iter())));
     }
     status
 }
@@ -132,7 +133,7 @@ fn cut_off(world: &World, next: Option<Leadership>, clients: &NodeSet) -> String
         return timing_out(world, clients);
     };
     let (leads, unserved, leader) =
-        (Leadership::of(world, leader).is_some(), names(world, clients), world.title(leader));
+        (Leadership::of(world, leader).is_some(), names(world, clients.iter()), world.title(leader));
     if leads {
         t!("{unserved} can't reach the leader, {leader}.", unserved, leader)
     } else {
@@ -165,7 +166,7 @@ fn serving(world: &World, current: Leadership) -> Status {
     if !silent.is_empty() && config.wait_for_isr {
         let detail = t!(
             "The high watermark waits for {followers} until the leader learns of a smaller ISR.",
-            followers = names(world, &silent)
+            followers = names(world, silent.iter())
         );
         return Status::new(Recovering, t!("Commits are on hold."), detail);
     }

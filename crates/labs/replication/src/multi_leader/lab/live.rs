@@ -1,12 +1,12 @@
 //! The requests that keep the data centres busy, the partitions worth trying, and the routes that writes take.
 
 use super::status::status;
-use crate::connectivity::{can_talk, delivers};
 use crate::convergence::{LOOK_BACK, Replicated, versions_missing};
 use crate::local_clients::{
     Store, clients, idle_client, main_write, next_request, request_interval, site_split,
 };
 use crate::multi_leader::{Config, Disk, MultiLeader, Topology, param};
+use netsplit_kit::reach::{can_talk, delivers};
 use netsplit_sim::{Live, LiveContext, Micros, NodeId, Resizing, Split};
 
 pub type World<'a> = LiveContext<'a, MultiLeader>;

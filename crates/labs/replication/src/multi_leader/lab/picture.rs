@@ -83,12 +83,15 @@ fn leader_card(world: &World, node: NodeId) -> Card {
     let disk = leader.disk;
     let value = |stored| config.conflicts.shown(stored).unwrap_or_default();
     let pairs: Vec<String> = disk.store.iter().map(|(key, stored)| pair(key, &value(stored))).collect();
-    let data = match () {
-        () if disk.is_destroyed => Part::Value(t!("burnt down").to_owned(), Some(Tone::Bad)),
-        () if pairs.is_empty() => Part::Value(t!("empty").to_owned(), None),
+    let data = if disk.is_destroyed {
+        Part::Value(t!("burnt down").to_owned(), Some(Tone::Bad))
+    } else if pairs.is_empty() {
+        Part::Value(t!("empty").to_owned(), None)
+    } else if pairs.len() > 2 {
         // Three keys only fit on a phone without the spaces around their equals signs.
-        () if pairs.len() > 2 => Part::Value(pairs.join(", ").replace('\u{a0}', ""), None),
-        () => Part::Value(pairs.join(", "), None),
+        Part::Value(pairs.join(", ").replace('\u{a0}', ""), None)
+    } else {
+        Part::Value(pairs.join(", "), None)
     };
     let latest = disk.log.iter().next_back().and_then(|write| Some((&**write, disk.store.get(&write.key)?)));
     let version = latest.map(|(write, stored)| {

@@ -2,12 +2,14 @@
 
 use super::live::World;
 use super::picture::leader_of;
-use crate::connectivity::{can_talk, names, with_outages, with_remedy};
 use crate::convergence::{divergence, has_stranded_updates, replicas, working_replicas};
+use crate::fault_notes::{with_outages, with_remedy};
 use crate::local_clients::{clients, healthy, impaired, lossy, overdue, without_clients};
 use crate::multi_leader::{Config, MultiLeader, Topology};
 use netsplit_kit::conflicts::Conflicts;
 use netsplit_kit::outlook::Outlook;
+use netsplit_kit::reach::can_talk;
+use netsplit_kit::status_words::names;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering};
 use netsplit_sim::{NodeId, NodeSet, SideNote, Status};
 use netsplit_text::{t, tn};
@@ -61,7 +63,7 @@ fn outlook(world: &World) -> Outlook {
 
 fn without_leader(world: &World) -> Option<Status> {
     let unserved = outlook(world).unserved;
-    let reason = t!("{clients} can't reach any leader.", clients = names(world, &unserved));
+    let reason = t!("{clients} can't reach any leader.", clients = names(world, unserved.iter()));
     (!unserved.is_empty()).then(|| impaired(world, &outlook, reason))
 }
 
@@ -74,8 +76,10 @@ fn is_failing_over(world: &World, client: NodeId) -> bool {
 
 fn failover(world: &World) -> Option<Status> {
     let moving: NodeSet = clients(world).filter(|client| is_failing_over(world, *client)).collect();
-    let detail =
-        t!("{clients} will be served by another leader after a timeout.", clients = names(world, &moving));
+    let detail = t!(
+        "{clients} will be served by another leader after a timeout.",
+        clients = names(world, moving.iter())
+    );
     (!moving.is_empty()).then(|| Status::new(Recovering, t!("Failing over."), detail))
 }
 
@@ -90,7 +94,7 @@ fn degraded(world: &World, leaders: &NodeSet) -> Option<Status> {
             leaders.len() as u64,
             "{nodes} still accepts writes.",
             "{nodes} still accept writes.",
-            nodes = names(world, leaders)
+            nodes = names(world, leaders.iter())
         )
     };
     let status = Status::new(Partial, t!("Available, with fewer leaders."), detail);

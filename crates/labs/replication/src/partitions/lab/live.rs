@@ -1,12 +1,12 @@
 //! The requests that keep the store busy, the partitions worth trying, and the routes that writes take.
 
 use super::status::status;
-use crate::connectivity::delivers;
 use crate::convergence::Replicated;
 use crate::local_clients::{
     Store, home, idle_client, main_write, next_request, request_interval, site_split,
 };
 use crate::partitions::{Config, Disk, Register, param};
+use netsplit_kit::reach::delivers;
 use netsplit_sim::{Live, LiveContext, Micros, NodeId, Resizing, Split};
 use netsplit_text::t;
 

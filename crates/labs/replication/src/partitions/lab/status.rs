@@ -3,13 +3,14 @@
 //! Clients don't retry, so a forecast would depend on the luck of one request.
 
 use super::live::World;
-use crate::connectivity::{can_talk, with_outages};
 use crate::convergence::{divergence, replicas, sources, working_replicas};
+use crate::fault_notes::with_outages;
 use crate::local_clients::{
     clients, healthy, home, impaired, lossy, out_of_reach, overdue, unnoticed_fault, without_clients,
 };
 use crate::partitions::Coordination;
 use netsplit_kit::outlook::Outlook;
+use netsplit_kit::reach::can_talk;
 use netsplit_sim::ServiceState::Partial;
 use netsplit_sim::{NodeId, NodeSet, SideNote, Status};
 use netsplit_text::t;
@@ -113,18 +114,16 @@ fn tight_timeouts(world: &World) -> Option<Status> {
 
 fn available(world: &World) -> Status {
     let config = world.config;
-    let detail = match () {
-        () if !config.is_cp() => {
-            t!("Servers answer without asking each other, so reads are fast but can be stale.").to_owned()
-        }
-        () if !config.ask_first || !config.write_back => {
-            t!("A rule is off, so even a quorum can return stale data.").to_owned()
-        }
-        () => t!(
+    let detail = if !config.is_cp() {
+        t!("Servers answer without asking each other, so reads are fast but can be stale.").to_owned()
+    } else if !config.ask_first || !config.write_back {
+        t!("A rule is off, so even a quorum can return stale data.").to_owned()
+    } else {
+        t!(
             "To stay consistent, each request waits for {quorum} of the {count} running servers.",
             quorum = quorum(world),
             count = working_replicas(world).len()
-        ),
+        )
     };
     healthy(world, t!("Available."), &detail)
 }
@@ -132,11 +131,14 @@ fn available(world: &World) -> Status {
 fn side_note(world: &World, side: NodeSet) -> SideNote {
     let servers: NodeSet = working_replicas(world).iter().filter(|server| side.contains(*server)).collect();
     let answers = servers.iter().any(|server| has_quorum(world, server));
-    let text = match () {
-        () if servers.is_empty() => t!("no running server"),
-        () if !world.config.is_cp() => t!("answers, might be stale"),
-        () if answers => t!("has a quorum: answers"),
-        () => t!("no quorum: refuses"),
+    let text = if servers.is_empty() {
+        t!("no running server")
+    } else if !world.config.is_cp() {
+        t!("answers, might be stale")
+    } else if answers {
+        t!("has a quorum: answers")
+    } else {
+        t!("no quorum: refuses")
     };
     SideNote::new(side, answers, text)
 }

@@ -2,7 +2,7 @@
 
 use super::replicas::{newest_primary, servers};
 use super::status::status;
-use crate::client_work::{any_client, idle_client, next_request, write};
+use crate::log_clients::{any_client, idle_client, next_request, write};
 use crate::primary_backup::{Kind, PrimaryBackup};
 use netsplit_sim::{Input, Live, LiveContext, MS, Micros, NodeId, Resizing, Split};
 use netsplit_text::t;

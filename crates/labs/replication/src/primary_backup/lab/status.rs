@@ -5,16 +5,17 @@ use super::replicas::{
     can_acknowledge, copies_needed, has_enough_backups, is_primary, newest_primary, reached_by, servers,
     working_primary,
 };
-use crate::client_work::{waiting_time, write};
-use crate::primary_backup::{Kind, PrimaryBackup, param};
-use crate::probe::{Access, completing, settled};
-use crate::status_words::{
-    append, available, mention_stopped, names, side_notes, split_brain, timing_out, with_last_resort,
+use crate::log_clients::{waiting_time, write};
+use crate::log_forecast::{Access, completing, settled};
+use crate::log_status::{
+    append, available, mention_stopped, side_notes, split_brain, timing_out, with_last_resort,
     without_clients,
 };
+use crate::primary_backup::{Kind, PrimaryBackup, param};
 use netsplit_kit::client::ClientBehaviour;
 use netsplit_kit::outlook::Outlook;
 use netsplit_kit::remedy::find_remedy;
+use netsplit_kit::status_words::names;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering};
 use netsplit_sim::{Margin, NodeId, NodeSet, Status};
 use netsplit_text::{t, tn};
@@ -61,7 +62,7 @@ fn obstacle(world: &World, next: Option<NodeId>, clients: &NodeSet) -> String {
     let needed = world.config.take_over_quorum();
     match next {
         Some(next) if clients.iter().all(|client| !world.are_connected(client, next)) => {
-            let (clients, primary) = (names(world, clients), world.title(next));
+            let (clients, primary) = (names(world, clients.iter()), world.title(next));
             if is_primary(world, next) {
                 t!("{clients} can't reach the primary, {primary}.", clients, primary)
             } else {
@@ -109,7 +110,7 @@ fn failover(world: &World, unserved: &NodeSet) -> Status {
     };
     let mut status = Status::new(Recovering, t!("Failing over."), detail);
     if !unserved.is_empty() {
-        append(&mut status, &t!("{clients} can't write.", clients = names(world, unserved)));
+        append(&mut status, &t!("{clients} can't write.", clients = names(world, unserved.iter())));
     }
     status
 }
@@ -120,12 +121,12 @@ fn partial(world: &World, primary: NodeId, Outlook { served, unserved }: &Outloo
     let reason = match newest_primary(world, near).filter(|old| !has_enough_backups(world, *old)) {
         Some(old) => t!(
             "{clients} can't write: {old} is a replaced primary without backups.",
-            clients = names(world, unserved),
+            clients = names(world, unserved.iter()),
             old = world.title(old)
         ),
         None => obstacle(world, Some(primary), unserved),
     };
-    let served = t!("{served} can write.", served = names(world, served));
+    let served = t!("{served} can write.", served = names(world, served.iter()));
     Status::new(Partial, t!("Partly available."), format!("{served} {reason}"))
 }
 

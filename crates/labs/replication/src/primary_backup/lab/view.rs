@@ -2,7 +2,7 @@
 
 use super::commands::COMMANDS;
 use super::picture::{payload, picture};
-use crate::client_work;
+use crate::log_clients;
 use crate::primary_backup::{
     Config, Disk, Kind, Message, Monitors, PrimaryBackup, Role, Server, Timer, view,
 };
@@ -61,7 +61,7 @@ impl ProtocolView for PrimaryBackup {
     }
 
     fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
-        Some(client_work::title(node.me, node.config.servers))
+        Some(log_clients::title(node.me, node.config.servers))
     }
 
     fn picture(world: &PictureContext<Self>) -> Option<Picture> {

@@ -2,7 +2,8 @@
 
 use super::live::{World, database};
 use crate::acid::{Config, DATABASE, Kind, Level, Row, Target, Transaction, Tx};
-use crate::availability::{available, explanation, impaired, later, network_fault, side_notes};
+use crate::database_status::{available, explanation, impaired, network_fault, side_notes};
+use netsplit_kit::forecast::later;
 use netsplit_kit::outlook::Outlook;
 use netsplit_kit::remedy::Remedy;
 use netsplit_kit::script::{kill, run_command};

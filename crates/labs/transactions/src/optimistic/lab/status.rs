@@ -1,11 +1,13 @@
 //! Percolator's status: who can commit across both rows, and what becomes of the locks that a client leaves behind.
 
 use super::live::{World, open_transaction};
-use crate::availability::{
-    available, can_talk, change, delayed, explanation, impaired, later, network_fault, recovering, side_notes,
+use crate::database_status::{
+    available, change, delayed, explanation, impaired, network_fault, recovering, side_notes,
 };
 use crate::optimistic::{BOB, Config, JOE, Kind, Lock, ORACLE, ROWS, param};
+use netsplit_kit::forecast::later;
 use netsplit_kit::outlook::Outlook;
+use netsplit_kit::reach::can_talk;
 use netsplit_kit::remedy::after;
 use netsplit_sim::ServiceState::{Blocked, Working};
 use netsplit_sim::{NodeId, NodeSet, Status};
@@ -87,10 +89,12 @@ fn fate(world: &World, lock: StrandedLock) -> String {
 
 fn unreachable_server(world: &World, outlook: &Outlook) -> Status {
     let has_timestamps = outlook.unserved.iter().any(|client| can_talk(world, client, ORACLE));
-    let consequence = match () {
-        () if !outlook.served.is_empty() => "",
-        () if has_timestamps => t!("A transfer must lock both rows."),
-        () => t!("Even a read needs a timestamp."),
+    let consequence = if !outlook.served.is_empty() {
+        ""
+    } else if has_timestamps {
+        t!("A transfer must lock both rows.")
+    } else {
+        t!("Even a read needs a timestamp.")
     };
     let headline = if has_timestamps { t!("Transfers are blocked.") } else { t!("Unavailable.") };
     let why = explanation(world, &network_fault(world, outlook, &SERVERS), consequence);
@@ -122,20 +126,21 @@ fn serving(world: &World) -> Status {
 
 fn guarantee(world: &World) -> &'static str {
     let config = world.config;
-    match () {
-        () if !config.write_check => t!("Prewrites ignore newer writes, so an update can be lost."),
-        () if !config.respect_locks => t!("Reads ignore locks, so a snapshot can miss a commit."),
-        () if !config.ask_primary => {
-            t!("Clean-up ignores the primary, so a crash can leave half of a transfer.")
-        }
-        () if !config.clean_up => {
-            t!("Without clean-up, a client that crashes can leave a row locked for ever.")
-        }
-        () if config.lifetime < 6 * world.network.config.delay_max => {
-            t!("Locks can expire during a commit, so clients might keep rolling each other back.")
-        }
-        () if config.pessimistic => t!("Writers queue for their rows, so they wait instead of aborting."),
-        () if !config.validate => t!("Only writes are checked for conflicts, which is snapshot isolation."),
-        () => t!("Transactions check for conflicts when they commit, and the loser retries."),
+    if !config.write_check {
+        t!("Prewrites ignore newer writes, so an update can be lost.")
+    } else if !config.respect_locks {
+        t!("Reads ignore locks, so a snapshot can miss a commit.")
+    } else if !config.ask_primary {
+        t!("Clean-up ignores the primary, so a crash can leave half of a transfer.")
+    } else if !config.clean_up {
+        t!("Without clean-up, a client that crashes can leave a row locked for ever.")
+    } else if config.lifetime < 6 * world.network.config.delay_max {
+        t!("Locks can expire during a commit, so clients might keep rolling each other back.")
+    } else if config.pessimistic {
+        t!("Writers queue for their rows, so they wait instead of aborting.")
+    } else if !config.validate {
+        t!("Only writes are checked for conflicts, which is snapshot isolation.")
+    } else {
+        t!("Transactions check for conflicts when they commit, and the loser retries.")
     }
 }

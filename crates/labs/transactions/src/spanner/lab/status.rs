@@ -3,14 +3,15 @@
 use super::live::{World, open_transaction};
 use super::scenes::{A, B};
 use super::time_axis::reading_at;
-use crate::availability::{
-    are_separated, available, can_talk, change, delayed, explanation, impaired, later, network_fault,
-    outages, recovering, side_notes,
+use crate::database_status::{
+    are_separated, available, change, delayed, explanation, impaired, network_fault, recovering, side_notes,
 };
 use crate::spanner::{CLIENTS, Entry, Kind, RESEND, SHARDS, Stage, TIME_MASTER, account, other_shard, param};
-use netsplit_kit::forecast::eventually;
+use netsplit_kit::forecast::{eventually, later};
 use netsplit_kit::outlook::Outlook;
+use netsplit_kit::reach::can_talk;
 use netsplit_kit::remedy::{after, find_remedy};
+use netsplit_kit::status_words::{outages, sentences};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{MS, NodeId, NodeSet, Status};
 use netsplit_text::t;
@@ -146,12 +147,12 @@ fn growing_uncertainty(world: &World) -> Option<Status> {
         return None;
     }
     let cut = if world.is_up(TIME_MASTER) { t!("The time master is cut off.") } else { "" };
-    let fault = format!("{} {cut}", outages(world));
+    let fault = sentences(&[&outages(world, world.ids()), cut]);
     let why = t!(
         "Without polls, ε and the commit wait (about {wait} ms) keep growing.",
         wait = 2 * epsilon_ms(world)
     );
-    let mut status = Status::new(Partial, t!("Available, but slowing."), format!("{} {why}", fault.trim()));
+    let mut status = Status::new(Partial, t!("Available, but slowing."), format!("{fault} {why}"));
     status.evidence = t!("Between polls, ε grows by {drift} µs per second.", drift = config.drift_bound);
     find_remedy(world, [TIME_MASTER], &can_poll).add_to(&mut status);
     Some(status)
@@ -175,18 +176,20 @@ fn future_timestamp(world: &World) -> Option<Status> {
 
 fn guarantee(world: &World) -> String {
     let (config, epsilon) = (world.config, epsilon_ms(world));
-    let risk = match () {
-        () if !config.commit_wait => t!("Without commit wait, a read can miss a commit that has finished."),
-        () if !config.uncertainty => t!("TrueTime claims that ε is 0, so the commit wait ends too early."),
-        () if !config.safe_time => t!("Reads ignore the safe time, so they can see half of a transfer."),
-        () if !config.wound_wait => t!("Without wound-wait, two transactions can deadlock."),
-        () => {
-            return t!(
-                "The clock uncertainty ε is about {epsilon} ms, so commit wait takes about {wait} ms.",
-                epsilon,
-                wait = 2 * epsilon
-            );
-        }
+    let risk = if !config.commit_wait {
+        t!("Without commit wait, a read can miss a commit that has finished.")
+    } else if !config.uncertainty {
+        t!("TrueTime claims that ε is 0, so the commit wait ends too early.")
+    } else if !config.safe_time {
+        t!("Reads ignore the safe time, so they can see half of a transfer.")
+    } else if !config.wound_wait {
+        t!("Without wound-wait, two transactions can deadlock.")
+    } else {
+        return t!(
+            "The clock uncertainty ε is about {epsilon} ms, so commit wait takes about {wait} ms.",
+            epsilon,
+            wait = 2 * epsilon
+        );
     };
     risk.to_owned()
 }

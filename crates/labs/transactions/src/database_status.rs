@@ -1,65 +1,22 @@
 //! What the statuses of the three databases have in common: a client needs every server, and none is replicated.
 
-use netsplit_kit::forecast::eventually;
 use netsplit_kit::outlook::Outlook;
+use netsplit_kit::reach::loses_everything;
 use netsplit_kit::remedy::Remedy;
 use netsplit_kit::script::set;
+use netsplit_kit::status_words::{names, outages, sentences};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{
-    Health, LinkKind, LiveContext, Micros, NodeId, NodeSet, ProtocolView, Setting, SideNote, Status, World,
-    network_param,
+    LinkKind, LiveContext, Micros, NodeId, NodeSet, ProtocolView, Setting, SideNote, Status, network_param,
 };
 use netsplit_text::{t, tn};
 
-/// A loss of 100%, in the setting's unit.
-const TOTAL_LOSS: u64 = 10_000;
 /// The most characters that leave room in a status for the headline and the remedy.
 const EXPLANATION_MAX: usize = 96;
-
-/// Whether two nodes that both write to their disks can exchange messages.
-pub fn can_talk<P: ProtocolView>(world: &LiveContext<P>, a: NodeId, b: NodeId) -> bool {
-    world.are_connected(a, b)
-        && !world.is_disk_stalled(a)
-        && !world.is_disk_stalled(b)
-        && world.network.config.loss < TOTAL_LOSS
-}
-
-/// Returns a copy of the world that has run for another `time` µs.
-pub fn later<P: ProtocolView>(world: &LiveContext<P>, time: Micros) -> World<P> {
-    let mut future = world.future();
-    eventually(&mut future, time, |_| false);
-    future
-}
 
 /// Picks one of `clients`, so that they take turns.
 pub fn in_turn<P: ProtocolView>(world: &LiveContext<P>, clients: &NodeSet) -> Option<NodeId> {
     clients.iter().nth((world.commands_given as usize).checked_rem(clients.len())?)
-}
-
-/// Names up to three nodes, and counts more than that.
-fn names<P: ProtocolView>(world: &LiveContext<P>, nodes: &NodeSet) -> String {
-    match nodes.len() {
-        ..=3 => world.in_words(nodes.iter()),
-        count => tn!(count as u64, "{n} node", "{n} nodes"),
-    }
-}
-
-/// Says which nodes are down, stalled or paused. The text is empty if none is.
-pub fn outages<P: ProtocolView>(world: &LiveContext<P>) -> String {
-    let those = |is_wanted: &dyn Fn(Health, bool) -> bool| {
-        let is_wanted =
-            |node: &NodeId| is_wanted(world.nodes[node.index()].health, world.is_disk_stalled(*node));
-        let found: NodeSet = world.ids().filter(is_wanted).collect();
-        (!found.is_empty()).then(|| (found.len() as u64, names(world, &found)))
-    };
-    let sentences = [
-        those(&|health, _| health == Health::Crashed)
-            .map(|(count, nodes)| tn!(count, "{nodes} is down.", "{nodes} are down.", nodes)),
-        those(&|health, is_stalled| health == Health::Paused && !is_stalled)
-            .map(|(count, nodes)| tn!(count, "{nodes} is paused.", "{nodes} are paused.", nodes)),
-        those(&|_, is_stalled| is_stalled).map(|(_, nodes)| t!("Disk writes are stalled on {nodes}.", nodes)),
-    ];
-    sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
 }
 
 pub fn are_separated<P: ProtocolView>(world: &LiveContext<P>, a: NodeId, b: NodeId) -> bool {
@@ -82,20 +39,21 @@ pub fn network_fault<P: ProtocolView>(
         .copied()
         .filter(|server| clients.iter().all(|it| are_separated(world, it, *server)))
         .collect();
-    let (count, nodes) = (clients.len() as u64, names(world, &clients));
-    match () {
-        () if count == 0 && world.network.config.loss == TOTAL_LOSS && P::LINK_KIND == LinkKind::Datagram => {
-            t!("The network loses every message.").to_owned()
-        }
-        () if count == 0 => String::new(),
-        () if missing.is_empty() => t!("The servers are separated.").to_owned(),
-        () => tn!(
+    let (count, nodes) = (clients.len() as u64, names(world, clients.iter()));
+    if count == 0 && loses_everything(world.network) && P::LINK_KIND == LinkKind::Datagram {
+        t!("The network loses every message.").to_owned()
+    } else if count == 0 {
+        String::new()
+    } else if missing.is_empty() {
+        t!("The servers are separated.").to_owned()
+    } else {
+        tn!(
             count,
             "{nodes} is cut off from {servers}.",
             "{nodes} are cut off from {servers}.",
             nodes,
-            servers = names(world, &missing)
-        ),
+            servers = names(world, missing.iter())
+        )
     }
 }
 
@@ -105,9 +63,9 @@ pub fn explanation<P: ProtocolView>(
     network_fault: &str,
     consequence: &str,
 ) -> String {
-    let faults = format!("{} {network_fault}", outages(world));
+    let faults = sentences(&[&outages(world, world.ids()), network_fault]);
     let has_room = faults.chars().chain(consequence.chars()).count() <= EXPLANATION_MAX;
-    format!("{} {}", faults.trim(), if has_room { consequence } else { "" }).trim().to_owned()
+    if has_room { sentences(&[&faults, consequence]) } else { faults }
 }
 
 /// Starts a status for an outlook in which not all is well.
@@ -119,7 +77,7 @@ pub fn impaired<P: ProtocolView>(
 ) -> Status {
     if !outlook.served.is_empty() {
         let headline = match outlook.served.len() {
-            1 => t!("Only {client} can commit.", client = names(world, &outlook.served)),
+            1 => t!("Only {client} can commit.", client = names(world, outlook.served.iter())),
             _ => t!("Partly available.").to_owned(),
         };
         Status::new(Partial, headline, why)
@@ -157,7 +115,7 @@ pub fn delayed<P: ProtocolView>(
 }
 
 pub fn recovering<P: ProtocolView>(world: &LiveContext<P>, why: &str) -> Status {
-    Status::new(Recovering, t!("Recovering."), format!("{} {why}", outages(world)).trim())
+    Status::new(Recovering, t!("Recovering."), sentences(&[&outages(world, world.ids()), why]))
 }
 
 pub fn change(setting: Setting, instruction: &str) -> Remedy {
@@ -173,10 +131,12 @@ pub fn side_notes<P: ProtocolView>(
     let note = |side: NodeSet| {
         let has_any = |clients: &NodeSet| clients.iter().any(|client| side.contains(client));
         let is_working = has_any(&outlook.served);
-        let text = match () {
-            () if is_working => t!("can commit"),
-            () if has_any(&outlook.unserved) => lack(&side),
-            () => t!("no running client"),
+        let text = if is_working {
+            t!("can commit")
+        } else if has_any(&outlook.unserved) {
+            lack(&side)
+        } else {
+            t!("no running client")
         };
         SideNote::new(side, is_working, text)
     };

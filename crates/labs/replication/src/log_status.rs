@@ -1,29 +1,16 @@
 //! The sentences that the statuses of the replicated logs have in common.
 
 use netsplit_kit::remedy::find_remedy;
+use netsplit_kit::status_words::{names, outages, sentences};
 use netsplit_sim::{LiveContext, Margin, NodeId, NodeSet, ProtocolView, ServiceState, SideNote, Status};
 use netsplit_text::{t, tn};
 
-/// Names up to three nodes, and counts beyond that.
-pub fn names<P: ProtocolView>(world: &LiveContext<P>, nodes: &NodeSet) -> String {
-    match nodes.iter().next() {
-        Some(first) if nodes.len() > 3 => {
-            t!("{first} and {count} others", first = world.title(first), count = nodes.len() - 1)
-        }
-        _ => world.in_words(nodes.iter()),
-    }
-}
-
 pub fn append(status: &mut Status, sentence: &str) {
-    status.detail = format!("{} {sentence}", status.detail);
-}
-
-pub fn not_running<P: ProtocolView>(world: &LiveContext<P>, nodes: &NodeSet) -> String {
-    tn!(nodes.len() as u64, "{nodes} isn't running.", "{nodes} aren't running.", nodes = names(world, nodes))
+    status.detail = sentences(&[&status.detail, sentence]);
 }
 
 pub fn timing_out<P: ProtocolView>(world: &LiveContext<P>, clients: &NodeSet) -> String {
-    t!("Requests from {unserved} keep timing out.", unserved = names(world, clients))
+    t!("Requests from {unserved} keep timing out.", unserved = names(world, clients.iter()))
 }
 
 /// Acknowledges the clients that are crashed or paused.
@@ -32,11 +19,8 @@ pub fn mention_stopped<P: ProtocolView>(
     world: &LiveContext<P>,
     is_client: fn(P::Kind) -> bool,
 ) {
-    let stopped: NodeSet =
-        world.ids().filter(|node| is_client(world.node(*node).kind) && !world.is_up(*node)).collect();
-    if !stopped.is_empty() {
-        append(status, &not_running(world, &stopped));
-    }
+    let stopped = world.ids().filter(|node| is_client(world.node(*node).kind) && !world.is_up(*node));
+    append(status, &outages(world, stopped));
 }
 
 /// Returns the status of a service that has no running node of the `kind` that gives it work.
@@ -61,7 +45,10 @@ pub fn available<P: ProtocolView>(
         append(&mut status, t!("Lost messages delay some writes."));
     } else if !late.is_empty() {
         status = Status::new(ServiceState::Recovering, t!("Recovering."), status.detail);
-        append(&mut status, &t!("Requests from {clients} are still delayed.", clients = names(world, late)));
+        append(
+            &mut status,
+            &t!("Requests from {clients} are still delayed.", clients = names(world, late.iter())),
+        );
     } else if let Some(margin) = margin {
         let sentence = match margin.crashes {
             0 => t!("The next crash can stop writes.").to_owned(),
