@@ -1,34 +1,25 @@
-//! What the labs on Multi-Paxos and Zab have in common: a leader, a majority, and clients that keep writing.
+//! What the labs on Raft, Multi-Paxos and Zab have in common: a leader, a majority, and clients that keep writing.
 
 use netsplit_kit::client::{self, Client, ClientBehaviour};
 use netsplit_kit::quorum::Tally;
 use netsplit_kit::script::run_command;
 use netsplit_kit::store_picture::person;
 use netsplit_sim::{
-    Health, Input, Live, LiveContext, MS, Micros, NodeId, ProtocolView, Resizing, Split, Status, Work,
+    Health, Input, Live, LiveContext, MS, Micros, NodeId, ProtocolView, Resizing, Split, Work,
 };
 use netsplit_text::t;
 
-/// The facts and words that a replicated log supplies.
+/// The facts that a replicated log supplies.
 pub trait LogService: ProtocolView + ClientBehaviour {
     fn as_client(&self) -> Option<&Client<Self>>;
     /// Whether this node regards itself as an established leader.
     fn leads(&self) -> bool;
-    /// Returns the highest proposal number or epoch that a server has promised.
+    /// Returns the highest term, proposal number or epoch that a server has promised.
     fn promised(disk: &Self::Disk) -> u64;
-    fn election_timeout(config: &Self::Config) -> Micros;
-    /// Returns the servers among which a write needs a majority.
-    fn members(world: &LiveContext<Self>) -> Tally;
-    /// Whether even a well-connected majority might fail to serve its clients.
-    fn needs_forecast(world: &LiveContext<Self>) -> bool;
-    /// Says that `leader` can reach `count` of `all` members.
-    fn describe_leader(world: &LiveContext<Self>, leader: NodeId, count: u64, all: u64) -> String;
-    /// Says what clients notice when some links are slower than the others.
-    fn describe_slow_links(_config: &Self::Config) -> &'static str {
-        t!("Some links have unusual delays.")
+    /// Returns the servers that take part in the protocol.
+    fn members(world: &LiveContext<Self>) -> Tally {
+        servers(world)
     }
-    /// Says how far the servers in `majority` have got in replacing the leader.
-    fn failover(world: &LiveContext<Self>, majority: Tally) -> Status;
 }
 
 /// Returns everything except the status, to which each lab adds its own cases.
@@ -37,7 +28,7 @@ pub const fn live<P: LogService>() -> Live<P> {
         work: |world| Some(write(world, idle_client(world).or_else(|| clients(world).next())?)),
         // A write takes up to six message delays, so each one is over before the next begins.
         work_interval: |world| Some((10 * world.network.config.delay_max).max(200 * MS)),
-        ongoing_work,
+        ongoing_work: |world| ongoing_work(world, newest_leader(world, servers(world).iter())),
         times_each_request: true,
         splits,
         resizing: |_| Some(Resizing::by_new_run("servers")),
@@ -71,9 +62,11 @@ pub fn reached_by<P: LogService>(world: &LiveContext<P>, node: NodeId, members: 
 }
 
 /// Returns the running leader with the highest number among `those`.
-pub fn newest_leader<P: LogService>(world: &LiveContext<P>, those: Tally) -> Option<NodeId> {
-    let leaders =
-        those.iter().filter(|node| world.is_up(*node) && world.node(*node).state.is_some_and(P::leads));
+pub fn newest_leader<P: LogService>(
+    world: &LiveContext<P>,
+    those: impl Iterator<Item = NodeId>,
+) -> Option<NodeId> {
+    let leaders = those.filter(|node| world.is_up(*node) && world.node(*node).state.is_some_and(P::leads));
     leaders.max_by_key(|node| P::promised(world.node(*node).disk))
 }
 
@@ -83,8 +76,12 @@ pub fn waiting_time<P: LogService>(world: &LiveContext<P>, client: NodeId) -> Op
     Some(world.now.saturating_sub(world.latest_operation(client)?.invoked))
 }
 
+fn is_idle<P: LogService>(world: &LiveContext<P>, client: NodeId) -> bool {
+    world.node(client).state.and_then(P::as_client).is_some_and(|it| it.requests.outstanding().is_none())
+}
+
 fn idle_client<P: LogService>(world: &LiveContext<P>) -> Option<NodeId> {
-    world.next_in_turn(clients(world).filter(|client| waiting_time(world, *client).is_none()))
+    world.next_in_turn(clients(world).filter(|client| is_idle(world, *client)))
 }
 
 pub fn write<P: LogService>(world: &LiveContext<P>, client: NodeId) -> Work {
@@ -103,10 +100,9 @@ fn substitute_server<P: LogService>(world: &LiveContext<P>, client: NodeId) -> O
     members.iter().find(|server| is_needed && !has_crashed(*server))
 }
 
-fn ongoing_work<P: LogService>(world: &LiveContext<P>) -> Vec<Input> {
+pub fn ongoing_work<P: LogService>(world: &LiveContext<P>, leader: Option<NodeId>) -> Vec<Input> {
     // One waiting client is enough to show an outage. The others stay free to show its end without a timeout.
-    let is_shown = newest_leader(world, servers(world)).is_none()
-        && clients(world).any(|client| waiting_time(world, client).is_some());
+    let is_shown = leader.is_none() && clients(world).any(|client| !is_idle(world, client));
     let client = idle_client(world).filter(|_| P::workload(world.config).rate == 0 && !is_shown);
     client.map(|client| write(world, client).input).into_iter().collect()
 }
@@ -119,7 +115,7 @@ fn splits<P: LogService>(world: &LiveContext<P>) -> Vec<Split> {
     let size = (members.len() - 1) / 2;
     let (first, last) = (&members[..size], &members[members.len() - size..]);
     let with = |servers: &[NodeId], client: Option<NodeId>| [servers, client.as_slice()].concat();
-    let Some(leader) = newest_leader(world, P::members(world)) else {
+    let Some(leader) = newest_leader(world, P::members(world).iter()) else {
         return vec![Split::new(t!("Cut off a minority and a client"), with(first, clients(world).next()))];
     };
     let (near, far) = if first.contains(&leader) {

@@ -16,7 +16,22 @@ pub const TIMEOUTS_PER_FORECAST: u64 = 40;
 /// A request is overdue after this many message delays, which is also when its speech bubble turns red.
 const OVERDUE_DELAYS: u64 = 8;
 
-pub struct Cluster<'a, P: LogService> {
+/// The facts and words that a [`Cluster`] needs. A write must need a majority of the members.
+pub trait LogStatus: LogService {
+    fn election_timeout(config: &Self::Config) -> Micros;
+    /// Whether even a well-connected majority might fail to serve its clients.
+    fn needs_forecast(world: &LiveContext<Self>) -> bool;
+    /// Says that `leader` can reach `count` of `all` members.
+    fn describe_leader(world: &LiveContext<Self>, leader: NodeId, count: u64, all: u64) -> String;
+    /// Says what clients notice when some links are slower than the others.
+    fn describe_slow_links(_config: &Self::Config) -> &'static str {
+        t!("Some links have unusual delays.")
+    }
+    /// Says how far the servers in `majority` have got in replacing the leader.
+    fn failover(world: &LiveContext<Self>, majority: Tally) -> Status;
+}
+
+pub struct Cluster<'a, P: LogStatus> {
     world: &'a LiveContext<'a, P>,
     pub members: Tally,
     /// The members that can reach a majority.
@@ -25,7 +40,7 @@ pub struct Cluster<'a, P: LogService> {
     pub leader: Option<NodeId>,
 }
 
-impl<'a, P: LogService> Cluster<'a, P> {
+impl<'a, P: LogStatus> Cluster<'a, P> {
     pub fn of(world: &'a LiveContext<'a, P>) -> Self {
         let members = P::members(world);
         let is_electable = |server: &NodeId| {
@@ -34,7 +49,7 @@ impl<'a, P: LogService> Cluster<'a, P> {
         };
         let electable = members.iter().filter(is_electable).fold(Tally::default(), Tally::with);
         let promised = |server| P::promised(world.node(server).disk);
-        let leader = newest_leader(world, electable).filter(|leader| {
+        let leader = newest_leader(world, electable.iter()).filter(|leader| {
             reached_by(world, *leader, members).iter().all(|peer| promised(peer) <= promised(*leader))
         });
         Cluster { world, members, electable, leader }
@@ -67,7 +82,7 @@ impl<'a, P: LogService> Cluster<'a, P> {
 
     /// Returns a server that still regards itself as the leader, although it can't reach a majority.
     pub fn stale_leader(&self) -> Option<NodeId> {
-        newest_leader(self.world, self.members.except(self.electable))
+        newest_leader(self.world, self.members.except(self.electable).iter())
     }
 
     fn reach(&self, node: NodeId) -> u64 {

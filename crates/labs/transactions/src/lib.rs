@@ -2,7 +2,7 @@
 
 pub mod acid;
 pub mod atomic_commit;
-mod database_status;
+mod database_service;
 pub mod optimistic;
 pub mod saga;
 pub mod spanner;

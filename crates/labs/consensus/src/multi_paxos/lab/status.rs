@@ -2,7 +2,7 @@
 
 use super::picture::server;
 use crate::log_service::{LogService, clients, servers, waiting_time};
-use crate::log_status::Cluster;
+use crate::log_status::{Cluster, LogStatus};
 use crate::multi_paxos::server::Role;
 use crate::multi_paxos::{Client, Command, Config, Disk, Leader, MultiPaxos, Server};
 use netsplit_kit::quorum::Tally;
@@ -100,14 +100,16 @@ impl LogService for MultiPaxos {
         disk.promised
     }
 
-    fn election_timeout(config: &Config) -> Micros {
-        config.timeout_max
-    }
-
     fn members(world: &World) -> Tally {
         let best_informed = replicas(world).max_by_key(|server| server.executed);
         best_informed
             .map_or(Tally::first(world.config.servers), |server| server.members.at(server.executed + 1))
+    }
+}
+
+impl LogStatus for MultiPaxos {
+    fn election_timeout(config: &Config) -> Micros {
+        config.timeout_max
     }
 
     /// After a reconfiguration, the servers can disagree about who the members are.

@@ -1,61 +1,36 @@
 //! The writes that keep Raft busy, and the changes that are worth trying on it.
 
-use super::status::{Cluster, newest_leader, servers, status};
+use super::status::{Cluster, status};
+use crate::log_service::{LogService, clients, live, newest_leader, ongoing_work};
+use crate::raft::server::Role;
 use crate::raft::{NodeKind, Raft};
+use netsplit_kit::client::Client;
 use netsplit_kit::script::run_command;
-use netsplit_sim::{Health, Input, Live, LiveContext, MS, NodeId, Resizing, Split, Work};
+use netsplit_sim::{Live, LiveContext, NodeId, Resizing, Split};
 use netsplit_text::t;
 
 pub type World<'a> = LiveContext<'a, Raft>;
 
 pub const LIVE: Live<Raft> = Live {
     status: |world| Some(status(world)),
-    work: |world| Some(write(world, idle_client(world).or_else(|| clients(world).next())?)),
-    // A write takes four message delays, so each one is over well before the next begins.
-    work_interval: |world| Some((10 * world.network.config.delay_max).max(200 * MS)),
-    ongoing_work,
-    times_each_request: true,
+    ongoing_work: |world| ongoing_work(world, Cluster::of(world).leader),
     splits,
     resizing: |world| Some(resizing(world)),
+    ..live()
 };
 
-/// Returns the clients that are running.
-pub fn clients(world: &World) -> impl Iterator<Item = NodeId> {
-    world.running(NodeKind::Client)
-}
+impl LogService for Raft {
+    fn as_client(&self) -> Option<&Client<Self>> {
+        if let Raft::Client(client) = self { Some(client) } else { None }
+    }
 
-fn is_idle(world: &World, client: NodeId) -> bool {
-    matches!(world.node(client).state, Some(Raft::Client(it)) if it.requests.outstanding().is_none())
-}
+    fn leads(&self) -> bool {
+        matches!(self, Raft::Server(server) if matches!(server.role, Role::Leader(_)))
+    }
 
-/// Returns the client that has been without a request for longest.
-fn idle_client(world: &World) -> Option<NodeId> {
-    world.next_in_turn(clients(world).filter(|client| is_idle(world, *client)))
-}
-
-pub fn write(world: &World, client: NodeId) -> Work {
-    let value = (world.commands_given + 1).to_string();
-    let mut arguments = vec![("key", "x"), ("value", value.as_str())];
-    arguments.extend(substitute_server(world, client).map(|server| ("to", world.name(server))));
-    Work { input: run_command(client, "write", &arguments), label: t!("Write x←{value}", value) }
-}
-
-/// Returns a running server for an idle client that might otherwise try a crashed one. A real client's connection
-/// would be refused. That tells it nothing about partitions or the leader, so neither affects the choice.
-fn substitute_server(world: &World, client: NodeId) -> Option<NodeId> {
-    let Raft::Client(client) = world.node(client).state? else { return None };
-    let has_crashed = |server: NodeId| world.nodes[server.index()].health == Health::Crashed;
-    let is_needed = client.requests.outstanding().is_none()
-        && client.memory.0.map_or_else(|| servers(world).any(has_crashed), has_crashed);
-    servers(world).find(|server| is_needed && !has_crashed(*server))
-}
-
-fn ongoing_work(world: &World) -> Vec<Input> {
-    // One waiting client is enough to show an outage. The others stay free to show its end without a timeout.
-    let is_shown =
-        Cluster::of(world).leader.is_none() && clients(world).any(|client| !is_idle(world, client));
-    let client = idle_client(world).filter(|_| world.config.rate == 0 && !is_shown);
-    client.map(|client| write(world, client).input).into_iter().collect()
+    fn promised(disk: &Self::Disk) -> u64 {
+        disk.current_term
+    }
 }
 
 fn splits(world: &World) -> Vec<Split> {

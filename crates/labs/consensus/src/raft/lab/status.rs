@@ -1,13 +1,12 @@
 //! Raft's status. The members and the network say who could be served, and a forecast says who will be.
 
-use super::live::{World, clients, write};
-use super::view::server_of;
+use super::live::World;
 use crate::absent_clients::mention_absent_clients;
+use crate::log_service::{self, clients, newest_leader, write};
 use crate::log_status::{
     TIMEOUTS_PER_FORECAST, crash_tolerance, describe_reach, too_few_servers, usual_wait,
 };
 use crate::raft::configuration::Configuration;
-use crate::raft::server::Role;
 use crate::raft::{NodeKind, Raft};
 use netsplit_kit::forecast::served_clients;
 use netsplit_kit::quorum::{Tally, majority};
@@ -42,15 +41,13 @@ pub fn status(world: &World) -> Status {
     Status { evidence: cluster.evidence(world, &unserved), unserved, sides, ..status }
 }
 
-pub fn servers(world: &World) -> impl Iterator<Item = NodeId> + use<> {
+fn servers(world: &World) -> impl Iterator<Item = NodeId> + use<> {
     (0..world.config.total_servers() as usize).map(NodeId::from)
 }
 
 /// Returns the servers that `node` can exchange messages with, and that can write to their disks.
 fn reached_by(world: &World, node: NodeId) -> Tally {
-    let reached =
-        servers(world).filter(|other| world.are_connected(node, *other) && !world.is_disk_stalled(*other));
-    reached.fold(Tally::default(), Tally::with)
+    log_service::reached_by(world, node, log_service::servers(world))
 }
 
 fn could_lead(world: &World, server: NodeId) -> bool {
@@ -60,14 +57,6 @@ fn could_lead(world: &World, server: NodeId) -> bool {
 
 fn term(world: &World, server: NodeId) -> u64 {
     world.node(server).disk.current_term
-}
-
-/// Returns the running server that regards itself as the leader of the highest term, among `those`.
-pub fn newest_leader(world: &World, those: impl Iterator<Item = NodeId>) -> Option<NodeId> {
-    let leads = |node: &NodeId| {
-        server_of(&world.nodes[node.index()]).is_some_and(|it| matches!(it.role, Role::Leader(_)))
-    };
-    those.filter(|node| world.is_up(*node)).filter(leads).max_by_key(|node| term(world, *node))
 }
 
 fn served(world: &World) -> NodeSet {

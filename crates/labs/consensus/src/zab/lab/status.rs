@@ -1,7 +1,7 @@
 //! What Zab adds to the status of a replicated log: epochs, the phases that begin them, and stale reads.
 
-use crate::log_service::{LogService, servers};
-use crate::log_status::Cluster;
+use crate::log_service::LogService;
+use crate::log_status::{Cluster, LogStatus};
 use crate::zab::{Client, Config, Disk, Phase, Server, Step, Zab};
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{LiveContext, Micros, NodeId, ServiceState, Status};
@@ -45,13 +45,11 @@ impl LogService for Zab {
     fn promised(disk: &Disk) -> u64 {
         disk.accepted_epoch
     }
+}
 
+impl LogStatus for Zab {
     fn election_timeout(config: &Config) -> Micros {
         config.timeout_max
-    }
-
-    fn members(world: &World) -> Tally {
-        servers(world)
     }
 
     /// An election, and then the first two phases, each have to finish within one timeout.

@@ -2,7 +2,7 @@
 
 use super::live::{World, database};
 use crate::acid::{Config, DATABASE, Kind, Level, Row, Target, Transaction, Tx};
-use crate::database_status::{available, explanation, impaired, network_fault, side_notes};
+use crate::database_service::{available, explanation, impaired, network_fault, side_notes};
 use netsplit_kit::forecast::later;
 use netsplit_kit::outlook::Outlook;
 use netsplit_kit::remedy::Remedy;

@@ -2,7 +2,7 @@
 
 use super::scenes::{FIRST, order, read};
 use super::status::{reaches_servers, status};
-use crate::database_status::in_turn;
+use crate::database_service::in_turn;
 use crate::optimistic::story::euros;
 use crate::optimistic::{BOB, JOE, Kind, Node, ORACLE, Timestamp, Transaction, param};
 use netsplit_sim::{Input, Live, LiveContext, MS, NodeId, Resizing, Split, Work};

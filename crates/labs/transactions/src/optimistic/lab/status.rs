@@ -1,7 +1,7 @@
 //! Percolator's status: who can commit across both rows, and what becomes of the locks that a client leaves behind.
 
 use super::live::{World, open_transaction};
-use crate::database_status::{
+use crate::database_service::{
     available, change, delayed, explanation, impaired, network_fault, recovering, side_notes,
 };
 use crate::optimistic::{BOB, Config, JOE, Kind, Lock, ORACLE, ROWS, param};

@@ -2,7 +2,7 @@
 
 use super::scenes::{A, ALICE, B, BOB, read};
 use super::status::{reaches_shards, status};
-use crate::database_status::in_turn;
+use crate::database_service::in_turn;
 use crate::spanner::story::euros;
 use crate::spanner::{Kind, Node, Running, TIME_MASTER, account};
 use netsplit_kit::script::run_command;

@@ -3,7 +3,7 @@
 use super::live::{World, open_transaction};
 use super::scenes::{A, B};
 use super::time_axis::reading_at;
-use crate::database_status::{
+use crate::database_service::{
     are_separated, available, change, delayed, explanation, impaired, network_fault, recovering, side_notes,
 };
 use crate::spanner::{CLIENTS, Entry, Kind, RESEND, SHARDS, Stage, TIME_MASTER, account, other_shard, param};

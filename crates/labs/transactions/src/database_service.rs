@@ -1,4 +1,4 @@
-//! What the statuses of the three databases have in common: a client needs every server, and none is replicated.
+//! What the labs on the three databases have in common: a client needs every server, and none is replicated.
 
 use netsplit_kit::outlook::Outlook;
 use netsplit_kit::reach::loses_everything;
