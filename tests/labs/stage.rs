@@ -268,7 +268,7 @@ fn lanes_are_divided_where_the_stroke_is() {
 fn each_of_three_sides_has_a_note_and_a_stale_leader_is_marked() {
     let mut player = raft(&[]);
     cut(&mut player, |node| node == 1);
-    cut(&mut player, |node| node == 4);
+    cut(&mut player, |node| node == 3);
     player.seek_time(2_000 * MS);
     let drawn = draw(&player, &layout(&player, SIZES[0]), &Highlights::default());
     assert_eq!(drawn.1.notes.len(), 3);

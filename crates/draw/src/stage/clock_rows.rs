@@ -99,16 +99,27 @@ impl<'a> ClockRows<'a> {
         let inset = if spot.body.height < 2.0 * HEIGHT { 2.0 } else { INSET };
         let edges = [spot.port.bottom() - inset, spot.room.bottom(), spot.port.at.y + 2.0 - HEIGHT];
         // A row that is wider than its card takes two lines, unless it would then reach another card.
-        let wrapped = Some(place(edges[0], self.entries.div_ceil(2))).filter(|(block, _)| {
-            let mut others = self.layout.shown().filter(|(card, _)| card.index() != node.index());
-            width > room && !others.any(|(_, other)| other.body.overlaps(block))
+        let wrapped = [edges[0], edges[2] - HEIGHT].map(|top| place(top, self.entries.div_ceil(2)));
+        let [below, above] = wrapped.map(|block| {
+            Some(block).filter(|(block, _)| {
+                let mut others = self.layout.shown().filter(|(card, _)| card.index() != node.index());
+                width > room && !others.any(|(_, other)| other.body.overlaps(block))
+            })
         });
+        // A row that reached a neighbour's card would seem to be that card's too.
+        let rows = edges.map(|top| place(top, self.entries));
+        let narrow = rows.into_iter().filter(|_| width < room + 2.0 * HEIGHT);
         let on_lane = self.lanes_for(spot).map(|lanes| {
             [0.5, 0.0, 1.0].map(|rise| Rect::new(lanes.at.x, spot.middle().y - rise * HEIGHT, width, HEIGHT))
         });
         let is_free = |place: &Rect| width <= self.layout.size.0 && !place.inflated(-0.5).overlaps_any(taken);
         let on_lane = on_lane.into_iter().flatten().map(|place| (place, self.entries));
-        let mut places = on_lane.chain(wrapped).chain(edges.map(|top| place(top, self.entries)));
+        let places = on_lane.chain(below).chain(narrow).chain(above).chain(rows);
+        // If something hangs from the middle of the card, the row moves to either end of the edge.
+        let mut places = places.flat_map(|(place, columns)| {
+            let spare = ((spot.body.width - place.width) / 2.0 - INSET).max(0.0);
+            [0.0, spare, -spare].map(|by| (place.moved(Point::new(by, 0.0)), columns))
+        });
         let (place, columns) = places.find(|(place, _)| is_free(place))?;
         self.cells(out, node, place, (self.entries, columns));
         Some(place)

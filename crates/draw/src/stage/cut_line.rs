@@ -48,7 +48,13 @@ impl CutLine {
         let rooms = cards(|spot| spot.room);
         let regions = with_groups(&rooms, layout);
         let charts = charts(layout);
-        let around_charts = boxed(&rooms, &charts, layout);
+        // Cards that aren't nodes are on neither side, but a line shouldn't run through them either.
+        let props = layout.shown().filter(|(card, _)| card.index() >= nodes).map(|(_, spot)| spot.body);
+        let all: Vec<Rect> = props.chain(charts.iter().copied()).collect();
+        let (around_charts, charts) = match boxed(&rooms, &all, layout) {
+            None => (boxed(&rooms, &charts, layout), charts),
+            lines => (lines, all),
+        };
         let is_best = |(drawn, _): &(DrawnCut, usize)| {
             around_charts.is_none() || interrupted(&drawn.line, &charts).is_none()
         };

@@ -96,6 +96,7 @@ impl Cuts {
         for line in &self.lines {
             let (mut gaps, history) = (gaps::for_text(backdrop), self.history.filter(|_| !line.single));
             gaps.extend(history.map(|lanes| lanes.inflated(6.0)));
+            gaps.extend(self.notes.iter().map(|note| note.inflated(3.0)));
             // A single link's zigzag is so short that a gap could swallow it.
             gaps.retain(|_| !line.single);
             // Where the lanes show the past, a one-way sign belongs at their present end.
@@ -176,17 +177,22 @@ fn button(line: &CutLine, layout: &Layout, taken: &[Rect]) -> Rect {
     let end = places.iter().copied().max_by(lowest).unwrap_or_default();
     // On a full stage, the button covers a label or a figure rather than a card.
     let cards: Vec<Rect> = layout.shown().map(|(_, spot)| spot.body).collect();
-    let clear_of = |taken: &[Rect]| {
-        let is_free = |place: &Rect| !place.overlaps_any(taken);
-        let on_line = places.iter().copied().filter(is_free).max_by(lowest);
-        on_line.or_else(|| nearest_place((width, BUTTON_HEIGHT), end.middle(), &layout.bounds(), is_free))
+    let on_line =
+        |taken: &[Rect]| places.iter().copied().filter(|place| !place.overlaps_any(taken)).max_by(lowest);
+    let off_line = |taken: &[Rect]| {
+        nearest_place((width, BUTTON_HEIGHT), end.middle(), &layout.bounds(), |place| {
+            !place.overlaps_any(taken)
+        })
     };
+    let rooms: Vec<Rect> = layout.shown().map(|(_, spot)| spot.room).collect();
     // The reader might switch on vector clocks, which hang below the cards.
-    let clocks: Vec<Rect> =
-        layout.shown().map(|(_, spot)| spot.room.moved(Point::new(0.0, 16.0)).widened(16.0)).collect();
-    let roomy =
-        places.iter().copied().filter(|place| !place.overlaps_any(taken) && !place.overlaps_any(&clocks));
-    roomy.max_by(lowest).or_else(|| [taken, &cards].into_iter().find_map(clear_of)).unwrap_or(end)
+    let clocks = rooms.iter().map(|room| room.moved(Point::new(0.0, 16.0)).widened(16.0));
+    let roomy: Vec<Rect> = clocks.chain(taken.iter().copied()).collect();
+    // A figure that a cut runs through, such as a bus, is mostly empty.
+    let mut dense = taken.to_vec();
+    dense.retain(|area| !layout.figures.contains(&Some(*area)));
+    let best = [&roomy, taken, &dense].into_iter().find_map(on_line);
+    best.or_else(|| off_line(taken)).or_else(|| on_line(&cards)).or_else(|| off_line(&cards)).unwrap_or(end)
 }
 
 /// Says what the line is, near its top left end, beside it if there is room and otherwise on it.

@@ -101,14 +101,16 @@ pub fn cards(
             ..context(nth, frame, names, &grid, time)
         };
         let spot = layout.spot(CardId(nth as u16))?;
-        let drawn = CardDrawing::new(card, spot, layout.detail, cx);
         let is_covered = |pill: &Rect| {
-            pill.bottom() > layout.size.1 || layout.shown().any(|(_, other)| other.body.overlaps(pill))
+            pill.bottom() > layout.size.1
+                || layout.shown().any(|(id, other)| id.index() != nth && other.body.overlaps(pill))
         };
-        if drawn.log.is_some() && drawn.attachments.iter().any(is_covered) {
-            return Some(CardDrawing::new(&without_mark_labels(card), spot, layout.detail, cx));
-        }
-        Some(drawn)
+        let draw = |card: &_, is_cramped| {
+            CardDrawing::new(card, spot, layout.detail, CardContext { is_cramped, ..cx })
+        };
+        let fits = |drawn: &CardDrawing| drawn.log.is_none() || !drawn.attachments.iter().any(is_covered);
+        let named = [false, true].into_iter().map(|is_cramped| draw(card, is_cramped)).find(fits);
+        named.or_else(|| Some(draw(&without_mark_labels(card), false)))
     };
     picture.cards.iter().enumerate().map(card).collect()
 }
@@ -146,6 +148,7 @@ fn context<'a>(
         earlier: None,
         time,
         grid,
+        is_cramped: false,
     }
 }
 
@@ -170,6 +173,8 @@ fn draw_clocks(stage: &Stage, out: &mut Drawing) {
         out.cards.iter().flatten().flat_map(CardDrawing::text_bounds).chain(loose).collect();
     taken.extend(out.close_up.as_ref().map(|card| card.body));
     taken.extend(&stage.cuts.buttons);
+    let people = out.cards.iter().flatten().filter(|card| card.is_person);
+    taken.extend(people.flat_map(|card| &card.attachments).map(|bubble| bubble.inflated(3.0)));
     let others = (0..stage.player.node_names().len())
         .map(NodeId::from)
         .filter(|node| Some(*node) != selected && (!rows.is_crowd || stage.light.named.contains(node)));
@@ -185,7 +190,7 @@ fn draw_clocks(stage: &Stage, out: &mut Drawing) {
             rows.draw(&mut out.messages, node, &taken)
         };
         card.spoken_clock = place.map(|_| rows.spoken(node));
-        taken.extend(place);
+        taken.extend(place.map(|place| place.widened(3.0)));
         out.solids.extend(place);
     }
     // A crowd shows at least one clock, or the switch would seem to do nothing.
@@ -471,7 +476,7 @@ impl Stage<'_> {
         let wanted: Vec<Wanted> =
             flights.iter().map(|flight| self.wanted(flight, &out.cards, entries)).collect();
         let tokens: Vec<Token> =
-            if wanted.is_empty() { Vec::new() } else { self.placer(out, &flights).tokens(&wanted) };
+            if wanted.is_empty() { Vec::new() } else { self.placer(out).tokens(&wanted) };
         for (flight, token) in flights.iter().zip(&tokens) {
             let layer = if token.is_dot() { &mut out.dots } else { &mut out.messages };
             tokens::draw(layer, flight, token, player.node_names(), attention.message == Some(flight.number));
@@ -479,7 +484,7 @@ impl Stage<'_> {
         out.flights = flights.into_iter().zip(tokens.iter().map(|token| token.bounds)).collect();
     }
 
-    fn placer<'a>(&'a self, out: &'a Drawing, flights: &[Flight]) -> Placer<'a> {
+    fn placer<'a>(&'a self, out: &'a Drawing) -> Placer<'a> {
         let loose = out.backdrop.texts().into_iter().chain(self.cuts.shapes.texts()).map(Text::bounds);
         // Headings and titles need more air than the words in a card.
         let loose = loose.map(|bounds| bounds.inflated(3.0).widened(8.0));
@@ -491,15 +496,12 @@ impl Stage<'_> {
             .chain(self.attention.bar)
             .chain(self.cuts.buttons.iter().copied())
             .collect();
-        let notable = flights.iter().filter(|flight| !flight.face.routine);
-        let dots = notable.map(|flight| Rect::around(flight.message_dot.at, 12.0, 12.0)).collect();
         Placer {
             stage: self.layout.bounds(),
             solids: &out.solids,
             cuts: &self.cuts.lines,
             texts,
-            placed: Vec::new(),
-            dots,
+            labels: Vec::new(),
             is_terse: self.layout.lanes().is_some() || self.attention.steps,
         }
     }

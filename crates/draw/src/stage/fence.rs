@@ -1,6 +1,6 @@
 //! Tidy borders for sides that no straight line can separate.
 
-use super::geometry::{Point, Rect, clipped};
+use super::geometry::{Point, Rect, clipped, length};
 
 /// The radius of a border's corners, in px.
 const RADIUS: f64 = 14.0;
@@ -12,8 +12,18 @@ const INSET: f64 = 3.0;
 pub fn around(inside: &[Rect], others: &[Rect], stage: Rect) -> Option<Vec<Vec<Point>>> {
     let hull = inside.iter().copied().reduce(Rect::union)?;
     let air = [12.0, 6.0, 3.0, 1.5].into_iter().find(|air| !hull.inflated(2.0 * air).overlaps_any(others))?;
+    // Growing the wrong way first can drive the box between the others, which would seem to separate them too.
+    let [upright, level] =
+        [Point::new(0.0, 1.0), Point::new(1.0, 0.0)].map(|first| grown(hull, air, first, others, stage));
+    let total =
+        |lines: &[Vec<Point>]| lines.iter().map(|line| length(line)).sum::<f64>() * lines.len() as f64;
+    let (upright, level) = (upright?, level?);
+    Some(if total(&level) < total(&upright) { level } else { upright })
+}
+
+fn grown(hull: Rect, air: f64, first: Point, others: &[Rect], stage: Rect) -> Option<Vec<Vec<Point>>> {
     let mut fence = hull.inflated(air);
-    for way in [(0.0, -1.0), (0.0, 1.0), (-1.0, 0.0), (1.0, 0.0)].map(|(x, y)| Point::new(x, y)) {
+    for way in [first * -1.0, first, first.turned(), first.turned() * -1.0] {
         let open = fence.union(fence.moved(way * (stage.width + stage.height)));
         let ahead = others.iter().filter(|card| card.inflated(air - 0.1).overlaps(&open));
         let edge = fence.exit(fence.middle(), way);

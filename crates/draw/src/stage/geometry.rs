@@ -131,6 +131,16 @@ impl Rect {
         others.iter().any(|other| self.overlaps(other))
     }
 
+    /// Returns the wider of the horizontal and the vertical gap to another rectangle. It is negative if they overlap.
+    pub fn gap_to(&self, other: &Rect) -> f64 {
+        let across = (other.at.x - self.right()).max(self.at.x - other.right());
+        across.max(other.at.y - self.bottom()).max(self.at.y - other.bottom())
+    }
+
+    pub fn gap_to_any(&self, others: &[Rect]) -> f64 {
+        others.iter().map(|other| self.gap_to(other)).fold(f64::MAX, f64::min)
+    }
+
     /// Returns the area of the intersection of two rectangles.
     pub fn shared(&self, other: &Rect) -> f64 {
         let overlap = |a: f64, b: f64, c: f64, d: f64| (b.min(d) - a.max(c)).max(0.0);

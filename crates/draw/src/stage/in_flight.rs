@@ -30,6 +30,12 @@ pub struct Flight {
     pub dim: bool,
     /// Whether the message has a line to itself, and so can show its name however many others do.
     pub has_own_line: bool,
+    /// When the message arrives, unless it is lost.
+    pub due: Micros,
+    /// The fraction of the time until then that has passed.
+    pub progress: f64,
+    /// The fraction of its route at which a cut stops the message, or else 1.
+    pub last_share: f64,
     pub route: Route,
     pub message_dot: MessageDot,
 }
@@ -111,7 +117,10 @@ pub fn flights(
         let (name, route) = (message.name, route(number, message)?);
         let blocking = cut_lines.iter().filter(|line| line.cut.blocks(name.from, name.to));
         let is_blocked = message.fate == DeliveryStatus::Lost(LossReason::Cut);
-        let crossing = blocking.filter(|_| is_blocked).filter_map(|line| line.crossing(&route));
+        let crossing =
+            blocking.filter(|_| is_blocked).filter_map(|line| line.crossing(&route)).min_by(f64::total_cmp);
+        let held = message.is_held() || player.world().holds_messages();
+        let duration = message.due.saturating_sub(message.sent).max(1) as f64;
         Some(Flight {
             number,
             name,
@@ -119,10 +128,13 @@ pub fn flights(
             label: message.label.clone(),
             sent_by: message.sent_by,
             fate: message.fate,
-            held: message.is_held() || player.world().holds_messages(),
+            held,
+            due: message.due,
+            progress: if held { 0.0 } else { (time - message.sent as f64) / duration },
+            last_share: crossing.unwrap_or(1.0),
             dim: false,
             has_own_line: false,
-            message_dot: message_dot(message, time, &route, crossing.min_by(f64::total_cmp), steps),
+            message_dot: message_dot(message, time, &route, crossing, steps),
             route,
         })
     };

@@ -10,7 +10,7 @@ const PIECES: u32 = 16;
 /// With more cards than this, routes are straight. Detours would only add to the tangle.
 const DETOURS_MAX: usize = 16;
 /// The fraction of a flight that each end of a route with corners takes.
-const APPROACH: f64 = 0.12;
+pub const APPROACH: f64 = 0.12;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Route {

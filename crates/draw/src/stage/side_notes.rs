@@ -21,6 +21,8 @@ const FORMS: [(Font, f64, f64); 5] = [
 
 /// How far a note can be from the nearest card of its side and still be seen to belong to it, in px.
 const NEAR: f64 = 44.0;
+const TOUCHING: f64 = 12.0;
+const ANYWHERE: f64 = 1e4;
 
 /// Returns the notes of the status, or else says which sides have a majority of the picture's voters.
 pub fn of(player: &Player, picture: &Picture) -> Vec<SideNote> {
@@ -115,17 +117,25 @@ pub fn write(
     // Between neighbouring cards, it would be in the way of their messages.
     let between = servers.windows(2).map(|pair| pair[0].middle().towards(pair[1].middle(), 0.5));
     owned.extend(between.map(|at| Rect::around(at, 90.0, 40.0)));
-    let demands = [(layout.lanes().is_none(), &owned[..]), (true, &[]), (false, &[])];
+    // A side can be too tight for its note, which then lies across the line, touching one of the side's cards.
+    let first_reach = if layout.lanes().is_none() { NEAR } else { ANYWHERE };
+    let demands = [
+        (first_reach, &owned[..], lines),
+        (NEAR, &[], lines),
+        (ANYWHERE, &[], lines),
+        (TOUCHING, &[], &[]),
+        (NEAR, &[], &[]),
+    ];
     let mut attempts = demands.into_iter().flat_map(|demand| FORMS.map(|form| (demand, form)));
-    attempts.find_map(|((must_be_near, avoided), (font, widest, air))| {
+    attempts.find_map(|((reach, avoided, lines), (font, widest, air))| {
         let rows = font.wrapped(&note.text, widest);
         let size =
             (rows.iter().map(|row| font.width(row)).fold(0.0, f64::max), font.height() * rows.len() as f64);
         let is_allowed = |place: &Rect| {
             !place.inflated(air).overlaps_any(taken)
-                && (!must_be_near || place.inflated(NEAR).overlaps_any(&servers))
+                && place.inflated(reach).overlaps_any(&servers)
                 && !place.widened(4.0).overlaps_any(avoided)
-                && is_on_side(place.middle())
+                && (lines.is_empty() || is_on_side(place.middle()))
                 && !lines.iter().any(|line| line.runs_through(place.inflated(4.0)))
         };
         let place = nearest_place(size, best, &layout.bounds().inflated(-6.0 - air), is_allowed)?;

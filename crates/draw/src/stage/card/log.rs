@@ -1,6 +1,7 @@
 //! Logs. All logs in a picture show the same range of indices in cells of the same width, so that equal
 //! entries line up.
 
+use super::CardContext;
 use super::CardDrawing;
 use super::cells::{cell, cell_width};
 use crate::stage::geometry::{Point, Rect};
@@ -93,7 +94,8 @@ impl LogWindow {
     }
 }
 
-pub fn draw(out: &mut CardDrawing, log: &Log, rect: Rect, grid: &LogGrid, name: &str) {
+pub fn draw(out: &mut CardDrawing, log: &Log, rect: Rect, cx: CardContext) {
+    let CardContext { grid, name, is_cramped, .. } = cx;
     let window = grid.window(log, rect);
     let shown = log.cells.iter().filter_map(|one| Some((one, one.index?, window.slot(one.index?)?)));
     let mut filled = Vec::new();
@@ -118,7 +120,7 @@ pub fn draw(out: &mut CardDrawing, log: &Log, rect: Rect, grid: &LogGrid, name: 
         out.contents.text(&text, (at, Align::Middle), Font::Small, ("muted", ""));
     }
     for one in &log.marks {
-        mark(out, one, &window);
+        mark(out, one, &window, is_cramped);
     }
     out.log = Some(window);
 }
@@ -135,7 +137,7 @@ fn attributes(cell: &Cell, index: u64, name: &str) -> Vec<(&'static str, String)
 }
 
 /// Draws a line between two cells, with its name on a pill below the card.
-fn mark(out: &mut CardDrawing, mark: &LogMark, window: &LogWindow) {
+fn mark(out: &mut CardDrawing, mark: &LogMark, window: &LogWindow, is_cramped: bool) {
     let Some(before) = (mark.after + 1).checked_sub(window.first).filter(|nth| *nth <= window.slots) else {
         return;
     };
@@ -146,10 +148,11 @@ fn mark(out: &mut CardDrawing, mark: &LogMark, window: &LogWindow) {
         return;
     }
     let width = Font::SmallBold.width(&mark.label) + 16.0;
+    let (y, height) = if is_cramped { (out.body.height - 8.0, 16.0) } else { (out.body.height + 3.0, 20.0) };
     // The pill points backwards if it can, because new cells travel just ahead of the line.
-    let pill = Rect::new((x + 1.0 - width).max(0.0), out.body.height + 3.0, width, 20.0);
+    let pill = Rect::new((x + 1.0 - width).max(0.0), y, width, height);
     out.contents.line(Point::new(x, top), Point::new(x, pill.middle().y), ("mark", ""));
-    out.contents.rect(pill, 10.0, ("solid", "tone-good"));
+    out.contents.rect(pill, height / 2.0, ("solid", "tone-good"));
     out.contents.text(&mark.label, (pill.middle(), Align::Middle), Font::SmallBold, ("reversed", ""));
     out.attachments.push(pill.moved(out.body.at));
 }

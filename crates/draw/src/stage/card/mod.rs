@@ -45,6 +45,8 @@ pub struct CardContext<'a> {
     /// The time shown, in µs.
     pub time: f64,
     pub grid: &'a LogGrid,
+    /// Whether the names of a log's marks lie on the card's edge, for lack of room below it.
+    pub is_cramped: bool,
 }
 
 /// A card as it appears at one instant.

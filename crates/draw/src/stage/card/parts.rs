@@ -14,7 +14,7 @@ const NAME_WIDTH: f64 = 40.0;
 /// Draws a part in `rect`. `earlier` is the same part a moment ago.
 pub fn draw(card: &mut CardDrawing, part: &Part, earlier: Option<&Part>, rect: Rect, cx: CardContext) {
     if let Part::Log(entries) = part {
-        return log::draw(card, entries, rect, cx.grid, cx.name);
+        return log::draw(card, entries, rect, cx);
     }
     // Each part has its own group, so that a change in one doesn't disturb the elements of the next.
     let mut shapes = Shapes::default();

@@ -1,5 +1,6 @@
 //! Arrows that stay after a message has arrived, each with what the message said.
 
+use crate::stage::cuts::Cuts;
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::layout::Layout;
 use crate::stage::route::Route;
@@ -12,7 +13,7 @@ const KEEP_RIGHT: f64 = 12.0;
 /// The places along its arrow at which a label can stand, best first.
 const LABEL_PLACES: [f64; 7] = [0.5, 0.36, 0.64, 0.26, 0.74, 0.18, 0.82];
 
-pub fn draw(out: &mut Shapes, arrows: &[LabelledArrow], layout: &Layout) {
+pub fn draw(out: &mut Shapes, arrows: &[LabelledArrow], layout: &Layout, cuts: &Cuts) {
     let mut routes: Vec<(Route, &LabelledArrow)> = Vec::new();
     for told in arrows {
         let LabelledArrow { from, to, label, .. } = told;
@@ -26,6 +27,7 @@ pub fn draw(out: &mut Shapes, arrows: &[LabelledArrow], layout: &Layout) {
         }
     }
     let mut taken: Vec<Rect> = layout.shown().map(|(_, spot)| spot.body).collect();
+    taken.extend(cuts.notes.iter().chain(&cuts.buttons).map(|place| place.inflated(4.0)));
     let mut labels = Shapes::default();
     for (route, LabelledArrow { label: note, is_filled, .. }) in &routes {
         arrow(out, route, note.tone, true);

@@ -110,7 +110,7 @@ pub fn draw(out: &mut Shapes, cx: FigureContext) {
             // The stage draws these figures itself, because messages travel inside them.
             Figure::CausalOrder { .. } | Figure::Sequence(_) => {}
             Figure::StateTree(tree) => state_tree::draw(&mut shapes, tree, rect, cx.layout),
-            Figure::Arrows(told) => arrows::draw(&mut shapes, told, cx.layout),
+            Figure::Arrows(told) => arrows::draw(&mut shapes, told, cx.layout, cx.cuts),
             Figure::Channels(all) => channels::draw(&mut shapes, all, cx),
             Figure::Stairs { since } => stairs::draw(&mut shapes, *since, cx),
             Figure::Plot(curves) => plot::draw(&mut shapes, curves, rect, cx.player.playhead_time_us()),

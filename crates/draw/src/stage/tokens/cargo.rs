@@ -1,128 +1,102 @@
 //! Draws what a message carries: cells or a vector clock.
 
-use super::room::{Fit, Placer};
+use super::labels::{FADE_SHARE, Label};
+use super::room::{AIR, Placer};
 use super::words::{MUTED, TONED};
-use super::{COMPARED_MAX, LABELS_MAX, Token, Wanted};
+use super::{COMPARED_MAX, Wanted};
 use crate::numbers::within;
 use crate::stage::card::{CELL_HEIGHT, cell, cell_width, clock_cells, clock_width};
 use crate::stage::geometry::Rect;
-use crate::stage::in_flight::Flight;
+use crate::stage::route::APPROACH;
 use crate::stage::shape::{Shapes, tone_class};
-use netsplit_sim::{Cell, PayloadContent};
+use netsplit_sim::Cell;
 
 /// The most cells that one message shows.
 const CELLS_MAX: usize = 3;
 /// The height of a cell with two lines, in px.
 const TALL_CELL: f64 = 36.0;
 
-impl Placer<'_> {
-    /// Returns whether other messages already show the same cells, or enough cells of this kind. Cells that
-    /// land in a log are always shown.
-    pub(super) fn is_one_too_many(&self, wanted: &Wanted, spelled_out: &[&Wanted]) -> bool {
-        let alike = || spelled_out.iter().filter(|other| other.flight.face.kind == wanted.flight.face.kind);
-        let most = match &wanted.content {
-            // Each receiver compares a cell's vector with its own, so the reader needs to see every copy.
-            PayloadContent::Cells(cells) if cells[0].above.starts_with('[') => {
-                return !wanted.is_chosen && alike().count() >= COMPARED_MAX;
-            }
-            PayloadContent::Cells(cells) if cells.len() == 1 && cells[0].text.len() == 1 => COMPARED_MAX,
-            _ => self.limit(LABELS_MAX),
+impl<'a> Placer<'a> {
+    /// Shows a message's cells, and beside them the first one's note. Without a note, cells that go from log to log
+    /// or have no room show the kind of their message.
+    pub(super) fn cargo(&mut self, wanted: &'a Wanted, mark: Rect, carried: &[Cell]) {
+        let kind = wanted.flight.face.kind;
+        let turn = self.turn(wanted, 1.0, &|label| label.is_beside && label.wanted.flight.face.kind == kind);
+        // Cells cross the cards at either end too quickly to be read, so they fade in once they are out.
+        let since = |share: f64| (share - APPROACH) / FADE_SHARE;
+        let (most, turn) = match wanted.slot {
+            Some(_) if wanted.is_chosen || wanted.flight.held => (1.0, turn),
+            Some(_) => (since(wanted.flight.progress), turn.min(since(1.0 - wanted.flight.progress))),
+            None => (self.copys_turn(wanted), turn),
         };
-        wanted.slot.is_none()
-            && !wanted.is_chosen
-            && (alike().count() >= most || alike().any(|other| other.content == wanted.content))
-    }
-
-    /// Writes the first cell's note beside a message's cells. Without a note, cells that go from log to log
-    /// show the kind of their message.
-    pub(super) fn caption(&mut self, token: &mut Token, wanted: &Wanted, first: &Cell) -> bool {
-        if let Some(note) = &first.note {
-            let style = note.tone.map_or(TONED, |tone| ("toned halo", tone_class(tone)));
-            return self.beside(token, wanted.flight, &note.text, style);
+        if most <= 0.0 && wanted.slot.is_none() {
+            return;
         }
-        let has_room = wanted.slot.is_some() && self.is_clear_of_cards(&token.bounds);
-        (wanted.is_chosen || has_room)
-            && self.beside(token, wanted.flight, wanted.flight.face.kind.text(), MUTED)
-    }
-
-    /// Shows the clock that the reader has switched on, beside the message's name. Returns whether there is
-    /// such a clock and room for it.
-    pub(super) fn named_clock(&mut self, token: &mut Token, wanted: &Wanted, can_speak: bool) -> bool {
-        if !wanted.clock.as_ref().is_some_and(|entries| self.clock(token, wanted.flight, entries)) {
-            return false;
-        }
-        let cells = std::mem::take(&mut token.shapes);
-        token.shapes.group(vec![("class", "grey-clock".to_owned())], cells);
-        if can_speak {
-            self.beside(token, wanted.flight, wanted.name(), TONED);
-        }
-        true
-    }
-
-    pub(super) fn clock(&mut self, token: &mut Token, flight: &Flight, entries: &[u32]) -> bool {
-        let Some(rect) = self.anywhere_on_route(flight, (clock_width(entries) + 4.0, 25.0)) else {
-            return false;
+        let cells = self.cells(wanted, &carried[..carried.len().min(CELLS_MAX)]);
+        let shown = cells.map(|label| self.add(label, most));
+        let words = match &carried[0].note {
+            _ if wanted.is_minor() && !wanted.is_chosen => return,
+            Some(note) => (&note.text[..], note.tone.map_or(TONED, |tone| ("toned halo", tone_class(tone)))),
+            None if wanted.is_chosen || wanted.slot.is_some() || shown.is_none() => (kind.text(), MUTED),
+            None => return,
         };
-        self.placed.push(rect);
-        token.shapes.0.clear();
-        token.shapes.rect(rect, 6.0, ("outlined", ""));
-        clock_cells(
-            &mut token.shapes,
-            &[],
-            entries,
-            &[],
-            Rect::around(rect.middle(), rect.width - 4.0, 22.0),
-        );
-        token.bounds = rect;
-        true
+        let (place, strength) = shown.unwrap_or((mark, 1.0));
+        self.beside(wanted, place, words, turn.min(strength));
     }
 
-    /// Draws the cells that a message carries, apart from any that would cover other text. Returns whether
-    /// that leaves any.
-    pub(super) fn cells(
-        &mut self,
-        token: &mut Token,
-        wanted: &Wanted,
-        carried: &[Cell],
-        is_copy: bool,
-    ) -> bool {
-        let shown = &carried[..carried.len().min(CELLS_MAX)];
-        // Only a cell that is bound for a slot has any business on a card, and not across its edge.
-        let (dot, depth) = (wanted.flight.message_dot.at, 0.4 * wanted.slot.unwrap_or_default().1);
-        let is_landing = self.solids.iter().any(|card| card.inflated(-depth).distance_to(dot) == 0.0);
+    /// Shows a clock, if there is room. Returns its place and strength.
+    pub(super) fn clock(&mut self, wanted: &'a Wanted, entries: &[u32]) -> Option<(Rect, f64)> {
+        let most =
+            if wanted.is_chosen { 1.0 } else { self.vacancies(COMPARED_MAX, &|label| !label.is_beside) };
+        let size = (most > 0.0).then(|| (clock_width(entries) + 4.0, 25.0))?;
+        let ((place, strength), mut shapes) = (self.on_route(wanted, size)?, Shapes::default());
+        shapes.rect(place, 6.0, ("outlined", ""));
+        clock_cells(&mut shapes, &[], entries, &[], Rect::around(place.middle(), place.width - 4.0, 22.0));
+        if wanted.clock.is_some() {
+            let cells = std::mem::take(&mut shapes);
+            shapes.group(vec![("class", "grey-clock".to_owned())], cells);
+        }
+        Some(self.add(Label { wanted, place, shapes, strength, is_beside: false }, most))
+    }
+
+    fn cells(&self, wanted: &'a Wanted, shown: &[Cell]) -> Option<Label<'a>> {
         let own_height = if shown[0].above.is_empty() { CELL_HEIGHT } else { TALL_CELL };
         let size = |one: &Cell| match wanted.slot {
             // Between the cards of a phone there is little room, so a cell leaves out its upper line.
-            Some((width, _)) if self.is_narrow() && !is_landing => (width, CELL_HEIGHT),
+            Some((width, _)) if self.is_narrow() => (width, CELL_HEIGHT),
             slot => slot.unwrap_or((cell_width(one), own_height)),
         };
         let width = shown.iter().map(|one| size(one).0 + 3.0).sum::<f64>() - 3.0;
         let (first, height) = size(&shown[0]);
-        let at = match wanted.slot {
-            Some(_) if is_landing => Some(dot),
-            _ if is_copy => {
-                self.on_route(wanted.flight, (width, height), Fit::Copy).map(|free| free.middle())
-            }
-            _ => self.anywhere_on_route(wanted.flight, (width, height)).map(|free| free.middle()),
+        let free = self.on_route(wanted, (width, height));
+        let (place, strength) = match wanted.slot {
+            Some(_) => self.landing(
+                Rect { width, ..Rect::around(wanted.flight.message_dot.at, first, height) },
+                wanted,
+                free,
+            ),
+            None => free?,
         };
-        let Some(at) = at else { return false };
-        let left = at.x - if wanted.slot.is_some() && is_landing { first } else { width } / 2.0;
-        let left = within(left, self.stage.at.x, self.stage.right() - width);
-        token.bounds = Rect::new(left, at.y - height / 2.0, width, height);
-        let (mut x, mut tiles, mut covered) = (left, Shapes::default(), None::<Rect>);
+        let (mut x, mut tiles, mut shapes) = (place.at.x, Shapes::default(), Shapes::default());
         for one in shown {
-            let rect = Rect::new(x, token.bounds.at.y, size(one).0, height);
-            let air = if wanted.slot.is_some() { -1.0 } else { 2.0 };
-            if !one.text.is_empty() && self.is_clear_of_text(&rect.inflated(air)) {
-                cell(&mut tiles, one, rect, true);
-                covered = Some(covered.map_or(rect, |covered| covered.union(rect)));
+            if !one.text.is_empty() {
+                cell(&mut tiles, one, Rect::new(x, place.at.y, size(one).0, height), true);
             }
-            x += rect.width + 3.0;
+            x += size(one).0 + 3.0;
         }
-        let Some(covered) = covered else { return false };
-        token.bounds = covered;
-        self.placed.push(covered);
-        token.shapes.group(vec![("class", "carried".to_owned())], tiles);
-        true
+        if tiles.0.is_empty() {
+            return None;
+        }
+        shapes.group(vec![("class", "carried".to_owned())], tiles);
+        Some(Label { wanted, place, shapes, strength, is_beside: false })
+    }
+
+    /// Eases cells from their `free` place between the cards to their `exact` one as the message enters a card.
+    /// They fade where they pass over text.
+    fn landing(&self, exact: Rect, wanted: &Wanted, free: Option<(Rect, f64)>) -> (Rect, f64) {
+        let depth = -Rect::around(wanted.flight.message_dot.at, 0.0, 0.0).gap_to_any(self.solids);
+        let (pull, (free, strength)) = (within(depth / CELL_HEIGHT, 0.0, 1.0), free.unwrap_or((exact, 1.0)));
+        let place = free.towards(&exact, pull).pushed_into(&self.stage, 0.0);
+        (place, strength.max(pull).min((place.gap_to_any(&self.texts) + 1.0) / AIR))
     }
 }

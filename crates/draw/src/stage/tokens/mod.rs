@@ -1,9 +1,10 @@
 //! Draws messages in flight: as the cells that they deliver, as pills with their names, or as dots.
 //!
-//! Each different message is named first. Copies then get the same form where there is room, and otherwise stay
-//! the mark that the named one bears.
+//! Every message has a mark. Its route alone decides the form and the place of its label, and other messages can
+//! only make that label fade, so that nothing jumps from one frame to the next.
 
 mod cargo;
+mod labels;
 mod room;
 mod words;
 
@@ -12,20 +13,18 @@ use super::in_flight::Flight;
 use super::shape::{Shape, Shapes, hue, tone_class};
 use crate::class::class;
 use crate::numbers::number;
-use netsplit_sim::{Cell, MessageRole, PayloadContent, sorted_indices};
-use room::Fit;
+use labels::{FADE_SHARE, Label};
+use netsplit_sim::{MessageRole, PayloadContent, sorted_indices};
 pub use room::Placer;
-use words::{MUTED, loss_words};
+use words::{TONED, loss_words};
 
-/// The most different messages that show words at the same time, on a wide and on a narrow stage.
-const LABELS_MAX: (usize, usize) = (4, 3);
-/// The same limit for vector clocks, held messages and cells with one character, which the reader has to compare.
-const COMPARED_MAX: usize = 5;
-/// The most copies of those messages that show words too, on a wide and on a narrow stage.
-const COPIES_MAX: (usize, usize) = (4, 2);
-/// The most kinds of minor message that are named.
-const ASIDES_MAX: usize = 2;
-/// The most messages for whose cells or copies room is sought.
+/// The most labels at the same time, on a wide and on a narrow stage.
+const LABELS_MAX: (f64, f64) = (7.0, 5.0);
+/// The most of them that are alike.
+const COPIES_MAX: (f64, f64) = (4.0, 2.0);
+/// The most vector clocks on messages.
+const COMPARED_MAX: f64 = 5.0;
+/// The most messages for whose labels room is sought.
 const TRIED_MAX: usize = 24;
 
 /// A message as it is drawn.
@@ -66,6 +65,35 @@ impl Wanted<'_> {
         self.flight.face.routine || self.content == PayloadContent::Dot
     }
 
+    /// Returns whether the label moves out of the way of others instead of fading, because the reader has to compare them.
+    fn dodges(&self) -> bool {
+        self.flight.held || self.flight.has_own_line || self.has_vector()
+    }
+
+    fn has_vector(&self) -> bool {
+        match &self.content {
+            PayloadContent::Cells(cells) => cells.first().is_some_and(|cell| cell.above.starts_with('[')),
+            content => matches!(content, PayloadContent::VectorClock(_)),
+        }
+    }
+
+    /// Returns the fraction of its route that the message has covered after this part of its flight.
+    fn share_after(&self, part: f64) -> f64 {
+        let Flight { held, has_own_line, message_dot, last_share, .. } = *self.flight;
+        if held || has_own_line || message_dot.gone { message_dot.share } else { part * last_share }
+    }
+
+    /// Returns how long the message will still be shown, in multiples of the time that a fade takes.
+    fn time_left(&self) -> f64 {
+        let flight = self.flight;
+        (if flight.message_dot.gone { flight.message_dot.left } else { 1.0 - flight.progress }) / FADE_SHARE
+    }
+
+    /// Returns whether this message's label can take over the place of another's, shortly before that one arrives.
+    fn succeeds(&self, other: &Wanted) -> bool {
+        self.flight.due > other.flight.due && !self.is_minor() && !other.is_chosen && other.slot.is_none()
+    }
+
     /// Returns whether two messages would show the same.
     fn is_like(&self, other: &Wanted) -> bool {
         self.flight.message_dot.gone == other.flight.message_dot.gone
@@ -75,155 +103,133 @@ impl Wanted<'_> {
     }
 }
 
-/// The messages that show more than a mark so far.
-#[derive(Default)]
-struct Shown<'a> {
-    with_words: Vec<&'a Wanted<'a>>,
-    with_cells: Vec<&'a Wanted<'a>>,
-    cells_tried: usize,
-}
-
-impl Placer<'_> {
+impl<'a> Placer<'a> {
     /// Returns one token per message, in the same order.
-    pub fn tokens(mut self, wanted: &[Wanted]) -> Vec<Token> {
-        let (mut tokens, mut shown) = (vec![Token::default(); wanted.len()], Shown::default());
-        for nth in sorted_indices(wanted.iter().map(rank)) {
-            if self.token(&mut tokens[nth], &wanted[nth], &mut shown) {
-                shown.with_words.push(&wanted[nth]);
-            }
+    pub fn tokens(mut self, wanted: &'a [Wanted]) -> Vec<Token> {
+        let (mut tokens, mut owners): (Vec<Token>, _) = (wanted.iter().map(bare).collect(), Vec::new());
+        for nth in sorted_indices(wanted.iter().map(rank)).into_iter().take(TRIED_MAX) {
+            self.label(&wanted[nth], tokens[nth].bounds);
+            owners.resize(self.labels.len(), nth);
         }
-        if !self.is_terse {
-            self.spell_out_copies(&mut tokens, wanted, &shown);
-            self.name_minor_kinds(&mut tokens, wanted);
+        for (label, nth) in self.labels.into_iter().zip(owners).filter(|(label, _)| label.strength > 0.05) {
+            label.add_to(&mut tokens[nth]);
         }
         tokens
     }
 
-    /// Draws one message. Returns whether it shows words.
-    fn token<'a>(&mut self, token: &mut Token, wanted: &'a Wanted, shown: &mut Shown<'a>) -> bool {
-        let Wanted { flight, content, is_chosen, .. } = wanted;
-        let can_speak = *is_chosen || self.has_turn(wanted, &shown.with_words);
-        let can_compare = *is_chosen || shown.with_words.len() < COMPARED_MAX;
-        match content {
-            _ if flight.message_dot.gone => {
-                lost(token, flight);
-                // Beside its cross, the words would lie on the message's own line.
-                (*is_chosen || can_speak && !flight.has_own_line)
-                    && self.beside(token, wanted.flight, &loss_words(wanted), ("toned halo", "tone-bad"))
+    fn label(&mut self, wanted: &'a Wanted, mark: Rect) {
+        let (flight, is_minor) = (wanted.flight, wanted.is_minor() && !wanted.is_chosen);
+        if flight.message_dot.gone {
+            // Beside its cross, the words would lie on the message's own line.
+            if wanted.is_chosen || !is_minor && !flight.has_own_line {
+                let words = loss_words(wanted);
+                let is_repeat =
+                    |label: &Label| label.wanted.flight.message_dot.gone && loss_words(label.wanted) == words;
+                self.beside(
+                    wanted,
+                    mark,
+                    (&words, ("toned halo", "tone-bad")),
+                    self.turn(wanted, 1.0, &is_repeat),
+                );
             }
-            _ if can_compare && self.named_clock(token, wanted, can_speak) => true,
-            PayloadContent::Cells(carried) if !carried.is_empty() && shown.cells_tried < TRIED_MAX => {
-                shown.cells_tried += 1;
-                if !self.is_one_too_many(wanted, &shown.with_cells)
-                    && self.cells(token, wanted, carried, false)
-                {
-                    shown.with_cells.push(wanted);
-                    return can_speak && self.caption(token, wanted, &carried[0]);
-                }
-                square(token, flight, &carried[0]);
-                let is_explained = shown.with_cells.iter().any(|other| other.flight.face == flight.face);
-                can_speak && !is_explained && self.label(token, wanted.flight, flight.face.kind.text(), MUTED)
+        } else if let Some((place, strength)) =
+            wanted.clock.as_ref().and_then(|clock| self.clock(wanted, clock))
+        {
+            if !is_minor {
+                let turn = self.turn(wanted, 1.0, &|label| label.is_beside && wanted.is_like(label.wanted));
+                self.beside(wanted, place, (wanted.name(), TONED), turn.min(strength));
             }
-            // These dots are the subject, so they stay large even if they are routine.
-            PayloadContent::Dot if !is_chosen => {
-                sized_dot(token, flight, 5.5);
-                false
-            }
-            PayloadContent::VectorClock(entries) => {
-                dot(token, flight);
-                can_compare && self.clock(token, flight, entries)
-            }
-            _ => {
-                dot(token, flight);
-                can_speak && self.name(token, wanted)
+        } else {
+            match &wanted.content {
+                PayloadContent::Cells(carried) if !carried.is_empty() => self.cargo(wanted, mark, carried),
+                PayloadContent::VectorClock(entries) => _ = self.clock(wanted, entries),
+                _ if is_minor => self.aside(wanted, mark),
+                _ => match self.copys_turn(wanted) {
+                    turn if turn > 0.0 => self.name(wanted, mark, turn),
+                    _ => {}
+                },
             }
         }
     }
 
-    /// Returns whether a message is worth words, given those that already have some.
-    fn has_turn(&self, wanted: &Wanted, with_words: &[&Wanted]) -> bool {
-        let flight = wanted.flight;
-        let is_repeat = |other: &&Wanted| match (flight.message_dot.gone, other.flight.message_dot.gone) {
-            (true, true) => loss_words(wanted) == loss_words(other),
-            // Cells are labelled only with the kind of their message.
-            (false, false) if matches!(wanted.content, PayloadContent::Cells(_)) => {
-                other.flight.face.kind == flight.face.kind
-            }
-            _ => wanted.is_like(other),
+    /// Picks the limit for a wide or for a narrow stage.
+    fn limit(&self, (wide, narrow): (f64, f64)) -> f64 {
+        if self.is_narrow() { narrow } else { wide }
+    }
+
+    /// Returns how strong a message's label can be, if only `most` labels that are alike can show.
+    fn turn(&self, wanted: &Wanted, most: f64, is_alike: &dyn Fn(&Label) -> bool) -> f64 {
+        if wanted.flight.dim && !wanted.is_chosen && !matches!(wanted.content, PayloadContent::Cells(_)) {
+            0.0
+        } else if wanted.is_chosen || wanted.flight.has_own_line {
+            1.0
+        } else {
+            let in_all = self.vacancies(self.limit(LABELS_MAX), &|label| label.wanted.slot.is_none());
+            self.vacancies(most, is_alike).min(in_all)
+        }
+    }
+
+    /// Like [`Placer::turn`], among the copies of a message.
+    fn copys_turn(&self, wanted: &Wanted) -> f64 {
+        let most = match () {
+            // Each receiver compares a cell's vector with its own, so the reader needs to see every copy.
+            () if wanted.has_vector() => COMPARED_MAX,
+            () if self.is_terse || wanted.is_minor() => 1.0,
+            () => self.limit(COPIES_MAX),
         };
-        let most = if flight.held { COMPARED_MAX } else { self.limit(LABELS_MAX) };
-        !wanted.is_minor()
-            && !flight.dim
-            && (flight.has_own_line || with_words.len() < most && !with_words.iter().any(is_repeat))
-    }
-
-    fn spell_out_copies(&mut self, tokens: &mut [Token], wanted: &[Wanted], shown: &Shown) {
-        let is_copy = |(token, wanted): &(&mut Token, &Wanted)| {
-            token.is_dot()
-                && !wanted.is_minor()
-                && !wanted.flight.dim
-                && !wanted.flight.message_dot.gone
-                && shown.with_words.iter().chain(&shown.with_cells).any(|other| wanted.is_like(other))
-        };
-        let mut left = self.limit(COPIES_MAX);
-        for (token, wanted) in tokens.iter_mut().zip(wanted).filter(is_copy).take(TRIED_MAX) {
-            let mut full = Token::default();
-            let fits = left > 0
-                && match &wanted.content {
-                    PayloadContent::Cells(carried) if !carried.is_empty() => {
-                        self.cells(&mut full, wanted, carried, true)
-                    }
-                    PayloadContent::VectorClock(_) => false,
-                    _ => self.pill(&mut full, wanted, Fit::Copy),
-                };
-            if fits {
-                (*token, left) = (full, left - 1);
-            }
-        }
-    }
-
-    /// Names one message of each minor kind, unless the stage is busy.
-    fn name_minor_kinds(&mut self, tokens: &mut [Token], wanted: &[Wanted]) {
-        let mut kinds = Vec::new();
-        // In a stream, the oldest and the newest message change all the time, but the roundest number lasts.
-        for nth in sorted_indices(wanted.iter().map(|wanted| wanted.flight.number.reverse_bits())) {
-            if kinds.len() == ASIDES_MAX || self.placed.len() > self.limit(LABELS_MAX) {
-                return;
-            }
-            let (wanted @ Wanted { flight, .. }, token) = (&wanted[nth], &mut tokens[nth]);
-            let is_legible = !wanted.is_fleeting && !flight.dim && !flight.message_dot.gone;
-            if wanted.is_minor() && is_legible && token.is_dot() && !kinds.contains(&flight.face.kind) {
-                kinds.push(flight.face.kind);
-                self.aside(token, wanted);
-            }
-        }
+        self.turn(wanted, most, &|label| wanted.is_like(label.wanted))
     }
 }
 
 /// Returns a message's priority for the room on the stage. Lower ranks go first.
 fn rank(wanted: &Wanted) -> u64 {
     let flight = wanted.flight;
-    match &wanted.content {
-        _ if wanted.is_chosen => 0,
-        PayloadContent::Cells(_) if !flight.message_dot.gone => 1,
-        _ if flight.face.routine => 100,
-        _ if flight.message_dot.gone || flight.face.form == MessageRole::Rejection => 2,
+    // Older messages keep their labels. In a broadcast, the slowest copy goes first, because it outlasts the others.
+    let age = (flight.sent_by << 28).saturating_sub(if flight.held { 0 } else { flight.due });
+    let (class, order) = match &wanted.content {
+        _ if wanted.is_chosen => (0, 0),
+        PayloadContent::Cells(_) if !flight.message_dot.gone => (1, age),
+        // In a stream, the oldest and the newest message change all the time, but the roundest number lasts.
+        _ if wanted.is_minor() => (4, flight.number.reverse_bits() >> 4),
+        _ if flight.message_dot.gone || flight.face.form == MessageRole::Rejection => (2, age),
         // A pill near an end of its line goes first, or it would have to give way past the others and seem to
         // overtake them.
         _ if flight.has_own_line => {
-            3 + (flight.message_dot.share.min(1.0 - flight.message_dot.share) * 100.0) as u64
+            (3, (flight.message_dot.share.min(1.0 - flight.message_dot.share) * 100.0) as u64)
         }
-        _ => 3,
-    }
+        _ => (3, age),
+    };
+    class << 60 | order
 }
 
-fn dot(token: &mut Token, flight: &Flight) {
-    sized_dot(token, flight, if flight.face.routine { 3.2 } else { 6.0 });
-}
-
-fn sized_dot(token: &mut Token, flight: &Flight, radius: f64) {
-    mark(&mut token.shapes, flight.face.form, flight.message_dot.at, radius);
-    token.bounds = Rect::around(flight.message_dot.at, 2.0 * radius, 2.0 * radius);
+/// Draws a message without a label: as a cross if it is lost, as a square in the colour of its cells, or as its mark.
+fn bare(wanted: &Wanted) -> Token {
+    let (Flight { face, message_dot: dot, .. }, mut shapes) = (wanted.flight, Shapes::default());
+    let radius = match &wanted.content {
+        _ if dot.gone => {
+            shapes.cross(dot.at, if face.routine { 0.6 } else { 1.0 });
+            6.0
+        }
+        PayloadContent::Cells(carried) if !carried.is_empty() => {
+            shapes.rect(
+                Rect::around(dot.at, 13.0, 13.0),
+                3.0,
+                ("cell small", carried[0].hue.map_or("", hue)),
+            );
+            6.5
+        }
+        content => {
+            let radius = match content {
+                // These dots are the subject, so they stay large even if they are routine.
+                PayloadContent::Dot => 5.5,
+                _ if face.routine => 3.2,
+                _ => 6.0,
+            };
+            mark(&mut shapes, face.form, dot.at, radius);
+            radius
+        }
+    };
+    Token { bounds: Rect::around(dot.at, 2.0 * radius, 2.0 * radius), shapes }
 }
 
 /// Draws a request as a disc, a reply as a diamond and a rejection as a hollow diamond.
@@ -234,18 +240,6 @@ fn mark(out: &mut Shapes, form: MessageRole, at: Point, radius: f64) {
         MessageRole::Reply => out.icon(DIAMOND, at, radius / 6.0, ("dot", "")),
         MessageRole::Rejection => out.icon(DIAMOND, at, radius / 6.0, ("dot hollow", "")),
     }
-}
-
-/// Draws a message as a small square in the colour of a cell that it carries.
-fn square(token: &mut Token, flight: &Flight, carried: &Cell) {
-    token.bounds = Rect::around(flight.message_dot.at, 13.0, 13.0);
-    token.shapes.rect(token.bounds, 3.0, ("cell small", carried.hue.map_or("", hue)));
-}
-
-fn lost(token: &mut Token, flight: &Flight) {
-    let (at, scale) = (flight.message_dot.at, if flight.face.routine { 0.6 } else { 1.0 });
-    token.shapes.cross(at, scale);
-    token.bounds = Rect::around(at, 12.0, 12.0);
 }
 
 /// Adds a token to `out`, with the attributes that say which message it is.

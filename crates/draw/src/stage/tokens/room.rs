@@ -1,29 +1,38 @@
-//! Finds room for the words of messages: on their routes, or beside their marks.
+//! Finds room for the labels of messages. A label follows a track along its message's route, and waits where the
+//! track is blocked. The track is chosen from the whole route, so it stays the same throughout the flight.
 
-use crate::numbers::within;
+use super::Wanted;
+use super::labels::{FADE, Label};
 use crate::stage::cut_line::CutLine;
 use crate::stage::geometry::{Point, Rect};
-use crate::stage::in_flight::{ARROWHEAD, Flight};
+use crate::stage::in_flight::ARROWHEAD;
 use crate::stage::route::Route;
-use netsplit_sim::sorted_indices;
 
 /// A stage is narrow if it is less wide than this, in px.
 const NARROW: f64 = 520.0;
-/// The room that a message's words keep from other text and from cards, in px.
-const AIR: f64 = 4.0;
+/// The room that a label keeps from other text and from cards, in px.
+pub const AIR: f64 = 4.0;
+/// How far a label can be from where it belongs, in px. Any further, it would seem to be another message.
+const REACH: f64 = 80.0;
 
-/// How particular a message is about its place on its route.
-#[derive(Clone, Copy, PartialEq)]
-pub enum Fit {
-    /// It keeps away from the cards and from its arrowhead.
-    Roomy,
-    /// Like `Roomy`, but it doesn't dodge other messages, which would make a crowd of copies jump about.
-    Copy,
-    /// It can touch a card.
-    Tight,
+/// A label's area relative to a point of its route, and the room that it keeps around itself.
+#[derive(Clone, Copy)]
+pub struct Track {
+    area: Rect,
+    air: f64,
 }
 
-/// Keeps track of the room that messages and their words take.
+impl Track {
+    pub fn on_route((width, height): (f64, f64), air: f64) -> Self {
+        Track { area: Rect::around(Point::default(), width, height), air }
+    }
+
+    fn at(&self, wanted: &Wanted, share: f64) -> Rect {
+        self.area.moved(wanted.flight.route.at(share))
+    }
+}
+
+/// Keeps track of the room that the labels of messages take.
 pub struct Placer<'a> {
     pub stage: Rect,
     /// Cards and other solid things, which no words cover.
@@ -31,66 +40,85 @@ pub struct Placer<'a> {
     pub cuts: &'a [CutLine],
     /// All text on the stage, apart from that of messages.
     pub texts: Vec<Rect>,
-    /// The words and cells of the messages that have been placed so far.
-    pub placed: Vec<Rect>,
-    /// The places of the notable messages, which words beside another message keep clear of.
-    pub dots: Vec<Rect>,
+    /// The labels that have been placed so far.
+    pub labels: Vec<Label<'a>>,
     /// Whether copies and minor messages stay marks: between lanes, whose arrows already group them, and for
     /// readers who prefer reduced motion.
     pub is_terse: bool,
 }
 
 impl Placer<'_> {
-    /// Picks the limit for a wide or for a narrow stage.
-    pub(super) fn limit(&self, (wide, narrow): (usize, usize)) -> usize {
-        if self.is_narrow() { narrow } else { wide }
-    }
-
     pub(super) fn is_narrow(&self) -> bool {
         self.stage.width < NARROW
     }
 
-    pub(super) fn is_clear_of_cards(&self, rect: &Rect) -> bool {
-        rect.shared(&self.stage) >= rect.width * rect.height - 1e-6 && !rect.overlaps_any(self.solids)
-    }
-
-    pub(super) fn is_clear_of_text(&self, rect: &Rect) -> bool {
-        !rect.overlaps_any(&self.placed) && !rect.overlaps_any(&self.texts)
-    }
-
-    /// Returns the free place on a message's route that is nearest to the message.
-    pub(super) fn on_route(&self, flight: &Flight, (width, height): (f64, f64), fit: Fit) -> Option<Rect> {
-        let (dot, tip) = (flight.message_dot, flight.route.at(1.0));
-        let place = |share: f64| Rect::around(flight.route.at(share), width, height);
-        // Far from its dot, a pill would seem to be another message, unless its line says which one it is.
-        let reach = if flight.has_own_line { 70.0 } else { within(0.7 * width, 26.0, 70.0) };
-        let is_free = |share: f64| {
-            let (rect, airy) = (place(share), place(share).inflated(AIR));
-            rect.distance_to(dot.at) < reach
-                && self.is_clear_of_cards(if fit == Fit::Tight { &rect } else { &airy })
-                && (fit == Fit::Tight || rect.distance_to(tip) > ARROWHEAD)
-                && (fit == Fit::Copy || !airy.overlaps_any(&self.placed))
-                && !airy.overlaps_any(&self.texts)
-                && !self.cuts.iter().any(|line| line.crosses(dot.at, rect.middle()))
+    fn is_free(&self, wanted: &Wanted, track: Track, share: f64) -> bool {
+        let (route, at) = (&wanted.flight.route, wanted.flight.route.at(share));
+        let (place, way) = (track.area.moved(at), track.area.middle());
+        let airy = place.inflated(track.air);
+        // Words beyond a cut would suggest that the message got through. A cross lies on the cut itself.
+        let is_cut_off = || {
+            let start = at + way.unit() * 3.0;
+            self.cuts.iter().any(|line| line.runs_through(place) || line.crosses(start, place.middle()))
         };
-        nearest_share(dot.share, &is_free)
-            .map(place)
-            .filter(|rect| !rect.inflated(2.0).overlaps_any(&self.placed))
+        airy.inside((self.stage.width, self.stage.height))
+            && !airy.overlaps_any(self.solids)
+            && (track.air < AIR || place.distance_to(route.at(1.0)) > ARROWHEAD)
+            && !place.inflated(AIR).overlaps_any(&self.texts)
+            && !(wanted.dodges() && self.labels.iter().any(|label| label.covers(place.inflated(AIR))))
+            && (way == Point::default() || !is_cut_off())
     }
 
-    /// Like [`Placer::on_route`], but settles for a tight place.
-    pub(super) fn anywhere_on_route(&self, flight: &Flight, size: (f64, f64)) -> Option<Rect> {
-        self.on_route(flight, size, Fit::Roomy).or_else(|| self.on_route(flight, size, Fit::Tight))
+    /// Returns the free fraction of a track that is nearest to `now` on the way to `end`. Bisection finds the very
+    /// edge of the free stretch, so that a label comes to rest there without a jump.
+    fn next_free(&self, wanted: &Wanted, track: Track, now: f64, end: f64) -> Option<f64> {
+        let shares = Route::shares().map(|share| if end < now { 1.0 - share } else { share });
+        let mut ahead = shares.filter(|share| (share - now) * (end - share) >= 0.0);
+        let (mut free, mut taken) = (ahead.find(|share| self.is_free(wanted, track, *share))?, now);
+        for _ in 0..8 {
+            let middle = f64::midpoint(free, taken);
+            if self.is_free(wanted, track, middle) { free = middle } else { taken = middle }
+        }
+        Some(free)
     }
 
-    /// Returns a free place that is `gap` px from a mark.
-    pub(super) fn near(
-        &self,
-        flight: &Flight,
-        mark: Rect,
-        (width, height): (f64, f64),
-        gap: f64,
-    ) -> Option<Rect> {
+    /// Returns the free place on a track that is nearest to the message, and the label's strength there.
+    pub(super) fn follow(&self, wanted: &Wanted, track: Track) -> Option<(Rect, f64)> {
+        let now = wanted.flight.message_dot.share;
+        let ideal = track.at(wanted, now);
+        if self.is_free(wanted, track, now) {
+            return Some((ideal, 1.0));
+        }
+        let [behind, ahead] = [0.0, wanted.flight.last_share].map(|end| {
+            let place = self.next_free(wanted, track, now, end).map(|share| track.at(wanted, share));
+            (place, place.map_or(f64::MAX, |place| place.at.distance(ideal.at)))
+        });
+        let place = if behind.1 < ahead.1 { behind.0 } else { ahead.0 }?;
+        let slack = REACH - place.distance_to(ideal.middle());
+        // To pass an obstacle, the label fades out on one side and in on the other.
+        let strength = slack.min((behind.1 - ahead.1).abs() / 3.0) / FADE;
+        (slack > 0.0).then_some((place, if wanted.dodges() { 1.0 } else { strength }))
+    }
+
+    /// Returns whether a track has a free place within reach of the start, the middle and the end of a flight.
+    pub(super) fn serves(&self, wanted: &Wanted, track: Track) -> bool {
+        let flight = wanted.flight;
+        [0.1, 0.5, 0.9].into_iter().all(|part| {
+            let at = flight.route.at(wanted.share_after(part));
+            Route::shares().filter(|share| *share <= flight.last_share).any(|share| {
+                track.at(wanted, share).distance_to(at) < REACH - FADE && self.is_free(wanted, track, share)
+            })
+        })
+    }
+
+    /// Like [`Placer::follow`], on the route itself. The label touches cards only if it has to.
+    pub(super) fn on_route(&self, wanted: &Wanted, size: (f64, f64)) -> Option<(Rect, f64)> {
+        let roomy = Track::on_route(size, AIR);
+        self.follow(wanted, if self.serves(wanted, roomy) { roomy } else { Track::on_route(size, 0.0) })
+    }
+
+    /// Returns the track that touches `mark` and is free for most of the flight, if any is ever free.
+    pub(super) fn side(&self, wanted: &Wanted, mark: Rect, (width, height): (f64, f64)) -> Option<Track> {
         const WAYS: [(f64, f64); 8] = [
             (1.0, 0.0),
             (-1.0, 0.0),
@@ -101,47 +129,19 @@ impl Placer<'_> {
             (0.8, 1.0),
             (-0.8, 1.0),
         ];
-        let (x, y) = (f64::midpoint(mark.width, width) + gap, f64::midpoint(mark.height, height) + gap);
-        let place =
-            |way: (f64, f64)| Rect::around(mark.middle() + Point::new(way.0 * x, way.1 * y), width, height);
-        let is_free = |place: &Rect| {
-            self.is_clear_of_cards(&place.inflated(2.0))
-                && self.is_clear_of_text(&place.inflated(AIR))
-                && !place.overlaps_any(&self.dots)
-        };
-        // Words beyond a cut would suggest that the message got through. A cross lies on the cut itself.
-        let is_cut_off = |place: &Rect| {
-            let start = mark.middle() + (place.middle() - mark.middle()).unit() * 3.0;
-            self.cuts.iter().any(|line| line.runs_through(*place) || line.crosses(start, place.middle()))
-                || self.solids.iter().any(|card| card.crossings(start, place.middle()).next().is_some())
-        };
-        // Words take the side that is free for most of the flight, so that they seldom have to change sides.
-        let obstacles = |way| {
-            let later = [0.15, 0.3, 0.5, 0.7, 0.85]
-                .map(|share| place(way).moved(flight.route.at(share) - mark.middle()));
-            later.iter().filter(|place| !self.is_clear_of_cards(&place.inflated(2.0))).count() as u64
-        };
-        // The name of a routine message would rather disappear than hop.
-        let sides = if flight.face.routine { 1 } else { WAYS.len() };
-        sorted_indices(WAYS.into_iter().map(obstacles))
-            .into_iter()
-            .take(sides)
-            .map(|nth| place(WAYS[nth]))
-            .find(|place| is_free(place) && !is_cut_off(place))
+        let shares = [0.125, 0.25, 0.5, 0.75, 0.875].map(|part| wanted.share_after(part));
+        let (x, y) = (f64::midpoint(mark.width, width), f64::midpoint(mark.height, height));
+        let mut best = (0, None);
+        for way in WAYS {
+            let track =
+                Track { area: Rect::around(Point::new(way.0 * x, way.1 * y), width, height), air: 2.0 };
+            let free = shares.iter().filter(|share| self.is_free(wanted, track, **share)).count();
+            if free + 1 >= shares.len() {
+                return Some(track);
+            } else if free > best.0 {
+                best = (free, Some(track));
+            }
+        }
+        best.1
     }
-}
-
-/// Returns the free fraction of a route that is nearest to `now`. Bisection finds the very edge of the free
-/// stretch, so that a pill comes to rest there without a jump.
-fn nearest_share(now: f64, is_free: &dyn Fn(f64) -> bool) -> Option<f64> {
-    if is_free(now) {
-        return Some(now);
-    }
-    let nearest = |a: &f64, b: &f64| (a - now).abs().total_cmp(&(b - now).abs());
-    let (mut free, mut taken) = (Route::shares().filter(|share| is_free(*share)).min_by(nearest)?, now);
-    for _ in 0..9 {
-        let middle = f64::midpoint(free, taken);
-        if is_free(middle) { free = middle } else { taken = middle }
-    }
-    Some(free)
 }
