@@ -29,14 +29,9 @@ pub static SCENES: &[Scene] = &[
             they are.",
         settings: &[QUIET, param::points.is(1), param::nodes.is(4), param::clients.is(1)],
         seed: 1,
-        // This is the lab's opening scene, so turn on random reads once it ends.
         script: || {
             let read = run_command(NodeId(6), "read", &[("key", "k22")]);
-            vec![
-                (50 * MS, change_map("take-in", "n5")),
-                (240 * MS, read),
-                (800 * MS, set(param::rate.per_second(2))),
-            ]
+            vec![(50 * MS, change_map("take-in", "n5")), (240 * MS, read)]
         },
         until: 800 * MS,
         point: Aim::Reach("keys move"),
