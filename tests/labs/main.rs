@@ -17,6 +17,7 @@ mod languages;
 mod leaders;
 mod lessons;
 mod live;
+mod motion;
 mod outside;
 mod pictures;
 mod record;

@@ -227,7 +227,11 @@ fn draw_backdrop(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
         let mut flights = stage.flights(&|_, message| route(layout, message));
         for flight in &mut flights {
             flight.has_own_line = true;
-            flight.keep_off_the_ends();
+            if player.trace().message(flight.number).is_some_and(MessageRecord::is_held) {
+                flight.queue_up();
+            } else {
+                flight.keep_off_the_ends();
+            }
         }
         return Some(flights);
     }

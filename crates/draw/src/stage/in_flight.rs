@@ -75,6 +75,12 @@ impl Flight {
         dot.at = route.at(dot.share);
     }
 
+    /// Moves a waiting message up to its cut, so that later ones queue behind it, in their channel's order.
+    pub fn queue_up(&mut self) {
+        self.last_share *= 0.8;
+        (self.message_dot.share, self.message_dot.at) = (self.last_share, self.route.at(self.last_share));
+    }
+
     /// Returns the endpoints of the message's link, lower ID first.
     pub fn link(&self) -> (NodeId, NodeId) {
         let (from, to) = (self.name.from, self.name.to);
@@ -116,7 +122,7 @@ pub fn flights(
         }
         let (name, route) = (message.name, route(number, message)?);
         let blocking = cut_lines.iter().filter(|line| line.cut.blocks(name.from, name.to));
-        let is_blocked = message.fate == DeliveryStatus::Lost(LossReason::Cut);
+        let is_blocked = message.is_held() || message.fate == DeliveryStatus::Lost(LossReason::Cut);
         let crossing =
             blocking.filter(|_| is_blocked).filter_map(|line| line.crossing(&route)).min_by(f64::total_cmp);
         let held = message.is_held() || player.world().holds_messages();

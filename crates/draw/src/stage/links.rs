@@ -26,8 +26,12 @@ fn all(picture: &Picture, flights: &[Flight], traffic: &LinkTraffic) -> Vec<Link
     let mut links = picture.links.clone();
     let notable = flights.iter().filter(|flight| !flight.face.routine).map(|flight| ends(picture, flight));
     // If the picture has lines of its own, those already show where the traffic goes.
-    let busy =
-        traffic.iter().filter(|_| picture.links.is_empty()).map(|((a, b), _)| ((*a).into(), (*b).into()));
+    // Across a hash ring, most traffic is upkeep that the picture hides.
+    let has_ring = picture.figures.iter().any(|figure| matches!(figure, Figure::HashRing(_)));
+    let busy = traffic
+        .iter()
+        .filter(|_| picture.links.is_empty() && !has_ring)
+        .map(|((a, b), _)| ((*a).into(), (*b).into()));
     for (a, b) in notable.chain(busy) {
         if !links.iter().any(|link| link.ends == (a, b) || link.ends == (b, a)) {
             links.push(Link::new(a, b));

@@ -1,9 +1,8 @@
 //! Logs. All logs in a picture show the same range of indices in cells of the same width, so that equal
 //! entries line up.
 
-use super::CardContext;
-use super::CardDrawing;
 use super::cells::{cell, cell_width};
+use super::{CardContext, CardDrawing};
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::shape::{Align, Shapes};
 use crate::stage::text::Font;

@@ -58,8 +58,11 @@ impl Placer<'_> {
         let airy = place.inflated(track.air);
         // Words beyond a cut would suggest that the message got through. A cross lies on the cut itself.
         let is_cut_off = || {
-            let start = at + way.unit() * 3.0;
+            let (start, span) = (at + way.unit() * 3.0, place.union(Rect::around(at, 0.0, 0.0)));
             self.cuts.iter().any(|line| line.runs_through(place) || line.crosses(start, place.middle()))
+                || self.solids.iter().any(|card| {
+                    card.overlaps(&span) && card.crossings(start, place.middle()).next().is_some()
+                })
         };
         airy.inside((self.stage.width, self.stage.height))
             && !airy.overlaps_any(self.solids)
@@ -104,10 +107,14 @@ impl Placer<'_> {
     pub(super) fn serves(&self, wanted: &Wanted, track: Track) -> bool {
         let flight = wanted.flight;
         [0.1, 0.5, 0.9].into_iter().all(|part| {
-            let at = flight.route.at(wanted.share_after(part));
-            Route::shares().filter(|share| *share <= flight.last_share).any(|share| {
-                track.at(wanted, share).distance_to(at) < REACH - FADE && self.is_free(wanted, track, share)
-            })
+            let exact = wanted.share_after(part);
+            let at = flight.route.at(exact);
+            [exact].into_iter().chain(Route::shares().filter(|share| *share <= flight.last_share)).any(
+                |share| {
+                    track.at(wanted, share).distance_to(at) < REACH - FADE
+                        && self.is_free(wanted, track, share)
+                },
+            )
         })
     }
 

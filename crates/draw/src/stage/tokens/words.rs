@@ -32,12 +32,21 @@ impl<'a> Placer<'a> {
                     self.add(Label { wanted, place, shapes, strength, is_beside: false }, most);
                 }
             }
+            // Words beside a queue would not show its order.
+            None if wanted.flight.has_own_line && wanted.flight.held => {}
             None => self.beside(wanted, mark, (wanted.name(), TONED), most),
         }
     }
 
     /// Puts words next to a mark. A line joins the two while they are apart.
     pub(super) fn beside(&mut self, wanted: &'a Wanted, mark: Rect, (text, style): (&str, Style), most: f64) {
+        // A named mark lies above cards and labels, where it would hide their text.
+        let others = self
+            .labels
+            .iter()
+            .filter(|it| it.strength > 0.0 && it.wanted.flight.number != wanted.flight.number);
+        let gap = others.map(|label| mark.gap_to(&label.place)).fold(mark.gap_to_any(&self.texts), f64::min);
+        let most = most.min(1.0 + gap / GAPS[0]);
         if most <= 0.0 {
             return;
         }
@@ -46,8 +55,6 @@ impl<'a> Placer<'a> {
         let gaps = if self.is_terse || style == MUTED { &GAPS[..1] } else { &GAPS };
         let track = gaps.iter().find_map(|gap| self.side(wanted, mark.inflated(*gap), size));
         let Some((place, mut strength)) = track.and_then(|track| self.follow(wanted, track)) else { return };
-        // A named mark lies above the cards, where it would hide their text.
-        strength = strength.min(1.0 + mark.gap_to_any(&self.texts) / GAPS[0]);
         let (mut shapes, excess) = (Shapes::default(), place.gap_to(&mark) / GAPS[0] - 2.0);
         if style == MUTED {
             // Grey words aren't worth a line.

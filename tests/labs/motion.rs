@@ -1,0 +1,86 @@
+//! Tests that the labels of messages move calmly from one frame to the next.
+
+use crate::stage::{SIZES, draw, layout};
+use netsplit_catalogue::labs;
+use netsplit_draw::stage::geometry::Point;
+use netsplit_draw::stage::look::Highlights;
+use netsplit_draw::stage::shape::Shape;
+use netsplit_engine::player::{Player, Setup};
+use netsplit_kit::script::run_command;
+use netsplit_sim::{MS, NodeId};
+use std::collections::BTreeMap;
+
+/// A label jumps if it moves this much further than its message, in px.
+const JUMP: f64 = 10.0;
+
+/// The middle and the opacity of each text of a message.
+type Labels = BTreeMap<String, (Point, f64)>;
+
+#[derive(Debug, Default)]
+struct Motion {
+    jumps: usize,
+    /// How often a label appears or vanishes in mid-flight without fading.
+    pops: usize,
+    /// The frames with a notable message, and those of them in which none has a legible label.
+    frames: usize,
+    nameless: usize,
+}
+
+fn collect(shapes: &[Shape], message: u64, opacity: f64, out: &mut BTreeMap<u64, Labels>) {
+    for shape in shapes {
+        match shape {
+            Shape::Text(text) => {
+                out.entry(message).or_default().insert(text.text.clone(), (text.bounds().middle(), opacity));
+            }
+            Shape::Group(attributes, inner) => {
+                let get = |key| attributes.iter().find(|it| it.0 == key)?.1.parse::<f64>().ok();
+                let message = get("data-message").map_or(message, |number| number as u64);
+                collect(inner, message, opacity * get("opacity").unwrap_or(1.0), out);
+            }
+            _ => {}
+        }
+    }
+}
+
+/// Draws `frames` consecutive frames, `step` µs apart.
+fn measure(player: &mut Player, size: (f64, f64), (start, step, frames): (u64, u64, u64)) -> Motion {
+    let (layout, mut motion) = (layout(player, size), Motion::default());
+    let mut last = BTreeMap::<u64, (Point, Labels)>::new();
+    for frame in 0..frames {
+        player.seek_time(start + frame * step);
+        let ((drawing, _), mut labels) = (draw(player, &layout, &Highlights::default()), BTreeMap::new());
+        collect(&drawing.messages.0, 0, 1.0, &mut labels);
+        let (mut is_busy, mut is_named) = (false, false);
+        for (flight, _) in drawing.flights.iter().filter(|(flight, _)| !flight.message_dot.gone) {
+            let (at, now) = (flight.message_dot.at, labels.remove(&flight.number).unwrap_or_default());
+            is_busy |= !flight.face.routine;
+            is_named |= !flight.face.routine && now.values().any(|label| label.1 >= 0.5);
+            let Some((was_at, before)) = last.insert(flight.number, (at, now.clone())) else { continue };
+            let opacity = |labels: &Labels, text| labels.get(text).map_or(0.0, |label| label.1);
+            let pops = |text| (opacity(&now, text) - opacity(&before, text)).abs() > 0.6;
+            let jumps = |(text, new): (&String, &(Point, f64))| {
+                before.get(text).is_some_and(|old| old.0.distance(new.0) > was_at.distance(at) + JUMP)
+            };
+            motion.pops += usize::from(now.keys().chain(before.keys()).any(pops));
+            motion.jumps += usize::from(now.iter().any(jumps));
+        }
+        motion.frames += usize::from(is_busy);
+        motion.nameless += usize::from(is_busy && !is_named);
+    }
+    motion
+}
+
+#[test]
+fn labels_move_calmly_through_an_election_and_three_writes() {
+    let setup = Setup::new(labs::find("raft").expect("a lab"), std::iter::empty().collect(), 42);
+    let mut player = Player::new(setup).expect("valid");
+    for (ms, client) in [(300, 5), (380, 6), (460, 5)] {
+        player.seek_time(ms * MS);
+        player.act(&run_command(NodeId(client), "write", &[("key", "x"), ("value", "2")])).expect("a write");
+    }
+    for size in [SIZES[0], SIZES[2]] {
+        let motion = measure(&mut player, size, (150 * MS, 300, 1_300));
+        assert!(motion.jumps <= 10 && motion.pops <= 65, "{motion:?} on {size:?}");
+        assert!(motion.nameless * 12 < motion.frames, "{motion:?} on {size:?}");
+    }
+}
