@@ -30,6 +30,12 @@ pub struct Flight {
     pub dim: bool,
     /// Whether the message has a line to itself, and so can show its name however many others do.
     pub has_own_line: bool,
+    /// When the message arrives, unless it is lost.
+    pub due: Micros,
+    /// The fraction of the time until then that has passed.
+    pub progress: f64,
+    /// The fraction of its route at which a cut stops the message, or else 1.
+    pub last_share: f64,
     pub route: Route,
     pub message_dot: MessageDot,
 }
@@ -67,6 +73,12 @@ impl Flight {
             |px: f64, from: f64| (0.15 * px / route.at(from).distance(route.at(from + 0.15))).min(0.45);
         dot.share = dot.share.max(share(MARK, 0.0)).min(1.0 - share(ARROWHEAD + MARK, 0.85));
         dot.at = route.at(dot.share);
+    }
+
+    /// Moves a waiting message up to its cut, so that later ones queue behind it, in their channel's order.
+    pub fn queue_up(&mut self) {
+        self.last_share *= 0.8;
+        (self.message_dot.share, self.message_dot.at) = (self.last_share, self.route.at(self.last_share));
     }
 
     /// Returns the endpoints of the message's link, lower ID first.
@@ -110,8 +122,11 @@ pub fn flights(
         }
         let (name, route) = (message.name, route(number, message)?);
         let blocking = cut_lines.iter().filter(|line| line.cut.blocks(name.from, name.to));
-        let is_blocked = message.fate == DeliveryStatus::Lost(LossReason::Cut);
-        let crossing = blocking.filter(|_| is_blocked).filter_map(|line| line.crossing(&route));
+        let is_blocked = message.is_held() || message.fate == DeliveryStatus::Lost(LossReason::Cut);
+        let crossing =
+            blocking.filter(|_| is_blocked).filter_map(|line| line.crossing(&route)).min_by(f64::total_cmp);
+        let held = message.is_held() || player.world().holds_messages();
+        let duration = message.due.saturating_sub(message.sent).max(1) as f64;
         Some(Flight {
             number,
             name,
@@ -119,10 +134,13 @@ pub fn flights(
             label: message.label.clone(),
             sent_by: message.sent_by,
             fate: message.fate,
-            held: message.is_held() || player.world().holds_messages(),
+            held,
+            due: message.due,
+            progress: if held { 0.0 } else { (time - message.sent as f64) / duration },
+            last_share: crossing.unwrap_or(1.0),
             dim: false,
             has_own_line: false,
-            message_dot: message_dot(message, time, &route, crossing.min_by(f64::total_cmp), steps),
+            message_dot: message_dot(message, time, &route, crossing, steps),
             route,
         })
     };
