@@ -5,7 +5,7 @@ use netsplit_lessons::{Answer, Guide, State, TaskProgress, check, line};
 use std::rc::Rc;
 
 const LESSON: &str = "---\nlab: raft\ntopic: T\nabout: A.\nsettings: servers=3\n---\n# T\n\
-    ```netsplit\nwait for leader elected within 3 s\nask How many?\n- [ ] One | No.\n- [x] Two | Yes.\n\
+    ```netsplit\nwait for leader elected within 3 s\nwait 100 ms\nask How many?\n- [ ] One | No.\n- [x] Two | Yes.\n\
     task Stop it.\ngoal status blocked within 300 ms\nsolution kill {follower}\nsolution kill {follower}\n```\n\
     Stopped.\n\n---\n{leader} leads.\n";
 
@@ -14,7 +14,9 @@ fn at_task() -> (Guide, Player) {
     let lesson = netsplit_lesson_format::read(LESSON).0;
     let mut player = netsplit_lessons::player(&lesson).expect("the lab exists");
     let mut guide = Guide::begin(Rc::new(lesson), &mut player);
-    guide.press(&mut player);
+    while *guide.state() != State::Asking {
+        guide.press(&mut player);
+    }
     guide.reply(Answer::Choice(0), &mut player);
     assert_eq!((guide.state(), player.is_playing()), (&State::Tasked, false));
     (guide, player)

@@ -425,7 +425,7 @@ fn three_phase_commit_costs_more_messages_and_latency_than_two_phase() {
 
 #[test]
 fn an_action_ends_both_scripts_and_starts_work_only_if_both_sides_get_it() {
-    for (right, gets_work) in [("right.prevote=on", true), ("right=multi-paxos", false)] {
+    for (right, gets_work) in [("right.prevote=on", true), ("right.delay_max=90", false)] {
         let pair = pair(&format!("#/compare?left=raft&scenario=leader-dies&{right}"));
         pair.act(Side::Left, &Input::Crash(N2)).expect("n2 is there");
         let acted = pair.player(Side::Left).current_instant().at;
