@@ -87,12 +87,14 @@ impl CutsRequest {
     }
 }
 
-/// Draws the cards of a picture. `earlier` is the same picture a moment ago, and `time` is in µs.
+/// Draws the cards of a picture. `earlier` is the same picture a moment ago, and `time` is in µs. The names of
+/// a log's marks give way to `notes`.
 pub fn cards(
     (picture, layout): (&Picture, &Layout),
     (frame, names): (&Frame, &[String]),
     earlier: Option<&Picture>,
     time: f64,
+    notes: &[Rect],
 ) -> Vec<Option<CardDrawing>> {
     let grid = LogGrid::of(picture);
     let card = |(nth, card)| {
@@ -103,6 +105,7 @@ pub fn cards(
         let spot = layout.spot(CardId(nth as u16))?;
         let is_covered = |pill: &Rect| {
             pill.bottom() > layout.size.1
+                || pill.overlaps_any(notes)
                 || layout.shown().any(|(id, other)| id.index() != nth && other.body.overlaps(pill))
         };
         let draw = |card: &_, is_cramped| {
@@ -267,7 +270,13 @@ impl Stage<'_> {
         let flashes = layout.detail < Detail::Header
             && picture.cards.iter().flat_map(|card| &card.parts).any(can_flash);
         let earlier = flashes.then(|| player.earlier_picture()).flatten();
-        let cards = cards((picture, layout), (&frame, player.node_names()), earlier.as_deref(), time);
+        let cards = cards(
+            (picture, layout),
+            (&frame, player.node_names()),
+            earlier.as_deref(),
+            time,
+            &self.cuts.notes,
+        );
         let mut out = Drawing { cards, close_up: self.close_up(&frame), ..Drawing::default() };
         self.show_waiting_times(&mut out.cards, &frame);
         self.shield_words_from_cuts(&mut out.cards);
