@@ -55,7 +55,7 @@ pageTest("the kill tool kills and restarts with a click each", { route: "#/raft?
     await status(page, name, "crashed");
   }
   await page.getByText("Kill is still on. Press it again to stop.").waitFor({ state: "attached" });
-  await page.getByText("Kill is on", { exact: true }).waitFor();
+  assert.equal(await button(page, "Kill nodes").getAttribute("aria-pressed"), "true");
   await node(page, "n2").click();
   await status(page, "n2", "up");
   assert.equal(await node(page, "n5").getAttribute("data-status"), "crashed");

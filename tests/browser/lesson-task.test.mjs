@@ -58,6 +58,6 @@ pageTest("Show me solves a task without giving the reader the credit", { route: 
   await predict(page, url);
   await button(page, "Show me").click();
   await page.locator('[data-status-state="blocked"]').waitFor();
-  await page.getByText("One server is no majority.").waitFor();
+  await page.getByText("Not what you predicted.").waitFor();
   assert.equal(await page.getByText("You did it.").count(), 0);
 });

@@ -82,7 +82,7 @@ pub fn actions_view(props: &ActionsProps) -> Html {
         <div class="tools" role="group" aria-label={t!("Tools")}>
             <button class="btn danger" aria-label={t!("Kill nodes")} aria-pressed={is_killing.to_string()} onclick={kill}
                 title={t!("Kill the selected node, or the next node that you click")}>
-                if is_still_killing { { t!("Kill is on") } } else { { icon(icons::KILL) }{ t!("Kill") } }
+                { icon(icons::KILL) }{ t!("Kill") }
             </button>
             if is_still_killing {
                 <span class="armed">{ t!("Kill is still on. Press it again to stop.") }</span>

@@ -118,7 +118,8 @@ fn line_view(StatusLine { report, cost, dispatch }: &StatusLine) -> Html {
     html! {
         <div class={class!("status-line", (letters > LONG).then_some("long"))} tabindex="-1"
             data-status-state={report.status.state.as_str()} data-service={look.as_str()}>
-            { icon(state_icon(look)) }
+            // A tick must not stand in front of a violation, even an old one.
+            { icon(state_icon(report.status.state)) }
             // A click or tap gives the text the focus, which unfolds whatever doesn't fit.
             <p tabindex="-1">
                 <b class="was-violated">{ violated }</b>{ how }
