@@ -34,6 +34,12 @@ pub fn describe_faults<P: ProtocolView>(world: &LiveContext<P>, links: &[(NodeId
     sentences(&[&outages(world, world.ids()), &network])
 }
 
+/// Returns `text`, unless a partition and a failed node already fill a phone's status line.
+pub fn if_room<'a, P: ProtocolView>(world: &LiveContext<P>, text: &'a str) -> &'a str {
+    let has_room = world.network.cuts.is_empty() || world.ids().all(|node| is_responsive(world, node));
+    if has_room { text } else { "" }
+}
+
 /// Returns a status if a request from before the last repair is still open and is going to fail. Clients give up
 /// after `timeout` µs.
 pub fn aftermath<P: ProtocolView>(world: &LiveContext<P>, timeout: Micros) -> Option<Status> {

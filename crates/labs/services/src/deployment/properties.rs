@@ -14,9 +14,9 @@ const WITHIN: Micros = 30_000_000;
 const WINDOW: Micros = 500_000;
 
 netsplit_sim::properties! {
-    ENOUGH "Enough Servers": "Enough servers stay in service. There are never more servers being replaced than the strategy allows.";
+    ENOUGH "Enough Servers": "A rollout never replaces too many servers at once. The strategy sets the limit, and crashes don't count.";
     DRAINED "Nothing Is Broken Off" => "No Request Is Dropped":
-        "An update loses no requests. That includes those that a restarting server is executing, and those \
+        "A server finishes its requests before an update. That includes those that it is executing, and those \
          still on their way to it.";
     READABLE "Old Reads New":
         "The old version can read every record that it's given. Only reads that actually happen are checked, \

@@ -20,7 +20,7 @@ netsplit_sim::story! {
     SWITCHES "deployment.switches" "The {0} switches all new requests over to the other set of servers." => "switched over" => "traffic switched";
     IS_OUT "deployment.is-out" "The {0} has completed the rollout of version {1}." => "rolled out" => "rollout done";
     NOBODY_THERE "deployment.nobody-there" "The {0} refuses request {1}: no server is ready." => "nobody there" => "no server ready";
-    NO_ANSWER "deployment.no-answer" "{0} get no reply in time, so request {1} times out." => "no answer" => "no reply";
+    NO_ANSWER "deployment.no-answer" "Request {1}, which the {0} sent {2} ago, has timed out." => "no answer" => "no reply";
     CANNOT_READ "deployment.cannot-read" "{0} still runs the old version, so it can't read a record in format {1}." => "can't read" => "unreadable";
     FAILS "deployment.fails" "Request {1} fails on {0}: the new version has a bug.";
     FAILS_ANYWAY "deployment.fails-anyway" "Request {1} fails on {0}, for a reason that has nothing to do with its version.";

@@ -122,10 +122,15 @@ fn balancer_card(world: &World, rollout: &Rollout, in_use: &[NodeId]) -> Card {
     let gauge = |((share, version), label): ((u32, Version), String)| {
         Part::Gauge(Gauge { filled: 10 * share, hue: Some(hue(version)), label, running: None })
     };
-    let is_rolling_back = rollout.stage == Stage::Rolling && rollout.target == 1;
+    let status = match rollout.stage {
+        Stage::Rolling if rollout.target == 1 => t!("rolling back"),
+        Stage::Idle if rollout.number > 0 && rollout.target == 1 => t!("rolled back"),
+        Stage::Idle if rollout.number > 0 && !config.has_flag() => t!("rollout done"),
+        _ => config.strategy.label().text(),
+    };
     Card {
         icon: Icon::Fork,
-        status: if is_rolling_back { t!("rolling back") } else { config.strategy.label().text() }.to_owned(),
+        status: status.to_owned(),
         width: 204,
         parts: [(old, 1), (new, 2)].into_iter().zip(labels).map(gauge).collect(),
         ..world.card(BALANCER)

@@ -4,7 +4,7 @@ use super::live::World;
 use super::traffic::{ALL, can_serve, error_rate, is_stuck, rollout, success_rate, times_out, will_serve};
 use crate::deployment::people::TIMEOUT;
 use crate::deployment::{BALANCER, DATABASE, PEOPLE, Stage, Strategy};
-use crate::disruption::{aftermath, describe_faults};
+use crate::disruption::{aftermath, describe_faults, if_room};
 use netsplit_kit::remedy::find_remedy;
 use netsplit_kit::status_words::sentences;
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering, Working};
@@ -38,7 +38,9 @@ fn evidence(world: &World) -> &'static str {
     let in_use = rollout(world).in_use(world.config);
     match in_use.iter().filter(|server| can_serve(world, **server)).count() {
         0 => t!("Every request needs the balancer, a ready server and the database."),
-        _ if is_stuck(world) => t!("The rollout waits until each updated server reports that it's ready."),
+        _ if is_stuck(world) => {
+            t!("A server gets no requests while it's being replaced, and the rollout waits until it's ready.")
+        }
         count if count < in_use.len() => {
             t!("This balancer has no health checks, so it keeps using a failed server.")
         }
@@ -78,10 +80,12 @@ fn degraded(world: &World, rate: u64, faults: &str) -> Status {
         if was_stuck { !is_stuck(after) } else { success_rate(after) > rate }
     });
     let is_unnoticed = rollout(world).in_use(world.config).iter().any(|server| !can_serve(world, *server));
-    let cause = match () {
-        () if remedy.inputs.is_empty() => other_cause(world),
-        () if is_unnoticed && !was_stuck => t!("The balancer doesn't notice."),
-        () => "",
+    let cause = if remedy.inputs.is_empty() {
+        other_cause(world)
+    } else if is_unnoticed && !was_stuck {
+        if_room(world, t!("The balancer has no health checks."))
+    } else {
+        ""
     };
     let mut status = Status::new(Partial, headline, sentences(&[faults, cause]));
     remedy.add_to(&mut status);
@@ -128,7 +132,7 @@ fn progress(world: &World, faults: &str) -> Status {
         (Stage::Rolling, _) => t!("Servers restart without waiting for each other."),
         _ => t!("New requests succeed."),
     };
-    Status::new(state, headline, sentences(&[faults, detail]))
+    Status::new(state, headline, sentences(&[faults, if_room(world, detail)]))
 }
 
 fn side_note(world: &World, side: NodeSet, rate: u64) -> SideNote {
@@ -137,7 +141,7 @@ fn side_note(world: &World, side: NodeSet, rate: u64) -> SideNote {
             return SideNote::new(side, false, t!("serves no requests"));
         }
         0 => t!("every request fails"),
-        ALL => t!("requests succeed"),
+        ALL => t!("new requests succeed"),
         _ => t!("some requests fail"),
     };
     SideNote::new(side, rate > 0, text)

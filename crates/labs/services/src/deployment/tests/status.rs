@@ -61,10 +61,15 @@ fn the_stated_share_of_requests_fails() {
 }
 
 #[test]
-fn a_crash_after_the_rollout_is_followed_by_a_rollback_that_gets_stuck() {
+fn a_rollback_starts_only_on_request_and_gets_stuck_at_a_crashed_server() {
     let mut world = after_scene(&FACTORY, &ABOUT, "one-by-one");
     apply(&mut *world, &kill(FIRST_SERVER));
     work_for(&mut *world, 15_000 * MS);
+    assert_status(&*world, Partial, "About 33%");
+    let rollback = world.work().expect("the balancer is up").input;
+    apply(&mut *world, &rollback);
+    run_for(&mut *world, 5_000 * MS);
+    assert_eq!(world.work(), None);
     assert_status(&*world, Partial, "stuck, but new requests succeed");
     assert_eq!(outcomes(&mut *world, 5_000 * MS).1, 0);
 }
