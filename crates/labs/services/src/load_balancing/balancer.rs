@@ -7,7 +7,7 @@ use netsplit_sim::{NodeId, SortedMap, Value, narrate};
 use serde::Serialize;
 
 /// The maximum number of servers to try for a request before refusing it.
-pub const TRIES: u32 = 3;
+const TRIES: u32 = 3;
 
 /// The story mentions an imbalance when one server has this many open requests while another is idle.
 const UNEVEN: u32 = 3;
@@ -49,16 +49,18 @@ impl Balancer {
     }
 
     fn assign(&mut self, job: Job, tries: u32, cx: &mut Context) {
-        let server = choose(&mut self.rotation, cx).filter(|_| tries <= TRIES);
-        let Some(server) = server else {
+        // This comes before the choice: a refusal that took a turn could skip the same server every time.
+        if tries > TRIES {
+            narrate!(cx, story::OUT_OF_TRIES, job.client, TRIES);
+            return self.refuse(job, cx);
+        }
+        let Some(server) = choose(&mut self.rotation, cx) else {
             narrate!(cx, story::REFUSES, job.client);
-            self.assigned.remove(&job);
-            cx.send(job.client, Message::Answer(job, Reply::Refused));
-            return;
+            return self.refuse(job, cx);
         };
         self.rotation.count_open(server, true);
         let open = self.rotation.open(server);
-        let idle = || self.rotation.used.iter().find(|other| self.rotation.open(**other) == 0);
+        let idle = || self.rotation.used.iter().find(|other| self.rotation.is_idle(**other));
         if let Some(other) = (open == UNEVEN).then(idle).flatten() {
             narrate!(cx, story::UNEVEN, server, Value::from(open), *other);
         } else if open == cx.config.long as u32 {
@@ -68,6 +70,11 @@ impl Balancer {
         }
         self.assigned.insert(job, Assignment { server, tries, answers: 0 });
         cx.send(server, Message::Work(job));
+    }
+
+    fn refuse(&mut self, job: Job, cx: &mut Context) {
+        self.assigned.remove(&job);
+        cx.send(job.client, Message::Answer(job, Reply::Refused));
     }
 
     /// Forwards a server's reply to the client. If the link to a server broke in the meantime, a second

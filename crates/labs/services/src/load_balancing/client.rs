@@ -38,11 +38,19 @@ impl Client {
         let serial = *cx.disk;
         let operation = cx.begin_operation("visit", "shop", None);
         self.open.insert(serial, operation);
+        if by_hand {
+            narrate!(cx, story::EXTRA, serial);
+        }
         cx.send(BALANCER, Message::Ask(Job { client: cx.me, serial, by_hand }));
     }
 
-    pub fn on_answer(&mut self, serial: u32, reply: Reply, cx: &mut Context) {
-        let Some(operation) = self.open.remove(&serial) else { return };
+    pub fn on_answer(&mut self, job: Job, reply: Reply, cx: &mut Context) {
+        let Some(operation) = self.open.remove(&job.serial) else { return };
+        if job.by_hand && reply == Reply::Success {
+            narrate!(cx, story::EXTRA_SUCCEEDS, job.serial);
+        } else if job.by_hand {
+            narrate!(cx, story::EXTRA_FAILS, job.serial);
+        }
         self.errors += u32::from(reply == Reply::Error);
         let outcome = match reply {
             Reply::Success => Outcome::Ok(None),

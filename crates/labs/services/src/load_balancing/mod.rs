@@ -115,7 +115,7 @@ impl Protocol for Balancing {
     fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         match (self, message) {
             (Balancing::Client(client), Message::Answer(job, reply)) => {
-                client.on_answer(job.serial, reply, cx);
+                client.on_answer(job, reply, cx);
             }
             (Balancing::Client(client), Message::Closed) => client.on_closed(cx),
             (Balancing::Balancer(balancer), message) => balancer.on_message(from, message, cx),

@@ -69,6 +69,11 @@ impl Rotation {
         self.all[Self::index_of(server)].open
     }
 
+    /// Whether a server is healthy and has no open requests.
+    pub fn is_idle(&self, server: NodeId) -> bool {
+        matches!(self.all[Self::index_of(server)], Backend { status: Status::Healthy, open: 0, .. })
+    }
+
     pub fn count_open(&mut self, server: NodeId, one_more: bool) {
         let open = &mut self.backend_mut(server).open;
         *open = if one_more { *open + 1 } else { open.saturating_sub(1) };

@@ -58,9 +58,9 @@ fn client_card(world: &World, node: NodeId) -> Card {
         (failed + u32::from(!matches!(outcome, Outcome::Ok(_))), all + 1)
     });
     let bubble = match world.node(node).state {
-        Some(_) if failed > 0 => Some(Bubble::bad(t!("{failed} of {all} failed", failed, all))),
-        Some(Balancing::Client(client)) => Some(Bubble::new(describe_queue(client.open.len() as u64))),
-        _ => None,
+        Some(_) if failed > 0 => Some(Bubble::bad(t!("{failed} of the last {all} failed", failed, all))),
+        Some(_) => Some(Bubble::new(t!("no recent errors"))),
+        None => None,
     };
     Card { form: CardForm::Crowd, width: 108, bubble, ..world.card(node) }
 }
@@ -85,13 +85,10 @@ fn balancer_card(world: &World, balancer: Option<&Balancer>) -> Card {
 fn rotation_note(balancer: &Balancer) -> Note {
     let (used, all) = balancer.in_use();
     let healthy = balancer.rotation.all.iter().filter(|backend| backend.status == Status::Healthy).count();
-    match () {
-        () if used > healthy => Note::toned(t!("panic mode"), Tone::Bad),
-        () => Note {
-            tone: (used < all).then_some(Tone::Bad),
-            ..Note::new(t!("{used} of {all} in use", used, all))
-        },
+    if used > healthy {
+        return Note::toned(t!("panic mode"), Tone::Bad);
     }
+    Note { tone: (used < all).then_some(Tone::Bad), ..Note::new(t!("{used} of {all} in use", used, all)) }
 }
 
 fn server_card(world: &World, node: NodeId, is_removed: bool) -> Card {
@@ -141,17 +138,12 @@ fn condition(world: &World, node: NodeId, server: &Server, is_removed: bool) -> 
     (tone, word.to_owned())
 }
 
-/// Returns the progress of a server's startup or of its one request, or else the share of its busy workers.
+/// Returns the progress of a server's startup, or else the share of its busy workers.
 fn work(world: &World, node: NodeId, server: &Server) -> Gauge {
-    let workers = world.config.workers;
-    let timer = match server.phase {
-        Phase::Starting => Some(Timer::Started),
-        Phase::Standby | Phase::Running => (workers == 1).then_some(Timer::Served(0)),
-    };
     let span = |countdown: Countdown| (countdown.due.saturating_sub(countdown.whole), countdown.due);
     Gauge {
-        filled: (1_000 * server.executing().count() as u64 / workers) as u32,
-        running: timer.and_then(|timer| world.countdown(node, timer)).map(span),
+        filled: (1_000 * server.executing().count() as u64 / world.config.workers) as u32,
+        running: world.countdown(node, Timer::Started).map(span),
         ..Gauge::default()
     }
 }

@@ -1,8 +1,8 @@
 //! Compares the demand with what the reachable servers can handle. It uses mean rates, because queues vary at random.
 
 use super::live::World;
-use crate::load_balancing::balancer::TRIES;
-use crate::load_balancing::{Algorithm, BALANCER, Balancing, Config, FIRST_SERVER, Kind, Status};
+use crate::load_balancing::{Algorithm, BALANCER, Balancing, Config, FIRST_SERVER, Kind, Status, Timer};
+use netsplit_kit::forecast::later;
 use netsplit_kit::reach::can_talk;
 use netsplit_sim::NodeId;
 
@@ -29,7 +29,9 @@ pub struct Pool {
     /// The reachable servers that are on standby or still starting.
     pub spares: Vec<NodeId>,
     /// Whether a reachable server is still marked unhealthy.
-    pub has_returning_server: bool,
+    has_returning_server: bool,
+    /// Whether a reachable server is in rotation.
+    pub is_serving: bool,
     /// Whether an unreachable server is still marked healthy.
     pub has_undetected_failure: bool,
 }
@@ -49,6 +51,7 @@ impl Pool {
             pool.size += 1;
             pool.reachable.extend(reachable);
             pool.has_returning_server |= reachable.is_some() && backend.status == Status::Unhealthy;
+            pool.is_serving |= reachable.is_some() && balancer.rotation.used.contains(&server);
             pool.has_undetected_failure |= reachable.is_none() && backend.status == Status::Healthy;
         }
         pool
@@ -73,32 +76,38 @@ impl Pool {
         let with_spares = self.capacity(config) + CAPACITY * self.spares.len() as u64;
         // Unless it's ejected, a server that fails fast takes load off the others.
         let fails_fast = has_first && config.broken;
-        match () {
-            () if config.half && 2 * self.reachable.len() < self.size => Some(Trouble::Panic),
-            () if self.demand >= with_spares && (!fails_fast || config.eject > 0) => Some(Trouble::Overload),
-            () if fails_fast => Some(Trouble::FailsFast),
-            () if has_first && config.slow > 1 && self.least_share(config) * config.slow >= CAPACITY => {
-                Some(Trouble::SlowServer)
-            }
-            () => (world.network.config.loss > 0).then_some(Trouble::Loss),
+        if config.half && 2 * self.reachable.len() < self.size {
+            Some(Trouble::Panic)
+        } else if self.demand >= with_spares && (!fails_fast || config.eject > 0) {
+            Some(Trouble::Overload)
+        } else if fails_fast {
+            Some(Trouble::FailsFast)
+        } else if has_first && config.slow > 1 && self.least_share(config) * config.slow >= CAPACITY {
+            Some(Trouble::SlowServer)
+        } else {
+            (world.network.config.loss > 0).then_some(Trouble::Loss)
         }
     }
 
-    /// Whether panic mode spends every try behind a partition. Those tries fail in no time and the refusal takes a
-    /// turn too, so the turns can fall into step and skip the same servers for ever.
-    pub fn is_starved(&self, world: &World) -> bool {
-        let (config, period) = (world.config, TRIES as usize + 1);
-        let takes_turns = matches!(config.choice, Algorithm::RoundRobin | Algorithm::FewestOpen);
-        let is_skipped = |first: &NodeId| {
-            (1..=self.size).all(|place| {
-                place % period == first.index() % period || world.network.blocks(BALANCER, place.into())
-            })
-        };
-        takes_turns
-            && config.half
-            && config.resend
-            && self.size.is_multiple_of(period)
-            && self.reachable.first().is_some_and(is_skipped)
+    /// Whether a reachable server is out of rotation, or will be when the reset of its old connection arrives.
+    pub fn is_reconnecting(&self, world: &World) -> bool {
+        let delay = world.network.config.delay_max;
+        let can_be_in_flight =
+            world.last_change_at.is_some_and(|at| world.now <= at + world.config.check + 3 * delay);
+        self.awaits_server(world)
+            || can_be_in_flight && {
+                let future = later(world, delay);
+                Pool::of(&future.live_context()).awaits_server(&future.live_context())
+            }
+    }
+
+    fn awaits_server(&self, world: &World) -> bool {
+        let owes_reset = |node, peer| world.countdown(node, Timer::Broken(peer)).is_some();
+        self.has_returning_server
+            || self
+                .reachable
+                .iter()
+                .any(|server| owes_reset(*server, BALANCER) || owes_reset(BALANCER, *server))
     }
 
     /// Returns the demand that a server still gets when its queue is the longest.

@@ -2,7 +2,7 @@
 
 use super::live::World;
 use super::pool::{Pool, Trouble};
-use crate::disruption::describe_faults;
+use crate::disruption::{describe_faults, if_room};
 use crate::load_balancing::{BALANCER, FIRST_SERVER, Kind};
 use netsplit_kit::outlook::Outlook;
 use netsplit_kit::reach::can_talk;
@@ -30,13 +30,12 @@ pub fn status(world: &World) -> Status {
     } else {
         t!("Every request has to pass through the balancer.").to_owned()
     };
-    let sides = world.sides().into_iter().map(|side| side_note(side, &pool, &outlook)).collect();
+    let sides = world.sides().into_iter().map(|side| side_note(world, side, &pool, &outlook)).collect();
     outlook.complete(Status { evidence, sides, ..status }, world, world.ids(), &self::outlook)
 }
 
 fn outlook(world: &World) -> Outlook {
-    let pool = Pool::of(world);
-    let has_server = pool.capacity(world.config) > 0 && !pool.is_starved(world);
+    let has_server = Pool::of(world).capacity(world.config) > 0;
     Outlook::new(world.running(Kind::Client), |client| has_server && can_talk(world, client, BALANCER))
 }
 
@@ -48,13 +47,12 @@ fn unavailable(world: &World, pool: &Pool, faults: &str) -> Status {
     if has_demand && !pool.spares.is_empty() {
         return Status::new(Unknown, t!("Unavailable until the load starts a standby server."), faults);
     }
-    let reason = match () {
-        () if !world.is_up(BALANCER) => t!("The balancer is a single point of failure.").to_owned(),
-        () if has_demand && pool.is_starved(world) => t!("Panic mode wastes every try on them.").to_owned(),
-        () if has_demand && !pool.reachable.is_empty() => {
-            t!("{server} only returns errors.", server = world.title(FIRST_SERVER))
-        }
-        () => String::new(),
+    let reason = if !world.is_up(BALANCER) {
+        if_room(world, t!("The balancer is a single point of failure.")).to_owned()
+    } else if has_demand && !pool.reachable.is_empty() {
+        t!("{server} only returns errors.", server = world.title(FIRST_SERVER))
+    } else {
+        String::new()
     };
     Status::new(Blocked, t!("Unavailable."), sentences(&[faults, &reason]))
 }
@@ -62,6 +60,9 @@ fn unavailable(world: &World, pool: &Pool, faults: &str) -> Status {
 fn degraded(world: &World, pool: &Pool, trouble: Trouble, faults: &str) -> Status {
     let server = world.title(FIRST_SERVER);
     let (headline, advice) = match trouble {
+        Trouble::Panic if pool.load(world.config) >= 100 => {
+            (t!("Overloaded, and in panic mode.").to_owned(), "")
+        }
         Trouble::Panic => (t!("Degraded: panic mode uses failed servers too.").to_owned(), ""),
         Trouble::FailsFast if world.config.eject > 0 => (
             t!("{server} only returns errors.", server),
@@ -72,7 +73,7 @@ fn degraded(world: &World, pool: &Pool, trouble: Trouble, faults: &str) -> Statu
             t!("Health checks don't show that. Turn on outlier detection."),
         ),
         Trouble::Overload => (
-            t!("Overloaded: at {load}% load, queues keep growing.", load = pool.load(world.config)),
+            t!("Overloaded: queues grow at {load}% load.", load = pool.load(world.config)),
             t!("Lower the load."),
         ),
         Trouble::SlowServer => (
@@ -81,10 +82,11 @@ fn degraded(world: &World, pool: &Pool, trouble: Trouble, faults: &str) -> Statu
         ),
         Trouble::Loss => (t!("Requests can be late or fail.").to_owned(), ""),
     };
-    let servers = world.ids().filter(|node| world.node(*node).kind == Kind::Server);
-    let remedy = find_remedy(world, servers, &|after| {
-        Pool::of(after).trouble(after).is_none_or(|left| trouble == Trouble::Panic && left != trouble)
-    });
+    let servers = || world.ids().filter(|node| world.node(*node).kind == Kind::Server);
+    let mut remedy = find_remedy(world, servers(), &|after| Pool::of(after).trouble(after).is_none());
+    if remedy.inputs.is_empty() && trouble == Trouble::Panic {
+        remedy = find_remedy(world, servers(), &|after| Pool::of(after).trouble(after) != Some(trouble));
+    }
     let advice = if remedy.inputs.is_empty() { advice } else { "" };
     let mut status = Status::new(Partial, headline, sentences(&[faults, advice]));
     remedy.add_to(&mut status);
@@ -96,12 +98,20 @@ fn available(world: &World, pool: &Pool, faults: &str) -> Status {
     let has_backlog = world.monitors.queues.iter().any(|(server, queue)| {
         pool.reachable.contains(server) && queue.len() as u64 >= BACKLOG * world.config.long
     });
-    let (state, headline) = match () {
-        () if pool.has_undetected_failure => (Recovering, t!("The balancer has yet to notice a failure.")),
-        () if load >= 100 => (Recovering, t!("Overloaded until standby servers have started.")),
-        () if has_backlog => (Recovering, t!("The servers are working off a backlog.")),
-        () if pool.has_returning_server => (Recovering, t!("A server has yet to pass its health check.")),
-        () => (Working, t!("Available.")),
+    if pool.has_undetected_failure {
+        return Status::new(Recovering, t!("The balancer has yet to notice a failure."), faults);
+    }
+    let (state, headline) = if load >= 100 {
+        (Recovering, t!("Overloaded until standby servers have started."))
+    } else if has_backlog {
+        (Recovering, t!("The servers are working off a backlog."))
+    } else if pool.is_reconnecting(world) {
+        let headline =
+            if pool.is_serving { t!("Available, but still recovering.") } else { t!("Recovering.") };
+        let why = t!("After a connection reset or a timeout, a server must pass a health check.");
+        return Status::new(Recovering, headline, sentences(&[faults, if_room(world, why)]));
+    } else {
+        (Working, t!("Available."))
     };
     let load = tn!(
         count,
@@ -109,18 +119,18 @@ fn available(world: &World, pool: &Pool, faults: &str) -> Status {
         "{n} servers share the requests, at {load}% load.",
         load
     );
-    let is_settled = !pool.has_undetected_failure && !pool.has_returning_server;
-    Status::new(state, headline, sentences(&[faults, if is_settled { &load } else { "" }]))
+    Status::new(state, headline, sentences(&[faults, if_room(world, &load)]))
 }
 
-fn side_note(side: NodeSet, pool: &Pool, outlook: &Outlook) -> SideNote {
-    match () {
-        () if !side.contains(BALANCER) => SideNote::new(side, false, t!("cut off from the balancer")),
-        () if outlook.served.is_empty() => SideNote::new(side, false, t!("serves no requests")),
-        () => SideNote::new(
-            side,
-            true,
-            t!("{count} of {all} servers reachable", count = pool.reachable.len(), all = pool.size),
-        ),
-    }
+fn side_note(world: &World, side: NodeSet, pool: &Pool, outlook: &Outlook) -> SideNote {
+    let (is_working, text) = if !side.contains(BALANCER) {
+        (false, t!("can't reach the balancer"))
+    } else if outlook.served.is_empty() {
+        (false, t!("serves no requests"))
+    } else if pool.load(world.config) >= 100 {
+        (false, t!("overloaded"))
+    } else {
+        (true, t!("serves requests"))
+    };
+    SideNote::new(side, is_working, text)
 }

@@ -1,10 +1,10 @@
 //! Tests the balancer's status.
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
-use netsplit_kit::script::kill;
+use netsplit_kit::script::{cut, kill, restart};
 use netsplit_services::load_balancing::lab::{ABOUT, FACTORY};
-use netsplit_services::load_balancing::{Algorithm, param};
-use netsplit_sim::ServiceState::{Blocked, Partial, Working};
+use netsplit_services::load_balancing::{Algorithm, BALANCER, param};
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Health, MS, NodeId, Outcome, Sim};
 
 pub static TRIAL: StatusTrial = StatusTrial {
@@ -52,4 +52,38 @@ fn a_crashed_client_takes_its_share_of_the_load_away() {
     let mut world = after_scene(&FACTORY, &ABOUT, "round-robin");
     apply(&mut *world, &kill(NodeId(5)));
     assert_status(&*world, Working, "35%");
+}
+
+#[test]
+fn refusals_do_not_starve_the_last_reachable_server() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "round-robin");
+    apply(&mut *world, &cut(&[&[1, 2, 3].map(NodeId), &[0, 4, 5, 6].map(NodeId)]));
+    assert_status(&*world, Partial, "panic mode");
+    assert_eq!(judge(&mut *world).served.len(), 2);
+}
+
+#[test]
+fn the_remedy_for_panic_mode_ends_the_overload_too() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "round-robin");
+    for server in 1..=3 {
+        apply(&mut *world, &kill(NodeId(server)));
+    }
+    assert_status(&*world, Partial, "Restart Server 1 and Server 2.");
+}
+
+#[test]
+fn a_restarted_balancer_recovers_without_a_relapse() {
+    for downtime in [30, 250, 410, 900] {
+        let mut world = after_scene(&FACTORY, &ABOUT, "round-robin");
+        apply(&mut *world, &kill(BALANCER));
+        run_for(&mut *world, downtime * MS);
+        apply(&mut *world, &restart(BALANCER));
+        let mut states = Vec::new();
+        for _ in 0..300 {
+            states.extend(world.status().map(|status| status.state));
+            run_for(&mut *world, 5 * MS);
+        }
+        states.dedup();
+        assert_eq!(states, [Recovering, Working], "after {downtime} ms");
+    }
 }
