@@ -1,9 +1,9 @@
 //! A crowd of users: an open-loop load. New requests keep arriving at random, however slow the service is.
 
 use super::caller::{Caller, FinishedCall, Origin};
-use super::{Context, Timer};
+use super::{Context, Timer, story};
 use netsplit_kit::load::set_arrival_timer;
-use netsplit_sim::Outcome;
+use netsplit_sim::{Outcome, narrate};
 use netsplit_text::msg;
 use serde::Serialize;
 
@@ -32,6 +32,9 @@ impl Crowd {
     pub fn request(&mut self, by_hand: bool, cx: &mut Context) {
         let operation = cx.begin_operation("order", "lamp", None);
         let ended = self.caller.begin(Origin::User { operation, by_hand }, cx);
+        if is_extra(by_hand, cx) {
+            narrate!(cx, story::EXTRA);
+        }
         self.respond(ended, cx);
     }
 
@@ -46,10 +49,20 @@ impl Crowd {
     }
 
     fn respond(&mut self, ended: FinishedCall, cx: &mut Context) {
-        let Some((Origin::User { operation, .. }, done)) = ended else { return };
+        let Some((Origin::User { operation, by_hand }, done)) = ended else { return };
+        match (is_extra(by_hand, cx), done) {
+            (true, true) => narrate!(cx, story::EXTRA_SUCCEEDS),
+            (true, false) => narrate!(cx, story::EXTRA_FAILS),
+            (false, _) => {}
+        }
         let count = if done { &mut self.answered } else { &mut self.abandoned };
         *count += 1;
         let failed = || Outcome::Fail(msg!(outcome: "no reply").to_owned());
         cx.end_operation(operation, if done { Outcome::Ok(None) } else { failed() });
     }
+}
+
+/// Whether the story singles an order out, because it would get lost among the random ones.
+fn is_extra(by_hand: bool, cx: &Context) -> bool {
+    by_hand && cx.config.load > 0
 }

@@ -15,6 +15,9 @@ netsplit_sim::story! {
     CHANGES "retries.changes" "{0} updates the row on attempt {1}." => "changed" => "row updated";
     TOO_LATE "retries.too-late" "The row has changed since {0} read it, so {0} is too late. It tries again in {1}.";
     UPDATES_AGAIN "retries.updates-again" "{0} starts a new update of the row." => "new update";
+    EXTRA "retries.extra" "{0} places an extra order for a lamp." => "extra order";
+    EXTRA_SUCCEEDS "retries.extra-succeeds" "{0}'s extra order has succeeded." => "extra order done";
+    EXTRA_FAILS "retries.extra-fails" "{0}'s extra order has failed." => "extra order done";
     // Narrated by the monitors, because only an observer of all nodes can detect these events.
     WASTED_WORK "retries.for-nobody" "The last {1} replies from {0} all came after their callers had given up. The service is busy, but its work is wasted." => "works for nobody" => "wasted work";
     IN_TIME_AGAIN "retries.in-time-again" "The last {1} replies from {0} all arrived in time, so its work is useful again." => "in time again";

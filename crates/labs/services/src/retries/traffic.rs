@@ -8,8 +8,9 @@ const SAMPLE_EVERY: Micros = 200 * MS;
 /// The story reports wasted work after this many consecutive late replies, and recovery after this many
 /// consecutive timely ones.
 const STREAK: u32 = 10;
-/// The number of samples that count as recent.
-const RECENT: usize = 55;
+/// The time between recent samples, in µs, and how many of them are kept.
+const RECENT_EVERY: Micros = 100 * MS;
+const RECENT: u64 = 40;
 /// The number of calls per request at which the story reports retry amplification.
 const AMPLIFICATION: u32 = 10;
 
@@ -26,6 +27,7 @@ pub struct Sample {
     pub successes: u32,
     /// The service time setting when the sample was taken, in µs.
     pub service_time: Micros,
+    pub is_shedding: bool,
 }
 
 /// A caller's counters, which reset to zero after a crash.
@@ -40,8 +42,8 @@ struct Counters {
 #[derive(Clone, Debug, Default)]
 pub struct Traffic {
     pub samples: SharedVec<Sample>,
-    /// The latest samples, which are never thinned out.
-    pub recent: Vec<Sample>,
+    /// The latest samples, which are evenly spaced and never thinned out.
+    recent: Vec<Sample>,
     totals: Sample,
     callers: SortedMap<NodeId, Counters>,
     /// Whether the story's latest report was that the service's work is being wasted.
@@ -56,14 +58,12 @@ impl Traffic {
     /// the service.
     pub fn observe(&mut self, seen: &MonitorContext<Retries>, report: &mut PropertyReport) -> bool {
         let now = seen.when.at;
+        self.totals =
+            Sample { at: now, service_time: seen.config.work, is_shedding: seen.config.skip, ..self.totals };
         if self.samples.last().is_none_or(|last| now >= last.at + SAMPLE_EVERY) {
-            let sample = Sample { at: now, service_time: seen.config.work, ..self.totals };
-            self.samples.push_with_downsampling(sample);
-            if self.recent.len() == RECENT {
-                self.recent.remove(0);
-            }
-            self.recent.push(sample);
+            self.samples.push_with_downsampling(self.totals);
         }
+        self.sample_recent(now);
         let (caller, is_crowd) = match &seen.nodes[seen.node.index()].state {
             Some(Retries::Crowd(Crowd { caller, .. })) => (caller, true),
             Some(Retries::Layer(Layer { caller })) => (caller, false),
@@ -88,6 +88,23 @@ impl Traffic {
             self.count_reply(late > before.late, service, report);
         }
         timely > before.timely
+    }
+
+    fn sample_recent(&mut self, now: Micros) {
+        let (next, last) = (self.recent.last().map_or(0, |it| it.at / RECENT_EVERY + 1), now / RECENT_EVERY);
+        for step in next.max(last.saturating_sub(RECENT))..=last {
+            if self.recent.len() as u64 == RECENT {
+                self.recent.remove(0);
+            }
+            self.recent.push(Sample { at: step * RECENT_EVERY, ..self.totals });
+        }
+    }
+
+    /// Returns the recent samples, and `more` that will follow if no further event happens.
+    pub fn recent_and_next(&self, more: usize) -> SharedVec<Sample> {
+        let steps = (self.totals.at / RECENT_EVERY + 1..).take(more);
+        let next = steps.map(|step| Sample { at: step * RECENT_EVERY, ..self.totals });
+        self.recent.iter().copied().chain(next).collect()
     }
 
     /// Whether the service's replies have been coming too late.

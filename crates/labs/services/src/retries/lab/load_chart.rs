@@ -1,19 +1,62 @@
 //! The chart that shows a metastable failure: after the trigger, load stays above capacity and goodput stays
 //! at zero.
 
+use crate::retries::traffic::Traffic;
 use crate::retries::{Config, Sample};
-use netsplit_sim::{Curve, LineChart, Micros, SharedVec, Tone};
-use netsplit_text::msg;
+use netsplit_sim::{Curve, LineChart, Micros, Note, Plot, PlotAxis, PlotCurve, SharedVec, Tone};
+use netsplit_text::{msg, t, tr};
 
 /// Rates are averaged over this many intervals, because a single one holds only a few requests.
 const SMOOTHING: usize = 3;
 /// The x axis covers at least this many seconds.
 const SECONDS: f64 = 5.0;
 
+/// The recent samples are twice as dense.
+const RECENT_SMOOTHING: usize = 2 * SMOOTHING;
+/// The time that the stage's plot covers, in µs.
+const PLOTTED: Micros = 3_000_000;
+
+/// Plots the recent load and goodput against the current capacity. The panel also shows the new requests.
+pub fn plot(traffic: &Traffic, config: &Config) -> Plot {
+    // Time passes without events too, and the rates then fall to zero and stay there.
+    let samples = traffic.recent_and_next(RECENT_SMOOTHING + 1);
+    let chart = smoothed_chart(&samples, config, RECENT_SMOOTHING);
+    let curve = |Curve { name, tone, points }| PlotCurve {
+        name: tr(name).to_owned(),
+        tone: Some(tone),
+        points: points
+            .into_iter()
+            .map(|(at, rate)| (at * 1e6, rate))
+            .chain([(Micros::MAX as f64, 0.0)])
+            .collect(),
+        is_filled: tone == Tone::Good,
+    };
+    let switches =
+        samples.iter().zip(samples.iter().skip(1)).filter(|(old, new)| new.is_shedding && !old.is_shedding);
+    let capacity = 1.0 / seconds(config.work);
+    Plot {
+        title: t!("Calls per second, moving average").to_owned(),
+        x: PlotAxis::Recent(PLOTTED),
+        y: (0.0, chart.y.1),
+        levels: vec![(capacity, Note::new(t!("capacity")))],
+        curves: chart
+            .curves
+            .into_iter()
+            .filter(|it| matches!(it.tone, Tone::Bad | Tone::Good))
+            .map(curve)
+            .collect(),
+        events: (switches.map(|(old, _)| old.at as f64).collect(), t!("shedding on").to_owned()),
+    }
+}
+
 pub fn load_chart(samples: &SharedVec<Sample>, config: &Config) -> LineChart {
+    smoothed_chart(samples, config, SMOOTHING)
+}
+
+fn smoothed_chart(samples: &SharedVec<Sample>, config: &Config, intervals: usize) -> LineChart {
     let rate = |name, tone, total: fn(&Sample) -> u32| {
         let point = |(index, sample): (usize, &Sample)| {
-            let start = samples.get(index.saturating_sub(SMOOTHING))?;
+            let start = samples.get(index.saturating_sub(intervals))?;
             Some((
                 seconds(sample.at),
                 libm::round(f64::from(total(sample) - total(start)) / seconds(sample.at - start.at)),

@@ -1,20 +1,15 @@
 //! The picture of a retry storm: calls pile up in front of a service, beside the curves of load and goodput.
 
-use super::load_chart::load_chart;
+use super::load_chart::plot;
 use crate::retries::{Caller, Circuit, Kind, Message, Retries, Timer, callee_of, last_service};
 use netsplit_kit::load::describe_queue;
 use netsplit_sim::{
-    Block, Bubble, Card, CardForm, Curve, Figure, Health, Icon, NodeId, Note, Part, Payload, PayloadContent,
-    Picture, PictureContext, Plot, PlotAxis, PlotCurve, Queue, Row, Tone,
+    Block, Bubble, Card, CardForm, Figure, Health, Icon, NodeId, Note, Part, Payload, PayloadContent,
+    Picture, PictureContext, Queue, Row, Tone,
 };
-use netsplit_text::{t, tn, tr};
+use netsplit_text::{t, tn};
 
 type World<'a> = PictureContext<'a, Retries>;
-
-/// The plot covers at least this many seconds.
-const PLOT_SECONDS: u64 = 3;
-/// Older traffic scrolls out, so that a new fault stands out in a long run too.
-const PLOT_SECONDS_MAX: u64 = 10;
 
 pub fn picture(world: &World) -> Picture {
     let card = |node| match world.node(node).kind {
@@ -56,39 +51,11 @@ fn arrange_services(world: &World, picture: &mut Picture) {
         picture.arrangements = vec![wide, tall.clone(), tall.tight()];
         return;
     }
-    let plot = Block::Figure(picture.add_figure(Figure::Plot(plot(world))));
+    let plot = Block::Figure(picture.add_figure(Figure::Plot(plot(&world.monitors.traffic, world.config))));
     // Calls from the side join the queue at its tail, but a phone has no room for a long column of crowds.
-    let above = if has_few_crowds { wide } else { tall.clone() };
-    picture.arrangements = vec![Block::row([tall, plot.clone()]), Block::column([above, plot]).tight()];
-}
-
-/// Plots load and goodput against the current capacity. The panel also shows the new requests.
-fn plot(world: &World) -> Plot {
-    let traffic = &world.monitors.traffic;
-    let (mut curves, mut levels) = (Vec::new(), Vec::new());
-    let chart = load_chart(&traffic.recent.iter().copied().collect(), world.config);
-    let end = traffic.recent.last().map_or(0, |last| last.at.div_ceil(1_000_000)).max(PLOT_SECONDS);
-    let start = end.saturating_sub(PLOT_SECONDS_MAX) as f64;
-    for Curve { name, tone, points } in chart.curves {
-        match tone {
-            Tone::Lead => levels.extend(points.last().map(|(_, rate)| (*rate, Note::new(tr(name))))),
-            Tone::Follow => {}
-            _ => curves.push(PlotCurve {
-                name: tr(name).to_owned(),
-                tone: Some(tone),
-                points: points.into_iter().filter(|(at, _)| *at >= start).collect(),
-                is_filled: tone == Tone::Good,
-            }),
-        }
-    }
-    Plot {
-        title: t!("Calls per second").to_owned(),
-        x: PlotAxis::Range { name: format!("{end} s"), start, end: end as f64 },
-        y: (0.0, chart.y.1),
-        levels,
-        curves,
-        events: (Vec::new(), String::new()),
-    }
+    let nodes = if has_few_crowds { wide } else { tall };
+    picture.arrangements =
+        vec![Block::row([nodes.clone(), plot.clone()]).tight(), Block::column([nodes, plot]).tight()];
 }
 
 pub fn caller<'a>(world: &World<'a>, node: NodeId) -> Option<&'a Caller> {
@@ -123,11 +90,15 @@ fn protection(world: &World, caller: &Caller) -> Note {
     }
 }
 
+fn callers_of(world: &World, service: NodeId) -> impl Iterator<Item = NodeId> {
+    let last = last_service(world.config);
+    world.ids().filter(move |node| *node != last && callee_of(*node, world.config) == service)
+}
+
 /// Returns a row with the number of calls that a service has been sent, whether or not they arrived.
 fn calls_row(world: &World, service: NodeId) -> Part {
-    let last = last_service(world.config);
-    let callers = world.ids().filter(|node| *node != last && callee_of(*node, world.config) == service);
-    let sent: u32 = callers.filter_map(|node| caller(world, node)).map(|caller| caller.sent).sum();
+    let sent: u32 =
+        callers_of(world, service).filter_map(|node| caller(world, node)).map(|caller| caller.sent).sum();
     Part::Value(tn!(u64::from(sent), "{n} call", "{n} calls"), None)
 }
 
@@ -149,12 +120,19 @@ fn service_card(world: &World, node: NodeId) -> Card {
     let calls = service.into_iter().flat_map(|service| &service.queue);
     let arrivals = calls.map(|call| world.true_time(node, call.since)).collect();
     let is_late = service.is_some_and(|service| service.overdue > 0);
+    let is_cut_off = callers_of(world, node).all(|caller| world.network.blocks(caller, node));
     let verdict = match service {
         Some(_) if world.nodes[node.index()].health == Health::Paused => {
             Note::toned(t!("stalled"), Tone::Bad)
         }
         Some(_) if is_late => Note::toned(t!("replies too late"), Tone::Bad),
+        Some(service) if service.queue.is_empty() && is_cut_off => {
+            Note::toned(t!("no calls arrive"), Tone::Bad)
+        }
         Some(service) if service.queue.is_empty() => Note::new(t!("idle")),
+        Some(_) if world.config.skip && world.monitors.traffic.is_wasting() => {
+            Note::toned(t!("shedding load"), Tone::Follow)
+        }
         Some(_) => Note::new(t!("busy")),
         None => Note::default(),
     };

@@ -5,6 +5,7 @@ use super::overload::{
     CAPACITY, is_behind, is_collapsing, is_unsettled, load, reply_time, would_shedding_help,
 };
 use super::picture::caller;
+use crate::disruption::if_room;
 use crate::retries::{Caller, Circuit, Kind, last_service, param};
 use netsplit_kit::forecast::later;
 use netsplit_kit::outlook::Outlook;
@@ -29,16 +30,17 @@ pub fn status(world: &World) -> Status {
     } else {
         outage(world, &outlook)
     };
-    let note = |side: NodeSet| {
-        let works = crowds(world).any(|crowd| side.contains(crowd) && !status.unserved.contains(crowd));
-        let text = match (works, crowds(world).any(|crowd| side.contains(crowd))) {
-            (true, _) => t!("gets replies"),
-            (false, true) => t!("every request fails"),
-            (false, false) => t!("no running client"),
-        };
-        SideNote::new(side, works, text)
-    };
-    Status { sides: world.sides().into_iter().map(note).collect(), ..status }
+    let sides = world.sides().into_iter().filter_map(|side| side_note(world, side, &status)).collect();
+    Status { sides, ..status }
+}
+
+/// Only a side with running clients gets a caption. The cards explain the others.
+fn side_note(world: &World, side: NodeSet, status: &Status) -> Option<SideNote> {
+    let crowd = crowds(world).find(|crowd| side.contains(*crowd))?;
+    if status.unserved.contains(crowd) {
+        return Some(SideNote::new(side, false, t!("calls fail")));
+    }
+    (!is_behind(world)).then(|| SideNote::new(side, true, t!("calls get through")))
 }
 
 fn crowds(world: &World) -> impl Iterator<Item = NodeId> {
@@ -77,11 +79,15 @@ fn report(world: &World, state: ServiceState, headline: &str, why: &str) -> Stat
 fn outage(world: &World, outlook: &Outlook) -> Status {
     let (headline, why) = match (outlook.served.is_empty(), outlook.unserved.is_empty()) {
         (true, true) => (t!("No client is running."), String::new()),
-        (true, false) => (t!("No request succeeds."), amplification(world)),
+        (true, false) => (t!("No new request succeeds."), amplification(world)),
         (false, _) => (t!("Half of the requests fail."), amplification(world)),
     };
-    let mut status =
-        outlook.complete(report(world, outlook.state(), headline, &why), world, world.ids(), &outlook_of);
+    let mut status = outlook.complete(
+        report(world, outlook.state(), headline, if_room(world, &why)),
+        world,
+        world.ids(),
+        &outlook_of,
+    );
     if is_collapsing(&after(world, &status.remedy).live_context()) {
         relief(world).add_to(&mut status);
     }
@@ -133,7 +139,7 @@ fn collapse(world: &World) -> Option<Status> {
     }
     let headline = if load(world, false) < CAPACITY { t!("Retry storm.") } else { t!("Overloaded.") };
     let why = t!(
-        "With retries, the load is {load}% of capacity, so the goodput collapses.",
+        "With retries, the load rises to {load}% of capacity, and the goodput collapses.",
         load = load(world, true) / 100
     );
     let mut status = report(world, Blocked, headline, &why);
@@ -166,7 +172,7 @@ fn recovery(world: &World) -> Option<Status> {
     let why = if any_caller(|it| it.breaker.circuit != Circuit::Closed) {
         t!("A circuit breaker blocks calls until one of its probes succeeds.")
     } else if world.config.skip && (is_late || is_unsettled(world) && world.monitors.traffic.is_wasting()) {
-        t!("The service sheds stale calls, so that it can answer the others in time.")
+        t!("The service now drops stale calls, so the goodput will come back.")
     } else if is_late {
         t!("The service is working off its backlog. Until then, replies come too late.")
     } else if is_unsettled(world)
@@ -194,7 +200,7 @@ fn healthy(world: &World) -> Status {
     } else {
         t!("The load is too low for a retry storm.")
     };
-    let load =
-        (config.load > 0).then(|| t!("The load is {load}% of capacity.", load = load(world, false) / 100));
+    let load = (config.load > 0 && world.network.cuts.is_empty())
+        .then(|| t!("The load averages {load}%, with random bursts.", load = load(world, false) / 100));
     report(world, Working, t!("The service keeps up."), &sentences(&[&load.unwrap_or_default(), protection]))
 }

@@ -5,7 +5,7 @@ use netsplit_kit::script::{kill, run_command};
 use netsplit_services::retries::lab::{ABOUT, FACTORY};
 use netsplit_services::retries::param;
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering, Working};
-use netsplit_sim::{Health, MS, NodeId, Outcome, Sim, Tone};
+use netsplit_sim::{Figure, Health, MS, NodeId, Outcome, Sim, Tone};
 
 pub static TRIAL: StatusTrial = StatusTrial {
     settings: &[
@@ -71,4 +71,20 @@ fn attempts_multiply_up_to_the_broken_link() {
     assert_status(&*world, Blocked, "81 calls");
     apply(&mut *world, &kill(NodeId(1)));
     assert_status(&*world, Blocked, "9 calls");
+}
+
+#[test]
+fn the_plot_falls_to_zero_without_clients() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "shedding");
+    assert_status(&*world, Working, "averages 50%");
+    for crowd in running(&*world, "crowd") {
+        apply(&mut *world, &kill(crowd));
+    }
+    run_for(&mut *world, 1_000 * MS);
+    let picture = world.picture().expect("the lab has a picture");
+    let Figure::Plot(plot) = &picture.figures[0] else { panic!("the figure is a plot") };
+    for curve in &plot.curves {
+        let latest = curve.points.iter().rfind(|(at, _)| *at <= world.when().at as f64);
+        assert_eq!(latest.map(|(_, rate)| *rate), Some(0.0));
+    }
 }
