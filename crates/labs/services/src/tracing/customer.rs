@@ -11,10 +11,21 @@ const FIRST: Micros = 60 * MS;
 /// How long the customer waits for a reply, in µs.
 pub const GIVES_UP: Micros = 5_000 * MS;
 
+#[derive(Clone, Copy, Debug, Serialize)]
+pub struct Pending {
+    /// The operation's number in the history.
+    operation: u32,
+    /// When the order was placed, in µs.
+    since: Micros,
+    /// Only the story uses the order's number, so it isn't part of the digest.
+    #[serde(skip)]
+    order: u32,
+}
+
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Customer {
-    /// Pending orders by span ID, each with its operation number in the history and its start time in µs.
-    pub open: SortedMap<u64, (u32, Micros)>,
+    /// Pending orders by span ID.
+    pub open: SortedMap<u64, Pending>,
 }
 
 impl Customer {
@@ -42,7 +53,7 @@ impl Customer {
         let (trace, span) = (cx.random(1, u64::MAX), cx.random(1, u64::MAX));
         let sampled = sample(cx);
         let operation = cx.begin_operation("order", "lamp", None);
-        self.open.insert(span, (operation, cx.now));
+        self.open.insert(span, Pending { operation, since: cx.now, order });
         narrate!(cx, story::ORDERS, Value::from(order));
         if !sampled {
             narrate!(cx, story::NOT_RECORDED; Value::from(order));
@@ -54,17 +65,17 @@ impl Customer {
 
     /// Completes an order when the shop replies or the customer times out.
     pub fn on_answer(&mut self, span: u64, failed: bool, cx: &mut Context) {
-        let Some((operation, since)) = self.open.remove(&span) else { return };
+        let Some(Pending { operation, since, order }) = self.open.remove(&span) else { return };
         cx.cancel_timer(Timer::Overdue(span));
         let waited = cx.now.saturating_sub(since);
         let outcome = if failed { Outcome::Unknown } else { Outcome::Ok(None) };
         cx.end_operation(operation, outcome);
         if failed {
-            narrate!(cx, story::FAILED);
+            narrate!(cx, story::FAILED, order, Value::Time(waited));
         } else if waited > cx.config.limit {
-            narrate!(cx, story::SLOW, Value::Time(waited));
+            narrate!(cx, story::SLOW, Value::Time(waited), order);
         } else {
-            narrate!(cx, story::ANSWERED, Value::Time(waited));
+            narrate!(cx, story::ANSWERED, Value::Time(waited), order);
         }
     }
 }

@@ -46,8 +46,8 @@ pub struct Monitors {
     orders: SharedMap<u32, Vec<TrueSpan>>,
     /// The order of each running span, by service and span ID.
     running: SortedMap<(NodeId, u64), u32>,
-    /// The order shown in the waterfall. It changes only when a new order begins after the one shown has
-    /// finished.
+    /// The order shown in the waterfall. It's the newest one, except that in a stream of random orders,
+    /// the one shown gets to finish first.
     pub followed: u32,
     /// The true time of the latest event, in µs.
     pub now: Micros,
@@ -73,6 +73,9 @@ impl Properties for Tracing {
                             let progress = Progress::Running;
                             let span =
                                 TrueSpan { context, service: node, began: now, began_locally, progress };
+                            if seen.config.rate == 0 {
+                                monitors.followed = monitors.followed.max(order);
+                            }
                             monitors.begins(span, order, report);
                         }
                         SpanEvent::Ends(span) => monitors.ends(node, span, report),

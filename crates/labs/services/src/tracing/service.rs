@@ -123,9 +123,9 @@ impl Service {
     }
 
     pub fn on_overdue(&mut self, child: u64, cx: &mut Context) {
-        if self.work.iter().any(|(_, work)| work.awaited.contains(&child)) {
+        if let Some((_, work)) = self.work.iter().find(|(_, work)| work.awaited.contains(&child)) {
             self.span_events.push(SpanEvent::Abandoned(child));
-            narrate!(cx, story::GIVES_UP, Value::Time(cx.config.patience));
+            narrate!(cx, story::GIVES_UP, Value::Time(cx.config.patience), work.order);
             self.on_answer(child, true, cx);
         }
     }

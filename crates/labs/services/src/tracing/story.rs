@@ -6,13 +6,13 @@ netsplit_sim::story! {
          service will report a span for it." => "not recorded" => "not sampled";
     BEGINS "tracing.begins" "The {0} service starts a span for order {1}.";
     GIVES_UP "tracing.gives-up"
-        "The {0} service has waited {1} without a reply, so it gives up on the \
-         call." => "given up" => "abandoned";
-    ANSWERED "tracing.answered" "{0} gets a reply after {1}." => "answered";
+        "The {0} service has waited {1} without a reply, so it gives up on \
+         its call for order {2}." => "given up" => "abandoned";
+    ANSWERED "tracing.answered" "{0} gets the reply to order {2} after {1}." => "answered";
     SLOW "tracing.slow"
-        "{0} has had to wait {1} for a reply. Which service was slow?" => "slow answer" => "slow reply";
+        "{0} has had to wait {1} for order {2}. Which service was slow?" => "slow answer" => "slow reply";
     FAILED "tracing.failed"
-        "{0}'s order has failed: the shop either returned an error or didn't reply in time." => "failed";
+        "Order {1}, which {0} placed {2} ago, has failed." => "failed";
     KEEPS "tracing.keeps" "The {0} stores a trace (spans so far: {1}, longest span: {2})." => "trace kept";
     DROPS "tracing.drops"
         "The {0} drops a trace (spans: {1}), because no span failed and the longest took only \

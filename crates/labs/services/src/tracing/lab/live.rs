@@ -1,9 +1,9 @@
 //! The orders that keep the shop busy, and the partitions that are worth trying on it.
 
-use super::scenes::{PAYMENT, order};
+use super::scenes::order;
 use super::status::status;
 use crate::tracing::{BANK, COLLECTOR, CUSTOMER, Tracing};
-use netsplit_sim::{Input, Live, LiveContext, MS, Micros, Split, Work};
+use netsplit_sim::{Input, Live, LiveContext, MS, Micros, Work};
 use netsplit_text::t;
 
 pub type World<'a> = LiveContext<'a, Tracing>;
@@ -18,10 +18,7 @@ pub const LIVE: Live<Tracing> = Live {
     },
     work_interval: |_| Some(PAUSE),
     ongoing_work,
-    splits: |world| {
-        let payments = Split::new(t!("Cut off Payment and Bank"), [PAYMENT, BANK]);
-        vec![world.isolation_of(COLLECTOR), world.isolation_of(BANK), payments]
-    },
+    splits: |world| vec![world.isolation_of(COLLECTOR), world.isolation_of(BANK)],
     ..Live::NONE
 };
 

@@ -64,7 +64,7 @@ pub static ABOUT: About = About {
              the failure. A real service would usually stop at the first failure."
         ),
     ],
-    opening: Opening::scene("who-is-slow", "bottleneck"),
+    opening: Opening::scene("third-order", "bottleneck"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

@@ -2,8 +2,8 @@
 
 use super::calls::callees;
 use super::messages::short;
-use super::waterfall::{self, RUNNING};
-use crate::tracing::{COLLECTOR, CUSTOMER, Kind, Message, SERVICES, Tracing, WEB};
+use super::waterfall::{self, NOT_COLLECTED, RUNNING};
+use crate::tracing::{COLLECTOR, CUSTOMER, Kind, Message, Progress, SERVICES, Tracing, TrueSpan, WEB};
 use netsplit_sim::{
     Block, Bubble, Card, Cell, Figure, FormattedMs, Group, Icon, Link, NodeId, Note, Outcome, Payload,
     PayloadContent, Picture, PictureContext, Tone,
@@ -18,7 +18,9 @@ const NARROW_TREE: [&[u16]; 3] = [&[0, 1], &[4, 2, 3], &[6, 5, 7]];
 const RED: u64 = 5;
 
 pub fn picture(world: &World) -> Picture {
-    let slow = waterfall::slow_service(world.monitors, world.config);
+    let spans = world.monitors.followed_spans();
+    let slow = waterfall::slow_service(world.monitors, world.config)
+        .filter(|slow| !spans.iter().any(|span| span.service == *slow && is_missing(world, span)));
     let card = |node| match world.node(node).kind {
         Kind::Customer => customer_card(world),
         Kind::Service => service_card(world, node, slow == Some(node)),
@@ -32,10 +34,17 @@ pub fn picture(world: &World) -> Picture {
             picture.links.push(Link { hue, ..Link::new(caller, callee) });
         }
     }
-    let waterfall = Figure::Waterfall(waterfall::live(world.nodes, world.monitors, world.config));
-    let waterfall = Block::Figure(picture.add_figure(waterfall));
-    let root = world.monitors.followed_spans().first().map(|span| short(span.context.trace));
-    let label = root.map_or_else(|| t!("Trace").to_owned(), |id| t!("Trace {id}", id));
+    let shown: Vec<_> = spans.iter().filter(|span| !is_out_of_reach(world, span)).copied().collect();
+    let waterfall = waterfall::of_spans(&shown, slow, world.nodes, world.monitors, world.config);
+    let waterfall = Block::Figure(picture.add_figure(Figure::Waterfall(waterfall)));
+    let label = match spans.first() {
+        Some(root) => t!(
+            "Latest trace: {id}, order {order}",
+            id = short(root.context.trace),
+            order = world.monitors.followed
+        ),
+        None => t!("Trace").to_owned(),
+    };
     let trace = picture.add_group(Group::new(label));
     let verdict = Block::Figure(picture.add_figure(Figure::Note(verdict(world, slow))));
     let trace = Block::column([verdict, waterfall, COLLECTOR.into()]).tight().in_group(trace);
@@ -49,6 +58,27 @@ pub fn picture(world: &World) -> Picture {
     ]);
     picture.arrangements = vec![Block::row([wide, trace.clone()]), Block::column([trace, tall]).tight()];
     picture
+}
+
+fn is_collected(world: &World, span: &TrueSpan) -> bool {
+    waterfall::collected(span, &world.nodes[COLLECTOR.index()]).is_some()
+}
+
+/// Whether the collector neither has a span nor could receive it now.
+fn is_out_of_reach(world: &World, span: &TrueSpan) -> bool {
+    !is_collected(world, span)
+        && (world.node(COLLECTOR).state.is_none() || world.network.blocks(span.service, COLLECTOR))
+}
+
+/// Whether a fault has kept a span from the collector.
+fn is_missing(world: &World, span: &TrueSpan) -> bool {
+    let is_overdue = match span.progress {
+        Progress::Running => false,
+        Progress::Crashed(_) => true,
+        // Tail sampling drops spans that it has collected.
+        Progress::Ended(at) => !world.config.tail && at + world.network.config.delay_max < world.monitors.now,
+    };
+    is_out_of_reach(world, span) || is_overdue && span.context.sampled && !is_collected(world, span)
 }
 
 /// Returns whether `from` is `to`, or calls it directly or through other services.
@@ -71,10 +101,17 @@ fn levels() -> Vec<Block> {
 fn verdict(world: &World, slow: Option<NodeId>) -> Note {
     let (spans, order) = (world.monitors.followed_spans(), world.monitors.followed);
     let separate = spans.iter().filter(|span| span.context.parent.is_none()).count();
+    let missing = spans.iter().filter(|span| is_missing(world, span)).count() as u64;
     let text = match slow {
         _ if spans.is_empty() => t!("No spans yet").to_owned(),
         _ if separate > 1 => t!("Order {order}: {separate} separate traces", order, separate),
         _ if spans.iter().all(|span| !span.context.sampled) => t!("Order {order}: not sampled", order),
+        _ if missing > 0 => {
+            return Note::toned(
+                tn!(missing, "{n} span hasn't been collected", "{n} spans haven't been collected"),
+                NOT_COLLECTED,
+            );
+        }
         Some(slow) => {
             let service = world.title(slow);
             return Note::toned(t!("{service} is the bottleneck", service), Tone::Bad);
@@ -82,28 +119,27 @@ fn verdict(world: &World, slow: Option<NodeId>) -> Note {
         // Tail sampling drops spans that it has collected.
         None if world.config.tail => t!("The spans of order {order}", order),
         None => {
-            let collector = &world.nodes[COLLECTOR.index()];
-            let count = spans.iter().filter_map(|span| waterfall::collected(span, collector)).count();
-            tn!(
-                count as u64,
-                "Order {order}: {n} span collected so far",
-                "Order {order}: {n} spans collected so far",
-                order
-            )
+            let count = spans.iter().filter(|span| is_collected(world, span)).count() as u64;
+            return Note::toned(
+                tn!(count, "{n} span collected", "{n} spans collected"),
+                waterfall::COLLECTED,
+            );
         }
     };
     Note::new(text)
 }
 
 fn customer_card(world: &World) -> Card {
+    let order = world.node(CUSTOMER).disk.orders;
     let bubble = world.latest_operation(CUSTOMER).map(|operation| match &operation.ended {
-        None => Bubble::new(t!("A lamp, please")),
+        None => Bubble::new(t!("Waiting for order {order}", order)),
         Some((ended, Outcome::Ok(_))) => {
             let waited = ended - operation.invoked;
-            let text = t!("That took {time}", time = FormattedMs(waited / 1_000 * 1_000));
+            let text =
+                t!("Order {order} took {time}", order, time = FormattedMs((waited + 500) / 1_000 * 1_000));
             Bubble { text, is_bad: waited > world.config.limit }
         }
-        Some(_) => Bubble::bad(t!("failed")),
+        Some(_) => Bubble::bad(t!("Order {order} failed", order)),
     });
     Card {
         width: 96,

@@ -140,4 +140,16 @@ pub static SCENES: &[Scene] = &[
         point: Aim::Violate("Children Within Parents"),
         opens: 55 * MS,
     },
+    Scene {
+        id: "third-order",
+        title: "The third order is slow",
+        about: "Ann orders one lamp after another, and every third order is slow. Its trace shows which service \
+            is to blame.",
+        settings: &[param::rate.per_second(0)],
+        seed: 1,
+        script: || vec![(60 * MS, order()), (900 * MS, order()), (1_800 * MS, order())],
+        until: 2_800 * MS,
+        point: Aim::Reach("bottleneck"),
+        opens: 2_010 * MS,
+    },
 ];

@@ -2,7 +2,7 @@
 
 use super::calls::{callees, can_succeed, can_time_out, reporters};
 use super::live::World;
-use crate::disruption::{aftermath, describe_faults};
+use crate::disruption::{aftermath, describe_faults, if_room};
 use crate::tracing::customer::GIVES_UP;
 use crate::tracing::{COLLECTOR, CUSTOMER, Config, Kind, SERVICES, WEB};
 use netsplit_kit::remedy::find_remedy;
@@ -13,13 +13,16 @@ use netsplit_text::{t, tn};
 
 pub fn status(world: &World) -> Status {
     let (reporters, faults) = (reporters(world), describe_faults(world, &links(world)));
-    let status = match () {
-        () if !can_succeed(world) => failing(world, &faults, &coverage(world.config, &reporters)),
-        () if !is_intact(world) => incomplete(world, &reporters, faults),
-        () if can_time_out(world) => Status::new(Partial, t!("Slow orders can fail."), timeout_advice()),
-        () => aftermath(world, GIVES_UP).unwrap_or_else(|| succeeding(world.config, &faults)),
+    let status = if !can_succeed(world) {
+        failing(world, &faults, if_room(world, &coverage(world.config, &reporters)))
+    } else if !is_intact(world) {
+        incomplete(world, &reporters, faults)
+    } else if can_time_out(world) {
+        Status::new(Partial, t!("Slow orders can fail."), timeout_advice())
+    } else {
+        aftermath(world, GIVES_UP).unwrap_or_else(|| succeeding(world.config, &faults))
     };
-    let sides = world.sides().into_iter().map(|side| side_note(world, side, &reporters)).collect();
+    let sides = world.sides().into_iter().filter_map(|side| side_note(side, &reporters)).collect();
     Status { evidence: coverage(world.config, &reporters), sides, ..status }
 }
 
@@ -56,12 +59,12 @@ fn failing(world: &World, faults: &str, coverage: &str) -> Status {
 }
 
 fn incomplete(world: &World, reporters: &[NodeId], faults: String) -> Status {
-    let headline = match () {
-        () if world.network.config.loss > 0 || can_time_out(world) => {
-            t!("Orders can fail, and spans go missing.")
-        }
-        () if reporters.is_empty() => t!("New orders succeed, but no spans are collected."),
-        () => t!("New orders succeed, but their traces have gaps."),
+    let headline = if world.network.config.loss > 0 || can_time_out(world) {
+        t!("Orders can fail, and spans go missing.")
+    } else if reporters.is_empty() {
+        t!("New orders succeed, but no spans are collected.")
+    } else {
+        t!("New orders succeed, but their traces have gaps.")
     };
     let mut status = Status::new(Partial, headline, faults);
     find_remedy(world, world.ids(), &is_intact).add_to(&mut status);
@@ -70,29 +73,29 @@ fn incomplete(world: &World, reporters: &[NodeId], faults: String) -> Status {
 
 fn succeeding(config: &Config, faults: &str) -> Status {
     let share = format_decimal(config.share as i64, 2);
-    let tracing = match () {
-        () if !config.context => {
-            t!("Without context propagation, each call starts its own trace.").to_owned()
-        }
-        () if config.tail => t!("Tail sampling keeps only the slow and failed traces.").to_owned(),
-        () if config.share == 10_000 => {
-            t!("Each one leaves a complete trace of {count} spans.", count = SERVICES.len())
-        }
-        () if config.decision => t!("Head sampling traces {share}% of them, slow or not.", share),
-        () => t!("Only {share}% of their spans are recorded.", share),
+    let tracing = if !config.context {
+        t!("Without context propagation, each call starts its own trace.").to_owned()
+    } else if config.tail {
+        t!("Tail sampling keeps only the slow and failed traces.").to_owned()
+    } else if config.share == 10_000 {
+        t!("Each one leaves a complete trace of {count} spans.", count = SERVICES.len())
+    } else if config.decision {
+        t!("Head sampling traces {share}% of them, slow or not.", share)
+    } else {
+        t!("Only {share}% of their spans are recorded.", share)
     };
     let skew = if config.off > 0 { t!("Clock skew shifts the timestamps.") } else { "" };
     Status::new(Working, t!("Orders succeed."), sentences(&[faults, &tracing, skew]))
 }
 
-fn side_note(world: &World, side: NodeSet, reporters: &[NodeId]) -> SideNote {
+/// The headline speaks for the customer's side, where a caption would seem to label a service or the trace.
+fn side_note(side: NodeSet, reporters: &[NodeId]) -> Option<SideNote> {
+    let (count, all) = (reporters.len(), SERVICES.len());
     match (side.contains(CUSTOMER), side.contains(COLLECTOR)) {
-        (true, _) if can_succeed(world) => SideNote::new(side, true, t!("orders succeed")),
-        (true, _) => SideNote::new(side, false, t!("orders fail")),
+        (true, _) => None,
         (_, true) => {
-            let (count, all) = (reporters.len(), SERVICES.len());
-            SideNote::new(side, count == all, t!("gets {count} of {all} spans", count, all))
+            Some(SideNote::new(side, count == all, t!("gets {count} of {all} new spans", count, all)))
         }
-        _ => SideNote::new(side, false, t!("cut off from the callers")),
+        _ => Some(SideNote::new(side, false, t!("cut off"))),
     }
 }

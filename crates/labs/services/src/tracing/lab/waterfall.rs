@@ -19,12 +19,22 @@ pub const RUNNING: Tone = Tone::Lead;
 pub const COLLECTED: Tone = Tone::Follow;
 /// The colour of a span that has ended but isn't at the collector, because it's in flight, was lost or
 /// dropped, or wasn't sampled.
-const NOT_COLLECTED: Tone = Tone::Candidate;
+pub const NOT_COLLECTED: Tone = Tone::Candidate;
 
 /// Builds the live waterfall of the current order, as the observer sees it. Colours show which spans have
 /// reached the collector.
 pub fn live(slots: &[NodeState<Tracing>], monitors: &Monitors, config: &Config) -> SpanWaterfall {
-    let slow = slow_service(monitors, config);
+    of_spans(monitors.followed_spans(), slow_service(monitors, config), slots, monitors, config)
+}
+
+/// Builds the live waterfall of some spans, and highlights that of the `slow` service.
+pub fn of_spans(
+    spans: &[TrueSpan],
+    slow: Option<NodeId>,
+    slots: &[NodeState<Tracing>],
+    monitors: &Monitors,
+    config: &Config,
+) -> SpanWaterfall {
     let row = |seen: &TrueSpan| {
         let (began, until) = true_times(seen, monitors.now);
         let times = (seen.began_locally, seen.began_locally + (until - began));
@@ -36,7 +46,7 @@ pub fn live(slots: &[NodeState<Tracing>], monitors: &Monitors, config: &Config) 
             _ => (unreported, NOT_COLLECTED),
         }
     };
-    let (spans, tones): (Vec<Span>, Vec<Tone>) = monitors.followed_spans().iter().map(row).unzip();
+    let (spans, tones): (Vec<Span>, Vec<Tone>) = spans.iter().map(row).unzip();
     let bars = bars(&spans, &tones, monitors, config);
     SpanWaterfall { title: msg!("Waterfall"), bars, file: None }
 }

@@ -3,9 +3,9 @@
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
 use netsplit_kit::script::{kill, run_command, set};
 use netsplit_services::tracing::lab::{ABOUT, FACTORY};
-use netsplit_services::tracing::{CUSTOMER, param};
+use netsplit_services::tracing::{COLLECTOR, CUSTOMER, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
-use netsplit_sim::{Health, MS, NodeId, NodeSet, Outcome, Panel, Sim, Tone};
+use netsplit_sim::{Figure, Health, MS, NodeId, NodeSet, Outcome, Panel, Sim, Tone};
 
 pub static TRIAL: StatusTrial = StatusTrial {
     settings: &[
@@ -63,4 +63,17 @@ fn the_status_counts_the_spans_that_a_crash_leaves() {
         let spans = trace_an_order(&mut *world).len();
         assert_status(&*world, Blocked, &format!("{spans} of 8"));
     }
+}
+
+#[test]
+fn a_crashed_collector_shows_no_new_spans() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "order");
+    apply(&mut *world, &kill(COLLECTOR));
+    trace_an_order(&mut *world);
+    let picture = world.picture().expect("the lab has a picture");
+    let [Figure::Waterfall(waterfall), Figure::Note(verdict)] = &picture.figures[..] else {
+        panic!("the picture has a waterfall and a verdict")
+    };
+    assert!(waterfall.bars.is_empty());
+    assert_eq!(verdict.text, "8 spans haven't been collected");
 }
