@@ -24,7 +24,7 @@ netsplit_sim::config! {
         customers: u64 = 2, 1..=3, Unit::Count, restart, "Customers",
             "Each customer makes one call at a time.";
         rate: u64 = 100, 0..=10_000, Unit::PerSecond, live, "Payments per customer",
-            "Average rate. At 0, customers only pay when you tell them to.";
+            "Average rate of random payments.";
         patience: u64 = 100_000, 10_000..=1_000_000, Unit::Ms, live, "Retry after",
             "How long a caller waits for a reply before it repeats the call or gives up.";
         tries: u64 = 4, 0..=100, Unit::Count, live, "Maximum retries",
@@ -37,7 +37,7 @@ netsplit_sim::config! {
         unique: bool = true, rule, "Unique call identifiers",
             "A restarted caller never reuses call identifiers. With this rule off, an at-most-once server \
              mistakes new calls for old ones and doesn't execute them.";
-        remember: bool = true, rule, "Detect duplicate calls",
+        remember: bool = true, rule, "At most once: detect duplicates",
             "The server remembers each caller's last call. With this rule off, it executes repeated calls: \
              customers pay twice. This matters only with at-most-once semantics.";
         epoch: bool = true, rule, "Refuse calls from before a crash",

@@ -52,7 +52,7 @@ pub static ABOUT: About = About {
         ),
         msg!("The queueing delay is a setting. In a real server, it depends on the load."),
     ],
-    opening: Opening::scene("one-customer", "paid twice"),
+    opening: Opening::scene("pays-once", "known call"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

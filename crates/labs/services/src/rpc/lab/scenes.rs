@@ -218,4 +218,16 @@ pub static SCENES: &[Scene] = &[
         point: Aim::Violate("No Expired Call Runs"),
         opens: 55 * MS,
     },
+    Scene {
+        id: "pays-once",
+        title: "Called twice, paid once",
+        about: "The server takes Ann's money, but its reply is lost, so her stub retries. The server \
+            recognises the duplicate and only repeats its reply.",
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::customers.is(1)],
+        seed: 1,
+        script: answer_lost,
+        until: 400 * MS,
+        point: Aim::Reach("known call"),
+        opens: 60 * MS,
+    },
 ];

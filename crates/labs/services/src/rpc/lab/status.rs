@@ -17,7 +17,7 @@ pub fn status(world: &World) -> Status {
         None if outlook.state() == Working => connected(world),
         None => outlook.complete(outage(world, &outlook), world, world.ids(), &outlook_of),
     };
-    let sides = world.sides().into_iter().map(|side| side_note(world, side, &status)).collect();
+    let sides = world.sides().into_iter().filter_map(|side| side_note(world, side, &status)).collect();
     Status { sides, ..status }
 }
 
@@ -155,12 +155,10 @@ fn missing_reply(world: &World, usual: Micros) -> Option<String> {
         .then(|| t!("The server can be reached, but no reply has got through to {nodes} yet.", nodes))
 }
 
-fn side_note(world: &World, side: NodeSet, status: &Status) -> SideNote {
-    let is_served = customers(world).any(|node| side.contains(node) && !status.unserved.contains(node));
-    let text = match (is_served, side.contains(PAYMENT)) {
-        (true, _) => t!("calls return"),
-        (false, true) => t!("no call succeeds"),
-        (false, false) => t!("gets no reply"),
-    };
-    SideNote::new(side, is_served, text)
+/// Captions only the sides with running customers. It speaks of new calls, as the diagram shows old ones too.
+fn side_note(world: &World, side: NodeSet, status: &Status) -> Option<SideNote> {
+    let customer = customers(world).find(|node| side.contains(*node))?;
+    let is_served = !status.unserved.contains(customer);
+    let text = if is_served { t!("reaches the server") } else { t!("new calls get no reply") };
+    Some(SideNote::new(side, is_served, text))
 }
