@@ -16,7 +16,7 @@ netsplit_sim::config! {
         packers: u64 = 2, 1..=6, Unit::Count, restart, "Packers",
             "Number of consumers that take orders from the queue.";
         rate: u64 = 200, 0..=10_000, Unit::PerSecond, live, "Orders",
-            "Average rate of random orders. At 0, you place every order yourself.";
+            "Average rate of random orders.";
         work: u64 = 400_000, 0..=10_000_000, Unit::Ms, live, "Packing time",
             "How long a packer takes to pack an order.";
         window: u64 = 4, 1..=32, Unit::Count, live, "Window",
@@ -45,7 +45,7 @@ netsplit_sim::config! {
         in_order: bool = true, rule, "Hold back early orders",
             "The queue accepts an order only after all earlier ones. With this rule off, it accepts orders \
              as they arrive, even out of order.";
-        once: bool = true, rule, "Discard duplicates",
+        once: bool = true, rule, "Discard the shop's duplicates",
             "The queue discards an order whose sequence number it already has. With this rule off, it \
              accepts the order again, so it can be packed twice.";
         stable: bool = true, rule, "Write before acknowledging",

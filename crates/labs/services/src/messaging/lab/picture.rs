@@ -39,6 +39,12 @@ pub fn picture(world: &World) -> Picture {
     let consumers = picture.add_group(Group::new(t!("Consumers")));
     picture.arrangements = vec![
         Block::row([
+            SHOP.into(),
+            Block::column(with_dead_letters(QUEUE)),
+            Block::column(packers.clone()).tight().in_group(consumers),
+            Block::column(database.clone()),
+        ]),
+        Block::row([
             Block::column(std::iter::once(SHOP.into()).chain(with_dead_letters(QUEUE))),
             Block::column(packers.clone()).tight().in_group(consumers),
             Block::column(database.clone()),
@@ -120,7 +126,7 @@ fn timeout_gauge(world: &World, job: &Job) -> Option<Gauge> {
     let serial = job.order.serial;
     Some(Gauge {
         hue: cell(world, job.order).hue,
-        label: t!("order {serial}: visibility timeout", serial),
+        label: t!("order {serial}: visibility timer", serial),
         ..progress(world, QUEUE, Timer::Overdue(serial))?
     })
 }
@@ -200,7 +206,7 @@ fn packer_remark(world: &World, node: NodeId, packer: &Packer) -> Note {
 fn abandoned_order(world: &World, packer: NodeId) -> (Part, Note) {
     match world.node(QUEUE).disk.jobs.iter().find(|(_, job)| job.packer == Some(packer)) {
         Some((_, job)) => (
-            cells_row(t!("dropped"), vec![Cell { state: CellState::Lost, ..cell(world, job.order) }]),
+            cells_row(t!("assigned"), vec![Cell { state: CellState::Lost, ..cell(world, job.order) }]),
             Note::toned(t!("no acknowledgement"), Tone::Bad),
         ),
         None => (Part::Row(Row::default()), Note::default()),

@@ -1,8 +1,9 @@
 //! Whether orders get from the shop to a packer, and where they wait if they don't.
 
 use super::live::{World, database, handling_time, packers};
+use crate::disruption::if_room;
 use crate::messaging::properties::forgotten;
-use crate::messaging::{Job, Messaging, QUEUE, SHOP, Timer};
+use crate::messaging::{Deduplication, Job, Messaging, QUEUE, SHOP, Timer};
 use netsplit_kit::forecast::later;
 use netsplit_kit::outlook::Outlook;
 use netsplit_kit::reach::{can_talk, delivers, is_responsive};
@@ -85,7 +86,7 @@ fn faults(world: &World) -> String {
 
 fn outage(world: &World) -> Status {
     let (headline, effect) = if can_talk(world, SHOP, QUEUE) {
-        (t!("Orders pile up."), t!("The queue still accepts new orders."))
+        (t!("Orders wait in the queue."), "")
     } else if is_responsive(world, SHOP) {
         (t!("Orders wait at the shop."), t!("The shop keeps them on disk and retransmits."))
     } else if able_packers(world) > 0 {
@@ -93,16 +94,32 @@ fn outage(world: &World) -> Status {
     } else {
         (t!("No new orders."), "")
     };
-    Status::new(Blocked, headline, sentences(&[&faults(world), effect]))
+    Status::new(Blocked, headline, sentences(&[&faults(world), if_room(world, effect)]))
 }
 
 /// Returns the status when orders have a way from the shop to at least one packer.
 fn flowing(world: &World) -> Status {
     let (config, able) = (world.config, able_packers(world));
-    let say =
-        |state, headline: &str, why: &str| Status::new(state, headline, sentences(&[&faults(world), why]));
+    let say = |state, headline: &str, why: &str| {
+        Status::new(
+            state,
+            headline,
+            sentences(&[&faults(world), if state == Partial { why } else { if_room(world, why) }]),
+        )
+    };
     let lasting = lasting_trouble(world, able);
-    let mut status = match (lasting, abandoned_order(world)) {
+    let abandoned = abandoned_order(world);
+    if lasting.is_none()
+        && let Some(serial) = coming_duplicate(world, abandoned)
+    {
+        let headline = t!("Order {serial} will be packed again.", serial);
+        return say(
+            Recovering,
+            &headline,
+            t!("Its acknowledgement is missing, and packers don't remember orders."),
+        );
+    }
+    let mut status = match (lasting, abandoned) {
         (Some((headline, why)), _) => say(Partial, headline, why),
         (None, Some(job)) => {
             let serial = job.order.serial;
@@ -122,7 +139,7 @@ fn flowing(world: &World) -> Status {
                 "{n} of {all} packers take all the orders.",
                 all = config.packers
             );
-            say(Partial, t!("Reduced capacity."), &left)
+            say(Partial, t!("Reduced capacity."), if_room(world, &left))
         }
         _ if is_a_packer_unknown(world) => {
             return say(
@@ -175,6 +192,26 @@ fn abandoned_order(world: &World) -> Option<Job> {
         .find(|job| job.packer.is_some() && stays_in_flight(world, job))
 }
 
+/// Returns an order that has been packed, but is going to be packed once more.
+fn coming_duplicate(world: &World, abandoned: Option<Job>) -> Option<u32> {
+    let config = world.config;
+    if config.deduplication != Deduplication::Nowhere || !config.again {
+        return None;
+    }
+    let is_pending = |job: &Job| match job.packer.map(|packer| world.node(packer).state) {
+        None => true,
+        Some(Some(Messaging::Packer(packer))) => {
+            packer.deliveries.iter().any(|it| it.order.serial == job.order.serial)
+        }
+        Some(_) => false,
+    };
+    let pending = world.node(QUEUE).disk.jobs.iter().map(|(_, job)| *job).filter(is_pending);
+    let jobs = pending.chain(abandoned.filter(|job| u64::from(job.tries) < config.tries));
+    jobs.map(|job| job.order.serial)
+        .filter(|serial| world.monitors.packed.get(serial).is_some_and(|times| *times > 0))
+        .min()
+}
+
 fn stays_in_flight(world: &World, job: &Job) -> bool {
     let serial = job.order.serial;
     let left =
@@ -201,7 +238,7 @@ fn guarantee(world: &World) -> &'static str {
     } else if database(world).is_some() && config.atomic {
         t!("An order can be delivered twice, but the database ships it only once.")
     } else {
-        t!("Delivery is at least once: an order that isn't acknowledged is delivered again.")
+        t!("Each one is delivered at least once.")
     }
 }
 
@@ -209,7 +246,7 @@ fn side_note(world: &World, side: NodeSet) -> SideNote {
     let packs = packers(world).any(|packer| side.contains(packer) && can_finish_orders(world, packer));
     let text = match (packs, can_talk(world, SHOP, QUEUE)) {
         (true, true) => t!("orders get packed"),
-        (true, false) => t!("only queued orders get packed"),
+        (true, false) => t!("packs only queued orders"),
         _ if [SHOP, QUEUE].iter().any(|node| side.contains(*node)) => t!("orders wait here"),
         _ => t!("gets no new orders"),
     };

@@ -3,7 +3,7 @@
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
 use netsplit_kit::script::{kill, restart, run_command, set};
 use netsplit_services::messaging::lab::{ABOUT, FACTORY};
-use netsplit_services::messaging::{Deduplication, SHOP, param};
+use netsplit_services::messaging::{Deduplication, QUEUE, SHOP, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Health, MS, NodeId, Panel, Sim, Value};
 
@@ -65,4 +65,13 @@ fn a_healthy_run_never_looks_troubled() {
 fn overload_and_a_forgotten_order_are_named() {
     assert_status(&*after_scene(&FACTORY, &ABOUT, "grows"), Partial, "backlog");
     assert_status(&*after_scene(&FACTORY, &ABOUT, "not-written-bug"), Blocked, "forgotten order 1");
+}
+
+#[test]
+fn a_duplicate_is_announced_when_the_queue_has_missed_an_acknowledgement() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "burst");
+    apply(&mut *world, &kill(QUEUE));
+    run_for(&mut *world, 1_000 * MS);
+    apply(&mut *world, &restart(QUEUE));
+    assert_status(&*world, Recovering, "will be packed again");
 }
