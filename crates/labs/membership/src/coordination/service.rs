@@ -121,7 +121,7 @@ impl Service {
             Call::Delete(path) => {
                 if tree.znodes.remove(&path).is_some() {
                     narrate!(cx, story::DELETES; client, path);
-                    self.fire_watches(path, &story::FIRES, cx);
+                    self.fire_watches(path, &story::FIRES_ON_DELETE, cx);
                 }
                 Answer::Done
             }

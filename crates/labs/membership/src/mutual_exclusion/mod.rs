@@ -114,6 +114,9 @@ impl Protocol for Process {
         if is_first_start && cx.config.algorithm == Algorithm::TokenRing && cx.me == NodeId(0) {
             process.pass_token(cx);
         }
+        if !is_first_start && cx.config.keeps_order() {
+            narrate!(cx, story::FORGETS);
+        }
         if cx.config.coordinator() != Some(cx.me) {
             plan_next_job(cx);
         }

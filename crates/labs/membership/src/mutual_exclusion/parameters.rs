@@ -30,8 +30,8 @@ netsplit_sim::config! {
         printing: u64 = 60_000, 1_000..=2_000_000, Unit::Ms, restart, "Printing time",
             "How long a process stays in the critical section.";
         pause: u64 = 500_000, 0..=60_000_000, Unit::Ms, restart, "Time between jobs",
-            "The average time until an idle process wants to print again. If this is 0, processes print only \
-             when they are given a job.";
+            "The average time until an idle process wants to print again. If this is 0, processes make no \
+             random requests.";
         tie_break: bool = true, rule, "Break ties by process number",
             "If two requests have the same timestamp, the process with the lower number goes first. With \
              this rule off, neither request has priority, so both processes might enter the critical \

@@ -42,6 +42,8 @@ pub struct Monitors {
     pub(super) left_at: [Micros; PROCESSES_MAX],
     /// The processes that crashed during a request, and haven't sent a release since.
     pub(super) abandoned: Tally,
+    /// Whether no message is in flight.
+    pub(super) is_quiet: bool,
     pub(super) is_token_lost: bool,
     pub(super) is_deadlocked: bool,
 }
@@ -63,6 +65,7 @@ impl Properties for Process {
             (Phase::Idle, _) => monitors.on_idle(seen, place.is_some()),
             _ => {}
         }
+        monitors.is_quiet = seen.in_flight().next().is_none();
         monitors.narrate_crashed_peers(seen, report);
         if seen.config.algorithm == Algorithm::TokenRing {
             monitors.narrate_lost_token(seen, report);

@@ -2,6 +2,7 @@
 //! Lamport's acknowledgement and his release.
 
 use super::{Body, Context, Phase, Process, Request, story};
+use netsplit_kit::quorum::Tally;
 use netsplit_sim::{NodeId, narrate};
 
 impl Process {
@@ -34,8 +35,11 @@ impl Process {
     }
 
     pub(super) fn send_deferred_replies(&mut self, cx: &mut Context) {
+        let waiting = self.queue.iter().fold(Tally::default(), |all, request| all.with(request.process));
+        if waiting.count() > 0 {
+            narrate!(cx, story::REPLIES_AT_LAST, waiting);
+        }
         for request in std::mem::take(&mut self.queue) {
-            narrate!(cx, story::REPLIES_AT_LAST, request.process);
             self.send(request.process, Body::Reply, cx);
         }
     }

@@ -15,7 +15,7 @@ netsplit_sim::story! {
     GIVES_WAY "mutex.gives-way" "{0} replies to {1}, because request {2} doesn't take priority over request {3}.";
     DEFERS "mutex.defers" "{0} defers its reply to {1}, because its own request {2} takes priority over request {3}." => "reply deferred";
     DEFERS_WHILE_PRINTING "mutex.defers-while-printing" "{0} is printing, so it defers its reply to {1}." => "reply deferred";
-    REPLIES_AT_LAST "mutex.replies-at-last" "{0} has finished printing and sends its deferred reply to {1}.";
+    REPLIES_AT_LAST "mutex.replies-at-last" "{0} has finished printing and sends a deferred reply to {1}.";
     VOTES "mutex.votes" "{0} gives its vote to {1}.";
     HAS_VOTED "mutex.has-voted" "{0} has already voted for {2}, so {1} has to wait its turn.";
     TURNS_DOWN "mutex.turns-down" "{0} can't vote for {1} yet, because an earlier request comes first.";
@@ -29,6 +29,7 @@ netsplit_sim::story! {
     ENTERS_WITH_REPLIES "mutex.enters-with-replies" "{0} has a reply from every other process and enters the critical section." => "entered";
     ENTERS_WITH_VOTES "mutex.enters-with-votes" "{0} has the votes of its whole voting set and enters the critical section." => "entered";
     LEAVES "mutex.leaves" "{0} has finished printing and leaves the critical section.";
+    FORGETS "mutex.forgets" "{0} restarts with its Lamport clock at 0, and has forgotten every request." => "requests forgotten";
     // The monitors report these events, because no process can observe them.
     BLOCKED "mutex.blocked" "{0} is now waiting only for {1}, which has crashed." => "waits for a crashed node";
     TOKEN_LOST "mutex.token-lost" "The token is lost, so no process can enter the critical section again." => "token lost";

@@ -32,23 +32,24 @@ pub fn picture(world: &World) -> Picture {
         picture.add_card(znode_card(world, &here));
         if let Some((path, znode)) = here.first() {
             picture.add_link(config.service(), place);
-            if let Some((owner, _)) = znode.creator.filter(|_| *path != Path::Ready) {
+            if let Some((owner, _)) =
+                znode.creator.filter(|_| *path != Path::Ready && is_lowest(world, *path))
+            {
                 picture.add_link(place, owner);
             }
         }
     }
     let watches = Block::Figure(picture.add_figure(Figure::Arrows(watches(world))));
     let [znodes, clients] = [t!("Znodes"), t!("Clients")].map(|label| picture.add_group(Group::new(label)));
-    let arrangement = |across, down| {
+    let arrangement = |across| {
         let row = |cards: Vec<Block>| Block::Line(Axis::Row, across, cards);
         let children = row(places.clone().map(Block::from).collect());
-        let tree = Block::Line(Axis::Column, down, vec![config.service().into(), children]);
+        let tree = Block::column([config.service().into(), children]).tight();
         let sessions = row(config.all_clients().map(Block::from).collect());
         let tiers = Block::column([tree.in_group(znodes), sessions.in_group(clients)]);
         Block::column([tiers, watches.clone()]).tight()
     };
-    picture.arrangements =
-        vec![arrangement(Spacing::Open, Spacing::Tight), arrangement(Spacing::Tight, Spacing::Open)];
+    picture.arrangements = vec![arrangement(Spacing::Open), arrangement(Spacing::Tight)];
     picture
 }
 
@@ -57,6 +58,8 @@ pub fn payload(message: &Message, (from, to): (NodeId, NodeId), world: &World) -
     let client = from.min(to);
     let path = match &message.body {
         Body::Ping => return PayloadContent::Hidden.into(),
+        // The line to a znode would cross the cut as if the message could arrive.
+        _ if world.network.blocks(from, to) => return PayloadContent::Hidden.into(),
         Body::Request { call, .. } => path_of(*call),
         Body::Reply { answer: Answer::Created(path) | Answer::Data(path, _), .. }
         | Body::Notification { path, .. } => Some(*path),
@@ -102,9 +105,12 @@ fn place_of(world: &World, path: Path) -> Option<CardId> {
     Some(nth_place(world, nth))
 }
 
+/// Returns the watches whose notifications could arrive.
 fn watches(world: &World) -> Vec<LabelledArrow> {
     let mut arrows = Vec::new();
-    for (_, session) in &tree(world).sessions {
+    let can_hear =
+        |client| world.node(client).state.is_some() && !world.network.blocks(world.config.service(), client);
+    for (_, session) in tree(world).sessions.iter().filter(|(_, session)| can_hear(session.client)) {
         for place in session.watches.iter().filter_map(|path| place_of(world, *path)) {
             let arrow = LabelledArrow::new(session.client, place, Note::toned(t!("watch"), Tone::Candidate));
             if !arrows.contains(&arrow) {
@@ -118,7 +124,7 @@ fn watches(world: &World) -> Vec<LabelledArrow> {
 fn root_card(world: &World) -> Card {
     let path = if world.config.recipe == Recipe::Configuration { "/config" } else { "/lock" };
     let parts = vec![Part::Value(path.to_owned(), None)];
-    Card { status: String::new(), width: 132, parts, ..world.card(world.config.service()) }
+    Card { status: t!("ensemble").to_owned(), width: 190, parts, ..world.card(world.config.service()) }
 }
 
 /// Shows the oldest znode in a place. A client has a second one only while its previous session lingers.
@@ -143,10 +149,13 @@ fn znode_card(world: &World, znodes: &[&(Path, Znode)]) -> Card {
         None if znode.is_ephemeral => t!("ephemeral").to_owned(),
         None => t!("regular").to_owned(),
     };
-    let is_lowest = tree(world).znodes.iter().next().is_some_and(|(lowest, _)| lowest == path);
     let owner = znode.creator.map(|(client, id)| session_note(world, client, id)).unwrap_or_default();
     let parts = vec![value(path.to_string()), Part::Note(Note::new(kind)), Part::Note(owner)];
-    sheet(Some(if is_lowest { Tone::Good } else { Tone::Candidate }), parts)
+    sheet(Some(if is_lowest(world, *path) { Tone::Good } else { Tone::Candidate }), parts)
+}
+
+fn is_lowest(world: &World, path: Path) -> bool {
+    tree(world).znodes.iter().next().is_some_and(|(lowest, _)| *lowest == path)
 }
 
 fn session_note(world: &World, client: NodeId, id: u64) -> Note {

@@ -97,10 +97,7 @@ fn lock(world: &World, outlook: &Outlook) -> Status {
         return status;
     }
     if let Some(owner) = absent_owner(world, true) {
-        let detail = t!(
-            "{owner}'s session is silent. Its znode holds up later requests until the session expires.",
-            owner
-        );
+        let detail = t!("{owner}'s session is silent. Its znode stays until the session expires.", owner);
         return Status::new(Recovering, t!("Waiting for a timeout."), detail);
     }
     if !outlook.unserved.is_empty() {
@@ -215,7 +212,7 @@ fn side_note(world: &World, nodes: NodeSet, outlook: &Outlook) -> SideNote {
         if world.config.all_clients().any(|client| nodes.contains(client) && is_connected(world, client)) {
             t!("connected to ZooKeeper")
         } else if nodes.contains(world.config.service()) {
-            t!("no connected client")
+            t!("no client in reach")
         } else {
             t!("cut off from ZooKeeper")
         };

@@ -25,6 +25,10 @@ pub fn picture(world: &World) -> Picture {
             Block::column([coordinator.into(), Block::row(processes()).tight(), printer.into()]),
         ];
         true
+    } else if config.algorithm != Algorithm::TokenRing && config.processes == 3 {
+        let arrows = picture.add_figure(Figure::Arrows(waits(world)));
+        picture.arrangements = diamonds(printer, arrows);
+        true
     } else if config.algorithm != Algorithm::TokenRing && config.processes <= SHARED_RING_MAX {
         let cards = [printer].into_iter().chain(processes()).collect();
         let figure = Some(picture.add_figure(Figure::Arrows(waits(world))));
@@ -45,6 +49,15 @@ pub fn picture(world: &World) -> Picture {
     picture
 }
 
+/// Puts the first and the last of three processes at the ends of the stage's longer side, so that every message has
+/// room for its label.
+fn diamonds(printer: CardId, arrows: u16) -> Vec<Block> {
+    let [first, second, third] = [0, 1, 2].map(CardId);
+    let wide = Block::row([first.into(), Block::column([printer, second]), third.into()]);
+    let tall = Block::column([first.into(), Block::row([second, printer]), third.into()]);
+    [wide, tall].map(|cards| Block::column([cards, Block::Figure(arrows)]).tight()).to_vec()
+}
+
 /// Returns the wait-for graph. A process gets its arrows only once nothing but other processes hold it up, so
 /// that they don't cover the messages that are still travelling.
 fn waits(world: &World) -> Vec<LabelledArrow> {
@@ -60,7 +73,9 @@ fn waits(world: &World) -> Vec<LabelledArrow> {
                 }
         };
         let awaited = process.awaited(world.config).without(me);
-        if awaited.iter().all(|other| world.node(other).state.is_none_or(holds_back)) {
+        if world.monitors.is_quiet
+            || awaited.iter().all(|other| world.node(other).state.is_none_or(holds_back))
+        {
             let arrow = |other| LabelledArrow::new(me, other, Note::toned(t!("waits for"), Tone::Candidate));
             arrows.extend(awaited.iter().map(arrow));
         }
@@ -116,7 +131,7 @@ fn card(world: &World, me: NodeId) -> Card {
             needed: voters,
             label: label.to_owned(),
         };
-        if process.phase == Phase::Idle { Part::Row(Row::default()) } else { Part::Tally(votes) }
+        if process.phase == Phase::Idle { Part::Row(Row::new(label, "–")) } else { Part::Tally(votes) }
     };
     let (width, parts) = match config.algorithm {
         Algorithm::Coordinator => (116, vec![permit(process, t!("needs a grant"), t!("has the grant"))]),
@@ -124,7 +139,7 @@ fn card(world: &World, me: NodeId) -> Card {
         Algorithm::Lamport => (172, vec![stamped_queue(process), tally(t!("heard from"))]),
         Algorithm::RicartAgrawala => {
             let deferred = if process.queue.is_empty() {
-                Part::Row(Row::default())
+                Part::Row(Row::new(t!("deferred"), "–"))
             } else {
                 queue(t!("deferred"), requester)
             };

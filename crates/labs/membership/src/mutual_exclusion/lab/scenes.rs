@@ -13,7 +13,7 @@ pub(super) const COORDINATOR: Setting = param::algorithm.is(Algorithm::Coordinat
 pub(super) const TOKEN_RING: Setting = param::algorithm.is(Algorithm::TokenRing);
 pub(super) const LAMPORT: Setting = param::algorithm.is(Algorithm::Lamport);
 pub(super) const MAEKAWA: Setting = param::algorithm.is(Algorithm::Maekawa);
-/// Processes print only when they are told to.
+/// Processes make no random requests.
 pub(super) const BY_HAND: Setting = param::pause.ms(0);
 
 pub(super) fn print(process: NodeId) -> Input {

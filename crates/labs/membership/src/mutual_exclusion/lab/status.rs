@@ -1,9 +1,10 @@
 //! The status of mutual exclusion: which processes get turns at the printer, and what the others are missing.
 
-use super::live::{World, running};
+use super::live::{World, running, turn_time};
 use super::outlook::{can_deadlock, is_any_turn_left, loses_messages, outlook, owners_of_stale_requests};
 use super::scenes::print;
 use crate::mutual_exclusion::Algorithm;
+use netsplit_kit::forecast::later;
 use netsplit_kit::outlook::Outlook;
 use netsplit_kit::status_words::{names, outages, sentences};
 use netsplit_sim::ServiceState::{Blocked, Partial, Unknown, Working};
@@ -72,10 +73,10 @@ fn explain(world: &World, mut status: Status) -> Status {
         }
         [Input::Restart(node)] if running(world).next().is_some() => sentences(&[
             &fault,
-            &reason,
-            &t!("Restart {node} before it's too late.", node = world.title(node)),
+            if world.network.cuts.is_empty() { &reason } else { "" },
+            &t!("Restart {node} quickly.", node = world.title(node)),
         ]),
-        [Input::HealAll, _, ..] => sentences(&[&reason, &status.detail]),
+        [Input::HealAll, _, ..] => sentences(&[&fault, &status.detail]),
         _ => sentences(&[&fault, &reason, &status.detail]),
     };
     status
@@ -86,7 +87,7 @@ fn urge(world: &World, processes: Vec<NodeId>) -> String {
 }
 
 fn fault(world: &World) -> String {
-    let cut = if world.network.cuts.is_empty() { "" } else { t!("The network is partitioned.") };
+    let cut = if world.network.cuts.is_empty() { "" } else { t!("The network is split.") };
     sentences(&[&outages(world, world.ids()), cut])
 }
 
@@ -95,7 +96,7 @@ fn requirement(world: &World) -> &'static str {
         Algorithm::Coordinator => t!("Each turn needs the coordinator's grant."),
         Algorithm::TokenRing => t!("The token has to pass through every process."),
         Algorithm::Lamport => t!("In Lamport's algorithm, every process must answer."),
-        Algorithm::RicartAgrawala => t!("Ricart-Agrawala needs a reply from every other process."),
+        Algorithm::RicartAgrawala => t!("Ricart-Agrawala needs every reply."),
         Algorithm::Maekawa => t!("A process needs every vote in its voting set."),
     }
 }
@@ -127,11 +128,41 @@ fn lasting_damage(world: &World) -> String {
     let reason = match world.config.algorithm {
         Algorithm::TokenRing => t!("A lost token is never replaced."),
         _ if world.monitors.is_deadlocked => t!("The processes are deadlocked over each other's votes."),
-        _ if has_crashed => t!("A request will never be answered, even after a restart."),
+        _ if has_crashed => t!("It's too late for a restart."),
+        _ if let Some(reason) = forgotten_requests(world) => return reason,
         _ if can_deadlock(world) => t!("With a rule off, requests end up waiting for ever."),
-        _ => t!("A request or its answer was lost, and nothing is sent twice."),
+        _ => t!("A lost message is never repeated."),
     };
     stuck_grant(world).unwrap_or_else(|| reason.to_owned())
+}
+
+/// Names the processes that wait for a reply from one that has no record of their requests.
+fn forgotten_requests(world: &World) -> Option<String> {
+    if world.config.algorithm != Algorithm::RicartAgrawala || !world.network.cuts.is_empty() {
+        return None;
+    }
+    let future = later(world, turn_time(world));
+    let then = future.live_context();
+    running(world).find_map(|peer| {
+        let deferred = &then.node(peer).state?.queue;
+        let is_forgotten = |me: &NodeId| {
+            let Some((now, then)) = world.node(*me).state.zip(then.node(*me).state) else { return false };
+            now.phase == then.phase
+                && then.awaited(world.config).contains(peer)
+                && deferred.iter().all(|request| request.process != *me)
+        };
+        let waiting: Vec<NodeId> = running(world).filter(is_forgotten).collect();
+        let (count, nodes, peer) = (waiting.len() as u64, names(world, waiting), world.title(peer));
+        (count > 0).then(|| {
+            tn!(
+                count,
+                "{nodes} will never get {peer}'s reply.",
+                "{nodes} will never get {peer}'s replies.",
+                nodes,
+                peer
+            )
+        })
+    })
 }
 
 fn side_note(world: &World, next: &Outlook, nodes: NodeSet) -> SideNote {

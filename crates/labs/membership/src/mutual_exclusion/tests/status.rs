@@ -63,3 +63,13 @@ fn damage_that_no_repair_undoes_is_named() {
     run_for(&mut *world, 500 * MS);
     assert_status(&*world, Blocked, "A lost token is never replaced. Start a new run.");
 }
+
+#[test]
+fn a_restart_does_not_bring_back_a_lost_request() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "deferred-reply");
+    for input in [Input::Crash(NodeId(2)), print(0), print(1), Input::Restart(NodeId(2))] {
+        run_for(world, 500 * MS);
+        apply(world, &input);
+    }
+    assert_status(world, Blocked, "P1 and P2 will never get P3's replies.");
+}
