@@ -7,19 +7,20 @@ use netsplit_kit::script::set;
 use netsplit_kit::status_words::{names, outages, sentences};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{
-    LinkKind, LiveContext, Micros, NodeId, NodeSet, ProtocolView, Setting, SideNote, Status, network_param,
+    LinkKind, LiveContext, Micros, NodeId, NodeSet, PictureContext, ProtocolView, Setting, SideNote, Status,
+    network_param,
 };
 use netsplit_text::{t, tn};
 
 /// The most characters that leave room in a status for the headline and the remedy.
-const EXPLANATION_MAX: usize = 96;
+const EXPLANATION_MAX: usize = 78;
 
 /// Picks one of `clients`, so that they take turns.
 pub fn in_turn<P: ProtocolView>(world: &LiveContext<P>, clients: &NodeSet) -> Option<NodeId> {
     clients.iter().nth((world.commands_given as usize).checked_rem(clients.len())?)
 }
 
-pub fn are_separated<P: ProtocolView>(world: &LiveContext<P>, a: NodeId, b: NodeId) -> bool {
+pub fn are_separated<P: ProtocolView>(world: &PictureContext<P>, a: NodeId, b: NodeId) -> bool {
     world.network.blocks(a, b) || world.network.blocks(b, a)
 }
 
@@ -46,6 +47,8 @@ pub fn network_fault<P: ProtocolView>(
         String::new()
     } else if missing.is_empty() {
         t!("The servers are separated.").to_owned()
+    } else if missing.len() == servers.len() {
+        tn!(count, "{nodes} is cut off.", "{nodes} are cut off.", nodes)
     } else {
         tn!(
             count,
@@ -63,9 +66,12 @@ pub fn explanation<P: ProtocolView>(
     network_fault: &str,
     consequence: &str,
 ) -> String {
-    let faults = sentences(&[&outages(world, world.ids()), network_fault]);
-    let has_room = faults.chars().chain(consequence.chars()).count() <= EXPLANATION_MAX;
-    if has_room { sentences(&[&faults, consequence]) } else { faults }
+    let outages = outages(world, world.ids());
+    let faults = sentences(&[&outages, network_fault]);
+    // Two kinds of fault also take two remedies.
+    let has_room = (outages.is_empty() || network_fault.is_empty())
+        && faults.chars().chain(consequence.chars()).count() <= EXPLANATION_MAX;
+    if has_room || faults.is_empty() { sentences(&[&faults, consequence]) } else { faults }
 }
 
 /// Starts a status for an outlook in which not all is well.
@@ -136,7 +142,7 @@ pub fn side_notes<P: ProtocolView>(
         } else if has_any(&outlook.unserved) {
             lack(&side)
         } else {
-            t!("no running client")
+            t!("no client in reach")
         };
         SideNote::new(side, is_working, text)
     };

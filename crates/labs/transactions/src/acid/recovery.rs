@@ -29,6 +29,7 @@ impl Database {
 
     /// Restores the state from the pages and the log.
     pub fn recover(cx: &mut Context) -> Self {
+        let interrupted = unlogged_loser(cx).filter(|_| cx.config.write_ahead && cx.config.undo);
         cx.disk.log.recover();
         let buffered =
             |page: &Page| BufferedRow { image: page.image, lsn: page.lsn, ..BufferedRow::default() };
@@ -41,6 +42,9 @@ impl Database {
         let first = log.iter().rposition(|record| *record == Record::Checkpoint).map_or(0, |place| place + 1);
         narrate!(cx, story::RESTARTS, (log.len() - first) as u64);
         database.redo(&log, first, cx);
+        if let Some(tx) = interrupted {
+            narrate!(cx, story::ERASED, tx);
+        }
         database.undo_losers(&log[first..], cx);
         database.write_all(cx);
         cx.disk.history.push(HistoryEvent { tx: Tx(0), action: Action::Recovered });
@@ -98,6 +102,13 @@ impl Database {
         cx.disk.log.force();
         self.write_pages(cx);
     }
+}
+
+/// Returns an open transaction whose latest update never reached the disk. Only the story can know of it.
+fn unlogged_loser(cx: &Context) -> Option<Tx> {
+    let tail = || cx.disk.log.from(cx.disk.log.forced());
+    let is_open = |tx| tail().all(|record| ended(record) != Some(tx));
+    changes_of(tail(), is_open).pop().map(|(tx, ..)| tx)
 }
 
 /// Returns the transaction of a commit or abort record.

@@ -40,6 +40,9 @@ netsplit_sim::story! {
     NOT_ISOLATED "acid.not-isolated" "Isolation level {0} should prevent this: {1}";
     CIRCLE "acid.circle" "{0}: each of these transactions waits for the next, so none can continue.";
     INTERRUPTED "acid.interrupted" "{0} gets an error for “{1}”: its transaction was rolled back when the connection broke.";
+    TRANSFERS "acid.transfers" "{0} starts to transfer {1} from {2}'s account." => "transfer begins";
+    QUEUED "acid.queued" "{0} is busy, so the new transaction has to wait its turn." => "request queued";
+    ERASED "acid.erased" "{1} hadn't committed when {0} crashed, so its changes are lost." => "changes lost";
     UNREACHABLE "acid.unreachable" "{0} can't begin a transaction, because it has no connection to the database." => "no reply";
 }
 

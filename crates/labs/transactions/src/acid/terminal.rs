@@ -75,6 +75,11 @@ impl Terminal {
         match command {
             Command::Type(statement) => self.enter(statement, cx),
             Command::Transfer { from, amount } => {
+                if self.sent.is_some() {
+                    narrate!(cx, story::QUEUED);
+                } else if cx.config.keeps == Dataset::Accounts {
+                    narrate!(cx, story::TRANSFERS, Datum::Euros(amount).to_string(), from);
+                }
                 for statement in transfer(from, amount, cx.config.keeps) {
                     self.enter(statement, cx);
                 }

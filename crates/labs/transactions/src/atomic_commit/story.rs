@@ -37,10 +37,10 @@ netsplit_sim::story! {
     ELECTS "commit.elects" "{0} hears nothing from {1}, so it elects {2} as the new coordinator for {3}.";
     IS_ELECTED "commit.is-elected" "{0} has been elected by {1} as the new coordinator for {2}. It asks the other banks for their states." => "new coordinator";
     LEADS "commit.leads" "{0} hears nothing from {1}, so it becomes the new coordinator for {2}. It asks the other banks for their states." => "new coordinator";
-    TR1 "commit.tr1" "{1} has aborted {2}, so {0} aborts it too (TR1)." => "aborted";
-    TR2 "commit.tr2" "{1} has committed {2}, so {0} commits it too (TR2)." => "committed";
-    TR3 "commit.tr3" "Every bank that answers is uncertain about {1}. {0} assumes that any silent process has crashed, concludes that no process has committed, and aborts (TR3)." => "aborted";
-    TR4 "commit.tr4" "At least one bank is committable, so every vote on {1} was Yes. {0} sends PRE-COMMIT to any uncertain banks, then commits (TR4).";
+    TR1 "commit.tr1" "{1} has aborted {2}, so {0} aborts it too (termination rule TR1)." => "aborted";
+    TR2 "commit.tr2" "{1} has committed {2}, so {0} commits it too (termination rule TR2)." => "committed";
+    TR3 "commit.tr3" "Every bank that answers is uncertain about {1}. {0} assumes that any silent process has crashed, concludes that no process has committed, and aborts (termination rule TR3)." => "aborted";
+    TR4 "commit.tr4" "At least one bank is committable, so every vote on {1} was Yes. {0} sends PRE-COMMIT to any uncertain banks, then commits (termination rule TR4).";
     TOTAL_FAILURE "commit.total-failure" "Every bank crashed while in doubt, so no process can have committed {1}. {0} can safely abort it." => "total failure";
     ACCEPTS_VOTES "commit.accepts-votes" "{0} has accepted every bank's Yes vote on {1} and forced the votes to disk.";
     TAKES_OVER "commit.takes-over" "{2} is still in doubt about {1}, so {0} takes over as the leader." => "new leader";
@@ -70,7 +70,7 @@ netsplit_sim::story! {
     DECISION_LOST "commit.decision-lost" "{0} was committed, but every record of that decision has been lost.";
     VOTE_LOST "commit.vote-lost" "{0} has been committed, but {1} has lost its Yes record, and with it its part of the transfer.";
     UNDECIDED "commit.undecided" "{0} has been waiting for the decision on {1} since {2}.";
-    PARTITIONED "commit.partitioned" "The network was partitioned, but three-phase commit assumes that a silent process has crashed.";
+    PARTITIONED "commit.partitioned" "A partition made timeouts unreliable.";
     STILL_BLOCKED "commit.still-blocked" "{0} is still blocked on {2} after asking {1} times.";
 }
 

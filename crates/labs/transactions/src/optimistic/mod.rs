@@ -56,6 +56,9 @@ pub enum Kind {
 pub struct Node {
     /// A client's open transaction. No other node knows how far it has got.
     pub open: Option<Transaction>,
+    /// How many requests a client had made when it last started. Only the picture uses this.
+    #[serde(skip)]
+    pub earlier_requests: u32,
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
@@ -118,7 +121,7 @@ impl Protocol for Node {
         if kind == Kind::Client {
             client::schedule(cx);
         }
-        Node { open: None }
+        Node { open: None, earlier_requests: cx.disk.requests }
     }
 
     fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {

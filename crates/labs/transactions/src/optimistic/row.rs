@@ -71,6 +71,14 @@ impl Row {
         self.receipts.iter().find(|(known, _)| *known == lock).map(|(_, commit)| *commit)
     }
 
+    /// Returns the start timestamp of each client's latest transaction in this row, if that was rolled back.
+    pub fn rollbacks(&self) -> impl Iterator<Item = Timestamp> {
+        let starts = self.ended.iter().map(|(_, start)| *start);
+        starts.filter(|start| {
+            !self.data.contains(start) && self.receipts.iter().all(|(lock, _)| lock.start != *start)
+        })
+    }
+
     fn write_after(&self, start: Timestamp) -> Option<Timestamp> {
         self.writes.last().map(|record| record.commit).filter(|commit| *commit > start)
     }

@@ -14,7 +14,7 @@ netsplit_sim::story! {
     SHIPPED "saga.shipped" "The {0} service ships the lamp for {1}.";
     REFUNDED "saga.refunded" "The {0} service refunds €{2} to {3} for {1}. The till now holds €{4}." => "money back";
     SUPPLIER_PAYS_BACK "saga.supplier-pays-back" "The {0} service gets €{2} back from the supplier for {1}. The till now holds €{3}.";
-    PUT_BACK "saga.put-back" "The {0} service releases the lamp reserved for {1}: {2} now in stock.";
+    PUT_BACK "saga.put-back" "The {0} service releases the lamp reserved for {1}: {2} now in stock." => "lamp released";
     RETURNED "saga.returned" "The {0} service returns the new lamp for {1} to the supplier: {2} left in stock.";
     CALLED_BACK "saga.called-back" "The {0} service recalls the parcel for {1}.";
     NO_MONEY "saga.no-money" "The {0} service refuses {1}: {2} has only €{3}." => "refused";

@@ -56,6 +56,9 @@ pub struct Node {
     kind: Kind,
     /// A client's open transaction.
     pub running: Option<Running>,
+    /// The last transaction that a client finished before it restarted. Only the picture uses this.
+    #[serde(skip)]
+    earlier: Option<Txn>,
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
@@ -123,7 +126,7 @@ impl Protocol for Node {
             Kind::Client => client::schedule(cx),
             Kind::Shard | Kind::TimeMaster => {}
         }
-        Node { kind, running: None }
+        Node { kind, running: None, earlier: cx.disk.finished.map(|it| it.txn) }
     }
 
     fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {

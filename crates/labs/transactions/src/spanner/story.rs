@@ -7,7 +7,7 @@ use netsplit_text::{marked, t};
 netsplit_sim::story! {
     all STORY;
     POLLED "spanner.polled" "{0} hears from the time master, and its uncertainty ε drops from {1} ms to {2} ms." => "uncertainty reset";
-    BUSY "spanner.busy" "{0} must finish the current transaction before starting another.";
+    BUSY "spanner.busy" "{0} is still busy with a transaction, so the new one is dropped.";
     TRANSFERS "spanner.transfers" "{0} starts to transfer {1} from account {2} to account {3} by reading both balances.";
     DEPOSITS "spanner.deposits" "{0} starts to deposit {1} into account {2} by reading the balance.";
     READ_LOCK "spanner.read-lock" "{0} gives {1} a read lock and returns a balance of {2}.";
@@ -37,7 +37,7 @@ netsplit_sim::story! {
     MISSED "spanner.missed" "{0}'s transaction has timestamp {1}, but it missed the write to account {2} at timestamp {3}.";
     STALE "spanner.stale" "{0} started after a write to account {1} had committed at timestamp {2}, but didn't see that write.";
     LOST "spanner.lost" "{0}'s transaction committed at timestamp {1}, but the only copy of its write to account {2} has been lost.";
-    BEYOND_EPSILON "spanner.beyond-epsilon" "{0}'s clock was off by {1} ms, which is more than its uncertainty ε. Spanner assumes that TrueTime's interval always contains the true time.";
+    BEYOND_EPSILON "spanner.beyond-epsilon" "{0}'s clock was off by {1} ms, more than its uncertainty ε.";
     UNFINISHED "spanner.unfinished" "{0}'s transaction still hasn't finished.";
 }
 

@@ -10,9 +10,18 @@ use netsplit_text::t;
 
 pub type World<'a> = LiveContext<'a, Acid>;
 
+/// The euros that the main button transfers. Ongoing work moves less, so the reader can tell the two apart.
+const OWN_AMOUNT: u64 = 25;
+
 pub const LIVE: Live<Acid> = Live {
     status: |world| Some(status(world)),
-    work: |world| Some(transfer(world, idle_client(world).or_else(|| world.running(Kind::Terminal).next())?)),
+    work: |world| {
+        Some(transfer(
+            world,
+            idle_client(world).or_else(|| world.running(Kind::Terminal).next())?,
+            OWN_AMOUNT,
+        ))
+    },
     // A transfer takes eight message delays.
     work_interval: |world| Some((20 * world.network.config.delay_max).max(200 * MS)),
     ongoing_work: |world| next_transaction(world).into_iter().collect(),
@@ -38,12 +47,11 @@ fn idle_client(world: &World) -> Option<NodeId> {
 }
 
 /// The row with the higher value gives, so that the constraint holds.
-fn transfer(world: &World, client: NodeId) -> Work {
+fn transfer(world: &World, client: NodeId, amount: u64) -> Work {
     let value = |row: Row| database(world)?.rows[row.index()].image.value.map(Datum::number);
     let from = if value(Row::ALICE) < value(Row::BOB) { Row::BOB } else { Row::ALICE };
-    let amount = 5 + 5 * (world.commands_given % 7) as i64;
     let label = match world.config.keeps {
-        Dataset::Accounts => t!("Transfer {amount}", amount = Datum::Euros(amount)),
+        Dataset::Accounts => t!("Transfer {amount}", amount = Datum::Euros(amount as i64)),
         Dataset::Doctors => t!("Hand over the shift").to_owned(),
     };
     Work {
@@ -64,5 +72,7 @@ fn next_transaction(world: &World) -> Option<Input> {
     };
     let client =
         world.next_in_turn(clients().filter(|client| world.config.rate == 0 || has_reconnected(*client)))?;
-    clients().all(|client| is_idle(world, client)).then(|| transfer(world, client).input)
+    clients()
+        .all(|client| is_idle(world, client))
+        .then(|| transfer(world, client, 5 + 5 * (world.commands_given % 4)).input)
 }

@@ -6,6 +6,7 @@ use super::messages::reason;
 use crate::acid::{
     AbortReason, Acid, Answer, Body, DATABASE, Kind, Message, ScreenLine, SentStatement, Statement, Terminal,
 };
+use crate::database_service::are_separated;
 use netsplit_sim::{
     Block, Card, CardForm, Icon, NodeContext, NodeId, Part, PayloadContent, Picture, PictureContext, Row,
     Tone,
@@ -56,7 +57,11 @@ fn terminal_card(world: &World, node: NodeId) -> Card {
         let shown = LINES - usize::from(terminal.sent.is_some());
         let answered = terminal.screen.iter().skip(terminal.screen.len().saturating_sub(shown));
         rows.extend(answered.map(answered_line).chain(terminal.sent.map(pending_line)));
-        (status, tone) = transaction(terminal);
+        (status, tone) = if is_disconnected(world, node) {
+            (t!("disconnected").to_owned(), Tone::Bad)
+        } else {
+            transaction(terminal)
+        };
     }
     rows.resize(LINES, Row::default());
     Card {
@@ -72,6 +77,10 @@ fn terminal_card(world: &World, node: NodeId) -> Card {
     }
 }
 
+fn is_disconnected(world: &World, client: NodeId) -> bool {
+    world.node(DATABASE).state.is_none() || are_separated(world, client, DATABASE)
+}
+
 /// Describes a client's open transaction, or how its last one ended.
 fn transaction(terminal: &Terminal) -> (String, Tone) {
     let last = terminal.screen.back().and_then(|line| line.answer).filter(|_| terminal.sent.is_none());
@@ -80,7 +89,7 @@ fn transaction(terminal: &Terminal) -> (String, Tone) {
         (_, Some(tx), _) => (t!("in {tx}", tx), Tone::Follow),
         (.., Some(Answer::Committed(tx))) => (t!("{tx} committed", tx), Tone::Good),
         (.., Some(Answer::Aborted(tx, _))) => (t!("{tx} aborted", tx), Tone::Bad),
-        _ => (String::new(), Tone::Follow),
+        _ => (t!("connected").to_owned(), Tone::Follow),
     }
 }
 

@@ -4,7 +4,7 @@ use crate::acid::DATABASE as DB;
 use crate::acid::parameters::Dataset;
 use crate::acid::{Level, param};
 use netsplit_kit::lab::{Aim, Scene};
-use netsplit_kit::script::{kill, restart, run_command, set};
+use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::{Input, MS, Micros, NodeId, Setting};
 
 pub const C1: NodeId = NodeId(1);
@@ -322,7 +322,6 @@ pub fn transfer() -> Vec<(Micros, Input)> {
     dialogue(&[(10, C1, "add alice -50"), (50, C1, "add bob 50"), (90, C1, "commit")])
 }
 
-/// This is the lab's opening scene, so random transactions follow it.
 fn reader_waits() -> Vec<(Micros, Input)> {
     let typed = [
         (5, C1, "begin"),
@@ -333,7 +332,7 @@ fn reader_waits() -> Vec<(Micros, Input)> {
         (170, C1, "commit"),
         (220, C2, "commit"),
     ];
-    [dialogue(&typed), vec![(290 * MS, set(param::rate.per_second(1)))]].concat()
+    dialogue(&typed)
 }
 
 /// Crashes the database mid-transfer. Rows are flushed 70 ms after the first change, so the uncommitted

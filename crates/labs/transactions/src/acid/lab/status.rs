@@ -116,9 +116,9 @@ fn disconnected(world: &World, outlook: &Outlook) -> Status {
         Some(_) if outlook.served.is_empty() => "",
         Some(_) => t!("A disconnect undoes uncommitted work."),
         None if config.undo && config.redo && config.write_ahead && config.force_log => {
-            t!("Recovery will keep the commits in its log and undo all other changes.")
+            t!("Recovery will keep only the committed changes.")
         }
-        None => t!("With a logging rule off, recovery might leave the rows damaged."),
+        None => t!("With a logging rule off, rows might be damaged."),
     };
     let why = explanation(world, &network_fault(world, outlook, &[DATABASE]), consequence);
     let mut status = impaired(world, outlook, t!("Unavailable."), &why);

@@ -13,9 +13,12 @@ use std::cmp::Reverse;
 /// Up to this rate (per 100 s), random transfers are so rare that a crash would hardly ever interrupt one.
 const SPARSE_RATE: u64 = 50;
 
+/// The euros that the main button transfers. Ongoing work moves less, so the reader can tell the two apart.
+const OWN_AMOUNT: u64 = 45;
+
 pub const LIVE: Live<Commit> = Live {
     status: |world| Some(status(world)),
-    work: |world| Some(next_transfer(world, best_coordinator(world)?)),
+    work: |world| Some(next_transfer(world, best_coordinator(world)?, OWN_AMOUNT)),
     work_interval: |world| {
         // This leaves one and a half round trips between transfers.
         let round_trips = if world.config.is_three_phase() { 4 } else { 3 };
@@ -44,9 +47,8 @@ fn next_pair(world: &World) -> [NodeId; 2] {
     pair
 }
 
-fn next_transfer(world: &World, coordinator: NodeId) -> Work {
+fn next_transfer(world: &World, coordinator: NodeId, wanted: u64) -> Work {
     let [from, to] = next_pair(world);
-    let wanted = 10 + 5 * (world.commands_given % 7);
     let amount = wanted.min(world.node(from).disk.balance.max(2) as u64 / 2);
     Work {
         label: t!("Transfer €{amount}", amount), input: transfer(world, coordinator, from, &[to], amount)
@@ -67,7 +69,12 @@ fn ongoing_work(world: &World) -> Vec<Input> {
             && reached_banks(world, *node).all(is_free)
             && (banks(world).all(is_free) || reached_banks(world, *node).count() > 1)
     };
-    best_coordinator(world).filter(is_idle).map(|node| next_transfer(world, node).input).into_iter().collect()
+    let amount = 10 + 5 * (world.commands_given % 7);
+    best_coordinator(world)
+        .filter(is_idle)
+        .map(|node| next_transfer(world, node, amount).input)
+        .into_iter()
+        .collect()
 }
 
 fn splits(world: &World) -> Vec<Split> {

@@ -116,15 +116,12 @@ fn in_doubt(world: &World, forecast: &Forecast) -> Status {
     } else if parts.is_some_and(|parts| parts.iter().all(|part| part.locked)) {
         tn!(
             count,
-            "{banks} has voted Yes and must not decide alone, so its account stays locked.",
-            "{banks} have voted Yes and must not decide alone, so their accounts stay locked.",
+            "{banks} voted Yes and can't decide alone, so it stays locked.",
+            "{banks} voted Yes and can't decide alone, so they stay locked.",
             banks
         )
     } else {
-        t!(
-            "After voting Yes, {banks} will be stuck in doubt, waiting for a decision that never comes.",
-            banks
-        )
+        t!("After voting Yes, {banks} will be stuck in doubt.", banks)
     };
     if forecast.groups.is_empty() {
         Status::new(Blocked, t!("Blocked."), detail)
@@ -163,14 +160,20 @@ fn out_of_service(world: &World, forecast: &Forecast) -> Status {
         );
         return Status::new(state, t!("Atomicity is at risk."), detail);
     } else {
-        let cause = if missing.iter().any(|bank| is_responsive(world, bank)) {
+        let is_cut = missing.iter().any(|bank| is_responsive(world, bank));
+        let cause = if is_cut && missing.len() as u64 == world.config.participants {
+            t!("{coordinator} is cut off.", coordinator)
+        } else if is_cut {
             t!("{coordinator} can't reach {banks}.", coordinator, banks)
         } else {
             outages(world, missing.iter())
         };
         let is_locked = |bank: &NodeId| doubt(world, *bank).is_some_and(|part| part.locked);
         let locked: Vec<_> = forecast.late.iter().filter(is_locked).collect();
-        let effect = if let Some(outcome) = three_phase::termination(world, forecast) {
+        let effect = if is_cut && !missing.iter().all(|bank| is_responsive(world, bank)) {
+            // Two remedies leave no room for more.
+            outages(world, missing.iter())
+        } else if let Some(outcome) = three_phase::termination(world, forecast) {
             outcome
         } else if locked.is_empty() || !world.config.wait_in_doubt {
             t!("A commit needs every vote.").to_owned()
@@ -220,9 +223,11 @@ fn side_note(world: &World, forecast: &Forecast, nodes: NodeSet) -> SideNote {
     } else if nodes.iter().any(|node| forecast.stuck.contains(node) && doubt(world, node).is_some()) {
         t!("in doubt: must wait")
     } else if !coordinators(world).any(is_near) {
-        t!("no coordinator in reach")
+        t!("can't start transfers")
+    } else if !banks(world).any(|bank| nodes.contains(bank)) {
+        t!("reaches no bank")
     } else if world.config.replicated || !world.config.all_yes {
-        t!("can't complete a transfer")
+        t!("can't finish transfers")
     } else {
         t!("new transfers abort")
     };

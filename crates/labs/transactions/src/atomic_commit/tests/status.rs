@@ -93,7 +93,7 @@ fn ongoing_transfers_never_run_an_account_dry() {
 #[test]
 fn a_coordinator_crash_blocks_the_banks_only_if_they_are_in_doubt() {
     for (time, words) in
-        [(MID_VOTE, "accounts stay locked. Restart Coordinator."), (514 * MS, "No new transfer can start.")]
+        [(MID_VOTE, "they stay locked. Restart Coordinator."), (514 * MS, "No new transfer can start.")]
     {
         let mut world = busy(time);
         apply(&mut *world, &kill(COORDINATOR));
@@ -119,7 +119,7 @@ fn a_bank_that_was_cut_off_in_doubt_recovers_after_the_heal() {
     let mut world = busy(MID_VOTE);
     apply(&mut *world, &cut(&[&[COORDINATOR, BANK_A], &[BANK_B]]));
     work_for(&mut *world, 700 * MS);
-    assert_status(&*world, Blocked, "its account stays locked. Heal the network.");
+    assert_status(&*world, Blocked, "it stays locked. Heal the network.");
     apply(&mut *world, &heal());
     assert_status(&*world, Recovering, "Bank B voted Yes");
     work_for(&mut *world, 700 * MS);
@@ -142,8 +142,8 @@ fn three_phase_commit_foretells_what_the_banks_decide_on_their_own() {
     let settings: Vec<_> =
         OPENING.iter().chain(&[param::phases.is(Phases::Three)]).map(Setting::to_pair).collect();
     for (time, fault, words) in [
-        (30, kill(COORDINATOR), "will abort it"),
-        (70, kill(COORDINATOR), "will commit it"),
+        (30, kill(COORDINATOR), "will abort T1"),
+        (70, kill(COORDINATOR), "will commit T1"),
         (50, cut(&[&[COORDINATOR, BANK_A], &[BANK_B]]), "committed at Bank A but aborted at Bank B"),
     ] {
         let mut world = (FACTORY.build)(&settings, 1).unwrap();

@@ -4,26 +4,25 @@ use super::scenes::{FIRST, order, read};
 use super::status::{reaches_servers, status};
 use crate::database_service::in_turn;
 use crate::optimistic::story::euros;
-use crate::optimistic::{BOB, JOE, Kind, Node, ORACLE, Timestamp, Transaction, param};
-use netsplit_sim::{Input, Live, LiveContext, MS, NodeId, Resizing, Split, Work};
+use crate::optimistic::{BOB, JOE, Kind, Node, Timestamp, Transaction, param};
+use netsplit_sim::{Input, Live, LiveContext, MS, NodeId, Resizing, Work};
 use netsplit_text::t;
 
 pub type World<'a> = LiveContext<'a, Node>;
 
+/// The euros that the main button transfers. Ongoing work moves less, so the reader can tell the two apart.
+const OWN_AMOUNT: u64 = 5;
+
 pub const LIVE: Live<Node> = Live {
     status: |world| Some(status(world)),
-    work: |world| Some(payment(world, idle_client(world).or_else(|| world.running(Kind::Client).next())?)),
+    work: |world| {
+        Some(payment(world, idle_client(world).or_else(|| world.running(Kind::Client).next())?, OWN_AMOUNT))
+    },
     // A transfer takes 15 message delays.
     work_interval: |world| Some((20 * world.network.config.delay_max).max(200 * MS)),
     ongoing_work: |world| next_transaction(world).into_iter().collect(),
     times_each_request: true,
-    splits: |world| {
-        vec![
-            world.isolation_of(FIRST),
-            Split::new(t!("Separate the shards"), [FIRST, BOB]),
-            Split::new(t!("Isolate the oracle"), [ORACLE]),
-        ]
-    },
+    splits: |world| vec![world.isolation_of(FIRST), world.isolation_of(JOE)],
     resizing: |_| Some(Resizing::by_new_run(param::clients.key)),
 };
 
@@ -36,9 +35,9 @@ fn idle_client(world: &World) -> Option<NodeId> {
 }
 
 /// Transfers money from the richer account, or deposits some if even that account can't pay.
-fn payment(world: &World, client: NodeId) -> Work {
+fn payment(world: &World, client: NodeId, sum: u64) -> Work {
     let balance = |row| world.node(row).disk.row.version_at(Timestamp::MAX).map_or(0, |it| it.euros);
-    let (row, sum) = (if balance(BOB) < balance(JOE) { JOE } else { BOB }, 1 + world.commands_given % 5);
+    let row = if balance(BOB) < balance(JOE) { JOE } else { BOB };
     let amount = euros(sum as i64);
     if balance(row) < sum as i64 {
         Work { label: t!("Deposit {amount}", amount), input: order(client, "deposit", row, sum) }
@@ -53,5 +52,9 @@ fn next_transaction(world: &World) -> Option<Input> {
         return None;
     }
     let client = idle_client(world)?;
-    Some(if world.commands_given % 5 == 4 { read(client) } else { payment(world, client).input })
+    Some(if world.commands_given % 5 == 4 {
+        read(client)
+    } else {
+        payment(world, client, 1 + world.commands_given % 4).input
+    })
 }

@@ -32,14 +32,10 @@ pub fn picture(world: &World) -> Picture {
             ..oracle
         }
     };
-    let people = clients.iter().map(|client| {
-        let (card, bubble) = (world.card(*client), bubble(world, *client));
-        Card {
-            tone: card.tone.filter(|_| bubble.is_some()),
-            bubble,
-            width: if is_crowded { 87 } else { 100 },
-            ..card
-        }
+    let people = clients.iter().map(|client| Card {
+        bubble: bubble(world, *client),
+        width: if is_crowded { 87 } else { 100 },
+        ..world.card(*client)
     });
     let shards = ROWS.map(|row| Card {
         icon: Icon::Database,
@@ -87,7 +83,9 @@ pub fn columns(me: NodeId, row: &crate::optimistic::Row) -> [Column; 3] {
 
 fn table(me: NodeId, row: &crate::optimistic::Row) -> Table {
     let ([data, lock, write], locked) = (columns(me, row), row.held().map(|lock| lock.start));
-    let mut times: Vec<Timestamp> = data.iter().chain(&write).map(|(at, _)| *at).collect();
+    // More than one could push the balance out of the table.
+    let rollback = row.rollbacks().max();
+    let mut times: Vec<Timestamp> = data.iter().chain(&write).map(|(at, _)| *at).chain(rollback).collect();
     // The lock keeps its line however old it is.
     times.sort_by_key(|at| Reverse((locked == Some(*at), *at)));
     times.truncate(LINES);
@@ -99,6 +97,9 @@ fn table(me: NodeId, row: &crate::optimistic::Row) -> Table {
         if locked == Some(*at) {
             let cells = [stamp(*at), t!("{amount} pending", amount = cell(&data)), cell(&lock)];
             return cells.map(|text| Note::toned(text, Tone::Candidate)).to_vec();
+        }
+        if rollback == Some(*at) {
+            return vec![Note::new(stamp(*at)), Note::default(), Note::toned(t!("rolled back"), Tone::Bad)];
         }
         let record = row.writes.iter().find(|record| record.commit == *at);
         let pointer = record.map(|record| format!("data @ {}", stamp(record.start))).unwrap_or_default();
@@ -116,7 +117,9 @@ fn bubble(world: &World, client: NodeId) -> Option<Bubble> {
     if let Some(txn) = node.state?.open {
         return Some(Bubble::new(activity(world, &txn)));
     }
-    let txn = node.disk.finished?;
+    // An outcome from before a crash would be mistaken for that of the interrupted transaction.
+    let has_worked = node.disk.requests > node.state?.earlier_requests;
+    let txn = node.disk.finished.filter(|_| has_worked)?;
     let text = match txn.commit {
         Some(commit) => t!("Committed at {timestamp}", timestamp = stamp(commit)),
         None if txn.job == Job::Read => {
@@ -131,7 +134,7 @@ fn activity(world: &World, txn: &Transaction) -> String {
     match (txn.step, txn.job) {
         (Step::Acquire(_), _) => t!("Waiting for a lock").to_owned(),
         _ if txn.unanswered > 1 => t!("Waiting for {node}", node = world.title(txn.request().0)),
-        (Step::Start, _) if txn.aborts > 0 => t!("Aborted, trying again").to_owned(),
+        (Step::Start | Step::Get(_), _) if txn.aborts > 0 => t!("Aborted, trying again").to_owned(),
         (Step::AskPrimary(..) | Step::Repair(..), _) => t!("Cleaning up a lock").to_owned(),
         (_, Job::Transfer { from, amount }) => {
             t!(

@@ -41,11 +41,12 @@ pub fn status(world: &World) -> Status {
     if !can_clean_up && stranded_lock(&after(world, &status.remedy).live_context()).is_some() {
         restore_clean_up(world.config, &mut status);
     }
-    let lack = |side: &NodeSet| match SERVERS.map(|server| side.contains(server)) {
-        [_, _, false] => t!("no oracle: no timestamps"),
-        [false, false, _] => t!("no shard: can't commit"),
+    let lack = |side: &NodeSet| match SERVERS.map(|server| side.contains(server) && world.is_up(server)) {
+        [false, false, false] => t!("no server"),
+        [_, _, false] => t!("no oracle"),
+        [false, false, _] => t!("no shard"),
         [true, true, _] => t!("can't commit"),
-        _ => t!("one shard: no transfers"),
+        _ => t!("only one shard"),
     };
     if !outlook.unserved.is_empty() {
         t!("A transfer needs two timestamps from the oracle and a lock in each row.")
@@ -96,9 +97,13 @@ fn unreachable_server(world: &World, outlook: &Outlook) -> Status {
     } else {
         t!("Even a read needs a timestamp.")
     };
-    let headline = if has_timestamps { t!("Transfers are blocked.") } else { t!("Unavailable.") };
     let why = explanation(world, &network_fault(world, outlook, &SERVERS), consequence);
-    outlook.complete(impaired(world, outlook, headline, &why), world, world.ids(), &outlook_of)
+    outlook.complete(
+        impaired(world, outlook, t!("Transfers are blocked."), &why),
+        world,
+        world.ids(),
+        &outlook_of,
+    )
 }
 
 /// A reader that ignores locks never finds an expired one, so clean-up takes two rules.

@@ -5,7 +5,7 @@ use netsplit_kit::script::{kill, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Health, MS, NodeId, Setting, Sim, Value};
 use netsplit_transactions::optimistic::lab::{ABOUT, FACTORY};
-use netsplit_transactions::optimistic::{client_id, param};
+use netsplit_transactions::optimistic::{JOE, ORACLE, client_id, param};
 
 const QUIET: Setting = param::rate.per_second(0);
 
@@ -73,5 +73,14 @@ fn the_commit_point_decides_what_becomes_of_a_lock() {
         assert_status(world, Recovering, fate);
         work_for(world, 1_000 * MS);
         assert_status(world, Working, "Client 1 is down.");
+    }
+}
+
+#[test]
+fn either_the_oracle_or_a_shard_is_enough_to_block_transfers() {
+    for server in [ORACLE, JOE] {
+        let world = &mut *after_scene(&FACTORY, &ABOUT, "conflict");
+        apply(world, &kill(server));
+        assert_status(world, Blocked, "Transfers are blocked.");
     }
 }

@@ -6,7 +6,7 @@ use super::status::status;
 use crate::saga::{Account, Kind, ORDER_SERVICE, Shop, Step};
 use netsplit_kit::reach::is_responsive;
 use netsplit_kit::script::run_command;
-use netsplit_sim::{Input, Live, MS, NodeId, Resizing, Work};
+use netsplit_sim::{Input, Live, MS, NodeId, Resizing, Split, Work};
 use netsplit_text::t;
 
 const ORDERS_PER_REFUSAL: u32 = 3;
@@ -23,8 +23,10 @@ pub const LIVE: Live<Shop> = Live {
     },
     times_each_request: true,
     splits: |world| {
-        let services = [Step::Shipping.service(), ORDER_SERVICE].into_iter();
-        services.chain(world.running(Kind::Customer).take(1)).map(|node| world.isolation_of(node)).collect()
+        vec![
+            world.isolation_of(Step::Shipping.service()),
+            Split::new(t!("Cut off all three steps"), Step::ALL.map(Step::service)),
+        ]
     },
     resizing: |_| Some(Resizing::by_new_run("customers")),
 };

@@ -75,8 +75,10 @@ fn has_failed(world: &World, saga: Saga) -> bool {
 fn direction(world: &World, saga: Option<Saga>) -> Group {
     if is_atomic(world) {
         Group::new(t!("One atomic transaction"))
-    } else if saga.is_some_and(|saga| has_failed(world, saga)) {
-        Group { tone: Some(Tone::Candidate), ..Group::new(t!("Compensating in reverse")) }
+    } else if let Some(saga) = saga.filter(|saga| has_failed(world, *saga)) {
+        let is_over = world.node(ORDER_SERVICE).disk.is_over(saga);
+        let label = if is_over { t!("Compensated in reverse") } else { t!("Compensating in reverse") };
+        Group { tone: Some(Tone::Candidate), ..Group::new(label) }
     } else {
         Group::new(t!("Local transactions"))
     }

@@ -4,10 +4,10 @@ use super::progress::{
     World, abandoned_saga, broken_hop, can_trade, gives_up_early, hops, is_delayed, lock_holder,
     longest_order, open_sagas, outlook, services,
 };
-use crate::saga::{Coordination, Event, Kind, ORDER_SERVICE, Purpose, Saga, Step, param};
+use crate::saga::{Coordination, Event, Kind, ORDER_SERVICE, Purpose, Saga, Signal, Step, param};
 use netsplit_kit::forecast::eventually;
 use netsplit_kit::outlook::Outlook;
-use netsplit_kit::reach::{delivers, is_responsive};
+use netsplit_kit::reach::{can_talk, delivers, is_responsive};
 use netsplit_kit::remedy::{after, find_remedy};
 use netsplit_kit::script::set;
 use netsplit_kit::status_words::{names, outages, sentences};
@@ -100,10 +100,29 @@ fn interrupted(world: &World, hop: (NodeId, NodeId)) -> Status {
     let cut = if is_cut { cannot_reach(world, hop) } else { String::new() };
     let cause = sentences(&[&cut, &outages(world, world.ids())]);
     let need = t!("An order needs all four services.");
-    let headline =
-        if is_atomic(world) { t!("New orders can't commit.") } else { t!("New sagas can't finish.") };
-    let detail = sentences(&[&cause, left_behind(world).as_deref().unwrap_or(need)]);
-    Status { evidence: sentences(&[need, &cause]), ..Status::new(Blocked, headline, detail) }
+    let headline = if is_atomic(world) { t!("New orders can't commit.") } else { t!("Sagas can't finish.") };
+    // Two remedies leave no room for the consequence.
+    let detail = if world.network.cuts.is_empty() || world.ids().all(|node| world.is_up(node)) {
+        sentences(&[&cause, left_behind(world).as_deref().unwrap_or(need)])
+    } else {
+        cause.clone()
+    };
+    let evidence = match open_sagas(world).find_map(|saga| awaited_undo(world, saga)) {
+        Some(service) => t!(
+            "{service} might have executed its step, so it must confirm the undo before compensation goes on.",
+            service
+        ),
+        None => need.to_owned(),
+    };
+    Status { evidence: sentences(&[&cause, &evidence]), ..Status::new(Blocked, headline, detail) }
+}
+
+/// Names the unreachable service whose compensation the orchestrator is waiting for.
+fn awaited_undo(world: &World, saga: Saga) -> Option<String> {
+    let mut outbox = world.node(ORDER_SERVICE).disk.outbox.iter();
+    let service = outbox.find(|entry| entry.saga == saga && entry.signal == Signal::Undo)?.to;
+    (!is_atomic(world) && world.is_up(ORDER_SERVICE) && !can_talk(world, ORDER_SERVICE, service))
+        .then(|| world.title(service))
 }
 
 /// Names a lock or a payment that stays in place until the fault ends.
@@ -124,8 +143,10 @@ fn left_behind(world: &World) -> Option<String> {
     let saga = open_sagas(&end).filter(|saga| is_paid(world, *saga) && is_paid(&end, *saga)).last()?;
     let Purpose::Buy { customer, .. } = saga.purpose else { return None };
     let name = world.title(customer);
-    Some(if world.node(ORDER_SERVICE).disk.is_aborted(saga) {
-        t!("Even {name}'s refund has to wait.", name)
+    Some(if let Some(service) = awaited_undo(world, saga) {
+        t!("{name}'s refund waits until {service} cancels its step.", name, service)
+    } else if world.node(ORDER_SERVICE).disk.is_aborted(saga) {
+        t!("{name}'s refund has to wait.", name)
     } else {
         t!("{name} has paid, but saga {saga} can't end.", name, saga)
     })
@@ -168,8 +189,8 @@ fn side_note(now: &Outlook, nodes: NodeSet) -> SideNote {
     let text = match services().filter(|service| nodes.contains(*service)).count() {
         _ if is_working => t!("can complete orders"),
         0 => t!("can't order"),
-        count if count == services().count() => t!("serves no customer"),
-        count => &t!("only {count} of the 4 services", count),
+        count if count == services().count() => t!("completes no orders"),
+        count => &t!("only {count} of 4 services", count),
     };
     SideNote::new(nodes, is_working, text)
 }

@@ -1,6 +1,6 @@
 //! The transactions that keep the shards busy, and the partitions that are worth trying.
 
-use super::scenes::{A, ALICE, B, BOB, read};
+use super::scenes::{A, ALICE, B, read};
 use super::status::{reaches_shards, status};
 use crate::database_service::in_turn;
 use crate::spanner::story::euros;
@@ -11,9 +11,14 @@ use netsplit_text::t;
 
 pub type World<'a> = LiveContext<'a, Node>;
 
+/// The euros that the main button transfers. Ongoing work moves less, so the reader can tell the two apart.
+const OWN_AMOUNT: u64 = 45;
+
 pub const LIVE: Live<Node> = Live {
     status: |world| Some(status(world)),
-    work: |world| Some(transfer(world, idle_client(world).or_else(|| world.running(Kind::Client).next())?)),
+    work: |world| {
+        Some(transfer(world, idle_client(world).or_else(|| world.running(Kind::Client).next())?, OWN_AMOUNT))
+    },
     work_interval: |world| Some((10 * world.network.config.delay_max).max(200 * MS)),
     ongoing_work: |world| next_transaction(world).into_iter().collect(),
     times_each_request: true,
@@ -21,7 +26,7 @@ pub const LIVE: Live<Node> = Live {
         vec![
             Split::new(t!("Separate the shards"), [ALICE, A]),
             Split::new(t!("Isolate the time master"), [TIME_MASTER]),
-            world.isolation_of(BOB),
+            world.isolation_of(ALICE),
         ]
     },
     ..Live::NONE
@@ -36,9 +41,9 @@ fn idle_client(world: &World) -> Option<NodeId> {
 }
 
 /// The richer account pays, so the money never runs out.
-fn transfer(world: &World, client: NodeId) -> Work {
+fn transfer(world: &World, client: NodeId, amount: u64) -> Work {
     let balance = |shard| world.node(shard).disk.shard.newest().euros;
-    let (from, amount) = (if balance(A) < balance(B) { B } else { A }, 5 + 5 * (world.commands_given % 7));
+    let from = if balance(A) < balance(B) { B } else { A };
     Work {
         label: t!("Transfer {amount}", amount = euros(amount)),
         input: run_command(
@@ -55,5 +60,9 @@ fn next_transaction(world: &World) -> Option<Input> {
         return None;
     }
     let client = idle_client(world)?;
-    Some(if world.commands_given % 3 == 2 { read(client) } else { transfer(world, client).input })
+    Some(if world.commands_given % 3 == 2 {
+        read(client)
+    } else {
+        transfer(world, client, 5 + 5 * (world.commands_given % 7)).input
+    })
 }

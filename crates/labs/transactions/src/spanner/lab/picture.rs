@@ -20,10 +20,8 @@ pub fn picture(world: &World) -> Picture {
     let master = world.card(TIME_MASTER);
     let master = Card { icon: Icon::Clock, status: String::new(), tone: None, width: 116, ..master };
     let shards = SHARDS.map(|shard| shard_card(world, shard));
-    let clients = CLIENTS.map(|client| {
-        let (card, bubble) = (world.card(client), bubble(world, client));
-        Card { tone: card.tone.filter(|_| bubble.is_some()), bubble, width: 116, ..card }
-    });
+    let clients =
+        CLIENTS.map(|client| Card { bubble: bubble(world, client), width: 116, ..world.card(client) });
     let mut picture = Picture::new(shards.into_iter().chain(clients).chain([master]).collect());
     let axis = Block::Figure(picture.add_figure(Figure::Intervals(time_axis::chart(world))));
     add_commit_paths(&mut picture, world);
@@ -124,7 +122,9 @@ fn bubble(world: &World, client: NodeId) -> Option<Bubble> {
             Job::ReadOnly => t!("Read x and y at {timestamp}", timestamp = ms(running.s_read())),
         }));
     }
-    let finished = node.disk.finished?;
+    // An outcome from before a crash would be mistaken for that of the interrupted transaction.
+    let has_worked = node.state?.earlier != node.disk.finished.map(|it| it.txn);
+    let finished = node.disk.finished.filter(|_| has_worked)?;
     let text = match finished {
         Finished { job: Job::ReadOnly, read: [Some(x), Some(y)], .. } => {
             format!("x\u{a0}=\u{a0}{}, y\u{a0}=\u{a0}{}", euros(x.euros), euros(y.euros))

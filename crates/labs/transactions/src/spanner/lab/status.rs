@@ -6,12 +6,12 @@ use super::time_axis::reading_at;
 use crate::database_service::{
     are_separated, available, change, delayed, explanation, impaired, network_fault, recovering, side_notes,
 };
-use crate::spanner::{CLIENTS, Entry, Kind, RESEND, SHARDS, Stage, TIME_MASTER, account, other_shard, param};
+use crate::spanner::{CLIENTS, Entry, Kind, RESEND, SHARDS, Stage, TIME_MASTER, Timer, account, param};
 use netsplit_kit::forecast::{eventually, later};
 use netsplit_kit::outlook::Outlook;
 use netsplit_kit::reach::can_talk;
 use netsplit_kit::remedy::{after, find_remedy};
-use netsplit_kit::status_words::{outages, sentences};
+use netsplit_kit::status_words::sentences;
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{MS, NodeId, NodeSet, Status};
 use netsplit_text::t;
@@ -35,15 +35,19 @@ pub fn status(world: &World) -> Status {
         change(param::wound_wait.on(), t!("Switch on “Wound younger transactions”.")).add_to(&mut status);
     }
     let lack = |side: &NodeSet| match SHARDS.map(|shard| side.contains(shard) && world.is_up(shard)) {
-        [false, false] => t!("no shard: can't commit"),
+        [false, false] => t!("no shard"),
         [true, true] => t!("can't commit"),
-        _ => t!("one shard: no transfers"),
+        _ => t!("only one shard"),
     };
     if !outlook.unserved.is_empty() {
-        t!("A transfer needs a write lock at each shard, and two-phase commit between them.")
+        t!("A transfer needs both shards. In the real Spanner, each is a Paxos group that survives a crash.")
             .clone_into(&mut status.evidence);
     }
-    Status { sides: side_notes(world, &outlook, &lack), unserved: outlook.unserved, ..status }
+    let mut sides = side_notes(world, &outlook, &lack);
+    for side in sides.iter_mut().filter(|side| side.nodes.iter().eq([TIME_MASTER])) {
+        t!("no polls").clone_into(&mut side.text);
+    }
+    Status { sides, unserved: outlook.unserved, ..status }
 }
 
 pub fn reaches_shards(world: &World, client: NodeId) -> bool {
@@ -111,9 +115,8 @@ fn reason(world: &World, outlook: &Outlook) -> String {
         |shard: &NodeId| entries(world, *shard).any(|it| matches!(it.stage, Stage::Prepared(..)));
     let consequence = match world.running(Kind::Shard).find(is_prepared) {
         Some(shard) => t!(
-            "{shard} has prepared, so it keeps {account} locked until {coordinator} replies.",
+            "{shard} has prepared, so {account} stays locked.",
             account = account(shard),
-            coordinator = world.title(other_shard(shard)),
             shard = world.title(shard)
         ),
         None => t!("Two-phase commit needs both shards.").to_owned(),
@@ -147,12 +150,8 @@ fn growing_uncertainty(world: &World) -> Option<Status> {
         return None;
     }
     let cut = if world.is_up(TIME_MASTER) { t!("The time master is cut off.") } else { "" };
-    let fault = sentences(&[&outages(world, world.ids()), cut]);
-    let why = t!(
-        "Without polls, ε and the commit wait (about {wait} ms) keep growing.",
-        wait = 2 * epsilon_ms(world)
-    );
-    let mut status = Status::new(Partial, t!("Available, but slowing."), format!("{fault} {why}"));
+    let why = t!("Commit wait ({wait} ms) grows until a poll resets ε.", wait = commit_wait_ms(world));
+    let mut status = Status::new(Partial, t!("Available, but slowing."), explanation(world, cut, &why));
     status.evidence = t!("Between polls, ε grows by {drift} µs per second.", drift = config.drift_bound);
     find_remedy(world, [TIME_MASTER], &can_poll).add_to(&mut status);
     Some(status)
@@ -169,13 +168,12 @@ fn future_timestamp(world: &World) -> Option<Status> {
             .into_iter()
             .find(|shard| world.config.commit_wait && world.config.uncertainty && is_ahead(*shard))?,
     );
-    let why =
-        t!("{shard} has seen a timestamp far ahead of its clock, and its commits must wait that out.", shard);
+    let why = t!("{shard} must wait out a timestamp far ahead of its clock.", shard);
     Some(Status::new(Partial, t!("Slow."), explanation(world, "", &why)))
 }
 
 fn guarantee(world: &World) -> String {
-    let (config, epsilon) = (world.config, epsilon_ms(world));
+    let config = world.config;
     let risk = if !config.commit_wait {
         t!("Without commit wait, a read can miss a commit that has finished.")
     } else if !config.uncertainty {
@@ -185,22 +183,30 @@ fn guarantee(world: &World) -> String {
     } else if !config.wound_wait {
         t!("Without wound-wait, two transactions can deadlock.")
     } else {
-        return t!(
-            "The clock uncertainty ε is about {epsilon} ms, so commit wait takes about {wait} ms.",
-            epsilon,
-            wait = 2 * epsilon
+        let wait = t!(
+            "Commit wait is twice the clock uncertainty ε: about {wait} ms.",
+            wait = commit_wait_ms(world)
         );
+        return sentences(&[&wait, &next_poll(world).unwrap_or_default()]);
     };
     risk.to_owned()
 }
 
-/// Returns the larger of the shards' uncertainties, rounded.
-fn epsilon_ms(world: &World) -> u64 {
+/// Announces a poll if they are so rare that a reader might never see one.
+fn next_poll(world: &World) -> Option<String> {
+    const SECOND: u64 = 1_000 * MS;
+    let seconds = (world.countdown(A, Timer::Poll)?.due + SECOND / 2) / SECOND;
+    (world.config.poll >= 10 * SECOND && world.ids().all(|node| world.are_connected(node, TIME_MASTER)))
+        .then(|| t!("The next poll, at {seconds} s, resets ε.", seconds))
+}
+
+/// Returns twice the larger of the shards' uncertainties, rounded.
+fn commit_wait_ms(world: &World) -> u64 {
     let [a, b] = SHARDS.map(|shard| reading_at(world, shard, world.now).epsilon().unsigned_abs());
-    (a.max(b) + MS / 2) / MS
+    (2 * a.max(b) + MS / 2) / MS
 }
 
 /// Returns the time in µs for two transfers in a row.
 fn usual_duration(world: &World) -> u64 {
-    10 * world.network.config.delay_max + 6 * epsilon_ms(world) * MS
+    10 * world.network.config.delay_max + 3 * commit_wait_ms(world) * MS
 }

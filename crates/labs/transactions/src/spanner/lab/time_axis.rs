@@ -2,9 +2,10 @@
 //! wrong each clock is.
 
 use super::picture::World;
+use crate::database_service::are_separated;
 use crate::spanner::properties::ObservedWait;
 use crate::spanner::story::ms;
-use crate::spanner::{CLIENTS, Interval, SHARDS, Timestamp};
+use crate::spanner::{Interval, SHARDS, TIME_MASTER, Timestamp};
 use netsplit_sim::{ClockDial, IntervalBar, IntervalChart, Micros, NodeId, Tone};
 use netsplit_text::t;
 
@@ -13,8 +14,19 @@ pub fn chart(world: &World) -> IntervalChart {
     let fits = |ObservedWait { wait, .. }: &ObservedWait| {
         wait.last.earliest - wait.s <= 2 * world.config.epsilon as i64
     };
-    let wait = world.monitors.wait.filter(|it| world.node(it.shard).state.is_some() && fits(it));
+    // Without polls, the growing intervals matter more than a commit that is long over.
+    let is_stale = |it: &ObservedWait| {
+        it.wait.is_over
+            && world.monitors.now > it.span.1 + 4 * world.network.config.delay_max
+            && !can_poll(world, it.shard)
+    };
+    let wait =
+        world.monitors.wait.filter(|it| world.node(it.shard).state.is_some() && fits(it) && !is_stale(it));
     wait.map_or_else(|| clocks(world), |observed| commit_wait(world, observed))
+}
+
+fn can_poll(world: &World, shard: NodeId) -> bool {
+    world.node(TIME_MASTER).state.is_some() && !are_separated(world, shard, TIME_MASTER)
 }
 
 /// Returns what `TT.now()` gives a node at the true time `now`.
@@ -52,22 +64,31 @@ impl Axis {
     }
 }
 
-/// Shows each machine's interval, relative to the true time.
+/// Shows each shard's interval, relative to the true time.
 fn clocks(world: &World) -> IntervalChart {
     let now = world.monitors.now;
     let reading = |node: NodeId| {
         let Interval { earliest, latest } = reading_at(world, node, now);
         (node, Interval { earliest: earliest - now as i64, latest: latest - now as i64 })
     };
-    let readings = [SHARDS[0], SHARDS[1], CLIENTS[0], CLIENTS[1]].map(reading);
+    let readings = SHARDS.map(reading);
     let reach = readings.iter().map(|(_, now)| now.latest.max(-now.earliest)).fold(8_000, i64::max);
     let axis = Axis { middle: 0, reach };
     let bars =
         readings.into_iter().filter(|(node, _)| world.node(*node).state.is_some()).map(|(node, now)| {
-            axis.reading(now, format!("{}: ε = {} ms", world.title(node), ms(now.epsilon())), Tone::Follow)
+            let (shard, epsilon) = (world.title(node), ms(now.epsilon()));
+            if can_poll(world, node) {
+                axis.reading(now, format!("{shard}: ε = {epsilon} ms"), Tone::Follow)
+            } else {
+                axis.reading(
+                    now,
+                    t!("{shard}: ε = {epsilon} ms, can't poll", shard, epsilon),
+                    Tone::Candidate,
+                )
+            }
         });
     axis.chart(
-        t!("TrueTime: TT.now() on each machine").to_owned(),
+        t!("TrueTime intervals, relative to true time").to_owned(),
         t!("true time").to_owned(),
         bars.collect(),
     )
@@ -96,23 +117,28 @@ fn commit_wait(world: &World, ObservedWait { shard, wait, span, reader }: Observ
     }
     // An earlier timestamp, such as a participant's, can force s beyond the interval.
     let picks =
-        if ms(wait.first.latest) == timestamp { t!("1. Pick s = latest") } else { t!("1. Pick s > latest") };
+        if ms(wait.first.latest) == timestamp { t!("Pick s = latest") } else { t!("Pick s > latest") };
     let picked = axis.reading(wait.first, picks.to_owned(), Tone::Follow);
     let mut bars = if world.config.commit_wait {
-        let waited = t!("2. Commit wait: {time} ms", time = ms((span.1 - span.0) as i64));
+        let waited = t!("Commit wait: {time} ms", time = ms((span.1 - span.0) as i64));
         vec![
             picked,
             shade(wait.first.earliest, wait.last.earliest, waited),
-            axis.reading(wait.last, t!("3. earliest > s: commit").to_owned(), Tone::Good),
+            axis.reading(wait.last, t!("s has passed: commit").to_owned(), Tone::Good),
         ]
     } else {
-        vec![picked, axis.reading(wait.last, t!("2. Commit without waiting").to_owned(), Tone::Bad)]
+        vec![picked, axis.reading(wait.last, t!("Commit without waiting").to_owned(), Tone::Bad)]
     };
     if let Some((client, now)) = reader.filter(|(_, now)| axis.place(now.latest) < 1.0) {
-        let reads =
-            t!("{client} reads at {timestamp}", client = world.title(client), timestamp = ms(now.latest));
+        let reads = t!(
+            "{client}'s clock: read at {timestamp}",
+            client = world.title(client),
+            timestamp = ms(now.latest)
+        );
         let tone = if now.latest > s { Tone::Client } else { Tone::Bad };
-        bars.push(axis.reading(now, format!("{}. {reads}", bars.len() + 1), tone));
+        // A phone has room for three bars.
+        bars.remove(0);
+        bars.push(axis.reading(now, reads, tone));
     }
-    axis.chart(t!("TrueTime intervals at {shard}", shard), mark, bars)
+    axis.chart(t!("TrueTime at {shard}'s latest commit", shard), mark, bars)
 }

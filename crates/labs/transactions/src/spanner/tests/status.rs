@@ -68,7 +68,7 @@ fn a_prepared_participant_waits_for_its_coordinator() {
     apply(world, &run_command(CLIENTS[0], "transfer", &[]));
     run_for(world, 15 * MS);
     apply(world, &kill(SHARDS[0]));
-    assert_status(world, Blocked, "keeps y locked");
+    assert_status(world, Blocked, "y stays locked");
 }
 
 #[test]

@@ -5,8 +5,8 @@ use crate::acid::{self, Acid, DATABASE, Database, Disk, Mode, Phenomenon, Record
 use netsplit_sim::{Card, CardForm, Cell, CellState, Icon, Note, Part, Row, Tone};
 use netsplit_text::t;
 
-/// How many log records are shown.
-const RECORDS: u64 = 2;
+/// How many log records are shown. A transfer writes three.
+const RECORDS: u64 = 3;
 
 pub fn card(world: &World) -> Card {
     let node = world.node(DATABASE);
@@ -102,9 +102,7 @@ pub fn log_card(world: &World) -> Card {
     let (disk, is_up) = (node.disk, node.state.is_some());
     let forced = disk.log.forced();
     let end = if is_up { disk.log.len() } else { forced };
-    // Recovery ends with a checkpoint, which mustn't push out the records that show what was undone.
-    let is_checkpoint = matches!(disk.log.from(end.saturating_sub(1)).next(), Some(Record::Checkpoint));
-    let first = end.saturating_sub(RECORDS + u64::from(is_checkpoint));
+    let first = end.saturating_sub(RECORDS);
     let cell = |(record, index): (&Record, u64)| {
         let text = match *record {
             Record::Update { tx, row, .. } => format!("{tx} write {row}"),
@@ -117,7 +115,12 @@ pub fn log_card(world: &World) -> Card {
         Cell { text, state, ..Cell::default() }
     };
     let cells: Vec<Cell> = disk.log.from(first).zip(first..end).map(cell).collect();
-    let parts = vec![Part::Row(Row { cells, ..Row::new(t!("write-ahead log"), "") })];
+    let name = match first {
+        0 => t!("write-ahead log").to_owned(),
+        _ => t!("write-ahead log (last {count} of {all})", count = RECORDS, all = end),
+    };
+    let suffix = if forced < end { t!("dashed: in memory") } else { "" }.to_owned();
+    let parts = vec![Part::Row(Row { suffix, ..Row::new(name, "") }), Part::Cells { cells, lines: 1 }];
     Card { form: CardForm::Sheet, width: 350, parts, ..Card::default() }
 }
 

@@ -100,19 +100,26 @@ fn tallies(world: &World, node: NodeId, tx: Option<Tx>, active: Option<&ActiveTr
     if let Some(tx) = tx.filter(|_| config.replicated) {
         replies.yes = world.node(node).disk.acceptor(tx).accepted.yes;
     }
+    // A logged decision keeps the replies that explain it.
+    let me = world.node(node);
+    let has_forgotten =
+        me.state.is_none() && !config.replicated && tx.is_some_and(|tx| decision(me.disk, tx).is_none());
+    if has_forgotten {
+        replies = none;
+    }
     if config.is_three_phase() {
         let votes = t!("{count} of {all} Yes", count = replies.yes.count(), all = voters);
         let acks = t!("{count} of {all} ACKs", count = replies.acks.count(), all = voters);
-        return vec![
-            Part::Row(Row::new(t!("1. vote"), votes)),
-            Part::Row(Row::new(t!("2. pre-commit"), acks)),
-        ];
+        let row =
+            |name, count| Part::Row(Row::new(name, if has_forgotten { t!("forgotten") } else { count }));
+        return vec![row(t!("1. vote"), &votes), row(t!("2. pre-commit"), &acks)];
     }
     let tally = |yes: Tally, no: Tally, needed, label: &str| {
         Part::Tally(Votes { yes: yes.count(), no: no.count(), voters, needed, label: label.to_owned() })
     };
     // The dots only count, so the label says whose vote stands out.
     let label = match (replies.no.iter().next(), replies.yes.iter().next(), tx) {
+        _ if has_forgotten => t!("votes forgotten").to_owned(),
         (Some(bank), ..) => format!("{}: {}", world.title(bank), t!(vote: "No")),
         (_, Some(bank), _) if replies.yes.count() == 1 => {
             format!("{}: {}", world.title(bank), t!(vote: "Yes"))

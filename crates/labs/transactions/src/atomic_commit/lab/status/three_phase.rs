@@ -15,8 +15,8 @@ fn has_elections(config: &Config) -> bool {
 pub fn risk(config: &Config) -> Option<&'static str> {
     has_elections(config).then(|| match (config.precommit, config.quorum) {
         (false, _) => t!("Without PRE-COMMIT, crashes can break atomicity."),
-        (true, true) => t!("If it crashes mid-transfer, a quorum of banks decides without it."),
-        (true, false) => t!("If it crashes mid-transfer, the banks decide without it."),
+        (true, true) => t!("If it crashes, a quorum of banks decides."),
+        (true, false) => t!("If it crashes, the banks decide."),
     })
 }
 
@@ -24,7 +24,7 @@ pub fn risk(config: &Config) -> Option<&'static str> {
 pub fn disagreement(world: &World, forecast: &Forecast) -> Option<Status> {
     let (tx, [committer, aborter]) = forecast.disagreement.filter(|_| has_elections(world.config))?;
     let detail = t!(
-        "After the timeouts, {tx} will be committed at {committer} but aborted at {aborter}.",
+        "{tx} will be committed at {committer} but aborted at {aborter}.",
         tx,
         committer = world.title(committer),
         aborter = world.title(aborter)
@@ -65,7 +65,7 @@ pub fn why_stuck(world: &World, forecast: &Forecast) -> Option<String> {
 pub fn termination(world: &World, forecast: &Forecast) -> Option<String> {
     let (tx, decision) = forecast.late_outcome.filter(|_| has_elections(world.config))?;
     Some(match decision {
-        Decision::Commit => t!("{tx} isn't blocked: the termination protocol will commit it.", tx),
-        Decision::Abort => t!("{tx} isn't blocked: the termination protocol will abort it.", tx),
+        Decision::Commit => t!("The termination protocol will commit {tx}.", tx),
+        Decision::Abort => t!("The termination protocol will abort {tx}.", tx),
     })
 }

@@ -2,6 +2,7 @@
 
 use super::{World, has_failed, is_atomic};
 use crate::saga::lab::view::amount;
+use crate::saga::outbox::OutboxEntry;
 use crate::saga::{Account, Disk, Event, Purpose, Saga, Shop, Signal, Step};
 use netsplit_sim::{Card, Icon, Note, Part, Row, Tone};
 use netsplit_text::t;
@@ -16,7 +17,7 @@ pub fn card(world: &World, step: Step, steps: &[Step], saga: Option<Saga>, open:
     let is_locked = disk.lock.is_some_and(|lock| Some(lock.saga) == saga);
     let times = saga.map_or(0, |saga| executions(disk, saga));
     let (outcome, tone) = match event {
-        None if is_overdue(world, step, saga) => (t!(step: "stuck").to_owned(), Some(Tone::Bad)),
+        None if is_overdue(world, step, saga) => (t!("no reply").to_owned(), Some(Tone::Bad)),
         None => (String::new(), None),
         Some(Event::Refused(_)) => (t!(step: "failed").to_owned(), Some(Tone::Bad)),
         Some(_) if is_locked => (t!("in doubt").to_owned(), Some(Tone::Candidate)),
@@ -28,6 +29,9 @@ pub fn card(world: &World, step: Step, steps: &[Step], saga: Option<Saga>, open:
     let is_due = times > 0 && !is_atomic(world) && saga.is_some_and(|saga| has_failed(world, saga));
     let reversal = |state: &str, tone| Row { tone, ..Row::new(reverse, state) };
     let compensation = match event {
+        None if !is_atomic(world) && requests(world, step, saga).any(|it| it.signal == Signal::Undo) => {
+            Row { tone: Some(Tone::Bad), ..Row::new(t!("Cancel step"), t!("waiting")) }
+        }
         _ if !is_due => Row::default(),
         Some(Event::Undone(_)) => reversal(t!(step: "done"), Some(Tone::Candidate)),
         Some(Event::Stuck(_)) => reversal(t!(step: "failed"), Some(Tone::Bad)),
@@ -56,11 +60,13 @@ pub fn card(world: &World, step: Step, steps: &[Step], saga: Option<Saga>, open:
 
 /// Whether a request to the step's service has had to be repeated, or has been followed by its cancellation.
 fn is_overdue(world: &World, step: Step, saga: Option<Saga>) -> bool {
-    world.nodes.iter().flat_map(|node| &node.disk.outbox).any(|entry| {
-        Some(entry.saga) == saga
-            && entry.to == step.service()
-            && (entry.tries > 1 || entry.signal == Signal::Undo)
-    })
+    requests(world, step, saga).any(|entry| entry.tries > 1 || entry.signal == Signal::Undo)
+}
+
+/// Returns the messages about a saga that the step's service hasn't answered.
+fn requests<'a>(world: &World<'a>, step: Step, saga: Option<Saga>) -> impl Iterator<Item = &'a OutboxEntry> {
+    let entries = world.nodes.iter().flat_map(|node| &node.disk.outbox);
+    entries.filter(move |entry| Some(entry.saga) == saga && entry.to == step.service())
 }
 
 fn executions(disk: &Disk, saga: Saga) -> usize {
