@@ -109,8 +109,10 @@ pub fn divergence<P: Replicated>(
         return left_behind(world, among).or_else(|| catching_up(world, among));
     };
     let count = P::lag(world.node(to).disk, world.node(from).disk);
+    let heard = sources(world, to);
+    let unheard = names(world, among.iter().filter(|other| !heard.contains(*other)));
     let (from, to) = (world.title(from), world.title(to));
-    let cause = t!("{to} can't sync with {from}.", from, to);
+    let cause = t!("{to} can't sync with {from}.", from = unheard, to);
     let can_recover = P::has_anti_entropy(world.config);
     let consequence =
         if can_recover { consequence } else { t!("Without anti-entropy, missed updates aren't sent again.") };

@@ -1,10 +1,11 @@
 //! Work, splits and statuses for stores in which every client has a full replica nearby.
 
-use crate::convergence::{Replicated, replicas};
+use crate::convergence::{Replicated, replicas, working_replicas};
 use crate::fault_notes::with_remedy;
 use netsplit_kit::forecast::eventually;
 use netsplit_kit::outlook::Outlook;
 use netsplit_kit::reach::is_responsive;
+use netsplit_kit::remedy::find_remedy;
 use netsplit_kit::script::run_command;
 use netsplit_kit::status_words::names;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
@@ -36,10 +37,14 @@ fn key<'a, P: Replicated>(world: &'a LiveContext<P>) -> &'a str {
     first.filter(|key| key.len() <= KEY_LENGTH_MAX).unwrap_or("x")
 }
 
-fn write<P: Replicated>(world: &LiveContext<P>, client: NodeId) -> Work {
+fn write<P: Store>(world: &LiveContext<P>, client: NodeId) -> Work {
     let (key, value) = (key(world), (FIRST_VALUE + world.commands_given).to_string());
     let input = run_command(client, "write", &[("key", key), ("value", &value)]);
-    Work { label: t!("Write {key} = {value}", key, value), input }
+    let label = match awaited(world, client) {
+        None => t!("Write {key} = {value}", key, value),
+        Some(_) => t!("Queue {key} = {value}", key, value),
+    };
+    Work { label, input }
 }
 
 /// A store whose clients send one request at a time.
@@ -131,13 +136,21 @@ pub fn impaired<P: Store>(
     } else {
         t!("Available only to {clients}.", clients = names(world, outlook.served.iter()))
     };
-    outlook.complete(Status::new(outlook.state(), headline, reason), world, replicas(world), outlook_of)
+    let mut status = Status::new(outlook.state(), headline, reason);
+    let for_all = find_remedy(world, replicas(world), &|after| outlook_of(after).unserved.is_empty());
+    if for_all.inputs.is_empty() {
+        return outlook.complete(status, world, replicas(world), outlook_of);
+    }
+    for_all.add_to(&mut status);
+    Status { unserved: outlook.unserved, ..status }
 }
 
 pub fn out_of_reach<P: Store>(world: &LiveContext<P>, client: NodeId, server: NodeId) -> String {
     let client = world.title(client);
     if is_responsive(world, server) {
         t!("{client} can't reach {server}.", client, server = world.title(server))
+    } else if working_replicas(world).is_empty() {
+        t!("No server is working.").to_owned()
     } else {
         t!("{client} doesn't fail over.", client)
     }

@@ -47,13 +47,17 @@ pub fn available<P: ProtocolView>(
         status = Status::new(ServiceState::Recovering, t!("Recovering."), status.detail);
         append(
             &mut status,
-            &t!("Requests from {clients} are still delayed.", clients = names(world, late.iter())),
+            &t!("{clients} might have to time out and retry.", clients = names(world, late.iter())),
         );
     } else if let Some(margin) = margin {
         let sentence = match margin.crashes {
             0 => t!("The next crash can stop writes.").to_owned(),
             crashes => {
-                tn!(crashes, "The service can survive {n} crash.", "The service can survive {n} crashes.")
+                tn!(
+                    crashes,
+                    "The service can survive {n} replica crash.",
+                    "The service can survive {n} replica crashes."
+                )
             }
         };
         append(&mut status, &sentence);
@@ -77,19 +81,23 @@ pub fn with_last_resort(mut status: Status) -> Status {
     status
 }
 
-/// Captions each side of a partition. The first `servers` nodes hold the replicas.
-pub fn side_notes<P: ProtocolView>(
-    world: &LiveContext<P>,
+/// Captions each side of a partition. The first `servers` nodes hold the replicas, and `writers` is the kind of their
+/// clients. `later` is the world after any failover that is due.
+pub fn side_notes<P: ProtocolView<Kind: PartialEq>>(
+    [world, later]: [&LiveContext<P>; 2],
     servers: u64,
-    can_commit: &dyn Fn(NodeId) -> bool,
+    writers: P::Kind,
+    can_commit: fn(&LiveContext<P>, NodeId) -> bool,
 ) -> Vec<SideNote> {
+    let has_writer = |server| world.running(writers).any(|client| world.are_connected(client, server));
     let note = |side: NodeSet| {
         let working = || side.iter().filter(|node| u64::from(node.0) < servers && world.is_up(*node));
-        let is_working = working().any(can_commit);
-        let text = match working().next() {
-            None => t!("no working replica"),
-            Some(_) if is_working => t!("can commit writes"),
-            Some(_) => t!("can't commit writes"),
+        let (is_working, text) = match working().find(|server| can_commit(later, *server)) {
+            None if working().next().is_none() => (false, t!("no replica running here")),
+            None => (false, t!("this side can't commit")),
+            Some(server) if !has_writer(server) => (false, t!("no writes arrive here")),
+            Some(server) if !can_commit(world, server) => (true, t!("this side will recover")),
+            Some(_) => (true, t!("this side can commit")),
         };
         SideNote::new(side, is_working, text)
     };

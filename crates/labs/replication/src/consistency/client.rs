@@ -54,6 +54,9 @@ impl ClientBehaviour for SharedMemory {
             Some(request) if to != usual && client.why == RequestReason::Asks => {
                 narrate!(cx, story::OTHER_SERVER, to, request.what.op.to_string(), usual);
             }
+            Some(request) if client.why == RequestReason::Silence => {
+                narrate!(cx, story::RETRIES, to, request.what.op.to_string());
+            }
             _ => client.tell_whom(to, cx),
         }
     }

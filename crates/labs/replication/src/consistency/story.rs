@@ -16,6 +16,7 @@ netsplit_sim::story! {
     CAUGHT_UP "consistency.caught-up" "{0} has caught up with {1}'s token and can now execute {2}.";
     STALE "consistency.stale" "{0}'s read of {1} is stale: {2} was acknowledged before the read began." => "stale read";
     SESSION_ENDS "consistency.session-ends" "{0}'s session ends with the crash. After a restart it counts as a new client, so it might not see its earlier writes.";
+    RETRIES "consistency.retries" "{0} has had no reply, and sends {2} to {1} again.";
 }
 
 // Sentences for violated properties.
@@ -29,6 +30,5 @@ netsplit_sim::story! {
     TWO_ORDERS "consistency.two-orders" "The orders differ: where {2} applied {3}, {0} applies {1}.";
     DIFFER "consistency.differ" "{0} and {1} have the same writes, yet {2} is {3} on one and {4} on the other.";
     CHANGED_SERVER "consistency.changed-server"
-        "{0} has changed servers without a causal token, but this model assumes that such a client stays with \
-         one server.";
+        "{0} changed servers without a causal token.";
 }

@@ -3,7 +3,7 @@
 netsplit_sim::story! {
     all STORY;
     ACCEPTS "multi-leader.accepts" "{0} accepts {1} from {2} and acknowledges it without waiting for the other leaders." => "accepted";
-    COPIES "multi-leader.copies" "{0} applies {1}, a write that {2} accepted." => "copied" => "replicated";
+    COPIES "multi-leader.copies" "{0} receives {1}, a write that {2} accepted." => "copied" => "replicated";
     READS "multi-leader.reads" "{0} answers {1} from its own replica: {2} is {3}." => "value read" => "local read";
     FINDS_NOTHING "multi-leader.finds-nothing" "{0} answers {1} from its own replica, which has no value for {2}." => "value read" => "local read";
     HOLDS_BACK "multi-leader.holds-back" "{0} holds back {1} until all the writes that happened before it have arrived." => "held back";
@@ -20,7 +20,5 @@ netsplit_sim::story! {
     EFFECT_FIRST "multi-leader.effect-first" "{0} has applied {1}, although it's still missing a write that happened before that one.";
     MISSING "multi-leader.missing" "{0}'s read at {1} misses the acknowledged write {2}: every data centre that stored it has failed.";
     BEATEN "multi-leader.beaten" "{0} has accepted {1} but keeps its old value, which has a later timestamp.";
-    ALL_COPIES_DOWN "multi-leader.all-copies-down"
-        "Every data centre that stored {0} was down at one point, but asynchronous replication assumes that \
-         at least one of them keeps running.";
+    ALL_COPIES_DOWN "multi-leader.all-copies-down" "At one point, no running leader had {0}.";
 }

@@ -8,7 +8,7 @@ netsplit_sim::story! {
     REDIRECTS "primary-backup.sends-on" "{0} isn't the primary, so it redirects {1} to {2}.";
     NO_PRIMARY "primary-backup.knows-nobody" "{0} turns {1} away: it doesn't know which server is the primary.";
     HAS_MISSED "primary-backup.has-missed" "{0} has missed a message from {1}, so it asks for the whole log.";
-    DISCARDS "primary-backup.gives-up" "{0} discards its updates after number {1}: {2} doesn't have them." => "given up" => "abandoned";
+    DISCARDS "primary-backup.gives-up" "{0} discards its updates after number {1}: {2}'s log replaces them." => "given up" => "abandoned";
     NO_HEARTBEAT "primary-backup.hears-nobody" "{0} has had no heartbeat from a primary for too long.";
     ASKS "primary-backup.asks" "{0} starts a view change (to view {1}) and asks the others for their logs." => "asks" => "pending";
     ADOPTS "primary-backup.goes-on-from" "{1} has the newest log, judging by its viewstamp (view, then update number), so {0} adopts it.";

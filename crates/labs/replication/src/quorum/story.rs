@@ -12,8 +12,8 @@ netsplit_sim::story! {
     STORES "quorum.stores" "{0} stores {1}.";
     ENOUGH_ACKS "quorum.enough-acks" "A write quorum ({1}) has stored {2}, so {0} acknowledges the write to {3}.";
     ENOUGH_ANSWERS "quorum.enough-answers" "A read quorum ({1}) has replied, so {0} answers {2}: {3}.";
-    TURNS_TO "quorum.turns-to" "{0} gets no answer from {1} in time, so {2} stands in for it.";
-    WALKS_ON "quorum.walks-on" "{0} gets no answer from {3} either, so it asks {2} to stand in for {1}.";
+    TURNS_TO "quorum.turns-to" "{0} got no answer from {1} in time, so it tries to reach {2} as a stand-in.";
+    WALKS_ON "quorum.walks-on" "{0} got no answer from {3} either, so it tries to reach {2} as a stand-in for {1}.";
     KEEPS_HINT "quorum.keeps-hint" "{0} keeps {1} as a hint for {2}." => "hint kept";
     TAKES_OVER "quorum.takes-over" "{0} receives {2}, which {1} has kept for it." => "hint handed over";
     HAD_ALREADY "quorum.had-already" "{1} hands over {2}, but {0} already has it.";
@@ -31,7 +31,7 @@ netsplit_sim::story! {
     STALE "quorum.stale" "{0} reads stale data: {1} = {2} was acknowledged before the read began." => "stale read";
     FORGOT_OWN "quorum.forgot-own" "{0} reads {1} but doesn't see its own earlier write.";
     LOST "quorum.lost" "{0} = {1} is lost: it was acknowledged, but no node stores it or a version that has replaced it.";
-    QUORUMS_CHANGED "quorum.quorums-changed" "The quorum settings changed between a write and a read, but the protocol assumes that both use the same settings.";
+    QUORUMS_CHANGED "quorum.quorums-changed" "The quorum settings changed between a write and a read.";
     DELETES "quorum.deletes" "{0} deletes {2} by asking {1} to write a tombstone (†), a version that marks the key as deleted." => "delete requested";
     FOUND_TOMBSTONE "quorum.found-tombstone" "{0} gets no value for {2}: the newest version that {1} has found is a tombstone." => "client answered" => "request completed";
     PURGES "quorum.purges" "The grace period has expired, so {0} purges the tombstone for {1} and forgets the delete." => "tombstone purged";

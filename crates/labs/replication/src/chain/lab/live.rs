@@ -36,7 +36,7 @@ fn splits(world: &World) -> Vec<Split> {
     let (chain, master) = (members(world), master(world.config));
     let with_client = |tail: &NodeId| {
         // The first client stands below the first server, and the last client below the last one.
-        let mut clients = world.running(Kind::Client);
+        let mut clients = world.ids().filter(|node| world.node(*node).kind == Kind::Client);
         let client = if tail.index() == 0 { clients.next() } else { clients.last() }?;
         Some(Split::new(t!("Cut off the tail and a client"), [*tail, client]))
     };

@@ -120,8 +120,10 @@ fn has_lease_expired(world: &World, node: NodeId, server: &Server) -> bool {
         && latest >= Some(world.true_time(node, server.lease_end))
 }
 
-pub fn payload(message: &Message, (from, _): (NodeId, NodeId), world: &World) -> PayloadContent {
+pub fn payload(message: &Message, (from, to): (NodeId, NodeId), world: &World) -> PayloadContent {
     match message {
+        // In a crashed server's log, the cell would look stored.
+        Message::Updates { .. } if world.node(to).state.is_none() => PayloadContent::Label,
         Message::Updates { first, entries, .. } if !entries.is_empty() => {
             let cells = entries.iter().zip(*first..).take(3);
             PayloadContent::Cells(cells.map(|(entry, index)| updates::cell(entry, index, index)).collect())

@@ -20,7 +20,8 @@ const TIMEOUTS_WITH_LOSS: u64 = 40;
 
 pub fn status(world: &World) -> Status {
     let forecast = Forecast::of(world);
-    let sides = side_notes(world, world.config.servers, &|server| forecast.committing.contains(server));
+    let sides =
+        side_notes([world, &forecast.future.live_context()], world.config.servers, Kind::Client, can_commit);
     if world.running(Kind::Client).next().is_none() {
         return Status { sides, ..without_clients(world, Kind::Client) };
     }
@@ -98,8 +99,7 @@ struct Forecast {
     /// The writers that can also read.
     readers: NodeSet,
     chain: Vec<NodeId>,
-    /// The heads of unbroken chains.
-    committing: NodeSet,
+    future: netsplit_sim::World<ChainReplication>,
 }
 
 impl Forecast {
@@ -112,9 +112,8 @@ impl Forecast {
         let writers = completing(&mut future, Access::Write, &writes, horizon);
         let reads: Vec<_> = writers.iter().map(read).collect();
         let readers = completing(&mut future, Access::Read, &reads, horizon);
-        let later = future.live_context();
-        let committing = servers(world).filter(|head| can_commit(&later, *head)).collect();
-        Forecast { writers, readers, chain: members(&later), committing }
+        let chain = members(&future.live_context());
+        Forecast { writers, readers, chain, future }
     }
 
     fn service(&self) -> usize {
@@ -203,13 +202,9 @@ impl Forecast {
         let (head, tail, clients) = (self.chain.first(), self.chain.last(), names(world, unserved.iter()));
         let needs_lease = world.config.leased && world.config.master;
         if let Some(end) = head.into_iter().chain(tail).find(is_out_of_reach) {
-            t!(
-                "{clients} can't reach {server}, and a client needs both ends of the chain.",
-                clients,
-                server = world.title(*end)
-            )
+            t!("{clients} can't reach {server}, an end of the chain.", clients, server = world.title(*end))
         } else if needs_lease && tail.is_some_and(|tail| !has_master(world, *tail)) {
-            t!("The tail can't renew its lease without the master, so a client that reads has to wait.")
+            t!("The tail can't renew its lease without the master, and reads stop when it expires.")
                 .to_owned()
         } else if unserved.iter().all(|client| !has_master(world, client)) {
             t!("{clients} can't ask the master where to send a retry.", clients)
@@ -217,6 +212,14 @@ impl Forecast {
             timing_out(world, unserved)
         }
     }
+}
+
+/// Whether a fault has left the tail without a lease.
+fn awaits_lease(world: &World, tail: NodeId) -> bool {
+    world.config.leased
+        && world.config.master
+        && world.last_change_at.is_some()
+        && server(world, tail).is_some_and(|it| world.true_time(tail, it.lease_end) <= world.now)
 }
 
 fn serving(world: &World) -> Status {
@@ -239,6 +242,10 @@ fn serving(world: &World) -> Status {
         } else {
             Status::new(Partial, headline, detail)
         };
+    }
+    if chain.last().is_some_and(|tail| awaits_lease(world, *tail)) {
+        let detail = t!("{tail} is the tail, but can't answer reads until it gets a lease.", tail);
+        return Status::new(Recovering, t!("Repairing the chain."), detail);
     }
     let mut summary = if chain.len() == 1 {
         t!("{head} is both head and tail, so new writes have only one copy.", head)

@@ -3,7 +3,7 @@
 use crate::status::{
     Experience, StatusTrial, after_scene, apply, ask_every_client, assert_status, run_for, work_for,
 };
-use netsplit_kit::script::{cut, kill, run_command, set};
+use netsplit_kit::script::{cut, kill, restart, run_command, set};
 use netsplit_replication::chain::lab::{ABOUT, FACTORY};
 use netsplit_replication::chain::param;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
@@ -40,7 +40,7 @@ fn a_healthy_run_keeps_its_status() {
     let mut world = after_scene(&FACTORY, &ABOUT, "down-the-chain");
     for _ in 0..50 {
         work_for(&mut *world, 37 * MS);
-        assert_status(&*world, Working, "can survive 2 crashes");
+        assert_status(&*world, Working, "can survive 2 replica crashes");
     }
 }
 
@@ -58,4 +58,14 @@ fn a_broken_link_is_named() {
     let mut world = after_scene(&FACTORY, &ABOUT, "down-the-chain");
     apply(&mut *world, &cut(&[&[NodeId(1)], &[NodeId(2)]]));
     assert_status(&*world, Blocked, "Writes stop at Server 2");
+}
+
+#[test]
+fn the_chain_is_not_available_until_the_tail_has_a_lease() {
+    let mut world = after_scene(&FACTORY, &ABOUT, "down-the-chain");
+    let master = NodeId::from(world.node_names().len() - 1);
+    apply(&mut *world, &kill(master));
+    run_for(&mut *world, 2_000 * MS);
+    apply(&mut *world, &restart(master));
+    assert_status(&*world, Recovering, "until it gets a lease");
 }

@@ -5,6 +5,7 @@ use crate::consistency::client::usual_server;
 use crate::consistency::ordered::SEQUENCER;
 use crate::consistency::properties::{Flaw, RECENT_OPERATIONS};
 use crate::consistency::{Config, Kind, Message, Promise, SharedMemory, Update};
+use netsplit_kit::client::RequestReason;
 use netsplit_kit::store_picture::{pair, person, request};
 use netsplit_sim::{
     Block, Card, Cell, Figure, Icon, NodeId, Note, Operation, OperationBar, Outcome, Part, Payload,
@@ -94,22 +95,32 @@ fn legal_order<'a>(world: &World<'a>) -> Vec<&'a Operation> {
         open.any(|write| write.key == read.key && value_of(write) == value_of(read))
     };
     order.retain(|operation| operation.value.is_some() || !is_early(operation));
+    order
+}
+
+/// Keeps as many of the last operations as fit, and returns whether there were more.
+fn trim(order: &mut Vec<&Operation>) -> bool {
     let has_long_value =
         order.iter().any(|it| value_of(it).is_some_and(|value| value.len() > SHORT_VALUE_MAX));
-    order.split_off(order.len().saturating_sub(ORDERED_OPERATIONS - usize::from(has_long_value)))
+    // Once the time line scrolls, it shows one operation fewer.
+    let room = ORDERED_OPERATIONS - usize::from(has_long_value || order.len() > ORDERED_OPERATIONS);
+    order.drain(..order.len().saturating_sub(room)).count() > 0
 }
 
 /// Asks which model the history satisfies, and shows the order that proves it. Until there is an order, it only
 /// names the model, so as not to give away what will happen.
 fn verdict(world: &World) -> Figure {
-    let (promise, order) = (world.config.promise, legal_order(world));
+    let (promise, mut order) = (world.config.promise, legal_order(world));
+    let is_trimmed = trim(&mut order);
     if order.len() < 2 {
         return Figure::Chain { captions: [Note::default(), model(promise)], cells: Vec::new() };
     }
     let is_stale = order.iter().any(|operation| world.monitors.flaw(operation).is_some());
     let no = Note::toned(if is_stale { t!("Linearizable? No, a read is stale.") } else { "" }, Tone::Bad);
     let yes = match promise {
+        Promise::Linearizable if is_trimmed => t!("Linearizable, in an order that ends:"),
         Promise::Linearizable => t!("Linearizable? Yes, in this order:"),
+        _ if is_trimmed => t!("Sequentially consistent, in an order that ends:"),
         _ => t!("Sequentially consistent? Yes, in this order:"),
     };
     let has_one_key = order.iter().all(|operation| operation.key == order[0].key);
@@ -190,7 +201,20 @@ fn bar(world: &World, operation: &Operation) -> OperationBar {
         to: operation.ended.as_ref().map(|(at, _)| *at),
         text,
         hue: value_of(operation).map(hue),
-        remark: remark.map_or_else(Note::default, |remark| Note::toned(remark, Tone::Bad)),
+        remark: remark.map_or_else(|| delay(world, operation), |remark| Note::toned(remark, Tone::Bad)),
+    }
+}
+
+/// Marks an open operation that is taking long, or that holds up later ones.
+fn delay(world: &World, operation: &Operation) -> Note {
+    let state = world.node(operation.client).state.filter(|_| operation.ended.is_none());
+    let Some(SharedMemory::Client(client)) = state else { return Note::default() };
+    let due = operation.invoked + 4 * world.network.config.delay_max;
+    let is_overdue = world.operations().last().is_some_and(|latest| latest.invoked > due);
+    match client.requests.queued() {
+        0 if is_overdue || client.why == RequestReason::Silence => Note::new(t!("waiting")),
+        0 => Note::default(),
+        count => Note::new(t!("{count} more queued", count)),
     }
 }
 

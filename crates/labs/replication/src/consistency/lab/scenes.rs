@@ -239,9 +239,7 @@ pub static SCENES: &[Scene] = &[
         title: "Two readers, two answers",
         about: "c1 overwrites x = 0 with x = 1, and c2 reads the new value. c3 reads later, at a distant \
             replica, and still gets 0. Sequential consistency allows this stale read; linearizability doesn't.",
-        // The lab opens with this scene, so clients keep generating requests. At this rate, the first request
-        // comes no earlier than 500 ms.
-        settings: &[param::rate.per_second(1), EVEN[1], EVEN[2]],
+        settings: &EVEN,
         seed: 1,
         script: || {
             vec![

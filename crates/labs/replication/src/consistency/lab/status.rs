@@ -7,10 +7,11 @@ use crate::consistency::{Config, Promise};
 use crate::convergence::{divergence, needs_anti_entropy, sources, working_replicas};
 use crate::fault_notes::{with_outages, with_remedy};
 use crate::local_clients::{
-    clients, healthy, impaired, lossy, out_of_reach, overdue, unnoticed_fault, without_clients,
+    clients, healthy, impaired, is_stuck, lossy, out_of_reach, overdue, unnoticed_fault, without_clients,
 };
 use netsplit_kit::outlook::Outlook;
 use netsplit_kit::reach::is_responsive;
+use netsplit_kit::status_words::names;
 use netsplit_sim::ServiceState::{Blocked, Partial};
 use netsplit_sim::{NodeId, NodeSet, SideNote, Status};
 use netsplit_text::t;
@@ -20,7 +21,7 @@ pub fn status(world: &World) -> Status {
         .or_else(|| obstructed(world))
         .or_else(|| unlucky_balancer(world))
         .or_else(|| {
-            divergence(world, &servers_in_use(world), t!("Both still answer, so reads can be stale."))
+            divergence(world, &servers_in_use(world), t!("Each still answers, so reads can be stale."))
         })
         .or_else(|| lossy(world, t!("A client whose message is lost has to time out and retry.")))
         .or_else(|| {
@@ -71,6 +72,7 @@ fn obstructed(world: &World) -> Option<Status> {
 
 fn reason(world: &World, why: Obstacle, client: NodeId, node: NodeId) -> String {
     let server = world.title(node);
+    let cut_off = || names(world, working_replicas(world).iter().filter(|it| lacks_sequencer(world, *it)));
     match why {
         Obstacle::Unreachable => out_of_reach(world, client, node),
         Obstacle::GapInOrder => needs_anti_entropy(&server),
@@ -79,12 +81,15 @@ fn reason(world: &World, why: Obstacle, client: NodeId, node: NodeId) -> String 
         }
         Obstacle::NoSequencer => match (is_responsive(world, SEQUENCER), has_local_reads(world.config)) {
             (true, true) => {
-                t!("{server} can't reach the sequencer, so writes there can't take effect.", server)
+                t!("{server} can't reach the sequencer, so writes there have to wait.", server = cut_off())
             }
             (true, false) => {
-                t!("{server} can't reach the sequencer, so even reads there have to wait.", server)
+                t!(
+                    "{server} can't reach the sequencer, so even reads there have to wait.",
+                    server = cut_off()
+                )
             }
-            (false, true) => t!("Without the sequencer, no write can take effect.").to_owned(),
+            (false, true) => t!("Without the sequencer, new writes have to wait.").to_owned(),
             (false, false) => t!("Without the sequencer, even reads have to wait.").to_owned(),
         },
     }
@@ -127,8 +132,11 @@ fn guarantee(config: &Config) -> &'static str {
 fn side_note(world: &World, side: NodeSet) -> SideNote {
     let server = working_replicas(world).iter().find(|server| side.contains(*server));
     let (is_working, text) = match server {
-        None => (false, t!("no running server")),
-        Some(server) if !lacks_sequencer(world, server) => (true, t!("can read and write")),
+        None => (false, t!("no server running here")),
+        Some(server) if !lacks_sequencer(world, server) => {
+            let is_held_up = clients(world).any(|client| side.contains(client) && is_stuck(world, client));
+            (true, if is_held_up { t!("new requests work") } else { t!("can read and write") })
+        }
         Some(_) if has_local_reads(world.config) => (false, t!("no sequencer: can't write")),
         Some(_) => (false, t!("can't read or write")),
     };

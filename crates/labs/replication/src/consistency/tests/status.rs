@@ -67,3 +67,12 @@ fn a_load_balancer_eventually_traps_every_client_at_a_crashed_server() {
     work_for(world, 10_000 * MS);
     assert_status(world, Blocked, "Restart Sydney");
 }
+
+#[test]
+fn the_remedy_serves_every_client() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "two-readers");
+    for server in 0..3 {
+        apply(world, &kill(NodeId(server)));
+    }
+    assert_status(world, Blocked, "No server is working. Restart London, Paris and Sydney.");
+}

@@ -1,5 +1,6 @@
 //! The picture of CRDTs: each device's replica of the note. Every insertion has its ID and its author's colour.
 
+use crate::convergence::LOOK_BACK;
 use crate::crdt::operation::brief;
 use crate::crdt::text::{Run, Stamp};
 use crate::crdt::{Disk, Message, Note, Operation, Replica, Text, Update};
@@ -59,7 +60,7 @@ pub fn picture(world: &World) -> Picture {
 
 fn card(world: &World, device: NodeId) -> Card {
     let node = world.node(device);
-    let (note, text) = (&node.disk.note, &node.disk.note.text);
+    let text = &node.disk.note.text;
     // Until somebody types, the other data types have the room to show how they work.
     let has_text = text.letters().next().is_some();
     let stretches = if has_text {
@@ -73,7 +74,7 @@ fn card(world: &World, device: NodeId) -> Card {
         cells: vec![Cell { state: CellState::Pending, ..edit(operation) }],
         ..Row::new(t!("held back"), "")
     });
-    parts.extend(held_back.into_iter().chain(rows(world, note).filter(|_| has_text)).map(Part::Row));
+    parts.extend(held_back.into_iter().chain(rows(world, node.disk).filter(|_| has_text)).map(Part::Row));
     parts.resize(4, Part::Row(Row::default()));
     let (status, tone) = status(world, device);
     let (icon, hue) = (DEVICES[device.index()].1, Some(colour(device)));
@@ -190,10 +191,18 @@ fn counter(world: &World, note: &Note) -> Option<Row> {
 }
 
 /// Returns a row for each of the counter, the register and the set that is in use.
-fn rows(world: &World, note: &Note) -> impl Iterator<Item = Row> {
+fn rows(world: &World, Disk { note, log, .. }: &Disk) -> impl Iterator<Item = Row> {
     let register = note.title.value().map(|title| Row::new(t!("title"), title));
     let list = note.list.elements().collect::<Vec<_>>().join(", ");
-    let set = (!list.is_empty()).then(|| Row::new(t!("list"), list));
+    // A row that vanished with its last item would look like lost data.
+    let last_removal = || {
+        log.iter().rev().take(LOOK_BACK).find_map(|operation| match &operation.update {
+            Update::Remove { element, .. } => Some(t!("{item} removed", item = element)),
+            _ => None,
+        })
+    };
+    let set = if list.is_empty() { last_removal() } else { Some(list) }
+        .map(|items| Row::new(t!("to bring"), items));
     [counter(world, note), register, set].into_iter().flatten()
 }
 

@@ -13,7 +13,7 @@ use netsplit_text::{t, tn};
 
 pub fn status(world: &World) -> Status {
     let devices = working_replicas(world);
-    let consequence = risk(world.config).unwrap_or(t!("Both can still edit, and will merge later."));
+    let consequence = risk(world.config).unwrap_or(t!("Each can still edit, and merge later."));
     let status = divergence(world, &devices, consequence)
         .or_else(|| degraded(world, &devices))
         .or_else(|| disagreement(world))
@@ -58,7 +58,9 @@ fn degraded(world: &World, devices: &NodeSet) -> Option<Status> {
             "The remaining devices need no quorum to edit."
         )),
     };
-    Some(with_remedy(world, status, &|after| working_replicas(after).len() > devices.len()))
+    Some(with_remedy(world, status, &|after| {
+        working_replicas(after).iter().any(|device| sources(after, device).len() > devices.len())
+    }))
 }
 
 /// Two replicas can only be compared while they have the same edits, so the monitors remember the last result.
@@ -83,7 +85,7 @@ fn healthy(world: &World) -> Status {
 fn side_note(devices: &NodeSet, side: NodeSet) -> SideNote {
     let count = side.iter().filter(|device| devices.contains(*device)).count();
     let text = match count {
-        0 => t!("no running device"),
+        0 => t!("no device running here"),
         1 => t!("can still edit"),
         _ => t!("can edit and sync"),
     };

@@ -83,7 +83,9 @@ pub fn election_obstacle(world: &World) -> String {
     let controller = world.config.controller();
     if world.running(Kind::Broker).next().is_none() {
         t!("No broker is running.").to_owned()
-    } else if reached_by(world, controller).count() == 0 {
+    } else if world.is_up(controller) && reached_by(world, controller).count() == 0 {
+        t!("There is no leader, and the controller can't reach any working broker.").to_owned()
+    } else if !world.is_up(controller) {
         t!("There is no leader, and none can be elected without the controller.").to_owned()
     } else {
         let candidates = world.node(controller).disk.cluster.candidates().0;

@@ -21,7 +21,7 @@ const TIMEOUTS_PER_BROKER: u64 = 6;
 pub fn status(world: &World) -> Status {
     let (outlook, future) = forecast(world);
     let later = future.live_context();
-    let sides = side_notes(world, world.config.brokers, &|broker| can_commit(&later, broker));
+    let sides = side_notes([world, &later], world.config.brokers, Kind::Producer, can_commit);
     let is_idle = world.running(Kind::Producer).next().is_none();
     let status = if is_idle {
         Status::new(Blocked, t!("No requests."), t!("No producer is running."))
@@ -32,7 +32,7 @@ pub fn status(world: &World) -> Status {
     };
     let producers = world.ids().filter(|node| is_idle && world.node(*node).kind == Kind::Producer);
     let repairable = producers.chain([world.config.controller()]).chain(world.config.broker_ids());
-    let status = Status { sides, evidence: evidence(world, &outlook), ..status };
+    let status = Status { sides, evidence: evidence(world, &later, &outlook), ..status };
     with_last_resort(outlook.complete(status, world, repairable, &|after| forecast(after).0))
 }
 
@@ -204,7 +204,7 @@ fn remark(world: &World, Leadership { leader, isr, .. }: Leadership) -> Option<S
     Some(if !has_controller(world, leader) {
         t!("Without the controller, a failed broker can't be replaced.").to_owned()
     } else if let Some(broker) = behind {
-        t!("{broker} has yet to rejoin the ISR.", broker = world.title(broker))
+        t!("{broker} is rejoining the ISR.", broker = world.title(broker))
     } else if isr.count() == 1 {
         t!("New records have no second copy.").to_owned()
     } else if world.config.acks != Acks::All || !world.config.wait_for_isr {
@@ -224,16 +224,19 @@ fn is_held_up(world: &World, client: NodeId, leader: NodeId) -> bool {
     is_astray || waiting_time(world, client) > Some(request_time_max(world))
 }
 
-fn evidence(world: &World, outlook: &Outlook) -> String {
-    let node = outlook.unserved.iter().next().or_else(|| Some(Leadership::newest(world)?.leader));
-    node.map_or_else(String::new, |node| {
-        let (count, node) = (reached_by(world, node).count(), world.title(node));
-        t!(
-            "{node} can reach {count} of the {all} brokers, and min.insync.replicas is {needed}.",
-            node,
-            count,
-            all = world.config.brokers,
-            needed = world.config.min_insync_replicas
-        )
-    })
+fn evidence(world: &World, later: &World, outlook: &Outlook) -> String {
+    let Some(next) = Leadership::newest(later) else {
+        return if outlook.unserved.is_empty() { String::new() } else { election_obstacle(later) };
+    };
+    match next.obstacle(later) {
+        Some(obstacle) if has_controller(later, next.leader) => {
+            format!("{} {obstacle}", t!("A broker that is down or cut off drops out of the ISR."))
+        }
+        Some(obstacle) => obstacle,
+        None if !outlook.unserved.is_empty() => cut_off(world, Some(next), &outlook.unserved),
+        None if world.config.wait_for_isr => {
+            t!("A leader commits a record once every replica in the ISR has it.").to_owned()
+        }
+        None => String::new(),
+    }
 }

@@ -7,7 +7,7 @@ use crate::local_clients::{
 };
 use crate::multi_leader::{Config, Disk, MultiLeader, Topology, param};
 use netsplit_kit::reach::{can_talk, delivers};
-use netsplit_sim::{Live, LiveContext, Micros, NodeId, Resizing, Split};
+use netsplit_sim::{Input, Live, LiveContext, Micros, NodeId, Resizing, Split};
 
 pub type World<'a> = LiveContext<'a, MultiLeader>;
 
@@ -15,11 +15,17 @@ pub const LIVE: Live<MultiLeader> = Live {
     status: |world| Some(status(world)),
     work: main_write,
     work_interval: |world| (world.config.rate == 0).then(|| request_interval(world)),
-    ongoing_work: |world| idle_client(world).map(|client| next_request(world, client)).into_iter().collect(),
+    ongoing_work: |world| request(world).into_iter().collect(),
     splits,
     resizing: |_| Some(Resizing::by_new_run(param::servers.key)),
     ..Live::NONE
 };
+
+/// During a partition, clients only write, so that even a short one ends in a conflict.
+fn request(world: &World) -> Option<Input> {
+    let client = idle_client(world)?;
+    Some(if world.network.cuts.is_empty() { next_request(world, client) } else { main_write(world)?.input })
+}
 
 fn splits(world: &World) -> Vec<Split> {
     let mut splits = vec![site_split(world, NodeId(0))];

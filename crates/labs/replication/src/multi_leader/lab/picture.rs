@@ -30,7 +30,8 @@ pub fn picture(world: &World) -> Picture {
     let card = |node| match world.node(node).kind {
         Kind::Leader => leader_card(world, node),
         Kind::Client => {
-            let bubble = world.latest_operation(node).map(|operation| bubble(operation, false));
+            let latest = world.latest_operation(node).filter(|_| world.node(node).state.is_some());
+            let bubble = latest.map(|operation| bubble(operation, false));
             Card { bubble, ..world.card(node) }
         }
     };

@@ -80,9 +80,7 @@ pub static SCENES: &[Scene] = &[
         about: "c1 and c2 change the same price, each at the nearest leader. Both writes are acknowledged, \
             and then they cross on their way to the other data centre. The later timestamp wins, so c1's \
             write is lost.",
-        // The lab opens with this scene, so clients keep generating requests. At this rate, the first request
-        // comes no earlier than 250 ms.
-        settings: &[param::servers.is(2), SCRIPTED[1], SCRIPTED[2]],
+        settings: &[param::servers.is(2), SCRIPTED[0], SCRIPTED[1], SCRIPTED[2]],
         seed: 1,
         script: || {
             let far = DelayDistribution::Uniform { min: 60 * MS, max: 60 * MS };

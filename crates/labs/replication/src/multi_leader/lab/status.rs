@@ -36,7 +36,7 @@ pub fn status(world: &World) -> Status {
     if has_burnt && status.remedy.is_empty() && matches!(status.state, Partial | Blocked) {
         status.detail = format!("{} {}", status.detail, t!("Only a new run undoes the fire."));
     }
-    status.sides = world.sides().into_iter().map(|side| side_note(&leaders, side)).collect();
+    status.sides = world.sides().into_iter().map(|side| side_note(world, &leaders, side)).collect();
     with_outages(world, status)
 }
 
@@ -77,7 +77,7 @@ fn is_failing_over(world: &World, client: NodeId) -> bool {
 fn failover(world: &World) -> Option<Status> {
     let moving: NodeSet = clients(world).filter(|client| is_failing_over(world, *client)).collect();
     let detail = t!(
-        "{clients} will be served by another leader after a timeout.",
+        "After a timeout, {clients} will be served by a leader in reach.",
         clients = names(world, moving.iter())
     );
     (!moving.is_empty()).then(|| Status::new(Recovering, t!("Failing over."), detail))
@@ -101,7 +101,13 @@ fn degraded(world: &World, leaders: &NodeSet) -> Option<Status> {
     Some(with_remedy(world, status, &|after| working_replicas(after).len() > leaders.len()))
 }
 
-fn side_note(leaders: &NodeSet, side: NodeSet) -> SideNote {
-    let has_leader = leaders.iter().any(|leader| side.contains(leader));
-    SideNote::new(side, has_leader, if has_leader { t!("accepts writes") } else { t!("no leader") })
+fn side_note(world: &World, leaders: &NodeSet, side: NodeSet) -> SideNote {
+    let here = || leaders.iter().filter(|leader| side.contains(*leader));
+    let is_used = here().any(|leader| clients(world).any(|client| answers(world, client, leader)));
+    let text = match here().next() {
+        None => t!("no leader running here"),
+        Some(_) if is_used => t!("accepts writes"),
+        Some(_) => t!("no writes arrive here"),
+    };
+    SideNote::new(side, is_used, text)
 }

@@ -1,11 +1,12 @@
 //! The picture of the CAP theorem: two data centres, what each client was told, and which of the two
 //! guarantees still holds.
 
-use crate::partitions::{Config, Kind, Level, Message, Register, Strategy};
+use crate::partitions::{Config, Coordination, Kind, Level, Message, Register, Strategy};
 use netsplit_kit::dotted_versions::Siblings;
+use netsplit_kit::reach::is_open;
 use netsplit_kit::store_picture::{bubble, pair, person, request, travelling};
 use netsplit_sim::{
-    Block, Bubble, Card, Group, Icon, NodeId, Outcome, Part, Payload, PayloadContent, Picture,
+    Block, Bubble, Card, Group, Health, Icon, NodeId, Outcome, Part, Payload, PayloadContent, Picture,
     PictureContext, Tone,
 };
 use netsplit_text::t;
@@ -24,17 +25,16 @@ pub fn picture(world: &World) -> Picture {
     let is_server = |node: NodeId| world.node(node).kind == Kind::Server;
     let card = |node| if is_server(node) { server_card(world, node) } else { client_card(world, node) };
     let mut picture = Picture::new(world.ids().map(card).collect());
-    let home = |node: NodeId| NodeId::from(node.index() % servers);
     for node in world.ids() {
         if !is_server(node) {
-            picture.add_link(node, home(node));
+            picture.add_link(node, home(world, node));
         } else if servers <= 3 {
             (0..node.0).for_each(|other| picture.add_link(NodeId(other), node));
         }
     }
     // The first data centre is the smaller one, so a partition between the two leaves it without a majority.
     let members = |is_first: bool, of_servers: bool| {
-        let is_inside = move |node: &NodeId| (home(*node).index() < servers / 2) == is_first;
+        let is_inside = move |node: &NodeId| (home(world, *node).index() < servers / 2) == is_first;
         world.ids().filter(is_inside).filter(move |node| is_server(*node) == of_servers)
     };
     let [first, second] =
@@ -43,13 +43,51 @@ pub fn picture(world: &World) -> Picture {
     let replicas = |is_first| Block::column(members(is_first, true));
     let near = Block::row([people(true), replicas(true)]).in_group(first);
     let far = Block::row([replicas(false), people(false)]).in_group(second);
-    let below = Block::row([people(false), replicas(false)]).in_group(second);
+    // Each client is level with its server, so that a straight line can cut off the last server.
+    let site = |server| {
+        Block::row(members(false, false).filter(|client| home(world, *client) == server).chain([server]))
+    };
+    let below = if world.nodes.len() <= 2 * servers {
+        Block::column(members(false, true).map(site))
+    } else {
+        Block::row([people(false), replicas(false)])
+    }
+    .in_group(second);
     let verdicts = verdicts(world, &mut picture);
     // The verdicts stay on one side, or a partition would run between them.
     let wide = Block::row([Block::column([verdicts.clone(), near.clone()]).tight(), far]);
     let tall = Block::column([verdicts, Block::column([near, below])]).tight();
     picture.arrangements = vec![wide.clone(), tall, wide.tight()];
     picture
+}
+
+fn home(world: &World, node: NodeId) -> NodeId {
+    NodeId(node.0 % world.config.servers as u16)
+}
+
+fn is_up(world: &World, node: NodeId) -> bool {
+    world.nodes[node.index()].health == Health::Up
+}
+
+fn reaches(world: &World, node: NodeId, server: NodeId) -> bool {
+    is_up(world, server) && is_open(world.network, node, server) && is_open(world.network, server, node)
+}
+
+fn has_stranded_client(world: &World) -> bool {
+    let mut clients = world.ids().skip(world.config.servers as usize);
+    clients.any(|client| is_up(world, client) && !reaches(world, client, home(world, client)))
+}
+
+/// Whether a running server has no quorum, or has just missed one because replies are slow or get lost.
+fn is_refusing(world: &World, server: NodeId) -> bool {
+    let Coordination::Ask(quorum) = world.config.coordination() else { return false };
+    let peers = world.ids().take(world.config.servers as usize).filter(|peer| reaches(world, server, *peer));
+    let network = world.network;
+    let is_unreliable = network.config.loss > 0
+        || !network.rules.is_empty()
+        || world.config.patience <= 4 * network.config.delay_max;
+    is_up(world, server)
+        && (peers.count() < quorum as usize || is_unreliable && world.monitors.refusing.contains(&server))
 }
 
 /// Adds a card for each half of the theorem, under the name of the store's choice.
@@ -69,9 +107,18 @@ fn verdicts(world: &World, picture: &mut Picture) -> Block {
         (consistency.status, consistency.tone) = (t!("waived").to_owned(), Some(Tone::Lead));
         consistency.icon = Icon::Cross;
     }
-    let mut availability = card(t!("Availability"), !monitors.refusing.is_empty());
-    if monitors.is_unavailable && monitors.refusing.is_empty() {
-        (availability.status, availability.tone) = (t!("restored").to_owned(), Some(Tone::Lead));
+    let refuses = (0..world.config.servers as u16).any(|server| is_refusing(world, NodeId(server)));
+    let mut availability = card(t!("Availability"), refuses);
+    if refuses {
+        if !monitors.is_unavailable {
+            t!("given up").clone_into(&mut availability.status);
+        }
+    } else if has_stranded_client(world) {
+        // The theorem only counts requests that reach a running server, so this is no violation.
+        (availability.status, availability.tone) = (t!("outage").to_owned(), Some(Tone::Lead));
+        availability.icon = Icon::Cross;
+    } else if monitors.is_unavailable {
+        t!("restored").clone_into(&mut availability.status);
     }
     let cards = [consistency, availability];
     let choice = match world.config.strategy {
@@ -121,7 +168,11 @@ fn server_card(world: &World, node: NodeId) -> Card {
 
 fn client_card(world: &World, node: NodeId) -> Card {
     let is_let_down = world.monitors.is_let_down(node);
-    let bubble = world.latest_operation(node).map(|operation| match &operation.ended {
+    let latest = world.latest_operation(node).filter(|_| world.node(node).state.is_some());
+    let bubble = latest.map(|operation| match &operation.ended {
+        Some((_, Outcome::Fail(_))) if is_let_down && !is_refusing(world, home(world, node)) => {
+            Bubble::new(t!("Refused earlier"))
+        }
         Some((_, Outcome::Fail(_))) if is_let_down && operation.value.is_none() => {
             Bubble::bad(t!("Read refused"))
         }
@@ -139,9 +190,9 @@ pub fn payload(message: &Message) -> Option<Payload> {
             return Some(travelling(key, &stored.text()?));
         }
         Message::Query { key, .. } => t!("latest {key}?", key),
-        Message::Found { stored, .. } => {
-            stored.text().map_or_else(|| t!("nothing stored").to_owned(), |value| t!("I have {value}", value))
-        }
+        Message::Found { stored, .. } => stored
+            .text()
+            .map_or_else(|| t!("nothing stored").to_owned(), |value| t!("my value: {value}", value)),
         Message::ClientRequest { op, level: Level::Local, .. } => t!("{op} (local)", op = request(op)),
         Message::ClientRequest { op, .. } => request(op),
         Message::ClientReply { .. } | Message::Stored { .. } => return None,

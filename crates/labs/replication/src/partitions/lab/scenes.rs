@@ -64,9 +64,7 @@ pub static SCENES: &[Scene] = &[
         title: "CP: no answer",
         about: "A network partition cuts off n1, which misses c2's write x = 2. n1 can't reach a majority, so \
             it refuses c1's read. The store stays consistent but gives up availability.",
-        // The lab opens with this scene, so clients keep generating requests. At this rate, the first request
-        // comes no earlier than 500 ms.
-        settings: &[param::rate.per_second(1), SCRIPTED[1], SCRIPTED[2], QUICK_TIMEOUT],
+        settings: &[SCRIPTED[0], SCRIPTED[1], SCRIPTED[2], QUICK_TIMEOUT],
         script: missed_write,
         until: 480 * MS,
         opens: 250 * MS,

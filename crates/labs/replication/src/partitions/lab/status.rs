@@ -4,7 +4,7 @@
 
 use super::live::World;
 use crate::convergence::{divergence, replicas, sources, working_replicas};
-use crate::fault_notes::with_outages;
+use crate::fault_notes::{with_outages, with_remedy};
 use crate::local_clients::{
     clients, healthy, home, impaired, lossy, out_of_reach, overdue, unnoticed_fault, without_clients,
 };
@@ -26,6 +26,7 @@ pub fn status(world: &World) -> Status {
         .or_else(|| lossy(world, t!("Clients don't retry, so one lost message can make a request fail.")))
         .or_else(|| tight_timeouts(world))
         .or_else(|| unnoticed_fault(world, &is_in_touch))
+        .or_else(|| unused_minority(world))
         .or_else(|| overdue(world))
         .unwrap_or_else(|| available(world));
     let sides = world.sides().into_iter().map(|side| side_note(world, side)).collect();
@@ -83,8 +84,10 @@ fn refusal(world: &World) -> Option<Status> {
         return Some(impaired(world, &outlook, out_of_reach(world, client, server)));
     }
     let (count, quorum, server) = (peers(world, server).count(), quorum(world), world.title(server));
-    let reason = if count < quorum {
-        t!("{server} has no quorum, so it refuses requests rather than risk stale data.", server)
+    let reason = if !replicas(world).any(|it| has_quorum(world, it)) {
+        t!("No server has a quorum, so requests are refused.").to_owned()
+    } else if count < quorum {
+        t!("{server} has no quorum, so it refuses requests.", server)
     } else {
         t!("Replies arrive too late. Increase the timeouts.").to_owned()
     };
@@ -97,12 +100,20 @@ fn refusal(world: &World) -> Option<Status> {
     Some(Status { evidence, ..impaired(world, &outlook, reason) })
 }
 
+/// Availability, as the theorem defines it, requires an answer from every running server.
+fn unused_minority(world: &World) -> Option<Status> {
+    let server = working_replicas(world).iter().find(|server| !has_quorum(world, *server))?;
+    let detail = t!("{server} would refuse requests, but has no clients.", server = world.title(server));
+    let status = Status::new(Partial, t!("Partly available."), detail);
+    Some(with_remedy(world, status, &|after| has_quorum(after, server)))
+}
+
 fn staleness(world: &World) -> Option<Status> {
     if world.config.is_cp() {
         return None;
     }
     let in_use = clients(world).map(|client| home(world, client)).collect();
-    divergence(world, &in_use, t!("Both still answer, so reads can be stale."))
+    divergence(world, &in_use, t!("Each still answers, so reads can be stale."))
 }
 
 fn tight_timeouts(world: &World) -> Option<Status> {
@@ -132,7 +143,7 @@ fn side_note(world: &World, side: NodeSet) -> SideNote {
     let servers: NodeSet = working_replicas(world).iter().filter(|server| side.contains(*server)).collect();
     let answers = servers.iter().any(|server| has_quorum(world, server));
     let text = if servers.is_empty() {
-        t!("no running server")
+        t!("no server running here")
     } else if !world.config.is_cp() {
         t!("answers, might be stale")
     } else if answers {

@@ -53,5 +53,12 @@ fn killing_a_refused_client_is_no_repair() {
     apply(world, &kill(NodeId(3)));
     assert_status(world, Partial, "Ann is down");
     apply(world, &kill(NodeId(2)));
-    assert_status(world, Blocked, "Server 2 has no quorum");
+    assert_status(world, Blocked, "No server has a quorum");
+}
+
+#[test]
+fn a_minority_without_clients_still_costs_availability() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "without-split");
+    apply(world, &cut(&[&[NodeId(2)], &[0, 1, 3, 4].map(NodeId)]));
+    assert_status(world, Partial, "Server 3 would refuse requests");
 }

@@ -35,7 +35,8 @@ fn splits(world: &World) -> Vec<Split> {
         return vec![world.isolation_of(NodeId(0))];
     };
     // The first client stands at the top of the stage, and the second at the bottom.
-    let client = world.running(Kind::Client).take(if primary.index() < 2 { 1 } else { 2 }).last();
+    let clients = world.ids().skip(world.config.servers as usize);
+    let client = clients.take(if primary.index() < 2 { 1 } else { 2 }).last();
     let backup = world.running(Kind::Server).filter(|server| *server != primary).last();
     let splits = [
         client.map(|client| Split::new(t!("Cut off the primary and a client"), [primary, client])),

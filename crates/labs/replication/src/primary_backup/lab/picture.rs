@@ -83,8 +83,8 @@ fn condition(world: &World, node: NodeId, server: &Server) -> (String, Option<To
         }
         Role::Primary(_) => (mode(world.config).to_owned(), None),
         Role::Candidate(candidate) => {
-            let (heard, needed) = (candidate.heard.count(), world.config.take_over_quorum());
-            (t!("has {heard} of {needed} logs", heard, needed), Some(Tone::Candidate))
+            let missing = world.config.take_over_quorum().saturating_sub(candidate.heard.count());
+            (tn!(missing, "waits for {n} more server", "waits for {n} more servers"), Some(Tone::Candidate))
         }
         Role::Backup => lag(world, node, server),
     }
@@ -110,7 +110,7 @@ fn lag(world: &World, node: NodeId, backup: &Server) -> (String, Option<Tone>) {
     }
     let followed = backup.primary.and_then(|primary| Some((primary, &server(world, primary)?.role)));
     let Some((primary, Role::Primary(state))) = followed else {
-        return (t!("no primary").to_owned(), Some(Tone::Candidate));
+        return (t!("waits for a new primary").to_owned(), Some(Tone::Candidate));
     };
     let log = &world.node(primary).disk.log;
     let copied = log.common_prefix(&world.node(node).disk.log);
@@ -123,8 +123,10 @@ fn lag(world: &World, node: NodeId, backup: &Server) -> (String, Option<Tone>) {
     }
 }
 
-pub fn payload(message: &Message, (from, _): (NodeId, NodeId), world: &World) -> PayloadContent {
+pub fn payload(message: &Message, (from, to): (NodeId, NodeId), world: &World) -> PayloadContent {
     match message {
+        // In a crashed server's log, the cell would look stored.
+        Message::Copy { .. } if world.node(to).state.is_none() => PayloadContent::Label,
         Message::Copy { index, entry, .. } => {
             PayloadContent::Cells(vec![updates::cell(entry, *index, entry.term)])
         }
@@ -134,6 +136,7 @@ pub fn payload(message: &Message, (from, _): (NodeId, NodeId), world: &World) ->
         Message::ClientRequest { op, .. } if op.value.is_none() => {
             PayloadContent::Text(t!("read {key}", key = op.key))
         }
+        Message::State(_) => PayloadContent::Text(t!("my log").to_owned()),
         Message::Heartbeat { .. } => PayloadContent::Minor,
         _ => PayloadContent::Label,
     }

@@ -26,7 +26,7 @@ const TIMEOUTS_PER_SERVER: u64 = 8;
 pub fn status(world: &World) -> Status {
     let (outlook, future) = forecast(world);
     let later = future.live_context();
-    let sides = side_notes(world, world.config.servers, &|server| can_acknowledge(&later, server));
+    let sides = side_notes([world, &later], world.config.servers, Kind::Client, can_acknowledge);
     if world.running(Kind::Client).next().is_none() {
         return Status { sides, ..without_clients(world, Kind::Client) };
     }
@@ -71,11 +71,7 @@ fn obstacle(world: &World, next: Option<NodeId>, clients: &NodeSet) -> String {
         }
         _ if count == 0 => t!("No server is working.").to_owned(),
         None if count < needed && newest_primary(world, servers(world)).is_none() => {
-            t!(
-                "There is no primary. To take over, a backup needs {needed} servers' logs, but it can get only {count}.",
-                needed,
-                count
-            )
+            t!("A new primary needs {needed} servers' logs, but can get only {count}.", needed, count)
         }
         None if count < copies_needed(world) && copies_needed(world) > 2 => {
             t!(
@@ -191,6 +187,13 @@ fn is_held_up(world: &World, client: NodeId) -> bool {
 }
 
 fn evidence(world: &World, unserved: &NodeSet) -> String {
+    if newest_primary(world, servers(world)).is_none() {
+        return t!(
+            "No primary is running, and a backup needs the logs of {needed} of the {all} servers to take over.",
+            needed = world.config.take_over_quorum(),
+            all = world.config.servers
+        );
+    }
     let Some(node) = unserved.iter().next().or_else(|| working_primary(world)) else { return String::new() };
     let (count, node) = (reached_by(world, node).len(), world.title(node));
     t!(

@@ -64,7 +64,7 @@ pub static ABOUT: About = About {
              again. Dynamo skips nodes that have recently failed to answer."
         ),
     ],
-    opening: Opening::scene("stale-read", "stale read"),
+    opening: Opening::scene("read-overtakes", "stale read"),
     scenes: scenes::SCENES,
     challenges: challenges::CHALLENGES,
     story: &[super::story::STORY, client::STORY],

@@ -9,6 +9,7 @@ use crate::quorum::tombstones::{TOMBSTONE, is_deleted};
 use crate::quorum::versioning::reconciled;
 use crate::quorum::{Config, Kind, Quorum, story};
 use netsplit_kit::dotted_versions::Siblings;
+use netsplit_kit::store_picture::person;
 use netsplit_sim::{
     Block, Bubble, Card, CardId, Cell, Figure, Group, Icon, Message as _, NodeId, Note, Operation, Outcome,
     Part, Payload, PayloadContent, Picture, PictureContext, RingPlaces, Tone, Votes,
@@ -17,15 +18,13 @@ use netsplit_text::t;
 
 type World<'a> = PictureContext<'a, Quorum>;
 
-/// The initials match the values that the clients write: a1, b1 and so on.
-const PEOPLE: [&str; 6] = ["Ann", "Ben", "Cleo", "Dan", "Eve", "Finn"];
 /// The longest value that fits into a remark on a card, in characters.
 const SHORT_VALUE: usize = 5;
 
 pub fn title(node: NodeId, config: &Config) -> Option<String> {
     match node.index().checked_sub(config.nodes as usize) {
         None => Some(t!("Server {number}", number = node.0 + 1)),
-        Some(client) => PEOPLE.get(client).map(|name| (*name).to_owned()),
+        Some(client) => person(client),
     }
 }
 
@@ -103,22 +102,22 @@ fn holding(world: &World, node: NodeId, key: &str) -> Option<Holding> {
         return Some(Holding { text: t!("hint {what}", what = text(kept)), remark });
     }
     let kept = disk.store.get(key).unwrap_or(&none);
-    let remark = match () {
-        () if is_stale(world, node, key, kept) => {
-            Some(match world.monitors.missing_sibling(world.nodes, key, kept) {
-                Some(value) if value.len() <= SHORT_VALUE => {
-                    (Tone::Candidate, t!("missing {value}", value = &*value))
-                }
-                Some(_) => (Tone::Candidate, t!("incomplete").to_owned()),
-                None => (Tone::Bad, t!("stale").to_owned()),
-            })
-        }
-        () if is_deleted(kept) => Some((Tone::Candidate, t!("tombstone").to_owned())),
-        () if kept.len() > 1 => Some((Tone::Candidate, t!("siblings").to_owned())),
-        () if kept.iter().any(|version| version.value.contains(AND)) => {
-            Some((Tone::Follow, t!("merged").to_owned()))
-        }
-        () => None,
+    let remark = if is_stale(world, node, key, kept) {
+        Some(match world.monitors.missing_sibling(world.nodes, key, kept) {
+            Some(value) if value.len() <= SHORT_VALUE => {
+                (Tone::Candidate, t!("missing {value}", value = &*value))
+            }
+            Some(_) => (Tone::Candidate, t!("incomplete").to_owned()),
+            None => (Tone::Bad, t!("stale").to_owned()),
+        })
+    } else if is_deleted(kept) {
+        Some((Tone::Candidate, t!("tombstone").to_owned()))
+    } else if kept.len() > 1 {
+        Some((Tone::Candidate, t!("siblings").to_owned()))
+    } else if kept.iter().any(|version| version.value.contains(AND)) {
+        Some((Tone::Follow, t!("merged").to_owned()))
+    } else {
+        None
     };
     Some(Holding { text: if kept.is_empty() { t!("{key}: empty", key) } else { text(kept) }, remark })
 }
@@ -159,6 +158,9 @@ fn server_card(world: &World, node: NodeId, keys: &[&str]) -> Card {
 
 fn client_card(world: &World, node: NodeId) -> Card {
     let progress = world.monitors.activity.requests.get(&node).copied().unwrap_or_default();
+    if is_outdated(world, node) {
+        return Card { footer: Some(Part::Note(Note::default())), ..world.card(node) };
+    }
     // A single replica has no quorum to count.
     let footer =
         if progress.replicas > 1 { tally(progress, world.config) } else { Part::Note(Note::default()) };
@@ -167,6 +169,17 @@ fn client_card(world: &World, node: NodeId) -> Card {
         footer: Some(footer),
         ..world.card(node)
     }
+}
+
+/// Whether a client has crashed, or has lost every replica since its last success.
+fn is_outdated(world: &World, client: NodeId) -> bool {
+    let is_lost = |replica| world.node(replica).state.is_none() || world.network.blocks(client, replica);
+    world.node(client).state.is_none()
+        || world.latest_operation(client).is_some_and(|latest| {
+            matches!(latest.ended, Some((_, Outcome::Ok(_))))
+                && !world.config.sloppy
+                && replicas(home(&latest.key, world.config), world.config).all(is_lost)
+        })
 }
 
 /// Explains a write that doesn't look like one: it begins with a read, or it merges siblings.
@@ -263,6 +276,9 @@ pub fn payload(message: &Message, ends: (NodeId, NodeId), world: &World) -> Payl
     let text = match message {
         Message::Hashes { .. } if message.style().routine => return PayloadContent::Hidden.into(),
         Message::Read { op, .. } if has_answered(world, ends.0, *op) => return PayloadContent::Minor.into(),
+        Message::Response { op, .. } if has_answered(world, ends.1, *op) && !world.config.read_repair => {
+            return PayloadContent::Minor.into();
+        }
         Message::Get { key, .. } | Message::Read { key, .. } => t!("read {key}", key),
         Message::Put { key, value, .. } if **value == *TOMBSTONE => t!("delete {key}", key),
         Message::Put { key, value, .. } => t!("write {key} = {value}", key, value),

@@ -109,10 +109,12 @@ impl Reach<'_> {
         };
         let success = |time: &dyn Fn(u64) -> Option<Micros>| {
             let is_in_time = |draw| time(draw).is_some_and(|time| time < config.client_timeout);
-            match () {
-                () if is_in_time(UNLUCKY) => Success::Always,
-                () if is_in_time(LUCKY) => Success::Sometimes,
-                () => Success::Never,
+            if is_in_time(UNLUCKY) {
+                Success::Always
+            } else if is_in_time(LUCKY) {
+                Success::Sometimes
+            } else {
+                Success::Never
             }
         };
         let reached = self

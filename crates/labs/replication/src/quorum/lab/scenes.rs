@@ -2,7 +2,7 @@
 
 use crate::quorum::param;
 use netsplit_kit::lab::{Aim, Scene};
-use netsplit_kit::script::{cut, heal, kill, restart, run_command};
+use netsplit_kit::script::{cut, delay, heal, kill, restart, run_command};
 use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId, Setting};
 
 pub(super) const N1: NodeId = NodeId(0);
@@ -242,6 +242,32 @@ pub static SCENES: &[Scene] = &[
         until: 1_600 * MS,
         point: Aim::Violate("No Resurrection"),
         opens: 780 * MS,
+    },
+    Scene {
+        id: "read-overtakes",
+        title: "A read overtakes a write",
+        about: "With W = 1, x = 2 is acknowledged while one copy is still on its way to n3. With R = 1, n3 \
+            answers c2 on its own, so c2 gets the stale x = 1.",
+        settings: &[
+            param::r.is(1),
+            param::w.is(1),
+            param::read_repair.off(),
+            QUIET,
+            param::delay_min.ms(20),
+            param::delay_max.ms(20),
+        ],
+        seed: 1,
+        script: || {
+            vec![
+                (10 * MS, write(C1, "n1", "x", "1")),
+                (150 * MS, write(C1, "n1", "x", "2")),
+                (211 * MS, delay(N1, N3, 4, 55 * MS)),
+                (235 * MS, read(C2, "n3")),
+            ]
+        },
+        until: 320 * MS,
+        point: Aim::Reach("stale read"),
+        opens: 190 * MS,
     },
 ];
 

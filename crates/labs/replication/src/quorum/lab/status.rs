@@ -37,10 +37,16 @@ fn for_new_requests(world: &World) -> Status {
     }
     // The random workload uses a second key, which has other replicas. The key that fares worse is described.
     let y = key_status(&Reach { world, key: "y" });
-    let health =
-        |it: &Status| (it.state == Working, it.state == Partial, it.margin.as_ref().map(|it| it.crashes));
+    let health = |it: &Status| {
+        (
+            it.state == Working,
+            it.state == Partial,
+            it.unserved.is_empty(),
+            it.margin.as_ref().map(|it| it.crashes),
+        )
+    };
     let (mut worse, better) = if health(&y) < health(&x) { (y, x) } else { (x, y) };
-    if worse.state != Working && worse.state != better.state {
+    if !worse.unserved.is_empty() && worse.state != better.state {
         (worse.state, worse.headline) = (Partial, t!("Partly available.").to_owned());
     }
     Status { unserved: worse.unserved.iter().chain(better.unserved.iter()).collect(), ..worse }
@@ -83,7 +89,7 @@ fn available(reach: &Reach, all: &[Access]) -> Status {
         let detail = sentences(&[&outages(world, world.ids()), &risk, t!("Heal the network.")]);
         return Status {
             remedy: vec![Input::HealAll],
-            ..Status::new(Working, t!("Available, but diverging."), detail)
+            ..Status::new(Partial, t!("Available, but diverging."), detail)
         };
     }
     // The random workload has conflicts all the time, so the status would flicker.
@@ -133,11 +139,14 @@ fn caveat(reach: &Reach) -> String {
     let (world, config) = (reach.world, reach.world.config);
     let can_miss =
         || clients(world).any(|client| reach.servers().any(|server| !reach.answers(client, server)));
-    let caveat = match () {
-        () if config.rate > 0 && can_miss() => t!("However, requests sent to an unreachable server fail."),
-        () if config.r + config.w <= config.n => t!("Reads might be stale because R + W ≤ N."),
-        () if config.sloppy => t!("Reads might be stale because quorums can include stand-ins."),
-        () => t!("R + W > N, so read and write quorums overlap."),
+    let caveat = if config.rate > 0 && can_miss() {
+        t!("However, requests sent to an unreachable server fail.")
+    } else if config.r + config.w <= config.n {
+        t!("Reads might be stale because R + W ≤ N.")
+    } else if config.sloppy {
+        t!("Reads might be stale because quorums can include stand-ins.")
+    } else {
+        t!("R + W > N, so read and write quorums overlap.")
     };
     // Non-breaking spaces keep the formula on one line.
     ["R + W ≤ N", "R + W > N"]
@@ -166,11 +175,14 @@ fn impaired(reach: &Reach, all: &[Access], worst: &Access) -> Status {
         all.iter().filter(|it| (it.worst() != Never) == is_served).map(|it| it.client).collect::<NodeSet>()
     };
     let (served, unserved) = (those(true), those(false));
-    let (state, headline) = match () {
-        () if all.iter().all(|it| it.best() == Never) => (Blocked, t!("Unavailable.")),
-        () if all.iter().all(|it| it.write == Never && it.read != Never) => (Partial, t!("Read-only.")),
-        () if all.iter().all(|it| it.read == Never && it.write != Never) => (Partial, t!("Write-only.")),
-        () => (Partial, t!("Partly available.")),
+    let (state, headline) = if all.iter().all(|it| it.best() == Never) {
+        (Blocked, t!("Unavailable."))
+    } else if all.iter().all(|it| it.write == Never && it.read != Never) {
+        (Partial, t!("Read-only."))
+    } else if all.iter().all(|it| it.read == Never && it.write != Never) {
+        (Partial, t!("Write-only."))
+    } else {
+        (Partial, t!("Partly available."))
     };
     // It is better to bring back a replica that has every acknowledged write.
     let (fresh, stale): (Vec<NodeId>, Vec<NodeId>) = reach.voters().partition(|node| {
@@ -195,7 +207,7 @@ fn impaired(reach: &Reach, all: &[Access], worst: &Access) -> Status {
         (world.config, reach.servers().filter(|node| reach.answers(worst.client, *node)));
     let could_stand_in = (worst.reached + 1..=in_reach.count() as u64).contains(&config.r.max(config.w));
     if state == Blocked && !config.sloppy && could_stand_in {
-        why = format!("{why} {}", t!("Other servers count only in a sloppy quorum."));
+        why = format!("{why} {}", t!("The quorum is strict, so stand-ins don't count."));
     }
     let detail = sentences(&[&lucky, &why, &remedy.text]);
     Status { unserved, remedy: remedy.inputs, ..Status::new(state, headline, detail) }
@@ -274,7 +286,7 @@ fn evidence(reach: &Reach, access: &Access) -> String {
 fn side_note(reach: &Reach, all: &[Access], nodes: NodeSet) -> SideNote {
     let (access, key) = (all.iter().find(|it| nodes.contains(it.client)), reach.key);
     let text = match access.map(|it| (it.read != Never, it.write != Never)) {
-        None => t!("no running client").to_owned(),
+        None => t!("no client running here").to_owned(),
         Some((true, true)) if access.is_some_and(|it| is_stuck(reach.world, it.client)) => {
             t!("new requests work").to_owned()
         }

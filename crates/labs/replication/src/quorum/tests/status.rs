@@ -62,7 +62,7 @@ fn small_quorums_serve_both_sides_of_a_partition() {
     let world = &mut *after_scene(&FACTORY, &ABOUT, "stale-read");
     apply(world, &cut(&[&[0, 3, 4, 5].map(NodeId), &[1, 2, 6].map(NodeId)]));
     work_for(world, 5_000 * MS);
-    assert_status(world, Working, "diverging");
+    assert_status(world, Partial, "diverging");
     apply(world, &heal());
     assert_status(world, Working, "with a conflict");
     work_for(world, 20_000 * MS);
@@ -89,7 +89,7 @@ fn the_remedy_names_a_replica_with_the_newest_value() {
     apply(world, &run_command(NodeId(6), "write", &[("to", "n3"), ("key", "x"), ("value", "9")]));
     run_for(world, 300 * MS);
     apply(world, &kill(NodeId(2)));
-    assert_status(world, Blocked, "only in a sloppy quorum. Restart Server 3.");
+    assert_status(world, Blocked, "stand-ins don't count. Restart Server 3.");
 }
 
 #[test]

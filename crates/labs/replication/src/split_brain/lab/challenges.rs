@@ -30,7 +30,7 @@ pub static CHALLENGES: &[Challenge] = &[
         aim: Aim::Violate("One Holder"),
         par: 3,
         solution: || {
-            vec![(100 * MS, cut(&[&[R3, W1], &[R1, R2, W2]])), (200 * MS, ask(W1)), (200 * MS, ask(W2))]
+            vec![(100 * MS, cut(&[&[R1, W1], &[R2, R3, W2]])), (200 * MS, ask(W1)), (200 * MS, ask(W2))]
         },
     },
     Challenge {

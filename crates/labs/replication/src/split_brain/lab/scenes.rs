@@ -38,7 +38,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "split",
         title: "Two leaders, one lost deposit",
-        about: "A network partition separates w1 and r3 from w2, r1 and r2. The majority rule is off, so \
+        about: "A network partition separates w1 and r1 from w2, r2 and r3. The majority rule is off, so \
             both workers get the lease. They read the same balance, and the second write erases the first: a \
             lost update.",
         settings: &[QUIET, STEADY[0], STEADY[1], NO_MAJORITY, NO_FENCING, NO_STONITH],
@@ -178,7 +178,7 @@ fn hand_over() -> Vec<(Micros, Input)> {
 fn split() -> Vec<(Micros, Input)> {
     vec![
         (20 * MS, ask(W1)),
-        (300 * MS, cut(&[&[R3, W1], &[R1, R2, W2]])),
+        (300 * MS, cut(&[&[R1, W1], &[R2, R3, W2]])),
         (1_200 * MS, ask(W1)),
         (1_250 * MS, ask(W2)),
         (2_300 * MS, heal()),

@@ -134,7 +134,7 @@ fn outage(world: &World) -> Status {
         Status::new(Partial, t!("Deposits are about to stop."), detail)
     } else if workers(world).any(|node| is_depositing(world, node)) {
         // The bank might have accepted the last one at this very moment.
-        Status::new(Blocked, t!("No further deposits."), detail)
+        Status::new(Blocked, t!("No new deposits."), detail)
     } else {
         Status::new(Blocked, t!("No deposits."), detail)
     }
@@ -227,20 +227,19 @@ fn side_note(world: &World, served: &NodeSet, nodes: NodeSet) -> SideNote {
     let Some(worker) = best else {
         // The scenes' partitions leave the bank within reach of both sides.
         let is_working = served.iter().any(|worker| nodes.iter().any(|node| reaches(world, worker, node)));
-        let text = if is_working { t!("still reachable") } else { t!("no running worker") };
+        let text = if is_working { t!("still reachable") } else { t!("no worker in reach") };
         return SideNote::new(nodes, is_working, text);
     };
-    let (count, all) = (reached_replicas(world, worker).count(), world.config.replicas);
     let text = if served.contains(worker) {
-        t!("{count} of {all} replicas: quorum", count, all)
+        t!("this side can get leases").to_owned()
     } else if !can_get_lease(world, worker) {
-        t!("{count} of {all} replicas: no quorum", count, all)
+        t!("no quorum on this side").to_owned()
     } else if reaches_bank(world, worker) && lacks_stonith(world, worker) {
         t!("no power switch").to_owned()
     } else if reaches_bank(world, worker) {
         t!("{worker} can't deposit", worker = world.title(worker))
     } else {
-        t!("{worker} can't reach the bank", worker = world.title(worker))
+        t!("the bank is out of reach").to_owned()
     };
     SideNote { nodes, text, is_working: served.contains(worker) }
 }

@@ -61,12 +61,16 @@ pub fn card(world: &World, node: NodeId) -> Card {
     }
 }
 
-/// Shows the age of a worker's lease when that is the story: while the worker is paused, or has a rival.
+/// Shows the age of a worker's lease when that is the story: while the worker is paused, has a rival, or is cut
+/// off from a replica.
 fn lease_age(world: &World, node: NodeId) -> Note {
     let lease_of = |node: NodeId| running(world, node)?.lease.as_ref();
     let is_paused = world.nodes[node.index()].health == Health::Paused;
     let has_rival = world.ids().any(|other| other != node && lease_of(other).is_some());
-    let Some(lease) = lease_of(node).filter(|_| is_paused || has_rival) else { return Note::default() };
+    let is_cut_off = world.config.replicas_ids().any(|replica| world.network.blocks(node, replica));
+    let Some(lease) = lease_of(node).filter(|_| is_paused || has_rival || is_cut_off) else {
+        return Note::default();
+    };
     Note {
         since: Some(world.true_time(node, lease.since)),
         until: Some(world.true_time(node, lease.until)),
