@@ -435,7 +435,7 @@ fn a_cut_says_which_side_can_commit() {
     player.seek_time(580 * MS);
     for size in SIZES {
         let texts = texts(&draw(&player, &layout(&player, size), &Highlights::default()));
-        assert!(texts.iter().any(|(text, _)| text.ends_with("commit writes")), "on {size:?}");
+        assert!(texts.iter().any(|(text, _)| text.ends_with(" commit")), "on {size:?}");
     }
 }
 

@@ -57,7 +57,7 @@ fn a_healthy_run_keeps_its_status() {
     let mut world = after_scene(&FACTORY, &ABOUT, "record");
     for _ in 0..50 {
         work_for(&mut *world, 37 * MS);
-        assert_status(&*world, Working, "can survive 2 crashes");
+        assert_status(&*world, Working, "can survive 2 replica crashes");
     }
 }
 

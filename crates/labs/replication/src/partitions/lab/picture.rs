@@ -136,7 +136,9 @@ fn is_stale(world: &World, node: NodeId) -> bool {
         let stored =
             |server: NodeId| world.node(server).disk.store.get(key).into_iter().flat_map(Siblings::iter);
         let own = stored(node).map(|version| version.stamp).max();
-        world.ids().flat_map(stored).any(|version| version.value == *value && Some(version.stamp) > own)
+        let versions = || world.ids().flat_map(stored);
+        let is_overwritten = versions().all(|version| version.value != *value);
+        versions().any(|version| (is_overwritten || version.value == *value) && Some(version.stamp) > own)
     })
 }
 
