@@ -18,7 +18,7 @@ pub struct Link {
     overdue: u32,
     /// The messages with their serial numbers, oldest first.
     unacknowledged: Vec<(u32, Message)>,
-    /// Whether a message has been resent since the last acknowledgement. Only the story reads it.
+    /// Whether a message has been resent since the link last caught up. Only the story reads it.
     #[serde(skip)]
     is_silent: bool,
 }
@@ -66,10 +66,11 @@ pub fn receive(from: NodeId, packet: Packet, cx: &mut Context) -> Option<Message
             Some(message)
         }
         Packet::Ack { serial } => {
-            if std::mem::take(&mut cx.disk.links[from.index()].is_silent) {
+            let link = &mut cx.disk.links[from.index()];
+            link.unacknowledged.retain(|(other, _)| *other != serial);
+            if !link.is_overdue() && std::mem::take(&mut link.is_silent) {
                 narrate!(cx, story::REACHES_AGAIN, from);
             }
-            cx.disk.links[from.index()].unacknowledged.retain(|(other, _)| *other != serial);
             if is_idle(cx) {
                 cx.cancel_timer(Timer::Resend);
             }

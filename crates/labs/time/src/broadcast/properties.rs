@@ -176,6 +176,10 @@ impl Monitors {
         self.broadcast(id).map(|broadcast| quoted(&broadcast.post)).into()
     }
 
+    fn signed(&self, id: PostId) -> netsplit_sim::Value {
+        self.broadcast(id).map(|it| format!("{} ({})", quoted(&it.post), story::signature(id))).into()
+    }
+
     /// Checks FIFO and causal order, and adds the post to the member's past.
     fn check_causes(&mut self, me: NodeId, id: PostId, flag: &mut Flag) {
         let Some(past) = self.broadcast(id).map(|broadcast| broadcast.past.clone()) else { return };
@@ -216,7 +220,7 @@ impl Monitors {
             }
         }
         if let Some((other, shared)) = disagreement {
-            let args = [me.into(), other.into(), self.quoted(shared), self.quoted(id)];
+            let args = [me.into(), other.into(), self.signed(shared), self.signed(id)];
             flag(&[TOTAL_ORDER], &[me, other], story::NOT_TOTAL.fill_placeholders(args));
         }
     }

@@ -1,6 +1,6 @@
 //! The story's sentences, and helpers that format the values in them.
 
-use super::{Config, Order, Place, Post, chat};
+use super::{Config, Order, Place, Post, PostId, chat, name};
 use netsplit_sim::Value;
 use netsplit_text::t;
 
@@ -21,18 +21,23 @@ netsplit_sim::story! {
     REACHES_AGAIN "broadcast.reaches-again" "{0}'s messages are getting through to {1} again." => "link recovered";
     NOT_FIFO "broadcast.not-fifo" "{0} delivers {1} before {2}, although {3} broadcast them in the opposite order." => "out of FIFO order";
     NOT_CAUSAL "broadcast.not-causal" "{0} delivers {1} before {2}, although {3} wrote {1} after seeing {2} or one of its effects." => "effect before cause";
-    NOT_TOTAL "broadcast.not-total" "The delivery orders differ: {0} has delivered {2} before {3}, but {1} has delivered {3} before {2}." => "orders differ";
+    NOT_TOTAL "broadcast.not-total" "The delivery orders differ: {0} has delivered {2} before {3}, and {1} the other way round." => "orders differ";
 }
 
 // Property violations and broken assumptions.
 netsplit_sim::story! {
     TWICE "broadcast.twice" "{0} has delivered {1} twice.";
     NOT_DELIVERED "broadcast.not-delivered" "{0} still hasn't delivered {2}'s message {1}.";
-    NO_SEQUENCER "broadcast.no-sequencer" "The sequencer is down, but the protocol assumes that it is there to number every message.";
+    NO_SEQUENCER "broadcast.no-sequencer" "The sequencer crashed, but the protocol relies on it.";
 }
 
 pub fn quoted(post: &Post) -> String {
     t!("“{text}”", text = chat::translated(&post.text))
+}
+
+/// Identifies a post, as in `Ann #2`. Its text doesn't, because the members repeat themselves.
+pub fn signature(id: PostId) -> String {
+    format!("{} #{}", name(id.sender), id.number)
 }
 
 /// Formats a sequencer's number as `#2`, and a priority as `2.3` if the third member proposed it.

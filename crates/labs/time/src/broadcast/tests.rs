@@ -153,7 +153,7 @@ fn a_held_back_post_stands_below_the_receivers_vector_and_says_what_it_waits_for
         let text: Vec<&str> = words[queue - 2..queue + 4].iter().map(|(text, _)| text.as_str()).collect();
         assert_eq!(
             text,
-            ["[0 0 0]", "my vector", "hold-back queue", "[1 1 0]", "Sure", "waiting for “Lunch?”"],
+            ["[0 0 0]", "delivered", "hold-back queue", "[1 1 0]", "Sure", "waiting for “Lunch?”"],
             "on {size:?}"
         );
     }

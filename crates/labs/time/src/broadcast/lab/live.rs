@@ -3,7 +3,7 @@
 use super::scenes::say;
 use super::status::status;
 use crate::broadcast::{Node, chat, param};
-use netsplit_sim::{Input, Live, LiveContext, MS, NodeId, Resizing, Split, Work};
+use netsplit_sim::{Input, Live, LiveContext, MS, Micros, NodeId, Resizing, Split, Work};
 use netsplit_text::t;
 
 pub type World<'a> = LiveContext<'a, Node>;
@@ -13,19 +13,31 @@ const BACKLOG_MAX: usize = 3;
 
 pub const LIVE: Live<Node> = Live {
     status: |world| Some(status(world)),
-    work: |world| Some(Work { label: t!("Broadcast").to_owned(), input: next_post(world, usize::MAX)? }),
+    work,
     // At any other rate, the members chat by themselves.
-    work_interval: |world| {
-        (world.config.rate == 0).then(|| (4 * world.network.config.delay_max).max(200 * MS))
-    },
-    ongoing_work: |world| next_post(world, BACKLOG_MAX).into_iter().collect(),
+    work_interval: |world| (world.config.rate == 0).then(|| interval(world)),
+    ongoing_work: |world| next_post(world).into_iter().collect(),
     times_each_request: true,
     splits,
     resizing: |_| Some(Resizing::by_new_run(param::members.key)),
 };
 
-fn next_post(world: &World, backlog_max: usize) -> Option<Input> {
-    let is_ready = |member: &NodeId| world.node(*member).disk.queue.len() < backlog_max;
+fn interval(world: &World) -> Micros {
+    (4 * world.network.config.delay_max).max(200 * MS)
+}
+
+/// The members never say “Hi” by themselves, so the reader can follow this post.
+fn work(world: &World) -> Option<Work> {
+    let member = world.running(Node::Member).next()?;
+    Some(Work { label: t!("Broadcast “Hi”").to_owned(), input: say(member, "Hi") })
+}
+
+fn next_post(world: &World) -> Option<Input> {
+    // The reader's own post gets the stage to itself.
+    if world.last_command_at.is_some_and(|at| world.now < at + interval(world) * 3 / 4) {
+        return None;
+    }
+    let is_ready = |member: &NodeId| world.node(*member).disk.queue.len() < BACKLOG_MAX;
     let ready: Vec<NodeId> = world.running(Node::Member).filter(is_ready).collect();
     let member = ready[(world.commands_given as usize).checked_rem(ready.len())?];
     let disk = world.node(member).disk;

@@ -82,7 +82,7 @@ fn chat_pane(world: &World, posts: &[&Post]) -> Vec<Part> {
         return vec![Part::Cells { cells: posts.iter().copied().map(cell).collect(), lines: 1 }];
     }
     let line = |nth: usize| match posts.get(nth) {
-        Some(post) => Row { cells: vec![cell(post)], ..Row::new(format!("{}:", name(post.id.sender)), "") },
+        Some(post) => Row { cells: vec![cell(post)], ..Row::new(story::signature(post.id), "") },
         None => Row::default(),
     };
     (0..CHAT_LINES).map(line).map(Part::Row).collect()
@@ -92,7 +92,7 @@ fn chat_pane(world: &World, posts: &[&Post]) -> Vec<Part> {
 fn vectors(world: &World, me: NodeId) -> Vec<Part> {
     let disk = world.node(me).disk;
     let vector = bracketed(disk.delivered.vector());
-    let label = if vector.len() > LABELLED_VECTOR_MAX { "" } else { t!("my vector") };
+    let label = if vector.len() > LABELLED_VECTOR_MAX { "" } else { t!("delivered") };
     let own = Part::Row(Row::new(label, vector));
     let Some(held) = disk.queue.first() else {
         // The blank parts keep the room for a held-back post.

@@ -3,6 +3,7 @@
 use super::delivery::Delivery;
 use super::live::World;
 use crate::broadcast::{Node, Order};
+use netsplit_kit::forecast::eventually;
 use netsplit_kit::reach::loses_everything;
 use netsplit_kit::remedy::find_remedy;
 use netsplit_kit::status_words::{names, outages, sentences};
@@ -33,33 +34,41 @@ fn delivering(world: &World) -> Status {
         Order::Causal | Order::Fifo if config.sequence => t!("Delivering in FIFO order."),
         _ => t!("Delivering in no guaranteed order."),
     };
-    let detail = match () {
-        () if !world.network.cuts.is_empty() => {
-            t!("Messages still reach every running member despite the partition.")
-        }
-        () if !config.resend => t!("A lost message is never resent."),
-        () if !config.discard => t!("Duplicates are delivered too."),
-        () if world.network.config.loss > 0 => t!("Lost messages are resent, so some arrive late."),
-        () if !down.is_empty() => t!("The others carry on, and keep their messages to resend."),
-        () if waits_for_places(world) => dependency(world),
-        () if !config.relay => {
-            t!("Without relaying, a crashed sender's message might reach only some members.")
-        }
-        () => {
-            t!("Every member gets every message, but concurrent ones can be delivered in different orders.")
-        }
+    let detail = if !world.network.cuts.is_empty() {
+        t!("Messages still reach every running member despite the cut.")
+    } else if !config.resend {
+        t!("A lost message is never resent.")
+    } else if !config.discard {
+        t!("Duplicates are delivered too.")
+    } else if world.network.config.loss > 0 {
+        t!("Lost messages are resent, so some arrive late.")
+    } else if !down.is_empty() {
+        t!("The others carry on, and keep their messages to resend.")
+    } else if waits_for_places(world) {
+        dependency(world)
+    } else if !config.relay {
+        t!("Without relaying, a crashed sender's message might reach only some members.")
+    } else {
+        t!("Everyone gets every message, but the order of concurrent ones can differ.")
     };
     Status::new(Working, headline, sentences(&[&down, detail]))
 }
 
-/// Whether a post from before the latest fault or repair is overdue, and is going to be resent.
+/// Whether a post from before the latest fault or repair has to be resent, or is waiting for one that does.
 fn is_catching_up(world: &World) -> bool {
     let usual = 4 * world.network.config.delay_max + 30 * MS;
     let running: Vec<_> = world.running(Node::Member).collect();
-    let is_overdue = |sent| Some(sent) < world.last_change_at && world.now > sent + usual;
-    world.config.resend
-        && !world.monitors.was_wiped
-        && world.monitors.oldest_undelivered(&running).is_some_and(is_overdue)
+    let backlog = |later: &World| {
+        later.monitors.oldest_undelivered(&running).filter(|sent| Some(*sent) <= world.last_change_at)
+    };
+    let will_be_late = |sent| {
+        let deadline = sent + usual;
+        world.now >= deadline
+            || !eventually(&mut world.future(), deadline - world.now, |future| {
+                backlog(&future.live_context()).is_none()
+            })
+    };
+    world.config.resend && !world.monitors.was_wiped && backlog(world).is_some_and(will_be_late)
 }
 
 fn dependency(world: &World) -> &'static str {
@@ -105,13 +114,18 @@ fn who_misses_out(world: &World, delivery: &Delivery) -> String {
 }
 
 fn obstacle(world: &World, delivery: &Delivery) -> &'static str {
-    match () {
-        () if !delivery.stuck.is_empty() => t!("New messages are held back behind a missing one."),
-        () if world.running(Node::Member).count() < 2 => "",
-        () if loses_everything(world.network) => t!("The network loses every message."),
-        () if waits_for_places(world) => dependency(world),
-        () if world.network.cuts.is_empty() => "",
-        () => t!("Each side of the partition still delivers its own messages."),
+    if !delivery.stuck.is_empty() {
+        t!("New messages are held back behind a missing one.")
+    } else if world.running(Node::Member).count() < 2 {
+        ""
+    } else if loses_everything(world.network) {
+        t!("The network loses every message.")
+    } else if waits_for_places(world) {
+        dependency(world)
+    } else if world.network.cuts.is_empty() {
+        ""
+    } else {
+        t!("Each side delivers only its own messages.")
     }
 }
 
@@ -119,15 +133,18 @@ fn side_note(world: &World, delivery: &Delivery, side: NodeSet) -> SideNote {
     let members: Vec<_> = world.running(Node::Member).filter(|member| side.contains(*member)).collect();
     let hears_across = delivery.routes.iter().any(|(from, to)| !side.contains(*from) && side.contains(*to));
     let has_sequencer = world.config.sequencer().is_some_and(|node| side.contains(node) && world.is_up(node));
-    let (is_working, text) = match () {
-        () if members.is_empty() => (false, t!("no running member")),
-        () if hears_across => (true, t!("still hears the other side")),
-        () if members.iter().all(|member| delivery.stuck.contains(*member))
-            || waits_for_places(world) && !has_sequencer =>
-        {
-            (false, t!("holds new messages back"))
-        }
-        () => (members.len() > 1, t!("delivers only its own messages")),
+    let (is_working, text) = if members.is_empty() {
+        (false, t!("no running member"))
+    } else if hears_across {
+        (true, t!("still hears the other side"))
+    } else if members.iter().all(|member| delivery.stuck.contains(*member))
+        || waits_for_places(world) && !has_sequencer
+    {
+        (false, t!("holds new messages back"))
+    } else if members.len() > 1 {
+        (true, t!("this side still chats"))
+    } else {
+        (false, t!("alone on this side"))
     };
     SideNote::new(side, is_working, text)
 }

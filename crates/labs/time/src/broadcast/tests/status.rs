@@ -1,8 +1,8 @@
 //! Tests the status against what the members go on to deliver.
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for, work_for};
-use netsplit_kit::script::run_command;
-use netsplit_sim::ServiceState::{Blocked, Partial, Working};
+use netsplit_kit::script::{kill, restart, run_command};
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Health, Input, MS, NodeId, Setting, Sim};
 use netsplit_time::broadcast::lab::{ABOUT, FACTORY};
 use netsplit_time::broadcast::{Order, param};
@@ -63,4 +63,14 @@ fn a_member_that_has_lost_its_disk_never_catches_up() {
     apply(world, &Input::Restart(NodeId(2)));
     work_for(world, 500 * MS);
     assert_status(world, Partial, "start a new run");
+}
+
+#[test]
+fn a_member_is_catching_up_even_before_its_lost_message_is_overdue() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "causal-is-not-total");
+    apply(world, &kill(NodeId(2)));
+    apply(world, &run_command(NodeId(0), "say", &[("text", "Hi")]));
+    run_for(world, 100 * MS);
+    apply(world, &restart(NodeId(2)));
+    assert_status(world, Recovering, "Catching up");
 }
