@@ -147,10 +147,14 @@ fn messages_in_one_way_channels_all_show_their_names() {
 }
 
 #[test]
-fn each_channel_that_is_being_recorded_has_a_tray_with_its_contents() {
+fn a_channel_gets_a_tray_once_it_has_caught_a_payment() {
     for size in SIZES.into_iter().chain(LOW_EMBEDS).chain([PHONE_EMBED]) {
         let early = words("snapshots", "count-the-money", 24, size);
-        assert_eq!(["recording", "€0 so far"].map(|text| count(&early, text)), [2, 2], "on {size:?}");
+        assert_eq!(
+            ["channels being recorded", "€0 so far"].map(|text| count(&early, text)),
+            [1, 0],
+            "on {size:?}"
+        );
         assert_eq!(count(&words("snapshots", "count-the-money", 36, size), "€30 so far"), 1, "on {size:?}");
     }
 }

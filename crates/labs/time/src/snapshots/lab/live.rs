@@ -46,8 +46,8 @@ fn is_snapshot_due(world: &World) -> bool {
 
 fn splits(world: &World) -> Vec<Split> {
     let all = world.nodes.len();
-    let mut splits = vec![world.isolation_of(NodeId::from(all - 1))];
-    splits.extend((all > 2).then(|| world.isolation_of(NodeId(0))));
+    let mut splits = vec![world.isolation_of(NodeId(0))];
+    splits.extend((all > 2).then(|| world.isolation_of(NodeId::from(all - 1))));
     splits.extend((all > 3).then(|| Split::new(t!("Split the nodes in half"), world.ids().take(all / 2))));
     splits
 }

@@ -23,7 +23,11 @@ pub fn picture(world: &World) -> Picture {
     };
     // Beside the banks, the sum leaves them the whole height of a wide stage.
     let beside = choices.first().filter(|_| !world.config.by_hand && world.config.banks > 2);
-    let beside = beside.map(|banks| Block::row([banks.clone(), sum.clone()]).tight());
+    let beside = beside.map(|banks| {
+        // The sum stands low, out of the way of a cut below Bank A.
+        let gap = Block::Figure(picture.add_figure(Figure::Note(Note::default())));
+        Block::row([banks.clone(), Block::column([gap, sum.clone()])]).tight()
+    });
     let below = choices.into_iter().map(|banks| Block::column([banks, sum.clone()]));
     // Below three banks, the gap has to hold a channel's tray.
     let has_tray_below = !world.config.by_hand && world.config.banks == 3;
@@ -44,14 +48,20 @@ fn card(world: &World, bank: NodeId, part: Option<&Recording>) -> Card {
     let parts =
         vec![Part::Row(recorded), Part::Row(Row::new(t!("has now"), euros(world.node(bank).disk.balance)))];
     let width = if world.config.by_hand { 136 } else { 130 };
-    Card { icon: Icon::Bank, status: String::new(), width, parts, ..world.card(bank) }
+    let card = world.card(bank);
+    // A bank can still be recording for an abandoned snapshot, which the stage no longer shows.
+    let tone = if part.is_some() { card.tone } else { Some(Tone::Follow) };
+    Card { icon: Icon::Bank, status: String::new(), tone, width, parts, ..card }
+}
+
+/// Returns the sender and the receiver of each channel.
+fn pairs(world: &World) -> impl Iterator<Item = (NodeId, NodeId)> {
+    world.ids().flat_map(|to| world.ids().filter(move |from| *from != to).map(move |from| (from, to)))
 }
 
 /// Returns the ways to arrange the banks. Two or three are held apart, so that their channels can carry labels.
 fn add_channels(picture: &mut Picture, world: &World, snapshot: Option<&Snapshot>) -> Vec<Block> {
-    let pairs =
-        world.ids().flat_map(|to| world.ids().filter(move |from| *from != to).map(move |from| (from, to)));
-    let channels = pairs.map(|(from, to)| channel(world, from, to, part(snapshot, to))).collect();
+    let channels = pairs(world).map(|(from, to)| channel(world, from, to, part(snapshot, to))).collect();
     let channels = picture.add_figure(Figure::Channels(channels));
     let gap = Block::Figure(picture.add_figure(Figure::Note(Note::default())));
     let (bank, middle) = (|nth: u16| Block::from(NodeId(nth)), Block::Figure(channels));
@@ -68,7 +78,7 @@ fn add_channels(picture: &mut Picture, world: &World, snapshot: Option<&Snapshot
     }
 }
 
-/// A channel is coloured while its receiver records it.
+/// A channel is coloured while its receiver records it, and gets a tray once it has caught a payment.
 fn channel(world: &World, from: NodeId, to: NodeId, part: Option<&Recording>) -> LabelledArrow {
     let recorded = part.and_then(|part| part.channels.iter().find(|channel| channel.from == from));
     let recorded = recorded.filter(|channel| channel.is_closed || world.node(to).state.is_some());
@@ -79,7 +89,7 @@ fn channel(world: &World, from: NodeId, to: NodeId, part: Option<&Recording>) ->
         // A tray would lie across the partition's line.
         Some(_) if world.network.blocks(from, to) => String::new(),
         Some(channel) => match (&channel.amounts[..], channel.is_closed) {
-            ([], true) => t!("empty").to_owned(),
+            ([], _) => String::new(),
             (money, false) => t!("recording: {amounts} so far", amounts = summed(money)),
             (money, true) => format!("{name}: {}", summed(money)),
         },
@@ -142,11 +152,13 @@ fn sum_card(world: &World, snapshot: Option<&Snapshot>) -> Card {
     let transit =
         Row { cells, tone: total.is_none().then_some(Tone::Lead), ..Row::new(transit, euros(in_transit)) };
     // Until the snapshot is complete, €0 would contradict any payment that is still on its way.
-    let transit = if total.is_none() && in_transit == 0 { markers(world, snapshot) } else { transit };
-    let mut parts = vec![Part::Row(Row { tone, ..sum }), Part::Row(transit)];
-    if by_hand {
-        parts.insert(1, Part::Note(verdict));
-    }
+    let transit = if total.is_none() && in_transit == 0 { open_channels(world, snapshot) } else { transit };
+    let sum = Part::Row(Row { tone, ..sum });
+    let parts = if by_hand {
+        vec![sum, Part::Note(verdict), Part::Row(transit)]
+    } else {
+        vec![sum, Part::Row(transit), Part::Row(snapshot.map(|it| markers(world, it)).unwrap_or_default())]
+    };
     Card {
         icon: Icon::Document,
         title: if by_hand { t!("Your cut") } else { t!("Global snapshot") }.to_owned(),
@@ -158,11 +170,31 @@ fn sum_card(world: &World, snapshot: Option<&Snapshot>) -> Card {
     }
 }
 
-fn markers(world: &World, snapshot: Option<&Snapshot>) -> Row {
-    let Some(snapshot) = snapshot.filter(|_| !world.config.by_hand) else { return Row::default() };
-    let channels = snapshot.parts.iter().flatten().flat_map(|part| &part.channels);
-    let (count, banks) = (channels.filter(|channel| channel.is_closed).count(), world.config.banks);
-    Row::new(t!("markers received"), t!("{count} of {all}", count, all = banks * (banks - 1)))
+/// Counts the coloured channels, and so explains their colour.
+fn open_channels(world: &World, snapshot: Option<&Snapshot>) -> Row {
+    if snapshot.is_none() || world.config.by_hand {
+        return Row::default();
+    }
+    let running = world.ids().filter(|bank| world.node(*bank).state.is_some());
+    let channels = running.filter_map(|bank| part(snapshot, bank)).flat_map(|part| &part.channels);
+    let count = channels.filter(|channel| !channel.is_closed).count();
+    Row { tone: Some(Tone::Lead), ..Row::new(t!("channels being recorded"), count.to_string()) }
+}
+
+fn markers(world: &World, snapshot: &Snapshot) -> Row {
+    let lacks_marker = |(from, to): &(NodeId, NodeId)| {
+        part(Some(snapshot), *to)
+            .is_none_or(|part| part.channels.iter().any(|it| it.from == *from && !it.is_closed))
+    };
+    let missing: Vec<_> = pairs(world)
+        .filter(lacks_marker)
+        .map(|(from, to)| format!("{}→{}", letter(from), letter(to)))
+        .collect();
+    if matches!(missing.len(), 1 | 2) {
+        return Row::new(t!("no marker yet on"), missing.join(", "));
+    }
+    let all = pairs(world).count();
+    Row::new(t!("markers received"), t!("{count} of {all}", count = all - missing.len(), all))
 }
 
 fn verdict(world: &World, snapshot: Option<&Snapshot>, total: Option<u64>) -> Note {

@@ -13,12 +13,14 @@ use netsplit_text::{t, tn};
 
 pub fn status(world: &World) -> Status {
     let by_hand = world.config.by_hand;
-    let status = match () {
-        () if by_hand => cut_by_hand(world),
-        () if !can_finish(world) => blocked(world),
-        () => delayed(world).or_else(|| unreliable(world)).unwrap_or_else(|| healthy(world)),
+    let status = if by_hand {
+        cut_by_hand(world)
+    } else if !can_finish(world) {
+        blocked(world)
+    } else {
+        delayed(world).or_else(|| unreliable(world)).unwrap_or_else(|| healthy(world))
     };
-    let note = if by_hand { t!("needs no markers") } else { t!("can't finish") };
+    let note = if by_hand { t!("needs no markers") } else { t!("no snapshot") };
     Status {
         sides: world.sides().into_iter().map(|side| SideNote::new(side, by_hand, note)).collect(),
         ..status
@@ -29,14 +31,18 @@ fn blocked(world: &World) -> Status {
     let (config, down) = (world.config, outages(world, world.ids()));
     let is_cut = !world.network.cuts.is_empty();
     let mut remedy = find_remedy(world, world.ids(), &can_finish);
-    let reason = match () {
-        () if !config.pass_on => t!("The banks don't pass the marker on."),
-        () if remedy.inputs.is_empty() => t!("Lost markers leave every bank waiting for good."),
-        () if is_cut && config.fifo => t!("Markers and payments have to wait at the partition."),
-        () if is_cut || !config.fifo && loses_everything(world.network) => {
-            t!("The network loses the markers.")
-        }
-        () => t!("Every bank has to send markers."),
+    let reason = if !config.pass_on {
+        t!("The banks don't pass the marker on.")
+    } else if remedy.inputs.is_empty() {
+        t!("Lost markers leave every bank waiting for good.")
+    } else if is_cut && !down.is_empty() {
+        ""
+    } else if is_cut && config.fifo {
+        t!("Markers and payments wait at the cut.")
+    } else if is_cut || !config.fifo && loses_everything(world.network) {
+        t!("The network loses the markers.")
+    } else {
+        t!("Every bank has to send markers.")
     };
     if remedy.inputs.is_empty() {
         if config.pass_on { t!("Start a new run.") } else { t!("Start a new run with that rule on.") }
@@ -78,18 +84,18 @@ fn money(world: &World) -> u64 {
 
 fn unreliable(world: &World) -> Option<Status> {
     let config = world.config;
-    let detail = match () {
-        () if money(world) != config.banks * OPENING_BALANCE => {
-            let detail =
-                t!("Only a new run restores the {total}.", total = euros(config.banks * OPENING_BALANCE));
-            return Some(Status::new(Partial, t!("Snapshots finish, but the total has changed."), detail));
-        }
-        () if !config.channels => t!("They miss money in transit. Turn on “Record the channels”."),
-        () if !config.markers_first => {
-            t!("Markers leave too late. Turn on “Send markers before anything else”.")
-        }
-        () if !config.fifo => t!("Markers can be overtaken or lost. Turn on “Use FIFO channels”."),
-        () => return None,
+    let detail = if money(world) != config.banks * OPENING_BALANCE {
+        let detail =
+            t!("Only a new run restores the {total}.", total = euros(config.banks * OPENING_BALANCE));
+        return Some(Status::new(Partial, t!("Snapshots finish, but the total has changed."), detail));
+    } else if !config.channels {
+        t!("They miss money in transit. Turn on “Record the channels”.")
+    } else if !config.markers_first {
+        t!("Markers leave too late. Turn on “Send markers before anything else”.")
+    } else if !config.fifo {
+        t!("Markers can be overtaken or lost. Turn on “Use FIFO channels”.")
+    } else {
+        return None;
     };
     Some(Status::new(Partial, t!("Snapshots can be wrong."), detail))
 }
@@ -103,8 +109,7 @@ fn healthy(world: &World) -> Status {
         return Status::new(Finished, t!("Snapshot {number} is complete.", number = snapshot.number), detail);
     }
     let total = euros(money(world));
-    let detail =
-        t!("They find all {total} without stopping a payment, but need every bank and every channel.", total);
+    let detail = t!("They find all {total} without stopping a payment.", total);
     Status::new(Working, t!("Snapshots work."), detail)
 }
 
