@@ -2,15 +2,13 @@
 
 use super::meters;
 use crate::stage::geometry::{Point, Rect};
-use crate::stage::shape::{Align, Shapes, ink};
+use crate::stage::shape::{Align, Shapes};
 use crate::stage::text::Font;
-use netsplit_sim::{ClockDial, Tone};
+use netsplit_sim::ClockDial;
 use netsplit_text::{shown, t};
 
 /// The height of the words under the face, in px.
 const WORDS: f64 = 18.0;
-/// An error of at least this many ms is written in red.
-const LARGE_ERROR: u64 = 20;
 
 /// Draws the face. A stopped clock has no hand.
 pub fn draw(out: &mut Shapes, dial: Option<&ClockDial>, rect: Rect, time: f64) {
@@ -27,12 +25,13 @@ pub fn draw(out: &mut Shapes, dial: Option<&ClockDial>, rect: Rect, time: f64) {
     out.circle(middle, 2.0, ("clock-hand", ""));
     let ms = (error.unsigned_abs() + 500) / 1_000;
     let amount = if ms < 1_000 { format!("{ms} ms") } else { format!("{} s", shown(ms as f64 / 1e3, 1)) };
-    let words = match () {
-        () if ms == 0 => t!("exact").to_owned(),
-        () if error > 0 => t!("{amount} ahead", amount),
-        () => t!("{amount} behind", amount),
+    let words = if ms == 0 {
+        t!("exact").to_owned()
+    } else if error > 0 {
+        t!("{amount} ahead", amount)
+    } else {
+        t!("{amount} behind", amount)
     };
     let at = (Point::new(middle.x, rect.bottom() - WORDS / 2.0 + 2.0), Align::Middle);
-    let style = ink((ms >= LARGE_ERROR).then_some(Tone::Bad), "");
-    out.text(&Font::Bold.fitted(&words, rect.width + 12.0), at, Font::Bold, style);
+    out.text(&Font::Bold.fitted(&words, rect.width + 12.0), at, Font::Bold, ("", ""));
 }

@@ -29,7 +29,7 @@ const OFF: u64 = 5_000;
 /// The interval between two points on a curve, in µs.
 const POINT_INTERVAL: Micros = 20_000;
 /// How far back the plot on the stage reaches, in µs.
-pub const RECENT: Micros = 3_000_000;
+pub const RECENT: Micros = 6_000_000;
 /// The most that rounding adds when a time is converted between clocks, in µs.
 const ROUNDING: i64 = 3;
 

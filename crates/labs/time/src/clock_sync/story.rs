@@ -28,7 +28,7 @@ netsplit_sim::story! {
     WENT_BACK "clock-sync.went-back" "{0}'s clock goes back by {1}.";
     OVERRUNS "clock-sync.overruns" "{0} is still working, although its lease expired {1} ago.";
     ALONE "clock-sync.alone" "{0}'s new time agrees with only {1} of {2} replies.";
-    WRONG_SERVER "clock-sync.wrong-server" "The only time server has had the wrong time, but the algorithm assumes that its clock is right.";
-    WRONG_SERVERS "clock-sync.wrong-servers" "The time has been wrong on {0} of the {1} time servers, but NTP assumes that more than half of them are right.";
-    TOO_FAST "clock-sync.too-fast" "A message arrived in less than {0}, but the error bounds assume that every message takes at least that long.";
+    WRONG_SERVER "clock-sync.wrong-server" "The only time server had the wrong time.";
+    WRONG_SERVERS "clock-sync.wrong-servers" "{0} of the {1} time servers had the wrong time, too many for NTP.";
+    TOO_FAST "clock-sync.too-fast" "A message took less than the assumed minimum of {0}.";
 }

@@ -4,6 +4,7 @@ use super::live::World;
 use super::picture::dial;
 use crate::clock_sync::agreement::majority_offset;
 use crate::clock_sync::computer::{REPLY_DEADLINE, average};
+use crate::clock_sync::properties::RECENT;
 use crate::clock_sync::{Interval, Kind, MASTER, Method, param};
 use netsplit_kit::forecast::eventually;
 use netsplit_kit::outlook::Outlook;
@@ -71,6 +72,13 @@ pub fn skew(world: &World, computers: &NodeSet) -> Micros {
     let offsets = || computers.iter().map(|computer| offset(world, computer));
     let (low, high) = (offsets().min().unwrap_or(0), offsets().max().unwrap_or(0));
     if world.config.method == Method::Berkeley { high - low } else { high.max(-low) }.unsigned_abs()
+}
+
+/// Returns the largest offset since the latest fault or repair, for as long as the plot shows that time.
+pub fn recent_peak(world: &World, computers: &NodeSet) -> Option<Micros> {
+    let since = world.last_change_at.filter(|at| world.now < at + RECENT)?;
+    let errors = computers.iter().flat_map(|computer| world.monitors.errors(computer));
+    errors.filter(|(at, _)| *at >= since).map(|(_, error)| error.unsigned_abs()).max()
 }
 
 /// Returns the most that one of these hardware clocks gains or loses in a second.

@@ -1,6 +1,8 @@
 //! The status: how close the clocks are, and which of them are left to drift.
 
-use super::accuracy::{can_ask, drift, falsetickers, has_quorum, offered_offset, outlook, skew, usual_skew};
+use super::accuracy::{
+    can_ask, drift, falsetickers, has_quorum, offered_offset, outlook, recent_peak, skew, usual_skew,
+};
 use super::live::World;
 use crate::clock_sync::{Kind, MASTER, Method, param};
 use netsplit_kit::outlook::Outlook;
@@ -23,7 +25,10 @@ pub fn status(world: &World) -> Status {
     if status.remedy.is_empty() && !clocks.unserved.is_empty() {
         other_remedy(world).add_to(&mut status);
     }
-    Status { sides: world.sides().into_iter().map(|side| side_note(&clocks, side)).collect(), ..status }
+    Status {
+        sides: world.sides().into_iter().filter_map(|side| side_note(&clocks, side)).collect(),
+        ..status
+    }
 }
 
 fn synchronised(world: &World, computers: &NodeSet) -> Status {
@@ -36,6 +41,9 @@ fn synchronised(world: &World, computers: &NodeSet) -> Status {
     }
     let accuracy = if is_berkeley {
         t!("The clocks are within {bound} of each other.", bound)
+    } else if let Some(peak) = recent_peak(world, computers).filter(|peak| *peak > limit) {
+        let peak = FormattedMs(peak.next_multiple_of(10 * MS));
+        t!("Polling has brought the largest offset from {peak} to within {bound}.", peak, bound)
     } else {
         t!("Every running computer is within {bound} of the true time.", bound)
     };
@@ -100,12 +108,16 @@ fn unsynchronised(world: &World, clocks: &Outlook, first: NodeId) -> Status {
 }
 
 fn master_obstacle(world: &World, clocks: &Outlook) -> &'static str {
-    match () {
-        () if world.nodes.len() == 1 => t!("There is no other clock to compare with."),
-        () if !is_responsive(world, MASTER) => t!("Only the master corrects clocks."),
-        () if !has_quorum(world) => t!("The master can't reach a majority."),
-        () if clocks.served.is_empty() => t!("Too few readings agree to within γ."),
-        () => t!("The master corrects only the clocks that it can reach."),
+    if world.nodes.len() == 1 {
+        t!("There is no other clock to compare with.")
+    } else if !is_responsive(world, MASTER) {
+        t!("Only the master corrects clocks.")
+    } else if !has_quorum(world) {
+        t!("The master can't reach a majority.")
+    } else if clocks.served.is_empty() {
+        t!("Too few readings agree to within γ.")
+    } else {
+        t!("The master corrects only the clocks that it can reach.")
     }
 }
 
@@ -115,7 +127,7 @@ fn server_obstacle(world: &World, computer: NodeId) -> String {
     let needed = servers_needed(world);
     match count {
         0 if world.running(Kind::TimeServer).next().is_none() => t!("Polls get no reply.").to_owned(),
-        0 => t!("No time server is within reach.").to_owned(),
+        0 => t!("No server is in reach.").to_owned(),
         _ if count < needed => t!("A poll needs {needed} replies, but gets only {count}.", needed, count),
         _ if offered_offset(world, computer).is_none() => t!("The replies disagree.").to_owned(),
         _ => wrong_servers(world),
@@ -145,13 +157,13 @@ fn other_remedy(world: &World) -> Remedy {
     Remedy { text: text.to_owned(), inputs: Vec::new() }
 }
 
-fn side_note(clocks: &Outlook, side: NodeSet) -> SideNote {
+fn side_note(clocks: &Outlook, side: NodeSet) -> Option<SideNote> {
     let has = |computers: &NodeSet| computers.iter().any(|computer| side.contains(computer));
     let (is_working, text) = match (has(&clocks.served), has(&clocks.unserved)) {
         (true, false) => (true, t!("stays in sync")),
         (true, true) => (false, t!("partly in sync")),
         (false, true) => (false, t!("not kept in sync")),
-        (false, false) => (false, t!("no computer to serve")),
+        (false, false) => return None,
     };
-    SideNote::new(side, is_working, text)
+    Some(SideNote::new(side, is_working, text))
 }
