@@ -36,6 +36,8 @@ pub fn draw(out: &mut Shapes, since: Micros, cx: FigureContext) {
     let FigureContext { player, layout, .. } = cx;
     let mut taken: Vec<Rect> = layout.shown().map(|(_, spot)| spot.body).collect();
     steps(out, &taken);
+    taken.extend(cx.cuts.notes.iter().chain(&cx.cuts.buttons));
+    routine_paths(out, cx);
     let (time, events) = (player.playhead_time_us(), player.current_instant().events);
     let all = &player.trace().messages;
     let end = first_index_where(all.len(), |nth| all.get(nth).is_some_and(|it| it.sent_by > events));
@@ -43,7 +45,7 @@ pub fn draw(out: &mut Shapes, since: Micros, cx: FigureContext) {
     let arrows = worth_an_arrow(recent.filter(|message| message.sent >= since || message.ends > since), time);
     let mut sendings: Vec<_> = arrows.iter().map(|message| (message.sent_by, &message.label)).collect();
     sendings.dedup();
-    let (mut labelled, mut labels) = (None, Shapes::default());
+    let (mut labelled, mut count, mut labels) = (None, 0, Shapes::default());
     for message in arrows {
         let (way, tone) = (way(message), message.style.tone);
         let Some(route) = route(layout, message) else { continue };
@@ -66,7 +68,7 @@ pub fn draw(out: &mut Shapes, since: Micros, cx: FigureContext) {
         let nth = sendings.iter().position(|sending| *sending == (message.sent_by, &message.label));
         let text = match nth {
             _ if nth == labelled => continue,
-            Some(nth) if sendings.len() > 1 => format!("{}. {}", nth + 1, message.label),
+            Some(_) if sendings.len() > 1 => format!("{}. {}", count + 1, message.label),
             _ => message.label.to_string(),
         };
         let area = |(share, right): (f64, f64)| {
@@ -80,10 +82,22 @@ pub fn draw(out: &mut Shapes, since: Micros, cx: FigureContext) {
         if let Some(area) = places.map(area).find(is_free) {
             pill(&mut labels, &text, area, Some(tone));
             labelled = nth;
+            count += 1;
             taken.push(area);
         }
     }
     out.group(Vec::new(), labels);
+}
+
+/// A heartbeat leaves no arrow, but it needs a path while it travels.
+fn routine_paths(out: &mut Shapes, cx: FigureContext) {
+    let mut paths = Shapes::default();
+    for (_, message) in cx.player.messages_in_flight(0) {
+        if let Some(route) = route(cx.layout, message).filter(|_| message.style.routine) {
+            arrow(&mut paths, &route, None, false);
+        }
+    }
+    out.group(vec![("opacity", "0.3".to_owned())], paths);
 }
 
 fn is_lost_by(message: &MessageRecord, time: f64) -> bool {

@@ -28,11 +28,11 @@ netsplit_sim::story! {
 
 // Violations of properties, and broken assumptions.
 netsplit_sim::story! {
-    USURPS "elections.usurps" "{0} declares itself the leader, although {1} hasn't crashed.";
+    USURPS "elections.usurps" "{0} took over while {1} was alive.";
     NOT_FOLLOWING "elections.not-following" "{0} hasn't accepted {1}, the highest-numbered running process, as the leader.";
     NOT_LEADING "elections.not-leading" "{0} is the highest-numbered running process, but it hasn't become the leader.";
-    UNNOTICED_RESTART "elections.unnoticed-restart" "{1} restarted just before {0} took over, but this version of the Bully algorithm assumes that no process restarts during an election.";
-    FALSE_SUSPICION "elections.false-suspicion" "{0} suspected {1}, which was still running, but the Bully algorithm assumes that only crashed processes are suspected.";
+    UNNOTICED_RESTART "elections.unnoticed-restart" "{1} restarted during {0}'s election, which the algorithm assumes can't happen.";
+    FALSE_SUSPICION "elections.false-suspicion" "{0} wrongly suspected {1}, which the algorithm assumes can't happen.";
 }
 
 /// Lists processes with commas, such as `P3, P4`.

@@ -1,8 +1,10 @@
 //! The picture of an election. The Bully algorithm's processes stand on a staircase in the order of their
 //! numbers, so ELECTION goes up, and OK and COORDINATOR come down. A ring election's stand in a circle.
 
-use crate::elections::{Algorithm, Process, Timer, number};
-use netsplit_sim::{Block, Card, CardId, Figure, NodeId, Note, Part, Picture, PictureContext, Tone};
+use crate::elections::{Algorithm, Message, Process, Timer, number};
+use netsplit_sim::{
+    Block, Card, CardId, Figure, Group, NodeId, Note, Part, PayloadContent, Picture, PictureContext, Tone,
+};
 use netsplit_text::t;
 
 type World<'a> = PictureContext<'a, Process>;
@@ -21,7 +23,9 @@ pub fn picture(world: &World) -> Picture {
         }
         Algorithm::Bully => {
             world.ids().for_each(|process| add_bully_links(&mut picture, world, process));
-            vec![Block::ring(world.ids())]
+            // Without a heading, the circle would suggest a ring election.
+            let heading = picture.add_group(Group { is_heading: true, ..Group::new(t!("Bully algorithm")) });
+            vec![Block::ring(world.ids()).in_group(heading), Block::ring(world.ids())]
         }
         Algorithm::Ring => {
             world.ids().for_each(|process| picture.add_arrow(process, config.successor(process)));
@@ -67,4 +71,14 @@ fn card(world: &World, me: NodeId) -> Card {
     let card = Card { tone: card.tone.filter(|_| !is_unaware), ..card };
     // A step is too narrow for a role in the header, so the note gives it.
     if is_bully { Card { width: 92, status: String::new(), ..card } } else { card }
+}
+
+/// An announcement is labelled once, on the copy for the lowest process that is still waiting for it.
+pub fn payload(message: Message, (from, to): (NodeId, NodeId), world: &World) -> Option<PayloadContent> {
+    let is_waiting = |node: &NodeId| {
+        !world.network.blocks(from, *node)
+            && world.node(*node).state.is_some_and(|process| process.leader(*node) != Some(from))
+    };
+    let labelled = world.ids().take(from.index()).find(is_waiting)?;
+    (matches!(message, Message::Coordinator) && to != labelled).then_some(PayloadContent::Dot)
 }

@@ -43,7 +43,7 @@ fn progress(world: &World, top: NodeId) -> Status {
     let census = tn!(
         count,
         "{n} of {all} processes is running, and {node} needs no majority.",
-        "{n} of {all} processes are running, and {node} has the highest number among them.",
+        "{n} of {all} processes are running, and {node} is the highest of them.",
         all,
         node
     );

@@ -1,10 +1,10 @@
 //! How processes are displayed, and what people can tell them to do.
 
 use super::picture;
-use crate::elections::{Algorithm, Command, Config, Process, Timer, number};
+use crate::elections::{Algorithm, Command, Config, Message, Process, Timer, number};
 use netsplit_sim::{
     CommandGestures, CommandIssuer, CommandParser, CommandSpec, Glyph, GlyphShape, Live, NetworkConfig,
-    NodeContext, NodeView, Picture, PictureContext, ProtocolView, Tone, label,
+    NodeContext, NodeId, NodeView, Payload, Picture, PictureContext, ProtocolView, Tone, label,
 };
 use netsplit_text::{msg, t};
 
@@ -70,6 +70,10 @@ impl ProtocolView for Process {
 
     fn picture(world: &PictureContext<Self>) -> Option<Picture> {
         Some(picture::picture(world))
+    }
+
+    fn payload(message: &Message, ends: (NodeId, NodeId), world: &PictureContext<Self>) -> Option<Payload> {
+        picture::payload(*message, ends, world).map(Payload::from)
     }
 
     fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
