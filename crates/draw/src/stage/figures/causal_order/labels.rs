@@ -3,7 +3,7 @@
 use super::plan::{LABEL_HEIGHT, Placed, Plan};
 use crate::numbers::{number, within};
 use crate::stage::card::clock_cells;
-use crate::stage::geometry::{Point, Rect, distance_to_segment};
+use crate::stage::geometry::{Point, Rect};
 use crate::stage::layout::Layout;
 use crate::stage::route::Route;
 use crate::stage::shape::{Align, Shapes, Style};
@@ -15,7 +15,7 @@ use std::cmp::Ordering;
 
 /// The distance between a lane and its labels, in px.
 const GAP: f64 = 10.0;
-/// How many of the newest events show their vectors in colour.
+/// How many of the newest events show their vectors in full colour.
 const COLOURED: usize = 7;
 
 /// Returns where an event's label goes: outside the outer lanes, and otherwise away from the event's arrow.
@@ -84,17 +84,14 @@ pub fn clocks(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
         }
         let cells = Rect::new(area.at.x + lamport, area.at.y, vector, area.height);
         let is_recent = plan.events.iter().rev().take(COLOURED).any(|other| other.number == placed.number);
-        if vector > 0.0 && (is_recent || is_last(placed)) {
+        if vector > 0.0 {
             let before = placed.previous.map(|event| &event.displayed_logical_clock().vector);
             let differs = |(nth, now): (usize, &u32)| *now != before.map_or(0, |before| before[nth]);
             let changed: Vec<bool> = clock.vector.iter().enumerate().map(differs).collect();
             clock_cells(&mut shapes, &[], &clock.vector, &changed, cells);
-        } else if vector > 0.0 {
-            // Only the newest vectors are in colour, so that the eye finds them.
-            let entries: Vec<String> = clock.vector.iter().map(u32::to_string).collect();
-            let text = format!("[{}]", entries.join(","));
-            shapes.text(&text, (cells.middle(), Align::Middle), Font::Small, ("muted halo", ""));
         }
+        // Older vectors are paler, so that the eye finds the newest.
+        let opacity = if vector == 0.0 || is_recent || is_last(placed) { opacity } else { 0.7 * opacity };
         let attributes =
             vec![("data-timestamp", clock.display_text(plan.display)), ("opacity", number(opacity, 2))];
         out.group(attributes, shapes);
@@ -168,6 +165,23 @@ pub fn origins(out: &mut Shapes, plan: &Plan, layout: &Layout, taken: &mut Vec<R
     }
 }
 
+/// Names a partition where its line begins.
+pub fn partition(out: &mut Shapes, plan: &Plan, start: Point, layout: &Layout, taken: &mut Vec<Rect>) {
+    let text = t!("cut begins");
+    let size = Point::new(Font::Small.width(text), Font::Small.height());
+    let area =
+        Rect::around(start - plan.lanes.point(plan.lanes.along(size) / 2.0 + GAP, 0.0), size.x, size.y);
+    if plan.lanes.along(area.at) > plan.lanes.span.0
+        && area.inside(layout.size)
+        && !area.overlaps_any(taken)
+        && !area.overlaps_any(&plan.cuts.notes)
+        && !area.overlaps_any(&plan.cuts.buttons)
+    {
+        out.text(text, (area.middle(), Align::Middle), Font::Small, ("toned halo", "tone-bad"));
+        taken.push(area);
+    }
+}
+
 /// Points out an event whose vector is concurrent with the latest one, and how a receipt got its timestamp.
 pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, taken: &mut Vec<Rect>) {
     let messages = plan.events.iter().flat_map(|placed| plan.player.trace().messages_sent_by(placed.number));
@@ -192,14 +206,12 @@ pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, 
         let mut areas =
             between.into_iter().chain(middles.into_iter().map(|middle| Rect::around(middle, width, height)));
         let is_crossed = |area: &Rect| {
-            arrows
-                .iter()
-                .chain(&joined)
-                .any(|arrow| Route::shares().any(|share| area.distance_to(arrow.at(share)) < 4.0))
+            arrows.iter().any(|arrow| Route::shares().any(|share| area.distance_to(arrow.at(share)) < 4.0))
         };
         if let Some(area) = areas.find(|area| is_free(area, plan, layout, taken) && !is_crossed(area)) {
-            if let Some(line) = joined {
-                join(out, line.at(0.0), line.at(1.0), &arrows, taken);
+            // A line between the two events would look like a message.
+            for end in partner.into_iter().flat_map(|partner| [dot, plan.position(partner)]) {
+                out.circle(end, 10.0, ("unordered", ""));
             }
             out.lines(lines, area.middle(), Font::Small, style);
             taken.push(area);
@@ -214,35 +226,12 @@ pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, 
                 ("toned halo", "tone-bad"),
             );
         } else {
-            let mut lines = vec![t!("ringed: concurrent").to_owned()];
-            lines.extend(Font::Small.two_lines(t!("neither happened before the other"), 116.0));
+            let lines = Font::Small.two_lines(t!("ringed events are concurrent"), 96.0);
             write(other, Some(latest), &lines, ("toned halo", "tone-cand"));
         }
     }
     if let Some(rule) = receipt_rule(plan, latest) {
         write(latest, None, &[rule], ("muted halo", ""));
-    }
-}
-
-/// Rings two events and joins them with a line that has no direction, unless the line would run along an arrow.
-fn join(out: &mut Shapes, from: Point, to: Point, arrows: &[Route], labels: &[Rect]) {
-    let gap = (to - from).unit() * 13.0;
-    let runs_along = |arrow: &Route| {
-        let is_near =
-            |share: &f64| distance_to_segment(from.towards(to, *share), arrow.at(0.0), arrow.at(1.0)) < 8.0;
-        3 * Route::shares().filter(is_near).count() > Route::shares().count()
-    };
-    if !arrows.iter().any(runs_along) {
-        let steps: Vec<Point> =
-            (0..=60).map(|nth| (from + gap).towards(to - gap, f64::from(nth) / 60.0)).collect();
-        for run in steps.split(|at| labels.iter().any(|label| label.distance_to(*at) < 2.0)) {
-            if let [first, .., last] = run {
-                out.line(*first, *last, ("unordered", ""));
-            }
-        }
-    }
-    for end in [from, to] {
-        out.circle(end, 9.0, ("unordered", "end"));
     }
 }
 
@@ -260,7 +249,7 @@ fn beside_line(plan: &Plan, line: &Route, (width, height): (f64, f64)) -> Vec<Re
     }
     let is_in_span = |place: &Rect| plan.lanes.span.0 <= plan.lanes.along(place.at);
     places.retain(|place| {
-        is_in_span(place) && Route::shares().any(|share| place.distance_to(line.at(share)) < 45.0)
+        is_in_span(place) && Route::shares().any(|share| place.distance_to(line.at(share)) < 70.0)
     });
     places
 }
@@ -269,7 +258,12 @@ fn beside_line(plan: &Plan, line: &Route, (width, height): (f64, f64)) -> Vec<Re
 fn concurrent<'a, 'b>(plan: &'a Plan<'b>, latest: &Placed) -> Option<(&'a Placed<'b>, String)> {
     let ours = &latest.event.displayed_logical_clock().vector;
     let is_visible = |placed: &&Placed| placed.along > plan.lanes.span.0 + plan.length(placed.event) / 2.0;
-    let others = plan.events.iter().rev().take_while(is_visible);
+    // During a partition, the pair should show what the partition does.
+    let is_across = |other: &&Placed| {
+        let (cuts, here, there) = (&plan.cuts.lines, latest.event.node, other.event.node);
+        cuts.is_empty() || plan.is_cut(here, there) || plan.is_cut(there, here)
+    };
+    let others = plan.events.iter().rev().take_while(is_visible).filter(is_across);
     others.filter(|other| plan.has_vectors() && other.event.kind != EventKind::Start).find_map(|other| {
         let theirs = &other.event.displayed_logical_clock().vector;
         let entry = |order: Ordering| {

@@ -81,6 +81,9 @@ pub fn draw(
         taken.extend(labels::names(&mut shapes, plan, layout));
     }
     labels::origins(&mut shapes, plan, layout, &mut taken);
+    for start in partitions.iter().filter_map(|partition| partition.start(plan)) {
+        labels::partition(&mut shapes, plan, start, layout, &mut taken);
+    }
     // While a lesson points at a node, a remark would distract from it or give an answer away.
     if let Some(latest) = latest.filter(|_| light.pointed.is_empty()) {
         labels::remarks(&mut shapes, plan, latest, layout, &mut taken);

@@ -49,6 +49,11 @@ pub fn visible(plan: &Plan, layout: &Layout) -> Vec<Partition> {
 }
 
 impl Partition {
+    pub fn start(&self, plan: &Plan) -> Option<Point> {
+        let across = plan.lanes.across(*self.line.lines.first()?.first()?);
+        (self.span.0 > plan.lanes.span.0).then(|| plan.lanes.point(self.span.0, across))
+    }
+
     pub fn draw(&self, out: &mut Shapes, plan: &Plan) {
         let (lanes, mut shapes) = (&plan.lanes, Shapes::default());
         for start in self.line.lines.iter().filter_map(|line| line.first()) {

@@ -186,6 +186,8 @@ impl<'a> Plan<'a> {
         let start = self.find(message.sent_by).map_or(self.lanes.span.0 - 300.0, |send| send.along);
         let end = match self.receipt(message) {
             Some(receipt) => receipt.along,
+            // A steep line passes the lanes in between before their next events.
+            None if self.is_stopped_by_cut(message) => start + self.steps().0,
             None if self.is_lost(message) => {
                 (start + self.steps().1).max(self.fatal_downtime(message).unwrap_or(start))
             }
@@ -214,6 +216,15 @@ impl<'a> Plan<'a> {
             self.events.iter().filter(|placed| message.is_held() && placed.number <= message.sent_by);
         let sent = earlier.flat_map(|placed| self.player.trace().messages_sent_by(placed.number));
         sent.filter(|(_, other)| other.is_held()).take(6).count() as f64 * self.steps().1
+    }
+
+    pub fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
+        self.cuts.lines.iter().any(|line| line.cut.blocks(from, to))
+    }
+
+    fn is_stopped_by_cut(&self, message: &MessageRecord) -> bool {
+        message.fate == DeliveryStatus::Lost(LossReason::Cut)
+            && (self.is_lost(message) || self.is_cut(message.name.from, message.name.to))
     }
 
     /// Returns whether a message has been lost by now.

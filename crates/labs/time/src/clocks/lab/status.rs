@@ -77,21 +77,18 @@ fn is_at_rest(world: &World) -> bool {
 
 fn connected(world: &World) -> Status {
     let down = outages(world, world.ids());
-    let detail = match () {
-        () if !world.config.merge || !world.config.tick => {
-            t!("With a clock rule off, vector clocks don't capture the happened-before relation.")
-        }
-        () if !world.network.cuts.is_empty() => {
-            t!("Some links are cut, but timestamps can still be relayed to every running process.")
-        }
-        () if !down.is_empty() => {
-            t!("A stopped process's clock stands still. The others go on ordering their events.")
-        }
-        () if world.network.config.loss > 0 => t!("Some messages are lost, so more events are concurrent."),
-        () if world.config.rate == 0 && world.nodes.iter().all(|slot| slot.disk.events == 0) => {
-            t!("There are no events yet. Send a message to make the clocks tick.")
-        }
-        () => t!("Messages carry timestamps, so every process can learn of the others' events."),
+    let detail = if !world.config.merge || !world.config.tick {
+        t!("With a clock rule off, vector clocks don't capture the happened-before relation.")
+    } else if !world.network.cuts.is_empty() {
+        t!("Some links are cut, but timestamps can still be relayed to every running process.")
+    } else if !down.is_empty() {
+        t!("A stopped process's clock stands still. The others go on ordering their events.")
+    } else if world.network.config.loss > 0 {
+        t!("Some messages are lost, so more events are concurrent.")
+    } else if world.config.rate == 0 && world.nodes.iter().all(|slot| slot.disk.events == 0) {
+        t!("There are no events yet. Send a message to make the clocks tick.")
+    } else {
+        t!("Messages carry timestamps, so every process can learn of the others' events.")
     };
     let headline = if down.is_empty() { t!("Connected.") } else { t!("Still working.") };
     Status::new(Working, headline, sentences(&[&down, detail]))
@@ -102,7 +99,7 @@ fn divided(world: &World, running: &[NodeId], unserved: &NodeSet) -> Status {
         return Status::new(
             Blocked,
             t!("Disconnected."),
-            t!("No messages get through, so from now on, events on different processes are concurrent."),
+            t!("No messages get through, so the processes' new events are concurrent."),
         );
     }
     // The smallest set of sources is a group whose members hear only from each other.
@@ -128,7 +125,7 @@ fn side_note(world: &World, nodes: NodeSet) -> SideNote {
     let known = member.map(|member| sources(world, member)).unwrap_or_default();
     let text = match known.len() {
         0 => t!("no running process").to_owned(),
-        1 => t!("{process}'s clock ticks alone", process = world.in_words(known.iter())),
+        1 => t!("{process} is cut off", process = world.in_words(known.iter())),
         _ => t!("timestamps still arrive").to_owned(),
     };
     SideNote { nodes, text, is_working: known.len() > 1 }
