@@ -25,11 +25,9 @@ netsplit_sim::story! {
         "{0} hasn't had a heartbeat from {1} for {2}. Its suspicion level has reached φ = {3}, so it \
          suspects that {1} has crashed." => "suspected";
     BALANCER_AVOIDS "detectors.balancer-avoids"
-        "{0}'s suspicion of {1} has reached φ = {2}, so {0}'s load balancer now avoids \
-         {1}." => "load balancer reacts";
+        "{1}'s heartbeat is late (φ = {2}), so {0}'s load balancer avoids it for now." => "load balancer reacts";
     SCHEDULER_GIVES_UP "detectors.scheduler-gives-up"
-        "{0}'s suspicion of {1} has reached φ = {2}, so {0}'s job scheduler gives up on \
-         {1}." => "scheduler reacts";
+        "{1}'s heartbeat is very late (φ = {2}), so {0}'s job scheduler gives up on it." => "scheduler reacts";
     USES_AGAIN "detectors.uses-again" "{0} gets a heartbeat from {1}. φ drops, so {0}'s applications can use {1} again.";
     REPORTS_NONE "detectors.reports-none" "{0} queries its failure detector, which trusts every member.";
     REPORTS_ONE "detectors.reports-one" "{0} queries its failure detector, which suspects {1}.";

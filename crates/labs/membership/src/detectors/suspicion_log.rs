@@ -10,6 +10,11 @@ use std::collections::VecDeque;
 pub const SPAN: Micros = 8_000 * MS;
 /// The time between consecutive points on the curve, in µs.
 const STEP: Micros = SPAN / 200;
+/// In a group of up to this many members, every pair has a history, so the chart can switch without a gap.
+const ALL_PAIRS_MAX: usize = 6;
+
+/// The monitoring member and the monitored one.
+type Pair = (NodeId, NodeId);
 
 /// How the level of suspicion grows. Times are measured on the observer's clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -61,7 +66,7 @@ impl Segment {
     }
 }
 
-/// The recent suspicion history for one pair of members. The log switches to whichever member crashes or
+/// The recent suspicion histories, and the pair to watch. It switches to whichever member crashes or
 /// comes under suspicion.
 #[derive(Clone, Debug)]
 pub struct SuspicionLog {
@@ -69,8 +74,8 @@ pub struct SuspicionLog {
     pub observer: NodeId,
     /// The monitored member.
     pub target: NodeId,
-    /// The segments, oldest first.
-    pub segments: VecDeque<Segment>,
+    /// Each pair's segments, oldest first.
+    histories: Vec<(Pair, VecDeque<Segment>)>,
     /// The time of the latest event, in µs. This is where the last segment ends.
     pub now: Micros,
 }
@@ -79,7 +84,7 @@ impl Default for SuspicionLog {
     fn default() -> Self {
         // The scenarios make n3 fail, so watch n3 from the start. That way the chart also covers the time
         // before the failure.
-        SuspicionLog { observer: NodeId(0), target: NodeId(2), segments: VecDeque::new(), now: 0 }
+        SuspicionLog { observer: NodeId(0), target: NodeId(2), histories: Vec::new(), now: 0 }
     }
 }
 
@@ -87,23 +92,38 @@ impl SuspicionLog {
     /// Brings the log up to date after an event.
     pub fn record(&mut self, seen: &MonitorContext<Member>) {
         self.now = seen.when.at;
-        while self.segments.get(1).is_some_and(|next| next.start + SPAN <= self.now) {
-            self.segments.pop_front();
+        let watched = self.choose_pair(seen);
+        if let Some(pair) = watched {
+            (self.observer, self.target) = pair;
         }
-        let Some((observer, target)) = self.choose_pair(seen) else {
-            self.segments.clear();
-            return;
+        let is_kept = |pair: Pair| seen.nodes.len() <= ALL_PAIRS_MAX || Some(pair) == watched;
+        self.histories.retain(|(pair, _)| is_kept(*pair) && seen.nodes[pair.0.index()].state.is_some());
+        let peers = seen.nodes[seen.node.index()].state.iter().flat_map(|member| &member.peers);
+        for (target, peer) in peers.filter(|(target, _)| is_kept((seen.node, *target))) {
+            let growth = Growth::of(peer, seen.config);
+            self.extend(
+                (seen.node, *target),
+                Segment { start: self.now, local_start: seen.local_time, growth },
+            );
+        }
+    }
+
+    fn extend(&mut self, pair: Pair, segment: Segment) {
+        let Some((_, segments)) = self.histories.iter_mut().find(|(known, _)| *known == pair) else {
+            return self.histories.push((pair, [segment].into()));
         };
-        if (observer, target) != (self.observer, self.target) {
-            (self.observer, self.target) = (observer, target);
-            self.segments.clear();
+        if segments.back().is_none_or(|last| last.growth != segment.growth) {
+            segments.push_back(segment);
         }
-        let member = seen.nodes[observer.index()].state.as_ref().filter(|_| seen.node == observer);
-        let Some(peer) = member.and_then(|member| member.peers.get(&target)) else { return };
-        let growth = Growth::of(peer, seen.config);
-        if self.segments.back().is_none_or(|last| last.growth != growth) {
-            self.segments.push_back(Segment { start: self.now, local_start: seen.local_time, growth });
+        while segments.get(1).is_some_and(|next| next.start + SPAN <= self.now) {
+            segments.pop_front();
         }
+    }
+
+    /// Returns the history of the observer's suspicion of `target`, oldest first.
+    pub fn segments(&self, target: NodeId) -> impl Iterator<Item = &Segment> {
+        let history = self.histories.iter().find(|(pair, _)| *pair == (self.observer, target));
+        history.into_iter().flat_map(|(_, segments)| segments)
     }
 
     /// Returns the earliest time that the log covers, in µs.
@@ -113,15 +133,17 @@ impl SuspicionLog {
 
     /// Samples the suspicion level over time. Both ends of each segment are included, so that a heartbeat shows
     /// as a vertical drop.
-    pub fn samples(&self, until: Micros) -> impl Iterator<Item = (Micros, f64)> {
-        let ends = self.segments.iter().skip(1).map(|next| next.start).chain([until]);
-        self.segments.iter().zip(ends).flat_map(move |(segment, end)| {
-            let times = (segment.start.max(self.start())..end).step_by(STEP as usize).chain([end]);
-            times.map(move |at| (at, segment.level(at)))
-        })
+    pub fn samples(&self, target: NodeId, until: Micros) -> impl Iterator<Item = (Micros, f64)> {
+        let ends = self.segments(target).skip(1).map(|next| next.start).chain([until]);
+        self.segments(target).zip(ends).filter(|(_, end)| *end >= self.start()).flat_map(
+            move |(segment, end)| {
+                let times = (segment.start.max(self.start())..end).step_by(STEP as usize).chain([end]);
+                times.map(move |at| (at, segment.level(at)))
+            },
+        )
     }
 
-    fn choose_pair(&self, seen: &MonitorContext<Member>) -> Option<(NodeId, NodeId)> {
+    fn choose_pair(&self, seen: &MonitorContext<Member>) -> Option<Pair> {
         let observer = NodeId::from(seen.nodes.iter().position(|slot| slot.health != Health::Crashed)?);
         if seen.nodes[seen.node.index()].health == Health::Crashed {
             return Some((observer, seen.node));
@@ -139,8 +161,11 @@ impl SuspicionLog {
         let accused = member.accused.map(|(accused, _)| accused);
         let target = [Some(self.target), accused].into_iter().flatten().find(is_in_trouble);
         let peers = member.peers.iter();
-        let calm =
-            || peers.min_by_key(|(node, peer)| (peer.opinion != Opinion::Trusted, *node != self.target));
+        let calm = || {
+            peers.min_by_key(|(node, peer)| {
+                (peer.opinion != Opinion::Trusted, peer.avoided_by.is_empty(), *node != self.target)
+            })
+        };
         Some((observer, target.or_else(|| Some(calm()?.0))?))
     }
 }

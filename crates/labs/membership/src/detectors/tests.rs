@@ -106,6 +106,17 @@ fn the_plot_follows_a_crash_with_every_method() {
     }
 }
 
+#[test]
+fn the_plot_turns_to_a_cut_at_once_and_shows_the_heartbeats_before_it() {
+    let mut world = world(lab("detectors"), &[("members", 3)], 1);
+    play_on(
+        &mut *world,
+        &[(5_000 * MS, netsplit_kit::script::cut(&[&[NodeId(1)], &[NodeId(0), NodeId(2)]]))],
+    );
+    let plot = plot(&*world);
+    assert!(plot.title.ends_with("Member 2") && plot.events.0.len() > 3, "{}", plot.title);
+}
+
 /// The `fixed-or-learned` comparison opens at the same simulated time as the `uneven` scene.
 #[test]
 fn after_warm_up_phi_accrual_avoids_the_false_suspicions_of_a_timeout() {

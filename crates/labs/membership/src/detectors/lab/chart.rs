@@ -44,7 +44,8 @@ pub fn suspicion_chart(slots: &[NodeState<Member>], log: &SuspicionLog, config: 
         tone,
         points: vec![(0.0, height), (seconds(SPAN), height)],
     };
-    let points = log.samples(log.now).map(|(at, level)| (seconds(at - log.start()), level.min(cap)));
+    let points =
+        log.samples(log.target, log.now).map(|(at, level)| (seconds(at - log.start()), level.min(cap)));
     let level = Curve { name, tone: Tone::Follow, points: points.collect() };
     Panel::LineChart(LineChart {
         title: "Suspicion level",

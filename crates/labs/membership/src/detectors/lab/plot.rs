@@ -1,14 +1,17 @@
 //! The plot of one member's suspicion of another, with a horizontal line for each threshold.
 
 use crate::detectors::suspicion_log::SPAN;
-use crate::detectors::{Member, Method};
-use netsplit_sim::{FormattedMs, Micros, Note, PictureContext, Plot, PlotAxis, PlotCurve, Tone};
+use crate::detectors::{Member, Method, Opinion};
+use netsplit_sim::{
+    FormattedMs, Health, Micros, NodeId, Note, PictureContext, Plot, PlotAxis, PlotCurve, Tone,
+};
 use netsplit_text::t;
 
 /// With φ accrual, the plot shows φ and the applications' thresholds; otherwise, it shows the running timeout.
 pub fn suspicion(world: &PictureContext<Member>) -> Plot {
     let (config, log) = (world.config, &world.monitors.log);
-    let (observer, target) = (world.title(log.observer), world.title(log.target));
+    let watched = watched(world);
+    let (observer, target) = (world.title(log.observer), world.title(watched));
     let level = |phi: u64, text: String, tone| (phi as f64, Note::toned(text, tone));
     let limit = |time: Micros, text: String| vec![(time as f64 / 1e6, Note::toned(text, Tone::Bad))];
     let (title, name, levels) = match config.method {
@@ -32,8 +35,7 @@ pub fn suspicion(world: &PictureContext<Member>) -> Plot {
         }
         Method::Swim => {
             let member = world.node(log.observer).state;
-            let timeout =
-                member.map_or(config.suspicion, |member| member.suspicion_timeout(log.target, config));
+            let timeout = member.map_or(config.suspicion, |member| member.suspicion_timeout(watched, config));
             let text = t!("after {time}: declared dead", time = FormattedMs(timeout));
             (t!("{observer}'s suspicion of {target}", observer, target), t!("duration"), limit(timeout, text))
         }
@@ -41,8 +43,8 @@ pub fn suspicion(world: &PictureContext<Member>) -> Plot {
     let top = 1.25 * levels.iter().map(|(height, _)| *height).fold(0.0, f64::max);
     // The observer's next event is at most a period away.
     let until = log.now + config.every.min(SPAN);
-    let points = log.samples(until).map(|(at, level)| (at as f64, level)).collect();
-    let heartbeats = log.segments.iter().filter_map(|segment| Some(segment.heartbeat()? as f64));
+    let points = log.samples(watched, until).map(|(at, level)| (at as f64, level)).collect();
+    let heartbeats = log.segments(watched).filter_map(|segment| Some(segment.heartbeat()? as f64));
     Plot {
         title,
         x: PlotAxis::Recent(SPAN),
@@ -54,4 +56,22 @@ pub fn suspicion(world: &PictureContext<Member>) -> Plot {
             t!("last heartbeat").to_owned(),
         ),
     }
+}
+
+/// Returns the member to plot. The log can't see the network, so it would notice a cut only after the climb.
+fn watched(world: &PictureContext<Member>) -> NodeId {
+    let log = &world.monitors.log;
+    let observer = world.node(log.observer).state.filter(|_| world.config.method != Method::Swim);
+    let is_silent = |node: NodeId| {
+        world.nodes[node.index()].health != Health::Up || world.network.blocks(node, log.observer)
+    };
+    // The log decides how long a crash stays in the plot.
+    let is_eligible = |node: NodeId| {
+        node == log.target || world.node(node).state.is_some() && log.segments(node).next().is_some()
+    };
+    let peers = observer.into_iter().flat_map(|member| &member.peers);
+    let silent = peers.filter(|(node, _)| is_silent(*node) && is_eligible(*node));
+    silent
+        .min_by_key(|(node, peer)| (peer.opinion != Opinion::Trusted, *node != log.target))
+        .map_or(log.target, |(node, _)| *node)
 }

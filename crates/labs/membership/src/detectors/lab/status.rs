@@ -35,11 +35,9 @@ fn inaccurate(world: &World, mistake: Mistake) -> Status {
     let (observer, target) = (world.title(mistake.observer), world.title(mistake.target));
     let why = match mistake.cause {
         Cause::Pause => t!("{target} is only paused, but its silence looks like a crash.", target),
-        Cause::Network => t!(
-            "{target} is running, but {observer} is cut off from it, which looks like a crash.",
-            target,
-            observer
-        ),
+        Cause::Network => {
+            t!("{target} is only cut off, but to {observer} that looks like a crash.", target, observer)
+        }
         Cause::SlowAcks => {
             t!("Acks from {target} reach {observer} too late. Lengthen the period.", target, observer)
         }
@@ -48,7 +46,14 @@ fn inaccurate(world: &World, mistake: Mistake) -> Status {
         }
         Cause::NeverWithdrawn => t!("{target} is running, but a suspicion is never withdrawn.", target),
     };
-    let mut status = Status::new(Partial, t!("Expect false suspicions."), why);
+    // Slow acks and short timeouts cause suspicions that come and go.
+    let is_lasting = !matches!(mistake.cause, Cause::SlowAcks | Cause::ShortTimeout);
+    let headline = if is_lasting && suspects(world, mistake.observer, mistake.target) {
+        t!("False suspicion.")
+    } else {
+        t!("Expect false suspicions.")
+    };
+    let mut status = Status::new(Partial, headline, why);
     if !are_all_heard(world) {
         t!("A detector sees only silence, and can't tell what caused it.").clone_into(&mut status.evidence);
         find_remedy(world, world.ids().filter(|node| !has_crashed(world, *node)), &are_all_heard)
@@ -115,7 +120,7 @@ fn overdue(world: &World) -> Option<Status> {
 fn accurate(world: &World) -> Status {
     let running = world.running(()).count() as u64;
     let (headline, detail) = if running == world.config.members {
-        (t!("No suspicions."), t!("All {count} members are running and trust each other.", count = running))
+        (t!("No member is suspected."), t!("All {count} are running.", count = running))
     } else {
         let noticed = tn!(
             running,
@@ -131,6 +136,8 @@ fn accurate(world: &World) -> Status {
         t!("The cut separates no running members.")
     } else if world.network.config.loss > 0 {
         t!("Lost messages can cause false suspicions.")
+    } else if world.config.method == Method::Accrual && running == world.config.members {
+        t!("A late heartbeat raises φ until it arrives.")
     } else {
         ""
     };
@@ -141,9 +148,11 @@ fn side_note(world: &World, side: NodeSet, unserved: &NodeSet) -> SideNote {
     let (is_working, text) = if !side.iter().any(|node| world.is_up(node)) {
         (false, t!("no running node"))
     } else if side.iter().any(|node| unserved.contains(node)) {
-        (false, t!("can't hear every member"))
+        (false, t!("can't hear all peers"))
+    } else if world.running(()).count() == 1 {
+        (true, t!("the last running member"))
     } else {
-        (true, t!("hears all running members"))
+        (true, t!("hears all running peers"))
     };
     SideNote::new(side, is_working, text)
 }
