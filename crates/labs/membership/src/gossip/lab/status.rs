@@ -13,32 +13,29 @@ use netsplit_text::t;
 
 pub fn status(world: &World) -> Status {
     let reach = Reach::of(world);
-    let mut status = match () {
-        () if reach.running() == 0 => {
-            revive(world, FIRST, Status::new(Blocked, t!("No node is running."), ""))
-        }
-        () if world.monitors.epidemic.update.is_none() => {
-            return Status::new(
-                Working,
-                t!("No news yet."),
-                t!("The nodes are waiting for the first update."),
-            );
-        }
-        () if has_expired(world) => return expired(world),
-        () if reach.depends_on_luck => repair_network(
+    let mut status = if reach.running() == 0 {
+        revive(world, FIRST, Status::new(Blocked, t!("No node is running."), ""))
+    } else if world.monitors.epidemic.update.is_none() {
+        return Status::new(Working, t!("No news yet."), t!("The nodes are waiting for the first update."));
+    } else if has_expired(world) {
+        return expired(world);
+    } else if reach.depends_on_luck {
+        repair_network(
             world,
             Status::new(
                 Unknown,
                 t!("Update #{number} might not reach every node.", number = number(world)),
                 t!("A rumour can cross a one-way cut, but anti-entropy can't."),
             ),
-        ),
-        () if reach.missed.is_empty() && reach.waiting.is_empty() => complete(world, &reach),
-        () if reach.missed.is_empty() => spreading(world),
-        () if !reach.waiting.is_empty() || reach.informed.iter().any(|node| is_spreader(world, *node)) => {
-            confined(world, &reach)
-        }
-        () => stopped(world, &reach),
+        )
+    } else if reach.missed.is_empty() && reach.waiting.is_empty() {
+        complete(world, &reach)
+    } else if reach.missed.is_empty() {
+        spreading(world)
+    } else if !reach.waiting.is_empty() || reach.informed.iter().any(|node| is_spreader(world, *node)) {
+        confined(world, &reach)
+    } else {
+        stopped(world, &reach)
     };
     // A swarm is drawn from glyphs, which can't tell an older update from the newest one.
     let looks_informed = |node: &NodeId| world.node(*node).disk.held.is_some();
@@ -50,9 +47,11 @@ pub fn status(world: &World) -> Status {
         status = advise(status, &t!("Next, the lab makes update #{next}.", next = number + 1), []);
     }
     let (count, all) = (reach.informed.len(), reach.running());
+    // Once every node has the update, the cards say all that there is to say.
+    let sides = reach.sides.iter().filter(|_| count < all);
     Status {
         evidence: t!("Update #{number} has reached {count} of the {all} running nodes.", number, count, all),
-        sides: reach.sides.iter().map(|side| side_note(&reach, side, number)).collect(),
+        sides: sides.map(|side| side_note(&reach, side, number)).collect(),
         unserved: reach.missed.into(),
         ..status
     }
@@ -101,20 +100,16 @@ fn expired(world: &World) -> Status {
 
 fn complete(world: &World, reach: &Reach) -> Status {
     let is_missing = world.ids().any(|node| !has_update(world, node));
-    let detail = match () {
-        () if !is_missing && !world.network.cuts.is_empty() => {
-            t!("The cut affects only later updates.")
-        }
-        () if is_missing && world.config.anti_entropy() => {
-            t!("Nodes that return catch up by anti-entropy.")
-        }
-        () if is_missing => {
-            t!("Once the rumour dies out, no node can catch up.")
-        }
-        () if reach.running() < world.nodes.len() => {
-            t!("The update is still on every disk.")
-        }
-        () => t!("It's on every disk, so it will survive any crash."),
+    let detail = if !is_missing && !world.network.cuts.is_empty() {
+        t!("The cut affects only later updates.")
+    } else if is_missing && world.config.anti_entropy() {
+        t!("Nodes that return catch up by anti-entropy.")
+    } else if is_missing {
+        t!("Once the rumour dies out, no node can catch up.")
+    } else if reach.running() < world.nodes.len() {
+        t!("The update is still on every disk.")
+    } else {
+        t!("It's on every disk, so it will survive any crash.")
     };
     let is_deletion = world.monitors.epidemic.update.is_some_and(|update| update.is_certificate);
     let headline = if is_deletion {
@@ -127,27 +122,22 @@ fn complete(world: &World, reach: &Reach) -> Status {
 
 fn spreading(world: &World) -> Status {
     let (config, counts) = (world.config, world.monitors.epidemic.counts);
-    let detail = match () {
-        () if !config.newest_wins => {
-            t!("The update can reach every running node, but an earlier update might overwrite it.")
-        }
-        () if config.rumours() && config.anti_entropy() && counts.infective == 0 => {
-            return Status::new(
-                Recovering,
-                t!("The rumour of update #{number} has died out.", number = number(world)),
-                t!("Anti-entropy will carry the update to the rest of the running nodes."),
-            );
-        }
-        () if !world.network.cuts.is_empty() => {
-            t!("Despite the cut, the update can still reach every running node.")
-        }
-        () if config.anti_entropy() => {
-            t!("Anti-entropy guarantees that every running node eventually gets the update.")
-        }
-        () if u64::from(counts.total()) < config.nodes => {
-            t!("Some calls are wasted, but the rumour can still reach the rest.")
-        }
-        () => t!("The rumour can reach every running node, but it might die out first."),
+    let detail = if !config.newest_wins {
+        t!("The update can reach every running node, but an earlier update might overwrite it.")
+    } else if config.rumours() && config.anti_entropy() && counts.infective == 0 {
+        return Status::new(
+            Recovering,
+            t!("The rumour of update #{number} has died out.", number = number(world)),
+            t!("Anti-entropy will carry the update to the rest of the running nodes."),
+        );
+    } else if !world.network.cuts.is_empty() {
+        t!("Despite the cut, the update can still reach every running node.")
+    } else if config.anti_entropy() {
+        t!("Anti-entropy guarantees that every running node eventually gets the update.")
+    } else if u64::from(counts.total()) < config.nodes {
+        t!("Some calls are wasted, but the rumour can still reach the rest.")
+    } else {
+        t!("The rumour can reach every running node, but it might die out first.")
     };
     let headline = t!("Update #{number} is spreading.", number = number(world));
     Status::new(Working, headline, sentences(&[&outages(world, world.ids()), detail]))
@@ -210,7 +200,12 @@ fn stopped(world: &World, reach: &Reach) -> Status {
         let usual = t!("Without anti-entropy, such a residue is normal.");
         return advise(Status { state: Finished, ..status }, usual, []);
     }
-    advise(repair_network(world, status), t!("Make a new update."), new_update(world))
+    let advice = if state == Partial && world.network.cuts.is_empty() && !world.config.anti_entropy() {
+        t!("Anti-entropy is off, so make a new update.")
+    } else {
+        t!("Make a new update.")
+    };
+    advise(repair_network(world, status), advice, new_update(world))
 }
 
 fn side_note(reach: &Reach, side: &NodeSet, number: usize) -> SideNote {
@@ -218,7 +213,7 @@ fn side_note(reach: &Reach, side: &NodeSet, number: usize) -> SideNote {
     let (text, is_working) = match (has(&reach.informed), has(&reach.missed)) {
         _ if has(&reach.waiting) => (t!("update #{number} is spreading", number), true),
         (true, false) => (t!("has update #{number}", number), true),
-        (true, true) => (t!("only some have update #{number}", number), false),
+        (true, true) => (t!("only some have #{number}", number), false),
         (false, true) => (t!("can't get update #{number}", number), false),
         (false, false) => (t!("no running node").to_owned(), false),
     };
