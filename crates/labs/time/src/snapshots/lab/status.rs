@@ -8,22 +8,17 @@ use netsplit_kit::reach::{is_responsive, loses_everything};
 use netsplit_kit::remedy::find_remedy;
 use netsplit_kit::status_words::{names, outages, sentences};
 use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Recovering, Working};
-use netsplit_sim::{MS, SideNote, Status};
+use netsplit_sim::{MS, Status};
 use netsplit_text::{t, tn};
 
+/// The sides of a cut get no captions: they all fare alike, and the waiting markers need the room.
 pub fn status(world: &World) -> Status {
-    let by_hand = world.config.by_hand;
-    let status = if by_hand {
+    if world.config.by_hand {
         cut_by_hand(world)
-    } else if !can_finish(world) {
-        blocked(world)
-    } else {
+    } else if can_finish(world) {
         delayed(world).or_else(|| unreliable(world)).unwrap_or_else(|| healthy(world))
-    };
-    let note = if by_hand { t!("needs no markers") } else { t!("no snapshot") };
-    Status {
-        sides: world.sides().into_iter().map(|side| SideNote::new(side, by_hand, note)).collect(),
-        ..status
+    } else {
+        blocked(world)
     }
 }
 
