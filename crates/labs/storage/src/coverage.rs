@@ -1,6 +1,6 @@
 //! The status of a service that can fail in parts, such as keys or shards, and differently for each client.
 
-use netsplit_kit::forecast::eventually;
+use netsplit_kit::forecast::{eventually, later};
 use netsplit_kit::reach::loses_everything;
 use netsplit_kit::remedy::{after, find_remedy};
 use netsplit_kit::script::set;
@@ -61,11 +61,12 @@ impl Coverage {
         Status { unserved, remedy: remedy.inputs, ..status }
     }
 
-    /// Captions each side with what its best-served client can use. `describe` gets `None` if it has no client.
+    /// Captions each side with what its best-served client can use. A side without a client gets `unused`.
     pub fn side_notes(
         &self,
         sides: Vec<NodeSet>,
-        describe: &dyn Fn(Option<usize>) -> String,
+        describe: &dyn Fn(usize) -> String,
+        unused: &dyn Fn(&NodeSet) -> &'static str,
     ) -> Vec<SideNote> {
         let note = |side: NodeSet| {
             let best = self
@@ -74,7 +75,8 @@ impl Coverage {
                 .filter(|(client, _)| side.contains(*client))
                 .map(|(_, count)| *count)
                 .max();
-            SideNote::new(side, best > Some(0), describe(best))
+            let text = best.map_or_else(|| unused(&side).to_owned(), describe);
+            SideNote::new(side, best.is_some_and(|count| 2 * count >= self.all), text)
         };
         sides.into_iter().map(note).collect()
     }
@@ -98,23 +100,30 @@ pub fn faults<P: ProtocolView>(world: &LiveContext<P>) -> String {
     let network = match (world.network.cuts.is_empty(), world.network.config.loss) {
         (true, 0) => "",
         (true, _) => t!("Messages are being lost."),
-        (false, _) => t!("The network is partitioned."),
+        (false, _) => t!("The network is split."),
     };
     sentences(&[&outages(world, world.ids()), network])
 }
 
-/// Returns a recovering status if a request from before the latest fault or repair is overdue.
+/// Returns a recovering status if a request from before the latest fault or repair is, or will be, overdue.
 pub fn catching_up<P: ProtocolView>(
     world: &LiveContext<P>,
-    waiting_since: &dyn Fn(NodeId) -> Option<Micros>,
+    waiting_since: fn(&LiveContext<P>, NodeId) -> Option<Micros>,
 ) -> Option<Status> {
-    let is_overdue = |since| {
+    let deadline = |since| since + OVERDUE_DELAYS * world.network.config.delay_max;
+    // Looking ahead keeps the status from turning green and then relapsing.
+    let is_overdue = |node: NodeId, since| {
         Some(since) <= world.last_change_at
-            && world.now > since + OVERDUE_DELAYS * world.network.config.delay_max
+            && (world.now > deadline(since) || {
+                let future = later(world, deadline(since) - world.now);
+                waiting_since(&future.live_context(), node) == Some(since)
+            })
     };
     let late: Vec<NodeId> = world
         .ids()
-        .filter(|node| world.is_up(*node) && waiting_since(*node).is_some_and(is_overdue))
+        .filter(|node| {
+            world.is_up(*node) && waiting_since(world, *node).is_some_and(|since| is_overdue(*node, since))
+        })
         .collect();
     let (count, clients) = (late.len() as u64, names(world, late));
     let retries = tn!(

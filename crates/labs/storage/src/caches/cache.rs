@@ -21,6 +21,9 @@ pub struct Cache {
 
 impl Cache {
     pub(super) fn start(cx: &mut Context) -> Self {
+        if cx.now > 0 {
+            narrate!(cx, story::STARTS_EMPTY;);
+        }
         Cache { void_up_to: cx.disk.counter, ..Cache::default() }
     }
 

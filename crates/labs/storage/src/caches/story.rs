@@ -4,7 +4,8 @@ netsplit_sim::story! {
     all STORY;
     READS "caches.reads" "{0} needs the price and checks the cache first.";
     WRITES "caches.writes" "{0} asks the database to change the price to {1}.";
-    BUSY "caches.busy" "{0} is still handling its previous request.";
+    BUSY "caches.busy" "{0} refuses this request, because it is still handling the previous one." => "request refused";
+    STARTS_EMPTY "caches.starts-empty" "The cache keeps prices only in memory, so it restarts empty and the next read misses." => "cache empty";
     HIT "caches.hit" "{0}'s request is a cache hit: the cache replies with {1}, and the database isn't queried." => "cache hit";
     MISS "caches.miss" "{0}'s request is a cache miss, so the price has to come from the database." => "cache miss";
     MISS_WITH_TOKEN "caches.miss-with-token" "{0}'s request is a cache miss. The cache issues lease token {1}, and the price has to come from the database." => "cache miss";
@@ -39,5 +40,5 @@ netsplit_sim::story! {
     HERD "caches.herd" "{0} and {1} both query the database for the same missing key.";
     STILL_STALE "caches.still-stale" "The stale price {0} is still cached.";
     LOST "caches.lost" "The database committed the price of {0}, but has now lost it.";
-    WRITER_CRASHED "caches.writer-crashed" "{0} crashed in the middle of a write, but a look-aside cache assumes that every writer goes on to delete the key.";
+    WRITER_CRASHED "caches.writer-crashed" "{0} crashed in the middle of a write.";
 }

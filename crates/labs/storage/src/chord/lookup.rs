@@ -177,10 +177,12 @@ impl Chord {
         cx.disk.remember(peer);
         match purpose {
             Purpose::Key(operation) => {
-                narrate!(cx, story::FOUND, peer.node, hops);
                 cx.end_operation(operation, Outcome::Ok(Some(peer.name())));
                 if let Some(wanted) = self.wanted.as_mut().filter(|wanted| wanted.operation == operation) {
+                    narrate!(cx, story::FOUND, peer.node, hops, wanted.key.clone());
                     wanted.result = Some((peer, cx.now));
+                } else {
+                    narrate!(cx, story::FOUND_EARLIER, peer.node);
                 }
             }
             Purpose::Finger(finger) => {

@@ -34,11 +34,18 @@ netsplit_sim::config! {
             "A new node joins only after it has contacted its successor and copied that node's successor \
              list (Zave's correction). With this rule off, it joins knowing just one successor, as in the \
              original paper, and is cut off if that successor has crashed.";
+        paper_ring: bool = false, restart, "The paper's ring",
+            "Identifiers run from 0 to 63, and the first nodes have those in the figures of the Chord paper.";
     }
     pub mod param;
 }
 
 impl Config {
+    /// Whether identifiers are the whole numbers from 0 to 63.
+    pub fn is_small(&self) -> bool {
+        self.small_ring > 0 || self.paper_ring
+    }
+
     /// Returns whether the timeouts are long enough for the slowest round trip.
     pub fn waits_long_enough(&self, network: &NetworkConfig) -> bool {
         2 * network.delay_max < self.patience.min(2 * self.period)

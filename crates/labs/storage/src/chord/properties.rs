@@ -105,7 +105,8 @@ impl Properties for Chord {
         monitors.any_suspicion |= slot.state.as_ref().is_some_and(|state| state.has_suspected);
         let contacts = &seen.nodes[..seen.config.nodes as usize];
         monitors.is_ring_forgotten |= seen.is_wipe && !contacts.iter().any(|slot| slot.disk.is_member());
-        if seen.faults.crashed.is_empty() && !monitors.any_suspicion {
+        let has_grown = seen.nodes[contacts.len()..].iter().any(|slot| slot.disk.is_member());
+        if seen.faults.crashed.is_empty() && !has_grown && !monitors.any_suspicion {
             check_lookups(seen, report);
         }
         let snapshot = |slot: &NodeState<Self>| (slot.disk.successors.clone(), is_crashed(slot));
@@ -122,10 +123,6 @@ impl Properties for Chord {
         if was_broken && monitors.gap.is_none() && !is_crashed(slot) {
             report.add_story_line(story::RING_WHOLE.fill_placeholders([seen.node.into()]));
         }
-    }
-
-    fn is_property_enabled(property: usize, config: &Config) -> bool {
-        property != FINDS || config.outside == 0
     }
 
     /// Liveness needs timely, reliable replies: lost or late replies make nodes keep dropping live

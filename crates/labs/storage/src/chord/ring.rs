@@ -10,6 +10,8 @@ use serde::Serialize;
 pub const BITS: u32 = 32;
 /// The number of bits that a small ring uses. They are the first bits of an identifier, and the rest are 0.
 pub const SMALL_BITS: u32 = 6;
+/// The ten nodes in the figures of the 2003 paper, and the one that joins them.
+const PAPER_RING: [u32; 11] = [1, 8, 14, 21, 32, 38, 42, 48, 51, 56, 26];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Peer {
@@ -20,7 +22,7 @@ pub struct Peer {
 
 /// Hashes a key or a node's address to an identifier.
 pub fn identifier(text: &str, config: &Config) -> u32 {
-    let unused = if config.small_ring == 0 { 0 } else { u32::MAX >> SMALL_BITS };
+    let unused = if config.is_small() { u32::MAX >> SMALL_BITS } else { 0 };
     Hash::of(text).first_digits() & !unused
 }
 
@@ -40,7 +42,8 @@ impl Peer {
         let mut nth = 0;
         while (peers.len() as u64) < config.nodes + config.outside {
             nth += 1;
-            let id = identifier(&address(nth), config);
+            let given = PAPER_RING.get(peers.len()).filter(|_| config.paper_ring);
+            let id = given.map_or_else(|| identifier(&address(nth), config), |id| id << (BITS - SMALL_BITS));
             if peers.iter().all(|peer| peer.id != id) {
                 peers.push(Peer { id, node: peers.len().into() });
             }

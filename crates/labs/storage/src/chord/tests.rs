@@ -24,7 +24,7 @@ fn two_rings_merge_only_if_nodes_contact_former_neighbours() {
 
 #[test]
 fn the_lookup_of_bird_takes_three_hops() {
-    assert_eq!(played(lab("chord"), "look-up").facts("chord.found")[0], ["n8", "n5", "3"]);
+    assert_eq!(played(lab("chord"), "look-up").facts("chord.found")[0], ["n8", "n5", "3", "bird"]);
 }
 
 /// Zave 2012: under the original rules, these joins and crashes leave a node without a live successor. Under

@@ -180,10 +180,11 @@ impl Client {
 
     pub fn on_read(&mut self, chunk: u32, lines: Vec<Record>, cx: &mut Context) {
         let text = lines.iter().map(|line| name(*line)).collect::<Vec<_>>().join(", ");
-        if lines.is_empty() {
-            narrate!(cx, story::READS_NOTHING);
-        } else {
-            narrate!(cx, story::READS, text.clone());
+        match (chunk, lines.is_empty()) {
+            (0, true) => narrate!(cx, story::READS_NOTHING),
+            (0, false) => narrate!(cx, story::READS, text.clone()),
+            (_, true) => narrate!(cx, story::READS_EMPTY_CHUNK, chunk + 1),
+            (_, false) => narrate!(cx, story::READS_LAST, chunk + 1, text.clone()),
         }
         self.read = Some((chunk, lines));
         self.end(Outcome::Ok(Some(text)), cx);

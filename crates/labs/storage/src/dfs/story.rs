@@ -7,6 +7,8 @@ netsplit_sim::story! {
     TRIES_AGAIN "dfs.tries-again" "The line “{1}” hasn't been acknowledged, so {0} retries the append." => "tried again" => "append retried";
     READS "dfs.reads" "{0} reads: {1}." => "read";
     READS_NOTHING "dfs.reads-nothing" "{0} reads, but finds no lines." => "read";
+    READS_LAST "dfs.reads-last" "{0} reads only the file's last chunk, chunk {1}: {2}." => "read";
+    READS_EMPTY_CHUNK "dfs.reads-empty-chunk" "{0} reads only the file's last chunk, chunk {1}, which is still empty." => "read";
     SKIPS_PADDING "dfs.skips-padding" "{0} finds padding in {1}'s replica and skips it." => "padding skipped";
     DROPS_DUPLICATE "dfs.drops-duplicate" "{0} finds the line “{1}” again in {2}'s replica and drops the duplicate." => "duplicate dropped";
     IS_PRIMARY "dfs.is-primary" "{0} gets the lease on chunk {1} and is now its primary." => "primary";
@@ -34,5 +36,5 @@ netsplit_sim::story! {
     READ_TWICE "dfs.read-twice" "{0}'s read returns the line “{1}” twice, although it was appended only once.";
     FORGOTTEN "dfs.forgotten" "The line “{0}” was acknowledged, but the master no longer knows that chunk {1} belongs to the file.";
     TOO_FEW "dfs.too-few" "Chunk {0} still has too few up-to-date replicas.";
-    LAST_REPLICA "dfs.last-replica" "Every replica of chunk {0} that the master relied on was lost with its disk, but GFS assumes that at least one survives.";
+    LAST_REPLICA "dfs.last-replica" "Every current replica of chunk {0} was wiped.";
 }

@@ -44,6 +44,7 @@ impl Client {
     /// Starts a read. Any pending read is abandoned, since its key might be permanently unavailable.
     pub fn read(&mut self, key: u16, cx: &mut Context) {
         if let Some(read) = self.pending {
+            narrate!(cx, story::GIVES_UP, format!("k{}", read.key));
             cx.end_operation(read.operation, Outcome::Unknown);
         }
         self.begun = true;

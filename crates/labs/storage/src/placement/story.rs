@@ -10,6 +10,7 @@ netsplit_sim::story! {
     LEARNS "placement.learns" "{0} gets a newer cluster map (epoch {1})." => "new map";
     TRIES_NEXT "placement.tries-next" "{0} hasn't got {3} from {1}, and now asks {2}, which should have another replica." => "next replica";
     ASKS_AGAIN "placement.asks-again" "{0} still hasn't got {2} from {1}, and asks again." => "no reply";
+    GIVES_UP "placement.gives-up" "{0} stops waiting for {1}, so that read has failed." => "no reply";
     READS "placement.reads" "{0} reads {2} from {1}." => "read";
     // Reported by the monitors, since no single node can detect these events.
     NOWHERE "placement.nowhere" "{0} deletes {1}, although no other node has it." => "nowhere" => "on no node";

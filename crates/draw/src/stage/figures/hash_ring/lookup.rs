@@ -77,7 +77,7 @@ fn label_finger(out: &mut Shapes, points: &[Point], taken: &mut Taken) {
 }
 
 /// Returns a curve between two cards that bows towards the middle of the ring, away from the arrows along it.
-fn bowed(from: Rect, to: Rect, circle: &Circle) -> Vec<Point> {
+pub fn bowed(from: Rect, to: Rect, circle: &Circle) -> Vec<Point> {
     let (start, end) = (from.middle(), to.middle());
     let halfway = start.towards(end, 0.5);
     let pull = halfway.towards(circle.middle, 0.45);

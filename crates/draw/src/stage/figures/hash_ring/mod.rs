@@ -13,6 +13,7 @@ use crate::stage::shape::{Align, Shapes, ink};
 use crate::stage::text::Font;
 use circle::Circle;
 use netsplit_sim::{HashRing, Health, NodeId, Note, RingNode};
+use netsplit_text::t;
 
 /// A node whose card is on the ring.
 struct Member {
@@ -54,6 +55,11 @@ pub fn draw(out: &mut Shapes, ring: &HashRing, room: Rect, cx: FigureContext) {
     // The words are placed first, in order of importance, but drawn last.
     let (mut lines, mut words) = (Shapes::default(), Shapes::default());
     caption(&mut words, &ring.caption, &circle, &mut taken);
+    if ring.points.is_empty() {
+        for member in members.iter().filter(|member| member.successor.is_none()) {
+            label_spare(&mut words, member, &circle, &mut taken);
+        }
+    }
     let depth = if ring.stored_keys.is_empty() { 0.0 } else { arcs::KEYS_DEPTH };
     for (position, name) in &ring.wanted_keys {
         lookup::wanted_key(&mut words, (*position, name), depth, &circle, &mut taken);
@@ -61,10 +67,27 @@ pub fn draw(out: &mut Shapes, ring: &HashRing, room: Rect, cx: FigureContext) {
     let is_crashed = |node: usize| frame.nodes.get(node).is_some_and(|it| it.health == Health::Crashed);
     lines.path(path(&circle.arc(0.0, 1.0), true), ("rule", ""));
     arcs::draw(&mut lines, ring, cx.picture, &is_crashed, &circle, &mut taken);
-    successors::draw(&mut lines, &members, &circle);
+    successors::draw(&mut lines, &members, &circle, &frame.cuts);
     lookup::draw([&mut lines, &mut words], ring, &members, &circle, &mut taken);
     for shapes in [lines, words] {
         out.group(vec![("class", "hash-ring".to_owned())], shapes);
+    }
+}
+
+/// Labels a node that has no part in the ring yet. The label goes outside the ring if there is room.
+fn label_spare(out: &mut Shapes, member: &Member, circle: &Circle, taken: &mut Taken) {
+    let (label, font) = (t!("spare"), Font::Small);
+    let (width, share) = (font.width(label), circle.share(member.turn));
+    let place = |side: f64| {
+        Rect::around(circle.point(share, side * (circle.clearance + width / 2.0 + 2.0)), width, font.height())
+    };
+    let is_on_stage = |place: &Rect| {
+        let offset = place.middle() - circle.middle;
+        offset.x.abs().max(offset.y.abs()) < circle.radius + circle.clearance - 4.0
+    };
+    let places = [-1.0, -1.2, 1.4].into_iter().map(place).filter(is_on_stage);
+    if let Some(place) = taken.first_free(places) {
+        out.text(label, (place.middle(), Align::Middle), font, ("muted", ""));
     }
 }
 

@@ -2,10 +2,12 @@
 //! easy to distinguish.
 
 use super::circle::Circle;
+use super::lookup::bowed;
 use super::{Member, arrow};
 use crate::stage::geometry::Point;
 use crate::stage::layout::Spot;
 use crate::stage::shape::{Shapes, side_class};
+use netsplit_sim::Cut;
 use std::f64::consts::{FRAC_PI_2, TAU};
 
 /// The distance between the points of an arrow's path, in px.
@@ -39,13 +41,14 @@ fn courses(next: &[Option<usize>]) -> Vec<Course> {
 }
 
 /// Draws the successor arrows of all running nodes.
-pub fn draw(out: &mut Shapes, members: &[Member], circle: &Circle) {
+pub fn draw(out: &mut Shapes, members: &[Member], circle: &Circle, cuts: &[Cut]) {
     let index = |node| members.iter().position(|member| member.node == node);
     let next = |member: &Member| member.successor.filter(|_| !member.is_crashed).and_then(index);
     let next: Vec<Option<usize>> = members.iter().map(next).collect();
     for ((from, to), course) in members.iter().zip(&next).zip(courses(&next)) {
         let Some(to) = to.map(|to| &members[to]) else { continue };
         let (ring, kind) = match course {
+            _ if cuts.iter().any(|cut| cut.blocks(from.node, to.node)) => (0, "broken"),
             Course::Ring(ring) => (ring % 4, ""),
             Course::Appendage(ring) => (ring % 4, "appendage"),
             Course::DeadEnd => (0, if to.is_crashed { "broken" } else { "dead-end" }),
@@ -60,7 +63,7 @@ pub fn draw(out: &mut Shapes, members: &[Member], circle: &Circle) {
 }
 
 /// Returns the clockwise path along the ring from one node to another. The path swerves inwards if it passes
-/// other nodes.
+/// other nodes. It cuts across if it would pass over half of the ring, so each side of a partition closes by itself.
 fn clockwise(from: &Member, to: &Member, members: &[Member], circle: &Circle, lane: usize) -> Vec<Point> {
     let start = circle.share(from.turn);
     let ahead = |turn: f64| {
@@ -70,6 +73,9 @@ fn clockwise(from: &Member, to: &Member, members: &[Member], circle: &Circle, la
     let span = ahead(to.turn);
     let mut others = members.iter().filter(|other| other.node != from.node);
     let passes = others.any(|other| ahead(other.turn) < span);
+    if passes && span > 0.5 {
+        return bowed(from.spot.body, to.spot.body, circle);
+    }
     let depth = if passes { circle.clearance + LANE * (lane + 1) as f64 } else { 0.0 };
     let length = span * circle.length();
     // If a node has been dragged aside, its end of the arrow moves with it.

@@ -29,14 +29,15 @@ pub fn picture(world: &World) -> Picture {
     }
     let arrows = Block::Figure(picture.add_figure(Figure::Arrows(arrows)));
     if let Some(cache) = config.cache().filter(|_| config.web_servers == 2) {
-        // Two arrows between the same cards have room for their labels only if they are level.
+        // In a square, one straight line can cut off any card or any two neighbours.
         let [first, second] = [NodeId(0), NodeId(1)];
         // The figure takes no room itself, but it doubles a gap, which the labels need.
         let apart = |one: Block, other: Block| [one, arrows.clone(), other];
-        let top = [first.into(), arrows.clone(), cache.into(), arrows.clone(), second.into()];
-        let wide = apart(Block::row(top), database.into());
-        let tall = apart(Block::row(apart(first.into(), cache.into())), Block::row([database, second]));
-        picture.arrangements = vec![Block::column(wide), Block::column(tall)];
+        let rows = apart(
+            Block::row(apart(first.into(), cache.into())),
+            Block::row(apart(database.into(), second.into())),
+        );
+        picture.arrangements = vec![Block::column(rows)];
         return picture;
     }
     let group = picture.add_group(Group::new(t!("Web servers")));
@@ -77,7 +78,7 @@ fn arrows(world: &World) -> Vec<LabelledArrow> {
             arrow.label.tone = Some(Tone::Bad);
         }
         if !is_crowded {
-            arrow.label.text = format!("{}. {}", nth + 1, arrow.label.text);
+            arrow.label.text = format!("{}. {}", arrows.len() + 1, arrow.label.text);
         }
         arrows.push(arrow);
     }
@@ -177,8 +178,8 @@ fn web_card(world: &World, me: NodeId) -> Card {
     let (headline, tone, detail) = match web_server(world, me).map_or(Job::None, |web| web.job) {
         _ if world.node(me).state.is_none() => ("–", None, String::new()),
         Job::None => ("–", None, t!("no request yet").to_owned()),
-        Job::Reading => ("…", None, t!("reads the price").to_owned()),
-        Job::Writing(price) => ("…", None, t!("writes {price}", price)),
+        Job::Reading => (t!("READ"), None, t!("in progress").to_owned()),
+        Job::Writing(price) => (t!("WRITE"), None, t!("writes {price}", price)),
         Job::Written(item) => (t!("WRITE"), Some(Tone::Candidate), outcome(item)),
         Job::Read { item, .. } if world.monitors.has_read_stale(me) => {
             (t!("STALE"), Some(Tone::Bad), outcome(item))

@@ -23,13 +23,14 @@ pub fn status(world: &World) -> Status {
         None => stale(world).or_else(|| recovering(world)).unwrap_or_else(|| available(world)),
     };
     let describe = |parts| match parts {
-        None => t!("no running web server"),
-        Some(BOTH) => t!("can read and write"),
-        Some(0) => t!("requests get stuck"),
-        Some(_) if world.config.scheme == Scheme::Expiry => t!("writes only"),
-        Some(_) => t!("cache hits only"),
+        BOTH => t!("can read and write"),
+        0 => t!("requests get stuck"),
+        _ if world.config.scheme == Scheme::Expiry => t!("writes only"),
+        _ => t!("cache hits only"),
     };
-    Status { sides: coverage.side_notes(world.sides(), &|parts| describe(parts).to_owned()), ..status }
+    let sides =
+        coverage.side_notes(world.sides(), &|parts| describe(parts).to_owned(), &|_| t!("gets no requests"));
+    Status { sides, ..status }
 }
 
 fn reaches_cache(world: &World, web: NodeId) -> bool {
@@ -75,19 +76,26 @@ fn impaired(world: &World, coverage: &Coverage, (worst, parts): (NodeId, usize))
     let is_fading = parts == 0
         && would_hit(world, worst)
         && (world.config.pause > 0 || matches!(scheme, Scheme::Expiry | Scheme::Leases));
+    let is_another_hitting =
+        scheme == Scheme::LookAside && coverage.clients.iter().map(|(_, count)| *count).max() == Some(1);
     let effect = match scheme {
-        _ if !has_cache => t!("Reads get stuck, as they never bypass the cache."),
+        _ if parts == 0 && is_another_hitting => t!("Elsewhere, only cache hits work."),
+        _ if parts == 0 && !coverage.those(|count| count == BOTH).is_empty() => {
+            t!("The rest can read and write.")
+        }
+        _ if !has_cache => t!("Reads wait for the cache."),
         Scheme::Expiry | Scheme::Leases if is_fading => t!("Hits end when the cached copy expires."),
         _ if parts == 0 && would_hit(world, worst) => {
-            t!("A request that needs the database holds up all later ones.")
+            t!("One stuck request holds up the rest.")
         }
-        _ if parts == 0 => t!("The price isn't cached, so even reads get stuck."),
+        _ if parts == 0 => t!("Reads miss the cache and get stuck."),
         Scheme::Callbacks => t!("Hits still work, but might be stale."),
         _ => t!("Cache hits still work, but writes don't."),
     };
     let down = outages(world, world.ids());
-    let cause =
-        if world.network.cuts.is_empty() && !down.is_empty() { down } else { sentences(&[&down, &evidence]) };
+    let is_server_down =
+        !world.is_up(world.config.cache().filter(|_| !has_cache).unwrap_or(world.config.database()));
+    let cause = if is_server_down { down } else { sentences(&[&down, &evidence]) };
     let mut status = coverage.impaired(world, &sentences(&[&cause, effect]), self::coverage);
     if is_fading && status.state == Blocked {
         t!("Becoming unavailable.").clone_into(&mut status.headline);
@@ -128,7 +136,9 @@ fn recovering(world: &World) -> Option<Status> {
     } else if let Some(server) = silent {
         t!("A write waits until {server}'s right to its cached copy runs out.", server = world.title(server))
     } else {
-        return catching_up(world, &|web| world.monitors.steps.began(web).filter(|_| !is_idle(world, web)));
+        return catching_up(world, |world, web| {
+            world.monitors.steps.began(web).filter(|_| !is_idle(world, web))
+        });
     };
     Some(Status::new(Recovering, t!("Recovering."), sentences(&[&faults(world), &detail])))
 }
@@ -158,7 +168,7 @@ fn available(world: &World) -> Status {
             ttl = config.ttl / MS
         ),
         Scheme::LookAside if config.tokens => {
-            t!("Hits spare the database, and each write deletes the cached price, so reads are fresh.")
+            t!("Hits spare the database. A write deletes the stale copy before it is acknowledged.")
         }
         Scheme::LookAside => {
             t!("Without lease tokens, a slow reader can put an old price back in the cache.")

@@ -1,7 +1,7 @@
 //! Tests the lab's status.
 
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
-use netsplit_kit::script::{kill, run_command};
+use netsplit_kit::script::{cut, kill, run_command};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{Health, MS, NodeId, Setting, Sim};
 use netsplit_storage::caches::lab::{ABOUT, FACTORY};
@@ -49,4 +49,11 @@ fn a_warm_cache_outlasts_the_database() {
     assert_status(world, Partial, "Cache hits still work");
     apply(world, &kill(NodeId(3)));
     assert_status(world, Blocked, "Restart Database and Cache.");
+}
+
+#[test]
+fn hits_on_one_side_of_a_partition_are_mentioned() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "warm-up");
+    apply(world, &cut(&[&[NodeId(0), NodeId(3)], &[NodeId(1), NodeId(2)]]));
+    assert_status(world, Partial, "W2 can't reach the cache. Elsewhere, only cache hits work.");
 }

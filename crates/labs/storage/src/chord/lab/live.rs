@@ -4,15 +4,18 @@ use super::overlay::members;
 use super::picture::has_wrong_successor;
 use super::scenes::looks_up;
 use super::status::status;
-use crate::chord::{Chord, Progress, param};
+use crate::chord::{Chord, param};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, Live, LiveContext, MS, Micros, Resizing, Split, Work};
 use netsplit_text::t;
 
 pub type World<'a> = LiveContext<'a, Chord>;
 
-/// How long lookups wait for stabilization after a fault, in µs.
+/// How long lookups wait for stabilization after a fault or a command, in µs.
 const REPAIR_TIME: Micros = 3_000 * MS;
+
+/// How long the result of a lookup stays in the picture, in µs.
+const RESULT_TIME: Micros = 250 * MS;
 
 pub const LIVE: Live<Chord> = Live {
     status: |world| Some(status(world)),
@@ -37,16 +40,16 @@ fn look_up(world: &World) -> Option<Work> {
     Some(Work { input: looks_up(node, &key), label: t!("Look up {key}", key) })
 }
 
-/// The picture follows one lookup at a time. Just after a fault, it is left to stabilization.
+/// The picture follows one lookup at a time. Lookups are rare while stabilization has repairs to show.
 fn next_lookup(world: &World) -> Option<Input> {
-    let is_searching = world
-        .monitors
-        .trail
-        .as_ref()
-        .is_some_and(|trail| trail.progress == Progress::Searching && world.is_up(trail.path[0]));
-    let is_repairing = world.last_change_at.is_some_and(|at| world.now < at + REPAIR_TIME)
+    let asker = world.monitors.trail.as_ref().map(|trail| trail.path[0]).filter(|node| world.is_up(*node));
+    let is_on_show = asker
+        .and_then(|node| world.latest_operation(node))
+        .is_some_and(|lookup| lookup.ended.as_ref().is_none_or(|(at, _)| world.now < at + RESULT_TIME));
+    let is_recent = |at: Option<Micros>| at.is_some_and(|at| world.now < at + REPAIR_TIME);
+    let is_repairing = is_recent(world.last_change_at.max(world.last_command_at))
         && members(world).into_iter().any(|node| has_wrong_successor(world, node));
-    look_up(world).filter(|_| world.config.rate == 0 && !is_searching && !is_repairing).map(|work| work.input)
+    look_up(world).filter(|_| world.config.rate == 0 && !is_on_show && !is_repairing).map(|work| work.input)
 }
 
 fn splits(world: &World) -> Vec<Split> {

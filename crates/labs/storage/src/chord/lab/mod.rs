@@ -61,7 +61,7 @@ pub static ABOUT: About = About {
              real node would try other contacts."
         ),
     ],
-    opening: Opening::scene("fingers", "found"),
+    opening: Opening::scene("paper", "found"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

@@ -7,7 +7,7 @@ use crate::chord::ring::{BITS, SMALL_BITS};
 /// Returns how many bits of an identifier are shown.
 pub fn shown_bits(config: &Config) -> u32 {
     match config.nodes + config.outside {
-        _ if config.small_ring > 0 => SMALL_BITS,
+        _ if config.is_small() => SMALL_BITS,
         ..=12 => 6,
         13..=27 => 9,
         _ => 15,
@@ -25,4 +25,9 @@ pub fn number_among(id: u32, mut nodes: impl Iterator<Item = u32>, config: &Conf
     let own = number(id, config);
     let is_just_past = nodes.any(|node| node < id && number(node, config) == own);
     (own + u32::from(is_just_past)) % (1 << shown_bits(config))
+}
+
+/// Returns the first decimal of an identifier's number, but never 0.
+pub fn tenths(id: u32, config: &Config) -> u64 {
+    ((u64::from(id << shown_bits(config)) * 10) >> BITS).max(1)
 }

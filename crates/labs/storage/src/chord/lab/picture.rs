@@ -1,20 +1,20 @@
 //! Chord's picture: the identifier circle, with the finger table and the hops of the latest lookup.
 
-use super::numbers::{number, number_among, shown_bits};
+use super::numbers::{number, number_among, shown_bits, tenths};
 use crate::chord::ring::BITS;
 use crate::chord::{Chord, Message, Peer, Progress, Trail, identifier};
 use netsplit_sim::{
     Block, Card, CardForm, Figure, Finger, FingerTable, HashRing, NodeId, Note, Payload, PayloadContent,
     Picture, PictureContext, RingNode, RingPlaces, Tone, sorted_indices,
 };
-use netsplit_text::{t, tn};
+use netsplit_text::t;
 
 type World<'a> = PictureContext<'a, Chord>;
 
 pub fn picture(world: &World) -> Picture {
     let peers: Vec<Peer> = world.nodes.iter().map(|slot| slot.disk.me).collect();
     let (places, trail) =
-        (places(&peers), world.monitors.trail.as_ref().filter(|trail| is_alive(world, trail.path[0])));
+        (places(&peers), world.monitors.trail.as_ref().filter(|trail| is_current(world, trail)));
     let mut picture = Picture::new(world.ids().map(|node| card(world, node, trail)).collect());
     let asker = trail
         .map(|trail| trail.path[0])
@@ -42,6 +42,18 @@ pub fn picture(world: &World) -> Picture {
     picture.arrangements =
         vec![Block::row([ring.clone(), table.clone()]), Block::column([ring, table]).tight()];
     picture
+}
+
+/// Whether a lookup is under way, or no fault has cut its route since.
+fn is_current(world: &World, trail: &Trail) -> bool {
+    let asker = trail.path[0];
+    match trail.progress {
+        Progress::Found(owner) => {
+            trail.path.iter().all(|hop| is_in_reach(world, asker, *hop))
+                && !world.network.blocks(asker, owner)
+        }
+        Progress::Searching | Progress::Failed => is_alive(world, asker),
+    }
 }
 
 /// Returns the nodes' positions on the drawn ring, in thousandths of a turn. Positions are distinct, so the
@@ -75,21 +87,33 @@ fn finger_table(world: &World, node: NodeId, trail: Option<&Trail>) -> FingerTab
     let (disk, bits) = (world.node(node).disk, shown_bits(world.config));
     let (own, skipped) = (number(disk.me.id, world.config), BITS - FingerTable::ROWS);
     let listed = disk.fingers.get(skipped as usize..).unwrap_or_default();
+    let start_of = |exponent: u32| disk.me.id.wrapping_add(1 << exponent);
+    let is_stale = |(peer, exponent): (&Peer, u32)| {
+        successor_in_reach(world, node, start_of(exponent)) != Some(peer.node)
+    };
     let finger = |(peer, exponent): (&Peer, u32)| {
-        let (step, start) =
-            (number(1 << exponent, world.config), key_number(world, disk.me.id.wrapping_add(1 << exponent)));
-        let sign = if start == (own + step) % (1 << bits) { '=' } else { '≈' };
+        let [step, start] = [1 << exponent, start_of(exponent)].map(|id| number(id, world.config));
+        // Without a decimal, a start just past a node would seem to belong to that node.
+        let decimal = if key_number(world, start_of(exponent)) == start {
+            String::new()
+        } else {
+            format!(".{}", tenths(disk.me.id, world.config))
+        };
         let modulo = if own + step >= 1 << bits && bits == 6 { " mod 64" } else { "" };
         Finger {
-            sum: format!("{own} + {step}{modulo} {sign}"),
-            start: start.to_string(),
-            node: world.title(peer.node),
+            sum: format!("{own}{decimal} + {step}{modulo} ="),
+            start: format!("{start}{decimal}"),
+            node: world.title(peer.node) + if is_stale((peer, exponent)) { "*" } else { "" },
             id: Some(number(world.node(peer.node).disk.me.id, world.config)),
         }
     };
     let first_hop = trail.and_then(|trail| trail.path.get(1));
     FingerTable {
-        title: t!("Finger table of {node}", node = world.title(node)),
+        title: if listed.iter().zip(skipped..).any(is_stale) {
+            t!("Fingers of {node} (* stale)", node = world.title(node))
+        } else {
+            t!("Finger table of {node}", node = world.title(node))
+        },
         fingers: listed.iter().zip(skipped..).map(finger).collect(),
         chosen: listed.iter().rposition(|peer| Some(&peer.node) == first_hop),
         remark: trail.map(|trail| remark(world, trail)).unwrap_or_default(),
@@ -108,15 +132,14 @@ fn remark(world: &World, trail: &Trail) -> Note {
             Tone::Bad,
         ),
         Progress::Found(owner) => {
-            let (hops, node) = (trail.path.len() as u64 - 1, world.title(owner));
-            let text = tn!(
-                hops,
-                "Found in {n} hop: key {key} belongs to {node}",
-                "Found in {n} hops: key {key} belongs to {node}",
-                key,
-                node
-            );
-            Note::toned(text, Tone::Good)
+            let (name, owner_now) =
+                (&trail.key, successor_in_reach(world, trail.path[0], identifier(&trail.key, world.config)));
+            let node = world.title(owner);
+            if owner_now == Some(owner) {
+                Note::toned(t!("“{name}” (key {key}) belongs to {node}", name, key, node), Tone::Good)
+            } else {
+                Note::toned(t!("Key {key} led to {node}, but has moved", key, node), Tone::Bad)
+            }
         }
         Progress::Failed => Note::toned(t!("{node} found no route to key {key}", node, key), Tone::Bad),
     }
@@ -126,15 +149,22 @@ fn is_alive(world: &World, node: NodeId) -> bool {
     world.node(node).state.is_some()
 }
 
+fn is_in_reach(world: &World, from: NodeId, to: NodeId) -> bool {
+    is_alive(world, to) && !world.network.blocks(from, to)
+}
+
+/// Returns the successor of `id` among the members that a node can reach.
+fn successor_in_reach(world: &World, node: NodeId, id: u32) -> Option<NodeId> {
+    world
+        .ids()
+        .filter(|other| is_in_reach(world, node, *other) && world.node(*other).disk.is_member())
+        .min_by_key(|other| world.node(*other).disk.me.id.wrapping_sub(id))
+}
+
 /// Whether a node has yet to join, or doesn't point to the next member that it can reach.
 pub fn has_wrong_successor(world: &World, node: NodeId) -> bool {
     let disk = world.node(node).disk;
-    let in_reach = world.ids().filter(|other| {
-        is_alive(world, *other) && world.node(*other).disk.is_member() && !world.network.blocks(node, *other)
-    });
-    let next =
-        in_reach.min_by_key(|other| world.node(*other).disk.me.id.wrapping_sub(disk.me.id).wrapping_sub(1));
-    next != Some(disk.successor().node)
+    successor_in_reach(world, node, disk.me.id.wrapping_add(1)) != Some(disk.successor().node)
 }
 
 pub fn payload(message: &Message, (from, to): (NodeId, NodeId), world: &World) -> Option<Payload> {

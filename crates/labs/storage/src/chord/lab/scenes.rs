@@ -23,6 +23,18 @@ fn split() -> Vec<(Micros, Input)> {
 /// The lab's scenes, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
+        id: "paper",
+        title: "The ring from the paper",
+        about: "N8 looks up key 54. Its last finger before the key is N42, which refers it to N51. That node's \
+            successor, N56, has the key. Add a node to see N26 join.",
+        settings: &[QUIET, param::nodes.is(10), param::outside.is(1), param::paper_ring.on()],
+        seed: 1,
+        script: || vec![(50 * MS, looks_up(n(2), "drop"))],
+        until: 400 * MS,
+        point: Aim::Reach("found"),
+        opens: 45 * MS,
+    },
+    Scene {
         id: "fingers",
         title: "Following the fingers",
         about: "n1 looks up “lamp”, which hashes to key 50. Its last finger before the key is n9, which refers \

@@ -2,6 +2,7 @@
 
 use super::live::World;
 use super::overlay::{are_connected, is_ring, members, will_close};
+use crate::chord::Timer;
 use crate::chord::stabilise::MAX_MISSES;
 use crate::coverage::{faults, settled};
 use netsplit_kit::forecast::later;
@@ -60,15 +61,27 @@ fn will_recover(world: &World) -> bool {
 }
 
 fn whole(world: &World, count: u64) -> Status {
-    let is_rejoining = |node: &NodeId| world.node(*node).disk.rejoins && !world.node(*node).disk.is_member();
-    let nodes = names(world, world.running(()).filter(is_rejoining));
-    let rejoining = if nodes.is_empty() { nodes } else { t!("{nodes} must still rejoin.", nodes) };
+    let is_joining =
+        |node: &NodeId| world.countdown(*node, Timer::Join).is_some() && !world.node(*node).disk.is_member();
+    let nodes = names(world, world.running(()).filter(is_joining));
+    let has_contact =
+        |node: NodeId| {
+            world.node(node).disk.known_nodes.first().is_some_and(|contact| {
+                can_talk(world, node, *contact) && world.node(*contact).disk.is_member()
+            })
+        };
+    if world.config.between && world.running(()).filter(is_joining).any(has_contact) {
+        let detail =
+            t!("To join, {nodes} must find a successor, and then be noticed by a predecessor.", nodes);
+        return Status::new(Recovering, t!("Stabilizing."), sentences(&[&faults(world), &detail]));
+    }
+    let joining = if nodes.is_empty() { nodes } else { t!("{nodes} can't join yet.", nodes) };
     let ring = tn!(
         count,
         "{n} node is left, and is responsible for every key.",
         "{n} nodes have the right successors, so any of them can look up any key."
     );
-    Status::new(Working, t!("One ring."), sentences(&[&faults(world), &rejoining, &ring]))
+    Status::new(Working, t!("One ring."), sentences(&[&faults(world), &joining, &ring]))
 }
 
 fn broken(world: &World) -> Status {
@@ -95,7 +108,7 @@ fn partitioned(world: &World, members: Vec<NodeId>) -> Status {
     let evidence = if count == 1 {
         t!("Some nodes can't reach each other, so lookups can go wrong.").to_owned()
     } else {
-        t!("Each of the {count} sides stabilizes alone, so they disagree about who has a key.", count)
+        t!("The {count} sides stabilize apart, and each claims every key.", count)
     };
     let detail = sentences(&[&outages(world, world.ids()), &evidence]);
     Status { evidence, ..Status::new(Partial, t!("Partitioned."), detail) }
@@ -120,8 +133,9 @@ fn side_note(world: &World, members: &[NodeId], side: NodeSet) -> SideNote {
     let is_closed = !own.is_empty() && is_ring(world, &own);
     let text = match own.len() as u64 {
         0 => t!("no node on the ring").to_owned(),
+        1 => t!("alone").to_owned(),
         count if is_closed => tn!(count, "a ring of {n} node", "a ring of {n} nodes"),
-        count => tn!(count, "{n} node, no ring", "{n} nodes, no ring"),
+        _ => t!("stabilizing").to_owned(),
     };
-    SideNote::new(side, is_closed, text)
+    SideNote::new(side, own.len() > 1, text)
 }

@@ -38,10 +38,10 @@ fn splits(world: &World) -> Vec<Split> {
         return vec![world.isolation_of(ANN), world.isolation_of(MASTER)];
     }
     let on_rack = |number| servers(world.config).filter(move |server| rack(*server) == number);
-    let other = world.running(Kind::ChunkServer).map(rack).find(|number| *number > 0).unwrap_or(1);
+    let last = world.config.racks as u16 - 1;
     vec![
         Split::new(t!("Cut off {client} and Rack 1", client = world.title(ANN)), on_rack(0).chain([ANN])),
-        Split::new(t!("Cut off Rack {number}", number = other + 1), on_rack(other)),
+        Split::new(t!("Cut off Rack {number}", number = last + 1), on_rack(last)),
         Split::new(t!("Isolate the master"), [MASTER]),
     ]
 }

@@ -62,7 +62,7 @@ pub static ABOUT: About = About {
              they stay there when the other racks return. GFS and HDFS would spread them out again."
         ),
     ],
-    opening: Opening::scene("three-chunks", "copied anew"),
+    opening: Opening::scene("chunks", "new chunk"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

@@ -1,9 +1,10 @@
 //! The facts behind the status: how many replicas are left, and which clients will be able to append.
 
 use super::live::World;
+use super::picture::is_new;
 use super::scenes::append;
-use crate::dfs::{Chunk, Files, Kind, MASTER, Replica, param};
-use netsplit_kit::forecast::eventually;
+use crate::dfs::{Chunk, Files, Kind, MASTER, Replica, param, servers};
+use netsplit_kit::forecast::{eventually, later};
 use netsplit_kit::outlook::Outlook;
 use netsplit_kit::reach::can_talk;
 use netsplit_kit::remedy::after;
@@ -35,6 +36,23 @@ fn has_replica(world: &World, server: NodeId, chunk: u32, known: &Chunk) -> bool
     // The empty replicas of a new chunk appear one after another, which is no reason for alarm.
     let is_being_created = || known.version == 1 && known.missing().contains(&server) && disk.serial == 0;
     disk.replicas.get(&chunk).map_or_else(is_being_created, is_current)
+}
+
+/// Returns a chunk with the fewest replicas, and the servers out of reach that have a current one.
+pub fn stranded_replicas(world: &World) -> Option<(u32, Vec<NodeId>)> {
+    let in_use = (0..).zip(&world.node(MASTER).disk.chunks).filter(|(_, known)| known.expires.is_some());
+    let ((chunk, known), _) = in_use.zip(replica_counts(world)).min_by_key(|(_, count)| *count)?;
+    let is_stranded =
+        |server: &NodeId| !can_talk(world, MASTER, *server) && has_replica(world, *server, chunk, known);
+    let holders: Vec<NodeId> = servers(world.config).filter(is_stranded).collect();
+    (!holders.is_empty()).then_some((chunk, holders))
+}
+
+/// Returns a new chunk whose replicas take longer to appear than they do without faults.
+pub fn delayed_chunk(world: &World) -> Option<usize> {
+    let chunk = world.node(MASTER).disk.chunks.iter().position(is_new)?;
+    let future = later(world, 6 * world.network.config.delay_max);
+    future.nodes()[MASTER.index()].disk.chunks.get(chunk).is_some_and(is_new).then_some(chunk)
 }
 
 pub fn fewest_replicas(world: &World) -> u64 {

@@ -17,7 +17,11 @@ pub fn person(world: &World, client: NodeId) -> Card {
     let cache = if cached > 0 { tn!(cached, "{n} line cached", "{n} lines cached") } else { String::new() };
     Card {
         width: if world.config.is_nfs() { 124 } else { 102 },
-        bubble: world.latest_operation(client).map(|operation| bubble(world, operation)),
+        bubble: world
+            .node(client)
+            .state
+            .and(world.latest_operation(client))
+            .map(|operation| bubble(world, operation)),
         footer: world.config.is_nfs().then(|| Part::Note(Note::new(cache))),
         ..world.card(client)
     }
@@ -40,6 +44,8 @@ fn bubble(world: &World, operation: &Operation) -> Bubble {
                 // The bubble must not wrap in the middle of a line.
                 let lines: Vec<String> = lines.iter().map(|line| line.replace(' ', "\u{a0}")).collect();
                 t!("Read: {lines}", lines = lines.join(", "))
+            } else if count == 0 && !world.config.is_nfs() {
+                t!("Last chunk was empty").to_owned()
             } else {
                 tn!(count as u64, "Read {n} line", "Read {n} lines")
             };

@@ -58,7 +58,7 @@ pub fn picture(world: &World) -> Picture {
     let wide = Block::column([Block::row([ANN, MASTER, BEN]), spaced]);
     picture.arrangements = vec![
         wide.clone(),
-        Block::column([Block::row([ANN, BEN]), MASTER.into(), packed]).tight(),
+        Block::column([MASTER.into(), Block::row([ANN, BEN]), packed]).tight(),
         wide.tight(),
     ];
     for client in [ANN, BEN] {
@@ -71,6 +71,11 @@ fn chunks<'a>(world: &World<'a>) -> &'a [Chunk] {
     &world.node(MASTER).disk.chunks
 }
 
+/// Whether the first replicas of a chunk are still being created.
+pub fn is_new(chunk: &Chunk) -> bool {
+    chunk.version == 1 && !chunk.missing().is_empty()
+}
+
 fn chunk_cell(chunk: u32) -> Cell {
     Cell::new(t!("chunk {chunk}", chunk = chunk + 1), u64::from(chunk) + 1)
 }
@@ -81,13 +86,14 @@ fn stored_cell(world: &World, chunk: u32) -> Cell {
     if chunks(world).len() > 1 { Cell { text: (chunk + 1).to_string(), ..cell } } else { cell }
 }
 
-/// Numbers the chunks. If they can't all be shown, the newest come first.
-fn in_display_order(chunks: &[Chunk]) -> Vec<(usize, &Chunk)> {
-    let mut order: Vec<_> = chunks.iter().enumerate().collect();
-    if chunks.len() > CHUNKS_FITTING {
-        order.reverse();
+/// Keeps the last `kept` cells if they don't all fit, behind an ellipsis.
+fn trimmed(mut cells: Vec<Cell>, kept: usize) -> Vec<Cell> {
+    if cells.len() > CHUNKS_FITTING {
+        let hidden = cells.len() - kept;
+        cells.drain(1..hidden);
+        cells[0] = Cell { text: "…".to_owned(), ..Cell::default() };
     }
-    order
+    cells
 }
 
 fn master_card(world: &World) -> Card {
@@ -104,6 +110,9 @@ fn master_card(world: &World) -> Card {
         chunk.up_to_date.iter().filter(|(server, ())| is_alive(server)).count() as u64
     };
     let cell = |(number, chunk): (usize, &Chunk)| {
+        if is_new(chunk) {
+            return Cell { note: Some(Note::new(t!("new"))), ..stored_cell(world, number as u32) };
+        }
         let count = replicas(chunk);
         let text = if chunks.len() > 1 {
             t!("{count} of {all}", count, all)
@@ -116,11 +125,10 @@ fn master_card(world: &World) -> Card {
             .map(|_| if count < all { Tone::Bad } else { Tone::Good });
         Cell { note: Some(Note { tone, ..Note::new(text) }), ..stored_cell(world, number as u32) }
     };
-    // Not all chunks might fit, so those that need repair come first, and then the newest.
-    let mut order = in_display_order(chunks);
-    if chunks.len() > CHUNKS_FITTING {
-        order.sort_by_key(|(_, chunk)| replicas(chunk) >= all);
-    }
+    // Not all chunks might fit, so those with the fewest replicas are kept, and then the newest.
+    let mut order: Vec<_> = chunks.iter().enumerate().collect();
+    order.sort_by_key(|(_, chunk)| all.saturating_sub(replicas(chunk)));
+    order[chunks.len().saturating_sub(CHUNKS_FITTING)..].sort_by_key(|(number, _)| *number);
     let note = master.map(|master| master_note(world, master)).unwrap_or_default();
     let is_unaware = chunks.iter().flat_map(|chunk| &chunk.members).any(|server| {
         let is_silent =
@@ -139,7 +147,7 @@ fn master_card(world: &World) -> Card {
         status: status.to_owned(),
         width: 324,
         parts: vec![
-            Part::Cells { cells: order.into_iter().map(cell).collect(), lines: 1 },
+            Part::Cells { cells: trimmed(order.into_iter().map(cell).collect(), CHUNKS_FITTING), lines: 1 },
             Part::Note(Note { has_two_lines: true, ..note }),
         ],
         ..world.card(MASTER)
@@ -184,7 +192,10 @@ fn master_note(world: &World, master: &Master) -> Note {
     }
     let (checked, late) = (last_check(world), late_servers(world, master));
     if !late.is_empty() {
-        return Note::toned(t!("No heartbeat from {servers}", servers = listed(&late)), Tone::Bad);
+        let silent: Vec<NodeId> = servers(world.config)
+            .filter(|server| late.contains(server) || !master.alive.contains(server))
+            .collect();
+        return Note::toned(t!("No heartbeat from {servers}", servers = listed(&silent)), Tone::Bad);
     }
     let Some((chunk, known)) = numbered().next() else { return Note::new(t!("The file is empty")) };
     let servers = listed(&known.members);
@@ -196,6 +207,7 @@ fn master_note(world: &World, master: &Master) -> Note {
         _ if known.members.iter().all(|member| !master.alive.contains(member)) => {
             Note::toned(t!("Chunk {chunk} has no replica left", chunk), Tone::Bad)
         }
+        _ if is_new(known) => Note::new(t!("Creating chunk {chunk} on {servers}", chunk, servers)),
         _ => Note::new(t!("Chunk {chunk} is on {servers}", chunk, servers)),
     }
 }
@@ -208,22 +220,28 @@ fn server_card(world: &World, server: NodeId) -> Card {
             return chunk.members.contains(&server).then_some(Cell { state: CellState::Pending, ..cell });
         };
         let is_stale = replica.version < chunk.confirmed;
-        let is_up = world.nodes[server.index()].health != Health::Crashed;
-        let has_version =
-            world.config.versions && chunk.version > 1 && (is_stale && is_up || chunks.len() == 1);
+        if is_stale && world.config.versions && chunks.len() > 1 {
+            return Some(Cell { state: CellState::Lost, ..cell });
+        }
+        let has_version = world.config.versions && chunk.version > 1 && chunks.len() == 1;
         let version =
             Note { tone: is_stale.then_some(Tone::Bad), ..Note::new(format!("v{}", replica.version)) };
         Some(Cell { note: has_version.then_some(version), ..cell })
     };
     let last = chunks.len().checked_sub(1).and_then(|last| replicas.get(&(last as u32)));
     let tags = last.map(contents).unwrap_or_default();
-    let cells =
-        Part::Cells { cells: in_display_order(chunks).into_iter().filter_map(cell).collect(), lines: 1 };
+    let cells = Part::Cells {
+        cells: trimmed(chunks.iter().enumerate().filter_map(cell).collect(), CHUNKS_FITTING - 1),
+        lines: 1,
+    };
     let lines = (world.config.size > TINY_CHUNK).then_some(Part::Tags { tags, lines: 2 });
     let card = world.card(server);
+    // Only the last chunk takes appends, so only its primary stands out.
+    let is_primary = matches!(world.node(server).state, Some(Files::ChunkServer(state)) if state.leases.contains(&(chunks.len().saturating_sub(1) as u32)));
     Card {
-        icon: Icon::Database,
-        status: if card.tone == Some(Tone::Lead) { card.status.clone() } else { String::new() },
+        icon: if is_primary { Icon::None } else { Icon::Database },
+        tone: if is_primary { card.tone } else { Some(Tone::Follow) },
+        status: if is_primary { card.status.clone() } else { String::new() },
         width: 121,
         parts: [cells].into_iter().chain(lines).collect(),
         ..card

@@ -28,6 +28,10 @@ fn one_line() -> Vec<(Micros, Input)> {
     vec![(60 * MS, append(ANN))]
 }
 
+fn five_lines() -> Vec<(Micros, Input)> {
+    (0..5).map(|nth| ((60 + 260 * nth) * MS, append(ANN))).collect()
+}
+
 /// The primary's request to write ann's second line never reaches v2. Her retry has succeeded by 900 ms.
 fn missed_write() -> Vec<(Micros, Input)> {
     [one_line(), vec![(300 * MS, append(ANN)), (375 * MS, lose(U1, V2, 3))]].concat()
@@ -40,6 +44,18 @@ fn missed_write_and_reads() -> Vec<(Micros, Input)> {
 
 /// The lab's scenes, in display order.
 pub static SCENES: &[Scene] = &[
+    Scene {
+        id: "chunks",
+        title: "A file in three chunks",
+        about: "A chunk holds two lines here, so Ann's fifth line needs a third chunk. The master gives each \
+            chunk three replicas on two racks.",
+        settings: &[EVEN[0], EVEN[1], EVEN[2], param::size.is(2)],
+        seed: 1,
+        script: five_lines,
+        until: 1_500 * MS,
+        point: Aim::Reach("new chunk"),
+        opens: 1_165 * MS,
+    },
     Scene {
         id: "append",
         title: "A record append",
@@ -72,9 +88,8 @@ pub static SCENES: &[Scene] = &[
         settings: &[EVEN[0], EVEN[1], EVEN[2], param::size.is(2)],
         seed: 1,
         script: || {
-            let lines = (0..5).map(|nth| ((60 + 260 * nth) * MS, append(ANN)));
             let outage = [(1_500 * MS, kill(V1)), (1_500 * MS, kill(V2)), (3_100 * MS, read(BEN))];
-            lines.chain(outage).collect()
+            five_lines().into_iter().chain(outage).collect()
         },
         until: 3_300 * MS,
         point: Aim::Reach("copied anew"),

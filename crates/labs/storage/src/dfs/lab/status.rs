@@ -1,7 +1,10 @@
 //! The file system's status: who can append, and how many replicas the worst-off chunks have left.
 
 use super::live::World;
-use super::outlook::{fewest_replicas, outlook, reachable_servers, replica_counts, will_exceed};
+use super::outlook::{
+    delayed_chunk, fewest_replicas, outlook, reachable_servers, replica_counts, stranded_replicas,
+    will_exceed,
+};
 use super::scenes::{ANN, BEN};
 use crate::dfs::{Client, Command, Files, Kind, MASTER};
 use netsplit_kit::outlook::Outlook;
@@ -42,43 +45,57 @@ fn failing(world: &World, clients: &Outlook) -> Status {
 fn obstacle(world: &World, unserved: &NodeSet) -> String {
     let cut_off: Vec<NodeId> = unserved.iter().filter(|client| !can_talk(world, *client, MASTER)).collect();
     let (is_cut_off, clients, is_nfs) = (!cut_off.is_empty(), names(world, cut_off), world.config.is_nfs());
-    match () {
-        () if !is_responsive(world, MASTER) => {
-            let why = if is_nfs {
-                t!("No other server has the file.")
-            } else {
-                t!("Only it knows where the chunks are.")
-            };
-            sentences(&[&outages(world, [MASTER]), why])
-        }
-        () if unserved.is_empty() => String::new(),
-        () if loses_everything(world.network) => t!("The network loses every message.").to_owned(),
-        () if unserved.iter().any(|client| world.is_disk_stalled(client)) => outages(world, unserved.iter()),
-        () if is_cut_off && is_nfs => t!("The partition separates {clients} from the only server.", clients),
-        () if is_cut_off => t!("{clients} can't ask the master where the chunks are.", clients),
-        () if !is_nfs && reachable_servers(world).next().is_none() => {
-            t!("The master can't reach any chunkserver.").to_owned()
-        }
-        () if fewest_replicas(world) == 0 => replication(world),
-        () if world.network.cuts.is_empty() => t!("Every attempt times out.").to_owned(),
-        () => t!("An append must reach every replica, but a link on its way is cut.").to_owned(),
+    if !is_responsive(world, MASTER) {
+        let why = if is_nfs {
+            t!("No other server has the file.")
+        } else {
+            t!("Only it knows where the chunks are.")
+        };
+        sentences(&[&outages(world, [MASTER]), why])
+    } else if unserved.is_empty() {
+        String::new()
+    } else if loses_everything(world.network) {
+        t!("The network loses every message.").to_owned()
+    } else if unserved.iter().any(|client| world.is_disk_stalled(client)) {
+        outages(world, unserved.iter())
+    } else if is_cut_off && is_nfs {
+        t!("The partition separates {clients} from the only server.", clients)
+    } else if is_cut_off {
+        t!("{clients} can't ask the master where the chunks are.", clients)
+    } else if !is_nfs && reachable_servers(world).next().is_none() {
+        t!("The master can't reach any chunkserver.").to_owned()
+    } else if fewest_replicas(world) == 0 {
+        replication(world)
+    } else if world.network.cuts.is_empty() {
+        t!("Every attempt times out.").to_owned()
+    } else {
+        t!("An append must reach every replica, but a link on its way is cut.").to_owned()
     }
 }
 
 fn serving(world: &World) -> Status {
     let (config, fewest) = (world.config, fewest_replicas(world));
     if fewest < config.copies {
-        return under_replicated(world, fewest);
+        return Status { evidence: whereabouts(world), ..under_replicated(world, fewest) };
     }
     if world.network.config.loss > 0 {
         let retries = t!("Lost messages force clients to retry. Set the loss to 0%.");
         return Status::new(Partial, t!("Appends are delayed."), sentences(&[&faults(world), retries]));
     }
+    if let Some(chunk) = delayed_chunk(world) {
+        let headline = t!("Chunk {chunk} is still waiting for replicas.", chunk = chunk + 1);
+        return Status::new(
+            Recovering,
+            headline,
+            sentences(&[&faults(world), t!("The master will try again.")]),
+        );
+    }
     let detail = sentences(&[&replication(world), &faults(world)]);
-    if world.running(Kind::Client).any(|client| must_retry(world, client)) {
-        Status::new(Recovering, t!("A client has to retry."), detail)
-    } else {
+    let clients = names(world, world.running(Kind::Client).filter(|client| must_retry(world, *client)));
+    if clients.is_empty() {
         Status::new(Working, t!("The file is available."), detail)
+    } else {
+        Status::new(Recovering, t!("{clients} will get through on a retry.", clients), detail)
     }
 }
 
@@ -95,17 +112,28 @@ fn must_retry(world: &World, client: NodeId) -> bool {
 fn under_replicated(world: &World, fewest: u64) -> Status {
     let headline = replication(world);
     if will_exceed(world, fewest) {
-        let detail = sentences(&[&faults(world), t!("Re-replication will follow.")]);
+        let detail = sentences(&[&faults(world), t!("Re-replication will repair that.")]);
         return Status::new(Recovering, headline, detail);
     }
-    let why = match () {
-        () if fewest == 0 => t!("Appends work, but part of the file is unavailable."),
-        () if !world.config.repair => t!("Appends can go on, but re-replication is off."),
-        () => t!("Appends can go on, but no spare server can be reached."),
+    let why = if fewest == 0 {
+        t!("Appends still work.")
+    } else if !world.config.repair {
+        t!("Appends can go on, but re-replication is off.")
+    } else {
+        t!("Appends work, but no spare server is in reach.")
     };
-    let mut status = Status::new(Partial, headline, sentences(&[&outages(world, [ANN, BEN]), why]));
+    let mut status = Status::new(Partial, headline, sentences(&[why, &outages(world, [ANN, BEN])]));
     find_remedy(world, world.ids(), &|repaired| will_exceed(repaired, fewest)).add_to(&mut status);
     status
+}
+
+fn whereabouts(world: &World) -> String {
+    let Some((chunk, holders)) = stranded_replicas(world) else { return String::new() };
+    t!(
+        "The master can't reach chunk {chunk} on {servers}.",
+        chunk = chunk + 1,
+        servers = world.in_words(holders)
+    )
 }
 
 /// Says how many replicas the worst-off chunks have.
@@ -121,7 +149,7 @@ fn replication(world: &World) -> String {
             t!("{chunks} chunks have no up-to-date replica within reach.", chunks = worst.len())
         }
         [chunk] => t!("Chunk {chunk} is down to {count} of {all} replicas.", chunk, count, all),
-        _ => t!("Several chunks are down to {count} of {all} replicas.", count, all),
+        _ => t!("Some chunks have {count} of {all} replicas.", count, all),
     }
 }
 
@@ -137,13 +165,14 @@ fn faults(world: &World) -> String {
 
 fn side_note(world: &World, clients: &Outlook, side: NodeSet) -> SideNote {
     let has = |group: &NodeSet| group.iter().any(|client| side.contains(client));
-    let text = match () {
-        () if has(&clients.served) => t!("can append"),
-        () if has(&clients.unserved) => t!("can't append"),
-        () if world.config.is_nfs() || side.iter().any(|node| can_talk(world, node, MASTER)) => {
-            t!("no client")
-        }
-        () => t!("can't reach the master"),
+    let text = if has(&clients.served) {
+        t!("can append")
+    } else if has(&clients.unserved) {
+        t!("can't append")
+    } else if world.config.is_nfs() || side.iter().any(|node| can_talk(world, node, MASTER)) {
+        t!("gets no requests")
+    } else {
+        t!("out of service")
     };
     let is_working = has(&clients.served);
     SideNote::new(side, is_working, text)

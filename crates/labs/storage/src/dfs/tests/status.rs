@@ -1,7 +1,9 @@
 //! Tests the file system's status.
 
-use crate::status::{Experience, StatusTrial, after_scene, apply, ask_every_client, assert_status, work_for};
-use netsplit_kit::script::{kill, run_command, set};
+use crate::status::{
+    Experience, StatusTrial, after_scene, apply, ask_every_client, assert_status, run_for, work_for,
+};
+use netsplit_kit::script::{kill, restart, run_command, set};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{MS, NodeId, Setting, Sim};
 use netsplit_storage::dfs::lab::{ABOUT, FACTORY};
@@ -58,4 +60,21 @@ fn new_chunks_do_not_make_the_status_flicker() {
         work_for(world, 9 * MS);
         assert_status(world, Working, "Every chunk has 3 replicas.");
     }
+}
+
+#[test]
+fn replicas_that_were_never_created_are_not_counted() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "chunks");
+    for _ in 0..2 {
+        apply(world, &run_command(NodeId(1), "append", &[]));
+    }
+    while !world.picture().is_some_and(|it| format!("{:?}", it.cards[0]).contains("Creating chunk 4")) {
+        run_for(world, MS);
+    }
+    for input in [kill, restart] {
+        run_for(world, MS);
+        (3..9).for_each(|server| apply(world, &input(NodeId(server))));
+        run_for(world, 12 * MS);
+    }
+    assert_status(world, Recovering, "Chunk 4");
 }

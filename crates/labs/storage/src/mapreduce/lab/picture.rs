@@ -70,7 +70,10 @@ pub fn picture(world: &World) -> Picture {
     }
     let is_shuffling = maps.iter().all(Task::is_completed) && config.workers * config.parts <= PATHS_SHOWN;
     let has_paths = |node: &NodeId| {
-        is_shuffling && worker(world, *node).is_some() && maps.iter().any(|task| task.worker == Some(*node))
+        is_shuffling
+            && worker(world, *node).is_some()
+            && !world.network.blocks(*node, MASTER)
+            && maps.iter().any(|task| task.worker == Some(*node))
     };
     for node in workers(world).filter(has_paths) {
         for part in 0..config.parts as u32 {
@@ -142,9 +145,11 @@ fn lost_tasks<'a>(world: &World<'a>) -> Vec<(usize, &'a Task, NodeId)> {
 /// Says which lost task is being redone, if any.
 fn redoing(world: &World) -> Option<String> {
     let open = lost_tasks(world).into_iter().filter(|(_, task, _)| !task.is_completed());
+    let count = open.clone().count();
     let (number, task, _) = open.min_by_key(|(_, task, _)| task.worker.is_none())?;
     Some(match task.worker {
         Some(node) => t!("{worker} redoes task {number}", worker = world.title(node), number),
+        None if count > 1 => t!("{count} map tasks must be redone", count),
         None => t!("task {number} must be redone", number),
     })
 }
@@ -158,7 +163,7 @@ fn lost_cell(world: &World, node: NodeId) -> Option<Cell> {
     let note = Some(if lost.iter().all(|(_, task, _)| task.is_completed()) {
         Note::toned(t!("redone"), Tone::Good)
     } else {
-        Note::toned(t!("lost"), Tone::Bad)
+        Note::toned(if worker(world, node).is_some() { t!("out of reach") } else { t!("lost") }, Tone::Bad)
     });
     (!numbers.is_empty()).then(|| Cell { state: CellState::Lost, note, ..word_cell(&text) })
 }
@@ -206,7 +211,8 @@ fn worker_card(world: &World, node: NodeId) -> Card {
         width: 190,
         timeout: world.countdown(node, Timer::Done).filter(|_| !words.is_empty()),
         parts: vec![Part::Cells {
-            cells: unmapped.chain(map_output(world, node)).chain(lost_cell(world, node)).collect(),
+            cells: lost_cell(world, node)
+                .map_or_else(|| unmapped.chain(map_output(world, node)).collect(), |lost| vec![lost]),
             lines: if config.workers <= 2 { 2 } else { 1 },
         }],
         ..world.card(node)
@@ -277,6 +283,6 @@ pub fn payload(message: &Message, (from, to): (NodeId, NodeId), world: &World) -
 }
 
 /// Returns whether the master believes that a worker is alive.
-fn is_trusted(world: &World, node: NodeId) -> bool {
+pub fn is_trusted(world: &World, node: NodeId) -> bool {
     matches!(world.node(MASTER).state, Some(MapReduce::Master(master)) if master.workers.contains(&node))
 }

@@ -1,10 +1,10 @@
 //! The card of a reduce task: one row per word, with its counts and then their sum. A count that is still on
 //! a mapper's disk is dashed.
 
-use super::picture::{World, job, worker, workers};
+use super::picture::{World, is_trusted, job, worker, workers};
 use crate::mapreduce::word_count::group;
 use crate::mapreduce::worker::merged;
-use crate::mapreduce::{Activity, Counts, Task, Timer};
+use crate::mapreduce::{Activity, Counts, MASTER, Task, Timer};
 use netsplit_sim::{Card, Cell, CellState, NodeId, Note, Part, Row, Tone};
 use netsplit_text::{t, tn};
 use std::cmp::Reverse;
@@ -24,8 +24,10 @@ pub fn reduce_card(world: &World, part: u32) -> Card {
     let output = job(world).map(|job| &job.output[part as usize]).filter(|_| task.is_completed());
     let reducer = reducer(world, part, &task);
     // A worker forgets its pairs as soon as it has sent the result, but the card goes on showing them.
-    let shuffled = job(world).and_then(|job| world.monitors.shuffled(job.id, part));
-    let shuffled = shuffled.filter(|(node, _)| task.is_completed() || task.running_since(*node).is_some());
+    let is_orphan = job(world).is_none();
+    let shuffled = world.monitors.shuffled(world.node(MASTER).disk.jobs, part);
+    let shuffled =
+        shuffled.filter(|(node, _)| is_orphan || task.is_completed() || task.running_since(*node).is_some());
     let mut rows = match (&reducer, shuffled) {
         (Some(reducer), _) if !task.is_completed() => {
             rows(&reducer.pairs, &unfetched(world, part, &reducer.fetched), None, part)
@@ -40,23 +42,31 @@ pub fn reduce_card(world: &World, part: u32) -> Card {
     rows.resize(rows.len().clamp(1, room), Row::default());
     let blanks = vec![Part::Row(Row::default()); room - rows.len()];
     let has_crashed = !task.is_completed() && task.worker.is_some_and(|node| worker(world, node).is_none());
+    let is_cut_off =
+        !task.is_completed() && task.worker.is_some_and(|node| world.network.blocks(node, MASTER));
     let note = match (&reducer, task.backup) {
+        _ if is_orphan => Note::toned(t!("no master to report to"), Tone::Bad),
         (_, Some(backup)) => Note::toned(t!("backup: {worker}", worker = world.title(backup)), Tone::Lead),
         _ if has_crashed => Note::toned(t!("its worker crashed"), Tone::Bad),
+        _ if is_cut_off => Note::toned(t!("its worker is cut off"), Tone::Bad),
         (Some(Reducer { fetched, files, .. }), _) if fetched.len() < *files && output.is_none() => {
             Note::new(t!("fetched {got} of {all}", got = fetched.len(), all = files))
         }
+        (None, _) if task.worker.is_none() && output.is_none() => Note::new(t!("not assigned")),
         (None, _) if shuffled.is_none() && output.is_none() => Note::new(t!("not fetched yet")),
         _ if more > 0 => Note::new(tn!(more, "and {n} more word", "and {n} more words")),
         _ if is_empty => Note::new(t!("no pairs")),
         _ => Note::default(),
     };
-    let node = task.worker.or(reducer.as_ref().map(|reducer| reducer.node));
+    let node =
+        task.worker.or(reducer.as_ref().map(|reducer| reducer.node)).or(shuffled.map(|(node, _)| node));
     let running = reducer.filter(|_| output.is_none());
     Card {
         title: t!("Reduce {number}", number = part + 1),
         status: node.map_or_else(|| t!("waiting").to_owned(), |node| world.title(node)),
-        tone: node.filter(|_| !has_crashed).map(|_| output.map_or(Tone::Follow, |_| Tone::Good)),
+        tone: node
+            .filter(|_| !(has_crashed || is_cut_off || is_orphan))
+            .map(|_| output.map_or(Tone::Follow, |_| Tone::Good)),
         width: 176,
         timeout: running.and_then(|reducer| world.countdown(reducer.node, Timer::Done)),
         parts: rows.into_iter().map(Part::Row).chain([Part::Note(note)]).chain(blanks).collect(),
@@ -74,7 +84,8 @@ fn reducer(world: &World, part: u32, task: &Task) -> Option<Reducer> {
         }
         _ => None,
     };
-    task.worker.into_iter().chain(workers(world)).find_map(reducer)
+    let counted_on = workers(world).filter(|node| job(world).is_none() || is_trusted(world, *node));
+    task.worker.into_iter().chain(counted_on).find_map(reducer)
 }
 
 /// Returns the pairs of a partition that are on the mappers' disks, apart from those of the `fetched` splits.

@@ -69,7 +69,7 @@ fn will_finish(world: &World) -> bool {
 
 fn finished(world: &World) -> Status {
     let next = if needs_rerun(world) {
-        t!("The master keeps the result. Next, the job runs again.")
+        t!("Next, the job runs again.")
     } else {
         t!("The master has the result of every reduce task.")
     };
@@ -105,9 +105,9 @@ fn setback(world: &World, job: &Job) -> Option<&'static str> {
         !task.is_completed() && world.monitors.former_mapper(job.id, nth).is_some()
     };
     if world.config.again && is_output_lost(world, job) {
-        Some(t!("Lost map output will be computed again if it's needed."))
+        Some(t!("Lost map output is redone if needed."))
     } else if job.maps.iter().chain(&job.reduces).any(is_stranded) {
-        Some(t!("The master reassigns a task after three missed pings."))
+        Some(t!("A stranded task will be reassigned."))
     } else {
         job.maps.iter().enumerate().any(is_redone).then(|| t!("Lost map tasks are being re-executed."))
     }
@@ -164,8 +164,8 @@ fn side_note(world: &World, side: NodeSet, is_stuck: bool) -> SideNote {
     let (is_working, text) = match usable_workers(world).find(|node| side.contains(*node)) {
         Some(_) if is_stuck => (false, t!("can't finish the job")),
         Some(_) => (true, t!("can run tasks")),
-        None if side.contains(MASTER) && world.is_up(MASTER) => (false, t!("no workers")),
-        None => (false, t!("no master: gets no tasks")),
+        None if side.contains(MASTER) && world.is_up(MASTER) => (false, t!("no worker in reach")),
+        None => (false, t!("gets no tasks")),
     };
     SideNote::new(side, is_working, text)
 }

@@ -46,7 +46,7 @@ pub static ABOUT: About = About {
              objects into placement groups."
         ),
     ],
-    opening: Opening::scene("joins", "keys move"),
+    opening: Opening::scene("grows", "keys move"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

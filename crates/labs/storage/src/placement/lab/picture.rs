@@ -158,7 +158,7 @@ fn node_card(world: &World, node: NodeId) -> Card {
     }
     let is_new = world.monitors.change.is_some_and(|change| change.node == node && is_member);
     // A node with a single point sits on the ring, beside the dots of its keys.
-    let below = if world.config.points == 1 {
+    let below = if world.config.points == 1 && !is_spare {
         t!("at {place}", place = ring::place(node) / 10)
     } else {
         card.status.clone()
@@ -193,6 +193,7 @@ fn person(world: &World, client: NodeId) -> Card {
             Some(Outcome::Unknown) => Bubble::bad(t!("No reply")),
         }
     });
+    let bubble = bubble.filter(|_| world.node(client).state.is_some());
     let card = world.card(client);
     Card { width: 98, tone: card.tone.filter(|_| bubble.is_some()), bubble, ..card }
 }

@@ -81,22 +81,14 @@ pub fn ring(world: &World) -> HashRing {
         let text = match (change.weights, giver) {
             _ if !is_single => moved.text.clone(),
             ((0, _), Some(giver)) => {
-                t!(
-                    "{node} joins and takes {count} keys from {giver}",
-                    node,
-                    count,
-                    giver = world.title(giver)
-                )
+                t!("{node} joined, taking {count} keys from {giver}", node, count, giver = world.title(giver))
             }
             ((0, _), None) => {
-                t!("{node} joins and takes {count} of {all} keys", node, count, all = shown_count(world))
+                t!("{node} joined, taking {count} of {all} keys", node, count, all = shown_count(world))
             }
-            ((_, 0), _) => t!(
-                "{node} leaves and hands over {count} of {all} keys",
-                node,
-                count,
-                all = shown_count(world)
-            ),
+            ((_, 0), _) => {
+                t!("{node} left, handing over {count} of {all} keys", node, count, all = shown_count(world))
+            }
             _ => moved.text.clone(),
         };
         ring.caption.push(Note { text, ..moved });

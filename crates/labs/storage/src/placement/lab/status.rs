@@ -16,14 +16,19 @@ pub fn status(world: &World) -> Status {
             coverage.impaired(world, t!("No client is running."), self::coverage)
         }
         Some(worst) => impaired(world, &coverage, worst),
-        None => {
-            catching_up(world, &|client| waiting_since(world, client)).unwrap_or_else(|| available(world))
-        }
+        None => catching_up(world, waiting_since).unwrap_or_else(|| available(world)),
     };
-    let sides = coverage.side_notes(world.sides(), &|count| match count {
-        Some(count) => t!("can read {count} of {all} keys", count, all = KEYS),
-        None => t!("no running client").to_owned(),
-    });
+    let sides = coverage.side_notes(
+        world.sides(),
+        &|count| t!("{count} of {all} keys in reach", count, all = KEYS),
+        &|side| {
+            if side.contains(KEEPER) && side.len() == 1 {
+                t!("can't update the map")
+            } else {
+                t!("gets no reads")
+            }
+        },
+    );
     Status { sides, ..status }
 }
 
@@ -85,12 +90,9 @@ fn impaired(world: &World, coverage: &Coverage, (worst, readable): (NodeId, usiz
     let out_of_reach = (1..=KEYS).filter(|key| replicas_in_reach(world, worst, *key) == 0).count();
     let evidence = match readable {
         0 => t!("{clients} can't read any key.", clients),
-        _ if out_of_reach == count && world.config.replicas == 1 => t!(
-            "{clients} can't read {count} of the {all} keys, as keys aren't replicated.",
-            clients,
-            count,
-            all = KEYS
-        ),
+        _ if out_of_reach == count && world.config.replicas == 1 => {
+            t!("{clients} can't reach the only copy of {count} of {all} keys.", clients, count, all = KEYS)
+        }
         _ if out_of_reach == count => {
             t!("{clients} can't reach any replica of {count} of the {all} keys.", clients, count, all = KEYS)
         }

@@ -63,6 +63,10 @@ fn write(world: &World, client: NodeId) -> Option<Work> {
 fn next_command(world: &World) -> Option<Input> {
     let client = idle_client(world).filter(|_| world.config.rate == 0)?;
     let is_calm = is_settled(world) && faults(world).is_empty();
+    // Every run starts with a spare group, which is the one that “Add a node” has asked for.
+    if is_calm && world.node(CONTROLLER).disk.configuration().number == 1 {
+        return resizing(world).join;
+    }
     let is_move_due = is_calm && (world.commands_given + 1).is_multiple_of(COMMANDS_PER_MOVE);
     match (move_shard(world), world.latest_operation(client)) {
         (Some(work), _) if is_move_due => Some(work.input),
@@ -75,9 +79,7 @@ fn splits(world: &World) -> Vec<Split> {
     let with_client = world.config.client_ids().take(1).map(|client| {
         Split::new(t!("Leave {client} with one group", client = world.title(client)), [G1, client])
     });
-    with_client
-        .chain([Split::new(t!("Isolate the controller"), [CONTROLLER]), world.isolation_of(G1)])
-        .collect()
+    with_client.chain([Split::new(t!("Isolate the controller"), [CONTROLLER])]).collect()
 }
 
 fn resizing(world: &World) -> Resizing {

@@ -86,8 +86,11 @@ fn controller_card(world: &World) -> Card {
 
 fn group_card(world: &World, id: NodeId, group: &Group) -> Card {
     let mut cells = Vec::new();
+    // With many shards, only the latest value fits.
+    let has_room = group.configuration.shards.len() <= NAMED_MAX;
     for Shard { range, owner } in &group.configuration.shards {
-        let latest = group.latest.filter(|key| range.contains(*key));
+        let stored = group.data.iter().map(|(key, _)| *key).filter(|_| has_room);
+        let latest = group.latest.into_iter().chain(stored).find(|key| range.contains(*key));
         let text = match latest.and_then(|key| Some((key, group.data.get(&key)?))) {
             Some((key, value)) if value.chars().count() <= VALUE_MAX => format!("{range}: {key}={value}"),
             _ => range.to_string(),
@@ -142,11 +145,14 @@ fn client_card(world: &World, id: NodeId, serial: u32) -> Card {
             ..store_picture::bubble(operation, false)
         },
     });
-    // Of the cached map, only the entry for the client's latest key matters.
-    let key = world.latest_operation(id).and_then(|operation| Key::parse(&operation.key));
-    let entry = key.map_or_else(Note::default, |key| {
-        let [cached, current] =
-            [id, CONTROLLER].map(|node| world.node(node).disk.configuration().shard_of(key).owner);
+    // One entry of the cached map is shown: a stale one if there is any, and preferably that of the latest key.
+    let owners =
+        |key: Key| [id, CONTROLLER].map(|node| world.node(node).disk.configuration().shard_of(key).owner);
+    let latest = world.latest_operation(id).and_then(|operation| Key::parse(&operation.key));
+    let firsts = world.node(CONTROLLER).disk.configuration().shards.iter().map(|shard| shard.range.first);
+    let stale = latest.into_iter().chain(firsts).find(|key| owners(*key)[0] != owners(*key)[1]);
+    let entry = stale.or(latest).map_or_else(Note::default, |key| {
+        let [cached, current] = owners(key);
         let entry = format!("{key}\u{a0}→\u{a0}{}", short_name(cached));
         if cached == current {
             Note::new(t!("cached map: {entry}", entry))
@@ -154,11 +160,10 @@ fn client_card(world: &World, id: NodeId, serial: u32) -> Card {
             Note::toned(t!("stale map: {entry}", entry), Tone::Bad)
         }
     });
-    // A stale map is bigger news than a request that went well.
-    let is_waiting = world.latest_operation(id).is_some_and(|operation| operation.ended.is_none());
+
     Card {
         width: 88,
-        bubble: bubble.filter(|bubble| is_waiting || bubble.is_bad || entry.tone.is_none()),
+        bubble: bubble.filter(|_| world.node(id).state.is_some()),
         parts: vec![Part::Note(Note { has_two_lines: true, ..entry })],
         ..world.card(id)
     }

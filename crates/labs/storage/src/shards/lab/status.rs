@@ -6,15 +6,14 @@ use crate::shards::map::{Key, Range, SHARDS_MAX};
 use crate::shards::{CONTROLLER, Disk, Kind, Node};
 use netsplit_kit::reach::can_talk;
 use netsplit_kit::status_words::{names, sentences};
-use netsplit_sim::{NodeId, ServiceState, Status, names_in_words};
+use netsplit_sim::{Micros, NodeId, ServiceState, Status, names_in_words};
 use netsplit_text::{t, tn};
 
 const NAMED_SHARDS_MAX: usize = 3;
 
 pub fn status(world: &World) -> Status {
     let coverage = coverage(world);
-    let waiting_since =
-        |client| awaited_key(world, client).and_then(|_| Some(world.latest_operation(client)?.invoked));
+
     let status = match coverage.worst() {
         _ if coverage.clients.is_empty() => {
             coverage.impaired(world, t!("No client is running."), self::coverage)
@@ -24,13 +23,24 @@ pub fn status(world: &World) -> Status {
             let status = coverage.impaired(world, &sentences(&[&faults(world), &evidence]), self::coverage);
             Status { evidence, ..status }
         }
-        None => catching_up(world, &waiting_since).unwrap_or_else(|| available(world, coverage.all)),
+        None => catching_up(world, waiting_since).unwrap_or_else(|| available(world, coverage.all)),
     };
-    let sides = coverage.side_notes(world.sides(), &|count| match count {
-        Some(count) => t!("can use {count} of {all} shards", count, all = coverage.all),
-        None => t!("no running client").to_owned(),
-    });
+    let sides = coverage.side_notes(
+        world.sides(),
+        &|count| t!("can use {count} of {all} shards", count, all = coverage.all),
+        &|side| {
+            if side.contains(CONTROLLER) && side.len() == 1 {
+                t!("can't move shards")
+            } else {
+                t!("gets no requests")
+            }
+        },
+    );
     Status { sides, ..status }
+}
+
+fn waiting_since(world: &World, client: NodeId) -> Option<Micros> {
+    awaited_key(world, client).and(world.latest_operation(client)).map(|request| request.invoked)
 }
 
 /// Returns how many configurations the slowest group has yet to finish.
@@ -84,23 +94,23 @@ fn obstacle(world: &World, client: NodeId) -> String {
     let (future, map) = (after_hand_overs(world), world.node(CONTROLLER).disk.configuration());
     let then = future.live_context();
     let ranges = missing(world, &then, client);
-    let clients =
-        names(world, world.running(Kind::Client).filter(|other| missing(world, &then, *other) == ranges));
+    let affected = || world.running(Kind::Client).filter(|other| !missing(world, &then, *other).is_empty());
+    let clients = names(world, affected());
     let (count, shards) =
         (ranges.len() as u64, names_in_words(&ranges.iter().map(Range::to_string).collect::<Vec<_>>()));
     let mut owners = ranges.iter().map(|range| (map.shard_of(range.first).owner, range.first));
     let reason = if owners.clone().any(|(owner, key)| !serves(&then, owner, key)) {
         t!("A hand-over is stuck.")
     } else if owners.any(|(owner, _)| can_talk(world, client, owner)) {
-        t!("The cached map is stale.")
+        t!("Stale maps can't be refreshed.")
     } else {
         ""
     };
-    let is_stuck = |client| awaited_key(world, client).is_some_and(|key| !can_use(&then, client, key));
-    let loss = if ranges.len() == map.shards.len() {
+
+    let loss = if affected().any(|other| missing(world, &then, other) != ranges) {
+        t!("{clients} each have shards out of reach.", clients)
+    } else if ranges.len() == map.shards.len() {
         t!("{clients} can't use any shard.", clients)
-    } else if world.running(Kind::Client).all(is_stuck) {
-        t!("Every client is waiting for an unavailable shard, although other shards work.").to_owned()
     } else if ranges.len() > NAMED_SHARDS_MAX {
         t!(
             "{clients} can use only {count} of the {all} shards.",

@@ -52,3 +52,11 @@ fn a_shard_that_moves_to_a_crashed_group_becomes_unavailable() {
     apply(world, &run_command(CONTROLLER, "move", &[("key", "A"), ("group", "g3")]));
     assert_status(world, Partial, "A–E and K–O. A hand-over is stuck.");
 }
+
+#[test]
+fn every_affected_client_is_named() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "two-clients");
+    apply(world, &kill(CONTROLLER));
+    apply(world, &kill(NodeId(2)));
+    assert_status(world, Partial, "Ann and Ben");
+}

@@ -8,13 +8,17 @@ use netsplit_sim::{
     Block, Card, Cell, CellState, Icon, Log, NodeId, Note, Part, Payload, PayloadContent, Picture,
     PictureContext, Row, Tone,
 };
-use netsplit_text::t;
+use netsplit_text::{t, tn};
 use std::ops::Range;
 
 type World<'a> = PictureContext<'a, Task>;
 
 /// The stream has no end, so only this many of the latest sums are listed.
 pub const SUMS_MAX: usize = 16;
+
+/// How many events fit into a window's row as cells, and as one addition.
+const CELLS_MAX: usize = 4;
+const TERMS_MAX: usize = 6;
 
 pub fn picture(world: &World) -> Picture {
     let [a, b] = SOURCES.map(|source| source_card(world, source));
@@ -36,6 +40,8 @@ pub fn payload(message: &Message, world: &World) -> Option<Payload> {
             let note = is_late.then(|| Note::toned(t!("late event"), Tone::Bad));
             Cell { above: clock(event.time), note, ..event_cell(&event) }
         }
+        // The gap has no room for both the partition and the sums that wait for it to heal.
+        Body::Sum(_) if world.network.blocks(OPERATOR, SINK) => return Some(PayloadContent::Hidden.into()),
         Body::Sum(sum) => sum_cell(sum),
         // On one line, it would be wider than the gap between two cards.
         Body::Watermark(time) => {
@@ -90,7 +96,14 @@ fn source_card(world: &World, id: NodeId) -> Card {
 fn operator_card(world: &World) -> Card {
     let node = world.node(OPERATOR);
     let note = match role(world, OPERATOR) {
-        _ if node.state.is_none_or(|task| task.attempt == 0) => Note::toned(t!("state lost"), Tone::Bad),
+        _ if node.state.is_none_or(|task| task.attempt == 0) => {
+            let text = if node.disk.states.is_empty() {
+                t!("state lost")
+            } else {
+                t!("state lost, snapshot still on disk")
+            };
+            Note::toned(text, Tone::Bad)
+        }
         Some(Role::Operator(operator)) if operator.ahead.is_some() => {
             let is_holding = operator.held.iter().any(|body| matches!(body, Body::Event(_)));
             let text =
@@ -98,7 +111,7 @@ fn operator_card(world: &World) -> Card {
             Note::toned(text, Tone::Candidate)
         }
         _ => Note::new(match node.disk.states.last() {
-            Some((number, _)) => t!("state saved for checkpoint {number}", number),
+            Some((number, _)) => t!("last snapshot: checkpoint {number}", number),
             None => t!("adds up each window").to_owned(),
         }),
     };
@@ -126,7 +139,18 @@ fn window_rows(world: &World) -> Vec<Part> {
 }
 
 fn window_row(windows: &Windows, window: Window) -> Part {
-    let cells = windows.events.iter().filter(|event| event.window() == window).map(event_cell).collect();
+    let mut cells: Vec<Cell> =
+        windows.events.iter().filter(|event| event.window() == window).map(event_cell).collect();
+    // The stage would end the row with “+2”, which reads as one more term of the sum.
+    if cells.len() > CELLS_MAX {
+        let terms: Vec<&str> = cells.iter().map(|cell| cell.text.as_str()).collect();
+        let text = if terms.len() > TERMS_MAX {
+            tn!(terms.len() as u64, "{n} event", "{n} events")
+        } else {
+            terms.join("+")
+        };
+        cells = vec![Cell::new(text, hue(window))];
+    }
     let (sum, has_fired) = (windows.sum(window), windows.has_fired(window));
     let state = match sum {
         0 => t!("empty"),
@@ -155,7 +179,7 @@ fn sink_card(world: &World) -> Card {
     let note = match (pending, &disk.published[..]) {
         ([], []) => t!("no sums yet"),
         ([], _) => t!("published"),
-        _ => t!("not published yet"),
+        _ => t!("dashed: unpublished"),
     };
     let status =
         if disk.completed == 0 { String::new() } else { t!("checkpoint {number}", number = disk.completed) };

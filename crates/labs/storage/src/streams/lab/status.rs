@@ -3,10 +3,10 @@
 use super::live::World;
 use super::outlook::{Progress, flows, is_rolling_back, progress};
 use crate::streams::{OPERATOR, SINK, SOURCES, Task};
-use netsplit_kit::remedy::find_remedy;
+use netsplit_kit::remedy::{after, find_remedy};
 use netsplit_kit::status_words::{outages, sentences};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
-use netsplit_sim::{NodeId, NodeSet, SideNote, Status};
+use netsplit_sim::{Input, NodeId, NodeSet, SideNote, Status};
 use netsplit_text::t;
 
 pub fn status(world: &World) -> Status {
@@ -17,7 +17,7 @@ pub fn status(world: &World) -> Status {
             with_remedy(world, Status::new(Partial, t!("Sums go out without checkpoints."), ""))
         }
         Progress::Stalled => {
-            let stalled = Status::new(Blocked, t!("The job is stalled."), "");
+            let stalled = Status::new(Blocked, t!("The output is stalled."), "");
             let unserved = SOURCES.into_iter().filter(|source| world.is_up(*source)).collect();
             with_remedy(world, Status { unserved, ..stalled })
         }
@@ -58,22 +58,29 @@ fn recovery(world: &World) -> Option<Status> {
         node.state.and_then(Task::offset).is_some_and(|offset| offset < node.disk.frontier)
     };
     let detail = match world.node(SINK).disk.completed {
-        0 if is_rolling_back(world) => {
-            t!("There is no complete checkpoint, so all tasks start again.").to_owned()
-        }
-        number if is_rolling_back(world) => t!("All tasks roll back to checkpoint {number}.", number),
-        _ if SOURCES.into_iter().any(is_replaying) => {
-            t!("The events that were rolled back are being replayed.").to_owned()
-        }
-        _ => return None,
+        _ if !is_rolling_back(world) && !SOURCES.into_iter().any(is_replaying) => return None,
+        0 => t!("There is no complete checkpoint, so all tasks start again.").to_owned(),
+        number => t!("All tasks roll back to checkpoint {number}, and later events are replayed.", number),
     };
     Some(Status::new(Recovering, t!("The job is recovering."), detail))
 }
 
 fn with_remedy(world: &World, mut status: Status) -> Status {
-    let remedy = find_remedy(world, world.ids(), &|after| progress(after) == Progress::Checkpointed);
+    let helps = |after: &World| progress(after) == Progress::Checkpointed;
+    let mut remedy = find_remedy(world, world.ids(), &helps);
     let (reason, advice) = if remedy.inputs.is_empty() {
-        (t!("A checkpoint or one of its messages is lost.").to_owned(), t!("Start a new run."))
+        // A task that crashed before it first ran doesn't ask for a rollback, although it has missed messages.
+        let rollback: Vec<Input> = world
+            .ids()
+            .flat_map(|task| world.inputs_that_revive(task))
+            .chain([Input::Crash(SINK), Input::Restart(SINK)])
+            .collect();
+        let is_mendable = helps(&after(world, &rollback).live_context());
+        if is_mendable {
+            remedy.inputs = rollback;
+        }
+        let advice = if is_mendable { t!("Restart the job.") } else { t!("Start a new run.") };
+        (t!("A checkpoint or one of its messages is lost.").to_owned(), advice)
     } else {
         (obstacle(world), "")
     };
@@ -89,14 +96,11 @@ fn obstacle(world: &World) -> String {
     let reason = match silent[..] {
         _ if !world.is_up(OPERATOR) => t!("No window can fire."),
         [source] => {
-            return t!(
-                "The watermark waits for {node}, so new windows can't fire.",
-                node = world.title(source)
-            );
+            return t!("The watermark waits for {node}.", node = world.title(source));
         }
         [_, _] => t!("No new events reach the operator."),
         _ if !flows(world, OPERATOR, SINK) => {
-            t!("Sums and barriers don't reach the sink, so it can't publish.")
+            t!("No sums reach the sink.")
         }
         _ if is_rolling_back(world) => t!("The rollback can't finish."),
         _ => t!("No new checkpoint can complete."),

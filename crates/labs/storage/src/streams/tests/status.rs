@@ -77,3 +77,13 @@ fn new_events_do_not_hide_a_dropped_one() {
     work_for(&mut *world, 3_000 * MS);
     assert_eq!(violated(&*world), ["Every Event Counts"]);
 }
+
+#[test]
+fn a_job_whose_source_missed_its_start_can_be_restarted() {
+    let mut world = (FACTORY.build)(&[], 1).expect("the settings are valid");
+    for input in [Input::Crash(SOURCES[0]), Input::Restart(SOURCES[0])] {
+        apply(&mut *world, &input);
+        run_for(&mut *world, 2_000 * MS);
+    }
+    assert_status(&*world, Blocked, "Restart the job.");
+}

@@ -47,6 +47,6 @@ fn splits(world: &World) -> Vec<Split> {
     if all > 3 {
         splits.insert(0, Split::new(t!("Split the swarm in half"), world.ids().skip(all / 2)));
     }
-    splits.extend((all > 2).then(|| world.isolation_of(NodeId::from(all - 1))));
+    splits.extend((all > 2).then(|| world.isolation_of(NodeId::from(all / 2))));
     splits
 }

@@ -29,7 +29,7 @@ fn card(world: &World, node: NodeId) -> Card {
     let (count, all) = (disk.pieces.len(), disk.torrent.count());
     let is_outdated = disk.torrent.id < world.node(SEED).disk.torrent.id;
     let status = if is_outdated {
-        t!("old file only").to_owned()
+        t!("{count} of {all} pieces", count = 0, all)
     } else if count == all {
         t!("whole file").to_owned()
     } else if world.config.is_free_rider(node) {
@@ -51,7 +51,11 @@ fn card(world: &World, node: NodeId) -> Card {
         width: 172,
         parts: vec![
             Part::Pieces(pieces),
-            Part::Note(if is_outdated { Note::new(t!("Needs the new torrent")) } else { note(world, node) }),
+            Part::Note(if is_outdated {
+                Note::new(t!("Unaware of the new file"))
+            } else {
+                note(world, node)
+            }),
         ],
         ..card
     }
@@ -68,9 +72,9 @@ fn note(world: &World, node: NodeId) -> Note {
     if let Some((liar, _)) = neighbours().find(|(_, other)| other.banned) {
         return Note::toned(t!("Has banned {peer}", peer = world.title(*liar)), Tone::Bad);
     }
-    // The text tells a later file from the first, and readers want to watch their own text arrive.
-    if disk.torrent.id > 1 {
-        return Note::new(text_so_far(disk));
+    // The text tells a later file from the first.
+    if disk.torrent.id > 1 && disk.pieces.len() == disk.torrent.count() {
+        return Note::new(t!("“{text}”", text = text_so_far(disk)));
     }
     // With a slot for every peer, none is ever choked.
     if world.config.slots >= world.config.peers {

@@ -37,11 +37,14 @@ fn outlook(world: &World) -> Outlook {
 
 fn finished(world: &World) -> Status {
     let partition = if world.network.cuts.is_empty() { "" } else { t!("The partition doesn't change that.") };
-    let next = match () {
-        () if needs_new_file(world) => t!("Next, the seed shares a new file."),
-        () if !world.is_up(SEED) => t!("Only a new file would need the seed."),
-        () if world.last_change_at.is_none() => t!("The file would now outlive the seed."),
-        () => "",
+    let next = if needs_new_file(world) {
+        t!("Next, the seed shares a new file.")
+    } else if !world.is_up(SEED) {
+        t!("Only a new file would need the seed.")
+    } else if world.last_change_at.is_none() {
+        t!("The file would now outlive the seed.")
+    } else {
+        ""
     };
     let detail = sentences(&[&outages(world, world.ids()), partition, next]);
     Status::new(Finished, t!("Every running peer has the whole file."), detail)
@@ -50,15 +53,18 @@ fn finished(world: &World) -> Status {
 fn spreading(world: &World) -> Status {
     let uploaders = running(world).filter(|node| *node != SEED && is_uploader(world, *node));
     let shared = uploaders.fold(0, |all, peer| all | stored(world, peer));
-    let why = match () {
-        () if !world.network.cuts.is_empty() => {
-            t!("Despite the partition, every running peer can get every piece.")
-        }
-        () if world.network.config.loss > 0 => t!("Lost messages slow the downloads down."),
-        () if shared == whole_file(world) => t!("Between them, the running peers have every piece."),
-        () if !world.is_up(SEED) => t!("The last missing pieces are already on their way."),
-        () if !world.config.together => t!("Only the seed uploads, so every download depends on it."),
-        () => t!("The peers still depend on the seed for some pieces."),
+    let why = if !world.network.cuts.is_empty() {
+        t!("Despite the partition, every running peer can get every piece.")
+    } else if world.network.config.loss > 0 {
+        t!("Lost messages slow the downloads down.")
+    } else if shared == whole_file(world) {
+        t!("Between them, the running peers have every piece.")
+    } else if !world.is_up(SEED) {
+        t!("The last missing pieces are already on their way.")
+    } else if !world.config.together {
+        t!("Only the seed uploads, so every download depends on it.")
+    } else {
+        t!("The peers still depend on the seed for some pieces.")
     };
     Status::new(Working, t!("The file is spreading."), sentences(&[&outages(world, world.ids()), why]))
 }
@@ -71,7 +77,7 @@ fn stuck(world: &World, peers: &Outlook, first: NodeId) -> Status {
     };
     let evidence = shortage(world, &peers.unserved, first);
     let mut status =
-        Status::new(peers.state(), headline, sentences(&[&outages(world, world.ids()), &evidence]));
+        Status::new(peers.state(), headline, sentences(&[&evidence, &outages(world, world.ids())]));
     remedy(world, &peers.unserved).add_to(&mut status);
     Status { evidence, ..status }
 }
@@ -90,7 +96,7 @@ fn shortage(world: &World, unserved: &NodeSet, first: NodeId) -> String {
             t!("Some pieces are out of reach.").to_owned()
         }
         1 => t!("No uploader within reach has piece {piece}.", piece = missing.trailing_zeros() + 1),
-        _ if missing == whole_file(world) => t!("No uploader within reach has any of the file.").to_owned(),
+        _ if missing == whole_file(world) => t!("Every piece is out of reach.").to_owned(),
         count => t!("{count} of the {all} pieces are out of reach.", count, all),
     }
 }
@@ -110,11 +116,14 @@ fn remedy(world: &World, unserved: &NodeSet) -> Remedy {
 
 fn side_note(world: &World, peers: &Outlook, side: NodeSet) -> SideNote {
     let members = || running(world).filter(|node| side.contains(*node));
-    let (is_working, text) = match () {
-        () if members().next().is_none() => (false, t!("no running node")),
-        () if members().any(|node| peers.unserved.contains(node)) => (false, t!("pieces are missing")),
-        () if members().all(|node| is_complete(world, node)) => (true, t!("has the whole file")),
-        () => (true, t!("can get every piece")),
+    let (is_working, text) = if members().next().is_none() {
+        (false, t!("no running node"))
+    } else if members().any(|node| peers.unserved.contains(node)) {
+        (false, t!("pieces are missing"))
+    } else if members().all(|node| is_complete(world, node)) {
+        (true, t!("has the whole file"))
+    } else {
+        (true, t!("can get every piece"))
     };
     SideNote::new(side, is_working, text)
 }
