@@ -67,7 +67,7 @@ fn the_picture_shows_the_finger_table_and_the_path_in_whole_numbers() {
     assert_eq!(rows, ["10 N14", "11 N14", "13 N14", "17 N19", "25 N33", "41 N42"]);
     let path: Vec<&str> = ring.path.iter().map(|node| picture.cards[node.index()].status.as_str()).collect();
     assert_eq!(path, ["N9", "N42", "N47"]);
-    assert_eq!(table.remark.text, "Found in 2 hops: key 50 belongs to N57");
+    assert_eq!(table.remark.text, "“lamp” (key 50) belongs to N57");
 }
 
 #[test]

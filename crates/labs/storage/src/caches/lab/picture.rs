@@ -78,7 +78,7 @@ fn arrows(world: &World) -> Vec<LabelledArrow> {
             arrow.label.tone = Some(Tone::Bad);
         }
         if !is_crowded {
-            arrow.label.text = format!("{}. {}", arrows.len() + 1, arrow.label.text);
+            arrow.label.text = format!("{}. {}", nth + 1, arrow.label.text);
         }
         arrows.push(arrow);
     }

@@ -24,19 +24,19 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "grows",
         title: "A ring with room to grow",
-        about: "Each key belongs to the next node clockwise. n5 joins and takes over part of one neighbour's \
-            arc. Add a node to see the spare, n6, do the same.",
+        about: "Each key belongs to the next node clockwise. n4 joins and takes over part of one neighbour's \
+            arc. Add a node to see the spare, n5, do the same.",
         settings: &[
             QUIET,
             param::points.is(1),
-            param::nodes.is(4),
+            param::nodes.is(3),
             param::outside.is(2),
             param::clients.is(1),
         ],
         seed: 1,
         script: || {
-            let read = run_command(NodeId(7), "read", &[("key", "k22")]);
-            vec![(50 * MS, change_map("take-in", "n5")), (240 * MS, read)]
+            let read = run_command(NodeId(6), "read", &[("key", "k22")]);
+            vec![(50 * MS, change_map("take-in", "n4")), (240 * MS, read)]
         },
         until: 800 * MS,
         point: Aim::Reach("keys move"),
