@@ -24,7 +24,7 @@ fn two_rings_merge_only_if_nodes_contact_former_neighbours() {
 
 #[test]
 fn the_lookup_of_bird_takes_three_hops() {
-    assert_eq!(played(lab("chord"), "look-up").facts("chord.found")[0], ["n8", "n5", "3"]);
+    assert_eq!(played(lab("chord"), "look-up").facts("chord.found")[0], ["n8", "n5", "3", "bird"]);
 }
 
 /// Zave 2012: under the original rules, these joins and crashes leave a node without a live successor. Under
@@ -67,7 +67,7 @@ fn the_picture_shows_the_finger_table_and_the_path_in_whole_numbers() {
     assert_eq!(rows, ["10 N14", "11 N14", "13 N14", "17 N19", "25 N33", "41 N42"]);
     let path: Vec<&str> = ring.path.iter().map(|node| picture.cards[node.index()].status.as_str()).collect();
     assert_eq!(path, ["N9", "N42", "N47"]);
-    assert_eq!(table.remark.text, "Found in 2 hops: key 50 belongs to N57");
+    assert_eq!(table.remark.text, "“lamp” (key 50) belongs to N57");
 }
 
 #[test]
