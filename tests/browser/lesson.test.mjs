@@ -244,7 +244,7 @@ pageTest("on a phone the feedback on a wrong answer and the conclusion scroll in
   assert.ok(await inSight(page.locator(".lesson-text > p").last()));
 });
 
-pageTest("on a phone text typed offline in the CRDT lesson reaches the other device", { ...PHONE, route: "#/lesson/crdt?step=21" }, async ({ page }) => {
+pageTest("on a phone text typed offline in the CRDT lesson reaches the other device", { ...PHONE, route: "#/lesson/crdt?step=23" }, async ({ page }) => {
   await skipTo(page, "over");
   const [one, other] = [0, 1].map((i) => page.getByRole("textbox", { name: /^Text on/ }).nth(i));
   await button(page, "Go offline").first().tap();
@@ -284,7 +284,7 @@ pageTest(
   },
 );
 
-pageTest("Run without this rule opens a lab that names the rule and offers Try to break it", { ...PHONE, route: "#/lesson/crdt?step=21" }, async ({ page }) => {
+pageTest("Run without this rule opens a lab that names the rule and offers Try to break it", { ...PHONE, route: "#/lesson/crdt?step=23" }, async ({ page }) => {
   await skipTo(page, "over");
   await card(page).getByRole("link", { name: "Run without this rule" }).tap();
   const line = page.locator("[data-rule-off]").filter({ hasText: "Keep tombstones" });
