@@ -167,7 +167,7 @@ pageTest("a stalled disk shows on the node, and a wiped disk comes with a warnin
   await eventually("the disk works", async () => /up$/.test(await node(page, name).getAttribute("aria-label")));
   await bar.getByRole("button", { name: "Wipe disk" }).click();
   await status(page, name, "crashed");
-  await (await tab(page, "Break it")).getByRole("note", { name: "Broken assumption" }).getByText("has lost its disk").waitFor();
+  await (await tab(page, "Break it")).getByRole("note", { name: "Broken assumption" }).getByText("lost its disk").waitFor();
 });
 
 pageTest("wiping the last copy of acknowledged data is reported immediately, with its cause", { route: "#/split-brain?seed=1" }, async ({ page }) => {

@@ -12,17 +12,17 @@ use super::value::Value;
 use super::world::{NodeRoleAndPosition, NodeRuntime};
 
 crate::story! {
-    DISK_LOST "assumption.disk" "{0} has lost its disk, but the protocol assumes that stored data survives a crash.";
-    DISKS_LOST "assumption.disks" "{0} nodes have lost their disks, but the protocol assumes that stored data survives a crash.";
-    CRASHED "assumption.crash" "{0} has crashed, but the protocol assumes that it keeps running.";
-    RESTARTED "assumption.restart" "{0} has restarted, but the protocol assumes that a crashed node stays down.";
-    PAUSED "assumption.pause" "{0} was paused, but the protocol assumes that a running node responds in time.";
-    PARTITIONED "assumption.partition" "The network was partitioned, but the protocol assumes that running nodes can always reach each other.";
+    DISK_LOST "assumption.disk" "{0} lost its disk, which the protocol doesn't allow for.";
+    DISKS_LOST "assumption.disks" "{0} nodes lost their disks, which the protocol doesn't allow for.";
+    CRASHED "assumption.crash" "{0} crashed earlier, which the protocol doesn't allow for.";
+    RESTARTED "assumption.restart" "{0} restarted, but the protocol assumes that crashes are final.";
+    PAUSED "assumption.pause" "{0} was paused earlier, which the protocol doesn't allow for.";
+    PARTITIONED "assumption.partition" "The network was partitioned earlier, which the protocol doesn't allow for.";
     LOST "assumption.loss" "A message was lost, but the protocol assumes that every message arrives.";
     DUPLICATED "assumption.duplicate" "A message was duplicated, but the protocol assumes that no message arrives twice.";
     LATE "assumption.delay" "A message took longer than {0}, but the protocol assumes that every message arrives within that time.";
-    JUMPED "assumption.clock-jump" "{0}'s clock has jumped, but the protocol assumes that clocks run steadily.";
-    DRIFTED "assumption.clock-drift" "{0}'s clock has drifted by {1} ppm, but the protocol assumes at most {2} ppm.";
+    JUMPED "assumption.clock-jump" "{0}'s clock jumped, but the protocol assumes that clocks run steadily.";
+    DRIFTED "assumption.clock-drift" "{0}'s clock drifted by {1} ppm, but the protocol assumes at most {2} ppm.";
 }
 
 /// The roles (see [`NodeSpec::role`](super::NodeSpec::role)) of the nodes that an assumption is about.

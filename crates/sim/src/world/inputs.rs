@@ -25,11 +25,13 @@ macro_rules! templates {
 pub(super) use templates;
 
 templates! {
-    CRASHED "world.crashed" "A crash takes down {0}. Whatever was in memory is lost, but the disk survives.";
-    RESTARTED "world.restarted" "After the crash, {0} restarts with what was saved to disk.";
+    CRASHED "world.crashed" "A crash takes down {0}. Whatever was in memory is lost.";
+    RESTARTED "world.restarted" "After the crash, {0} restarts.";
     PAUSED "world.paused" "A process pause freezes {0}: messages and timers have to wait.";
     RESUMED "world.resumed" "After the pause, {0} handles the messages and timers that have been waiting.";
     CUT "world.cut" "A partition separates {0} from {1}.";
+    CUT_FIRST_OFF "world.cut" "A partition separates {0} from the rest.";
+    CUT_SECOND_OFF "world.cut" "A partition separates {1} from the rest.";
     CUT_MANY "world.cut-many" "A partition separates these groups: {0}.";
     CUT_ONE_WAY "world.cut-one-way" "One-way partition: {0} can no longer send to {1}.";
     CUT_STREAM "world.cut-stream" "{0} can no longer send to {1}. A TCP connection needs both directions, so they are cut off from each other.";
@@ -49,6 +51,8 @@ templates! {
     RESEEDED "world.reseeded" "From now on, random events use a new seed.";
 }
 
+/// If a partition divides more nodes than this, its sentence names only the smaller side.
+const NAMED_MAX: usize = 7;
 /// The maximum clock offset, in µs.
 const OFFSET_MAX: i64 = 3_600_000_000;
 /// The maximum clock drift, in ppm.
@@ -277,6 +281,16 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
     }
 
     /// Has a running node execute a command. Returns `false` if the node isn't running.
+    fn cut_template(&self, first: usize, second: usize) -> &'static StoryTemplate {
+        if first + second <= NAMED_MAX || first + second < self.protocol.node_count() {
+            &CUT
+        } else if first <= second {
+            &CUT_FIRST_OFF
+        } else {
+            &CUT_SECOND_OFF
+        }
+    }
+
     pub(super) fn give_command(
         &mut self,
         node: NodeId,
@@ -441,7 +455,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             _ if one_way => {
                 (if is_stream { &CUT_STREAM } else { &CUT_ONE_WAY }, vec![group(&sides[0]), group(&rest)])
             }
-            [one, other] => (&CUT, vec![group(one), group(other)]),
+            [one, other] => (self.cut_template(one.len(), other.len()), vec![group(one), group(other)]),
             _ => (&CUT_MANY, vec![Value::List(sides.iter().map(group).collect())]),
         };
         self.narrate_if_changed(true, said, args, trace)

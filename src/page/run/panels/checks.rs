@@ -115,7 +115,7 @@ fn check(verdict: &Verdict, detailed: bool, player: &Player, dispatch: &Callback
             <p class="hint">
                 <span>{ property.label.text() }</span>
                 if let Some(source) = source { { " · " }{ source } }
-                <span class={if verdict.standing == PropertyStatus::Holds { "unseen" } else { class }}>{ " · " }{ describe_status(verdict) }</span>
+                <span class={if verdict.standing == PropertyStatus::Holds { "unseen" } else { class }}>{ " · " }{ status_in_words(verdict) }</span>
             </p>
             if let Some(text) = describe_given_up(verdict) { <p class="hint">{ text }</p> }
             { deadline(property.kind) }
@@ -127,6 +127,15 @@ fn check(verdict: &Verdict, detailed: bool, player: &Player, dispatch: &Callback
             }
             { violation(verdict, player, dispatch) }
         </li>
+    }
+}
+
+/// New work keeps moving a deadline, so *pending* would stay beside a property that has visibly been met.
+fn status_in_words(verdict: &Verdict) -> &'static str {
+    if verdict.standing == PropertyStatus::Pending {
+        t!("not violated so far")
+    } else {
+        describe_status(verdict)
     }
 }
 
