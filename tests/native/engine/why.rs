@@ -333,3 +333,44 @@ fn the_steps_of_one_event_keep_their_order() {
     });
     assert!(places.is_sorted(), "{steps:#?}");
 }
+
+#[test]
+fn a_crash_that_the_evidence_counts_is_named_but_a_dead_client_is_not() {
+    let mut run = Cluster::new("raft", 1);
+    let [_, a, b, c, d] = run.servers();
+    for node in [a, b, c, d, ANN] {
+        run.act(&kill(node), 500);
+    }
+    let answer = run.why(Question::Status);
+    let is_named = |node: NodeId| answer.headline.contains(&run.player.node_titles()[node.index()]);
+    assert_eq!(answer.causes, [[kill(a), kill(b), kill(c)]]);
+    assert!(is_named(d) && !is_named(ANN) && !answer.detail.contains("together"), "{}", answer.text());
+}
+
+#[test]
+fn actions_at_different_times_do_not_share_a_time() {
+    let mut run = Cluster::new("raft", 1);
+    for (node, then_wait_ms) in (0..).zip([500, 0, 0, 0, 500]) {
+        run.act(&kill(NodeId(node)), then_wait_ms);
+    }
+    let steps = run.why(Question::Status).steps;
+    let kills = [0, 1].map(|nth| (steps[nth].when.at / MS, steps[nth].text.matches("You kill").count()));
+    assert_eq!(kills, [(2_000, 1), (2_500, 4)]);
+}
+
+#[test]
+fn one_of_two_causes_is_not_said_to_give_the_same_headline() {
+    let mut run = Cluster::plain("three-phase-commit");
+    run.player.seek_time(1_000 * MS);
+    for node in run.nodes(["tm", "p1"]) {
+        run.act(&kill(node), 500);
+    }
+    assert!(!run.why(Question::Status).detail.contains("enough"));
+}
+
+#[test]
+fn a_run_without_faults_is_not_said_to_have_any() {
+    let mut run = Cluster::new("raft", 1);
+    run.act(&drift(ANN, 100), 500);
+    assert_eq!(explain(&run.player, Question::Status).unwrap().detail, "");
+}

@@ -5,7 +5,9 @@ use crate::controls::primary_protocol_command;
 use crate::lab::Settings;
 use crate::player::{Origin, Player, Setup};
 use crate::scenario::preset;
-use netsplit_sim::{Cause, CommandIssuer, Input, Micros, NetworkConfig, Param, Sim, TimedInput, Verdict};
+use netsplit_sim::{
+    Cause, CommandIssuer, Input, Micros, NetworkConfig, NodeId, Param, Sim, TimedInput, Verdict,
+};
 
 pub enum Change {
     /// An input, and its index among the run's inputs.
@@ -36,6 +38,20 @@ impl Action {
 
     pub fn input(&self) -> Option<&Input> {
         if let Change::Input(_, input) = &self.change { Some(input) } else { None }
+    }
+
+    /// Returns the node that this action stops, if any.
+    pub fn victim(&self) -> Option<NodeId> {
+        match self.input()? {
+            Input::Crash(node) | Input::Wipe(node) | Input::Pause(node) => Some(*node),
+            _ => None,
+        }
+    }
+
+    /// Whether the stage shows this action as a fault, unlike a setting or a delay.
+    pub fn is_visible_fault(&self) -> bool {
+        self.victim().is_some()
+            || matches!(self.input(), Some(Input::Stall(_) | Input::Cut { .. } | Input::Byzantine(_, 1..)))
     }
 
     /// Like [`Action::input`], but also expresses initial settings as inputs.

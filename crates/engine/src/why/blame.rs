@@ -9,18 +9,68 @@ use super::actions::Change;
 use super::case::Case;
 use super::outcome::Outcome;
 use super::replay::{self, Ending};
-use netsplit_sim::{Input, NetworkConfig, ServiceState};
+use netsplit_sim::{Input, NetworkConfig, ServiceState, Status};
 
 #[derive(Default)]
 pub struct Blame {
     /// Minimal sets of actions, each of which is enough for the outcome.
     pub sets: Vec<Vec<usize>>,
+    /// Faults that the state doesn't need, but that the words of the status count.
+    pub aggravating: Vec<usize>,
     /// The actions that the replay behind `ending` lacks.
     pub left_out: Vec<usize>,
     pub ending: Ending,
 }
 
+impl Blame {
+    /// Returns all the actions that the answer names, in order.
+    pub fn named(&self, case: &Case) -> Vec<usize> {
+        let all = [self.sets.concat(), self.aggravating.clone()].concat();
+        (0..case.actions.len()).filter(|action| all.contains(action)).collect()
+    }
+}
+
 pub async fn find(case: &Case) -> Blame {
+    let blame = minimal_causes(case).await;
+    let Some(status) = &case.subject.outage else { return blame };
+    let (blamed, mut aggravating) = (blame.sets.concat(), Vec::new());
+    for fault in case.present_faults() {
+        if !blamed.contains(&fault) && is_counted(case, status, fault).await {
+            aggravating.push(fault);
+        }
+    }
+    if aggravating.is_empty() {
+        return blame;
+    }
+    let mut left_out = if blamed.is_empty() { Vec::new() } else { blame.left_out.clone() };
+    left_out.extend(&aggravating);
+    let ending = Search::new(case).ending_without(&left_out).await;
+    if ending.has_outcome && ending.status.as_ref().is_some_and(|other| other.headline == status.headline) {
+        blame
+    } else if blamed.is_empty() {
+        // A run without any actions is in the same state, but for another reason.
+        Blame { sets: vec![aggravating], aggravating: Vec::new(), left_out, ending }
+    } else {
+        Blame { aggravating, left_out, ending, ..blame }
+    }
+}
+
+/// Whether the remedy undoes `fault`, or the status would have another headline or other evidence without it.
+async fn is_counted(case: &Case, status: &Status, fault: usize) -> bool {
+    let victim = case.actions[fault].victim();
+    let undoes =
+        |input: &Input| matches!(input, Input::Restart(node) | Input::Resume(node) if victim == Some(*node));
+    if status.remedy.iter().any(undoes) {
+        return true;
+    }
+    // The words also change if they are merely about another client.
+    replay::without(case, &[fault], fault).await.status.is_some_and(|other| {
+        victim.is_none_or(|node| !other.unserved.contains(node))
+            && (other.headline != status.headline || victim.is_some() && other.evidence != status.evidence)
+    })
+}
+
+async fn minimal_causes(case: &Case) -> Blame {
     let all = 0..case.actions.len();
     if matches!(case.subject.outcome, Outcome::Input) {
         let own = all.filter(|action| case.actions[*action].place() == case.subject.inputs.checked_sub(1));
@@ -117,7 +167,7 @@ impl<'a> Search<'a> {
                 return blame;
             }
         }
-        Blame { sets: Vec::new(), left_out: suspects.to_vec(), ending: self.ending_without(suspects).await }
+        Blame { left_out: suspects.to_vec(), ending: self.ending_without(suspects).await, ..Blame::default() }
     }
 
     /// Finds suspects that bring the outcome about although the actions `blamed` are left out.

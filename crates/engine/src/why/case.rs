@@ -58,20 +58,7 @@ impl Case {
 
     /// Returns the faults that can still be seen on the stage.
     pub fn present_faults(&self) -> Vec<usize> {
-        let is_present = |action: &Action| {
-            action.ended_by.is_none()
-                && matches!(
-                    action.input(),
-                    Some(
-                        Input::Crash(_)
-                            | Input::Wipe(_)
-                            | Input::Pause(_)
-                            | Input::Stall(_)
-                            | Input::Cut { .. }
-                            | Input::Byzantine(_, 1..)
-                    )
-                )
-        };
+        let is_present = |action: &Action| action.ended_by.is_none() && action.is_visible_fault();
         (0..self.actions.len()).filter(|action| is_present(&self.actions[*action])).collect()
     }
 

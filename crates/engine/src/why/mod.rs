@@ -88,7 +88,7 @@ async fn answer(case: Case) -> Answer {
         causes: blame.sets.iter().map(inputs).collect(),
         headline: words::headline(&case, &blame),
         detail: words::detail(&case, &blame),
-        steps: steps::find(&case, &blame.sets.concat()).await,
+        steps: steps::find(&case, &blame.named(&case)).await,
         both_runs: is_comparable.then(|| Rc::new(case.both_runs(&blame.left_out))),
     }
 }

@@ -85,6 +85,8 @@ pub struct Subject {
     pub conclusion: String,
     /// The headline of the status in question, unless the conclusion includes it.
     pub headline: Option<String>,
+    /// The status in question, if it is partial or blocked.
+    pub outage: Option<Status>,
 }
 
 impl Subject {
@@ -119,6 +121,7 @@ impl Subject {
             nodes: NodeSet::default(),
             conclusion,
             headline: None,
+            outage: None,
         }
     }
 
@@ -141,8 +144,10 @@ impl Subject {
         } else {
             with_their_sides(&status.unserved, &status)
         };
+        let outage =
+            matches!(status.state, ServiceState::Partial | ServiceState::Blocked).then(|| status.clone());
         let headline = (!status.evidence.is_empty()).then_some(status.headline);
-        Subject { nodes, headline, ..Subject::at_playhead(player, outcome, title, conclusion) }
+        Subject { nodes, headline, outage, ..Subject::at_playhead(player, outcome, title, conclusion) }
     }
 
     fn waiting(player: &Player, client: NodeId) -> Option<Self> {
@@ -179,6 +184,7 @@ impl Subject {
             nodes: violation.nodes.clone().into(),
             conclusion: violation.line.plain_text(names),
             headline: None,
+            outage: None,
         })
     }
 
@@ -197,6 +203,7 @@ impl Subject {
             nodes: line.named_nodes().collect(),
             conclusion: text,
             headline: None,
+            outage: None,
         }
     }
 

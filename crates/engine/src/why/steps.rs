@@ -7,8 +7,8 @@ use super::replay;
 use super::words::{action_sentence, nodes_in_words};
 use crate::player::was_under_way;
 use netsplit_sim::{
-    Cut, DeliveryStatus, Input, LossReason, MessageRecord, NodeId, NodeSet, StoryRecord, When,
-    first_index_where,
+    Cut, DeliveryStatus, FormattedMs, Input, LossReason, MS, MessageRecord, NodeId, NodeSet, StoryRecord,
+    When, first_index_where,
 };
 use netsplit_text::{t, tn};
 
@@ -50,14 +50,16 @@ pub async fn find(case: &Case, blamed: &[usize]) -> Vec<Step> {
     let causes: Vec<_> = numbered.filter(|(index, _)| shown.contains(index)).map(|(_, it)| it).collect();
     let mut steps = Vec::new();
     if !matches!(subject.outcome, Outcome::Input) {
-        let groups = causes.chunks(causes.len().div_ceil(ACTION_STEPS_MAX).max(1));
+        let is_crowded = causes.len() > ACTION_STEPS_MAX;
+        let moments: Vec<_> = causes.chunk_by(|one, next| is_crowded && one.at == next.at).collect();
+        let groups = moments.chunks(moments.len().div_ceil(ACTION_STEPS_MAX).max(1));
         steps.extend(groups.map(|group| action_step(case, group)).filter(|step| !step.text.is_empty()));
         if let [cause] = causes[..] {
             steps.extend(silence(case, cause));
         }
         steps.extend(losses(case, &causes));
         let lines = candidate_lines(case, &causes, blamed).await;
-        steps.extend(story(case, &lines, lines_max.min(STEPS_MAX - 1 - steps.len())));
+        steps.extend(story(case, &causes, &lines, lines_max.min(STEPS_MAX - 1 - steps.len())));
     }
     let text = subject.conclusion.clone();
     steps.push(Step { when: subject.when, event: subject.event, kind: StepKind::Consequence, text });
@@ -75,19 +77,27 @@ fn instant_of(case: &Case, action: &Action) -> When {
     action.place().map_or_else(When::default, |place| case.inputs[place].when)
 }
 
-fn action_step(case: &Case, group: &[&Action]) -> Step {
-    let sentences: Vec<_> = group.iter().map(|action| action_sentence(case, action)).collect();
-    Step { when: instant_of(case, group[0]), event: None, kind: StepKind::Action, text: sentences.join(" ") }
+/// A step has the time of its first moment, so the actions of any later moment state their own.
+fn action_step(case: &Case, moments: &[&[&Action]]) -> Step {
+    let first = moments[0][0];
+    let describe = |moment: &&[&Action]| {
+        let actions = moment.iter().map(|action| action_sentence(case, action)).collect::<Vec<_>>().join(" ");
+        match moment[0].at {
+            at if at == first.at || actions.is_empty() => actions,
+            at => t!("At {time}: {actions}", time = FormattedMs(at - at % MS), actions),
+        }
+    };
+    let text = moments.iter().map(describe).collect::<Vec<_>>().join(" ");
+    Step { when: instant_of(case, first), event: None, kind: StepKind::Action, text }
 }
 
 /// Says that a stopped node falls silent, unless it was silent already.
 fn silence(case: &Case, action: &Action) -> Option<Step> {
-    let (Input::Crash(node) | Input::Wipe(node) | Input::Pause(node)) = action.input()? else { return None };
-    let when = instant_of(case, action);
+    let (node, when) = (action.victim()?, instant_of(case, action));
     let mut recent =
         case.trace.messages.iter().rev().skip_while(|it| it.sent_by > when.events).take(SEARCHED);
     let text = t!("{node} stops sending messages.", node = case.names[node.index()]);
-    recent.any(|it| it.name.from == *node && it.name.to != *node).then_some(Step {
+    recent.any(|it| it.name.from == node && it.name.to != node).then_some(Step {
         when,
         event: None,
         kind: StepKind::Loss,
@@ -126,15 +136,36 @@ fn losses(case: &Case, causes: &[&Action]) -> Option<Step> {
     let (cause, mut lost) = by_cause.find(|(_, lost)| !lost.is_empty())?;
     let fate = lost[0].fate;
     if fate == DeliveryStatus::Lost(LossReason::Dead) {
-        lost.extend(by_cause.flat_map(|(_, lost)| lost).filter(|message| message.fate == fate));
+        lost.extend(by_cause.flat_map(|(_, lost)| lost).filter(|it| it.fate == fate && it.ends >= cause.at));
     }
+    lost.retain(|message| !is_bystander(case, message.name.from));
     let sender = main_sender(case, &lost)?;
-    lost.retain(|message| message.name.from == sender);
-    let receivers: NodeSet = lost.iter().map(|message| message.name.to).collect();
+    // Either direction can be the one that matters.
+    let is_mutual = matches!(cause.input(), Some(Input::Cut { one_way: false, .. }));
+    lost.retain(|it| it.name.from == sender || is_mutual && it.name.to == sender);
+    let receivers: NodeSet =
+        lost.iter().map(|it| if it.name.from == sender { it.name.to } else { it.name.from }).collect();
+    let has_both_directions = lost.iter().any(|it| it.name.from != sender);
     let (from, to) = (&case.names[sender.index()], nodes_in_words(case, &receivers));
     let is_pruned = case.trace.events.first_kept_index() as u64 > instant_of(case, cause).events;
     let count = if is_pruned { t!("at least {count}", count = lost.len()) } else { lost.len().to_string() };
     let text = match fate {
+        _ if has_both_directions && cause.is_readers => {
+            t!(
+                "Your partition drops messages from {from} to {to}, and back ({count} so far).",
+                from,
+                to,
+                count
+            )
+        }
+        _ if has_both_directions => {
+            t!(
+                "The partition drops messages from {from} to {to}, and back ({count} so far).",
+                from,
+                to,
+                count
+            )
+        }
         DeliveryStatus::Lost(LossReason::Cut) if cause.is_readers => {
             t!("Your partition drops messages from {from} to {to} ({count} so far).", from, to, count)
         }
@@ -151,8 +182,7 @@ fn losses(case: &Case, causes: &[&Action]) -> Option<Step> {
         ),
         _ => t!("Some messages from {from} to {to} are lost at random ({count} so far).", from, to, count),
     };
-    let first =
-        lost.iter().map(|message| message.ends).filter(|at| *at >= cause.at).min().unwrap_or(cause.at);
+    let first = lost.iter().map(|message| message.ends).min().unwrap_or(cause.at);
     let events = &case.trace.events;
     let events =
         first_index_where(events.len(), |i| events.get(i).is_some_and(|event| event.at > first)) as u64;
@@ -164,15 +194,32 @@ fn losses(case: &Case, causes: &[&Action]) -> Option<Step> {
     })
 }
 
-/// Returns the node that sent most of these messages. Where service is missing, that side's nodes come first.
+/// Returns the sender whose lost messages matter most: preferably one that lacks service, that the conclusion
+/// names, and that lost more than routine traffic.
 fn main_sender(case: &Case, messages: &[&MessageRecord]) -> Option<NodeId> {
-    let mut counts = vec![0_usize; case.names.len()];
+    let mut counts = vec![(0_usize, 0_usize); case.names.len()];
     for message in messages {
-        counts[message.name.from.index()] += 1;
+        let (notable, all) = &mut counts[message.name.from.index()];
+        *notable += usize::from(!message.style.routine);
+        *all += 1;
     }
     let is_affected = |node: NodeId| case.subject.event.is_none() && case.subject.nodes.contains(node);
-    let senders = (0..counts.len()).filter(|node| counts[*node] > 0).map(NodeId::from);
-    senders.max_by_key(|node| (is_affected(*node), counts[node.index()]))
+    let senders = (0..counts.len()).filter(|node| counts[*node].1 > 0).map(NodeId::from);
+    senders.max_by_key(|node| (is_affected(*node), is_in_conclusion(case, *node), counts[node.index()]))
+}
+
+fn is_in_conclusion(case: &Case, node: NodeId) -> bool {
+    let mut after_name = case.subject.conclusion.split(case.names[node.index()].as_str()).skip(1);
+    after_name.any(|rest| !rest.starts_with(char::is_alphanumeric))
+}
+
+/// Whether `node` lacks service too, although the conclusion is about another such node.
+fn is_bystander(case: &Case, node: NodeId) -> bool {
+    case.subject.outage.as_ref().is_some_and(|status| {
+        status.unserved.contains(node)
+            && !is_in_conclusion(case, node)
+            && status.unserved.iter().any(|other| is_in_conclusion(case, other))
+    })
 }
 
 /// A line of the story, and its index there.
@@ -206,15 +253,22 @@ async fn candidate_lines<'a>(case: &'a Case, causes: &[&Action], blamed: &[usize
 }
 
 /// Picks at most `room` of these lines, no two of the same kind, and returns them in the story's order.
-fn story(case: &Case, lines: &[Line], room: usize) -> Vec<Step> {
+fn story(case: &Case, causes: &[&Action], lines: &[Line], room: usize) -> Vec<Step> {
     let (subject, trace) = (&case.subject, &case.trace);
     let chain: Vec<_> =
         std::iter::successors(subject.event, |event| trace.event(*event)?.cause).take(SEARCHED).collect();
     let is_on_chain = |record: &StoryRecord| record.event.is_some_and(|event| chain.contains(&event));
     let is_involved = |record: &StoryRecord| {
-        subject.nodes.is_empty() || record.node.is_some_and(|node| subject.nodes.contains(node))
+        subject.nodes.is_empty()
+            || record.node.is_some_and(|node| subject.nodes.contains(node) && !is_bystander(case, node))
     };
-    let is_turning_point = |record: &StoryRecord| record.line.milestone.is_some() && is_involved(record);
+    let is_reaction = |record: &StoryRecord| {
+        subject.outage.is_some()
+            && record.line.named_nodes().any(|node| causes.iter().any(|cause| cause.victim() == Some(node)))
+    };
+    let is_turning_point = |record: &StoryRecord| {
+        record.line.milestone.is_some() && (is_involved(record) || is_reaction(record))
+    };
     // A violation takes two parties, and the chain of triggers follows only one of them.
     let is_sentence = matches!(subject.outcome, Outcome::Sentence(_));
     let preferences: [&dyn Fn(&StoryRecord) -> bool; 3] = [

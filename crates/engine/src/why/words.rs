@@ -12,7 +12,7 @@ use std::mem::discriminant;
 const CLAUSES_MAX: usize = 4;
 
 pub fn headline(case: &Case, blame: &Blame) -> String {
-    let all = blame.sets.concat();
+    let all = blame.named(case);
     let clauses = clauses(case, &all);
     match (&case.subject.outcome, clauses.len()) {
         (Outcome::Input, _) if !all.iter().any(|action| case.actions[*action].is_readers) => {
@@ -46,8 +46,14 @@ fn summary(case: &Case, causes: &[usize]) -> String {
 pub fn detail(case: &Case, blame: &Blame) -> String {
     let relation = match &blame.sets[..] {
         [] => return anyway(case, blame),
+        _ if !blame.aggravating.is_empty() => String::new(),
         [set] if set.len() == 1 => String::new(),
         [_] => t!("These causes act together.").to_owned(),
+        // Each set leads to the same state, but not always to the headline that the question quotes.
+        sets if case.subject.outage.is_some() => {
+            let is_each_enough = sets.iter().all(|set| set.len() == 1);
+            if is_each_enough { t!("Each would have caused a disruption on its own.") } else { "" }.to_owned()
+        }
         [one, other] if one.len() + other.len() == 2 => t!("Either would have been enough.").to_owned(),
         sets if sets.iter().all(|set| set.len() == 1) => {
             t!("Any one of these would have been enough.").to_owned()
@@ -70,6 +76,7 @@ fn anyway(case: &Case, blame: &Blame) -> String {
     let faults = clauses(case, &case.present_faults());
     match (&case.subject.outcome, &blame.ending.status) {
         _ if blame.left_out.is_empty() => String::new(),
+        _ if case.is_working() && !case.actions.iter().any(Action::is_visible_fault) => String::new(),
         _ if case.is_working() && faults.is_empty() => {
             t!("The system would have worked anyway, with or without the faults.").to_owned()
         }
