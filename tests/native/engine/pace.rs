@@ -4,7 +4,7 @@ use netsplit_engine::controls::Playback;
 use netsplit_engine::player::{Player, SpeedMode};
 use netsplit_engine::scenario::preset;
 use netsplit_kit::script::cut;
-use netsplit_sim::{Input, MS, NodeId};
+use netsplit_sim::{Input, MS, NodeId, ServiceState};
 use netsplit_test_support::runs::lab;
 
 const FRAME: f64 = 1.0 / 30.0;
@@ -214,4 +214,28 @@ fn a_decision_is_not_told_once_a_bank_has_voted_on_the_next_transfer() {
         false
     });
     assert!(was_told);
+}
+
+#[test]
+fn there_is_time_to_read_that_a_request_is_queued() {
+    let playback = opened("raft");
+    let mut player = playback.player_mut();
+    player.seek_time(1_000 * MS);
+    let work = player.world().work().expect("a client is running");
+    for _ in 0..2 {
+        player.act(&work.input).expect("the lab has offered it");
+    }
+    assert!(!watch(&mut player, 2.0, |player| !says(player, "client.queues")));
+}
+
+#[test]
+fn the_first_step_of_a_recovery_is_shown() {
+    let playback = opened("clock-sync");
+    let mut player = playback.player_mut();
+    let server = NodeId::from(player.node_names().iter().position(|it| it == "time").expect("it exists"));
+    player.seek_time(7_000 * MS);
+    player.act(&Input::Crash(server)).expect("the node exists");
+    player.seek_time(17_000 * MS);
+    assert_consequence(&mut player, &Input::Restart(server), &["clock set", "runs slower"]);
+    assert_eq!(player.status().state, ServiceState::Recovering);
 }

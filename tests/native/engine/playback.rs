@@ -4,7 +4,7 @@ use netsplit_catalogue::{labs, resolve};
 use netsplit_engine::controls::{
     AdvanceOutcome, Dialog, Msg, Notice, Playback, Question, Selection, host_events,
 };
-use netsplit_engine::player::{Player, Setup, Side, StepSize};
+use netsplit_engine::player::{Player, Setup, Side, StepSize, StopReason};
 use netsplit_engine::scenario::preset;
 use netsplit_engine::why::explain;
 use netsplit_kit::script::run_command;
@@ -210,4 +210,21 @@ fn the_host_page_gets_each_story_line_once_including_actions() {
     assert_eq!((heard(&player), heard(&player)), (1, 0));
     player.seek_time(0);
     assert_eq!(heard(&player), 0);
+}
+
+#[test]
+fn an_action_resumes_a_run_that_only_a_violation_has_paused() {
+    for (meanwhile, resumes) in [
+        (Msg::Why(Question::Status), true),
+        (Msg::SetRunning(false), false),
+        (Msg::Back(StepSize::Event), false),
+    ] {
+        let scene = preset::from_scene(labs::all()[0], "figure-8-bug").expect("the scene exists");
+        let mut playback = Playback::from_player(resolve::player(&scene).expect("it fits").0);
+        playback.set_playing(true);
+        assert_eq!(watch(&mut playback), AdvanceOutcome::Stopped(StopReason::Violation));
+        playback.handle_msg(Side::Left, meanwhile);
+        playback.handle_msg(Side::Left, Msg::Act(Input::Pause(NodeId(1))));
+        assert_eq!(playback.is_playing(), resumes);
+    }
 }

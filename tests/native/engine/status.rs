@@ -144,3 +144,27 @@ fn the_cost_of_an_outage_leaves_out_an_earlier_failover() {
     timeline(&mut player);
     assert_eq!(player.outage_cost().as_deref(), Some("The disruption lasted 20\u{a0}ms."));
 }
+
+#[test]
+fn the_cost_of_an_outage_goes_after_a_while() {
+    let mut player = outage();
+    player.set_playing(true);
+    for _ in 0..210 {
+        player.advance_by_real_seconds(0.1);
+    }
+    timeline(&mut player);
+    assert_eq!(player.outage_cost(), None);
+}
+
+#[test]
+fn a_restart_after_the_outage_has_ended_has_no_cost() {
+    let mut player = player("raft");
+    to_majority(&mut player, Input::Crash);
+    for (node, at, has_cost) in [(0, 2_000, true), (1, 4_000, false)] {
+        player.seek_time(at * MS);
+        player.act(&Input::Restart(NodeId(node))).expect("the node exists");
+        player.seek_time((at + 1_900) * MS);
+        timeline(&mut player);
+        assert_eq!(player.outage_cost().is_some(), has_cost);
+    }
+}

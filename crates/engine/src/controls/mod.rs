@@ -115,6 +115,8 @@ pub struct Playback {
     highlight: Rc<SortedSet<u64>>,
     question: Option<OpenQuestion>,
     is_paused_by_question: bool,
+    /// Whether only a violation has paused the run, so that the reader's next action resumes it.
+    is_paused_by_violation: bool,
     step_replay: Option<StepReplay>,
     /// The goal's status at the last check.
     goal: GoalStatus,
@@ -160,6 +162,7 @@ impl Playback {
             highlight: Rc::default(),
             question: None,
             is_paused_by_question: false,
+            is_paused_by_violation: false,
             step_replay: None,
             goal: goal_status(&first),
             announcement: String::new(),
@@ -258,8 +261,13 @@ impl Playback {
 
     /// Starts or pauses playback.
     pub fn set_playing(&mut self, running: bool) {
-        (self.step_replay, self.is_paused_by_question) = (None, false);
+        self.cancel_resuming();
         self.for_each_player(|player| player.set_playing(running));
+    }
+
+    /// Makes the current pause the reader's own.
+    fn cancel_resuming(&mut self) {
+        (self.step_replay, self.is_paused_by_question, self.is_paused_by_violation) = (None, false, false);
     }
 
     fn for_each_player(&self, act: impl Fn(&mut Player)) {
@@ -324,6 +332,9 @@ impl Playback {
             self.report_stop(met, side);
         }
         if let Some(met) = met.into_iter().find(|met| *met != StopReason::NotStopped) {
+            // A lesson decides for itself when its run continues.
+            self.is_paused_by_violation =
+                met == StopReason::Violation && !self.player().is_branch_read_only();
             return AdvanceOutcome::Stopped(met);
         }
         let limit = self.player().work_limit();
@@ -583,10 +594,15 @@ impl Playback {
             let at = self.player().current_instant().at;
             self.runs.seek_time(at);
         }
+        if self.is_paused_by_violation {
+            self.set_playing(true);
+        }
         // Playback pauses only at violations that lie ahead, so it would miss one that the action itself causes.
         if let Some(side) = self.violation_counts().iter().zip(&before).position(|(now, before)| now > before)
         {
+            let was_playing = self.is_playing();
             self.set_playing(false);
+            self.is_paused_by_violation = was_playing;
             self.report_stop(StopReason::Violation, Side::BOTH[side]);
         }
         self.say_stuck();

@@ -50,7 +50,7 @@ impl Playback {
             | Msg::Undo
             | Msg::Branch(_)
             | Msg::Select(None | Some(Selection::Node(_))) => self.close_question(),
-            Msg::Forward(_) | Msg::Back(_) => (self.step_replay, self.is_paused_by_question) = (None, false),
+            Msg::Forward(_) | Msg::Back(_) => self.cancel_resuming(),
             _ => self.step_replay = None,
         }
     }
@@ -58,7 +58,8 @@ impl Playback {
     /// Pauses, so that the picture still matches the answer when that is read.
     pub(super) fn ask(&mut self, side: Side, question: Question) {
         let was_playing = self.is_playing() || self.is_paused_by_question;
-        self.set_playing(false);
+        self.step_replay = None;
+        self.for_each_player(|player| player.set_playing(false));
         let serial = self.current_player(side).get().change_counter();
         (self.question, self.is_paused_by_question) =
             (Some(OpenQuestion { question, side, serial }), was_playing);

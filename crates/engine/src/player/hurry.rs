@@ -2,6 +2,7 @@
 //! always has some message in flight, so the usual pace would crawl through both.
 
 use super::causes::{USUAL_DELAYS, was_under_way};
+use super::outage::is_repair;
 use super::{Player, pace, retention};
 use netsplit_sim::{EventKind, Input, Micros, NodeId, Operation, ServiceState, Status, StoryRecord, When};
 
@@ -19,6 +20,8 @@ const WORKING_HORIZON_MEAN_DELAYS: f64 = 20.0;
 const SEQUEL_MEAN_DELAYS: f64 = 4.0;
 /// At how many milestones the lab is asked whether it has recovered. Each answer can take a millisecond.
 const STATUS_CHECKS_MAX: usize = 32;
+/// At how many milestones playback slows down between a repair and the end of the recovery.
+const MENDING_STEPS_MAX: usize = 2;
 /// A milestone that occurs twice in this many lines before the action, and since the previous fault, is routine.
 const ROUTINE_LINES: usize = 200;
 /// For this many seconds after an action, attempts keep the usual pace, so that the reader sees one of them fail.
@@ -33,7 +36,11 @@ pub(super) struct Hurry {
     seconds: f64,
     /// Whether the consequence has yet to be looked for.
     is_stale: bool,
-    consequence_at: Option<Micros>,
+    follows_repair: bool,
+    /// The times to slow down at, in order. The first is the current goal, and the last is the consequence.
+    stops: Vec<Micros>,
+    /// The value of `seconds` when playback left the previous stop.
+    departed_at_seconds: f64,
     /// The lab's status, which says whose attempts are in vain. It is renewed every second.
     status: Option<Status>,
     /// The value of `seconds` at the reader's last action of any kind.
@@ -63,13 +70,19 @@ impl Player {
                 self.hurry.acted_at_seconds = self.hurry.seconds;
             }
         } else {
-            self.hurry = Hurry { is_stale: true, ..Hurry::default() };
+            self.hurry = Hurry { is_stale: true, follows_repair: is_repair(input), ..Hurry::default() };
         }
     }
 
     /// Whether time `at` lies on the way to a consequence.
     pub(super) fn hurries_past(&self, at: Micros) -> bool {
-        self.hurry.consequence_at.is_some_and(|consequence| at < consequence)
+        self.hurry.stops.last().is_some_and(|consequence| at < *consequence)
+            && !self.hurry.stops.contains(&at)
+    }
+
+    /// Returns the seconds played since the reader's last fault or repair, or since the playhead jumped.
+    pub(super) fn seconds_since_change(&self) -> f64 {
+        self.hurry.seconds
     }
 
     /// Whether a line is about messages from before the reader blocked the system. Their success would seem to
@@ -133,10 +146,14 @@ impl Player {
     /// Raises the `usual` speed where necessary. `limit` is the time (µs) at which it must be recomputed.
     pub(super) fn hurried_speed(&mut self, (usual, limit): (f64, f64)) -> (f64, f64) {
         if std::mem::take(&mut self.hurry.is_stale) {
-            self.hurry.consequence_at = if self.can_hurry() { self.find_consequence() } else { None };
+            self.hurry.stops = self.can_hurry().then(|| self.find_stops()).flatten().unwrap_or_default();
         }
         let now = self.playhead_time_us();
-        let Some(consequence) = self.hurry.consequence_at.map(|at| at as f64).filter(|at| now < *at) else {
+        while matches!(self.hurry.stops[..], [reached, _, ..] if reached as f64 <= now) {
+            self.hurry.stops.remove(0);
+            self.hurry.departed_at_seconds = self.hurry.seconds;
+        }
+        let Some(consequence) = self.hurry.stops.first().map(|at| *at as f64).filter(|at| now < *at) else {
             let usual = if self.are_flights_in_vain() { usual * RETRY_SPEEDUP } else { usual };
             let faster = self.hurry.overdue.filter(|(speed, goal)| now < *goal && *speed > usual);
             return faster.unwrap_or((usual, limit));
@@ -147,7 +164,8 @@ impl Player {
         } else {
             (consequence, WAITING_SECONDS + APPROACH_SECONDS)
         };
-        let needed = (goal - now) / 1e6 / (deadline - self.hurry.seconds).max(pace::FRAME);
+        let spent = self.hurry.seconds - self.hurry.departed_at_seconds;
+        let needed = (goal - now) / 1e6 / (deadline - spent).max(pace::FRAME);
         if needed > usual { (needed, goal) } else { (usual, limit.min(goal)) }
     }
 
@@ -164,8 +182,10 @@ impl Player {
     }
 
     /// Returns the time of the milestone that ends the lab's recovery, or else of the first unusual one.
-    fn find_consequence(&mut self) -> Option<Micros> {
-        let (here, state) = (self.current_instant(), self.world().status().map(|status| status.state));
+    /// After a repair, the times of the first steps of the recovery come before it.
+    fn find_stops(&mut self) -> Option<Vec<Micros>> {
+        let (here, status) = (self.current_instant(), self.world().status());
+        let state = status.as_ref().map(|status| status.state);
         self.hurry.change = state.map(|state| (here, state));
         let mean_delays = match state {
             Some(ServiceState::Finished) => return None,
@@ -175,17 +195,12 @@ impl Player {
         let at = here.at + (mean_delays * pace::mean_delay(self.world())) as Micros;
         let events = here.events + HORIZON_EVENTS;
         self.branches[self.active].record_until(When { at, events });
-        let count = self.story_line_count_at_playhead();
-        let lines = |places| self.trace().story_lines(places).map(|(_, told)| told);
+        let later = self.trace().story_lines(self.story_line_count_at_playhead()..usize::MAX);
         let later =
-            lines(count..usize::MAX).take_while(|told| told.when.at <= at && told.when.events <= events);
+            later.map(|(_, told)| told).take_while(|told| told.when.at <= at && told.when.events <= events);
         let milestones: Vec<&StoryRecord> =
             later.filter(|told| told.line.milestone.is_some() && !self.is_leftover(told)).collect();
-        let is_unusual = |told: &StoryRecord| {
-            let earlier = lines(count.saturating_sub(ROUTINE_LINES)..count).rev();
-            let earlier = earlier.take_while(|other| other.event.is_some() || other.when.at == here.at);
-            earlier.filter(|other| other.line.milestone == told.line.milestone).nth(1).is_none()
-        };
+        let is_unusual = |told: &StoryRecord| !self.is_routine(told, status.as_ref());
         let recovery =
             if state == Some(ServiceState::Recovering) { self.end_of_recovery(&milestones) } else { None };
         let place = recovery.or_else(|| milestones.iter().position(|told| is_unusual(told)))?;
@@ -196,7 +211,28 @@ impl Player {
         let soon = first.when.at + (SEQUEL_MEAN_DELAYS * pace::mean_delay(self.world())) as Micros;
         let next = milestones[place..].iter().find(|told| told.line.milestone != first.line.milestone);
         let sequel = next.filter(|told| is_timeout && told.when.at <= soon && is_unusual(told));
-        Some(sequel.map_or(first.when.at, |told| told.when.at))
+        let mut stops: Vec<&StoryRecord> = Vec::new();
+        for told in milestones[..place].iter().filter(|_| self.hurry.follows_repair) {
+            let is_new = stops.iter().all(|stop| stop.line.milestone != told.line.milestone);
+            if stops.len() < MENDING_STEPS_MAX && is_new && is_unusual(told) {
+                stops.push(told);
+            }
+        }
+        stops.push(sequel.unwrap_or(&first));
+        Some(stops.iter().map(|told| told.when.at).collect())
+    }
+
+    /// Whether a milestone was common before the action, or an unaffected node merely repeats it.
+    fn is_routine(&self, told: &StoryRecord, status: Option<&Status>) -> bool {
+        let (count, now) = (self.story_line_count_at_playhead(), self.current_instant().at);
+        let is_unaffected = status.is_some_and(|it| {
+            it.state == ServiceState::Partial
+                && !told.line.named_nodes().any(|node| it.unserved.contains(node))
+        });
+        let earlier = self.trace().story_lines(count.saturating_sub(ROUTINE_LINES)..count).rev();
+        let earlier = earlier.map(|(_, it)| it).take_while(|it| it.event.is_some() || it.when.at == now);
+        let mut alike = earlier.filter(|it| it.line.milestone == told.line.milestone);
+        alike.next().is_some_and(|it| is_unaffected && it.node == told.node) || alike.next().is_some()
     }
 
     /// If a recovery ends only when the clients have their replies, the step before that is the one to watch.

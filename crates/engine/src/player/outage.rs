@@ -1,10 +1,13 @@
 //! What the latest faults cost, once they have been repaired.
 
+use super::Player;
 use super::status_log::is_disturbance;
-use super::{Player, Stretch};
 use crate::status::sentences;
-use netsplit_sim::{Input, MS, Micros, Outcome, ServiceState, TimedInput};
+use netsplit_sim::{Input, MS, Micros, Outcome, ServiceState};
 use netsplit_text::{shown, t, tn};
+
+/// The cost is no longer news once the run has played for this many seconds since the repair.
+const SHOWN_SECONDS: f64 = 20.0;
 
 /// Formats a duration roughly, as in `40 ms` or `1.3 s`.
 pub fn rough_duration(time: Micros) -> String {
@@ -15,9 +18,9 @@ pub fn rough_duration(time: Micros) -> String {
     }
 }
 
-fn is_repair(timed: &TimedInput) -> bool {
+pub(super) fn is_repair(input: &Input) -> bool {
     matches!(
-        timed.input,
+        input,
         Input::Restart(_) | Input::Resume(_) | Input::Unstall(_) | Input::Heal(_) | Input::HealAll
     )
 }
@@ -27,34 +30,36 @@ fn is_healthy(state: ServiceState) -> bool {
 }
 
 impl Player {
-    /// If the latest action was a repair and the system works again, says how long it didn't.
+    /// If the reader has just repaired an outage of their own making, says how long it lasted.
     pub fn outage_cost(&self) -> Option<String> {
-        self.status_report().filter(|report| is_healthy(report.service.state))?;
-        let outage = self.repaired_outage()?;
-        let disrupted = outage.iter().filter(|stretch| !is_healthy(stretch.state));
-        let time: Micros = disrupted.map(|stretch| stretch.until - stretch.from).sum();
-        let time = (time > 0).then(|| {
-            t!("The disruption lasted {time}.", time = rough_duration(time).replace(' ', "\u{a0}"))
-        })?;
-        let failures = self.failures_between(outage.first()?.from, outage.last()?.until);
-        Some(sentences([&time, &failures.unwrap_or_default()]))
+        let report = self.status_report().filter(|_| self.seconds_since_change() < SHOWN_SECONDS)?;
+        if !is_healthy(report.service.state) || !report.service.unserved.is_empty() {
+            return None;
+        }
+        let (from, until) = self.repaired_outage()?;
+        let time = rough_duration(until - from).replace(' ', "\u{a0}");
+        let failures = self.failures_between(from, until).unwrap_or_default();
+        Some(sentences([&t!("The disruption lasted {time}.", time), &failures]))
     }
 
-    /// Returns the stretches from the latest faults until the system worked again, if all of them are known.
-    fn repaired_outage(&self) -> Option<Vec<Stretch>> {
+    /// Returns the start and end of the latest outage, if it began with a fault by the reader and went on without
+    /// a break until their latest action repaired it.
+    fn repaired_outage(&self) -> Option<(Micros, Micros)> {
         let inputs = self.current_branch().inputs[..self.inputs_at_playhead].iter().rev();
         let mut changes = inputs.filter(|timed| is_disturbance(&timed.input));
-        let repaired_at = changes.next().filter(|timed| is_repair(timed))?.when.at;
-        let struck_at = changes.find(|timed| !is_repair(timed))?.when.at;
+        let repaired_at = changes.next().filter(|it| is_repair(&it.input) && self.is_by_reader(it))?.when.at;
         let mut stretches = self.stretches();
         stretches.retain(|stretch| stretch.from <= self.current_instant().at);
-        stretches.pop().filter(|last| is_healthy(last.state) && last.until >= repaired_at)?;
-        // The outage might have begun with an earlier fault.
-        let healthy =
-            stretches.iter().rposition(|stretch| is_healthy(stretch.state) && stretch.from <= struck_at)?;
-        let outage = stretches.split_off(healthy + 1);
-        let is_known = outage.iter().all(|stretch| stretch.state != ServiceState::Unknown);
-        (is_known && outage.last()?.until > struck_at).then_some(outage)
+        let mut periods = stretches.chunk_by(|one, next| is_healthy(one.state) == is_healthy(next.state));
+        let outage = periods.nth_back(1)?;
+        let (from, until) = (outage.first()?.from, outage.last()?.until);
+        let has = |state| outage.iter().any(|stretch| stretch.state == state);
+        let is_certain = (has(ServiceState::Blocked) || has(ServiceState::Partial))
+            && !has(ServiceState::Unknown)
+            && (from + 1..=until).contains(&repaired_at)
+            && changes
+                .any(|it| it.when.at.abs_diff(from) <= MS && !is_repair(&it.input) && self.is_by_reader(it));
+        is_certain.then_some((from, until))
     }
 
     fn failures_between(&self, from: Micros, until: Micros) -> Option<String> {

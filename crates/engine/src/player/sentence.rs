@@ -58,12 +58,14 @@ fn superseded_at(trace: &Trace, index: usize, told: &StoryRecord) -> Option<When
         nodes.extend(told.node);
     }
     let is_later = |when: When, inputs: u64| when > told.when || inputs > told.inputs;
-    // If a node takes up the line's item and then turns to another, its card shows the other one.
+    // If a node takes up the line's item and then turns to another, its card shows the other one. So does
+    // the picture if the same thing happens to another item.
     let mut involved = Vec::new();
     let mut moves_on = |line: &StoryRecord| {
         let has_same_item = items(line).any(|item| items(told).any(|other| other == item));
         involved.extend(has_same_item.then_some(line.node));
-        !has_same_item && items(line).next().is_some() && involved.contains(&line.node)
+        let is_successor = line.line.id == told.line.id || involved.contains(&line.node);
+        !has_same_item && items(line).next().is_some() && is_successor
     };
     let by_line = trace.story_lines(index + 1..usize::MAX).find(|(place, line)| {
         let is_related = line.event.is_none() || line.node.is_some_and(|node| nodes.contains(&node));
@@ -122,6 +124,11 @@ impl Player {
     pub(super) fn narrate_action(&mut self) {
         let line_count = Some(self.story_line_count_at_playhead().saturating_sub(1));
         self.narration = Narration { line_count, index: line_count, ..Narration::default() };
+        // What becomes of the reader's request is worth reading, even if it is only queued or refused.
+        let own = self.latest_story_line().filter(|told| told.inputs == self.inputs_at_playhead as u64);
+        if let Some(seconds) = own.map(reading_seconds) {
+            (self.narration.is_important, self.narration.unread_seconds) = (true, seconds);
+        }
         self.narrate(0.0);
     }
 
@@ -170,8 +177,11 @@ impl Player {
         let first =
             self.narration.index.map_or(0, |index| index + 1).max(count.saturating_sub(CANDIDATES_MAX));
         let lines = self.trace().story_lines(first..count);
+        // The picture and the status have moved on from a line that playback hurried past a while ago.
+        let recent = self.current_instant().at.saturating_sub(self.world().network_config().delay_max);
+        let is_overtaken = |told: &StoryRecord| told.when.at < recent && self.hurries_past(told.when.at);
         lines
-            .filter(|(_, told)| !self.is_leftover(told))
+            .filter(|(_, told)| !self.is_leftover(told) && !is_overtaken(told))
             .filter(|(index, told)| self.is_true_at(When::after_all_events_at(soon), *index, told))
             .max_by_key(|(_, told)| told.line.milestone.is_some())
     }
