@@ -214,7 +214,7 @@ impl Player {
         let mut stops: Vec<&StoryRecord> = Vec::new();
         for told in milestones[..place].iter().filter(|_| self.hurry.follows_repair) {
             let is_new = stops.iter().all(|stop| stop.line.milestone != told.line.milestone);
-            if stops.len() < MENDING_STEPS_MAX && is_new && is_unusual(told) {
+            if stops.len() < MENDING_STEPS_MAX && is_new && self.precedents(told).next().is_none() {
                 stops.push(told);
             }
         }
@@ -224,15 +224,20 @@ impl Player {
 
     /// Whether a milestone was common before the action, or an unaffected node merely repeats it.
     fn is_routine(&self, told: &StoryRecord, status: Option<&Status>) -> bool {
-        let (count, now) = (self.story_line_count_at_playhead(), self.current_instant().at);
         let is_unaffected = status.is_some_and(|it| {
             it.state == ServiceState::Partial
                 && !told.line.named_nodes().any(|node| it.unserved.contains(node))
         });
-        let earlier = self.trace().story_lines(count.saturating_sub(ROUTINE_LINES)..count).rev();
-        let earlier = earlier.map(|(_, it)| it).take_while(|it| it.event.is_some() || it.when.at == now);
-        let mut alike = earlier.filter(|it| it.line.milestone == told.line.milestone);
+        let mut alike = self.precedents(told);
         alike.next().is_some_and(|it| is_unaffected && it.node == told.node) || alike.next().is_some()
+    }
+
+    /// Returns the lines with the same milestone between the previous fault and the action, latest first.
+    fn precedents(&self, told: &StoryRecord) -> impl Iterator<Item = &StoryRecord> {
+        let (count, now) = (self.story_line_count_at_playhead(), self.current_instant().at);
+        let earlier = self.trace().story_lines(count.saturating_sub(ROUTINE_LINES)..count).rev();
+        let earlier = earlier.map(|(_, it)| it).take_while(move |it| it.event.is_some() || it.when.at == now);
+        earlier.filter(|it| it.line.milestone == told.line.milestone)
     }
 
     /// If a recovery ends only when the clients have their replies, the step before that is the one to watch.

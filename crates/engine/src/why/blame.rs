@@ -63,11 +63,14 @@ async fn is_counted(case: &Case, status: &Status, fault: usize) -> bool {
     if status.remedy.iter().any(undoes) {
         return true;
     }
-    // The words also change if they are merely about another client.
-    replay::without(case, &[fault], fault).await.status.is_some_and(|other| {
-        victim.is_none_or(|node| !other.unserved.contains(node))
-            && (other.headline != status.headline || victim.is_some() && other.evidence != status.evidence)
-    })
+    let Some(other) = replay::without(case, &[fault], fault).await.status else { return false };
+    // The words also change if they merely take the victim as their example of a waiting client.
+    let example = victim.filter(|node| other.unserved.contains(*node)).map(|node| &case.names[node.index()]);
+    let differs = |words: &str, actual: &str| {
+        words != actual && example.is_none_or(|name| !words.contains(name.as_str()))
+    };
+    differs(&other.headline, &status.headline)
+        || victim.is_some() && differs(&other.evidence, &status.evidence)
 }
 
 async fn minimal_causes(case: &Case) -> Blame {
