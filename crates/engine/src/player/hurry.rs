@@ -4,7 +4,9 @@
 use super::causes::{USUAL_DELAYS, was_under_way};
 use super::outage::is_repair;
 use super::{Player, pace, retention};
-use netsplit_sim::{EventKind, Input, Micros, NodeId, Operation, ServiceState, Status, StoryRecord, When};
+use netsplit_sim::{
+    EventKind, Input, Label, Micros, NodeId, Operation, ServiceState, Status, StoryRecord, When,
+};
 
 /// The most time that the timeouts before a consequence take on the screen, in seconds.
 const WAITING_SECONDS: f64 = 2.0;
@@ -37,6 +39,8 @@ pub(super) struct Hurry {
     /// Whether the consequence has yet to be looked for.
     is_stale: bool,
     follows_repair: bool,
+    /// See [`Player::is_old_news`].
+    old_news: Vec<Label>,
     /// The times to slow down at, in order. The first is the current goal, and the last is the consequence.
     stops: Vec<Micros>,
     /// The value of `seconds` when playback left the previous stop.
@@ -89,6 +93,12 @@ impl Player {
     /// contradict the status.
     pub(super) fn is_leftover(&self, told: &StoryRecord) -> bool {
         matches!(self.hurry.change, Some((when, ServiceState::Blocked)) if was_under_way(self.trace(), told, when))
+    }
+
+    /// Whether a line's milestone was already common before the reader blocked the system. Holding the picture
+    /// for it would only put off the effect of their action.
+    pub(super) fn is_old_news(&self, told: &StoryRecord) -> bool {
+        told.line.milestone.is_some_and(|milestone| self.hurry.old_news.contains(&milestone))
     }
 
     /// In a challenge, the reader needs the time for their next move. Programs are too slow to run far ahead.
@@ -147,6 +157,7 @@ impl Player {
     pub(super) fn hurried_speed(&mut self, (usual, limit): (f64, f64)) -> (f64, f64) {
         if std::mem::take(&mut self.hurry.is_stale) {
             self.hurry.stops = self.can_hurry().then(|| self.find_stops()).flatten().unwrap_or_default();
+            self.hurry.old_news = self.find_old_news();
         }
         let now = self.playhead_time_us();
         while matches!(self.hurry.stops[..], [reached, _, ..] if reached as f64 <= now) {
@@ -220,6 +231,15 @@ impl Player {
         }
         stops.push(sequel.unwrap_or(&first));
         Some(stops.iter().map(|told| told.when.at).collect())
+    }
+
+    fn find_old_news(&self) -> Vec<Label> {
+        if !matches!(self.hurry.change, Some((_, ServiceState::Blocked))) {
+            return Vec::new();
+        }
+        let count = self.story_line_count_at_playhead();
+        let earlier = self.trace().story_lines(count.saturating_sub(ROUTINE_LINES)..count);
+        earlier.filter_map(|(_, told)| told.line.milestone.filter(|_| self.is_routine(told, None))).collect()
     }
 
     /// Whether a milestone was common before the action, or an unaffected node merely repeats it.

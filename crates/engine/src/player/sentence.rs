@@ -116,6 +116,7 @@ impl Player {
         told.event.is_none()
             || is_news
                 && !self.is_leftover(told)
+                && !self.is_old_news(told)
                 && self.can_hold_at(told.when.at)
                 && !self.hurries_past(told.when.at)
     }
