@@ -64,6 +64,7 @@ impl<'a, P: LogStatus> Cluster<'a, P> {
             (_, Some(leader)) => self.partial(leader, &outlook),
         };
         if matches!(status.state, Blocked | Recovering)
+            && world.network.cuts.is_empty()
             && clients(world).next().is_some()
             && let Some(absence) = self.absence()
         {
@@ -154,9 +155,9 @@ impl<'a, P: LogStatus> Cluster<'a, P> {
     fn available(&self, leader: NodeId) -> Status {
         let (world, count, all) = (self.world, self.reach(leader), self.members.count());
         let lead = P::describe_leader(world, leader, count, all);
-        if clients(world).any(|client| self.is_held_up(client)) {
-            let delay = t!("Some requests need a retry.");
-            return Status::new(Recovering, t!("Writes are resuming."), format!("{lead} {delay}"));
+        if let Some(client) = clients(world).find(|client| self.is_held_up(*client)) {
+            let delay = t!("{client} is still waiting for a reply.", client = world.title(client));
+            return Status::new(Recovering, t!("A request is delayed."), sentences(&[&lead, &delay]));
         }
         let working = |rest: &str| Status::new(Working, t!("Available."), sentences(&[&lead, rest]));
         let crashes = count - majority(all);
@@ -231,7 +232,8 @@ impl<'a, P: LogStatus> Cluster<'a, P> {
         } else if count < needed {
             too_few_servers(count, all)
         } else if self.electable.count() == 0 {
-            t!("No side of the partition has the {needed} working servers a majority needs.", needed)
+            let shortage = t!("No side has the {needed} servers that a majority needs.", needed);
+            sentences(&[&outages(world, self.members.iter()), &shortage])
         } else if clients(world).next().is_none() {
             t!("No client is running.").to_owned()
         } else if clients(world).all(is_cut_off) {
@@ -246,7 +248,7 @@ impl<'a, P: LogStatus> Cluster<'a, P> {
         let (count, all) = (members.map(|node| self.reach(node)).max().unwrap_or(0), self.members.count());
         let is_working = count >= majority(all);
         let text = match count {
-            0 => t!("no working server").to_owned(),
+            0 => t!("no server in reach").to_owned(),
             _ if is_working => t!("{count} of {all}: a majority", count, all),
             _ => t!("{count} of {all}: no majority", count, all),
         };

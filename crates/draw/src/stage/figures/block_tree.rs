@@ -4,17 +4,12 @@ use super::FigureContext;
 use super::arrows::{arrow, pill, pill_area};
 use crate::numbers::within;
 use crate::stage::geometry::{Point, Rect};
-use crate::stage::icons;
 use crate::stage::route::Route;
 use crate::stage::shape::{Align, Shapes, hue, ink, tone_class};
 use crate::stage::text::Font;
-use netsplit_sim::{
-    BlockBranchStatus, BlockNote, BlockTree, BlockTreeNode, Health, NodeId, Note, RivalBlocks,
-};
+use netsplit_sim::{BlockBranchStatus, BlockNote, BlockTree, BlockTreeNode, NodeId, Note, RivalBlocks};
 use netsplit_text::t;
 
-/// The number of colours that cards can have.
-const HUES: usize = 6;
 /// The width of a block, and its greatest height, in px.
 const BLOCK: (f64, f64) = (70.0, 46.0);
 /// The least distance between columns, on a narrow and on a wide figure, in px.
@@ -23,7 +18,7 @@ const COLUMN: (f64, f64) = (86.0, 90.0);
 const ROW: (f64, f64) = (42.0, 88.0);
 /// The room that a wide figure keeps for a remark after its last column, in px.
 const REMARK: f64 = 70.0;
-/// The diameter of a node's marker, in px.
+/// The height of a node's marker, in px.
 const MARKER: f64 = 18.0;
 /// The most markers on one block. Any others are counted.
 const MARKERS_MAX: usize = 5;
@@ -210,33 +205,34 @@ fn block(
     }
 }
 
-/// Puts a marker on a block for each node that builds on it. Returns the area that they cover.
+/// Puts a marker on a block for each node whose chain ends there. Returns the area that they cover.
 fn markers(out: &mut Shapes, nodes: &[NodeId], place: Rect, cx: FigureContext) -> Option<Rect> {
-    let nodes: Vec<NodeId> = nodes.iter().copied().filter(|node| cx.layout.spot(*node).is_some()).collect();
-    let count = if nodes.len() > MARKERS_MAX { MARKERS_MAX - 2 } else { nodes.len() };
-    let middle = Point::new(place.middle().x, place.at.y - MARKER / 2.0 - 3.0);
-    let area = Rect::around(middle, (MARKER + 1.0) * nodes.len().min(MARKERS_MAX) as f64, MARKER);
-    let at = |nth: usize| Point::new(area.at.x + (MARKER + 1.0) * (nth as f64 + 0.5), middle.y);
-    let frame = cx.player.frame();
-    let has_own_colours =
-        (1..=HUES).contains(&cx.picture.cards.iter().filter(|card| card.hue.is_some()).count());
-    for (nth, node) in nodes.iter().take(count).enumerate() {
-        let name = &cx.player.node_names()[node.index()];
-        let number = name.trim_start_matches(|letter: char| !letter.is_ascii_digit());
-        let text: String = if number.is_empty() { name.chars().take(1).collect() } else { number.to_owned() };
-        let kind = if frame.nodes[node.index()].health == Health::Crashed { "cell lost" } else { "cell" };
-        out.circle(at(nth), MARKER / 2.0, (kind, cx.picture.cards[node.index()].hue.map_or("unowned", hue)));
-        // A number could be taken for a block's, so it is only used if the colours repeat.
-        match icons::outline(cx.picture.cards[node.index()].icon).filter(|_| has_own_colours) {
-            Some((icon, false)) => out.icon(icon, at(nth), 0.7, ("sign stroked inked", "")),
-            _ => _ = out.text(&text, (at(nth), Align::Middle), Font::SmallBold, ("", "")),
-        }
+    let shown = nodes.iter().filter(|node| cx.layout.spot(**node).is_some());
+    let cards = shown.map(|node| &cx.picture.cards[node.index()]);
+    let mut names: Vec<_> = cards.map(|card| (short_title(&card.title), card.hue)).collect();
+    if names.len() > MARKERS_MAX {
+        let rest = names.split_off(MARKERS_MAX - 2);
+        names.push((format!("+{}", rest.len()), None));
     }
-    if count < nodes.len() {
-        let (rest, start) = (format!("+{}", nodes.len() - count), at(count) - Point::new(6.0, 0.0));
-        out.text(&rest, (start, Align::Start), Font::Small, ("muted", ""));
+    let width = |name: &str| Font::Small.width(name) + 6.0;
+    let total: f64 = names.iter().map(|(name, _)| width(name)).sum();
+    let mut left = within(place.middle().x - total / 2.0, 2.0, cx.layout.size.0 - total - 2.0);
+    let area = Rect::new(left, place.at.y - MARKER - 3.0, total, MARKER);
+    for (name, colour) in &names {
+        let marker = Rect::new(left, area.at.y, width(name) - 1.0, MARKER);
+        out.rect(marker, 6.0, ("cell", colour.map_or("unowned", hue)));
+        out.text(name, (marker.middle(), Align::Middle), Font::Small, ("", ""));
+        left += width(name);
     }
-    (count > 0).then_some(area)
+    (!names.is_empty()).then_some(area)
+}
+
+/// Shortens `Miner 2` to `M2`. A bare number could be taken for a block's.
+fn short_title(title: &str) -> String {
+    match title.rsplit_once(' ') {
+        Some((role, number)) => role.chars().take(1).chain(number.chars()).collect(),
+        None => title.to_owned(),
+    }
 }
 
 /// Writes a remark after a block, or else under it. It is left out if neither place is free.

@@ -43,7 +43,7 @@ netsplit_sim::config! {
             "A lieutenant compares all reports before it decides. With this rule off, it just obeys the \
              commander, so a traitor in command can make loyal lieutenants disagree.";
         signatures: bool = true, rule, "Signatures can't be forged",
-            "SM(m) relies on unforgeable signatures. With this rule off, a traitor can change a signed order \
+            "This matters only with signed messages. With this rule off, a traitor can change a signed order \
              when relaying it.";
     }
     pub mod param;

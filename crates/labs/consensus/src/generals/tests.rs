@@ -100,7 +100,7 @@ fn the_generals_tolerate_m_traitors_and_need_rounds_in_step() {
     let named = |inputs| assumptions(&play("generals", &[], &[inputs], 1_000));
     assert_eq!(named(vec![(0, drift(NodeId(1), 20))]), "");
     assert_says(&named(each(10, kill, 1..2)), &["2 of 4", "m = 1"]);
-    assert_says(&named(vec![(0, drift(NodeId(1), 100_000))]), &["different rounds"]);
+    assert_says(&named(vec![(0, drift(NodeId(1), 100_000))]), &["out of step"]);
 }
 
 #[test]

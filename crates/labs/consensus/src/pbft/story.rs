@@ -2,7 +2,7 @@
 
 netsplit_sim::story! {
     all STORY;
-    ASKS_ALL "pbft.asks-all" "{0} has waited {1} for a result, and now sends {2} to all replicas.";
+    ASKS_ALL "pbft.asks-all" "{0} got no result within {1}, and now sends {2} to all replicas.";
     ACCEPTED "pbft.accepted" "{0} accepts the result of {2}. Matching replies: {1}." => "client answered" => "request completed";
     READ "pbft.read" "{0} reads {2} = {3}. Matching replies: {1}." => "client answered" => "request completed";
     OUTVOTED "pbft.outvoted" "{1} sent {0} a different result, but was outvoted by {2} matching replies." => "lie outvoted";
@@ -42,6 +42,6 @@ netsplit_sim::story! {
 netsplit_sim::story! {
     EXECUTED_OTHER "pbft.executed-other" "Two honest replicas disagree: {0} executed {2} as request {1}, but {3} executed {4}.";
     UNPREPARED "pbft.unprepared" "{0} executed {2} as request {1}, although only {3} of the required {4} honest replicas had prepared it. The request could be lost in a view change.";
-    TOO_MANY_FAULTY "pbft.too-many-faulty" "{0} of {1} replicas are faulty, but PBFT tolerates only {2}. A replica counts as faulty once it has been Byzantine or lost its disk.";
+    TOO_MANY_FAULTY "pbft.too-many-faulty" "{0} of {1} replicas were Byzantine or wiped, but PBFT tolerates only {2}.";
     TOO_MANY_DOWN "pbft.too-many-down" "{0} of {1} replicas are down or faulty, but PBFT guarantees progress with at most {2}.";
 }

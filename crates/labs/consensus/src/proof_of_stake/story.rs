@@ -17,7 +17,7 @@ netsplit_sim::story! {
     CONFLICT "proof-of-stake.conflict" "{0} and {1} have finalized different branches, which fork after block {2}.";
     FINALIZES_AGAIN "proof-of-stake.finalizes-again" "{0} finalizes block {1}, although it had finalized a different branch before.";
     LOST "proof-of-stake.lost" "Block {0} was finalized, but the last stored copy has been lost.";
-    TOO_MUCH_STAKE "proof-of-stake.too-much-stake" "Byzantine validators have deposited {0} of the {1} coins at stake, but finality assumes that they hold less than a third.";
+    TOO_MUCH_STAKE "proof-of-stake.too-much-stake" "Byzantine validators held {0} of the {1} coins at stake: a third or more.";
     IS_BEHIND "proof-of-stake.is-behind" "{0} hasn't finalized any recent checkpoint.";
     NOTHING_FINAL "proof-of-stake.nothing-final" "No new checkpoint has been finalized since {0}.";
     LAGS "proof-of-stake.lags" "{0} extends its chain to block {1}, but lacks the votes to finalize anything after block {2}." => "finality lags";

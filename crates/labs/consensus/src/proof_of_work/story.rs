@@ -35,10 +35,10 @@ netsplit_sim::story! {
     TRANSFER_REVERSED "proof-of-work.transfer-reversed" "{0}'s payment to {1} was confirmed, but {2} now follows a chain without it.";
     BLOCK_LOST "proof-of-work.block-lost" "Block {0} was confirmed, but its last stored copy has been lost.";
     DELIVERS_TWICE "proof-of-work.delivers-twice" "The {0} has delivered the goods to {1} twice for the same payment.";
-    NO_HONEST_MAJORITY "proof-of-work.no-honest-majority" "Byzantine miners have had {0}% of the hash rate, but the protocol assumes that honest miners have more than half.";
-    LUCKY_MINORITY "proof-of-work.lucky-minority" "A fork has grown deep in a run where Byzantine miners have had {0}% of the hash rate. The protocol assumes that such a minority can't keep up for long, which is likely but not certain.";
-    CLOCKS_APART "proof-of-work.clocks-apart" "Two clocks have been more than {0} apart, but the timestamp check assumes that they are closer.";
-    SPREAD_SLOWLY "proof-of-work.spread-slowly" "A fork has grown deep after miners were down or messages were lost or late, but the protocol assumes that every block quickly reaches all miners.";
+    NO_HONEST_MAJORITY "proof-of-work.no-honest-majority" "Byzantine miners had {0}% of the hash rate, leaving no honest majority.";
+    LUCKY_MINORITY "proof-of-work.lucky-minority" "A fork grew deep, although Byzantine miners had only {0}% of the hash rate.";
+    CLOCKS_APART "proof-of-work.clocks-apart" "Two clocks were more than {0} apart, too far for the timestamp check.";
+    SPREAD_SLOWLY "proof-of-work.spread-slowly" "A fork grew deep because blocks didn't reach all miners in time.";
     OUTWEIGHED "proof-of-work.outweighed" "The {0} has delivered the goods to {1}, but the chain with the most work now lacks the payment.";
-    REWRITTEN "proof-of-work.rewritten" "{0} has rewritten an old block, but the protocol assumes that miners extend the longest chain.";
+    REWRITTEN "proof-of-work.rewritten" "{0} rewrote an old block instead of extending the longest chain.";
 }

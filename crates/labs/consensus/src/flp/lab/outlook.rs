@@ -22,6 +22,8 @@ pub enum Prospect {
     Adversary,
     /// They swap their values in every round, whatever the timing.
     Livelock,
+    /// This process is rounds behind, and might tip the balance once it has caught up.
+    Straggler(NodeId),
     /// It depends on the order in which messages arrive.
     Open,
 }
@@ -72,6 +74,8 @@ pub fn outlook(world: &World) -> (Prospect, Outlook) {
         Prospect::Open
     } else if is_certain || !config.by_hand && decision(&end).is_some() {
         Prospect::Decision
+    } else if let Some(process) = straggler(&end, &able).filter(|_| !config.by_hand) {
+        Prospect::Straggler(process)
     } else if is_adversary_winning(&end) {
         Prospect::Adversary
     } else if latest_round(&end) >= last_round && is_livelocked(&end, &able) {
@@ -95,7 +99,14 @@ fn latest_round(world: &World) -> u64 {
     configuration(world.nodes, world.config).iter().map(|disk| disk.round()).max().unwrap_or(1)
 }
 
-/// If exactly a quorum keeps up, all hear the same reports. Without a majority, the first process then adopts the
+fn straggler(world: &World, able: &[NodeId]) -> Option<NodeId> {
+    let disks = configuration(world.nodes, world.config);
+    let round = |node: &NodeId| disks[node.index()].round();
+    let latest = able.iter().map(round).max()?;
+    able.iter().copied().find(|node| round(node) + 1 < latest)
+}
+
+/// If exactly a quorum takes part, all hear the same reports. Without a majority, the first process then adopts the
 /// second's value, and the others adopt the first's.
 fn is_livelocked(world: &World, able: &[NodeId]) -> bool {
     let (config, round) = (world.config, latest_round(world) - 1);
@@ -105,11 +116,7 @@ fn is_livelocked(world: &World, able: &[NodeId]) -> bool {
     let [first, second, ..] = reports[..] else { return false };
     let mut next = vec![first; reports.len()];
     next[0] = second;
-    // A straggler makes up one step per timeout.
-    let network = &world.network.config;
-    let can_catch_up =
-        able.len() > reports.len() && (network.loss > 0 || config.patience <= 2 * network.delay_max);
-    !can_catch_up
+    able.len() == reports.len()
         && reports.len() as u64 == config.quorum()
         && first != second
         && majority(&reports, config).or(majority(&next, config)).is_none()

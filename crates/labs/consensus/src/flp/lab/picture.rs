@@ -35,14 +35,14 @@ pub fn picture(world: &World) -> Picture {
     let figure = Some(picture.add_figure(Figure::Arrows(Vec::from_iter(held))));
     let root = picture.add_group(Group::new(heading(world, outcomes)));
     // Once agreement is lost, valence means nothing.
-    let is_over = disks(world).iter().any(|disk| disk.decided.is_some()) && outcomes == BIVALENT;
-    let branch = |next: Outcomes| {
-        (!is_over && (outcomes == BIVALENT || outcomes == next)).then(|| branch((outcomes, next), &choices))
-    };
+    let is_decided = disks(world).iter().any(|disk| disk.decided.is_some());
+    let is_over = is_decided && outcomes == BIVALENT;
+    let branch = |next: Outcomes| (!is_over).then(|| branch((outcomes, next), &choices, is_decided));
     let mut branches = [[true, false], BIVALENT, [false, true]].map(branch);
     // While the adversary blocks one decision, the other makes way for the point of the proof.
     if let Some(blocked) = branches.iter().position(|one| one.as_ref().is_some_and(|one| one.is_blocked)) {
-        let cause = Note::toned(t!("can repeat for ever"), Tone::Candidate);
+        let words = if world.config.coin { t!("until a lucky coin flip") } else { t!("can repeat for ever") };
+        let cause = Note::toned(words, Tone::Candidate);
         let other = branches[2 - blocked].as_mut().filter(|other| !other.is_blocked);
         if let Some(other) = other {
             *other = Branch { cause, is_way_back: true, ..Branch::default() };
@@ -97,7 +97,9 @@ pub fn payload(message: &Message, ends: (NodeId, NodeId), world: &World) -> Payl
             && delivery.after.is_endless
     };
     let choices = choices(world);
-    if choices.is_empty() || choices.iter().any(is_let_through) {
+    if disks(world)[ends.1.index()].decided.is_some() || world.node(ends.1).state.is_none() {
+        PayloadContent::Minor
+    } else if choices.is_empty() || choices.iter().any(is_let_through) {
         PayloadContent::Label
     } else {
         PayloadContent::Hidden
@@ -111,18 +113,20 @@ fn card(world: &World, process: NodeId) -> Card {
         Some(_) => (t!("decided {value}", value), Tone::Good),
         None => (t!("value {value}", value), Tone::Follow),
     };
-    let parts =
-        vec![Part::Document { stretches: vec![Cell::new(text.replace(' ', "\u{a0}"), value + 1)], lines: 1 }];
+    let parts = vec![
+        Part::Document { stretches: vec![Cell::new(text.replace(' ', "\u{a0}"), value + 1)], lines: 1 },
+        Part::Note(Note::new(t!("round {round}", round = shown_round(disk)))),
+    ];
     // Narrow cards leave room between them for a message and its barrier.
     Card { status: String::new(), tone: Some(tone), width: 86, parts, ..world.card(process) }
 }
 
+fn shown_round(disk: &Disk) -> u64 {
+    disk.decided.map_or(disk.round(), |(_, round)| round)
+}
+
 fn heading(world: &World, outcomes: Outcomes) -> String {
-    let rounds =
-        || disks(world).into_iter().map(|disk| disk.decided.map_or(disk.round(), |(_, round)| round));
-    let latest = rounds().max().unwrap_or(1);
-    // A process that has been left behind doesn't hold up the count.
-    let round = rounds().filter(|round| round + 1 >= latest).min().unwrap_or(latest);
+    let round = disks(world).into_iter().map(shown_round).max().unwrap_or(1);
     match only_value(outcomes) {
         Some(value) if disks(world).iter().all(|disk| disk.decided.is_some()) => {
             t!("Consensus: all have decided {value}", value = digit(value))
@@ -142,14 +146,20 @@ fn heading(world: &World, outcomes: Outcomes) -> String {
 }
 
 /// Describes the branch from a configuration with the outcomes `now` to one with the outcomes `next`.
-fn branch((now, next): (Outcomes, Outcomes), choices: &[Delivery]) -> Branch {
+fn branch((now, next): (Outcomes, Outcomes), choices: &[Delivery], is_decided: bool) -> Branch {
     let (title, caption) = match only_value(next).map(digit) {
         Some(value) => (
-            Note::toned(t!("must decide {value}", value), if value == 1 { Tone::Lead } else { Tone::Follow }),
+            Note::toned(
+                if is_decided { t!("decided {value}", value) } else { t!("must decide {value}", value) },
+                if value == 1 { Tone::Lead } else { Tone::Follow },
+            ),
             t!("{value}-valent", value),
         ),
         None => (Note::toned(t!("still undecided"), Tone::Candidate), t!("bivalent").to_owned()),
     };
+    if now != BIVALENT && now != next {
+        return Branch { title: Note::new(t!("ruled out")), caption, ..Branch::default() };
+    }
     let leads_there = |delivery: &&Delivery| {
         delivery.after.outcomes == next && delivery.after.is_endless == (next == BIVALENT)
     };

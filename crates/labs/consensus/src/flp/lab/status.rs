@@ -9,6 +9,7 @@ use netsplit_kit::outlook::Outlook;
 use netsplit_kit::reach::loses_everything;
 use netsplit_kit::remedy::{Remedy, after, find_remedy};
 use netsplit_kit::script::set;
+use netsplit_kit::status_words::{outages, sentences};
 use netsplit_sim::ServiceState::{Blocked, Finished, Recovering, Unknown, Working};
 use netsplit_sim::{NodeSet, SideNote, Status};
 use netsplit_text::{t, tn};
@@ -22,13 +23,21 @@ pub fn status(world: &World) -> Status {
             t!("All processes are running, but the adversary delays every decisive message."),
         ),
         Prospect::Livelock => Status::new(Blocked, t!("Undecided for ever."), livelock(world)),
+        Prospect::Straggler(process) => Status::new(
+            Unknown,
+            t!("Still undecided."),
+            t!(
+                "{process} has missed votes, and catches up by asking for them again.",
+                process = world.title(process)
+            ),
+        ),
         Prospect::Open if world.config.by_hand => by_hand(world),
         Prospect::Open => Status::new(Unknown, t!("Termination depends on the timing."), census(world)),
         Prospect::Decision if next.state() == Working => progress(world),
         Prospect::Decision => Status::new(next.state(), shortfall(world, &next), census(world)),
     };
-    status.evidence.clone_from(&status.detail);
-    if prospect != Prospect::Open && next.state() != Working {
+    status.evidence = sentences(&[&outages(world, world.ids()), &status.detail]);
+    if !matches!(prospect, Prospect::Open | Prospect::Straggler(_)) && next.state() != Working {
         remedy(world, prospect, &next).add_to(&mut status);
         // The adversary needs no fault, so *Why?* must tell its work from that of a crash.
         if prospect != Prospect::Adversary {
@@ -76,11 +85,7 @@ fn by_hand(world: &World) -> Status {
 
 fn livelock(world: &World) -> String {
     let (count, all) = (world.config.quorum(), world.config.processes);
-    if quorate(world).len() as u64 > count {
-        t!("{count} processes keep swapping 0 and 1, too fast for the rest to catch up.", count)
-    } else {
-        t!("{count} of {all} processes take part, and they swap 0 and 1 in every round.", count, all)
-    }
+    t!("{count} of {all} processes take part, and they swap 0 and 1 in every round.", count, all)
 }
 
 fn shortfall(world: &World, next: &Outlook) -> String {

@@ -4,7 +4,7 @@ use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, 
 use netsplit_consensus::flp::lab::{ABOUT, FACTORY};
 use netsplit_consensus::flp::param;
 use netsplit_kit::script::{kill, restart};
-use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Working};
+use netsplit_sim::ServiceState::{Blocked, Finished, Partial, Unknown, Working};
 use netsplit_sim::{Health, MS, NodeId, Sim, Tone};
 
 /// Divides the running processes by whether their cards show a decision.
@@ -65,4 +65,13 @@ fn a_process_that_has_missed_an_instance_catches_up_without_a_violation() {
     work_for(world, 30_000 * MS);
     assert_status(world, Finished, "Consensus: 1 is decided. 3 of 3");
     assert_eq!(world.violation_count(), 0);
+}
+
+#[test]
+fn a_process_that_is_rounds_behind_is_not_written_off() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "dead-or-slow");
+    run_for(world, 1_000 * MS);
+    let crashed = world.frame().nodes.into_iter().find(|node| node.health == Health::Crashed);
+    apply(world, &restart(crashed.expect("the scene kills a process").id));
+    assert_status(world, Unknown, "catches up");
 }

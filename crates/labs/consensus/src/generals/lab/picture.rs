@@ -60,7 +60,11 @@ fn arrows(world: &World) -> Vec<LabelledArrow> {
 
 pub fn payload((from, to): (NodeId, NodeId), world: &World) -> PayloadContent {
     let is_wasted = from != COMMANDER && world.node(to).fault.is_some();
-    if is_wasted { PayloadContent::Hidden } else { PayloadContent::Label }
+    if is_wasted || world.node(from).fault.is_some() && world.network.blocks(from, to) {
+        PayloadContent::Hidden
+    } else {
+        PayloadContent::Label
+    }
 }
 
 fn card(world: &World, node: NodeId) -> Card {
@@ -75,6 +79,9 @@ fn card(world: &World, node: NodeId) -> Card {
             (if plan == Plan::Attack { t!("attacks") } else { t!("retreats") }, Some(plan_tone(plan)))
         }
         (None, None) if general.state.is_none() => (t!("silent"), None),
+        (None, None) if node != COMMANDER && general.state.is_some_and(has_missed_order) => {
+            (t!("got no order"), None)
+        }
         (None, None) => (t!("undecided"), None),
     };
     let mut parts = vec![Part::Value(value.to_owned(), tone)];
@@ -96,6 +103,7 @@ fn card(world: &World, node: NodeId) -> Card {
 fn reasons(general: &General, me: NodeId, config: &Config) -> [Row; 2] {
     let is_comparing = config.compare && config.traitors > 0;
     let reason = match general.obeys {
+        None if general.is_regrouping => t!("a new day begins"),
         None if !is_comparing || config.signed => "",
         Some(_) if general.heard.is_empty() => t!("heard nothing"),
         Some(_) if !is_comparing => t!("just obeys"),
@@ -104,10 +112,15 @@ fn reasons(general: &General, me: NodeId, config: &Config) -> [Row; 2] {
         Some(_) => return tally(&oral::votes(general, &Path::from_slice(&[COMMANDER]), me, config)),
         None => {
             let reports = general.heard.iter().filter(|(path, _)| path.len() <= 2);
-            return tally(&reports.map(|(_, plan)| *plan).collect::<Vec<_>>());
+            let default = has_missed_order(general).then(Plan::default);
+            return tally(&reports.map(|(_, plan)| *plan).chain(default).collect::<Vec<_>>());
         }
     };
     [Row::new(reason, ""), Row::default()]
+}
+
+fn has_missed_order(general: &General) -> bool {
+    general.round > 1 && !general.heard.contains(&Path::from_slice(&[COMMANDER]))
 }
 
 fn tally(all: &[Plan]) -> [Row; 2] {

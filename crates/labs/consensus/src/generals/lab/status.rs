@@ -18,7 +18,11 @@ pub fn status(world: &World) -> Status {
 fn verdict(world: &World) -> Status {
     let next = outlook(world);
     let mut status = if !world.is_up(COMMANDER) {
-        Status::new(Blocked, t!("The commander is down."), t!("A missing order counts as “retreat”."))
+        Status::new(
+            Blocked,
+            t!("The commander is down."),
+            t!("Each new day brings no order, which counts as “retreat”."),
+        )
     } else if next == Outlook::default() {
         Status::new(Blocked, t!("No loyal lieutenant is left."), "")
     } else if let Some(reason) = unreliability(world) {
@@ -80,7 +84,7 @@ fn unreliability(world: &World) -> Option<&'static str> {
 fn weakness(world: &World) -> Option<String> {
     let loyal = || world.ids().filter(|node| world.is_up(*node) && !is_traitor(world, *node));
     if loyal().any(|from| loyal().any(|to| world.network.blocks(from, to))) {
-        return Some(t!("The partition stops messages between loyal generals.").to_owned());
+        return Some(t!("The cut separates loyal generals.").to_owned());
     }
     let faulty = world.config.generals - loyal().count() as u64;
     if faulty > tolerated(world) { Some(census(world)) } else { rule_off(world).map(str::to_owned) }
@@ -123,12 +127,10 @@ fn census(world: &World) -> String {
 fn side_note(world: &World, nodes: NodeSet) -> SideNote {
     let hears = |node| node != COMMANDER && world.is_up(node) && !world.network.blocks(COMMANDER, node);
     let gets_order = world.is_up(COMMANDER) && nodes.iter().any(hears);
-    let text = if gets_order {
-        t!("gets the order")
-    } else if world.is_up(COMMANDER) && nodes.contains(COMMANDER) {
-        t!("commander alone")
-    } else {
-        t!("gets no order")
-    };
+    let text =
+        match nodes.iter().filter(|node| world.is_up(*node) && !is_traitor(world, *node)).count() as u64 {
+            0 => t!("no loyal general here").to_owned(),
+            count => tn!(count, "{n} loyal general", "{n} loyal generals"),
+        };
     SideNote::new(nodes, gets_order, text)
 }

@@ -22,7 +22,7 @@ fn cards(world: &dyn Sim) -> Vec<(NodeId, String)> {
 /// Lets two days pass, and compares the decisions with the order.
 fn judge(world: &mut dyn Sim) -> Experience {
     work_for(world, 1_600 * MS);
-    while cards(world).iter().any(|(_, text)| text == "undecided") {
+    while cards(world).iter().any(|(_, text)| text == "undecided" || text == "got no order") {
         work_for(world, 100 * MS);
     }
     let (commander, mut loyal): (Vec<_>, Vec<_>) =

@@ -2,6 +2,7 @@
 //! is executed, chosen, only accepted, or a gap that holds up the slots after it.
 
 use super::view::last_slot;
+use crate::multi_paxos::parameters::Preset;
 use crate::multi_paxos::server::Role;
 use crate::multi_paxos::{Disk, Kind, Message, MultiPaxos, Server};
 use netsplit_kit::client;
@@ -23,16 +24,27 @@ pub fn server<'a>(world: &World<'a>, node: NodeId) -> Option<&'a Server> {
     }
 }
 
-/// Returns the server that leads, or is trying to, with the highest proposal number.
-fn proposer<'a>(world: &World<'a>) -> Option<&'a Server> {
-    let proposers = world.ids().filter_map(|node| server(world, node));
-    let proposers = proposers.filter(|server| matches!(server.role, Role::Leader(_)));
-    proposers.max_by_key(|server| world.node(server.me).disk.promised)
+/// Returns the leader with the highest proposal number, or else a server that is trying to lead.
+fn proposer(world: &World) -> Option<NodeId> {
+    let rank = |node| match &server(world, node)?.role {
+        Role::Leader(leader) => Some((leader.leads, leader.n, node)),
+        Role::Follower => None,
+    };
+    world.ids().filter_map(rank).max().map(|(.., node)| node)
 }
 
 /// Whether there are too many servers for one column.
 fn is_crowded(world: &World) -> bool {
     world.config.total_servers() > 7
+}
+
+fn card_width(world: &World) -> u16 {
+    match world.config.preset {
+        _ if is_crowded(world) => 200,
+        // On a phone, messages need room to go round the middle card.
+        Preset::Empty => 310,
+        _ => 350,
+    }
 }
 
 pub fn picture(world: &World) -> Picture {
@@ -70,8 +82,8 @@ pub fn picture(world: &World) -> Picture {
 fn server_card(world: &World, node: NodeId) -> Card {
     let (disk, server, card) = (world.node(node).disk, server(world, node), world.card(node));
     let last = last_slot(disk);
-    // One log names the states of its slots, and the others only repeat the colours.
-    let named = proposer(world).map_or(NodeId(0), |proposer| proposer.me);
+    // One log names the states of its slots, and the others name only the unusual one.
+    let named = proposer(world).unwrap_or(NodeId(0));
     // With more than three logs, a phone has no room for the axis, so another log has the numbers.
     let has_numbers = world.config.total_servers() > 3 && node == NodeId(u16::from(named.0 == 0));
     let executed = server.map_or(0, |server| if world.config.in_order { server.executed } else { last });
@@ -79,7 +91,7 @@ fn server_card(world: &World, node: NodeId) -> Card {
         let cell = slot_cell(disk, slot, slot <= executed);
         if is_crowded(world) || has_numbers {
             Cell { above: slot.to_string(), ..cell }
-        } else if node == named {
+        } else if node == named || cell.hue == Some(AMBER) {
             cell
         } else {
             Cell { above: String::new(), ..cell }
@@ -90,7 +102,7 @@ fn server_card(world: &World, node: NodeId) -> Card {
     Card {
         status: if is_member { status(world, node) } else { t!("not a member").to_owned() },
         tone: card.tone.filter(|_| is_member),
-        width: if is_crowded(world) { 200 } else { 350 },
+        width: card_width(world),
         parts: vec![Part::Log(Log { cells, marks: Vec::new() })],
         ..card
     }
@@ -99,6 +111,9 @@ fn server_card(world: &World, node: NodeId) -> Card {
 fn status(world: &World, node: NodeId) -> String {
     let Some(server) = server(world, node) else { return String::new() };
     let (role, fact) = match (&server.role, world.node(node).disk.promised) {
+        (Role::Leader(leader), _) if leader.leads && proposer(world) != Some(node) => {
+            (t!("stale leader"), t!("proposal #{n}", n = leader.n))
+        }
         (Role::Leader(leader), _) => {
             (if leader.leads { t!("leader") } else { t!("preparing") }, t!("proposal #{n}", n = leader.n))
         }

@@ -2,8 +2,8 @@
 
 use crate::pbft::{Config, Disk, Kind, Message, Pbft, Phase, Timer};
 use netsplit_sim::{
-    Block, Card, CardForm, Figure, Inbox, NodeId, Note, Outcome, Part, Payload, PayloadContent, PhaseBand,
-    Picture, PictureContext, SequenceDiagram, Tone,
+    Block, Card, CardForm, Figure, Icon, Inbox, NodeId, Note, Outcome, Part, Payload, PayloadContent,
+    PhaseBand, Picture, PictureContext, SequenceDiagram, Tone,
 };
 use netsplit_text::{t, tr};
 
@@ -161,15 +161,27 @@ fn replica_card(world: &World, node: NodeId) -> Card {
     } else {
         progress(replica.disk, world.config).unwrap_or_else(|| Note::new(t!("no request")))
     };
+    let is_replaced = is_primary
+        && !replica.disk.changing
+        && world.nodes.iter().any(|other| other.disk.view > view && !other.disk.changing);
+    let role = match (replica.disk.changing, is_primary) {
+        (true, _) => t!("backup").to_owned(),
+        _ if is_replaced => t!("old primary").to_owned(),
+        (false, true) => t!("primary, view {view}", view),
+        (false, false) => t!("backup, view {view}", view),
+    };
     let notes = match replica.fault {
+        Some(fault) if is_primary && !replica.disk.changing && !is_replaced => {
+            [Note::toned(tr(fault.label), Tone::Byzantine), Note::new(role)]
+        }
         Some(fault) => [Note::toned(t!("Byzantine"), Tone::Byzantine), Note::new(tr(fault.label))],
         None if world.config.checkpoint <= SHORT_INTERVAL && !replica.disk.changing => {
             water_marks(replica.disk, world.config)
         }
-        None if is_primary && !replica.disk.changing => [state, Note::new(t!("primary, view {view}", view))],
-        None => [state, Note::new(t!("backup"))],
+        None => [state, Note::new(role)],
     };
-    Card { timeout: world.countdown(node, Timer::View), ..card(world, node, notes) }
+    let card = Card { timeout: world.countdown(node, Timer::View), ..card(world, node, notes) };
+    if is_replaced { Card { icon: Icon::Server, tone: None, ..card } } else { card }
 }
 
 /// Returns the water marks, and the sequence numbers for which the log holds messages.

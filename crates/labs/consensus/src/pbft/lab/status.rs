@@ -10,9 +10,12 @@ use crate::pbft::byzantine::SLOW;
 use netsplit_kit::quorum::Tally;
 use netsplit_kit::reach::is_responsive;
 use netsplit_kit::remedy::{Remedy, after, find_remedy};
-use netsplit_kit::status_words::{outages, sentences};
+use netsplit_kit::status_words::{names, outages, sentences};
 use netsplit_sim::{Input, Margin, NodeId, NodeSet, ServiceState, SideNote, Status};
 use netsplit_text::{t, tn};
+
+/// A longer list of faults would push the remedy off a phone's screen.
+const FAULTS_LENGTH_MAX: usize = 50;
 
 pub fn status(world: &World) -> Status {
     let (group, served) = (Group::largest(world), served(world));
@@ -49,7 +52,7 @@ fn faults(world: &World, group: Group, among: Tally) -> String {
         let nodes = nodes.among(among);
         match nodes.count() {
             0 => String::new(),
-            count => sentence(count, world.in_words(nodes.iter())),
+            count => sentence(count, names(world, nodes.iter())),
         }
     };
     let working = replicas_where(world, |it| is_responsive(world, it));
@@ -141,9 +144,16 @@ fn slow(world: &World, primary: NodeId) -> Status {
 }
 
 fn recovering(world: &World, group: Group) -> Status {
-    let primary = Tally::default().with(world.config.primary(group.view(world)));
-    let plan = t!("A quorum is still connected, so service will resume after a view change.");
-    let detail = sentences(&[&faults(world, group, primary), plan]);
+    let primary = world.config.primary(group.view(world));
+    let detail = if group.members.except(group.honest).contains(primary) {
+        t!(
+            "The current primary, {primary}, is Byzantine. The next view change will replace it.",
+            primary = world.title(primary)
+        )
+    } else {
+        let plan = t!("A quorum is still connected and will complete a view change.");
+        sentences(&[&faults(world, group, Tally::default().with(primary)), plan])
+    };
     Status::new(ServiceState::Recovering, t!("A new primary is needed."), detail)
 }
 
@@ -172,7 +182,18 @@ fn obstacle(world: &World, group: Group) -> String {
     let reason = if group.members.count() == 0 {
         return t!("No replica is working.").to_owned();
     } else if count < needed {
-        t!("A request can get {count} of the {needed} matching votes it needs.", count, needed)
+        let votes = t!("Requests get {count} of the {needed} votes needed.", count, needed);
+        let faults = faults(world, group, culprits);
+        return if faults.len() <= FAULTS_LENGTH_MAX {
+            sentences(&[&faults, &votes])
+        } else {
+            t!(
+                "{count} of {all} replicas are faulty or cut off, and a quorum needs {needed}.",
+                count = culprits.count(),
+                all = all.count(),
+                needed
+            )
+        };
     } else if !can_serve(world) {
         t!("The primary needs to be replaced, but view changes are turned off.").to_owned()
     } else if clients(world).all(|client| !Group::around(world, client).has_quorum(world)) {
@@ -213,11 +234,11 @@ fn side_note(world: &World, nodes: NodeSet) -> SideNote {
     );
     let (count, needed, is_working) = (group.voters.count(), world.config.quorum(), group.has_quorum(world));
     let text = if group.members.count() == 0 {
-        t!("no working replica").to_owned()
+        t!("no replica in reach").to_owned()
     } else if is_working {
-        t!("{count} usable replicas: a quorum", count)
+        t!("{count} valid votes: a quorum", count)
     } else {
-        tn!(count, "{n} usable replica, needs {needed}", "{n} usable replicas, needs {needed}", needed)
+        tn!(count, "{n} valid vote, needs {needed}", "{n} valid votes, needs {needed}", needed)
     };
     SideNote { nodes, text, is_working }
 }
@@ -236,5 +257,11 @@ fn evidence(world: &World, group: Group, unserved: &NodeSet) -> String {
         );
     }
     let (count, needed) = (group.voters.count(), world.config.quorum());
-    t!("{count} of the {all} replicas can cast matching votes. A request needs {needed}.", count, all, needed)
+    let votes = t!(
+        "{count} of the {all} replicas can cast matching votes. A request needs {needed}.",
+        count,
+        all,
+        needed
+    );
+    sentences(&[&faults(world, group, Tally::first(all)), &votes])
 }

@@ -62,7 +62,7 @@ fn a_crash_and_a_liar_are_one_fault_too_many() {
     apply(world, &kill(R0));
     let requests = world.client_operations().len();
     for _ in 0..10 {
-        assert_status(world, Blocked, "2 of the 3 matching votes it needs. Restart Replica 0.");
+        assert_status(world, Blocked, "2 of the 3 votes needed. Restart Replica 0.");
         work_for(world, 300 * MS);
     }
     assert!(world.client_operations().len() <= requests + 1);

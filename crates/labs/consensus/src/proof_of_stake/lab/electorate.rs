@@ -4,7 +4,10 @@ use super::live::World;
 use crate::proof_of_stake::votes::USUAL_LAG;
 use crate::proof_of_stake::{Block, Config};
 use netsplit_kit::reach::{components, is_open, is_responsive};
-use netsplit_sim::{Margin, NodeId};
+use netsplit_sim::{Margin, NodeId, When};
+
+/// A forecast looks this many checkpoints ahead, but no more than this many events.
+const FORECAST: (u64, u64) = (3, 200);
 
 pub struct Electorate<'a> {
     pub members: Vec<NodeId>,
@@ -59,8 +62,23 @@ impl<'a> Electorate<'a> {
     }
 
     pub fn is_lagging(&self, world: &World) -> bool {
-        let newest = self.head.height / self.config.spacing;
+        let height = self.members.iter().map(|node| world.node(*node).disk.height()).max();
+        let newest = height.unwrap_or(0) / self.config.spacing;
         self.honest_members(world).iter().any(|node| world.node(*node).disk.finalized.1 + USUAL_LAG < newest)
+    }
+
+    /// Whether finality lags, or is about to because of votes that were missed. A lag can last for only a few events.
+    pub fn is_catching_up(&self, world: &World) -> bool {
+        if world.last_change_at.is_none() {
+            return self.is_lagging(world);
+        }
+        let (mut future, at) =
+            (world.future(), world.now + FORECAST.0 * self.config.spacing * self.config.slot);
+        self.is_lagging(world)
+            || (0..FORECAST.1).any(|_| {
+                future.run(When { at, events: future.when().events + 1 }, None);
+                self.is_lagging(&future.live_context())
+            })
     }
 
     /// Returns how many of the richest members can crash. With the leak, any number can.

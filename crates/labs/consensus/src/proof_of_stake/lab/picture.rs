@@ -17,7 +17,7 @@ const AMBER: u64 = 2;
 const GREEN: u64 = 4;
 const RED: u64 = 5;
 
-/// A double vote is drawn until the chain has grown by this many blocks.
+/// A double vote is drawn until the chain has grown by this many blocks, or a fault changes the subject.
 const OFFENCE_BLOCKS: u64 = 3;
 
 pub fn picture(world: &World) -> Picture {
@@ -27,6 +27,8 @@ pub fn picture(world: &World) -> Picture {
     let head = main.map_or(world.nodes[0].disk.head_block(), |entry| &*entry.block);
     let double_vote = evidence(world).filter(|Evidence(one, other)| {
         one.target_height == other.target_height
+            && world.node(one.by).state.is_some()
+            && world.network.cuts.is_empty()
             && head.height <= one.target_height * world.config.spacing + OFFENCE_BLOCKS
     });
     let card = |node| card(world, node, head, double_vote.is_some());
@@ -39,9 +41,13 @@ pub fn picture(world: &World) -> Picture {
         if validators.len() > 4 { row.tight() } else { row }
     };
     let (above, below) = validators.split_at(validators.len().div_ceil(2));
+    // The gap keeps a cut between the two rows off the bus.
+    let gap =
+        Block::Figure(picture.add_figure(Figure::Note(Note { has_two_lines: true, ..Note::default() })));
     picture.arrangements = vec![
         // The gap leaves room for the captions of a partition, unless the stage is low.
         Block::column([tree.clone(), Block::column([row(&validators), bus.clone()]).tight()]),
+        Block::column([tree.clone(), row(above), bus.clone(), gap, row(below)]).tight(),
         Block::column([tree.clone(), row(above), bus.clone(), row(below)]).tight(),
         Block::column([tree, row(&validators), bus]).tight(),
     ];
@@ -182,5 +188,15 @@ pub fn payload(message: &Message, (from, to): (NodeId, NodeId), world: &World) -
             [from, to].iter().all(|node| !world.monitors.guilty.contains(node))
         }
     };
-    (!is_shown).then(|| PayloadContent::Hidden.into())
+    match message {
+        _ if !is_shown => Some(PayloadContent::Hidden.into()),
+        Message::Vote(vote) => Some(
+            PayloadContent::Text(t!(
+                "Vote for block {height}",
+                height = vote.target_height * world.config.spacing
+            ))
+            .into(),
+        ),
+        _ => None,
+    }
 }

@@ -76,12 +76,7 @@ fn by_stake(world: &World, groups: &[Electorate]) -> Status {
         }
         (_, Blocked) => Status::new(Blocked, t!("New blocks can't be finalized."), &evidence),
         (_, Partial) => {
-            let detail = tn!(
-                now.unserved.len() as u64,
-                "It holds {share}% of the stake. {n} honest validator is cut off with too little.",
-                "It holds {share}% of the stake. {n} honest validators are cut off with too little.",
-                share
-            );
+            let detail = t!("It holds {share}% of the stake, and the rest have too little.", share);
             Status::new(Partial, t!("Only one side can finalize."), detail)
         }
         (Some(group), _) => united(world, group),
@@ -102,12 +97,8 @@ fn united(world: &World, group: &Electorate) -> Status {
             t!("The absent stake leaks away until the rest is enough."),
         );
     }
-    if group.is_lagging(world) {
-        return status(
-            Recovering,
-            t!("Catching up."),
-            t!("That's enough stake, and new blocks will bring all of them up to date."),
-        );
+    if group.is_catching_up(world) {
+        return status(Recovering, t!("Catching up."), t!("That's enough stake to finalize the backlog."));
     }
     let headline = t!("Blocks are being finalized.");
     if !world.network.cuts.is_empty() {
@@ -148,7 +139,7 @@ fn offence(world: &World, group: &Electorate) -> Option<String> {
 fn side_note(world: &World, groups: &[Electorate], side: NodeSet) -> SideNote {
     let Some(group) = groups.iter().find(|group| group.members.iter().any(|node| side.contains(*node)))
     else {
-        return SideNote::new(side, false, t!("no stake online"));
+        return SideNote::new(side, false, t!("no stake on this side"));
     };
     let voters: Vec<_> = side.iter().filter(|node| group.members.contains(node)).collect();
     let (share, is_enough) = (group.percent_of(&voters), group.are_enough(&voters));

@@ -1,9 +1,10 @@
 //! Tests the status against what the validators go on to finalize.
 
 use crate::replay::typed;
-use crate::status::{Experience, StatusTrial, after_scene, assert_status, run_for};
+use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
 use netsplit_consensus::proof_of_stake::lab::{ABOUT, FACTORY};
 use netsplit_consensus::proof_of_stake::param;
+use netsplit_kit::script::{kill, restart};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{Health, MS, NodeId, Sim, Value};
 
@@ -59,4 +60,27 @@ fn payments_from_both_sides_become_final_only_after_the_partition() {
     let split = "500 cut v1 v2 | v3 v4; 510 v1 pay number=1; 510 v3 pay number=2";
     let settled = |inputs: &str| typed("proof-of-stake", inputs, 8_000).told("proof-of-stake.settles").len();
     assert_eq!((settled(split), settled(&format!("{split}; 2500 heal"))), (0, 4));
+}
+
+#[test]
+fn the_status_stays_green_once_finality_has_recovered() {
+    for outage in [300, 500, 700, 900] {
+        let world = &mut *after_scene(&FACTORY, &ABOUT, "both-sides");
+        for (input, wait) in [
+            (kill(NodeId(3)), 250),
+            (kill(NodeId(2)), outage),
+            (restart(NodeId(2)), 0),
+            (restart(NodeId(3)), 0),
+        ] {
+            apply(world, &input);
+            run_for(world, wait * MS);
+        }
+        let is_green: Vec<bool> = (0..100)
+            .map(|_| {
+                run_for(world, 20 * MS);
+                world.status().is_some_and(|status| status.state == Working)
+            })
+            .collect();
+        assert!(is_green.is_sorted() && is_green.contains(&true), "after {outage} ms");
+    }
 }

@@ -65,27 +65,33 @@ fn clock(world: &World, node: NodeId) -> u64 {
     reading.saturating_sub(until_first as u64)
 }
 
-pub fn are_forked(world: &World, one: NodeId, other: NodeId) -> bool {
-    let (blocks, heads) = (&world.monitors.blocks, [one, other].map(|node| world.node(node).disk.head));
-    heads.iter().all(|head| blocks.place(*head).is_some())
-        && !heads.contains(&blocks.common_ancestor(heads[0], heads[1]).block.hash)
+/// Returns how many blocks the shorter of two nodes' chains has that the other lacks.
+pub fn fork_depth(world: &World, one: NodeId, other: NodeId) -> u64 {
+    let (blocks, [one, other]) = (&world.monitors.blocks, [one, other].map(|node| world.node(node).disk));
+    if blocks.place(one.head).and(blocks.place(other.head)).is_none() {
+        return 0;
+    }
+    one.height().min(other.height()).saturating_sub(blocks.common_ancestor(one.head, other.head).block.height)
 }
 
 pub fn are_forked_for_good(world: &World, one: NodeId, other: NodeId) -> bool {
-    !world.config.longest && are_forked(world, one, other)
+    !world.config.longest && fork_depth(world, one, other) > 0
 }
 
-/// Returns the one of `nodes` with the best chain, if a fault has made another miss that chain's newest block.
-pub fn front_runner(world: &World, nodes: &[NodeId]) -> Option<NodeId> {
-    world.last_change_at?;
+/// Whether one of `nodes` has missed the newest block of the best chain among them.
+pub fn has_straggler(world: &World, nodes: &[NodeId]) -> bool {
     let head = |node: NodeId| world.node(node).disk.head;
     let miners = nodes.iter().copied().filter(|node| *node != SHOP);
-    let best = miners.max_by_key(|node| world.monitors.blocks.get(head(*node)).map(|entry| entry.weight))?;
+    let Some(best) =
+        miners.max_by_key(|node| world.monitors.blocks.get(head(*node)).map(|entry| entry.weight))
+    else {
+        return false;
+    };
     let has_spread =
         |later: &World| nodes.iter().all(|node| later.node(*node).disk.chain.place(head(best)).is_some());
     let is_on_time = has_spread(world)
         || eventually(&mut world.future(), world.network.config.delay_max + 1, |later| {
             has_spread(&later.live_context())
         });
-    (!is_on_time).then_some(best)
+    !is_on_time
 }

@@ -26,8 +26,13 @@ pub fn picture(world: &World) -> Picture {
     let row = |nodes: &[NodeId]| Block::row(nodes.iter().copied()).tight();
     let with_shop = |miners: Block| Block::row([miners, SHOP.into()]).tight();
     let (above, below) = miners.split_at((miners.len() + 1).div_ceil(2).min(miners.len()));
+    // The gap keeps a cut between the two rows off the bus.
+    let gap =
+        Block::Figure(picture.add_figure(Figure::Note(Note { has_two_lines: true, ..Note::default() })));
     picture.arrangements = vec![
         Block::column([tree.clone(), with_shop(row(&miners).in_group(heading)), bus.clone()]).tight(),
+        Block::column([tree.clone(), row(above).in_group(heading), bus.clone(), gap, with_shop(row(below))])
+            .tight(),
         Block::column([tree, row(above).in_group(heading), bus, with_shop(row(below))]).tight(),
     ];
     picture
@@ -90,7 +95,9 @@ fn shop_bubble(order: Order, needed: u64) -> Bubble {
         OrderStatus::Delivered => {
             Bubble::new(tn!(depth, "{n} confirmation: delivered", "{n} confirmations: delivered"))
         }
-        OrderStatus::Unpaid => Bubble::bad(t!("Delivered, but the payment is gone")),
+        OrderStatus::Unpaid => {
+            Bubble::bad(t!("M{number}'s payment was reversed", number = u64::from(order.payment.by.0)))
+        }
         OrderStatus::Cheated => Bubble::bad(t!("Cheated: coin spent twice")),
     }
 }
@@ -100,9 +107,10 @@ fn block_tree(world: &World) -> Figure {
         label: if block.height == 0 { t!("genesis").to_owned() } else { block.hash.short() },
         ..BlockTreeNode::default()
     });
-    // The shop and crashed miners have a chain too, but they don't build on it.
+    // The shop's tip matters only while it can differ from the miners'.
     for node in &mut tree.nodes {
-        node.at.retain(|node| *node != SHOP && world.node(*node).state.is_some());
+        let shows_shop = node.status == BlockBranchStatus::Side || !world.network.cuts.is_empty();
+        node.at.retain(|node| (shows_shop || *node != SHOP) && world.node(*node).state.is_some());
     }
     let blocks = world.monitors.blocks.since(world.monitors.blocks.len() - tree.nodes.len());
     let blocks: Vec<&pow::Block> = blocks.into_iter().map(|entry| &*entry.block).collect();
@@ -117,19 +125,26 @@ fn block_tree(world: &World) -> Figure {
             to_shop.any(|paid| confirmed.iter().any(|other| other.coin == paid.coin && other.to != SHOP));
         node.mark = (is_spent && node.status == BlockBranchStatus::Side).then_some(("✗", ""));
     }
-    let contents = (0..).zip(&blocks).filter_map(|(nth, block)| Some((nth, contents(block)?))).collect();
+    let contents =
+        (0..).zip(&blocks).filter_map(|(nth, block)| Some((nth, contents(world, block)?))).collect();
     let is_attackers = |nth: u32| world.node(blocks[nth as usize].miner).fault.is_some();
     Figure::BlockTree { remarks: remarks(&tree, &blocks, is_attackers), contents, tree, rivals: None }
 }
 
 /// Names the most remarkable thing in a block.
-fn contents(block: &pow::Block) -> Option<Note> {
+fn contents(world: &World, block: &pow::Block) -> Option<Note> {
     let kept = block.payments.iter().find(|payment| payment.by == payment.to);
     match kept {
         Some(payment) if payment.coin.of != payment.by => Some(Note::toned(t!("theft"), Tone::Bad)),
         Some(_) => Some(Note::toned(t!("pays self"), Tone::Bad)),
         None if block.note.is_some() && block.height > 0 => Some(Note::toned(t!("altered"), Tone::Bad)),
-        None if block.payments.iter().any(|payment| payment.to == SHOP) => Some(Note::new(t!("pays shop"))),
+        None if let Some(paid) = block.payments.iter().find(|payment| payment.to == SHOP) => {
+            // An attacker's payment is told from its twin by the payee, and any other by the payer.
+            Some(Note::new(match world.node(paid.by).fault {
+                Some(_) => t!("pays shop").to_owned(),
+                None => t!("M{number} pays", number = u64::from(paid.by.0)),
+            }))
+        }
         None => block.payments.first().map(|_| Note::new(t!("payment"))),
     }
 }

@@ -2,7 +2,7 @@
 
 use super::live::World;
 use super::mining::{
-    Mining, are_forked, are_forked_for_good, front_runner, has_fault, hash_rate, is_rejected, withholds,
+    Mining, are_forked_for_good, fork_depth, has_fault, has_straggler, hash_rate, is_rejected, withholds,
 };
 use crate::clique::is_clique;
 use crate::proof_of_work::byzantine::TWICE;
@@ -52,6 +52,11 @@ fn blocked(world: &World, mining: &Mining) -> Status {
     let is_heard = mining.online.iter().any(|miner| is_open(world.network, *miner, SHOP));
     let (headline, why) = if mining.online.is_empty() {
         (t!("The chain has stopped."), t!("No miner is online, and one would be enough.").to_owned())
+    } else if !is_responsive(world, SHOP) && mining.rivals.len() > 1 {
+        (
+            t!("The shop is offline."),
+            t!("The miners are split, and each side builds its own branch.").to_owned(),
+        )
     } else if !is_responsive(world, SHOP) {
         (
             t!("The shop is offline."),
@@ -92,13 +97,13 @@ fn forked(world: &World, mining: &Mining) -> Option<Status> {
         t!("No node ever leaves its own branch.").to_owned()
     } else if own > rival {
         t!(
-            "The shop's side has {own}% of the hash rate against {rival}%, so its branch should win in time.",
+            "The shop's side has {own}% of the hash rate against {rival}%, so its branch should win.",
             own,
             rival
         )
     } else {
         t!(
-            "The shop's side has {own}% of the hash rate against {rival}%, so its payments can be reversed.",
+            "The shop's side has {own}% of the hash rate against {rival}%, so payments are at risk.",
             own,
             rival
         )
@@ -130,11 +135,16 @@ fn overpowered(world: &World, mining: &Mining) -> Option<Status> {
 fn catching_up(world: &World, mining: &Mining) -> Option<Status> {
     let honest = mining.with_shop.iter().copied().filter(|miner| world.node(*miner).fault.is_none());
     let nodes: Vec<NodeId> = honest.chain([SHOP]).collect();
-    let best = front_runner(world, &nodes)?;
-    let (headline, detail) = if nodes.iter().any(|node| are_forked(world, *node, best)) {
+    world.last_change_at?;
+    let depth = nodes.iter().map(|node| fork_depth(world, *node, SHOP)).max()?;
+    // Forks of one block also happen without any fault.
+    if depth <= 1 && !has_straggler(world, &nodes) {
+        return None;
+    }
+    let (headline, detail) = if depth > 0 {
         (
             t!("The chain is still forked."),
-            t!("As new blocks spread, all nodes will switch to the branch with the most work."),
+            t!("The branch that gets ahead will win, and payments on the other can be reversed."),
         )
     } else {
         (t!("Catching up."), t!("A node that has missed blocks fetches them when the next block arrives."))
@@ -188,8 +198,8 @@ fn misconduct(world: &World, mining: &Mining) -> Option<String> {
 fn side_note(world: &World, mining: &Mining, side: NodeSet) -> SideNote {
     let miners: Vec<NodeId> = mining.online.iter().copied().filter(|miner| side.contains(*miner)).collect();
     if miners.is_empty() {
-        return SideNote::new(side, false, t!("no miner online"));
+        return SideNote::new(side, false, t!("no miner in reach"));
     }
     let has_majority = 2 * hash_rate(world, &miners) > hash_rate(world, &mining.online);
-    SideNote::new(side, has_majority, t!("{share}% of the hash rate", share = percent(world, &miners)))
+    SideNote::new(side, has_majority, t!("{share}% hash rate", share = percent(world, &miners)))
 }

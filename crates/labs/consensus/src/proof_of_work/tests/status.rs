@@ -3,8 +3,8 @@
 use crate::status::{Experience, StatusTrial, after_scene, apply, assert_status, run_for};
 use netsplit_consensus::proof_of_work::lab::{ABOUT, FACTORY};
 use netsplit_consensus::proof_of_work::{SHOP, param};
-use netsplit_kit::script::{cut, kill};
-use netsplit_sim::ServiceState::{Blocked, Partial, Working};
+use netsplit_kit::script::{cut, heal, kill};
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{Health, MS, NodeId, Setting, Sim, Value};
 
 const CHEAP: Setting = param::rate.is(2);
@@ -64,5 +64,19 @@ fn the_status_counts_the_hash_rate_that_is_online_on_each_side() {
 fn the_status_names_a_miner_whose_blocks_are_rejected() {
     for scene in ["majority", "wrong-clock"] {
         assert_status(&*after_scene(&FACTORY, &ABOUT, scene), Working, "Miner 1's blocks fail");
+    }
+}
+
+#[test]
+fn a_healed_partition_is_a_fork_until_the_shop_has_changed_branches() {
+    let world = &mut *after_scene(&FACTORY, &ABOUT, "chain");
+    let nodes: Vec<_> = (0..6).map(NodeId).collect();
+    apply(world, &cut(&[&nodes[..2], &nodes[2..]]));
+    run_for(world, 30_000 * MS);
+    apply(world, &heal());
+    let tip = newest_block(world);
+    while newest_block(world) == tip {
+        assert_status(world, Recovering, "still forked");
+        run_for(world, 10 * MS);
     }
 }

@@ -55,7 +55,7 @@ fn splits(world: &World) -> Vec<Split> {
     vec![
         Split::new(t!("Leave the leader in the minority"), with_client),
         Split::new(t!("Isolate the leader"), [leader]),
-        Split::new(t!("Cut off a minority of followers"), far[..size].iter().copied()),
+        Split::new(t!("Cut off a minority of followers"), far[far.len() - size..].iter().copied()),
     ]
 }
 

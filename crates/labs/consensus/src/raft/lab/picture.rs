@@ -47,12 +47,15 @@ pub fn picture(world: &World) -> Picture {
 fn arrangements(servers: &[NodeId], clients: &[CardId]) -> Vec<Block> {
     let side = |first: usize| clients.iter().copied().skip(first).step_by(2);
     let ring = Block::ring(servers.iter().copied());
-    let mut all = ring.clone().with_clients(clients);
+    let mut all = ring.with_clients(clients);
     // The room for a speech bubble already keeps a client away from the servers.
     all[0] = all[0].clone().tight();
     // On a phone, a few clients keep to their sides, so that a cut can pass between them and the top server.
     if (2..=4).contains(&clients.len()) {
         let people = Block::row([0, 1].map(|first| Block::row(side(first)).tight()));
+        // The last servers stand at the bottom, where one line cuts them off.
+        let (first, last) = servers.split_at(servers.len() / 2);
+        let ring = Block::ring(first.iter().chain(last.iter().rev()).copied());
         all.insert(1, Block::column([people, ring]).tight());
     }
     if (3..=SERVERS_IN_COLUMNS_MAX).contains(&servers.len()) {

@@ -26,6 +26,10 @@ pub fn picture(world: &World) -> Picture {
     let (mut servers, clients): (Vec<NodeId>, Vec<NodeId>) = world.ids().partition(is_server);
     picture.voters = Some(servers.iter().copied().collect());
     let group = picture.add_group(Group::new(t!("ZooKeeper ensemble")));
+    // In one column, the histories line up and a straight line cuts off a server.
+    let stack = |nodes: &[NodeId]| Block::column(nodes.iter().rev().map(|node| Block::row([*node])));
+    let stacked =
+        (servers.len() <= 3).then(|| Block::row([stack(&clients).tight(), stack(&servers).in_group(group)]));
     // The last server wins the first election.
     let top = Block::row(servers.pop());
     // An empty note lengthens the wires, so that a message doesn't cover the head of its arrow.
@@ -43,6 +47,7 @@ pub fn picture(world: &World) -> Picture {
         Block::column([tall.clone(), below.tight()]).tight(),
         Block::row([beside, tall]),
     ];
+    picture.arrangements.splice(1..1, stacked);
     for node in world.ids() {
         let peer = match world.node(node).state {
             Some(Zab::Server(Server { phase: Phase::Following { leader, .. }, .. })) => Some(*leader),
@@ -67,7 +72,20 @@ fn server_card(world: &World, node: NodeId) -> Card {
     });
     let log = Part::Log(Log { cells: cells.collect(), marks: Vec::new() });
     let progress = server.map_or(Part::Row(Row::default()), |server| progress(world, server));
-    Card { width: 205, parts: vec![log, progress], ..world.card(node) }
+    let (card, epoch) = (world.card(node), world.node(node).disk.current_epoch);
+    // A narrow card keeps only the last piece.
+    let status = match server.map(|server| &server.phase) {
+        Some(Phase::Election(_)) => t!("looking").to_owned(),
+        Some(Phase::Following { .. }) if epoch > 0 => t!("epoch {epoch} · follower", epoch),
+        _ => card.status,
+    };
+    Card { width: 205, status, parts: vec![log, progress], ..card }
+}
+
+fn reaches_majority(world: &World, node: NodeId) -> bool {
+    let reached =
+        world.ids().filter(|other| server(world, *other).is_some() && !world.network.blocks(*other, node));
+    reached.count() as u64 >= majority(world.config.servers)
 }
 
 fn cell(transaction: &Transaction, index: u64) -> Cell {
@@ -85,6 +103,9 @@ fn cell(transaction: &Transaction, index: u64) -> Cell {
 fn progress(world: &World, server: &Server) -> Part {
     Part::Row(match &server.phase {
         Phase::Election(election) => Row::new(t!("votes for"), world.title(election.vote.leader)),
+        Phase::Leading(_) if !reaches_majority(world, server.me) => {
+            Row { tone: Some(Tone::Bad), ..Row::new("", t!("can't reach a majority")) }
+        }
         Phase::Leading(leader) => return quorum(world, server, leader),
         Phase::Following { step: Step::Lost, .. } => Row::new(t!("connection lost"), ""),
         Phase::Following { .. } => latest_write(world, server).unwrap_or_default(),
