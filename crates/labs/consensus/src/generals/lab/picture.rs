@@ -60,11 +60,7 @@ fn arrows(world: &World) -> Vec<LabelledArrow> {
 
 pub fn payload((from, to): (NodeId, NodeId), world: &World) -> PayloadContent {
     let is_wasted = from != COMMANDER && world.node(to).fault.is_some();
-    if is_wasted || world.node(from).fault.is_some() && world.network.blocks(from, to) {
-        PayloadContent::Hidden
-    } else {
-        PayloadContent::Label
-    }
+    if is_wasted { PayloadContent::Hidden } else { PayloadContent::Label }
 }
 
 fn card(world: &World, node: NodeId) -> Card {
