@@ -43,7 +43,7 @@ fn card_width(world: &World) -> u16 {
         _ if is_crowded(world) => 200,
         // On a phone, messages need room to go round the middle card.
         Preset::Empty => 310,
-        _ => 350,
+        Preset::WithGaps => 350,
     }
 }
 
