@@ -75,6 +75,9 @@ fn card(world: &World, node: NodeId) -> Card {
             (if plan == Plan::Attack { t!("attacks") } else { t!("retreats") }, Some(plan_tone(plan)))
         }
         (None, None) if general.state.is_none() => (t!("silent"), None),
+        (None, None) if node != COMMANDER && general.state.is_some_and(has_missed_order) => {
+            (t!("got no order"), None)
+        }
         (None, None) => (t!("undecided"), None),
     };
     let mut parts = vec![Part::Value(value.to_owned(), tone)];
@@ -96,6 +99,7 @@ fn card(world: &World, node: NodeId) -> Card {
 fn reasons(general: &General, me: NodeId, config: &Config) -> [Row; 2] {
     let is_comparing = config.compare && config.traitors > 0;
     let reason = match general.obeys {
+        None if general.is_regrouping => t!("a new day begins"),
         None if !is_comparing || config.signed => "",
         Some(_) if general.heard.is_empty() => t!("heard nothing"),
         Some(_) if !is_comparing => t!("just obeys"),
@@ -104,10 +108,15 @@ fn reasons(general: &General, me: NodeId, config: &Config) -> [Row; 2] {
         Some(_) => return tally(&oral::votes(general, &Path::from_slice(&[COMMANDER]), me, config)),
         None => {
             let reports = general.heard.iter().filter(|(path, _)| path.len() <= 2);
-            return tally(&reports.map(|(_, plan)| *plan).collect::<Vec<_>>());
+            let default = has_missed_order(general).then(Plan::default);
+            return tally(&reports.map(|(_, plan)| *plan).chain(default).collect::<Vec<_>>());
         }
     };
     [Row::new(reason, ""), Row::default()]
+}
+
+fn has_missed_order(general: &General) -> bool {
+    general.round > 1 && !general.heard.contains(&Path::from_slice(&[COMMANDER]))
 }
 
 fn tally(all: &[Plan]) -> [Row; 2] {
