@@ -186,7 +186,7 @@ impl<'a, P: LogStatus> Cluster<'a, P> {
     fn network_trouble(&self) -> Option<&'static str> {
         let network = self.world.network;
         if !self.has_clean_cuts() || !network.cuts.is_empty() && self.electable == self.members {
-            Some(t!("The cut links don't stop writes."))
+            Some(t!("Writes succeed despite the cut links."))
         } else if network.config.loss > 0 {
             Some(t!("Lost messages delay some writes."))
         } else {
@@ -248,7 +248,7 @@ impl<'a, P: LogStatus> Cluster<'a, P> {
         let (count, all) = (members.map(|node| self.reach(node)).max().unwrap_or(0), self.members.count());
         let is_working = count >= majority(all);
         let text = match count {
-            0 => t!("no server in reach").to_owned(),
+            0 => t!("no running server").to_owned(),
             _ if is_working => t!("{count} of {all}: a majority", count, all),
             _ => t!("{count} of {all}: no majority", count, all),
         };

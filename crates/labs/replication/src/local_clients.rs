@@ -165,7 +165,7 @@ pub fn unnoticed_fault<P: Store>(
     let absent = world.ids().skip(replicas(world).count()).filter(|client| !world.is_up(*client));
     let server = absent.map(|client| home(world, client)).find(|server| !serves(world, *server))?;
     let detail =
-        t!("The running clients are served, but {server} is out of reach.", server = world.title(server));
+        t!("The running clients are served, but {server} is unreachable.", server = world.title(server));
     Some(with_remedy(world, Status::new(Partial, t!("Partly available."), detail), &|after| {
         serves(after, server)
     }))

@@ -51,7 +51,7 @@ pub fn available<P: ProtocolView>(
         );
     } else if let Some(margin) = margin {
         let sentence = match margin.crashes {
-            0 => t!("The next crash can stop writes.").to_owned(),
+            0 => t!("The next crash could block writes.").to_owned(),
             crashes => {
                 tn!(
                     crashes,

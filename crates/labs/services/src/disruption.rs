@@ -28,7 +28,7 @@ pub fn describe_faults<P: ProtocolView>(world: &LiveContext<P>, links: &[(NodeId
             )
         }
         None if world.network.config.loss > 0 => t!("The network loses messages.").to_owned(),
-        None if !world.network.cuts.is_empty() => t!("The partition cuts no link that is in use.").to_owned(),
+        None if !world.network.cuts.is_empty() => t!("The partition only affects unused links.").to_owned(),
         None => String::new(),
     };
     sentences(&[&outages(world, world.ids()), &network])

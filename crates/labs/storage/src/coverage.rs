@@ -51,7 +51,7 @@ impl Coverage {
             then.served().len() > served.len() || then.unserved().len() < unserved.len()
         });
         let advice =
-            if remedy.inputs.is_empty() { t!("No repair helps, so start a new run.") } else { &remedy.text };
+            if remedy.inputs.is_empty() { t!("This can't be fixed. Start a new run.") } else { &remedy.text };
         let (state, headline) = if served.is_empty() {
             (ServiceState::Blocked, t!("Unavailable."))
         } else {

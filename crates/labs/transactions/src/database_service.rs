@@ -97,7 +97,7 @@ pub fn impaired<P: ProtocolView>(
 /// Mentions the faults that do no harm, and then the lab's own `remark`.
 pub fn available<P: ProtocolView>(world: &LiveContext<P>, remark: &str) -> Status {
     let partition =
-        if world.network.cuts.is_empty() { "" } else { t!("The partition blocks no transaction.") };
+        if world.network.cuts.is_empty() { "" } else { t!("The partition doesn't block commits.") };
     Status::new(Working, t!("Available."), explanation(world, partition, remark))
 }
 
@@ -142,7 +142,7 @@ pub fn side_notes<P: ProtocolView>(
         } else if has_any(&outlook.unserved) {
             lack(&side)
         } else {
-            t!("no client in reach")
+            t!("reaches no clients")
         };
         SideNote::new(side, is_working, text)
     };

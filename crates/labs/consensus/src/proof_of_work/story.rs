@@ -36,9 +36,9 @@ netsplit_sim::story! {
     BLOCK_LOST "proof-of-work.block-lost" "Block {0} was confirmed, but its last stored copy has been lost.";
     DELIVERS_TWICE "proof-of-work.delivers-twice" "The {0} has delivered the goods to {1} twice for the same payment.";
     NO_HONEST_MAJORITY "proof-of-work.no-honest-majority" "Byzantine miners had {0}% of the hash rate, leaving no honest majority.";
-    LUCKY_MINORITY "proof-of-work.lucky-minority" "A fork grew deep, although Byzantine miners had only {0}% of the hash rate.";
+    LUCKY_MINORITY "proof-of-work.lucky-minority" "A deep fork formed, although Byzantine miners had only {0}% of the hash rate.";
     CLOCKS_APART "proof-of-work.clocks-apart" "Two clocks were more than {0} apart, too far for the timestamp check.";
-    SPREAD_SLOWLY "proof-of-work.spread-slowly" "A fork grew deep because blocks didn't reach all miners in time.";
+    SPREAD_SLOWLY "proof-of-work.spread-slowly" "A deep fork formed because blocks didn't reach all miners in time.";
     OUTWEIGHED "proof-of-work.outweighed" "The {0} has delivered the goods to {1}, but the chain with the most work now lacks the payment.";
     REWRITTEN "proof-of-work.rewritten" "{0} rewrote an old block instead of extending the longest chain.";
 }

@@ -8,7 +8,7 @@ netsplit_sim::story! {
     SETS "coordination.sets" "{0} writes {2} to the znode named {1}.";
     FIRES "coordination.fires" "The znode named {0} has changed, so ZooKeeper notifies {1}." => "watch fired";
     FIRES_ON_DELETE "coordination.fires-on-delete" "The znode named {0} has been deleted, so ZooKeeper notifies {1}." => "watch fired";
-    FIRES_ON_EXPIRY "coordination.fires-on-expiry" "The session that owned {0} has expired. ZooKeeper has deleted that znode, and notifies {1}." => "watch fired";
+    FIRES_ON_EXPIRY "coordination.fires-on-expiry" "The session that owned {0} has expired, so ZooKeeper deletes that znode and notifies {1}." => "watch fired";
     EXPIRES "coordination.expires" "ZooKeeper hasn't heard from {0} in time, so it ends that client's session." => "session expired";
     EXPIRES_WITH_ZNODE "coordination.expires-with-znode" "{0}'s session has timed out, so ZooKeeper deletes the ephemeral znode named {1}." => "session expired";
     LEAVES_ZNODE "coordination.leaves-znode" "{0}'s session has timed out, but the znode named {1} isn't ephemeral, so it's never deleted." => "znode left behind";

@@ -25,9 +25,9 @@ netsplit_sim::story! {
         "{0} hasn't had a heartbeat from {1} for {2}. Its suspicion level has reached φ = {3}, so it \
          suspects that {1} has crashed." => "suspected";
     BALANCER_AVOIDS "detectors.balancer-avoids"
-        "{1}'s heartbeat is late (φ = {2}), so {0}'s load balancer avoids it for now." => "load balancer reacts";
+        "{1}'s heartbeat is late (φ = {2}), so {0}'s load balancer avoids {1} for now." => "load balancer reacts";
     SCHEDULER_GIVES_UP "detectors.scheduler-gives-up"
-        "{1}'s heartbeat is very late (φ = {2}), so {0}'s job scheduler gives up on it." => "scheduler reacts";
+        "{1}'s heartbeat is very late (φ = {2}), so {0}'s job scheduler gives up on {1}." => "scheduler reacts";
     USES_AGAIN "detectors.uses-again" "{0} gets a heartbeat from {1}. φ drops, so {0}'s applications can use {1} again.";
     REPORTS_NONE "detectors.reports-none" "{0} queries its failure detector, which trusts every member.";
     REPORTS_ONE "detectors.reports-one" "{0} queries its failure detector, which suspects {1}.";

@@ -32,5 +32,5 @@ netsplit_sim::story! {
     STILL_SPREADING "gossip.still-spreading" "The rumour is still being spread by {0} of {1} running nodes.";
     EARLIER_WINS "gossip.earlier-wins" "{0} discards {1}'s change and keeps {2}'s, which was made earlier but has the later timestamp.";
     WRONG_CLOCK "gossip.wrong-clock" "{0} changed the item while its clock was wrong, but the protocol assumes that timestamps show the true order of changes.";
-    OUTDATED "gossip.outdated" "{0} stores an update that was outdated from the start: another has a later timestamp.";
+    OUTDATED "gossip.outdated" "{0} stores an update that is already outdated: another update has a later timestamp.";
 }

@@ -29,7 +29,7 @@ netsplit_sim::story! {
     ENTERS_WITH_REPLIES "mutex.enters-with-replies" "{0} has a reply from every other process and enters the critical section." => "entered";
     ENTERS_WITH_VOTES "mutex.enters-with-votes" "{0} has the votes of its whole voting set and enters the critical section." => "entered";
     LEAVES "mutex.leaves" "{0} has finished printing and leaves the critical section.";
-    FORGETS "mutex.forgets" "{0} restarts with its Lamport clock at 0, and has forgotten every request." => "requests forgotten";
+    FORGETS "mutex.forgets" "{0} restarts with its Lamport clock at 0 and has forgotten every request." => "requests forgotten";
     // The monitors report these events, because no process can observe them.
     BLOCKED "mutex.blocked" "{0} is now waiting only for {1}, which has crashed." => "waits for a crashed node";
     TOKEN_LOST "mutex.token-lost" "The token is lost, so no process can enter the critical section again." => "token lost";

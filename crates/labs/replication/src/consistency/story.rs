@@ -16,7 +16,7 @@ netsplit_sim::story! {
     CAUGHT_UP "consistency.caught-up" "{0} has caught up with {1}'s token and can now execute {2}.";
     STALE "consistency.stale" "{0}'s read of {1} is stale: {2} was acknowledged before the read began." => "stale read";
     SESSION_ENDS "consistency.session-ends" "{0}'s session ends with the crash. After a restart it counts as a new client, so it might not see its earlier writes.";
-    RETRIES "consistency.retries" "{0} has had no reply, and sends {2} to {1} again.";
+    RETRIES "consistency.retries" "{0} has had no reply, so it sends {2} to {1} again.";
 }
 
 // Sentences for violated properties.

@@ -12,7 +12,7 @@ netsplit_sim::story! {
     ACQUIRES "split.acquires" "{0} leads for {4} with token {1}: at least {2} of {3} replicas have granted it the lease." => "leader";
     EXPIRES "split.expires" "{0}'s lease with token {1} has expired.";
     EXPIRES_AT_WORK "split.expires-at-work" "{0}'s lease with token {1} expires in the middle of a deposit, but {0} carries on." => "lease over at work" => "expired mid-deposit";
-    RELEASES "split.releases" "{0} stops leading, and asks the replicas to release its lease (token {1}) early." => "lease given back" => "lease released";
+    RELEASES "split.releases" "{0} steps down and asks the replicas to release its lease (token {1}) early." => "lease given back" => "lease released";
     WORKS "split.works" "{0} has read the balance, €{1}. Working out the new one takes {2}.";
     WRITES "split.writes" "{0} adds a deposit to the €{1} that it read earlier and writes €{2} with token {3}.";
     WRITES_LATE "split.writes-late" "{0}'s lease has expired, but {0} doesn't check. It writes €{2} with token {3}, based on the €{1} that it read earlier." => "late write";

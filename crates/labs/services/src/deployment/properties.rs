@@ -14,10 +14,9 @@ const WITHIN: Micros = 30_000_000;
 const WINDOW: Micros = 500_000;
 
 netsplit_sim::properties! {
-    ENOUGH "Enough Servers": "A rollout never replaces too many servers at once. The strategy sets the limit, and crashes don't count.";
+    ENOUGH "Enough Servers": "A rollout never replaces too many servers at a time. The strategy sets the limit, and crashes don't count.";
     DRAINED "Nothing Is Broken Off" => "No Request Is Dropped":
-        "A server finishes its requests before an update. That includes those that it is executing, and those \
-         still on their way to it.";
+        "A server finishes its requests before an update, both those in progress and those still on their way.";
     READABLE "Old Reads New":
         "The old version can read every record that it's given. Only reads that actually happen are checked, \
          so an incompatible record goes unnoticed until an old server reads it.";

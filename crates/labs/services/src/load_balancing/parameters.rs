@@ -11,7 +11,7 @@ netsplit_sim::config! {
         load: u64 = 7_000, 0..=20_000, Unit::Percent, live, "Load",
             "Requests, as a percentage of what the servers can handle together, not counting standby servers.";
         servers: u64 = 4, 1..=12, Unit::Count, restart, "Servers",
-            "Number of servers that run from the start. The traffic grows with it, so the load stays the same.";
+            "Number of servers that run from the start. Traffic scales to match, so the load stays the same.";
         reserve: u64 = 0, 0..=4, Unit::Count, restart, "Standby servers",
             "Servers that the balancer starts, one at a time, when the others are overloaded.";
         clients: u64 = 2, 1..=4, Unit::Count, restart, "Clients",

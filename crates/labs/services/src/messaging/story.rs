@@ -8,7 +8,7 @@ netsplit_sim::story! {
          acknowledgement." => "known order" => "duplicate";
     RECONNECTS "messaging.reconnects" "The shop has opened a new connection, so the {0} continues with order {1}.";
     GIVES "messaging.gives" "The {0} delivers order {1} to {2}.";
-    GIVES_AGAIN "messaging.gives-again" "The {0} has no acknowledgement from {2} for order {1}. It can't tell whether the order was packed, so it queues it again." => "given again" => "redelivered";
+    GIVES_AGAIN "messaging.gives-again" "The {0} has no acknowledgement from {2} for order {1}. It can't tell whether the order was packed, so it requeues the order." => "given again" => "redelivered";
     PACKS "messaging.packs" "{0} has packed order {1}." => "packed";
     CANNOT "messaging.cannot" "{0} can't pack order {1} and returns it to the queue.";
     SETS_ASIDE "messaging.sets-aside" "Attempt {2} to pack order {1} has failed, so the {0} moves it to the dead-letter queue." => "set aside" => "dead-lettered";

@@ -22,7 +22,7 @@ netsplit_sim::story! {
     WASTED_WORK "retries.for-nobody" "The last {1} replies from {0} all came after their callers had given up. The service is busy, but its work is wasted." => "works for nobody" => "wasted work";
     IN_TIME_AGAIN "retries.in-time-again" "The last {1} replies from {0} all arrived in time, so its work is useful again." => "in time again";
     TEN_FOR_ONE "retries.ten-for-one" "Retries multiply: {1} calls have been sent to {0}, where {2} would do." => "ten for one" => "tenfold load";
-    EVERYBODY "retries.everybody" "All {0} clients have updated the row. It has seen {1} attempts so far." => "everybody done" => "all clients done";
+    EVERYBODY "retries.everybody" "All {0} clients have updated the row. They've made {1} attempts so far." => "everybody done" => "all clients done";
 }
 
 // Explanations of violated properties.

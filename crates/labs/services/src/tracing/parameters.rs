@@ -13,7 +13,7 @@ netsplit_sim::choices! {
 netsplit_sim::config! {
     pub struct Config {
         rate: u64 = 100, 0..=10_000, Unit::PerSecond, live, "Orders",
-            "Average number of orders per second. At 0, Ann places no orders at random.";
+            "Average number of orders per second. At 0, Ann places no random orders.";
         work: u64 = 20_000, 0..=1_000_000, Unit::Ms, live, "Work per service",
             "How long each service works on an order, not counting the calls it makes.";
         vary: bool = false, live, "Vary the work",

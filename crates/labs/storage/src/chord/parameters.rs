@@ -35,7 +35,7 @@ netsplit_sim::config! {
              list (Zave's correction). With this rule off, it joins knowing just one successor, as in the \
              original paper, and is cut off if that successor has crashed.";
         paper_ring: bool = false, restart, "The paper's ring",
-            "Identifiers run from 0 to 63, and the first nodes have those in the figures of the Chord paper.";
+            "Identifiers run from 0 to 63, and the first nodes are placed as in the Chord paper's figures.";
     }
     pub mod param;
 }

@@ -21,7 +21,7 @@ netsplit_sim::story! {
         "{0} joins the ring with {1} as its only successor, without checking that {1} is \
          alive." => "new successor";
     // Reported by the monitors, since no single node can detect this.
-    RING_WHOLE "chord.ring-whole" "With {0}'s pointer, every running member now points to the next one clockwise." => "ring closed";
+    RING_WHOLE "chord.ring-whole" "{0} closes the ring: every running member now points to the next one clockwise." => "ring closed";
 }
 
 // Property violations and broken assumptions.

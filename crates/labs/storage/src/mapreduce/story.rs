@@ -7,7 +7,7 @@ netsplit_sim::story! {
     SHUFFLED "mapreduce.shuffled" "{0} has all the pairs of partition {1} and groups them by key: {2}" => "shuffled";
     REDUCED "mapreduce.reduced" "{0} has reduced partition {1} by adding up each word's counts: {2}" => "added up" => "reduced";
     NOTHING_TO_REDUCE "mapreduce.nothing-to-reduce" "No word belongs to partition {1}, so {0} has nothing to add up.";
-    CLEARS "mapreduce.clears" "{0} starts afresh, and deletes any intermediate files left on its disk.";
+    CLEARS "mapreduce.clears" "{0} starts afresh and deletes any intermediate files left on its disk.";
     IS_DONE "mapreduce.is-done" "Every reduce task is completed, so the {0} ends the job. It took {1}." => "counted" => "job done";
     CANCELS "mapreduce.cancels" "{0} abandons its task, because that job is over." => "task cancelled";
     LOST_FILES "mapreduce.lost-files" "The {0} treats {1} as failed. The output of map task {2} was on that worker's disk, so the task has to be executed again." => "mapped again" => "re-execution";

@@ -28,7 +28,7 @@ netsplit_sim::story! {
     ROUTES "shards.routes" "{0} looks up key {1} in the cached map. The key is in shard {2}, which {3} owns.";
     QUERIES "shards.queries" "{0} has a stale shard map and asks the controller for the latest version.";
     REROUTES "shards.reroutes" "{0} gets configuration {1} and sends the same request to {2}.";
-    RETRIES "shards.retries" "{0} gets no result in time, resends the request and asks for the latest map." => "no reply";
+    RETRIES "shards.retries" "{0} times out, resends the request and asks for the latest map." => "no reply";
     READS "shards.reads" "{0} reads {1}." => "key read";
     READS_NOTHING "shards.reads-nothing" "{0} reads key {1} and finds no value." => "key read";
     ACKNOWLEDGED "shards.acknowledged" "{0}'s update of key {1} is acknowledged.";

@@ -10,8 +10,8 @@ netsplit_sim::story! {
     UNCHOKES_IN_TURN "swarm.unchokes-in-turn" "{0} serves the peers in turn, and now unchokes {1}.";
     CHOKES "swarm.chokes" "{0} chokes {1} and stops uploading to it for now.";
     // Reported by the monitors, which can see all peers.
-    IS_OUT "swarm.is-out" "Every piece now has a copy on some peer other than the seed." => "all out" => "seed not needed";
-    PIECE_GONE "swarm.piece-gone" "Part of the file, starting with piece {0}, is now on no running peer." => "piece gone" => "piece missing";
+    IS_OUT "swarm.is-out" "Every piece is now held by at least one peer besides the seed." => "all out" => "seed not needed";
+    PIECE_GONE "swarm.piece-gone" "Part of the file is now unavailable: no running peer has piece {0}." => "piece gone" => "piece missing";
     ALL_HAVE "swarm.all-have" "At {0}, every running peer has the whole file." => "all have it" => "delivered to all";
 }
 

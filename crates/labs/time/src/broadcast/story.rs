@@ -17,7 +17,7 @@ netsplit_sim::story! {
     DELIVERS_IN_PLACE "broadcast.delivers-in-place" "{0} delivers {1}, because position {2} is next in the total order." => "delivered in total order";
     DELIVERS_AGAIN "broadcast.delivers-again" "{0} receives another copy of {1} and delivers it again.";
     RESENDS "broadcast.resends" "{0} hasn't received an acknowledgement from {1} and resends the message.";
-    STARTS_RESENDING "broadcast.starts-resending" "{0} gets no acknowledgement from {1}, and will keep resending until one arrives." => "acknowledgement overdue";
+    STARTS_RESENDING "broadcast.starts-resending" "{0} has no acknowledgement from {1} and will keep resending until one arrives." => "acknowledgement overdue";
     REACHES_AGAIN "broadcast.reaches-again" "{0}'s messages are getting through to {1} again." => "link recovered";
     NOT_FIFO "broadcast.not-fifo" "{0} delivers {1} before {2}, although {3} broadcast them in the opposite order." => "out of FIFO order";
     NOT_CAUSAL "broadcast.not-causal" "{0} delivers {1} before {2}, although {3} wrote {1} after seeing {2} or one of its effects." => "effect before cause";

@@ -14,7 +14,7 @@ netsplit_sim::properties! {
         "A payment that is received before the cut was also sent before the cut. The cut consists of the \
          moments at which the banks record their balances. (§4)";
     MONEY_ADDS_UP "Money Adds Up":
-        "A snapshot finds all the money, and counts none twice. The recorded balances and channels add up to \
+        "A snapshot counts all the money exactly once. The recorded balances and channels add up to \
          the money that the banks started with. (§3.1)";
     TERMINATION "Termination":
         "Every snapshot eventually completes. Each bank records its balance and receives a marker on each of \

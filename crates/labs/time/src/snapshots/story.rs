@@ -27,8 +27,8 @@ netsplit_sim::story! {
 netsplit_sim::story! {
     WRONG_TOTAL "snapshots.wrong-total" "Snapshot {0} adds up to {1}, but the banks started with {2}.";
     UNFINISHED "snapshots.unfinished" "Snapshot {0} is still waiting for a marker.";
-    PAYMENT_LOST "snapshots.payment-lost" "{2} from {0} to {1} was lost.";
-    PAID_TWICE "snapshots.paid-twice" "{2} from {0} to {1} was credited twice.";
+    PAYMENT_LOST "snapshots.payment-lost" "{0}'s {2} payment to {1} was lost.";
+    PAID_TWICE "snapshots.paid-twice" "{0}'s {2} payment to {1} was credited twice.";
     BALANCE_LOST "snapshots.balance-lost" "{0} lost {1} along with its disk.";
 }
 

@@ -23,9 +23,9 @@ use std::rc::Rc;
 netsplit_sim::properties! {
     ATOMIC "Atomic": "Every transaction takes effect completely or not at all.";
     CONSISTENT "Consistent":
-        "No account is overdrawn or, in the scenarios with doctors, at least one is on call. Changes by \
-         transactions that are still open don't count. At isolation levels below serializable, concurrent \
-         transactions can violate this.";
+        "No account is overdrawn. In the doctor scenarios, at least one doctor is on call. \
+         Changes by transactions that are still open don't count. At isolation levels below \
+         serializable, concurrent transactions can violate this.";
     MONEY "Total Money": "The total of all balances is the initial total plus all committed changes.";
     ISOLATED "Isolated": "The anomalies that the isolation level rules out never occur.";
     DEADLOCK "No Deadlock":

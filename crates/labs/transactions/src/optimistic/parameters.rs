@@ -5,8 +5,8 @@ netsplit_sim::config! {
         clients: u64 = 2, 1..=6, Unit::Count, restart, "Clients",
             "Number of clients. Each client coordinates its own transactions.";
         rate: u64 = 150, 0..=5_000, Unit::PerSecond, restart, "Transactions per client",
-            "How many random transactions each client starts per second. If this is 0, the clients take \
-             turns, with one transaction at a time.";
+            "How many random transactions each client starts per second. At 0, the clients take \
+             turns, running one transaction at a time.";
         lifetime: u64 = 250_000, 10_000..=500_000, Unit::Ms, restart, "Lifetime of a lock",
             "How old a lock must be before a reader suspects that the owner has crashed and removes the \
              lock.";

@@ -39,7 +39,7 @@ netsplit_sim::story! {
     UNLOCKS "saga.unlocks" "The {0} service learns the decision on {1} and releases its lock, which it has held for {2}.";
     ORDERS_AGAIN "saga.orders-again" "{0} has had no reply from the {1} service and repeats the order." => "no reply";
     TOPPED_UP "saga.topped-up" "New deposits refill the customers' accounts at the {0} service.";
-    DELIVERY "saga.delivery" "A delivery refills the {0} service's stock.";
+    DELIVERY "saga.delivery" "A delivery restocks the {0} service.";
     // No single node can detect this, so the monitor reports it.
     IN_VAIN "saga.in-vain" "Saga {0} was refused needlessly: the lamp that saga {1} had reserved is back in stock." => "refused in vain" => "needless refusal";
 }

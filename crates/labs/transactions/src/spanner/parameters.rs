@@ -3,8 +3,8 @@ use netsplit_sim::Unit;
 netsplit_sim::config! {
     pub struct Config {
         rate: u64 = 500, 0..=5_000, Unit::PerSecond, restart, "Transactions per client",
-            "How many random transactions each client starts per second. If this is 0, the clients take \
-             turns, with one transaction at a time.";
+            "How many random transactions each client starts per second. At 0, the clients take \
+             turns, running one transaction at a time.";
         epsilon: u64 = 4_000, 1_000..=50_000, Unit::Ms, restart, "Uncertainty ε at the start",
             "How far off a clock can be at the start. The clocks of Shard A and Alice are actually fast by \
              three quarters of this amount, and the other two clocks are slow by just as much.";

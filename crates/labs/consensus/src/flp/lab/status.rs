@@ -27,7 +27,7 @@ pub fn status(world: &World) -> Status {
             Unknown,
             t!("Still undecided."),
             t!(
-                "{process} has missed votes, and catches up by asking for them again.",
+                "{process} missed some votes and will ask for them again to catch up.",
                 process = world.title(process)
             ),
         ),
@@ -53,7 +53,7 @@ fn progress(world: &World) -> Status {
     let is_over = world.running(()).all(|node| has_decided(world, node));
     let (state, headline) = match decision(world) {
         None if world.config.coin => {
-            (Working, t!("With the coin, they decide with probability 1.").to_owned())
+            (Working, t!("Coin flips ensure a decision with probability 1.").to_owned())
         }
         None if world.config.adversary => {
             (Working, t!("The adversary can't prevent a decision now.").to_owned())
@@ -63,7 +63,7 @@ fn progress(world: &World) -> Status {
             (if is_over { Finished } else { Working }, t!("Both values have been decided.").to_owned())
         }
         Some(value) if is_rerun_coming(world) => {
-            (Finished, t!("{value} stays decided. A new instance is about to start.", value = digit(value)))
+            (Finished, t!("The decision ({value}) stands. A new instance starts soon.", value = digit(value)))
         }
         Some(value) if is_over => (Finished, t!("Consensus: {value} is decided.", value = digit(value))),
         Some(value) => (

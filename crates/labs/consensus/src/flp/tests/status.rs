@@ -59,7 +59,7 @@ fn the_status_tells_the_adversary_from_a_livelock() {
 fn a_process_that_has_missed_an_instance_catches_up_without_a_violation() {
     let world = &mut *after_scene(&FACTORY, &ABOUT, "coin");
     apply(world, &kill(NodeId(0)));
-    assert_status(world, Finished, "stays decided");
+    assert_status(world, Finished, "stands. A new instance");
     work_for(world, 1_000 * MS);
     apply(world, &restart(NodeId(0)));
     work_for(world, 30_000 * MS);
@@ -73,5 +73,5 @@ fn a_process_that_is_rounds_behind_is_not_written_off() {
     run_for(world, 1_000 * MS);
     let crashed = world.frame().nodes.into_iter().find(|node| node.health == Health::Crashed);
     apply(world, &restart(crashed.expect("the scene kills a process").id));
-    assert_status(world, Unknown, "catches up");
+    assert_status(world, Unknown, "catch up");
 }

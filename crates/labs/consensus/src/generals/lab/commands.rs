@@ -25,7 +25,7 @@ pub const COMMANDS: &[(CommandSpec, CommandParser<General>)] = &[
         CommandSpec {
             name: "regroup",
             label: msg!("Regroup"),
-            about: "The general starts again from the first day. To be in step, all must do so together.",
+            about: "The general starts again from the first day. All generals must regroup together.",
             at: &["commander", "lieutenant"],
             issuer: CommandIssuer::User,
             arguments: &[],

@@ -21,7 +21,7 @@ fn verdict(world: &World) -> Status {
         Status::new(
             Blocked,
             t!("The commander is down."),
-            t!("Each new day brings no order, which counts as “retreat”."),
+            t!("No order arrives, so the lieutenants retreat by default."),
         )
     } else if next == Outlook::default() {
         Status::new(Blocked, t!("No loyal lieutenant is left."), "")
@@ -34,7 +34,7 @@ fn verdict(world: &World) -> Status {
     if status.state == Working {
         if is_today_spoilt(world) {
             status.state = Recovering;
-            t!("Messages were missed today, but the next day will go well.").clone_into(&mut status.headline);
+            t!("Messages went missing, but the army will agree tomorrow.").clone_into(&mut status.headline);
         }
         return status;
     }
@@ -54,7 +54,7 @@ fn is_guaranteed(world: &World) -> bool {
 
 fn headline(world: &World, next: &Outlook) -> String {
     let text = match (next.state(), is_traitor(world, COMMANDER), world.config.order) {
-        (Working, ..) if weakness(world).is_some() => t!("The loyal lieutenants agree, without a guarantee."),
+        (Working, ..) if weakness(world).is_some() => t!("Loyal lieutenants agree, but it isn't guaranteed."),
         (Working, true, _) => t!("The loyal lieutenants agree despite a traitor in command."),
         (Working, false, Order::Attack) => t!("Every loyal lieutenant will obey an order to attack."),
         (Working, false, Order::Retreat) => t!("Every loyal lieutenant will obey an order to retreat."),
@@ -75,7 +75,7 @@ fn unreliability(world: &World) -> Option<&'static str> {
         Some(t!("Messages can arrive after their round has ended. Make the rounds longer."))
     } else {
         (world.monitors.lag >= network.delay_min.clamp(1, round - network.delay_max)).then(|| {
-            t!("The generals' rounds are out of step, so messages can miss them. Correct the clocks.")
+            t!("The generals are out of step, so messages can miss their round. Correct the clocks.")
         })
     }
 }
@@ -84,7 +84,7 @@ fn unreliability(world: &World) -> Option<&'static str> {
 fn weakness(world: &World) -> Option<String> {
     let loyal = || world.ids().filter(|node| world.is_up(*node) && !is_traitor(world, *node));
     if loyal().any(|from| loyal().any(|to| world.network.blocks(from, to))) {
-        return Some(t!("The cut separates loyal generals.").to_owned());
+        return Some(t!("Loyal generals have lost contact.").to_owned());
     }
     let faulty = world.config.generals - loyal().count() as u64;
     if faulty > tolerated(world) { Some(census(world)) } else { rule_off(world).map(str::to_owned) }
@@ -95,7 +95,7 @@ fn rule_off(world: &World) -> Option<&'static str> {
     if config.compare {
         (config.signed && !config.signatures).then(|| t!("Signatures can be forged. Turn the rule back on."))
     } else {
-        Some(t!("They don't compare their orders. Turn the rule back on."))
+        Some(t!("Lieutenants don't compare orders. Turn the rule back on."))
     }
 }
 

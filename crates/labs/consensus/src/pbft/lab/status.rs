@@ -234,7 +234,7 @@ fn side_note(world: &World, nodes: NodeSet) -> SideNote {
     );
     let (count, needed, is_working) = (group.voters.count(), world.config.quorum(), group.has_quorum(world));
     let text = if group.members.count() == 0 {
-        t!("no replica in reach").to_owned()
+        t!("no running replica").to_owned()
     } else if is_working {
         t!("{count} valid votes: a quorum", count)
     } else {

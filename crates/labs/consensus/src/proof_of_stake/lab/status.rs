@@ -31,7 +31,7 @@ fn conflict(world: &World) -> Option<Status> {
     let honest = world.running(()).filter(|node| is_honest(world, *node));
     let furthest = honest.max_by_key(|node| world.node(*node).disk.finalized.1)?;
     world.running(()).any(|other| are_in_conflict(world, furthest, other)).then(|| {
-        let detail = t!("Validators never revert a finalized block, so no repair helps. Start a new run.");
+        let detail = t!("Validators never revert a finalized block, so the fork stays. Start a new run.");
         Status::new(Partial, t!("The chain has split for good."), detail)
     })
 }
@@ -47,7 +47,7 @@ fn uncertain(world: &World, groups: &[Electorate]) -> Option<Status> {
         } else if !group.has_supermajority() {
             None
         } else if !group.are_enough(&group.honest_members(world)) {
-            Some(t!("The honest validators have too little stake without Byzantine votes."))
+            Some(t!("The honest validators have too little stake to finalize on their own."))
         } else {
             (is_poor && group.is_lagging(world))
                 .then(|| t!("Enough stake is online, but votes can be lost or late."))
@@ -59,7 +59,7 @@ fn uncertain(world: &World, groups: &[Electorate]) -> Option<Status> {
 fn by_stake(world: &World, groups: &[Electorate]) -> Status {
     if groups.iter().filter(|group| group.will_finalize()).count() > 1 {
         let detail = t!("The leak lets each side finalize its own branch.");
-        let mut status = Status::new(Partial, t!("Conflicting finality ahead."), detail);
+        let mut status = Status::new(Partial, t!("Finalized blocks will conflict."), detail);
         find_remedy(world, [], &|after| Electorate::all(after).len() == 1).add_to(&mut status);
         return status;
     }
@@ -76,7 +76,7 @@ fn by_stake(world: &World, groups: &[Electorate]) -> Status {
         }
         (_, Blocked) => Status::new(Blocked, t!("New blocks can't be finalized."), &evidence),
         (_, Partial) => {
-            let detail = t!("It holds {share}% of the stake, and the rest have too little.", share);
+            let detail = t!("That side has {share}% of the stake, and the rest have too little.", share);
             Status::new(Partial, t!("Only one side can finalize."), detail)
         }
         (Some(group), _) => united(world, group),
@@ -94,7 +94,7 @@ fn united(world: &World, group: &Electorate) -> Status {
         return status(
             Recovering,
             t!("Finality has stalled."),
-            t!("The absent stake leaks away until the rest is enough."),
+            t!("Inactive stake leaks away until the rest can finalize."),
         );
     }
     if group.is_catching_up(world) {
@@ -102,14 +102,14 @@ fn united(world: &World, group: &Electorate) -> Status {
     }
     let headline = t!("Blocks are being finalized.");
     if !world.network.cuts.is_empty() {
-        return status(Working, headline, t!("The cut separates no honest voters."));
+        return status(Working, headline, t!("Honest validators are still connected."));
     }
     if let Some(offence) = offence(world, group).filter(|_| count == all) {
         return status(Working, headline, &offence);
     }
     let (margin, share) = (group.margin(), group.percent());
     let remark = match margin.as_ref().map(|margin| margin.crashes) {
-        None => t!("That's enough of the stake.").to_owned(),
+        None => t!("That's enough stake.").to_owned(),
         Some(0) => t!("With {share}% of the stake voting, one more crash can stop finality.", share),
         Some(crashes) => tn!(
             crashes,

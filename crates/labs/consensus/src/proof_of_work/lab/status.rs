@@ -51,7 +51,7 @@ fn with_remedy(world: &World, mut status: Status, works: &dyn Fn(&World, &Mining
 fn blocked(world: &World, mining: &Mining) -> Status {
     let is_heard = mining.online.iter().any(|miner| is_open(world.network, *miner, SHOP));
     let (headline, why) = if mining.online.is_empty() {
-        (t!("The chain has stopped."), t!("No miner is online, and one would be enough.").to_owned())
+        (t!("The chain has stopped."), t!("No miner is online. It only takes one.").to_owned())
     } else if !is_responsive(world, SHOP) && mining.rivals.len() > 1 {
         (
             t!("The shop is offline."),
@@ -66,7 +66,7 @@ fn blocked(world: &World, mining: &Mining) -> Status {
             ),
         )
     } else if is_heard {
-        (t!("No confirmations."), t!("The shop gets no new blocks that it accepts.").to_owned())
+        (t!("No confirmations."), t!("The shop isn't getting any blocks it can accept.").to_owned())
     } else {
         (
             t!("No confirmations."),
@@ -97,13 +97,13 @@ fn forked(world: &World, mining: &Mining) -> Option<Status> {
         t!("No node ever leaves its own branch.").to_owned()
     } else if own > rival {
         t!(
-            "The shop's side has {own}% of the hash rate against {rival}%, so its branch should win.",
+            "The shop's side has {own}% of the hash rate versus {rival}%, so its branch should win.",
             own,
             rival
         )
     } else {
         t!(
-            "The shop's side has {own}% of the hash rate against {rival}%, so payments are at risk.",
+            "The shop's side has {own}% of the hash rate versus {rival}%, so payments are at risk.",
             own,
             rival
         )
@@ -157,7 +157,7 @@ fn growing(world: &World, mining: &Mining) -> Status {
     let online = tn!(count, "{n} of {all} miners is online.", "{n} of {all} miners are online.", all);
     let remark = misconduct(world, mining).unwrap_or_else(|| {
         if !world.network.cuts.is_empty() {
-            t!("The cut separates none of them from the shop.").to_owned()
+            t!("Every running miner can still reach the shop.").to_owned()
         } else if world.network.config.loss > 0 {
             t!("Lost blocks cause extra forks.").to_owned()
         } else if count == all {
@@ -198,7 +198,7 @@ fn misconduct(world: &World, mining: &Mining) -> Option<String> {
 fn side_note(world: &World, mining: &Mining, side: NodeSet) -> SideNote {
     let miners: Vec<NodeId> = mining.online.iter().copied().filter(|miner| side.contains(*miner)).collect();
     if miners.is_empty() {
-        return SideNote::new(side, false, t!("no miner in reach"));
+        return SideNote::new(side, false, t!("no running miner"));
     }
     let has_majority = 2 * hash_rate(world, &miners) > hash_rate(world, &mining.online);
     SideNote::new(side, has_majority, t!("{share}% hash rate", share = percent(world, &miners)))

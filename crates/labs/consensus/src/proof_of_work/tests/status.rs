@@ -57,7 +57,7 @@ fn the_status_counts_the_hash_rate_that_is_online_on_each_side() {
     apply(world, &kill(nodes[5]));
     assert_status(world, Working, "80% of the hash rate");
     apply(world, &cut(&[&nodes[..2], &nodes[2..]]));
-    assert_status(world, Partial, "20% of the hash rate against 60%");
+    assert_status(world, Partial, "20% of the hash rate versus 60%");
 }
 
 #[test]

@@ -97,7 +97,8 @@ fn lock(world: &World, outlook: &Outlook) -> Status {
         return status;
     }
     if let Some(owner) = absent_owner(world, true) {
-        let detail = t!("{owner}'s session is silent. Its znode stays until the session expires.", owner);
+        let detail =
+            t!("{owner}'s session has gone quiet. Its znode stays until the session expires.", owner);
         return Status::new(Recovering, t!("Waiting for a timeout."), detail);
     }
     if !outlook.unserved.is_empty() {
@@ -176,7 +177,7 @@ fn configuration(world: &World, outlook: &Outlook) -> Status {
 fn partial(world: &World, service: &str, unserved: &NodeSet) -> Status {
     let (count, clients) = (unserved.len() as u64, names(world, unserved.iter()));
     let obstacle = if unserved.iter().any(|client| is_connected(world, client)) {
-        tn!(count, "{clients} waits in vain.", "{clients} wait in vain.", clients)
+        tn!(count, "{clients} is stuck waiting.", "{clients} are stuck waiting.", clients)
     } else {
         tn!(count, "{clients} is cut off from ZooKeeper.", "{clients} are cut off from ZooKeeper.", clients)
     };
@@ -189,11 +190,8 @@ fn working(world: &World, headline: &str, manner: &str) -> Status {
             t!("{client}'s session has expired, so it has to open a new one.", client = world.title(late));
         return Status::new(Recovering, t!("Reconnecting."), detail);
     }
-    let remark = if world.network.cuts.is_empty() {
-        manner
-    } else {
-        t!("The cut affects no running client's session.")
-    };
+    let remark =
+        if world.network.cuts.is_empty() { manner } else { t!("No running client is affected by the cut.") };
     Status::new(Working, headline, format!("{} {remark}", connections(world)))
 }
 
@@ -212,7 +210,7 @@ fn side_note(world: &World, nodes: NodeSet, outlook: &Outlook) -> SideNote {
         if world.config.all_clients().any(|client| nodes.contains(client) && is_connected(world, client)) {
             t!("connected to ZooKeeper")
         } else if nodes.contains(world.config.service()) {
-            t!("no client in reach")
+            t!("reaches no clients")
         } else {
             t!("cut off from ZooKeeper")
         };

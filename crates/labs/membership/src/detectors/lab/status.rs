@@ -26,7 +26,7 @@ pub fn status(world: &World) -> Status {
 }
 
 fn stopped(world: &World) -> Status {
-    let mut status = Status::new(Blocked, t!("No member is running."), t!("No detector is left to notice."));
+    let mut status = Status::new(Blocked, t!("No member is running."), t!("Failure detection has stopped."));
     find_remedy(world, world.ids(), &|after| after.running(()).next().is_some()).add_to(&mut status);
     status
 }
@@ -125,7 +125,7 @@ fn accurate(world: &World) -> Status {
         let noticed = tn!(
             running,
             "Only {n} member is left, and it has noticed.",
-            "The other {n} have noticed, and trust each other."
+            "The other {n} have noticed and trust each other."
         );
         (t!("Every crash is detected."), format!("{} {noticed}", crashes_in_words(world)))
     };
@@ -133,11 +133,11 @@ fn accurate(world: &World) -> Status {
     let caveat = if world.running(()).any(is_cut) {
         t!("Indirect probes can bypass the cut.")
     } else if !world.network.cuts.is_empty() {
-        t!("The cut separates no running members.")
+        t!("Running members can still reach each other.")
     } else if world.network.config.loss > 0 {
         t!("Lost messages can cause false suspicions.")
     } else if world.config.method == Method::Accrual && running == world.config.members {
-        t!("A late heartbeat raises φ until it arrives.")
+        t!("While a heartbeat is late, φ keeps rising.")
     } else {
         ""
     };

@@ -42,8 +42,8 @@ fn progress(world: &World, top: NodeId) -> Status {
     let (node, count, all) = (world.title(top), world.running(()).count() as u64, world.config.processes);
     let census = tn!(
         count,
-        "{n} of {all} processes is running, and {node} needs no majority.",
-        "{n} of {all} processes are running, and {node} is the highest of them.",
+        "{n} of {all} processes is running, but {node} doesn't need a majority.",
+        "{n} of {all} processes are running, and {node} has the highest number.",
         all,
         node
     );
@@ -58,7 +58,7 @@ fn progress(world: &World, top: NodeId) -> Status {
     }
     let headline = match leaders(world)[..] {
         [] => t!("No leader yet. {node} will win the election.", node),
-        [.., last] if last == top => t!("{node} leads, but not all follow it yet.", node),
+        [.., last] if last == top => t!("Not every process follows {node} yet.", node),
         _ => t!("{node} is about to take over.", node),
     };
     Status::new(if world.last_change_at.is_some() { Recovering } else { Working }, headline, census)
@@ -68,7 +68,7 @@ fn ring_trouble(world: &World) -> (String, String) {
     let (headline, reason) = match ring_gap(world) {
         Some(gap) if world.is_up(gap) => (
             t!("No new election can finish."),
-            t!("Numbers can't get round the ring: they wait at the partition.").to_owned(),
+            t!("The partition stops election messages from going round the ring.").to_owned(),
         ),
         Some(gap) => {
             let count = world.ids().filter(|node| !world.is_up(*node)).count() as u64;
@@ -107,7 +107,7 @@ fn bully_trouble(world: &World, end: &World, top: NodeId) -> (String, String) {
     } else if world.config.automatic {
         t!("Messages arrive after their timeouts.")
     } else {
-        t!("Without heartbeats, no process notices that.")
+        t!("Without heartbeats, this goes unnoticed.")
     };
     (headline, reason.to_owned())
 }
@@ -148,7 +148,7 @@ fn fresh_election(world: &World, is_better: &dyn Fn(&World) -> bool) -> Remedy {
 fn side_note(world: &World, end: &World, nodes: NodeSet) -> SideNote {
     let leader = |world: &World| leaders(world).into_iter().rfind(|node| nodes.contains(*node));
     let text = match (leader(world), leader(end)) {
-        _ if is_ring(world) => t!("can't elect by itself").to_owned(),
+        _ if is_ring(world) => t!("can't elect a leader").to_owned(),
         (Some(node), _) => t!("{node} leads", node = world.title(node)),
         (None, Some(node)) => t!("will elect {node}", node = world.title(node)),
         (None, None) => t!("no leader on this side").to_owned(),

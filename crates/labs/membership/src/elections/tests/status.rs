@@ -63,7 +63,7 @@ fn split_brain_is_foreseen_and_ends_with_the_partition() {
     work_for(world, 1_000 * MS);
     assert_status(world, Partial, "P2 and P4 both lead");
     apply(world, &heal());
-    assert_status(world, Recovering, "not all follow it yet");
+    assert_status(world, Recovering, "Not every process follows");
 }
 
 #[test]

@@ -135,7 +135,7 @@ fn spreading(world: &World) -> Status {
     } else if config.anti_entropy() {
         t!("Anti-entropy guarantees that every running node eventually gets the update.")
     } else if u64::from(counts.total()) < config.nodes {
-        t!("Some calls are wasted, but the rumour can still reach the rest.")
+        t!("Some calls are wasted, but the rumour can still reach running nodes.")
     } else {
         t!("The rumour can reach every running node, but it might die out first.")
     };

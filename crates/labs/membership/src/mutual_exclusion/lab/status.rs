@@ -28,7 +28,7 @@ fn all_served(world: &World) -> Status {
         );
     }
     if let Some(risk) = risk(world) {
-        return Status::new(Partial, t!("Printing works only with luck."), sentences(&[&fault, risk]));
+        return Status::new(Partial, t!("Printing is unreliable."), sentences(&[&fault, risk]));
     }
     let headline = if fault.is_empty() {
         t!("Every process gets its turn.")
@@ -93,10 +93,10 @@ fn fault(world: &World) -> String {
 
 fn requirement(world: &World) -> &'static str {
     match world.config.algorithm {
-        Algorithm::Coordinator => t!("Each turn needs the coordinator's grant."),
+        Algorithm::Coordinator => t!("The coordinator has to grant every request."),
         Algorithm::TokenRing => t!("The token has to pass through every process."),
         Algorithm::Lamport => t!("In Lamport's algorithm, every process must answer."),
-        Algorithm::RicartAgrawala => t!("Ricart-Agrawala needs every reply."),
+        Algorithm::RicartAgrawala => t!("In Ricart-Agrawala, all peers must reply."),
         Algorithm::Maekawa => t!("A process needs every vote in its voting set."),
     }
 }
@@ -127,11 +127,11 @@ fn lasting_damage(world: &World) -> String {
     let has_crashed = world.nodes.iter().any(|node| node.state.is_none());
     let reason = match world.config.algorithm {
         Algorithm::TokenRing => t!("A lost token is never replaced."),
-        _ if world.monitors.is_deadlocked => t!("The processes are deadlocked over each other's votes."),
+        _ if world.monitors.is_deadlocked => t!("The processes are deadlocked, waiting for votes."),
         _ if has_crashed => t!("It's too late for a restart."),
         _ if let Some(reason) = forgotten_requests(world) => return reason,
         _ if can_deadlock(world) => t!("With a rule off, requests end up waiting for ever."),
-        _ => t!("A lost message is never repeated."),
+        _ => t!("A lost message is never resent."),
     };
     stuck_grant(world).unwrap_or_else(|| reason.to_owned())
 }
@@ -169,7 +169,7 @@ fn side_note(world: &World, next: &Outlook, nodes: NodeSet) -> SideNote {
     let can_print = nodes.iter().any(|node| next.served.contains(node));
     let text = match world.config.algorithm {
         _ if can_print => t!("can print"),
-        _ if nodes.iter().all(|node| world.config.coordinator() == Some(node)) => t!("coordinator alone"),
+        _ if nodes.iter().all(|node| world.config.coordinator() == Some(node)) => t!("coordinator only"),
         Algorithm::Coordinator => t!("gets no more grants"),
         Algorithm::TokenRing => t!("the token can't go round"),
         Algorithm::Lamport | Algorithm::RicartAgrawala => t!("can't get all replies"),

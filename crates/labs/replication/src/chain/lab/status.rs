@@ -170,7 +170,7 @@ impl Forecast {
         };
         let joining = servers(world).find(|node| has_master(world, *node) && !is_in_place(*node))?;
         Some(t!(
-            "{server} is rejoining at the end, and has to copy every update before it counts.",
+            "{server} is rejoining as the tail, but first has to catch up on every update.",
             server = world.title(joining)
         ))
     }
@@ -181,7 +181,7 @@ impl Forecast {
             t!("No server is working.").to_owned()
         } else if !stopped.is_empty() {
             let reason = if servers(world).any(|node| has_master(world, node)) {
-                t!("No other server is sure to have every update.")
+                t!("Any other server might be missing updates.")
             } else {
                 t!("Without the master, the chain can't be repaired.")
             };
@@ -202,7 +202,7 @@ impl Forecast {
         let (head, tail, clients) = (self.chain.first(), self.chain.last(), names(world, unserved.iter()));
         let needs_lease = world.config.leased && world.config.master;
         if let Some(end) = head.into_iter().chain(tail).find(is_out_of_reach) {
-            t!("{clients} can't reach {server}, an end of the chain.", clients, server = world.title(*end))
+            t!("{clients} can't reach {server} at one end of the chain.", clients, server = world.title(*end))
         } else if needs_lease && tail.is_some_and(|tail| !has_master(world, *tail)) {
             t!("The tail can't renew its lease without the master, and reads stop when it expires.")
                 .to_owned()
@@ -231,7 +231,7 @@ fn serving(world: &World) -> Status {
         world.running(Kind::Server).find(is_rival).filter(|_| !(world.config.leased && world.config.master))
     {
         let detail = t!(
-            "{tail} has replaced {old}, which still answers reads from its old data.",
+            "{tail} has replaced {old}, which still answers reads with stale data.",
             tail,
             old = world.title(old)
         );

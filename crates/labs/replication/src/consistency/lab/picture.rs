@@ -118,9 +118,9 @@ fn verdict(world: &World) -> Figure {
     let is_stale = order.iter().any(|operation| world.monitors.flaw(operation).is_some());
     let no = Note::toned(if is_stale { t!("Linearizable? No, a read is stale.") } else { "" }, Tone::Bad);
     let yes = match promise {
-        Promise::Linearizable if is_trimmed => t!("Linearizable, in an order that ends:"),
+        Promise::Linearizable if is_trimmed => t!("Linearizable. The order ends with:"),
         Promise::Linearizable => t!("Linearizable? Yes, in this order:"),
-        _ if is_trimmed => t!("Sequentially consistent, in an order that ends:"),
+        _ if is_trimmed => t!("Sequentially consistent. The order ends with:"),
         _ => t!("Sequentially consistent? Yes, in this order:"),
     };
     let has_one_key = order.iter().all(|operation| operation.key == order[0].key);

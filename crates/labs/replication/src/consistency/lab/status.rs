@@ -21,7 +21,7 @@ pub fn status(world: &World) -> Status {
         .or_else(|| obstructed(world))
         .or_else(|| unlucky_balancer(world))
         .or_else(|| {
-            divergence(world, &servers_in_use(world), t!("Each still answers, so reads can be stale."))
+            divergence(world, &servers_in_use(world), t!("They still answer, so reads can be stale."))
         })
         .or_else(|| lossy(world, t!("A client whose message is lost has to time out and retry.")))
         .or_else(|| {
@@ -63,7 +63,7 @@ fn obstructed(world: &World) -> Option<Status> {
     }
     if why == Obstacle::NoSequencer {
         status.evidence = t!(
-            "Only {sequencer} can number an update, and no other server takes over.",
+            "Only {sequencer} assigns sequence numbers, and no other server takes over.",
             sequencer = world.title(SEQUENCER)
         );
     }

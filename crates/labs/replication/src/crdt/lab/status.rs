@@ -13,7 +13,7 @@ use netsplit_text::{t, tn};
 
 pub fn status(world: &World) -> Status {
     let devices = working_replicas(world);
-    let consequence = risk(world.config).unwrap_or(t!("Each can still edit, and merge later."));
+    let consequence = risk(world.config).unwrap_or(t!("They can still edit and merge later."));
     let status = divergence(world, &devices, consequence)
         .or_else(|| degraded(world, &devices))
         .or_else(|| disagreement(world))
@@ -42,7 +42,7 @@ fn risk(config: &Config) -> Option<&'static str> {
     if config.by_stamp && config.marked && config.by_tag && config.once && has_order {
         (config.seats > 0 && !config.escrow).then(|| t!("Without escrow, a seat can be given away twice."))
     } else {
-        Some(t!("A rule is off, so edits might merge wrongly."))
+        Some(t!("A rule is off, so edits might merge incorrectly."))
     }
 }
 
@@ -54,8 +54,8 @@ fn degraded(world: &World, devices: &NodeSet) -> Option<Status> {
         _ if has_stranded_updates(world) => partial(t!("Some edits haven't reached a running device.")),
         count => partial(&tn!(
             count,
-            "The remaining device needs no quorum to edit.",
-            "The remaining devices need no quorum to edit."
+            "The remaining device can edit without a quorum.",
+            "The remaining devices can edit without a quorum."
         )),
     };
     Some(with_remedy(world, status, &|after| {

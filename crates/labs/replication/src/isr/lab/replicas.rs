@@ -59,14 +59,14 @@ impl Leadership {
             (count < needed).then(|| {
                 tn!(
                     count,
-                    "Only {n} replica can stay in sync, and min.insync.replicas requires {needed}.",
-                    "Only {n} replicas can stay in sync, and min.insync.replicas requires {needed}.",
+                    "Only {n} replica can stay in sync, but min.insync.replicas requires {needed}.",
+                    "Only {n} replicas can stay in sync, but min.insync.replicas requires {needed}.",
                     needed
                 )
             })
         } else if !silent.is_empty() && config.wait_for_isr {
             Some(t!(
-                "{leader} waits for {followers}, and can't shrink the ISR without the controller.",
+                "{leader} is waiting for {followers} and can't shrink the ISR without the controller.",
                 leader,
                 followers = names(world, silent.iter())
             ))

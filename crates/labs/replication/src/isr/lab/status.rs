@@ -117,7 +117,7 @@ fn describe(world: &World, later: &World, outlook: &Outlook) -> Status {
 fn election(world: &World, unserved: &NodeSet) -> Status {
     let detail = match Leadership::newest(world) {
         Some(old) => t!("The controller is going to replace {leader}.", leader = world.title(old.leader)),
-        None => t!("Records wait until the broker that the controller picks has taken over.").to_owned(),
+        None => t!("Records have to wait until the controller has put a new leader in place.").to_owned(),
     };
     let mut status = Status::new(Recovering, t!("Electing a leader."), detail);
     if !unserved.is_empty() {
@@ -165,7 +165,7 @@ fn serving(world: &World, current: Leadership) -> Status {
     let silent = current.silent(world);
     if !silent.is_empty() && config.wait_for_isr {
         let detail = t!(
-            "The high watermark waits for {followers} until the leader learns of a smaller ISR.",
+            "The high watermark is stuck until the leader gets a new ISR without {followers}.",
             followers = names(world, silent.iter())
         );
         return Status::new(Recovering, t!("Commits are on hold."), detail);
@@ -206,9 +206,9 @@ fn remark(world: &World, Leadership { leader, isr, .. }: Leadership) -> Option<S
     } else if let Some(broker) = behind {
         t!("{broker} is rejoining the ISR.", broker = world.title(broker))
     } else if isr.count() == 1 {
-        t!("New records have no second copy.").to_owned()
+        t!("New records aren't replicated.").to_owned()
     } else if world.config.acks != Acks::All || !world.config.wait_for_isr {
-        t!("Producers don't wait for them, so a crash can lose records.").to_owned()
+        t!("Producers don't wait for followers, so a crash can lose records.").to_owned()
     } else {
         return None;
     })

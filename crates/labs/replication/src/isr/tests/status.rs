@@ -65,7 +65,7 @@ fn a_healthy_run_keeps_its_status() {
 fn the_status_counts_the_replicas_in_sync() {
     let mut world = after_scene(&FACTORY, &ABOUT, "follower-cut-off");
     apply(&mut *world, &kill(NodeId(2)));
-    assert_status(&*world, Recovering, "waits for Broker 3");
+    assert_status(&*world, Recovering, "ISR without Broker 3");
     work_for(&mut *world, 2_000 * MS);
     assert_status(&*world, Working, "2 of 3 replicas are in sync");
     apply(&mut *world, &kill(NodeId(1)));

@@ -34,7 +34,7 @@ pub fn status(world: &World) -> Status {
         });
     let has_burnt = replicas(world).any(|leader| world.node(leader).disk.is_destroyed);
     if has_burnt && status.remedy.is_empty() && matches!(status.state, Partial | Blocked) {
-        status.detail = format!("{} {}", status.detail, t!("Only a new run undoes the fire."));
+        status.detail = format!("{} {}", status.detail, t!("Start a new run to undo the fire."));
     }
     status.sides = world.sides().into_iter().map(|side| side_note(world, &leaders, side)).collect();
     with_outages(world, status)
@@ -42,7 +42,7 @@ pub fn status(world: &World) -> Status {
 
 fn conflict_rule(config: &Config) -> &'static str {
     match config.conflicts {
-        _ if !config.by_stamp => t!("Leaders can resolve a conflict differently."),
+        _ if !config.by_stamp => t!("Leaders might resolve conflicts differently."),
         Conflicts::LastWins => t!("If two writes conflict, one is lost."),
         Conflicts::KeepBoth => t!("Conflicting writes become siblings."),
         Conflicts::Merge => t!("Conflicting writes are merged."),
@@ -77,7 +77,7 @@ fn is_failing_over(world: &World, client: NodeId) -> bool {
 fn failover(world: &World) -> Option<Status> {
     let moving: NodeSet = clients(world).filter(|client| is_failing_over(world, *client)).collect();
     let detail = t!(
-        "After a timeout, {clients} will be served by a leader in reach.",
+        "After a timeout, {clients} will be served by a reachable leader.",
         clients = names(world, moving.iter())
     );
     (!moving.is_empty()).then(|| Status::new(Recovering, t!("Failing over."), detail))

@@ -113,7 +113,7 @@ fn staleness(world: &World) -> Option<Status> {
         return None;
     }
     let in_use = clients(world).map(|client| home(world, client)).collect();
-    divergence(world, &in_use, t!("Each still answers, so reads can be stale."))
+    divergence(world, &in_use, t!("They still answer, so reads can be stale."))
 }
 
 fn tight_timeouts(world: &World) -> Option<Status> {
@@ -131,7 +131,7 @@ fn available(world: &World) -> Status {
         t!("A rule is off, so even a quorum can return stale data.").to_owned()
     } else {
         t!(
-            "To stay consistent, each request waits for {quorum} of the {count} running servers.",
+            "For consistency, each request waits for {quorum} of the {count} running servers.",
             quorum = quorum(world),
             count = working_replicas(world).len()
         )
@@ -145,7 +145,7 @@ fn side_note(world: &World, side: NodeSet) -> SideNote {
     let text = if servers.is_empty() {
         t!("no server running here")
     } else if !world.config.is_cp() {
-        t!("answers, might be stale")
+        t!("answers might be stale")
     } else if answers {
         t!("has a quorum: answers")
     } else {

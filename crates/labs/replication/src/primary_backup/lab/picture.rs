@@ -76,7 +76,7 @@ fn condition(world: &World, node: NodeId, server: &Server) -> (String, Option<To
     }
     match &server.role {
         Role::Primary(_) if is_replaced(world, node) => {
-            (t!("replaced, but unaware").to_owned(), Some(Tone::Bad))
+            (t!("thinks it's primary").to_owned(), Some(Tone::Bad))
         }
         Role::Primary(Primary { has_fallen_back: true, .. }) => {
             (t!("now asynchronous").to_owned(), Some(Tone::Bad))
@@ -84,7 +84,7 @@ fn condition(world: &World, node: NodeId, server: &Server) -> (String, Option<To
         Role::Primary(_) => (mode(world.config).to_owned(), None),
         Role::Candidate(candidate) => {
             let missing = world.config.take_over_quorum().saturating_sub(candidate.heard.count());
-            (tn!(missing, "waits for {n} more server", "waits for {n} more servers"), Some(Tone::Candidate))
+            (tn!(missing, "needs {n} more server", "needs {n} more servers"), Some(Tone::Candidate))
         }
         Role::Backup => lag(world, node, server),
     }
@@ -110,7 +110,7 @@ fn lag(world: &World, node: NodeId, backup: &Server) -> (String, Option<Tone>) {
     }
     let followed = backup.primary.and_then(|primary| Some((primary, &server(world, primary)?.role)));
     let Some((primary, Role::Primary(state))) = followed else {
-        return (t!("waits for a new primary").to_owned(), Some(Tone::Candidate));
+        return (t!("awaiting a new primary").to_owned(), Some(Tone::Candidate));
     };
     let log = &world.node(primary).disk.log;
     let copied = log.common_prefix(&world.node(node).disk.log);

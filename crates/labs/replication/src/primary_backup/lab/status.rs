@@ -71,7 +71,7 @@ fn obstacle(world: &World, next: Option<NodeId>, clients: &NodeSet) -> String {
         }
         _ if count == 0 => t!("No server is working.").to_owned(),
         None if count < needed && newest_primary(world, servers(world)).is_none() => {
-            t!("A new primary needs {needed} servers' logs, but can get only {count}.", needed, count)
+            t!("A new primary needs logs from {needed} servers but can get only {count}.", needed, count)
         }
         None if count < copies_needed(world) && copies_needed(world) > 2 => {
             t!(
@@ -116,7 +116,7 @@ fn partial(world: &World, primary: NodeId, Outlook { served, unserved }: &Outloo
         servers(world).filter(|server| unserved.iter().all(|client| world.are_connected(client, *server)));
     let reason = match newest_primary(world, near).filter(|old| !has_enough_backups(world, *old)) {
         Some(old) => t!(
-            "{clients} can't write: {old} is a replaced primary without backups.",
+            "{clients} can't write: {old} is a stale primary with no backups.",
             clients = names(world, unserved.iter()),
             old = world.title(old)
         ),
@@ -133,7 +133,7 @@ fn serving(world: &World, primary: NodeId) -> Status {
         servers(world).find(|old| *old != primary && can_acknowledge(world, *old) && has_clients(*old))
     {
         let detail = t!(
-            "{old} and {name} both acknowledge writes. Those at {old} will be lost.",
+            "{old} and {name} both acknowledge writes. Writes to {old} will be lost.",
             old = world.title(old),
             name
         );
@@ -147,8 +147,8 @@ fn serving(world: &World, primary: NodeId) -> Status {
     }
     let summary = tn!(
         config.servers - 1,
-        "{name} is the primary and reaches {count} of {n} backup.",
-        "{name} is the primary and reaches {count} of {n} backups.",
+        "{name} is the primary and can reach {count} of {n} backup.",
+        "{name} is the primary and can reach {count} of {n} backups.",
         name,
         count = group.len() - 1
     );
@@ -168,7 +168,7 @@ fn serving(world: &World, primary: NodeId) -> Status {
 /// Says what can go wrong although every write succeeds.
 fn risk(world: &World, primary: NodeId) -> Option<String> {
     if !world.config.copies_first {
-        return Some(t!("It doesn't wait for them, so a failover can lose writes.").to_owned());
+        return Some(t!("It doesn't wait for backups, so a failover can lose writes.").to_owned());
     }
     // Even a healthy backup is often one write behind.
     let lags =
@@ -189,7 +189,7 @@ fn is_held_up(world: &World, client: NodeId) -> bool {
 fn evidence(world: &World, unserved: &NodeSet) -> String {
     if newest_primary(world, servers(world)).is_none() {
         return t!(
-            "No primary is running, and a backup needs the logs of {needed} of the {all} servers to take over.",
+            "No primary is running. To take over, a backup needs logs from {needed} of the {all} servers.",
             needed = world.config.take_over_quorum(),
             all = world.config.servers
         );

@@ -227,7 +227,7 @@ fn side_note(world: &World, served: &NodeSet, nodes: NodeSet) -> SideNote {
     let Some(worker) = best else {
         // The scenes' partitions leave the bank within reach of both sides.
         let is_working = served.iter().any(|worker| nodes.iter().any(|node| reaches(world, worker, node)));
-        let text = if is_working { t!("still reachable") } else { t!("no worker in reach") };
+        let text = if is_working { t!("still reachable") } else { t!("reaches no workers") };
         return SideNote::new(nodes, is_working, text);
     };
     let text = if served.contains(worker) {
@@ -239,7 +239,7 @@ fn side_note(world: &World, served: &NodeSet, nodes: NodeSet) -> SideNote {
     } else if reaches_bank(world, worker) {
         t!("{worker} can't deposit", worker = world.title(worker))
     } else {
-        t!("the bank is out of reach").to_owned()
+        t!("can't reach the bank").to_owned()
     };
     SideNote { nodes, text, is_working: served.contains(worker) }
 }

@@ -72,7 +72,7 @@ fn degraded(world: &World, rate: u64, faults: &str) -> Status {
     let (share, was_stuck) = (((ALL - rate + 50) / 100).max(1), is_stuck(world));
     let headline = match (rate, was_stuck) {
         (ALL, true) => t!("The rollout is stuck, but new requests succeed.").to_owned(),
-        (ALL, false) => t!("Requests can be late or fail.").to_owned(),
+        (ALL, false) => t!("Requests can be slow or fail.").to_owned(),
         (_, true) => t!("The rollout is stuck, and about {share}% of requests fail.", share),
         (_, false) => t!("About {share}% of requests fail.", share),
     };
@@ -99,12 +99,12 @@ fn other_cause(world: &World) -> &'static str {
     let is_watched = config.judge && matches!(rollout.stage, Stage::Watching(_));
     match failing.map(|server| world.node(server).disk.installed.version) {
         _ if times_out(world, world.network.config.delay_max) => {
-            t!("Requests outlast their timeout. Shorten the delays or the work.")
+            t!("Requests time out. Reduce the delay or the time per request.")
         }
         Some(1) => t!("Version 1 can't read the new records, so every server needs version 2."),
         Some(_) if is_watched => t!("Version 2 has a bug. The canary analysis is counting its errors."),
         Some(_) if rollout.target == 2 => t!("Version 2 has a bug. Roll it back."),
-        Some(_) if rollout.stage == Stage::Rolling => t!("Version 2 has a bug, and is being rolled back."),
+        Some(_) if rollout.stage == Stage::Rolling => t!("Version 2 has a bug and is being rolled back."),
         None if config.noise > 0 => t!("These are background errors, so changing the version won't help."),
         _ => t!("No working version is in service. Start a new run."),
     }
@@ -116,12 +116,12 @@ fn progress(world: &World, faults: &str) -> Status {
     let (state, headline) = match rollout.stage {
         Stage::Rolling if version == 1 => (Working, t!("Rolling back to version 1.").to_owned()),
         Stage::Rolling => (Working, t!("Rolling out version 2.").to_owned()),
-        Stage::Watching(_) => (Working, t!("Version 2 is on trial.").to_owned()),
+        Stage::Watching(_) => (Working, t!("Version 2 is being tested.").to_owned()),
         Stage::Idle if rollout.number == 0 => (Working, t!("Version 2 is ready for release.").to_owned()),
         Stage::Idle if config.has_flag() && !rollout.feature => {
             (Finished, t!("The new feature is switched off.").to_owned())
         }
-        Stage::Idle => (Finished, t!("Version {version} has all the traffic.", version)),
+        Stage::Idle => (Finished, t!("Version {version} gets all the traffic.", version)),
     };
     let detail = match (rollout.stage, config.strategy) {
         _ if config.rate == 0 => t!("No requests arrive."),

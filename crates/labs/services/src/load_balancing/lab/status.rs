@@ -45,7 +45,7 @@ fn unavailable(world: &World, pool: &Pool, faults: &str) -> Status {
     }
     let has_demand = world.running(Kind::Client).any(|client| can_talk(world, client, BALANCER));
     if has_demand && !pool.spares.is_empty() {
-        return Status::new(Unknown, t!("Unavailable until the load starts a standby server."), faults);
+        return Status::new(Unknown, t!("Unavailable until autoscaling starts a standby server."), faults);
     }
     let reason = if !world.is_up(BALANCER) {
         if_room(world, t!("The balancer is a single point of failure.")).to_owned()
@@ -66,11 +66,11 @@ fn degraded(world: &World, pool: &Pool, trouble: Trouble, faults: &str) -> Statu
         Trouble::Panic => (t!("Degraded: panic mode uses failed servers too.").to_owned(), ""),
         Trouble::FailsFast if world.config.eject > 0 => (
             t!("{server} only returns errors.", server),
-            t!("Outlier detection ejects it, but only for a while each time."),
+            t!("Outlier detection ejects the server, but only temporarily."),
         ),
         Trouble::FailsFast => (
             t!("{server} only returns errors.", server),
-            t!("Health checks don't show that. Turn on outlier detection."),
+            t!("Health checks miss the errors. Turn on outlier detection."),
         ),
         Trouble::Overload => (
             t!("Overloaded: queues grow at {load}% load.", load = pool.load(world.config)),
@@ -80,7 +80,7 @@ fn degraded(world: &World, pool: &Pool, trouble: Trouble, faults: &str) -> Statu
             t!("{server} is too slow for its share of the requests.", server),
             t!("Switch to least connections."),
         ),
-        Trouble::Loss => (t!("Requests can be late or fail.").to_owned(), ""),
+        Trouble::Loss => (t!("Requests can be slow or fail.").to_owned(), ""),
     };
     let servers = || world.ids().filter(|node| world.node(*node).kind == Kind::Server);
     let mut remedy = find_remedy(world, servers(), &|after| Pool::of(after).trouble(after).is_none());
@@ -99,12 +99,12 @@ fn available(world: &World, pool: &Pool, faults: &str) -> Status {
         pool.reachable.contains(server) && queue.len() as u64 >= BACKLOG * world.config.long
     });
     if pool.has_undetected_failure {
-        return Status::new(Recovering, t!("The balancer has yet to notice a failure."), faults);
+        return Status::new(Recovering, t!("The balancer hasn't noticed the failure yet."), faults);
     }
     let (state, headline) = if load >= 100 {
         (Recovering, t!("Overloaded until standby servers have started."))
     } else if has_backlog {
-        (Recovering, t!("The servers are working off a backlog."))
+        (Recovering, t!("The servers are clearing a backlog."))
     } else if pool.is_reconnecting(world) {
         let headline =
             if pool.is_serving { t!("Available, but still recovering.") } else { t!("Recovering.") };

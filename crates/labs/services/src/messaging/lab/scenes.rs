@@ -318,8 +318,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "burst",
         title: "A burst of orders, and a crash",
-        about: "The queue absorbs six orders. Packer 1 crashes with the first, so Packer 2 works through them \
-            alone. When the visibility timeout expires, it gets the first order too.",
+        about: "The queue absorbs six orders. Packer 1 crashes while packing the first, so Packer 2 handles \
+            the rest. After the visibility timeout, Packer 2 gets the first order too.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], param::work.ms(300), param::patience.ms(690)],
         seed: 1,
         script: || {

@@ -17,14 +17,17 @@ pub fn status(world: &World) -> Status {
     let outlook = outlook_of(world);
     let status = if let Some(why) = dead_end(world) {
         let detail = sentences(&[&faults(world), &why]);
-        Status { unserved: vec![SHOP].into(), ..Status::new(Blocked, t!("No new order is packed."), detail) }
+        Status {
+            unserved: vec![SHOP].into(),
+            ..Status::new(Blocked, t!("New orders aren't packed."), detail)
+        }
     } else if outlook.state() == Working {
         flowing(world)
     } else {
         outlook.complete(outage(world), world, world.ids(), &outlook_of)
     };
     let evidence = t!(
-        "Packers that can take and finish orders: {able} of {all}.",
+        "{able} of {all} packers can take and finish orders.",
         able = able_packers(world),
         all = world.config.packers
     );
@@ -88,7 +91,7 @@ fn outage(world: &World) -> Status {
     let (headline, effect) = if can_talk(world, SHOP, QUEUE) {
         (t!("Orders wait in the queue."), "")
     } else if is_responsive(world, SHOP) {
-        (t!("Orders wait at the shop."), t!("The shop keeps them on disk and retransmits."))
+        (t!("Orders wait at the shop."), t!("The shop keeps orders on disk and resends them."))
     } else if able_packers(world) > 0 {
         (t!("No new orders."), t!("Orders that have reached the queue still get packed."))
     } else {
@@ -116,7 +119,7 @@ fn flowing(world: &World) -> Status {
         return say(
             Recovering,
             &headline,
-            t!("Its acknowledgement is missing, and packers don't remember orders."),
+            t!("The acknowledgement is missing, and packers don't detect duplicates."),
         );
     }
     let mut status = match (lasting, abandoned) {
@@ -126,7 +129,7 @@ fn flowing(world: &World) -> Status {
             let (state, fate) = if !config.again {
                 (Partial, t!("The order is stuck until you turn redelivery on."))
             } else if u64::from(job.tries) >= config.tries {
-                (Recovering, t!("The queue dead-letters the order when its visibility timeout expires."))
+                (Recovering, t!("After the visibility timeout, the order goes to the dead-letter queue."))
             } else {
                 (Recovering, t!("The queue redelivers the order after its visibility timeout."))
             };
@@ -162,13 +165,13 @@ fn lasting_trouble(world: &World, able: u64) -> Option<(&'static str, &'static s
     let asks_in_vain = |packer| delivers(world, packer, QUEUE) && !delivers(world, QUEUE, packer);
     if world.network.config.loss > 0 || packers(world).any(asks_in_vain) {
         let effect = if config.before || !config.again {
-            t!("Those orders are never packed.")
+            t!("Lost orders are never packed.")
         } else {
-            t!("Each loss costs a visibility timeout.")
+            t!("Lost orders are resent after a timeout.")
         };
         Some((t!("Some deliveries are lost."), effect))
     } else if config.patience <= handling_time(world) && !config.before && config.again {
-        Some((t!("Orders can time out while they are packed."), t!("Raise the visibility timeout.")))
+        Some((t!("Orders can time out while being packed."), t!("Raise the visibility timeout.")))
     } else {
         // The rate is in hundredths of an order per second.
         (config.rate * handling_time(world) > able * 100 * 1_000_000)
@@ -226,7 +229,7 @@ fn stays_in_flight(world: &World, job: &Job) -> bool {
 fn guarantee(world: &World) -> &'static str {
     let config = world.config;
     if !world.network.cuts.is_empty() {
-        t!("The partition cuts no link that orders need.")
+        t!("The partition doesn't affect any orders.")
     } else if config.before {
         t!("Delivery is at most once: if a packer crashes, its order is lost.")
     } else if !config.again {
@@ -238,7 +241,7 @@ fn guarantee(world: &World) -> &'static str {
     } else if database(world).is_some() && config.atomic {
         t!("An order can be delivered twice, but the database ships it only once.")
     } else {
-        t!("Each one is delivered at least once.")
+        t!("Each order is delivered at least once.")
     }
 }
 

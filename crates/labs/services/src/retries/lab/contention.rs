@@ -96,7 +96,7 @@ fn competition(world: &World, faults: &str) -> Status {
         return Status::new(Partial, t!("Messages were lost."), sentences(&[faults, &why]));
     }
     let strategy = match world.config.wait {
-        Backoff::None | Backoff::Exponential => t!("Without jitter, clients that collide retry together."),
+        Backoff::None | Backoff::Exponential => t!("Without jitter, colliding clients retry in lockstep."),
         _ => t!("Jitter spreads the retries out, so fewer of them collide."),
     };
     Status::new(Working, t!("Updates are under way."), sentences(&[faults, strategy]))

@@ -79,7 +79,7 @@ fn report(world: &World, state: ServiceState, headline: &str, why: &str) -> Stat
 fn outage(world: &World, outlook: &Outlook) -> Status {
     let (headline, why) = match (outlook.served.is_empty(), outlook.unserved.is_empty()) {
         (true, true) => (t!("No client is running."), String::new()),
-        (true, false) => (t!("No new request succeeds."), amplification(world)),
+        (true, false) => (t!("All new requests fail."), amplification(world)),
         (false, _) => (t!("Half of the requests fail."), amplification(world)),
     };
     let mut status = outlook.complete(
@@ -99,7 +99,7 @@ fn impatience(world: &World, outlook: &Outlook) -> Status {
     let mut status = if outlook.served.is_empty() {
         outage(world, outlook)
     } else {
-        report(world, Blocked, t!("No request succeeds."), t!("Even an idle service can't reply in time."))
+        report(world, Blocked, t!("All requests fail."), t!("Even an idle service can't reply in time."))
     };
     let enough = 3 * reply_time(world, world.network.config.delay_max) / MS;
     let inputs = vec![set(param::patience.ms(enough.clamp(10, 60_000)))];
@@ -143,8 +143,7 @@ fn collapse(world: &World) -> Option<Status> {
         load = load(world, true) / 100
     );
     let mut status = report(world, Blocked, headline, &why);
-    t!("Calls wait in the queue for longer than their callers wait for a reply.")
-        .clone_into(&mut status.evidence);
+    t!("Callers time out while their calls are still waiting in the queue.").clone_into(&mut status.evidence);
     relief(world).add_to(&mut status);
     Some(status)
 }
@@ -152,11 +151,11 @@ fn collapse(world: &World) -> Option<Status> {
 fn degradation(world: &World) -> Option<Status> {
     let (network, load) = (&world.network.config, load(world, false));
     let why = if load >= CAPACITY {
-        t!("New requests alone are {load}% of capacity. Lower the load.", load = load / 100)
+        t!("New requests alone need {load}% of capacity. Lower the load.", load = load / 100)
     } else if network.loss > 0 {
         sentences(&[t!("Some calls and replies are lost."), t!("Set the loss to 0%.")])
     } else if reply_time(world, network.delay_max) >= world.config.patience {
-        t!("A reply can take longer than callers wait. Raise the timeout.").to_owned()
+        t!("Replies can arrive too late. Raise the timeout.").to_owned()
     } else {
         return None;
     };
@@ -172,13 +171,13 @@ fn recovery(world: &World) -> Option<Status> {
     let why = if any_caller(|it| it.breaker.circuit != Circuit::Closed) {
         t!("A circuit breaker blocks calls until one of its probes succeeds.")
     } else if world.config.skip && (is_late || is_unsettled(world) && world.monitors.traffic.is_wasting()) {
-        t!("The service now drops stale calls, so the goodput will come back.")
+        t!("The service now drops stale calls, so goodput will recover.")
     } else if is_late {
-        t!("The service is working off its backlog. Until then, replies come too late.")
+        t!("Replies will arrive too late until the service has cleared its backlog.")
     } else if is_unsettled(world)
         && any_caller(|it| it.open.iter().any(|(_, call)| call.attempt > 1 || call.slept > 0))
     {
-        t!("The service can be reached, and calls that timed out are being retried.")
+        t!("The service is reachable, and calls that timed out are being retried.")
     } else {
         return None;
     };
@@ -188,7 +187,7 @@ fn recovery(world: &World) -> Option<Status> {
 fn healthy(world: &World) -> Status {
     let config = world.config;
     let protection = if !world.network.cuts.is_empty() {
-        t!("The partition cuts no link that calls need.")
+        t!("The partition doesn't affect any calls.")
     } else if config.breaker > 0 {
         t!("Circuit breakers guard against a retry storm.")
     } else if config.skip {
@@ -202,5 +201,10 @@ fn healthy(world: &World) -> Status {
     };
     let load = (config.load > 0 && world.network.cuts.is_empty())
         .then(|| t!("The load averages {load}%, with random bursts.", load = load(world, false) / 100));
-    report(world, Working, t!("The service keeps up."), &sentences(&[&load.unwrap_or_default(), protection]))
+    report(
+        world,
+        Working,
+        t!("The service is keeping up."),
+        &sentences(&[&load.unwrap_or_default(), protection]),
+    )
 }

@@ -66,7 +66,7 @@ fn impatience(world: &World) -> Option<Status> {
 fn outage(world: &World, outlook: &Outlook) -> Status {
     let down = outages(world, world.ids());
     if customers(world).next().is_none() {
-        return Status::new(Blocked, t!("No customer is running."), down);
+        return Status::new(Blocked, t!("No customer is online."), down);
     }
     let cut_off: Vec<_> = outlook.unserved.iter().filter(|node| is_responsive(world, *node)).collect();
     let (count, nodes) = (cut_off.len() as u64, names(world, cut_off.clone()));
@@ -99,17 +99,13 @@ fn connected(world: &World) -> Status {
             sentences(&[guarantee(world), t!("Set the loss to 0%.")]),
         )
     } else if slowest >= world.config.patience.min(time_limit(world).unwrap_or(Micros::MAX)) {
-        (Partial, t!("Replies can take longer than callers wait."), guarantee(world).to_owned())
+        (Partial, t!("Replies can arrive after the timeout."), guarantee(world).to_owned())
     } else if let Some(why) = stale_binding(world).or_else(|| missing_reply(world, slowest)) {
         (Recovering, t!("Recovering."), why)
     } else if world.network.cuts.is_empty() {
         (Working, t!("Calls return."), guarantee(world).to_owned())
     } else {
-        (
-            Working,
-            t!("Calls return."),
-            t!("The partition separates no running customer from the server.").to_owned(),
-        )
+        (Working, t!("Calls return."), t!("All active customers can still reach the server.").to_owned())
     };
     Status::new(state, headline, sentences(&[&outages(world, world.ids()), &why]))
 }
@@ -123,7 +119,7 @@ fn guarantee(world: &World) -> &'static str {
         }
         Semantics::ByKey if config.together => t!("Idempotency keys make retries safe, even after a crash."),
         Semantics::AtMostOnce if config.remember => t!("After a server crash, a retry can charge twice."),
-        Semantics::ByKey => t!("A crash before the key is stored makes a retry charge twice."),
+        Semantics::ByKey => t!("A crash before the key is stored can lead to a double charge."),
         Semantics::AtLeastOnce | Semantics::AtMostOnce => {
             t!("The server executes every retry, so a lost reply means paying twice.")
         }
@@ -152,13 +148,13 @@ fn missing_reply(world: &World, usual: Micros) -> Option<String> {
     };
     let nodes = names(world, customers(world).filter(is_overdue));
     (!nodes.is_empty())
-        .then(|| t!("The server can be reached, but no reply has got through to {nodes} yet.", nodes))
+        .then(|| t!("The server is reachable, but no reply has got through to {nodes} yet.", nodes))
 }
 
 /// Captions only the sides with running customers. It speaks of new calls, as the diagram shows old ones too.
 fn side_note(world: &World, side: NodeSet, status: &Status) -> Option<SideNote> {
     let customer = customers(world).find(|node| side.contains(*node))?;
     let is_served = !status.unserved.contains(customer);
-    let text = if is_served { t!("reaches the server") } else { t!("new calls get no reply") };
+    let text = if is_served { t!("server reachable") } else { t!("new calls get no reply") };
     Some(SideNote::new(side, is_served, text))
 }

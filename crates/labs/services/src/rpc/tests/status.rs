@@ -57,7 +57,7 @@ fn the_crash_of_a_customer_is_acknowledged() {
     apply(&mut *world, &kill(NodeId(1)));
     assert_status(&*world, Working, "Ann is down.");
     apply(&mut *world, &kill(NodeId(2)));
-    assert_status(&*world, Blocked, "No customer is running.");
+    assert_status(&*world, Blocked, "No customer is online.");
 }
 
 #[test]

@@ -39,14 +39,14 @@ fn is_intact(world: &World) -> bool {
 
 fn coverage(config: &Config, reporters: &[NodeId]) -> String {
     if reporters.is_empty() || config.share == 0 && !config.tail {
-        return t!("No new order is traced.").to_owned();
+        return t!("New orders aren't traced.").to_owned();
     }
     let (count, all) = (reporters.len() as u64, SERVICES.len());
     tn!(count, "{n} of {all} services reports spans.", "{n} of {all} services report spans.", all)
 }
 
 fn timeout_advice() -> &'static str {
-    t!("Calls outlast their timeout. Raise it, or make the calls faster.")
+    t!("Calls take too long. Raise the timeout, or make the calls faster.")
 }
 
 fn failing(world: &World, faults: &str, coverage: &str) -> Status {
@@ -78,11 +78,11 @@ fn succeeding(config: &Config, faults: &str) -> Status {
     } else if config.tail {
         t!("Tail sampling keeps only the slow and failed traces.").to_owned()
     } else if config.share == 10_000 {
-        t!("Each one leaves a complete trace of {count} spans.", count = SERVICES.len())
+        t!("Each order leaves a complete trace of {count} spans.", count = SERVICES.len())
     } else if config.decision {
-        t!("Head sampling traces {share}% of them, slow or not.", share)
+        t!("Head sampling traces {share}% of orders, slow or not.", share)
     } else {
-        t!("Only {share}% of their spans are recorded.", share)
+        t!("Only {share}% of spans are recorded.", share)
     };
     let skew = if config.off > 0 { t!("Clock skew shifts the timestamps.") } else { "" };
     Status::new(Working, t!("Orders succeed."), sentences(&[faults, &tracing, skew]))

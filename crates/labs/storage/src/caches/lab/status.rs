@@ -79,12 +79,12 @@ fn impaired(world: &World, coverage: &Coverage, (worst, parts): (NodeId, usize))
     let is_another_hitting =
         scheme == Scheme::LookAside && coverage.clients.iter().map(|(_, count)| *count).max() == Some(1);
     let effect = match scheme {
-        _ if parts == 0 && is_another_hitting => t!("Elsewhere, only cache hits work."),
+        _ if parts == 0 && is_another_hitting => t!("The rest can serve only cache hits."),
         _ if parts == 0 && !coverage.those(|count| count == BOTH).is_empty() => {
             t!("The rest can read and write.")
         }
         _ if !has_cache => t!("Reads wait for the cache."),
-        Scheme::Expiry | Scheme::Leases if is_fading => t!("Hits end when the cached copy expires."),
+        Scheme::Expiry | Scheme::Leases if is_fading => t!("Reads work until the cached copy expires."),
         _ if parts == 0 && would_hit(world, worst) => {
             t!("One stuck request holds up the rest.")
         }
@@ -115,7 +115,7 @@ fn stale(world: &World) -> Option<Status> {
             price
         ),
         Scheme::Callbacks => t!(
-            "{server} missed a callback, and serves {old} until it writes or restarts.",
+            "{server} missed a callback and serves {old} until it writes or restarts.",
             server = world.title(holder),
             old
         ),
@@ -130,11 +130,11 @@ fn recovering(world: &World) -> Option<Status> {
     let silent = holders.find(|holder| !database.writes.is_empty() && !is_connected(world, *holder));
     let detail = if let Some(server) = lost_filler(world) {
         t!(
-            "{server} hasn't filled the cache, so reads wait until its token expires or a write clears it.",
+            "{server} hasn't filled the cache, so reads wait for its lease token to expire or for a write.",
             server = world.title(server)
         )
     } else if let Some(server) = silent {
-        t!("A write waits until {server}'s right to its cached copy runs out.", server = world.title(server))
+        t!("A write is waiting for {server}'s lease or callback to time out.", server = world.title(server))
     } else {
         return catching_up(world, |world, web| {
             world.monitors.steps.began(web).filter(|_| !is_idle(world, web))
@@ -168,7 +168,7 @@ fn available(world: &World) -> Status {
             ttl = config.ttl / MS
         ),
         Scheme::LookAside if config.tokens => {
-            t!("Hits spare the database. A write deletes the stale copy before it is acknowledged.")
+            t!("Cache hits reduce database load. A write deletes the stale copy before it completes.")
         }
         Scheme::LookAside => {
             t!("Without lease tokens, a slow reader can put an old price back in the cache.")

@@ -55,5 +55,5 @@ fn a_warm_cache_outlasts_the_database() {
 fn hits_on_one_side_of_a_partition_are_mentioned() {
     let world = &mut *after_scene(&FACTORY, &ABOUT, "warm-up");
     apply(world, &cut(&[&[NodeId(0), NodeId(3)], &[NodeId(1), NodeId(2)]]));
-    assert_status(world, Partial, "W2 can't reach the cache. Elsewhere, only cache hits work.");
+    assert_status(world, Partial, "W2 can't reach the cache. The rest can serve only cache hits.");
 }

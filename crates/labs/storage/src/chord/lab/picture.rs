@@ -138,7 +138,7 @@ fn remark(world: &World, trail: &Trail) -> Note {
             if owner_now == Some(owner) {
                 Note::toned(t!("“{name}” (key {key}) belongs to {node}", name, key, node), Tone::Good)
             } else {
-                Note::toned(t!("Key {key} led to {node}, but has moved", key, node), Tone::Bad)
+                Note::toned(t!("Key {key} no longer belongs to {node}", key, node), Tone::Bad)
             }
         }
         Progress::Failed => Note::toned(t!("{node} found no route to key {key}", node, key), Tone::Bad),

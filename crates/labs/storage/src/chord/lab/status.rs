@@ -72,7 +72,7 @@ fn whole(world: &World, count: u64) -> Status {
         };
     if world.config.between && world.running(()).filter(is_joining).any(has_contact) {
         let detail =
-            t!("To join, {nodes} must find a successor, and then be noticed by a predecessor.", nodes);
+            t!("To join, {nodes} must find a successor and then be noticed by a predecessor.", nodes);
         return Status::new(Recovering, t!("Stabilizing."), sentences(&[&faults(world), &detail]));
     }
     let joining = if nodes.is_empty() { nodes } else { t!("{nodes} can't join yet.", nodes) };
@@ -108,7 +108,7 @@ fn partitioned(world: &World, members: Vec<NodeId>) -> Status {
     let evidence = if count == 1 {
         t!("Some nodes can't reach each other, so lookups can go wrong.").to_owned()
     } else {
-        t!("The {count} sides stabilize apart, and each claims every key.", count)
+        t!("The {count} sides stabilize separately. Each claims every key.", count)
     };
     let detail = sentences(&[&outages(world, world.ids()), &evidence]);
     Status { evidence, ..Status::new(Partial, t!("Partitioned."), detail) }
@@ -120,7 +120,7 @@ fn with_remedy(world: &World, mut status: Status) -> Status {
         let advice = match (world.config.merge, world.config.between) {
             (false, _) => t!("Switch on “Merge separate rings”."),
             (_, false) => t!("Switch on “Adopt nodes in between”."),
-            _ => t!("No repair helps, so start a new run."),
+            _ => t!("This can't be fixed. Start a new run."),
         };
         advice.clone_into(&mut remedy.text);
     }

@@ -49,7 +49,7 @@ fn obstacle(world: &World, unserved: &NodeSet) -> String {
         let why = if is_nfs {
             t!("No other server has the file.")
         } else {
-            t!("Only it knows where the chunks are.")
+            t!("No other node can locate the chunks.")
         };
         sentences(&[&outages(world, [MASTER]), why])
     } else if unserved.is_empty() {
@@ -69,7 +69,7 @@ fn obstacle(world: &World, unserved: &NodeSet) -> String {
     } else if world.network.cuts.is_empty() {
         t!("Every attempt times out.").to_owned()
     } else {
-        t!("An append must reach every replica, but a link on its way is cut.").to_owned()
+        t!("An append must reach every replica, but a link on the path is cut.").to_owned()
     }
 }
 
@@ -112,15 +112,15 @@ fn must_retry(world: &World, client: NodeId) -> bool {
 fn under_replicated(world: &World, fewest: u64) -> Status {
     let headline = replication(world);
     if will_exceed(world, fewest) {
-        let detail = sentences(&[&faults(world), t!("Re-replication will repair that.")]);
+        let detail = sentences(&[&faults(world), t!("Missing replicas will be replaced.")]);
         return Status::new(Recovering, headline, detail);
     }
     let why = if fewest == 0 {
         t!("Appends still work.")
     } else if !world.config.repair {
-        t!("Appends can go on, but re-replication is off.")
+        t!("Appends still work, but re-replication is off.")
     } else {
-        t!("Appends work, but no spare server is in reach.")
+        t!("Appends work, but no spare server is reachable.")
     };
     let mut status = Status::new(Partial, headline, sentences(&[why, &outages(world, [ANN, BEN])]));
     find_remedy(world, world.ids(), &|repaired| will_exceed(repaired, fewest)).add_to(&mut status);
@@ -141,12 +141,12 @@ fn replication(world: &World) -> String {
     let (counts, count, all) = (replica_counts(world), fewest_replicas(world), world.config.copies);
     let worst: Vec<usize> = (1..=counts.len()).filter(|chunk| counts[chunk - 1] == count).collect();
     match worst[..] {
-        _ if world.config.is_nfs() => t!("It depends on a single server.").to_owned(),
-        [] => t!("It has no lines yet.").to_owned(),
+        _ if world.config.is_nfs() => t!("Only one server stores the file.").to_owned(),
+        [] => t!("The file is still empty.").to_owned(),
         _ if count >= all => tn!(count, "Every chunk has {n} replica.", "Every chunk has {n} replicas."),
         [chunk] if count == 0 => t!("No up-to-date replica of chunk {chunk} can be reached.", chunk),
         _ if count == 0 => {
-            t!("{chunks} chunks have no up-to-date replica within reach.", chunks = worst.len())
+            t!("{chunks} chunks have no reachable, up-to-date replica.", chunks = worst.len())
         }
         [chunk] => t!("Chunk {chunk} is down to {count} of {all} replicas.", chunk, count, all),
         _ => t!("Some chunks have {count} of {all} replicas.", count, all),
@@ -157,7 +157,7 @@ fn faults(world: &World) -> String {
     let is_cut_off = |node: &NodeId| is_responsive(world, *node) && !can_talk(world, *node, MASTER);
     let partition = match world.ids().filter(is_cut_off).count() as u64 {
         0 if world.network.cuts.is_empty() => String::new(),
-        0 => t!("Appends avoid the cut.").to_owned(),
+        0 => t!("Appends bypass cut links.").to_owned(),
         count => tn!(count, "{n} server is cut off.", "{n} servers are cut off."),
     };
     sentences(&[&outages(world, world.ids()), &partition])

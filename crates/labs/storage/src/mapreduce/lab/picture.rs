@@ -163,7 +163,7 @@ fn lost_cell(world: &World, node: NodeId) -> Option<Cell> {
     let note = Some(if lost.iter().all(|(_, task, _)| task.is_completed()) {
         Note::toned(t!("redone"), Tone::Good)
     } else {
-        Note::toned(if worker(world, node).is_some() { t!("out of reach") } else { t!("lost") }, Tone::Bad)
+        Note::toned(if worker(world, node).is_some() { t!("unreachable") } else { t!("lost") }, Tone::Bad)
     });
     (!numbers.is_empty()).then(|| Cell { state: CellState::Lost, note, ..word_cell(&text) })
 }

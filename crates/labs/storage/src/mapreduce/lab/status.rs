@@ -105,9 +105,9 @@ fn setback(world: &World, job: &Job) -> Option<&'static str> {
         !task.is_completed() && world.monitors.former_mapper(job.id, nth).is_some()
     };
     if world.config.again && is_output_lost(world, job) {
-        Some(t!("Lost map output is redone if needed."))
+        Some(t!("Lost map tasks are rerun if needed."))
     } else if job.maps.iter().chain(&job.reduces).any(is_stranded) {
-        Some(t!("A stranded task will be reassigned."))
+        Some(t!("An unfinished task will be reassigned."))
     } else {
         job.maps.iter().enumerate().any(is_redone).then(|| t!("Lost map tasks are being re-executed."))
     }
@@ -127,7 +127,7 @@ fn stuck(world: &World) -> Status {
     let mut status = Status::new(Blocked, headline, obstacle(world));
     let mut remedy = find_remedy(world, world.ids(), &will_finish);
     if remedy.inputs.is_empty() {
-        t!("Only a new job helps.").clone_into(&mut remedy.text);
+        t!("Start a new job.").clone_into(&mut remedy.text);
     }
     remedy.add_to(&mut status);
     Status { unserved: world.is_up(MASTER).then_some(MASTER).into_iter().collect(), ..status }
@@ -144,8 +144,8 @@ fn obstacle(world: &World) -> String {
         _ if usable_workers(world).next().is_none() => {
             sentences(&[&faults(world), t!("The master needs at least one worker.")])
         }
-        Some(ends) => t!("The shuffle can't cross the cut between {workers}.", workers = names(world, ends)),
-        None => t!("The reducers need map output that is out of reach, and re-execution is off.").to_owned(),
+        Some(ends) => t!("{workers} can't reach each other for the shuffle.", workers = names(world, ends)),
+        None => t!("The reducers can't fetch some of the map output, and re-execution is off.").to_owned(),
     }
 }
 
@@ -164,7 +164,7 @@ fn side_note(world: &World, side: NodeSet, is_stuck: bool) -> SideNote {
     let (is_working, text) = match usable_workers(world).find(|node| side.contains(*node)) {
         Some(_) if is_stuck => (false, t!("can't finish the job")),
         Some(_) => (true, t!("can run tasks")),
-        None if side.contains(MASTER) && world.is_up(MASTER) => (false, t!("no worker in reach")),
+        None if side.contains(MASTER) && world.is_up(MASTER) => (false, t!("reaches no workers")),
         None => (false, t!("gets no tasks")),
     };
     SideNote::new(side, is_working, text)

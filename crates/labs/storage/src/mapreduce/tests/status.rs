@@ -49,5 +49,5 @@ fn the_job_runs_once_more_after_a_late_fault() {
 
 #[test]
 fn no_repair_brings_back_map_output_without_re_execution() {
-    assert_status(&*after_scene(&FACTORY, &ABOUT, "not-again-bug"), Blocked, "is off. Only a new job helps.");
+    assert_status(&*after_scene(&FACTORY, &ABOUT, "not-again-bug"), Blocked, "is off. Start a new job.");
 }

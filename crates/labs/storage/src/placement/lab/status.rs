@@ -20,7 +20,7 @@ pub fn status(world: &World) -> Status {
     };
     let sides = coverage.side_notes(
         world.sides(),
-        &|count| t!("{count} of {all} keys in reach", count, all = KEYS),
+        &|count| t!("can read {count} of {all} keys", count, all = KEYS),
         &|side| {
             if side.contains(KEEPER) && side.len() == 1 {
                 t!("can't update the map")
@@ -91,10 +91,15 @@ fn impaired(world: &World, coverage: &Coverage, (worst, readable): (NodeId, usiz
     let evidence = match readable {
         0 => t!("{clients} can't read any key.", clients),
         _ if out_of_reach == count && world.config.replicas == 1 => {
-            t!("{clients} can't reach the only copy of {count} of {all} keys.", clients, count, all = KEYS)
+            t!("{clients} can't reach {count} of the {all} unreplicated keys.", clients, count, all = KEYS)
         }
         _ if out_of_reach == count => {
-            t!("{clients} can't reach any replica of {count} of the {all} keys.", clients, count, all = KEYS)
+            t!(
+                "For {count} of the {all} keys, {clients} can't reach any replica.",
+                clients,
+                count,
+                all = KEYS
+            )
         }
         _ if is_balanced(world) => t!(
             "With a stale map, {clients} can't read {count} of the {all} keys.",
@@ -115,7 +120,7 @@ fn impaired(world: &World, coverage: &Coverage, (worst, readable): (NodeId, usiz
 
 fn available(world: &World) -> Status {
     let detail = if !storage_nodes(world.config).any(|node| can_talk(world, KEEPER, node)) {
-        t!("Clients compute each key's node themselves, but no node can join or leave.")
+        t!("Clients can still locate keys on their own, but no node can join or leave.")
     } else if is_balanced(world) {
         &redundancy(world)
     } else if is_balanced(&rebalanced(world).live_context()) {
@@ -134,7 +139,7 @@ fn redundancy(world: &World) -> String {
     }
     tn!(
         fewest,
-        "Every key can be read, but some have only {n} replica in reach.",
-        "Every key has at least {n} replicas in reach."
+        "Every key can be read, but some have only {n} reachable replica.",
+        "Every key has at least {n} reachable replicas."
     )
 }

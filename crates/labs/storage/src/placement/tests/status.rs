@@ -44,8 +44,8 @@ fn judge(world: &mut dyn Sim) -> Experience {
 fn removing_a_crashed_node_does_not_bring_its_only_replicas_back() {
     let world = &mut *after_scene(&FACTORY, &ABOUT, "ring");
     apply(world, &kill(NodeId(6)));
-    assert_status(world, Partial, "only copy of 8 of 40 keys. Restart Node 6.");
+    assert_status(world, Partial, "8 of the 40 unreplicated keys. Restart Node 6.");
     apply(world, &run_command(KEEPER, "take-out", &[("node", "n6")]));
-    assert_status(world, Partial, "only copy of 8 of 40 keys. Restart Node 6.");
+    assert_status(world, Partial, "8 of the 40 unreplicated keys. Restart Node 6.");
     assert_eq!(judge(world).unserved.len(), 2);
 }

@@ -108,7 +108,7 @@ fn obstacle(world: &World, client: NodeId) -> String {
     };
 
     let loss = if affected().any(|other| missing(world, &then, other) != ranges) {
-        t!("{clients} each have shards out of reach.", clients)
+        t!("{clients} can't reach some shards.", clients)
     } else if ranges.len() == map.shards.len() {
         t!("{clients} can't use any shard.", clients)
     } else if ranges.len() > NAMED_SHARDS_MAX {
@@ -132,11 +132,11 @@ fn obstacle(world: &World, client: NodeId) -> String {
 
 fn available(world: &World, all: usize) -> Status {
     let detail = if !world.config.group_ids().any(|group| can_talk(world, CONTROLLER, group)) {
-        t!("Cached maps still lead to every shard, but no new move can start.")
+        t!("Clients find every shard with cached maps, but no move can start.")
     } else if !is_settled(&after_hand_overs(world).live_context()) {
-        t!("Every shard is served, but a group can't finish the latest configuration.")
+        t!("Every shard is available, but a group can't apply the latest configuration.")
     } else if world.config.freeze {
-        &t!("Clients can use all {all} shards. A shard pauses only while it is handed over.", all)
+        &t!("Clients can use all {all} shards. A shard is frozen only during a hand-over.", all)
     } else {
         t!("Shards move without being frozen, so a write during a hand-over can be lost.")
     };

@@ -14,7 +14,7 @@ pub fn status(world: &World) -> Status {
     let status = match progress {
         Progress::Checkpointed => recovery(world).unwrap_or_else(|| running(world)),
         Progress::Unprotected => {
-            with_remedy(world, Status::new(Partial, t!("Sums go out without checkpoints."), ""))
+            with_remedy(world, Status::new(Partial, t!("The job runs without checkpoints."), ""))
         }
         Progress::Stalled => {
             let stalled = Status::new(Blocked, t!("The output is stalled."), "");
@@ -37,16 +37,16 @@ fn running(world: &World) -> Status {
     } else if !config.late {
         flawed(t!("Sums can be too low."), t!("The operator drops late events."))
     } else if !config.align {
-        flawed(t!("A crash can count events twice."), t!("The barriers aren't aligned."))
+        flawed(t!("A crash can cause double counting."), t!("The barriers aren't aligned."))
     } else if !config.transactional {
-        flawed(t!("A crash can publish sums twice."), t!("The sink doesn't wait for checkpoints."))
+        flawed(t!("A crash can cause duplicate output."), t!("The sink doesn't wait for checkpoints."))
     } else {
         let detail = if !world.network.cuts.is_empty() {
-            t!("The partition stops no events, sums or barriers.")
+            t!("The stream keeps flowing despite the partition.")
         } else if config.every == 0 {
             t!("The sink publishes sums only when you take a checkpoint.")
         } else {
-            t!("Windows fire as the watermark passes, and each checkpoint publishes their sums.")
+            t!("Windows fire as the watermark passes. Their sums are published at each checkpoint.")
         };
         Status::new(Working, t!("The job is running."), detail)
     }
@@ -96,7 +96,7 @@ fn obstacle(world: &World) -> String {
     let reason = match silent[..] {
         _ if !world.is_up(OPERATOR) => t!("No window can fire."),
         [source] => {
-            return t!("The watermark waits for {node}.", node = world.title(source));
+            return t!("{node} holds back the watermark.", node = world.title(source));
         }
         [_, _] => t!("No new events reach the operator."),
         _ if !flows(world, OPERATOR, SINK) => {

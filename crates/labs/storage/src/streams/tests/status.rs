@@ -50,7 +50,7 @@ fn judge(world: &mut dyn Sim) -> Experience {
 fn a_silent_source_is_named_as_the_one_that_holds_the_watermark_back() {
     let mut world = after_scene(&FACTORY, &ABOUT, "windows");
     apply(&mut *world, &Input::Crash(SOURCES[1]));
-    assert_status(&*world, Blocked, "The watermark waits for Source 2");
+    assert_status(&*world, Blocked, "Source 2 holds back the watermark");
     apply(&mut *world, &Input::Restart(SOURCES[1]));
     assert_status(&*world, Recovering, "roll back to checkpoint 1");
 }

@@ -40,9 +40,9 @@ fn finished(world: &World) -> Status {
     let next = if needs_new_file(world) {
         t!("Next, the seed shares a new file.")
     } else if !world.is_up(SEED) {
-        t!("Only a new file would need the seed.")
+        t!("The seed is needed only for a new file.")
     } else if world.last_change_at.is_none() {
-        t!("The file would now outlive the seed.")
+        t!("The seed is no longer needed.")
     } else {
         ""
     };
@@ -56,7 +56,7 @@ fn spreading(world: &World) -> Status {
     let why = if !world.network.cuts.is_empty() {
         t!("Despite the partition, every running peer can get every piece.")
     } else if world.network.config.loss > 0 {
-        t!("Lost messages slow the downloads down.")
+        t!("Lost messages delay the downloads.")
     } else if shared == whole_file(world) {
         t!("Between them, the running peers have every piece.")
     } else if !world.is_up(SEED) {
@@ -90,14 +90,14 @@ fn shortage(world: &World, unserved: &NodeSet, first: NodeId) -> String {
         _ if loses_everything(world.network) => t!("The network loses every message.").to_owned(),
         _ if world.is_disk_stalled(first) => String::new(),
         0 if is_choking_hasty(world) => t!("Peers are choked before their requests arrive.").to_owned(),
-        0 if has_one_way_cut(world) => t!("Requests are lost in the one-way cut.").to_owned(),
+        0 if has_one_way_cut(world) => t!("Requests are lost on a one-way link.").to_owned(),
         0 => t!("An unanswered request is never repeated.").to_owned(),
         _ if unserved.iter().any(|peer| pieces[peer.index()] != pieces[first.index()]) => {
-            t!("Some pieces are out of reach.").to_owned()
+            t!("Some pieces are unavailable.").to_owned()
         }
-        1 => t!("No uploader within reach has piece {piece}.", piece = missing.trailing_zeros() + 1),
-        _ if missing == whole_file(world) => t!("Every piece is out of reach.").to_owned(),
-        count => t!("{count} of the {all} pieces are out of reach.", count, all),
+        1 => t!("No reachable uploader has piece {piece}.", piece = missing.trailing_zeros() + 1),
+        _ if missing == whole_file(world) => t!("No pieces are available.").to_owned(),
+        count => t!("{count} of the {all} pieces are unavailable.", count, all),
     }
 }
 

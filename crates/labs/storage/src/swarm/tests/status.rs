@@ -43,7 +43,7 @@ pub static TRIAL: StatusTrial = StatusTrial {
 
 #[test]
 fn the_status_names_what_holds_a_download_up() {
-    assert_status(&*after_scene(&FACTORY, &ABOUT, "too-early"), Blocked, "within reach has piece");
+    assert_status(&*after_scene(&FACTORY, &ABOUT, "too-early"), Blocked, "No reachable uploader has piece");
     assert_status(&*after_scene(&FACTORY, &ABOUT, "waits-for-ever-bug"), Partial, "Repeat requests");
 }
 

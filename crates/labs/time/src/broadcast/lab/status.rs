@@ -43,13 +43,13 @@ fn delivering(world: &World) -> Status {
     } else if world.network.config.loss > 0 {
         t!("Lost messages are resent, so some arrive late.")
     } else if !down.is_empty() {
-        t!("The others carry on, and keep their messages to resend.")
+        t!("The others carry on and will resend any missed messages.")
     } else if waits_for_places(world) {
         dependency(world)
     } else if !config.relay {
         t!("Without relaying, a crashed sender's message might reach only some members.")
     } else {
-        t!("Everyone gets every message, but the order of concurrent ones can differ.")
+        t!("All members get all messages, but concurrent ones can be ordered differently.")
     };
     Status::new(Working, headline, sentences(&[&down, detail]))
 }
@@ -142,7 +142,7 @@ fn side_note(world: &World, delivery: &Delivery, side: NodeSet) -> SideNote {
     {
         (false, t!("holds new messages back"))
     } else if members.len() > 1 {
-        (true, t!("this side still chats"))
+        (true, t!("can still chat"))
     } else {
         (false, t!("alone on this side"))
     };

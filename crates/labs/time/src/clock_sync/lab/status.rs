@@ -43,7 +43,7 @@ fn synchronised(world: &World, computers: &NodeSet) -> Status {
         t!("The clocks are within {bound} of each other.", bound)
     } else if let Some(peak) = recent_peak(world, computers).filter(|peak| *peak > limit) {
         let peak = FormattedMs(peak.next_multiple_of(10 * MS));
-        t!("Polling has brought the largest offset from {peak} to within {bound}.", peak, bound)
+        t!("Polling has reduced the largest offset from {peak} to {bound} or less.", peak, bound)
     } else {
         t!("Every running computer is within {bound} of the true time.", bound)
     };
@@ -52,7 +52,7 @@ fn synchronised(world: &World, computers: &NodeSet) -> Status {
         among: world.running(Kind::TimeServer).collect(),
     });
     let remark = margin.as_ref().map_or(faults, |Margin { crashes: count, .. }| {
-        tn!(*count, "NTP can spare {count} time server.", "NTP can spare {count} time servers.", count)
+        tn!(*count, "NTP tolerates {count} server crash.", "NTP tolerates {count} server crashes.", count)
     });
     Status { margin, ..Status::new(Working, t!("Synchronised."), sentences(&[&accuracy, &remark])) }
 }
@@ -127,7 +127,7 @@ fn server_obstacle(world: &World, computer: NodeId) -> String {
     let needed = servers_needed(world);
     match count {
         0 if world.running(Kind::TimeServer).next().is_none() => t!("Polls get no reply.").to_owned(),
-        0 => t!("No server is in reach.").to_owned(),
+        0 => t!("No server is reachable.").to_owned(),
         _ if count < needed => t!("A poll needs {needed} replies, but gets only {count}.", needed, count),
         _ if offered_offset(world, computer).is_none() => t!("The replies disagree.").to_owned(),
         _ => wrong_servers(world),

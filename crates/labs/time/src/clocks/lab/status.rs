@@ -26,8 +26,8 @@ pub fn status(world: &World) -> Status {
         ),
         _ if unserved.is_empty() && is_at_rest(world) => Status::new(
             Finished,
-            t!("The clocks are at rest."),
-            t!("Logical clocks tick only at events. Send a message to add one."),
+            t!("The clocks are idle."),
+            t!("Logical clocks tick only when an event occurs. Send a message."),
         ),
         _ if unserved.is_empty() => connected(world),
         _ => divided(world, &running, &unserved),

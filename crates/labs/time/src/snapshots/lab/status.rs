@@ -29,7 +29,7 @@ fn blocked(world: &World) -> Status {
     let reason = if !config.pass_on {
         t!("The banks don't pass the marker on.")
     } else if remedy.inputs.is_empty() {
-        t!("Lost markers leave every bank waiting for good.")
+        t!("The banks are stuck waiting for lost markers.")
     } else if is_cut && !down.is_empty() {
         ""
     } else if is_cut && config.fifo {
@@ -45,7 +45,7 @@ fn blocked(world: &World) -> Status {
     }
     let headline = if config.every == 0 && unfinished(world).is_none() && world.monitors.finished().is_some()
     {
-        t!("The last snapshot stands, but a new one can't finish.")
+        t!("The last snapshot is done, but a new one can't finish.")
     } else {
         t!("No new snapshot can finish.")
     };
@@ -81,7 +81,7 @@ fn unreliable(world: &World) -> Option<Status> {
     let config = world.config;
     let detail = if money(world) != config.banks * OPENING_BALANCE {
         let detail =
-            t!("Only a new run restores the {total}.", total = euros(config.banks * OPENING_BALANCE));
+            t!("Start a new run to restore the {total}.", total = euros(config.banks * OPENING_BALANCE));
         return Some(Status::new(Partial, t!("Snapshots finish, but the total has changed."), detail));
     } else if !config.channels {
         t!("They miss money in transit. Turn on “Record the channels”.")
@@ -104,7 +104,7 @@ fn healthy(world: &World) -> Status {
         return Status::new(Finished, t!("Snapshot {number} is complete.", number = snapshot.number), detail);
     }
     let total = euros(money(world));
-    let detail = t!("They find all {total} without stopping a payment.", total);
+    let detail = t!("They count all {total} without pausing payments.", total);
     Status::new(Working, t!("Snapshots work."), detail)
 }
 
@@ -120,9 +120,11 @@ fn cut_by_hand(world: &World) -> Status {
     let task =
         tn!(count, "Tell {nodes} to record its balance.", "Tell {nodes} to record their balances.", nodes);
     match world.monitors.current(world.config) {
-        Some(cut) if cut.is_complete() && world.monitors.orphans(cut.number).next().is_some() => {
-            status(Finished, t!("Your cut is inconsistent."), t!("Record the banks again to try another."))
-        }
+        Some(cut) if cut.is_complete() && world.monitors.orphans(cut.number).next().is_some() => status(
+            Finished,
+            t!("Your cut is inconsistent."),
+            t!("To try another cut, record the banks again."),
+        ),
         Some(cut) if cut.is_complete() => {
             status(Finished, t!("Your cut is consistent."), t!("No payment crosses it backwards."))
         }

@@ -64,5 +64,5 @@ fn a_restart_does_not_bring_lost_payments_back() {
         apply(world, &input);
         work_for(world, 1_000 * MS);
     }
-    assert_status(world, Partial, "Only a new run restores the €300.");
+    assert_status(world, Partial, "Start a new run to restore the €300.");
 }

@@ -114,11 +114,11 @@ fn disconnected(world: &World, outlook: &Outlook) -> Status {
     let config = world.config;
     let consequence = match database(world) {
         Some(_) if outlook.served.is_empty() => "",
-        Some(_) => t!("A disconnect undoes uncommitted work."),
+        Some(_) => t!("Disconnecting aborts open transactions."),
         None if config.undo && config.redo && config.write_ahead && config.force_log => {
             t!("Recovery will keep only the committed changes.")
         }
-        None => t!("With a logging rule off, rows might be damaged."),
+        None => t!("A logging rule is off, so rows might be corrupt."),
     };
     let why = explanation(world, &network_fault(world, outlook, &[DATABASE]), consequence);
     let mut status = impaired(world, outlook, t!("Unavailable."), &why);
@@ -130,10 +130,10 @@ fn disconnected(world: &World, outlook: &Outlook) -> Status {
 fn guarantee(config: &Config) -> &'static str {
     match config.isolation {
         _ if !config.force_log || !config.redo => {
-            t!("A crash of the database can lose committed transactions.")
+            t!("A database crash can lose committed transactions.")
         }
         _ if !config.undo || !config.write_ahead => {
-            t!("A crash of the database can leave half of a transaction.")
+            t!("A database crash can leave a transaction half done.")
         }
         _ if !config.constraint => t!("Constraints aren't checked, so a commit can break them."),
         Level::Snapshot if !config.first_committer => {

@@ -225,7 +225,7 @@ fn side_note(world: &World, forecast: &Forecast, nodes: NodeSet) -> SideNote {
     } else if !coordinators(world).any(is_near) {
         t!("can't start transfers")
     } else if !banks(world).any(|bank| nodes.contains(bank)) {
-        t!("reaches no bank")
+        t!("no bank access")
     } else if world.config.replicated || !world.config.all_yes {
         t!("can't finish transfers")
     } else {

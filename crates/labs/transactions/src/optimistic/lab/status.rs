@@ -29,7 +29,7 @@ pub fn status(world: &World) -> Status {
         Some(lock) if !can_clean_up && !outlook.served.is_empty() => {
             outlook = Outlook::new(world.running(Kind::Client), |_| false);
             let why = t!(
-                "{client} has left a lock behind, and no reader removes it.",
+                "{client} left a lock behind, and readers won't clean it up.",
                 client = world.title(lock.owner)
             );
             Status::new(Blocked, t!("Transfers are blocked."), why)
@@ -82,9 +82,9 @@ fn stranded_lock(world: &World) -> Option<StrandedLock> {
 fn fate(world: &World, lock: StrandedLock) -> String {
     let client = world.title(lock.owner);
     if lock.is_committed && world.config.ask_primary {
-        t!("Once {client}'s lock expires, a reader rolls its transaction forward.", client)
+        t!("Once the lock expires, a reader rolls {client}'s transaction forward.", client)
     } else {
-        t!("Once {client}'s lock expires, a reader rolls its transaction back.", client)
+        t!("Once the lock expires, a reader rolls {client}'s transaction back.", client)
     }
 }
 
@@ -136,7 +136,7 @@ fn guarantee(world: &World) -> &'static str {
     } else if !config.respect_locks {
         t!("Reads ignore locks, so a snapshot can miss a commit.")
     } else if !config.ask_primary {
-        t!("Clean-up ignores the primary, so a crash can leave half of a transfer.")
+        t!("Clean-up ignores the primary, so a crash can leave a transfer half done.")
     } else if !config.clean_up {
         t!("Without clean-up, a client that crashes can leave a row locked for ever.")
     } else if config.lifetime < 6 * world.network.config.delay_max {
@@ -144,7 +144,7 @@ fn guarantee(world: &World) -> &'static str {
     } else if config.pessimistic {
         t!("Writers queue for their rows, so they wait instead of aborting.")
     } else if !config.validate {
-        t!("Only writes are checked for conflicts, which is snapshot isolation.")
+        t!("Only writes are checked for conflicts. That's snapshot isolation.")
     } else {
         t!("Transactions check for conflicts when they commit, and the loser retries.")
     }

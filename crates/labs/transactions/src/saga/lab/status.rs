@@ -55,8 +55,8 @@ fn available(world: &World, now: &Outlook) -> Status {
         return Status::new(Recovering, t!("Recovering."), sentences(&[&down, &detail]));
     }
     let detail = match world.config.way {
-        _ if !world.network.cuts.is_empty() => t!("The partition cuts no link that a new order needs."),
-        _ if !down.is_empty() => t!("An order that has been placed carries on without its customer."),
+        _ if !world.network.cuts.is_empty() => t!("The partition doesn't affect new orders."),
+        _ if !down.is_empty() => t!("Once placed, an order is processed even if the customer is down."),
         Coordination::Orchestration => {
             t!("If a step fails, the orchestrator compensates for the earlier ones.")
         }
@@ -109,7 +109,8 @@ fn interrupted(world: &World, hop: (NodeId, NodeId)) -> Status {
     };
     let evidence = match open_sagas(world).find_map(|saga| awaited_undo(world, saga)) {
         Some(service) => t!(
-            "{service} might have executed its step, so it must confirm the undo before compensation goes on.",
+            "{service} might have executed its step, so compensation can't continue until that step is \
+             cancelled.",
             service
         ),
         None => need.to_owned(),
@@ -144,24 +145,24 @@ fn left_behind(world: &World) -> Option<String> {
     let Purpose::Buy { customer, .. } = saga.purpose else { return None };
     let name = world.title(customer);
     Some(if let Some(service) = awaited_undo(world, saga) {
-        t!("{name}'s refund waits until {service} cancels its step.", name, service)
+        t!("{name} isn't refunded until {service} cancels its step.", name, service)
     } else if world.node(ORDER_SERVICE).disk.is_aborted(saga) {
         t!("{name}'s refund has to wait.", name)
     } else {
-        t!("{name} has paid, but saga {saga} can't end.", name, saga)
+        t!("{name} has paid, but saga {saga} is stuck.", name, saga)
     })
 }
 
 /// Explains why customers get no lamps although the services are connected.
 fn unserved(world: &World, now: &Outlook) -> Status {
     if world.running(Kind::Customer).next().is_none() {
-        return Status::new(Blocked, t!("No customer is left to order."), outages(world, world.ids()));
+        return Status::new(Blocked, t!("No customer can place an order."), outages(world, world.ids()));
     }
     let (count, customers) = (now.unserved.len() as u64, names(world, now.unserved.iter()));
     let cause = if world.config.lamps == 0 {
-        t!("The shop has no stock.").to_owned()
+        t!("The shop is out of stock.").to_owned()
     } else if !can_trade(world) {
-        t!("A lamp costs more than a customer has.").to_owned()
+        t!("The customers can't afford a lamp.").to_owned()
     } else if gives_up_early(world, world.network.config.delay_min) {
         haste().to_owned()
     } else if let Some(saga) = now.unserved.iter().find_map(|customer| abandoned_saga(world, customer)) {
@@ -189,7 +190,7 @@ fn side_note(now: &Outlook, nodes: NodeSet) -> SideNote {
     let text = match services().filter(|service| nodes.contains(*service)).count() {
         _ if is_working => t!("can complete orders"),
         0 => t!("can't order"),
-        count if count == services().count() => t!("completes no orders"),
+        count if count == services().count() => t!("can't fill orders"),
         count => &t!("only {count} of 4 services", count),
     };
     SideNote::new(nodes, is_working, text)

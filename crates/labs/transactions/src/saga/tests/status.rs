@@ -70,7 +70,7 @@ fn a_refund_waits_for_the_compensation_of_a_later_step() {
     apply(&mut *world, &kill(Step::Shipping.service()));
     assert_status(&*world, Blocked, "Ann has paid");
     work_for(&mut *world, 1_500 * MS);
-    assert_status(&*world, Blocked, "Ann's refund waits until Shipping cancels its step. Restart Shipping.");
+    assert_status(&*world, Blocked, "Ann isn't refunded until Shipping cancels its step. Restart Shipping.");
     apply(&mut *world, &restart(Step::Shipping.service()));
     assert_status(&*world, Recovering, "Ann is still waiting");
 }

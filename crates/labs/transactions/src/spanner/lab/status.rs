@@ -115,7 +115,7 @@ fn reason(world: &World, outlook: &Outlook) -> String {
         |shard: &NodeId| entries(world, *shard).any(|it| matches!(it.stage, Stage::Prepared(..)));
     let consequence = match world.running(Kind::Shard).find(is_prepared) {
         Some(shard) => t!(
-            "{shard} has prepared, so {account} stays locked.",
+            "{shard} is prepared, so {account} stays locked.",
             account = account(shard),
             shard = world.title(shard)
         ),
@@ -134,7 +134,10 @@ fn serving(world: &World) -> Status {
     let abandoned = SHARDS.into_iter().find_map(|shard| entries(world, shard).find(is_abandoned));
     let recovery = |entry: &Entry| {
         let client = world.title(entry.txn.client);
-        recovering(world, &t!("{client}'s unfinished transaction keeps its locks until a timeout.", client))
+        recovering(
+            world,
+            &t!("{client}'s unfinished transaction keeps its locks until it times out.", client),
+        )
     };
     growing_uncertainty(world)
         .or_else(|| future_timestamp(world))
@@ -151,7 +154,7 @@ fn growing_uncertainty(world: &World) -> Option<Status> {
     }
     let cut = if world.is_up(TIME_MASTER) { t!("The time master is cut off.") } else { "" };
     let why = t!("Commit wait ({wait} ms) grows until a poll resets ε.", wait = commit_wait_ms(world));
-    let mut status = Status::new(Partial, t!("Available, but slowing."), explanation(world, cut, &why));
+    let mut status = Status::new(Partial, t!("Available, but slower."), explanation(world, cut, &why));
     status.evidence = t!("Between polls, ε grows by {drift} µs per second.", drift = config.drift_bound);
     find_remedy(world, [TIME_MASTER], &can_poll).add_to(&mut status);
     Some(status)
@@ -168,7 +171,7 @@ fn future_timestamp(world: &World) -> Option<Status> {
             .into_iter()
             .find(|shard| world.config.commit_wait && world.config.uncertainty && is_ahead(*shard))?,
     );
-    let why = t!("{shard} must wait out a timestamp far ahead of its clock.", shard);
+    let why = t!("{shard} must wait for its clock to pass a future timestamp.", shard);
     Some(Status::new(Partial, t!("Slow."), explanation(world, "", &why)))
 }
 
